@@ -336,6 +336,7 @@ void add_serve_options(CLI::App& serve, hw::server::ServeOptions& options) {
   serve.add_option("--set", options.settings, "key=value of every broker; may be given several times. highwater.link.delay.us=N is the delay between brokers, one way "
                    "(200 unless given; 1000 in the window)");
   serve.add_option("--racks", options.racks, "A rack for each broker: a,b,c")->delimiter(',');
+  serve.add_option("--controllers", options.controllers, "So many controllers that vote and may fail; 0: one that never does")->check(CLI::Range(0, 9));
   serve.add_option("--seed", options.seed, "Seed of the cluster")->capture_default_str();
   serve.add_option("--metrics", options.metrics_port, "Port where Prometheus finds what Kafka's own metrics say, as /metrics; 0: any")->check(CLI::Range(0, 65535));
 }
@@ -419,6 +420,8 @@ int run(int argc, char** argv) {
   check->add_option("--seed", check_options.seed, "Seed of the first run");
   check->add_option("--preset", check_options.preset, "A version of Kafka, whose rules hold")->check(CLI::IsMember(hw::preset_names()));
   check->add_option("--seconds", check_options.seconds, "Virtual seconds of each run")->check(CLI::Range(1, 86400));
+  check->add_flag("--compacted", check_options.compacted, "All topics are compacted");
+  check->add_flag("--flaws", check_options.flaws, "What an old preset is known to do wrong counts as well");
   check->add_option("--controllers", check_options.controllers, "With so many controllers, which fail too")->check(CLI::Range(1, 9));
   check->add_flag("--verbose", check_options.verbose, "Prints every command of every run");
   hw::lab::CheckOptions real_options;

@@ -18,6 +18,8 @@ constexpr bool kAdministration<cmd::SetTopic> = true;
 template <>
 constexpr bool kAdministration<cmd::SetBroker> = true;
 template <>
+constexpr bool kAdministration<cmd::SetGroup> = true;
+template <>
 constexpr bool kAdministration<cmd::Elect> = true;
 template <>
 constexpr bool kAdministration<cmd::Reassign> = true;

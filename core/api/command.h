@@ -28,9 +28,10 @@ inline std::vector<BrokerId> three_brokers() {
 }
 struct CreateCluster {
   static constexpr Sort sort = Sort::session;
-  static constexpr Row rows[] = {{"cluster brokers=3 | ids=1,2,3 [preset=4.4|4.1|3.9|0.11|0.8] [seed=N] [racks=a,b,c] [down=3] [controllers=3 | combined=3] [key=value ...]",
+  static constexpr Row rows[] = {{"cluster brokers=3 | ids=1,2,3 [preset=4.4|4.1|3.9|2.8|0.11|0.8] [seed=N] [racks=a,b,c] [down=3] [controllers=3 | combined=3] [key=value ...]",
                                   "Begins a new cluster at time 0; down= names brokers that are known and do not run, controllers= has so many that vote and may fail, "
-                                  "combined= makes the first brokers controllers too; without either one controller decides, and never fails. key=value are settings "
+                                  "combined= makes the first brokers controllers too; without either one controller decides, and never fails. Up to 2.8 there is ZooKeeper "
+                                  "instead, and one of the brokers is the controller. key=value are settings "
                                   "of every broker."}};
   std::vector<BrokerId> ids = three_brokers();
   std::vector<std::string> racks;  // of the brokers, in turn; none for none
@@ -90,6 +91,14 @@ struct SetBroker {
   std::optional<std::string> value;
 };
 
+struct SetGroup {
+  static constexpr Sort sort = Sort::act;
+  static constexpr Row rows[] = {{"set group G key=value ...", ""}};
+  std::string name;
+  std::string key;
+  std::optional<std::string> value;  // absent: taken away
+};
+
 /// As kafka-delete-records does (KIP-107).
 struct DeleteRecords {
   static constexpr Sort sort = Sort::act;
@@ -128,6 +137,31 @@ struct ControllerAction {
   static constexpr Row rows[] = {{"stop controller [N]", ""}, {"kill controller [N]", ""}, {"pause controller [N]", ""}, {"resume controller N", ""}, {"start controller N", ""}};
   BrokerVerb verb = BrokerVerb::stop;
   std::optional<std::int32_t> controller;  // node.id; absent: the one that leads
+};
+/// ZooKeeper fails as a whole, or not at all.
+struct ZookeeperStop {
+  static constexpr Sort sort = Sort::act;
+  static constexpr Row rows[] = {{"stop zookeeper", " Up to preset 2.8: nobody is elected, no ISR changes and no session ends; brokers and clients go on with what there is.",
+                                  "zookeeper-server-stop.sh"}};
+};
+struct ZookeeperStart {
+  static constexpr Sort sort = Sort::act;
+  static constexpr Row rows[] = {{"start zookeeper", "", "zookeeper-server-start.sh -daemon <zookeeper.properties>"}};
+};
+struct ControllerAdd {
+  static constexpr Sort sort = Sort::act;
+  static constexpr Row rows[] = {{"controller add N [as=voter]",
+                                  "A new controller starts, follows the metadata log, and votes once it has caught up; with as=observer it does not, until it is "
+                                  "added without. remove: a voter votes no more, and runs on as an observer; an observer that has stopped leaves for good.",
+                                  "kafka-metadata-quorum.sh --bootstrap-server localhost:9092 --command-config <server.properties of controller {}> add-controller"}};
+  std::int32_t controller = -1;             // node.id
+  std::string as = "voter";                 // or "observer"
+};
+struct ControllerRemove {
+  static constexpr Sort sort = Sort::act;
+  static constexpr Row rows[] = {{"controller remove N", "",
+                                  "kafka-metadata-quorum.sh --bootstrap-server localhost:9092 remove-controller --controller-id {} --controller-directory-id <its directory.id>"}};
+  std::int32_t controller = -1;
 };
 struct BrokerAdd {
   static constexpr Sort sort = Sort::act;
@@ -184,8 +218,14 @@ struct LagBroker {
 };
 struct SlowDisk {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"slow-disk broker N 50ms", "Every append to a log of the broker takes that much longer."}};
+  static constexpr Row rows[] = {{"slow-disk broker N 50ms", "Every append to a log of the broker takes that much longer; of a controller: to its metadata log, for which decisions wait."}};
   BrokerId broker;
+  Duration delay;
+};
+struct SlowController {
+  static constexpr Sort sort = Sort::act;
+  static constexpr Row rows[] = {{"slow-disk controller N 200ms", ""}};
+  std::int32_t controller = -1;
   Duration delay;
 };
 /// A<->B is two commands, here and below.
@@ -260,13 +300,15 @@ struct Produce {
 };
 /// Settings of Kafka: acks, batch.size, linger.ms, retries, retry.backoff.ms, delivery.timeout.ms, request.timeout.ms,
 /// enable.idempotence, max.in.flight.requests.per.connection, max.block.ms. Settings of ours: rate (records a second), partition (fixed),
-/// key (none|sequence|random:N|fixed:TEXT), serializer (string|integer|bytes), record.size (bytes of a value), count (stop after so many).
+/// key (none|sequence|random:N|fixed:TEXT), keys (so many, by turns), tombstones (one of so many records), serializer (string|integer|bytes),
+/// record.size (bytes of a value), count (stop after so many).
 struct ProducerStart {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"producer start P topic=NAME [rate=50/s] [acks=1] [key=value ...]",
                                   "A producer that goes on sending; its ledger tells what became of its records. `send` sends one more, as "
                                   "that producer does, and waits until it is acknowledged or failed. With transactional.id=T it writes in transactions, and commits "
-                                  "each after commit.every.ms; commit and abort end one at once."}};
+                                  "each after commit.every.ms; commit and abort end one at once. With keys=5 its records have so many keys by turns, and with "
+                                  "tombstones=10 each tenth deletes its key."}};
   std::string name;
   std::string topic;
   Settings settings;
@@ -308,7 +350,8 @@ struct ProducerStop {
 struct ConsumerStart {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"consumer start C group=G topic=NAME[,NAME] [key=value ...]",
-                                  "A member of a group; killed, the group notices by session timeout."}};
+                                  "A member of a group; killed, the group notices by session timeout. With share=true it is one of a share group, whose members "
+                                  "take records of the same partitions; work.ms is what it needs for each, acknowledge=release or reject what it says of them."}};
   std::string name;
   std::string group;
   std::vector<std::string> topics;
@@ -387,8 +430,9 @@ struct Help {
 
 /// All commands, in the order of help.
 struct Commands
-    : Types<CreateCluster, TopicCreate, TopicAlter, TopicDelete, SetTopic, SetBroker, DeleteRecords, ResetOffsets, BrokerAction, ControllerAction, BrokerAdd, BrokerRemove,
-            KillLeader, Drain, BringBack, DropBelowMinIsr, LagBroker, SlowDisk, LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, ReplicaFreeze, ReplicaSlow,
+    : Types<CreateCluster, TopicCreate, TopicAlter, TopicDelete, SetTopic, SetBroker, SetGroup, DeleteRecords, ResetOffsets, BrokerAction, ControllerAction, ControllerAdd, ControllerRemove,
+            ZookeeperStop, ZookeeperStart, BrokerAdd, BrokerRemove,
+            KillLeader, Drain, BringBack, DropBelowMinIsr, LagBroker, SlowDisk, SlowController, LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, ReplicaFreeze, ReplicaSlow,
             DropPacket, HoldPacket, Produce, ProducerStart, ProducerSet, ProducerSend, ProducerCommit, ProducerAbort, ProducerStop, ConsumerStart, ConsumerStop, Elect, Reassign,
             ReassignList, Advance, Listen, Settle, Step, Describe, Topics, Offsets, Log, Groups, Ledger, Events, Why, WhatIf, Future, Brokers, Quorum, Configs,
             Packet, Transcript, Record, Transactions, Find, Unlock, Lock, Help> {};

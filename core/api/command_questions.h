@@ -63,10 +63,11 @@ struct Why {
 };
 struct WhatIf {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"what-if\nwhat-if broker N\nwhat-if rack NAME",
+  static constexpr Row rows[] = {{"what-if\nwhat-if broker N\nwhat-if rack NAME\nwhat-if controller N",
                                   "What would go offline or be lost if it died now, found by letting it die in a copy of the cluster."}};
   std::optional<BrokerId> broker;  // neither: all of them
   std::optional<std::string> rack;
+  std::optional<std::int32_t> controller;
 };
 struct Future {
   static constexpr Sort sort = Sort::question;

@@ -43,6 +43,7 @@ enum class EventKind : std::uint8_t {
   client_started,
   client_stopped,
   out_of_range,        // a consumer's place is in no log any more
+  share_delivery,      // records of a share group went to others, or to nobody any more
   connection,          // a real client came, went, or sent something foreign
   warning
 };
@@ -88,6 +89,7 @@ inline constexpr std::array kEventKinds = std::to_array<EventKindRow>({
     {EventKind::client_started, "client_started", HW_WORDS("Clients started")},
     {EventKind::client_stopped, "client_stopped", HW_WORDS("Clients stopped")},
     {EventKind::out_of_range, "out_of_range", HW_WORDS("Offsets out of range")},
+    {EventKind::share_delivery, "share_delivery", HW_WORDS("Shared records")},
     {EventKind::connection, "connection", HW_WORDS("Connections")},
     {EventKind::warning, "warning", HW_WORDS("Warnings")},
 });

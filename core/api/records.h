@@ -77,6 +77,31 @@ struct LeftOutView {
   Time cut_at;
 };
 
+/// What a share group has of a record (KIP-932).
+enum class Shared : std::uint8_t {
+  available,     // it waits for a member
+  held,          // a member works on it
+  acknowledged,  // done
+  archived       // given up: rejected, or delivered too often
+};
+/// Neighbouring records in sight of which the same is so.
+struct SharedRun {
+  Offset first, last;
+  Shared state = Shared::available;
+  std::int32_t deliveries = 0;       // so often it was given to a member
+  std::string member;                // client that holds it; empty: nobody
+  Time until = kNever;               // so long
+  bool operator==(const SharedRun&) const = default;
+};
+/// A share group that reads the partition.
+struct ShareGroupView {
+  std::string group;
+  Offset start, next;                // all below `start` is done; nothing from `next` on was given to anybody yet
+  std::int32_t deliveries_max = 0;   // after so many a record is archived
+  std::vector<SharedRun> runs;       // rising; only those in sight
+  bool operator==(const ShareGroupView&) const = default;
+};
+
 struct RecordsView {
   TopicPartition partition;
   Offset from;                       // first offset in sight
@@ -86,6 +111,7 @@ struct RecordsView {
   std::vector<CloseReplica> replicas;
   std::optional<LeftOutView> left_out;
   Time leader_since;                 // of the newest change of leader
+  std::vector<ShareGroupView> shares;  // by name
 };
 
 }  // namespace hw::api

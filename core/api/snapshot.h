@@ -43,7 +43,14 @@ enum class WhyNot : std::uint8_t {
   nothing_to_do,         // bring all back: all is well
   real_client,           // a real client: it is changed where it runs
   simulation_only,       // a real cluster cannot do that
-  read_only              // a real cluster that nobody has unlocked
+  read_only,             // a real cluster that nobody has unlocked
+  controller_runs,       // start: it is running
+  controller_down,       // stop, kill, pause: the controller's process is gone
+  not_a_voter,           // remove: it does not vote
+  is_voter,              // add: it votes already
+  last_voter,            // remove: nobody would be left who votes
+  fixed_voters,          // add, remove: they cannot change here
+  nobody_decides         // add, remove: no controller leads
 };
 
 /// What the death of a broker or rack would come to, found by letting it die in a copy of the cluster (core/history/what_if.h).
@@ -69,7 +76,9 @@ struct BrokerView {
   Duration lag, disk_delay;
   std::int32_t leads = 0, preferred = 0, replicas = 0, out_of_sync = 0;  // of topics that are not internal
   std::int64_t failed_produce = 0;  // writes that its logs did not take, so far
-  std::int64_t metadata_behind = 0; // so many of the controllers' decisions it has not heard of
+  std::int64_t metadata_offset = 0; // up to there it has heard of the controllers' decisions,
+  std::int64_t metadata_behind = 0; // and so many it has not
+  std::int32_t controls = -1;       // with ZooKeeper: it is the controller, under this epoch, or believes so (Snapshot::controller is who is)
   IfDiedNow if_died;        // as its topics are set; without the partitions, which stand in Snapshot::what_if
   WhyNot can_stop{}, can_kill{}, can_pause{}, can_resume{}, can_start{};
   std::vector<std::pair<std::string, std::string>> settings;  // set apart from the cluster's, by name
@@ -87,8 +96,26 @@ struct ControllerView {
   ControllerRole role = ControllerRole::follower;
   std::int32_t epoch = 0, leader = -1;  // as it knows
   std::int64_t log_end = 0, high_watermark = 0, behind = 0;  // behind: the one that leads
-  WhyNot can_stop{}, can_kill{}, can_pause{}, can_resume{}, can_start{};
+  bool voter = true;                 // else an observer
+  bool joins = false;                // is to vote as soon as it has caught up
+  bool needed = false;               // without it no majority of the voters would be left
+  std::int64_t log_start = 0;        // what was before stands in a snapshot only
+  std::int64_t snapshot = 0;         // up to there it has one; 0: none
+  bool loading = false;              // it fetches one, since the log does not go back to where it was
+  Duration disk_delay;
+  std::string directory;             // directory.id; empty where voters are fixed
+  WhyNot can_stop{}, can_kill{}, can_pause{}, can_resume{}, can_start{}, can_join{}, can_remove{};
   bool operator==(const ControllerView&) const = default;
+};
+
+/// ZooKeeper, where there is one.
+struct ZookeeperView {
+  bool runs = true;
+  std::int32_t sessions = 0;         // of brokers
+  std::int32_t controller = -1, epoch = 0;  // which broker is the controller, and how many there were; -1: none
+  std::optional<Time> ready;         // it reads the cluster's state, and decides from then on
+  WhyNot can_stop{}, can_start{};
+  bool operator==(const ZookeeperView&) const = default;
 };
 
 /// One record as the close view draws it.
@@ -98,6 +125,8 @@ struct RecordCell {
   ProducerIndex producer{-1}; // colour; -1: not from a drawn producer
   std::string key, value;     // as text for people
   bool acked = false;         // the producer was told so
+  bool compacted = false;     // it is gone: there is a newer one of its key
+  bool tombstone = false;     // it deletes its key
   bool operator==(const RecordCell&) const = default;
 };
 
@@ -158,6 +187,7 @@ struct PartitionView {
   std::int64_t would_lose = 0;        // acknowledged records that it would not have
   std::vector<ToldOtherwise> told_otherwise;  // by broker
   Offset last_stable{-1};             // read_committed ends there while a transaction is open; -1: none is
+  std::int64_t compacted = 0;         // offsets of the leader's log whose records compaction took
   bool operator==(const PartitionView&) const = default;
 };
 
@@ -253,19 +283,35 @@ struct ConsumerView {
   std::int64_t records_read = 0, lag = 0;
   std::string last_error;
   std::vector<AssignedPartition> assigned;
+  bool share = false;               // of a share group: it holds records, and has no place of its own
+  std::int64_t held = 0;            // records that it has not answered for yet
+  std::int64_t accepted = 0, released = 0, rejected = 0;  // of a simulated one
 };
 
 /// What GroupView::state says in Kafka's words.
-enum class GroupState : std::uint8_t { empty, preparing_rebalance, completing_rebalance, stable, assigning, reconciling, dead };
+enum class GroupState : std::uint8_t { empty, preparing_rebalance, completing_rebalance, stable, assigning, reconciling, dead, not_ready };
+
+/// A member of a streams group (KIP-1071), with its tasks: "0_2" is partition 2 of subtopology 0.
+struct StreamsMemberView {
+  std::string client, process;       // the instance that it runs in
+  std::int32_t epoch = 0;
+  std::vector<std::string> active, standby, warmup;
+  std::vector<std::string> awaited;  // active ones that it is to get, and others have not given back yet
+  bool operator==(const StreamsMemberView&) const = default;
+};
 
 struct GroupView {
   std::string id, state, assignor;   // Empty, PreparingRebalance, CompletingRebalance, Stable, Dead
+  std::string type;                  // "classic", "consumer", "streams"; empty: not known
   GroupState standing = GroupState::stable;
   BrokerId coordinator{-1};          // -1: none available
   std::int32_t offsets_partition = -1;
   std::int32_t generation = 0;
   std::vector<std::pair<std::string, std::vector<std::string>>> members;  // client name, "topic-partition" names
   std::int64_t lag = 0;
+  std::vector<StreamsMemberView> streams;  // of a streams group: `members` once more
+  bool share = false;                // its members take records of the same partitions (KIP-932)
+  std::int64_t held = 0;             // records that its members have not answered for yet
   std::string stuck;                 // why it cannot go on, where that lies with its coordinator; empty: it can
 };
 
@@ -366,7 +412,8 @@ struct Snapshot {
   std::int64_t lag_messages_max = -1; // replica.lag.max.messages (preset 0.8), else -1
   std::vector<std::shared_ptr<const BrokerView>> brokers;   // by id
   std::vector<ControllerView> controllers;                  // where there are several; a simulation's
-  std::int32_t controller = -1;       // of those, who decides; -1: nobody does
+  std::int32_t controller = -1;       // of those, or of the brokers where there is ZooKeeper, who decides; -1: nobody does
+  std::optional<ZookeeperView> zookeeper;
   std::vector<std::shared_ptr<const TopicView>> topics;     // in order of creation; internal ones too
   std::vector<ProducerView> producers;
   std::vector<ConsumerView> consumers;

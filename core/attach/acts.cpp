@@ -21,7 +21,7 @@ using remote::told;
 using Said = Result<std::string>;
 
 constexpr std::int32_t kWaitMs = 10000;
-constexpr std::int8_t kTopicResource = 2, kBrokerResource = 4, kSet = 0, kDelete = 1;
+constexpr std::int8_t kTopicResource = 2, kBrokerResource = 4, kGroupResource = 32, kSet = 0, kDelete = 1;
 
 std::vector<std::int32_t> numbers_of(const std::vector<BrokerId>& ids) {
   std::vector<std::int32_t> out;
@@ -198,6 +198,7 @@ awaitable<Said> carry_out(remote::Connection& broker, Command command, const rem
   if (const auto* c = get_if<cmd::TopicAlter>(&command)) co_return co_await act(broker, *c);
   if (const auto* c = get_if<cmd::TopicDelete>(&command)) co_return co_await act(broker, *c);
   if (const auto* c = get_if<cmd::SetTopic>(&command)) co_return co_await set(broker, kTopicResource, c->name, c->key, c->value);
+  if (const auto* c = get_if<cmd::SetGroup>(&command)) co_return co_await set(broker, kGroupResource, c->name, c->key, c->value);
   if (const auto* c = get_if<cmd::SetBroker>(&command)) {
     std::string whose;  // not chosen beside co_await: GCC 12 evaluates both sides there
     if (c->broker) whose = std::to_string(c->broker->v);

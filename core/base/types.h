@@ -81,16 +81,18 @@ struct TopicPartition {
 using Slot = Strong<struct SlotTag, std::int32_t>;
 
 /// Who sends or receives a message.
-enum class NodeKind : std::uint8_t { broker, controller, producer, consumer, external };
+enum class NodeKind : std::uint8_t { broker, controller, producer, consumer, external, zookeeper };
 struct NodeId {
   NodeKind kind = NodeKind::broker;
   std::int32_t id = -1;
   constexpr auto operator<=>(const NodeId&) const = default;
 };
 constexpr NodeId node(BrokerId b) { return NodeId{NodeKind::broker, b.v}; }
+/// ZooKeeper, which is one box.
+inline constexpr NodeId kZookeeperNode{NodeKind::zookeeper, 0};
 /// Whoever leads the controllers.
 inline constexpr NodeId kControllerNode{NodeKind::controller, 0};
-/// One of several controllers, by its node.id; and back: -1 for kControllerNode.
+/// One of several controllers, by its node.id, or that part of a broker that is the controller; and back: -1 for kControllerNode.
 constexpr NodeId controller_node(std::int32_t id) { return NodeId{NodeKind::controller, id + 1}; }
 constexpr std::int32_t controller_id_of(NodeId n) { return n.id - 1; }
 

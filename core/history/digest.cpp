@@ -232,7 +232,7 @@ void Digest::say(std::size_t at) {
     case EventKind::broker_state: add(HW_WORDS("broker {0} has stopped"), {broker}); break;
     case EventKind::broker_fenced: add(HW_WORDS("broker {0} is fenced"), {broker}); break;
     case EventKind::broker_unfenced: add(HW_WORDS("broker {0} is unfenced"), {broker}); break;
-    case EventKind::controller: break;  // as the event says it
+    case EventKind::controller: return;  // as the event says it
     case EventKind::isr_shrunk:
       count(sum.count, HW_WORDS("broker {1} leaves the ISR of {0}"), HW_WORDS("broker {1} leaves the ISR of {0} partitions"), {sum.name, broker});
       break;

@@ -74,6 +74,7 @@ std::vector<api::FoundRecord> find_records(const World& world, std::string_view 
       const std::vector<std::string> headers = entry.batch->recipe == nullptr && !records.empty() ? wire::shown_headers(*entry.batch) : std::vector<std::string>();
       const bool then = !records.empty() && is_of_time(text, wire::max_timestamp_ms(world, *entry.batch));
       for (std::size_t i = 0; i < records.size(); ++i) {
+        if (!entry.batch->has(static_cast<std::int32_t>(i))) continue;
         const Offset offset = entry.base + static_cast<std::int64_t>(i);
         if (offset < log.start() || !(then || has_text(records[i].first, text) || has_text(records[i].second, text) || (i < headers.size() && has_text(headers[i], text)))) continue;
         found.push_back({partition.tp, world.meta.name_of(partition.tp), broker, offset, entry.appended, records[i].first, records[i].second});

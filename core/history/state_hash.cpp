@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/base/overloaded.h"
+#include "core/cluster/model/streams_state.h"
 #include "core/cluster/replica/idle.h"
 
 namespace hw::history {
@@ -111,11 +112,11 @@ class Hash {
   /// Messages and timers as they will run: neither where they lie nor how they are numbered counts.
   void struct_(const State& s) {
     const auto& [preset, seed, config, static_settings, min_isr_default, unclean_default, timers, links, random, inputs, messages, free_places,
-                 held, next_corr, next_batch, next_producer_id, meta, controller, quorum, brokers, producers, consumers, external, cause, outside,
+                 held, next_corr, next_batch, next_producer_id, meta, controller, quorum, zookeeper, brokers, producers, consumers, external, cause, outside,
                  link_events, heal_event, clients_still, disk_losses] = s;
     (void)messages, (void)free_places;
     all(preset, seed, config, static_settings, min_isr_default, unclean_default, links, random, inputs, next_corr, next_batch, next_producer_id,
-        meta, controller, quorum, brokers, producers, consumers, external, cause, outside, link_events, heal_event, clients_still, disk_losses);
+        meta, controller, quorum, zookeeper, brokers, producers, consumers, external, cause, outside, link_events, heal_event, clients_still, disk_losses);
     const auto add_message = [&](MessagePlace place) { add(s.messages[static_cast<std::size_t>(place.v)]); };
     add(timers.now());
     number(timers.size());
@@ -128,6 +129,7 @@ class Hash {
       for (const MessagePlace place : b.inbox) add_message(place);
     for (const ControllerNode& c : quorum.controllers)
       for (const MessagePlace place : c.inbox) add_message(place);
+    for (const MessagePlace place : zookeeper.inbox) add_message(place);
   }
   void struct_(const Timer& t) { number(t.order()), number(t.then()); }
   void struct_(const SlotMap&) {}  // the replicas say it themselves
@@ -150,7 +152,7 @@ class Hash {
     add(states.aborted(Offset{0}, Offset{INT64_MAX}));
   }
   void struct_(const PartitionLog& log) {
-    add(log.start()), add(log.end()), add(log.high_watermark()), add(log.size_bytes()), add(log.epochs()), add(log.producers());
+    add(log.start()), add(log.end()), add(log.high_watermark()), add(log.size_bytes()), add(log.compacted()), add(log.cleaned()), add(log.epochs()), add(log.producers());
     log.for_each_from(log.start(), [this](const LogEntry& e) {
       add(e.base), add(e.epoch), add(e.appended), add(e.batch->id), add(e.batch->count), add(e.batch->base_sequence);
     });
@@ -202,16 +204,22 @@ class Hash {
             fault_event, power_loss, registered, fenced, epoch, applied, next_corr, next_wait, controller, controller_epoch,
             controllers_tried, asked_controller, heartbeat_corr, heartbeat_sent, config, lag, disk_delay, disk_free, replicas,
             replica_of_slot, fetchers, waiting_fetches, purgatory, purgatory_watched, inbox, deferred,
-            topics_asked, groups, transactions, sessions, deletes, logger_levels, forwards, throttled_bytes, throttle_window)
+            topics_asked, groups, transactions, shares, sessions, deletes, logger_levels, forwards, throttled_bytes, throttle_window, compaction)
   HW_FIELDS(BrokerConfig, session_timeout, heartbeat_interval, lag_time_max, lag_messages_max, min_isr, unclean, num_partitions,
             default_replication, auto_create, auto_rebalance, imbalance_check, imbalance_percent, unclean_interval,
             fetch_wait_max, fetch_backoff, request_timeout, fetch_bytes, hw_checkpoint, offsets_partitions, offsets_replication,
             group_initial_delay, group_min_session, group_max_session, group_max_size, consumer_max_size, consumer_migration, consumer_session,
-            consumer_heartbeat, offset_metadata_max, offsets_retention, offsets_retention_check, txn_partitions,
+            consumer_heartbeat, share_session, share_heartbeat, share_max_size, share_lock, share_deliveries, share_locks,
+            share_partitions, share_replication, share_min_isr, streams_max_size, streams_session, streams_heartbeat, streams_standbys,
+            streams_initial_delay, streams_assignment_interval, streams_task_offsets, streams_recovery_lag, offset_metadata_max,
+            offsets_retention, offsets_retention_check, txn_partitions,
             txn_replication, txn_min_isr, txn_expiration, txn_expiration_check, txn_max_timeout, txn_abort_check,
             txn_verification, message_max_bytes, log_append, cleanup_policy, before_max_ms, after_max_ms, retention_ms,
-            retention_bytes, segment_bytes, segment_ms, retention_check, initial_task_delay, producer_expiration_ms,
-            producer_expiration_check, delete_topics, rack_aware_reads, controlled_shutdown, link_delay, client_bytes_max, startup)
+            retention_bytes, segment_bytes, segment_ms, retention_check, initial_task_delay, cleaner, cleaner_backoff, dirty_ratio,
+            compaction_lag_min_ms, compaction_lag_max_ms, delete_retention_ms, producer_expiration_ms,
+            producer_expiration_check, delete_topics, rack_aware_reads, controlled_shutdown, link_delay, client_bytes_max, startup, quorum)
+  HW_FIELDS(QuorumConfig, election_timeout, fetch_timeout, backoff_max, request_timeout, idle_max, snapshot_bytes, snapshot_interval, retention_bytes,
+            retention_ms, auto_join)
   HW_FIELDS(BrokerRegistration, id, rack, registered, fenced, shutting_down, epoch, incarnation, shutdown_offset, last_contact,
             reported, alive_versions)
   HW_FIELDS(ClientConnection, broker, state, failures, not_before, generation)
@@ -223,10 +231,10 @@ class Hash {
   HW_FIELDS(Consumer, index, name, group, topics, running, real, software, connections, given, settings, net, phase,
             coordinator, member, generation, leader, assignor, rejoin, leave_after_commit, counted, assigned, join_not_before,
             find_not_before, offsets_not_before, find_failures, next_heartbeat, heartbeat_answered, next_commit, committing,
-            closing_until, records_read, last_error, last_error_text, last_error_at, event, wake)
+            closing_until, records_read, last_error, last_error_text, last_error_at, event, wake, reading)
   HW_FIELDS(ConsumerSettings, offset_reset, assignors, session_timeout, heartbeat_interval, max_poll_interval, auto_commit,
             commit_interval, fetch_max_wait, fetch_min_bytes, partition_fetch_bytes, rack, read_committed, allow_auto_create,
-            retry_backoff, retry_backoff_max, request_timeout, metadata_max_age)
+            retry_backoff, retry_backoff_max, request_timeout, metadata_max_age, max_poll_records, record_limit, share, work, answer)
   HW_FIELDS(ControllerState, next_fence_check, published, updates, config_event, throttles)
   HW_FIELDS(Endpoint, host, port)
   HW_FIELDS(EpochEnd, epoch, end)
@@ -246,7 +254,7 @@ class Hash {
   HW_FIELDS(OddRun, kind, producer, tp, first, count, other, error, event, batch)
   HW_FIELDS(Partition, tp, deleted, last_leader, last_leader_epoch, leader_event, isr_event, reassign_event, unclean_elections, versions)
   HW_FIELDS(PartitionState, replicas, isr, elr, last_known_elr, adding, removing, leader, leader_epoch, partition_epoch,
-            recovering)
+            recovering, untold)
   HW_FIELDS(PendingDelete, deadline, caller, parts)
   HW_FIELDS(PendingDelete::Part, tp, topic, partition, wanted, low_watermark, done, error)
   HW_FIELDS(PendingIsr, expand, proposed, corr, sent)
@@ -264,16 +272,17 @@ class Hash {
             reported_failure, reported_at)
   HW_FIELDS(ProducerSettings, acks, batch_size, buffer_memory, max_request_size, linger, retries, retry_backoff,
             retry_backoff_max, request_timeout, delivery_timeout, max_block, metadata_max_age, idempotence, max_in_flight,
-            round_robin, transactional_id, transaction_timeout, rate, partition, key_mode, serializer, record_size, count, commit_every, recipe)
+            round_robin, transactional_id, transaction_timeout, rate, partition, key_mode, tombstones, serializer, record_size, count, commit_every, recipe)
   HW_FIELDS(ProducerState, epoch, recent, transaction_start, last_marker, coordinator_epoch, last, last_record)
   HW_FIELDS(ProducerState::Sent, first_seq, last_seq, base)
-  HW_FIELDS(RecordRecipe, key, serializer, key_count, key_text, seed)
+  HW_FIELDS(RecordRecipe, key, serializer, key_count, key_text, seed, tombstones)
   HW_FIELDS(RemoteReplica, broker, end, caught_up, last_fetch, leader_end_at_last_fetch, log_start, end_changed)
   HW_FIELDS(Replica, tp, slot, log, hw_checkpoint, hosted, role, leader, epoch, partition_epoch, epoch_start, isr, remotes,
             pending_isr, waiting, readers, recovering, must_query_epoch, not_before, frozen, slow, fault_event, cut_event)
   HW_FIELDS(Topic, index, name, id, internal, deleted, created, removed, config, slots, event, config_event)
   HW_FIELDS(TopicConfig, overrides, min_isr, unclean, max_message_bytes, log_append, compact, deletes, before_max_ms,
-            after_max_ms, retention_ms, retention_bytes, segment_bytes, segment_ms)
+            after_max_ms, retention_ms, retention_bytes, segment_bytes, segment_ms, dirty_ratio, compaction_lag_min_ms, compaction_lag_max_ms,
+            delete_retention_ms)
   HW_FIELDS(TransactionRecord, id, tombstone, state, producer_id, previous_producer_id, next_producer_id, epoch, last_epoch,
             client_version, timeout, partitions, started, updated)
   HW_FIELDS(WaitingAck, needs, produce, part)
@@ -320,10 +329,13 @@ class Hash {
   HW_FIELDS(msg::MetadataAnswer, brokers, topics)
   HW_FIELDS(msg::MetadataQuery, topics, allow_auto_create)
   HW_FIELDS(msg::MetadataUpdate, upto, controller, epoch)
-  HW_FIELDS(msg::Decision, what, request)
-  HW_FIELDS(msg::QuorumLog, end, epochs, open)
+  HW_FIELDS(msg::Decision, what, request, voters)
+  HW_FIELDS(msg::QuorumLog, end, epochs, open, voters, voters_before, voters_from)
   HW_FIELDS(msg::QuorumFetch, epoch, high_watermark, log)
-  HW_FIELDS(msg::QuorumFetchAnswer, epoch, leader, high_watermark, log)
+  HW_FIELDS(msg::QuorumFetchAnswer, epoch, leader, high_watermark, log, snapshot)
+  HW_FIELDS(msg::FetchSnapshot, epoch, end)
+  HW_FIELDS(msg::FetchSnapshotAnswer, epoch, log)
+  HW_FIELDS(msg::JoinVoters, epoch)
   HW_FIELDS(msg::Transact, what, transactional_id, timeout, producer_id, producer_epoch)
   HW_FIELDS(msg::Transacted, error, coordinator, producer_id, producer_epoch)
   HW_FIELDS(ProducerTransaction, end, coordinator, open, broken, since, commits, aborts)
@@ -332,9 +344,21 @@ class Hash {
   HW_FIELDS(msg::BeginQuorumEpoch, epoch)
   HW_FIELDS(msg::EndQuorumEpoch, epoch, next)
   HW_FIELDS(msg::NotController, epoch, leader)
-  HW_FIELDS(QuorumFollower, id, end, high_watermark, heard, waits)
+  HW_FIELDS(QuorumFollower, id, end, high_watermark, heard, caught_up, waits)
+  HW_FIELDS(QuorumSnapshot, end, written)
   HW_FIELDS(ControllerNode, id, combined, state, generation, state_event, role, epoch, leader, voted, log, high_watermark, patience, wake, fetch, hears, votes,
-            followers, next_record, inbox)
+            followers, next_record, inbox, joins, left, next_join, lost, refusals, fault_event, disk_delay, disk_free, writing, start, snapshots, loads, fetched)
+  HW_FIELDS(msg::EndSession, epoch)
+  HW_FIELDS(msg::Watched, what)
+  HW_FIELDS(msg::ClaimAnswer, controller, epoch)
+  HW_FIELDS(msg::Decided, what, upto, controller, epoch, partitions)
+  HW_FIELDS(msg::DecidedAnswer, error)
+  HW_FIELDS(msg::ControlledShutdown, epoch)
+  HW_FIELDS(msg::ControlledShutdownAnswer, error, remaining)
+  HW_FIELDS(ToldBroker, to, session, told, telling, corr, step)
+  HW_FIELDS(HostedController, epoch, session, ready, rebalance, tell_isr, retry, wake, upto, brokers)
+  HW_FIELDS(ZookeeperSession, broker, alive, incarnation, epoch, ended, event, hosted)
+  HW_FIELDS(Zookeeper, exists, runs, sessions, writes, controller, epoch, unheard, event, inbox, random)
   HW_FIELDS(Quorum, controllers, active, epoch, in_force, event, since, random)
   HW_FIELDS(msg::OffsetCommit, group, member, generation, offsets)
   HW_FIELDS(msg::OffsetCommitAnswer, error)
@@ -364,9 +388,9 @@ class Hash {
   HW_FIELDS(coordinator::Gather, asker, left, results, places)
   HW_FIELDS(coordinator::Group, id, partition, type, state, generation, protocol_type, assignor, leader, state_since_ms,
             members, pending, offsets, initial_delay, member_added, delay, delay_left, join_timer, sync_timer, storing, because,
-            cause, event, assignment_epoch, counted, counted_at)
+            cause, event, assignment_epoch, counted, counted_at, initializing, initialized, streams)
   HW_FIELDS(coordinator::Member, id, client, host, instance, connection, session_timeout, rebalance_timeout, protocols, share,
-            assignment, joining, syncing, is_new, sync_due, session_ends, session_timer, consumer)
+            assignment, joining, syncing, is_new, sync_due, session_ends, session_timer, consumer, streams)
   HW_FIELDS(coordinator::OffsetsReply, topics)
   HW_FIELDS(coordinator::OffsetsReply::Part, partition, error)
   HW_FIELDS(coordinator::OffsetsReply::Topic, name, parts)
@@ -376,6 +400,48 @@ class Hash {
   HW_FIELDS(coordinator::Protocol, name, metadata)
   HW_FIELDS(coordinator::State, groups, loaded, loading, writes, timers, gathers, undecided, next_tag, expire_timer, finished,
             asked_topic)
+  HW_FIELDS(coordinator::ConfiguredTopology, parts, missing, fault)
+  HW_FIELDS(coordinator::ConfiguredTopology::Part, tasks, stateful, changelogs, repartition_sources)
+  HW_FIELDS(coordinator::Endpoint, host, port)
+  HW_FIELDS(coordinator::InternalTopic, name, partitions, replication, settings)
+  HW_FIELDS(coordinator::StreamsBeatResult, error, text, member, epoch, heartbeat, task_offsets, recovery_lag, statuses, tasks,
+            endpoint_epoch, endpoints)
+  HW_FIELDS(coordinator::StreamsBeatResult::At, endpoint, active, standby)
+  HW_FIELDS(coordinator::StreamsGroup, topology, configured, validated_epoch, configs, seen, assigned_ms, shutdown_by, endpoint_epoch)
+  HW_FIELDS(coordinator::StreamsMember, process, endpoint, tags, topology_epoch, assigned, revoking, target, offsets, end_offsets)
+  HW_FIELDS(coordinator::Subtopology, sources, repartition_sinks, changelogs, repartition_sources, copartitions)
+  HW_FIELDS(coordinator::Subtopology::Copartition, sources, repartition_sources)
+  HW_FIELDS(coordinator::TaskId, subtopology, partition)
+  HW_FIELDS(coordinator::Tasks, active, standby, warmup)
+  HW_FIELDS(coordinator::Topology, epoch, parts)
+  HW_FIELDS(ShareContext, parts, whole)
+  HW_FIELDS(ShareContext::Part, topic_id, partition, error, answers, misread)
+  HW_FIELDS(ShareReading, held, busy_until, answers, accepted, released, rejected, epoch)
+  HW_FIELDS(ShareReading::Held, tp, next, last, deliveries, gaps)
+  HW_FIELDS(msg::ShareHeartbeat, group, member, client, epoch, topics)
+  HW_FIELDS(msg::ShareHeartbeatAnswer, error, text, member, epoch, interval, assignment)
+  HW_FIELDS(msg::ShareFetch, group, member, reads, closes, max_wait, min_bytes, max_bytes, max_records, batch_size, record_limit, parts)
+  HW_FIELDS(msg::ShareFetch::Part, tp, answers, reads)
+  HW_FIELDS(msg::ShareFetchAnswer, lock, parts)
+  HW_FIELDS(msg::ShareFetchAnswer::Part, tp, error, answers_error, text, answers_text, entries, acquired)
+  HW_FIELDS(share::Acquired, first, last, deliveries)
+  HW_FIELDS(share::After, what, key, tag)
+  HW_FIELDS(share::Answers, first, last, types)
+  HW_FIELDS(share::Ask, what, group, tp, kept)
+  HW_FIELDS(share::Asking, ask, after, to, corr, tries, sent)
+  HW_FIELDS(share::Gather, what, group, caller, of_groups, left, told)
+  HW_FIELDS(share::Home, epoch, loading, kept, updates)
+  HW_FIELDS(share::Kept, state_epoch, leader_epoch, start, complete, batches)
+  HW_FIELDS(share::Partition, step, epoch, state_epoch, start, next, runs, lock_timer, lock_due, event)
+  HW_FIELDS(share::PendingTimer, kind, partition, key, tag)
+  HW_FIELDS(share::Run, last, batch_first, batch_last, state, deliveries, member, until, writing, becomes)
+  HW_FIELDS(share::Session, epoch, connection, parts)
+  HW_FIELDS(share::State, partitions, members, waiting, writes, asking, gathers, sessions, homes, stores, timers, next_tag, asked_topic)
+  HW_FIELDS(share::StateBatch, first, last, state, deliveries)
+  HW_FIELDS(share::Store, partition, key, before, was_there, from, corr, told)
+  HW_FIELDS(share::Told, error, text, kept)
+  HW_FIELDS(share::Waiting, from, corr, request, answer, writes, read, until)
+  HW_FIELDS(share::Write, key, waiting, place, lock_over)
   HW_FIELDS(txn::Asking, what, ends, coordinator, then, sent, retry_until)
   HW_FIELDS(txn::Home, epoch, loading, transactions)
   HW_FIELDS(txn::MarkerGroup, left, results, then)
@@ -413,6 +479,7 @@ class Hash {
   HW_FIELDS(wire::Caller, self, from, corr, request)
   HW_FIELDS(wire::Answer, request, body, close, why)
   void struct_(const msg::Disconnected&) {}
+  void struct_(const msg::ClaimController&) {}
   void struct_(const msg::InitProducerId&) {}
   void struct_(const txn::LookForSilence&) {}
   void struct_(const txn::LookForTimeouts&) {}

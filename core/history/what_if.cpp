@@ -8,7 +8,9 @@
 
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
+#include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
+#include "core/cluster/zookeeper/zookeeper.h"
 #include "core/history/what_if_copy.h"
 
 namespace hw::history {
@@ -31,15 +33,18 @@ std::int32_t to_spare(const World& world, const Partition& p) {
 
 /// Nothing is under way: who is silent is fenced, and who runs knows all that the controller decided.
 bool is_quiet(const World& world) {
+  if (!zookeeper::can_decide(world)) return !zookeeper::can_elect(world);
   for (const Broker& b : world.brokers) {
     const BrokerRegistration& r = *world.meta.broker(b.id);
-    const bool cut = world.links.is_cut(node(b.id), kControllerNode) || world.links.is_cut(kControllerNode, node(b.id));
+    const bool cut = !controllers::is_heard(world, b.id);
     if (b.state == ProcessState::starting || b.state == ProcessState::shutting_down) {
       if (!cut) return false;
       continue;
     }
-    const bool silent = !b.working() || cut;
-    if (silent ? r.registered && !r.fenced : r.fenced || b.applied < world.meta.offset()) return false;
+    // With ZooKeeper it may be heard there, and hear nothing of the controller.
+    const bool heard = world.zookeeper.exists ? !is_cut(world, node(b.id), kZookeeperNode) && !is_cut(world, kZookeeperNode, node(b.id)) : !cut;
+    const bool silent = !b.working() || !heard;
+    if (silent ? r.registered && !r.fenced : r.fenced || (!cut && b.applied < controllers::told(world))) return false;
   }
   return true;
 }

@@ -35,6 +35,7 @@ void PartitionLog::append(const LogEntry& entry, const RollRules& roll) {
   grow_segment(entry, roll);
   push(entry);
   producers_.remember(entry);
+  compacted_ += entry.batch->count - entry.batch->records();
 }
 
 namespace {
@@ -50,7 +51,7 @@ Time time_of(const LogEntry& entry) {
 // LogSegment.shouldRoll.
 void PartitionLog::grow_segment(const LogEntry& entry, const RollRules& roll) {
   const Time newest = time_of(entry);
-  const std::int64_t bytes = entry.batch->size_bytes;
+  const std::int64_t bytes = entry.batch->stored_bytes();
   if (segments_.empty() || segments_.back().bytes + bytes > roll.bytes || (newest - segments_.back().first).ms() > roll.ms)
     segments_.push_back({entry.base, 0, newest, newest});
   LogSegment& last = segments_.back();
@@ -61,7 +62,7 @@ void PartitionLog::grow_segment(const LogEntry& entry, const RollRules& roll) {
 // The entry at the log's end goes.
 void PartitionLog::shrink_segment(const LogEntry& entry) {
   while (segments_.back().base > entry.base) segments_.pop_back();
-  segments_.back().bytes -= entry.batch->size_bytes;
+  segments_.back().bytes -= entry.batch->stored_bytes();
 }
 
 void PartitionLog::settle_last_segment() {
@@ -120,6 +121,8 @@ std::int64_t PartitionLog::truncate_to(Offset to) {
   settle_last_segment();
   while (!epochs_.empty() && epochs_.back().start >= end_) epochs_.pop_back();
   if (hw_ > end_) hw_ = end_;
+  cleaned_ = std::min(cleaned_, end_);
+  if (compacted_ > 0) count_compacted();
   rebuild_producers();
   return before - end_;
 }
@@ -130,7 +133,8 @@ void PartitionLog::reset_to(Offset at) {
   producers_.clear();
   segments_.clear();
   start_ = end_ = at;
-  hw_ = at;
+  hw_ = cleaned_ = at;
+  compacted_ = 0;
 }
 
 void PartitionLog::rebuild_producers() {
@@ -167,6 +171,7 @@ void PartitionLog::set_start(Offset start) {
   std::size_t gone = 0;
   while (gone < chunks_.size() && chunks_[gone]->entries[chunks_[gone]->size - 1].end() <= start) ++gone;
   chunks_.erase(chunks_.begin(), chunks_.begin() + static_cast<std::ptrdiff_t>(gone));
+  if (compacted_ > 0) count_compacted();
   // The epoch that covers the new start begins there now.
   auto after = std::upper_bound(epochs_.begin(), epochs_.end(), start, [](Offset o, const EpochEntry& x) { return o < x.start; });
   if (after == epochs_.begin()) return;
@@ -196,34 +201,56 @@ LogEntry hollow(const LogEntry& like, Offset base, std::int64_t count) {
 
 }  // namespace
 
-void PartitionLog::clean(Offset until, const std::function<bool(const LogEntry&)>& is_dead) {
+void PartitionLog::clean(Offset until, const std::function<BatchRef(const LogEntry&)>& left) {
   std::vector<LogEntry> kept;
-  std::optional<LogEntry> gap;  // the first of entries without a record that follow each other
-  std::int64_t gap_bytes = 0;
+  std::optional<LogEntry> gap;  // the first of entries without a batch that follow each other
   Offset gap_end;
-  std::size_t segment = 0;      // where the gap is
+  std::size_t segment = 0;
   const auto close = [&] {
-    if (!gap) return;
-    kept.push_back(hollow(*gap, gap->base, gap_end - gap->base));
-    segments_[segment].bytes -= gap_bytes - kHollowBytes;
+    if (gap) kept.push_back(hollow(*gap, gap->base, gap_end - gap->base));
     gap.reset();
-    gap_bytes = 0;
   };
   for_each_from(start_, [&](const LogEntry& entry) {
-    const bool goes = is_dead(entry) && entry.end() <= until;
+    BatchRef now = left(entry);
+    if (entry.end() > until) now = entry.batch;
     while (segment + 1 < segments_.size() && segments_[segment + 1].base <= entry.base) {
       close();
       ++segment;
     }
-    if (gap && (!goes || gap->epoch != entry.epoch || entry.end() - gap->base > INT32_MAX)) close();
-    if (!goes) return kept.push_back(entry);
+    segments_[segment].bytes += (now == nullptr ? 0 : now->stored_bytes()) - entry.batch->stored_bytes();
+    if (gap && (now != nullptr || gap->epoch != entry.epoch || entry.end() - gap->base > INT32_MAX)) close();
+    if (now != nullptr) return kept.push_back({entry.base, entry.epoch, entry.appended, std::move(now)});
     if (!gap) gap = entry;
-    gap_bytes += entry.batch->size_bytes;
     gap_end = entry.end();
   });
   close();
   chunks_.clear();
   for (LogEntry& entry : kept) push(std::move(entry));
+  count_compacted();
+}
+
+void PartitionLog::clean(Offset until, const std::function<bool(const LogEntry&)>& is_dead) {
+  clean(until, std::function<BatchRef(const LogEntry&)>([&](const LogEntry& entry) { return is_dead(entry) ? nullptr : entry.batch; }));
+}
+
+void PartitionLog::merge_segments(Offset until, std::int64_t bytes_max) {
+  std::vector<LogSegment> merged;
+  for (std::size_t i = 0; i < segments_.size(); ++i) {
+    const LogSegment& next = segments_[i];
+    const bool closed = i + 1 < segments_.size() && segments_[i + 1].base <= until;
+    if (!closed || merged.empty() || merged.back().bytes + next.bytes > bytes_max) {
+      merged.push_back(next);
+      continue;
+    }
+    merged.back().bytes += next.bytes;
+    merged.back().newest = std::max(merged.back().newest, next.newest);
+  }
+  segments_ = std::move(merged);
+}
+
+void PartitionLog::count_compacted() {
+  compacted_ = 0;
+  for_each_from(start_, [this](const LogEntry& entry) { compacted_ += entry.batch->count - entry.batch->records(); });
 }
 
 EpochEnd PartitionLog::end_of_epoch(LeaderEpoch epoch) const {

@@ -74,9 +74,18 @@ class PartitionLog {
   void set_start(Offset start);
   /// The oldest `count` segments are gone, and the log starts no earlier than what follows them.
   void delete_segments(std::size_t count);
-  /// Compaction: of entries that end at or before `until` and that is_dead(entry) names only the offsets are left. Asked once for each, in
-  /// order.
+  /// Compaction: each entry that ends at or before `until` holds what left(entry) says: its own batch, one with fewer records, or null where
+  /// only the offsets are left. Asked once for each, in order.
+  void clean(Offset until, const std::function<BatchRef(const LogEntry&)>& left);
+  /// The same of whole batches.
   void clean(Offset until, const std::function<bool(const LogEntry&)>& is_dead);
+  /// Closed segments that begin before `until` become as few as fit into so many bytes each (Cleaner.groupSegmentsBySize).
+  void merge_segments(Offset until, std::int64_t bytes_max);
+  /// The first offset that compaction has not looked at (cleaner-offset-checkpoint).
+  Offset cleaned() const { return std::max(cleaned_, start_); }
+  void set_cleaned(Offset to) { cleaned_ = to; }
+  /// Offsets that compaction has left without a record.
+  std::int64_t compacted() const { return compacted_; }
   /// Producers whose last record is `age_ms` old are forgotten, unless a transaction of theirs is open.
   void forget_producers(Time now, std::int64_t age_ms) { producers_.forget_idle(now, age_ms); }
 
@@ -134,9 +143,11 @@ class PartitionLog {
   void shrink_segment(const LogEntry& entry);
   void settle_last_segment();
   void rebuild_producers();
+  void count_compacted();
 
   std::vector<std::shared_ptr<Chunk>> chunks_;  // shared with copies; cloned before a change
-  Offset start_, end_, hw_;
+  Offset start_, end_, hw_, cleaned_;
+  std::int64_t compacted_ = 0;
   std::vector<LogSegment> segments_;
   std::vector<EpochEntry> epochs_;
   ProducerStates producers_;

@@ -15,6 +15,7 @@ std::string big_endian_int(std::int32_t n) {
 
 std::int64_t key_number(const RecordRecipe& recipe, std::int64_t n) {
   if (recipe.key == RecordRecipe::Key::sequence) return n;
+  if (recipe.key == RecordRecipe::Key::by_turns) return n % recipe.key_count;
   return static_cast<std::int64_t>(Random{recipe.seed ^ static_cast<std::uint64_t>(n)}.below(static_cast<std::uint64_t>(recipe.key_count)));
 }
 
@@ -38,6 +39,7 @@ std::string RecordRecipe::key_bytes(std::int64_t n) const {
 }
 
 std::string RecordRecipe::value_shown(std::int64_t n) const {
+  if (is_tombstone(n)) return "";
   return serializer == Serializer::integer ? fmt::format("{}", n) : fmt::format("v{}", n);
 }
 

@@ -2,6 +2,7 @@
 // snapshot points to the same one. What a leader gives it (offset, leader epoch) stands in LogEntry.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -15,15 +16,17 @@ namespace hw {
 
 /// How a simulated producer makes its records, so that a batch need not hold their bytes.
 struct RecordRecipe {
-  enum class Key : std::uint8_t { none, sequence, random, fixed } key = Key::none;
+  enum class Key : std::uint8_t { none, sequence, random, fixed, by_turns } key = Key::none;
   enum class Serializer : std::uint8_t { string, integer, bytes } serializer = Serializer::string;
-  std::int64_t key_count = 0;  // random: so many different keys
+  std::int64_t key_count = 0;  // random, by turns: so many different keys
   std::string key_text;        // fixed
   std::uint64_t seed = 0;      // random
+  std::int64_t tombstones = 0; // each record of so many is one: it has no value and deletes its key; 0: none
 
   /// The key's bytes for record number n of this producer; empty when there is no key (has_key() tells).
   std::string key_bytes(std::int64_t n) const;
   bool has_key() const { return key != Key::none; }
+  bool is_tombstone(std::int64_t n) const { return tombstones > 0 && (n + 1) % tombstones == 0; }
   /// The key and value as a person reads them.
   std::string key_shown(std::int64_t n) const;
   std::string value_shown(std::int64_t n) const;
@@ -49,6 +52,8 @@ struct RecordBatch {
   std::int32_t coordinator_epoch = 0;  // of a marker
   bool transactional = false;
   bool hollow = false;             // compaction took its records, and left their offsets
+  std::shared_ptr<const std::vector<std::int32_t>> left;  // the places of those that compaction left, rising; null: it took none, or all
+  Time delete_horizon = kNever;    // until then tombstones and markers stay (KIP-534); kNever: not set yet
   bool log_append_time = false;    // its records have the time of their append (message.timestamp.type)
   ProducerIndex origin{-1};        // the drawn producer, or -1
   std::vector<std::int64_t> numbers;            // the producer's number of each record; empty for foreign batches
@@ -59,6 +64,17 @@ struct RecordBatch {
   Time created;
   Time newest = kNever;                         // newest timestamp of its records; kNever: that of `created`; kNoTime: they have none
 
+  /// Whether compaction left the record at that place.
+  bool has(std::int32_t place) const { return !hollow && (left == nullptr || std::binary_search(left->begin(), left->end(), place)); }
+  /// Of its offsets from that place on, `count` in all, those that have a record.
+  std::int32_t records(std::int32_t from = 0) const {
+    if (hollow || left == nullptr) return hollow ? 0 : count - from;
+    return static_cast<std::int32_t>(left->end() - std::lower_bound(left->begin(), left->end(), from));
+  }
+  /// Offsets without a batch: only the last batch of a producer that is still known stays without records.
+  bool is_gap() const { return hollow && producer_id < 0; }
+  /// What it takes in a segment.
+  std::int64_t stored_bytes() const { return is_gap() ? 0 : size_bytes; }
   Time newest_record() const { return newest == kNever ? created : newest; }
   /// The batch as bytes, base offset and leader epoch as sent; empty for simulated ones.
   std::string_view stored() const { return view; }

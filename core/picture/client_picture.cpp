@@ -4,7 +4,11 @@
 #include <map>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "core/cluster/clients/producer.h"
+#include "core/cluster/model/share_partition.h"
+#include "core/cluster/model/streams_state.h"
 #include "core/history/stuck.h"
 
 namespace hw::api {
@@ -91,12 +95,68 @@ Offset held_at(const World& world, TopicPartition tp) {
   return log == nullptr || log->last_stable_offset() == log->high_watermark() ? kNoOffset : log->last_stable_offset();
 }
 
+std::vector<std::string> task_names(const std::set<coordinator::TaskId>& tasks) {
+  std::vector<std::string> out;
+  for (const coordinator::TaskId& task : tasks) out.push_back(fmt::format("{}_{}", task.subtopology, task.partition));
+  return out;
+}
+
+StreamsMemberView streams_member_picture(const coordinator::Member& m) {
+  StreamsMemberView v;
+  v.client = m.client;
+  v.process = m.streams->process;
+  v.epoch = m.consumer.epoch;
+  const std::set<coordinator::TaskId> active = coordinator::active_of(m.streams->assigned);
+  std::set<coordinator::TaskId> awaited = coordinator::active_of(m.streams->target);
+  for (const coordinator::TaskId& task : active) awaited.erase(task);
+  v.active = task_names(active);
+  v.standby = task_names(m.streams->assigned.standby);
+  v.warmup = task_names(m.streams->assigned.warmup);
+  v.awaited = task_names(awaited);
+  return v;
+}
+
+/// Records that members of the group hold; of one of them, or of all (an empty id).
+std::int64_t held_records(const World& world, const std::string& group, const std::string& member) {
+  std::int64_t out = 0;
+  for (const Broker& b : world.brokers) {
+    if (!b.process_alive()) continue;
+    for (const auto& [key, p] : b.shares.partitions) {
+      if (key.first != group) continue;
+      for (const auto& [first, run] : p.runs)
+        if (run.state == share::RecordState::acquired && (member.empty() || run.member == member)) out += run.last - first + 1;
+    }
+  }
+  return out;
+}
+
+/// Of a share group: what the leaders have, without what is done. What nobody read yet is not counted.
+std::int64_t share_lag(const World& world, const std::string& group) {
+  std::int64_t out = 0;
+  for (const Broker& b : world.brokers) {
+    if (!b.process_alive()) continue;
+    for (const auto& [key, p] : b.shares.partitions)
+      if (key.first == group && p.step == share::Partition::Step::active)
+        out += std::max<std::int64_t>(0, high_watermark(world, key.second) - p.start - share::completed(p));
+  }
+  return out;
+}
+
+void fill_share(const World& world, const Consumer& c, ConsumerView& v) {
+  // A real one's member id is known to its group's coordinator alone: of it only the group's sum is told.
+  if (!c.real) v.held = held_records(world, c.group, c.name);
+  v.accepted = c.reading.accepted;
+  v.released = c.reading.released;
+  v.rejected = c.reading.rejected;
+}
+
 GroupView group_picture(const World& world, const coordinator::Group& g, BrokerId coordinator) {
   GroupView v;
   v.id = g.id;
   v.standing = static_cast<GroupState>(coordinator::state_of(g));
   v.state = coordinator::state_name(coordinator::state_of(g));
   v.assignor = g.assignor;
+  v.type = coordinator::type_name(g.type);
   v.coordinator = coordinator;
   v.offsets_partition = g.partition;
   v.generation = g.generation;
@@ -104,6 +164,12 @@ GroupView group_picture(const World& world, const coordinator::Group& g, BrokerI
     std::vector<std::string> names;
     for (TopicPartition tp : m.assignment) names.push_back(world.meta.name_of(tp));
     v.members.emplace_back(m.client, std::move(names));
+    if (m.streams != nullptr) v.streams.push_back(streams_member_picture(m));
+  }
+  v.share = g.type == coordinator::GroupType::share;
+  if (v.share) {
+    v.held = held_records(world, g.id, {});
+    v.lag = share_lag(world, g.id);
   }
   for (const auto& [tp, offset] : g.offsets) v.lag += std::max<std::int64_t>(0, high_watermark(world, tp) - offset.offset);
   return v;
@@ -157,6 +223,8 @@ std::vector<ConsumerView> consumer_pictures(const World& world) {
     v.records_read = c.records_read;
     v.lag = c.lag();
     v.last_error = shown(c.last_error);
+    v.share = c.settings.share;
+    if (v.share) fill_share(world, c, v);
     for (const ConsumedPartition& p : c.assigned)
       v.assigned.push_back(AssignedPartition{p.tp, world.meta.name_of(p.tp), p.position, p.committed, p.high_watermark, p.lag(), held_at(world, p.tp)});
     out.push_back(std::move(v));

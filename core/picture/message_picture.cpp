@@ -53,6 +53,23 @@ struct Describe {
       if (out.partition.topic.v < 0 || (part.tp == looked && !out.loud())) out.partition = part.tp;
     }
   }
+  void operator()(const msg::ShareFetch& m) {
+    out.kind = m.reads ? PacketKind::consume : PacketKind::group;
+    for (const auto& part : m.parts)
+      if (out.partition.topic.v < 0 || part.tp == looked) out.partition = part.tp;
+  }
+  void operator()(const msg::ShareFetchAnswer& m) {
+    out.kind = PacketKind::fetch_answer;
+    for (const auto& part : m.parts) {
+      std::int64_t records = 0;
+      for (const share::Acquired& a : part.acquired) records += a.last - a.first + 1;
+      note(part.tp, records, part.error != ErrorCode::NONE ? part.error : part.answers_error);
+    }
+  }
+  void operator()(const share::Ask& m) {
+    out.kind = PacketKind::group;
+    out.partition = m.tp;
+  }
   void operator()(const msg::WireRequest& m) {
     out.kind = drawn(m.request->api).request;
     if (m.request->api == protocol::ApiKey::produce) out.records = wire::records_in(*m.request);
@@ -96,14 +113,16 @@ struct Describe {
     if (is<T, msg::RegisterBroker, msg::RegisterAnswer, msg::MetadataUpdate, msg::CreateTopic, msg::CreateTopicAnswer>)
       return PacketKind::control;
     if (is<T, msg::Transact, msg::Transacted>) return PacketKind::group;
-    if (is<T, msg::QuorumFetch, msg::QuorumFetchAnswer, msg::NotController>) return PacketKind::control;
+    if (is<T, msg::QuorumFetch, msg::QuorumFetchAnswer, msg::FetchSnapshot, msg::FetchSnapshotAnswer, msg::JoinVoters, msg::NotController>) return PacketKind::control;
+    if (is<T, msg::EndSession, msg::Watched, msg::ClaimController, msg::ClaimAnswer, msg::Decided, msg::DecidedAnswer, msg::ControlledShutdown, msg::ControlledShutdownAnswer>)
+      return PacketKind::control;
     if (is<T, msg::Vote, msg::VoteAnswer, msg::BeginQuorumEpoch, msg::EndQuorumEpoch>) return PacketKind::vote;
     if (is<T, msg::Disconnected>) return PacketKind::disconnect;
     if (is<T, msg::EpochQuery>) return PacketKind::fetch;
     if (is<T, msg::MetadataQuery, msg::ListOffsets, msg::InitProducerId, msg::InitProducerIdAnswer>) return PacketKind::metadata;
     if (is<T, msg::FindCoordinator, msg::FindCoordinatorAnswer, msg::JoinGroup, msg::JoinAnswer, msg::SyncGroup, msg::SyncAnswer,
            msg::GroupHeartbeat, msg::GroupHeartbeatAnswer, msg::LeaveGroup, msg::LeaveAnswer, msg::OffsetCommit,
-           msg::OffsetCommitAnswer, msg::OffsetFetch, msg::OffsetFetchAnswer>)
+           msg::OffsetCommitAnswer, msg::OffsetFetch, msg::OffsetFetchAnswer, msg::ShareHeartbeat, msg::ShareHeartbeatAnswer, share::Told>)
       return PacketKind::group;
     return PacketKind::other;
   }

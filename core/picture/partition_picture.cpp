@@ -8,6 +8,8 @@
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/model/group_record.h"
+#include "core/cluster/model/share_record.h"
+#include "core/cluster/model/streams_state.h"
 #include "core/cluster/world/batch_bytes.h"
 
 namespace hw::api {
@@ -33,6 +35,8 @@ const Replica* replica_on(const World& world, BrokerId id, Slot slot) {
 
 // --- records ------------------------------------------------------------------------------------------------------------
 
+std::size_t task_count(const coordinator::Tasks& tasks) { return tasks.active.size() + tasks.standby.size() + tasks.warmup.size(); }
+
 void describe_group_record(const GroupRecord& record, RecordCell& cell) {
   using Kind = GroupRecord::Kind;
   cell.key = record.group;
@@ -45,12 +49,29 @@ void describe_group_record(const GroupRecord& record, RecordCell& cell) {
   switch (record.kind) {
     case Kind::offset: cell.value = fmt::format("offset {}", record.offset.v); break;
     case Kind::group: cell.value = fmt::format("generation {}", record.generation); break;
-    case Kind::consumer_epoch: cell.value = fmt::format("epoch {}", record.generation); break;
+    case Kind::consumer_epoch:
+    case Kind::streams_epoch: cell.value = fmt::format("epoch {}", record.generation); break;
     case Kind::consumer_member: cell.value = fmt::format("member, {}", counted(record.consumer->topics.size(), "topic")); break;
-    case Kind::target_epoch: cell.value = fmt::format("assignment of epoch {}", record.generation); break;
+    case Kind::target_epoch:
+    case Kind::streams_target_epoch: cell.value = fmt::format("assignment of epoch {}", record.generation); break;
     case Kind::target: cell.value = fmt::format("is to have {}", record.consumer->assigned.size()); break;
+    case Kind::share_partitions: cell.value = fmt::format("{} known to share coordinators", counted(record.consumer->assigned.size(), "partition")); break;
     case Kind::current: cell.value = fmt::format("epoch {}, has {}", record.consumer->epoch, record.consumer->assigned.size()); break;
+    case Kind::streams_member: cell.value = "member"; break;
+    case Kind::streams_topology: cell.value = fmt::format("topology, {}", counted(record.streams_group->topology->parts.size(), "part")); break;
+    case Kind::streams_target: cell.value = fmt::format("is to have {}", counted(task_count(record.streams_member->target), "task")); break;
+    case Kind::streams_current:
+      cell.value = fmt::format("epoch {}, has {}", record.consumer->epoch, counted(task_count(record.streams_member->assigned), "task"));
+      break;
   }
+}
+
+void describe_share_record(const ShareRecord& record, RecordCell& cell) {
+  cell.key = fmt::format("{} {}", record.key.first, record.key.second.partition.v);
+  const std::string start = record.kept.start.v < 0 ? std::string("no start yet") : fmt::format("start offset {}", record.kept.start.v);
+  cell.value = record.kind == ShareRecord::Kind::tombstone ? "deleted"
+               : record.kept.batches.empty()               ? start
+                                                           : fmt::format("{}, {}", start, counted(record.kept.batches.size(), "change"));
 }
 
 }  // namespace
@@ -58,24 +79,29 @@ void describe_group_record(const GroupRecord& record, RecordCell& cell) {
 void add_cells(const LogEntry& entry, Offset from, const BatchFate* fate, std::vector<RecordCell>& out) {
   const RecordBatch& batch = *entry.batch;
   const std::span<const GroupRecord> of_group = group_records(batch);
-  const auto real = of_group.empty() ? wire::shown_records(batch) : std::vector<std::pair<std::string, std::string>>();
-  for (std::int32_t i = from > entry.base ? static_cast<std::int32_t>(from - entry.base) : 0; i < batch.count; ++i) {
+  const std::int32_t first = from > entry.base ? static_cast<std::int32_t>(from - entry.base) : 0;
+  const auto real = of_group.empty() ? wire::shown_records(batch, first) : std::vector<std::pair<std::string, std::string>>();
+  for (std::int32_t i = first; i < batch.count; ++i) {
     RecordCell cell;
     cell.offset = entry.base + i;
     cell.epoch = entry.epoch;
     cell.producer = batch.origin;
     cell.acked = fate != nullptr && fate->told == BatchFate::Told::acked;
     const auto n = static_cast<std::size_t>(i);
-    if (batch.hollow) {
+    cell.compacted = !batch.has(i);
+    if (batch.is_gap() && batch.numbers.empty()) {
       cell.value = "compacted";
+    } else if (const ShareRecord* of_share = share_record(batch)) {
+      describe_share_record(*of_share, cell);
     } else if (n < of_group.size()) {
       describe_group_record(of_group[n], cell);
     } else if (n < batch.numbers.size() && batch.recipe != nullptr) {
       cell.key = batch.recipe->key_shown(batch.numbers[n]);
-      cell.value = batch.recipe->value_shown(batch.numbers[n]);
+      cell.value = cell.compacted ? "compacted" : batch.recipe->value_shown(batch.numbers[n]);
+      cell.tombstone = batch.recipe->is_tombstone(batch.numbers[n]);
     } else if (n < real.size()) {
       cell.key = real[n].first;
-      cell.value = real[n].second;
+      cell.value = cell.compacted ? "compacted" : real[n].second;
     }
     out.push_back(std::move(cell));
   }
@@ -262,6 +288,7 @@ PartitionPicture picture_of(const World& world, const std::vector<Standing>& sta
   view.recovering = s.recovering;
   // Where nobody leads, who led last has what the others lack.
   const Replica* leader = replica_on(world, s.leader.v < 0 ? p.last_leader : s.leader, slot);
+  if (leader != nullptr) view.compacted = leader->log.compacted();
   view.replicas.reserve(s.replicas.size());
   for (BrokerId id : s.replicas)
     view.replicas.push_back(replica_picture(world, standings, s, id, slot, leader, detail, out.undecided));

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/cluster/replica/idle.h"
+#include "core/cluster/shares/shares.h"
 #include "core/cluster/world/batch_bytes.h"
 #include "core/picture/partition_picture.h"
 
@@ -63,6 +64,7 @@ class Picture {
     if (out_->follows) follow();
     for (std::size_t i = 0; i < logs_.size(); ++i) add_replica(i);
     if (out_->left_out) fill_seen(*out_->left_out);
+    add_shares();
     return out_;
   }
 
@@ -127,6 +129,65 @@ class Picture {
       out_->records.push_back({std::move(cell), told_of(fate), entry.appended, n < headers.size() ? headers[n] : std::string()});
     }
     return known->second;
+  }
+
+  /// What the leader knows of who holds what.
+  void add_shares() {
+    const Broker* leader = world_.broker(partition_.now().leader);
+    if (leader == nullptr) return;
+    for (const auto& [key, p] : leader->shares.partitions) {
+      if (key.second != partition_.tp || p.step != share::Partition::Step::active) continue;
+      ShareGroupView v{key.first, p.start, p.next, share::limits_of(world_, *leader, key.first).deliveries, {}};
+      const Offset first = std::max(p.start, out_->from), end = std::min(p.next, until());
+      for (Offset o = first; o < end;) {
+        auto it = p.runs.upper_bound(o);
+        const Offset next = it == p.runs.end() ? end : std::min(end, it->first);
+        const share::Run* run = it == p.runs.begin() || std::prev(it)->second.last < o ? nullptr : &std::prev(it)->second;
+        const Offset last = run == nullptr ? next + -1 : std::min(run->last, end + -1);
+        add_run(v.runs, shared_run(o, last, run));
+        o = last + 1;
+      }
+      out_->shares.push_back(std::move(v));
+    }
+  }
+
+  /// How often it was given out is of no interest where it is done.
+  static void add_run(std::vector<SharedRun>& runs, SharedRun next) {
+    if (next.state == Shared::acknowledged || next.state == Shared::archived) next.deliveries = 0;
+    if (!runs.empty()) {
+      SharedRun& before = runs.back();
+      SharedRun joined = next;
+      joined.first = before.first;
+      joined.until = std::min(before.until, next.until);
+      if (before.state == next.state && before.deliveries == next.deliveries && before.member == next.member) return void(before = joined);
+    }
+    runs.push_back(std::move(next));
+  }
+
+  SharedRun shared_run(Offset first, Offset last, const share::Run* run) const {
+    SharedRun out{first, last, Shared::available, 0, {}, kNever};
+    if (run == nullptr) return out;  // its leader knows it from before, and nobody was given it since
+    out.deliveries = run->deliveries;
+    switch (run->state) {
+      case share::RecordState::available: break;
+      case share::RecordState::acquired: out.state = Shared::held; break;
+      case share::RecordState::acknowledged: out.state = Shared::acknowledged; break;
+      case share::RecordState::archived: out.state = Shared::archived; break;
+    }
+    if (out.state != Shared::held) return out;
+    out.member = name_of_member(run->member);
+    out.until = run->until;
+    return out;
+  }
+
+  /// Clients are known by their names; a real one's member id says nothing.
+  std::string name_of_member(const std::string& id) const {
+    for (const Broker& b : world_.brokers)
+      for (const auto& [name, group] : b.groups.groups)
+        if (group.type == coordinator::GroupType::share)
+          for (const coordinator::Member& m : group.members)
+            if (m.id == id) return m.client;
+    return id;
   }
 
   void add_only(const PartitionLog& log, std::size_t own, CloseReplica& r) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/cluster/controller/controller.h"
+#include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/picture/client_picture.h"
@@ -42,7 +43,11 @@ std::vector<ControllerView> controller_pictures(const World& world) {
   std::vector<ControllerView> out;
   const ControllerNode* leads = controllers::deciding(world);
   const std::int64_t end = leads == nullptr ? 0 : leads->log.end;
+  if (world.quorum.controllers.empty()) return out;
+  const msg::QuorumLog& log = controllers::newest_log(world);
+  const bool can_elect = quorum::can_elect(world), fixed = !world.preset.has(Rule::voters_change);
   for (const ControllerNode& c : world.quorum.controllers) {
+    if (c.left) continue;
     ControllerView v;
     v.id = c.id;
     if (c.combined) v.inside = BrokerId{c.id};
@@ -53,10 +58,41 @@ std::vector<ControllerView> controller_pictures(const World& world) {
     v.log_end = c.log.end;
     v.high_watermark = c.high_watermark;
     v.behind = std::max<std::int64_t>(0, end - c.log.end);
+    v.voter = controllers::votes(log, c.id);
+    v.joins = c.joins;
+    v.needed = v.voter && can_elect && !quorum::can_elect(world, c.id);
+    v.log_start = c.start;
+    v.snapshot = c.snapshots.empty() ? 0 : c.snapshots.back().end;
+    v.loading = c.loads > 0;
+    v.disk_delay = c.disk_delay;
+    if (!fixed) v.directory = controllers::directory_id(world, c.id).text();
     fill_controls(v);
+    for (WhyNot* why : {&v.can_stop, &v.can_kill, &v.can_pause, &v.can_start}) {
+      if (*why == WhyNot::already_running) *why = WhyNot::controller_runs;
+      if (*why == WhyNot::already_stopped) *why = WhyNot::controller_down;
+    }
+    const WhyNot any = fixed ? WhyNot::fixed_voters : leads == nullptr ? WhyNot::nobody_decides : WhyNot::possible;
+    const bool down = c.state == ProcessState::stopped || c.state == ProcessState::killed;
+    v.can_join = any != WhyNot::possible ? any : v.voter ? WhyNot::is_voter : down ? WhyNot::controller_down : WhyNot::possible;
+    v.can_remove = !v.voter ? (down && !c.combined ? WhyNot::possible : WhyNot::not_a_voter) : any != WhyNot::possible ? any : log.voters.size() == 1 ? WhyNot::last_voter : WhyNot::possible;
     out.push_back(v);
   }
   return out;
+}
+
+std::optional<ZookeeperView> zookeeper_picture(const World& world) {
+  const Zookeeper& z = world.zookeeper;
+  if (!z.exists) return std::nullopt;
+  ZookeeperView v;
+  v.runs = z.runs;
+  v.controller = z.controller.v;
+  v.epoch = z.epoch;
+  for (const ZookeeperSession& s : z.sessions) {
+    v.sessions += s.alive;
+    if (s.broker == z.controller && s.hosted.ready != kNever) v.ready = s.hosted.ready;
+  }
+  (z.runs ? v.can_start : v.can_stop) = z.runs ? WhyNot::already_running : WhyNot::already_stopped;
+  return v;
 }
 
 std::vector<LinkView> link_pictures(const World& world) {
@@ -260,7 +296,10 @@ void SnapshotBuilder::refresh_brokers(const World& world) {
     view.state_since = b.state_since;
     if (const BrokerRegistration* r = world.meta.broker(b.id)) view.last_heartbeat = r->last_contact;
     view.session_timeout = world.config.session_timeout;
+    view.metadata_offset = b.applied.v;
     view.metadata_behind = b.working() ? world.meta.offset().v - b.applied.v : 0;
+    for (const ZookeeperSession& s : world.zookeeper.sessions)
+      if (s.broker == b.id) view.controls = s.hosted.epoch;
     view.lag = b.lag;
     view.disk_delay = b.disk_delay;
     const Counts& c = counts_[i];
@@ -285,7 +324,8 @@ WhyNot SnapshotBuilder::can_bring_back(const World& world) const {
     if (down || b.lag.us > 0 || b.disk_delay.us > 0) return WhyNot::possible;
   }
   for (const ControllerNode& c : world.quorum.controllers)
-    if (c.state != ProcessState::running) return WhyNot::possible;
+    if (!c.left && (c.state != ProcessState::running || c.disk_delay.us > 0)) return WhyNot::possible;
+  if (world.zookeeper.exists && !world.zookeeper.runs) return WhyNot::possible;
   for (const auto& [key, fault] : world.links.faults())
     if (!fault.healthy()) return WhyNot::possible;
   return WhyNot::nothing_to_do;
@@ -334,7 +374,8 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   for (std::size_t i = 0; i < brokers_.size(); ++i)
     if (belongs(world, world.brokers[i])) out->brokers.push_back(brokers_[i]);
   out->controllers = controller_pictures(world);
-  out->controller = world.quorum.active;
+  out->controller = world.zookeeper.exists ? world.zookeeper.controller.v : world.quorum.active;
+  out->zookeeper = zookeeper_picture(world);
   out->topics = topic_list_;
   out->producers = producer_pictures(world);
   out->consumers = consumer_pictures(world);

@@ -11,7 +11,7 @@
 
 namespace hw::protocol {
 
-/// One API as Kafka 4.1.2 serves it.
+/// One API as Kafka 4.4.0 serves it.
 struct ApiInfo {
   ApiKey key{};
   std::string_view name;

@@ -92,10 +92,8 @@ struct RecordView {
 inline constexpr std::size_t kUnpackedMax = std::size_t{64} << 20;
 
 /// Unpacks the records of one batch and shows them one by one; the views die with the call. Fails with CORRUPT_MESSAGE,
-/// INVALID_RECORD or MESSAGE_TOO_LARGE and a sentence, perhaps after some were shown. The checksum is not looked at. `unpacked`: where
-/// to say how many bytes came out, or `most_bytes` where there were more; 0 where nothing was packed.
-Status each_record(const BatchView& batch, std::size_t most_bytes, const std::function<void(const RecordView&)>& show,
-                   std::size_t* unpacked = nullptr);
+/// INVALID_RECORD or MESSAGE_TOO_LARGE and a sentence, perhaps after some were shown. The checksum is not looked at.
+Status each_record(const BatchView& batch, std::size_t most_bytes, const std::function<void(const RecordView&)>& show);
 
 /// The records of a batch and what they point into. Moved and copied it would leave them dangling.
 struct RecordList {
@@ -144,7 +142,7 @@ struct BatchVerdict {
   BatchHeader header;
   std::int64_t max_timestamp_ms = -1;   // of the records themselves
   std::int64_t max_timestamp_offset = -1;  // delta of the first record that has it
-  std::size_t unpacked_bytes = 0;          // what looking at it took; see each_record
+  std::size_t unpacked_bytes = 0;          // what came out, or most_unpacked_bytes where there was more; 0 where nothing was packed
 
   bool ok() const { return code == ErrorCode::NONE; }
 };

@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::int16_t kTransactionalBit = 1 << 4;
 constexpr std::int16_t kControlBit = 1 << 5;
+constexpr std::int16_t kHorizonBit = 1 << 6;
 constexpr std::int16_t kAbort = 0, kCommit = 1;
 
 void write_nullable(Writer& out, const std::optional<std::string_view>& bytes) {
@@ -82,7 +83,35 @@ std::string build_batch(const NewBatch& batch, std::span<const NewRecord> record
 }
 
 std::string build_empty_batch(const NewBatch& batch, std::int32_t offsets, std::int64_t timestamp_ms) {
-  return framed(batch, 0, {offsets, 0, timestamp_ms, timestamp_ms}, {});
+  const int attributes = (batch.transactional ? kTransactionalBit : 0) | (batch.control ? kControlBit : 0);
+  return framed(batch, static_cast<std::int16_t>(attributes), {offsets, 0, timestamp_ms, timestamp_ms}, {});
+}
+
+Result<std::string> keep_records(std::string_view batch, std::span<const std::int32_t> deltas, std::optional<std::int64_t> delete_horizon_ms) {
+  const Result<BatchHeader> read = read_batch_header(batch);
+  if (!read) return read.error();
+  const BatchHeader& h = read.value();
+  Inside inside{h.last_offset_delta + 1, 0, delete_horizon_ms.value_or(0), INT64_MIN};
+  Writer all;
+  const Status status = each_record({h, batch.substr(0, h.size_bytes())}, kUnpackedMax, [&](const RecordView& record) {
+    if (!std::binary_search(deltas.begin(), deltas.end(), record.offset_delta)) return;
+    if (inside.records++ == 0 && !delete_horizon_ms) inside.first_ms = record.timestamp_ms;
+    inside.newest_ms = std::max(inside.newest_ms, record.timestamp_ms);
+    Writer one;
+    one.int8(0);
+    one.varlong(record.timestamp_ms - inside.first_ms);
+    one.varint(record.offset_delta);
+    write_nullable(one, record.key);
+    write_nullable(one, record.value);
+    one.varint(record.header_count);
+    one.raw(record.header_bytes);
+    all.varint(static_cast<std::int32_t>(one.size()));
+    all.raw(one.own());
+  });
+  if (!status) return status.error();
+  const NewBatch like{h.base_offset, h.leader_epoch, h.codec(), h.producer_id, h.producer_epoch, h.base_sequence, false, false};
+  const int attributes = (h.attributes & ~(7 | kHorizonBit)) | (delete_horizon_ms ? kHorizonBit : 0);
+  return framed(like, static_cast<std::int16_t>(attributes), inside, compress(h.codec(), all.own()));
 }
 
 std::string build_marker(const NewBatch& batch, TransactionMarker marker, std::int64_t timestamp_ms) {

@@ -28,12 +28,18 @@ struct NewBatch {
   std::int16_t producer_epoch = -1;
   std::int32_t base_sequence = -1;
   bool transactional = false;
+  bool control = false;  // of an empty one
 };
 
 /// One batch with these records, at least one, in order.
 std::string build_batch(const NewBatch& batch, std::span<const NewRecord> records);
 /// What compaction leaves where no record is left: so many offsets, which nobody has any more. `batch` names no codec.
 std::string build_empty_batch(const NewBatch& batch, std::int32_t offsets, std::int64_t timestamp_ms);
+
+/// What compaction leaves of a batch: the records with these offset deltas (rising, at least one of them there). Offsets, producer and codec
+/// stay. With a delete horizon, until which tombstones stay (KIP-534), that stands in the place of the first timestamp. Fails where the
+/// records cannot be read.
+Result<std::string> keep_records(std::string_view batch, std::span<const std::int32_t> deltas, std::optional<std::int64_t> delete_horizon_ms);
 
 /// The end of a transaction, as it stands in each of its partitions.
 struct TransactionMarker {

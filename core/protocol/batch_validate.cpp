@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "core/protocol/batch.h"
+#include "core/protocol/batch_walk.h"
 #include "core/protocol/reader.h"
 
 namespace hw::protocol {
@@ -53,29 +53,26 @@ void judge_header(const BatchView& batch, const BatchRules& rules, BatchVerdict&
   }
 }
 
-// The time is out of the topic's bounds; "" if not.
-std::string time_fault(std::int64_t timestamp, std::int32_t index, const BatchRules& rules) {
-  if (rules.timestamp_type == TimestampType::log_append_time || !rules.now_ms || timestamp == -1) return {};
+// Whether the time is within the topic's bounds.
+bool in_time(std::int64_t timestamp, const BatchRules& rules) {
+  if (rules.timestamp_type == TimestampType::log_append_time || !rules.now_ms || timestamp == -1) return true;
   // As Java counts: what lies beyond the last number comes round again.
   const auto from_to = [](std::int64_t a, std::int64_t b) {
     return static_cast<std::int64_t>(static_cast<std::uint64_t>(b) - static_cast<std::uint64_t>(a));
   };
-  if (from_to(timestamp, *rules.now_ms) > rules.before_max_ms || from_to(*rules.now_ms, timestamp) > rules.after_max_ms) {
-    const auto latest = static_cast<std::int64_t>(static_cast<std::uint64_t>(*rules.now_ms) + static_cast<std::uint64_t>(rules.after_max_ms));
-    return fmt::format("Timestamp {} of message with offset {} is out of range. The timestamp should be within [{}, {}]", timestamp, index,
-                       *rules.now_ms - rules.before_max_ms, latest);
-  }
-  return {};
+  return from_to(timestamp, *rules.now_ms) <= rules.before_max_ms && from_to(*rules.now_ms, timestamp) <= rules.after_max_ms;
 }
 
 void take_record(const RecordView& record, std::int32_t index, const BatchRules& rules, BatchVerdict& verdict) {
-  RecordFault fault = judge_record(record.key.has_value(), record.timestamp_ms, index, rules);
-  if (record.offset_delta != index)
-    fault = {index, fmt::format("Offset {} after the batch's first; expected {}", record.offset_delta, index), ErrorCode::INVALID_RECORD};
   if (record.timestamp_ms > verdict.max_timestamp_ms) {
     verdict.max_timestamp_ms = record.timestamp_ms;
     verdict.max_timestamp_offset = index;
   }
+  // Nearly all are right: only of the others is more to say.
+  if (record.offset_delta == index && (record.key || !rules.keys_required) && in_time(record.timestamp_ms, rules)) return;
+  RecordFault fault = judge_record(record.key.has_value(), record.timestamp_ms, index, rules);
+  if (record.offset_delta != index)
+    fault = {index, fmt::format("Offset {} after the batch's first; expected {}", record.offset_delta, index), ErrorCode::INVALID_RECORD};
   if (fault.code != ErrorCode::NONE && verdict.faults.size() < std::max<std::size_t>(rules.most_faults, 1)) verdict.faults.push_back(std::move(fault));
 }
 
@@ -97,9 +94,10 @@ RecordFault judge_record(bool has_key, std::int64_t timestamp_ms, std::int32_t i
     return {index, fmt::format("Compacted topic cannot accept message without key in topic partition {}", rules.partition),
             ErrorCode::INVALID_RECORD};
   }
-  std::string text = time_fault(timestamp_ms, index, rules);
-  const ErrorCode code = text.empty() ? ErrorCode::NONE : ErrorCode::INVALID_TIMESTAMP;
-  return {index, std::move(text), code};
+  if (in_time(timestamp_ms, rules)) return {index, {}, ErrorCode::NONE};
+  const auto latest = static_cast<std::int64_t>(static_cast<std::uint64_t>(*rules.now_ms) + static_cast<std::uint64_t>(rules.after_max_ms));
+  return {index, fmt::format("Timestamp {} of message with offset {} is out of range. The timestamp should be within [{}, {}]", timestamp_ms, index,
+                             *rules.now_ms - rules.before_max_ms, latest), ErrorCode::INVALID_TIMESTAMP};
 }
 
 namespace {
@@ -164,10 +162,11 @@ BatchVerdict validate_batch(std::string_view bytes, const BatchRules& rules) {
   judge_header(batch, rules, verdict);
   if (!verdict.ok()) return verdict;
   std::int32_t index = 0;
-  std::size_t unpacked = 0;
-  const Status read = each_record(
-      batch, rules.most_unpacked_bytes, [&](const RecordView& record) { take_record(record, index++, rules, verdict); }, &unpacked);
-  verdict.unpacked_bytes = unpacked;
+  std::string unpacked;
+  const Result<std::string_view> plain = plain_bytes(batch, rules.most_unpacked_bytes, unpacked);
+  verdict.unpacked_bytes = plain ? unpacked.size() : rules.most_unpacked_bytes;
+  const Status read = plain ? walk(verdict.header, plain.value(), [&](const RecordView& record) { take_record(record, index++, rules, verdict); })
+                            : Status(plain.error());
   if (!read) {
     // Packed bytes that do not unpack, under a checksum that is right, are an error Kafka has no name for (recorded: 4.1.2 says -1).
     const bool broken = read.error().code == ErrorCode::CORRUPT_MESSAGE && verdict.header.codec() != Codec::none;

@@ -229,11 +229,17 @@ asio::awaitable<Result<std::string>> Connection::authenticate(std::string token)
   co_return body.value().auth_bytes.data;
 }
 
+/// Whoever asks here names topics, and later versions of these want their ids (KIP-848).
+static std::int16_t newest_by_name(const protocol::ApiInfo& api) {
+  const bool of_offsets = api.key == protocol::ApiKey::offset_commit || api.key == protocol::ApiKey::offset_fetch;
+  return of_offsets ? std::int16_t{9} : api.versions.to;
+}
+
 std::int16_t Connection::version_of(std::int16_t key) const {
   const protocol::ApiInfo* api = protocol::find_api(key);
   const auto served = served_.find(key);
   if (api == nullptr || served == served_.end()) return -1;
-  const std::int16_t newest = std::min(api->versions.to, served->second.to);
+  const std::int16_t newest = std::min(newest_by_name(*api), served->second.to);
   return newest >= std::max(api->versions.from, served->second.from) ? newest : std::int16_t{-1};
 }
 

@@ -53,7 +53,7 @@ struct CoreThread::Impl {
 
   Impl(scenario::Session session, Options options) : engine(std::move(session), mailbox, {options.paused, options.speed, options.packets, options.record, [this] {
                                                                                        asio::post(io, [this] { request_work(); });
-                                                                                     }, [this] { return io.stopped(); }}) {
+                                                                                     }, [this] { return io.stopped(); }, &Clock::now, options.frame}) {
     engine.set_listen([this](std::int32_t port) {
       ListenOptions how;
       how.port = port;

@@ -1,6 +1,7 @@
 // The core thread: owns the cluster and its virtual time, and is the Host that the window talks to.
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <memory>
 
@@ -23,6 +24,7 @@ class CoreThread final : public api::Host {
     double speed = 1;
     bool packets = true;  // pictures show what has just arrived
     bool record = true;   // the past can be shown and acted on; costs memory for what real clients send
+    std::chrono::milliseconds frame{33};  // pictures are made no more often
   };
   /// Takes the session over and starts the thread. A session without a cluster is fine: the picture is empty until CreateCluster.
   explicit CoreThread(scenario::Session session);

@@ -191,6 +191,7 @@ Result<std::vector<std::string>> serve_lines(const ServeOptions& options) {
   }
   for (std::int32_t i = 1; i <= options.brokers; ++i) ids += (i > 1 ? "," : "") + std::to_string(i);
   for (const std::string& rack : options.racks) racks += (racks.empty() ? " racks=" : ",") + rack;
+  if (options.controllers > 0) racks += fmt::format(" controllers={}", options.controllers);
   for (const std::string& setting : options.settings) settings += " " + setting;
   std::vector<std::string> lines{fmt::format("cluster ids={} preset={} seed={}{}{}", ids, options.preset, options.seed, racks, settings)};
   for (const std::string& topic : options.topics) {
@@ -225,7 +226,8 @@ int serve(const ServeOptions& options, std::ostream& out, std::ostream& err) {
     const scenario::Answer answer = session.execute(scenario::parse_command(line).value());
     if (!answer.ok) return refuse(fmt::format("`{}`: {}", line, answer.error.text));
   }
-  CoreThread core(std::move(session), {.packets = false, .record = false});
+  // Nobody looks at pictures here but whoever reads the metrics.
+  CoreThread core(std::move(session), {.packets = false, .record = false, .frame = std::chrono::seconds(1)});
   const Result<std::string> bootstrap = core.listen(listen);
   if (!bootstrap) return refuse(bootstrap.error().text);
   std::unique_ptr<MetricsPort> metrics;

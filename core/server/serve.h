@@ -22,6 +22,7 @@ struct ServeOptions {
   std::vector<std::string> topics;    // NAME:PARTITIONS:RF[:key=value,...]
   std::vector<std::string> settings;  // key=value of every broker
   std::vector<std::string> racks;
+  std::int32_t controllers = 0;       // that vote, and may fail; 0: one that never does
   ListenOptions listen;
   SecureOptions secure;
   std::int32_t metrics_port = -1;     // 0: any; -1: none

@@ -14,10 +14,37 @@
 <context>
     <name>ClusterPage</name>
     <message numerus="yes">
+        <source>%n session(s)</source>
+        <translation>
+            <numerusform>%n session</numerusform>
+            <numerusform>%n sessions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>on for %n topic(s)</source>
         <translation>
             <numerusform>on for %n topic</numerusform>
             <numerusform>on for %n topics</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ConsumerPage</name>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 record</numerusform>
+            <numerusform>%1 records</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>GroupPage</name>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 record</numerusform>
+            <numerusform>%1 records</numerusform>
         </translation>
     </message>
 </context>
@@ -158,6 +185,20 @@
         <translation>
             <numerusform>If this leader died now, %n acknowledged record would be lost.</numerusform>
             <numerusform>If this leader died now, %n acknowledged records would be lost.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>ZooKeeper: %n session(s)</source>
+        <translation>
+            <numerusform>ZooKeeper: %n session</numerusform>
+            <numerusform>ZooKeeper: %n sessions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>holds %n record(s)</source>
+        <translation>
+            <numerusform>holds %n record</numerusform>
+            <numerusform>holds %n records</numerusform>
         </translation>
     </message>
 </context>

@@ -98,6 +98,10 @@
         <source>%1 s ago</source>
         <translation>%1 秒前</translation>
     </message>
+    <message>
+        <source>%1, %2 behind</source>
+        <translation>%1，落後 %2</translation>
+    </message>
     <message numerus="yes">
         <source>%n partition(s)</source>
         <translation>
@@ -161,6 +165,10 @@
         <translation>遺失的已確認訊息</translation>
     </message>
     <message>
+        <source>controller</source>
+        <translation>控制器</translation>
+    </message>
+    <message>
         <source>disk delay</source>
         <translation>磁碟延遲</translation>
     </message>
@@ -175,6 +183,10 @@
     <message>
         <source>leads</source>
         <translation>首領數</translation>
+    </message>
+    <message>
+        <source>metadata offset</source>
+        <translation>詮釋資料位移</translation>
     </message>
     <message>
         <source>offline</source>
@@ -234,6 +246,12 @@
         <source>%1 requests a minute</source>
         <translation>每分鐘 %1 個請求</translation>
     </message>
+    <message numerus="yes">
+        <source>%n session(s)</source>
+        <translation>
+            <numerusform>%n 個工作階段</numerusform>
+        </translation>
+    </message>
     <message>
         <source>&amp;Bring all back</source>
         <translation>全部恢復(&amp;B)</translation>
@@ -251,8 +269,16 @@
         <translation>ELR</translation>
     </message>
     <message>
+        <source>ZooKeeper</source>
+        <translation>ZooKeeper</translation>
+    </message>
+    <message>
         <source>asked of it</source>
         <translation>對它的詢問</translation>
+    </message>
+    <message>
+        <source>broker %1, epoch %2</source>
+        <translation>broker %1，紀元 %2</translation>
     </message>
     <message>
         <source>brokers up</source>
@@ -277,6 +303,10 @@
     <message>
         <source>leader gives no answer</source>
         <translation>首領沒有回應</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>沒有</translation>
     </message>
     <message>
         <source>not told</source>
@@ -319,6 +349,10 @@
     <message>
         <source>seed</source>
         <translation>種子</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
     </message>
     <message>
         <source>unclean election</source>
@@ -408,6 +442,12 @@
         <source>%1 of %2, %3</source>
         <translation>%1／%2，%3</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 則訊息</numerusform>
+        </translation>
+    </message>
     <message>
         <source>&amp;Kill (vanishes)</source>
         <translation>強制終止（直接消失）(&amp;K)</translation>
@@ -437,6 +477,10 @@
         <translation>它已停止。</translation>
     </message>
     <message>
+        <source>Its partitions</source>
+        <translation>它的分割槽</translation>
+    </message>
+    <message>
         <source>Its partitions: position of committed, lag</source>
         <translation>它的分割槽：讀取位置／已提交位移，落後</translation>
     </message>
@@ -445,8 +489,16 @@
         <translation>這個消費者已經不在了。</translation>
     </message>
     <message>
+        <source>accepted</source>
+        <translation>已接受</translation>
+    </message>
+    <message>
         <source>group</source>
         <translation>群組</translation>
+    </message>
+    <message>
+        <source>holds</source>
+        <translation>持有</translation>
     </message>
     <message>
         <source>lag</source>
@@ -465,12 +517,127 @@
         <translation>已讀取訊息</translation>
     </message>
     <message>
+        <source>rejected</source>
+        <translation>已拒絕</translation>
+    </message>
+    <message>
+        <source>released</source>
+        <translation>已放回</translation>
+    </message>
+    <message>
+        <source>shared with the group&apos;s other members</source>
+        <translation>與群組的其他成員共用</translation>
+    </message>
+    <message>
         <source>software</source>
         <translation>軟體</translation>
     </message>
     <message>
         <source>state</source>
         <translation>狀態</translation>
+    </message>
+</context>
+<context>
+    <name>ControllerPage</name>
+    <message>
+        <source>&amp;Kill (kill -9)</source>
+        <translation>強制終止（kill -9）(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Pause (the process hangs)</source>
+        <translation>凍住（行程停住不動）(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Resume</source>
+        <translation>解凍(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop (names who shall lead next)</source>
+        <translation>停止（指名接任的首領）(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Controller %1</source>
+        <translation>控制器 %1</translation>
+    </message>
+    <message>
+        <source>Controller %1 is not in the cluster.</source>
+        <translation>控制器 %1 不在叢集裡。</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Let it &amp;vote</source>
+        <translation>讓它投票(&amp;V)</translation>
+    </message>
+    <message>
+        <source>S&amp;tart</source>
+        <translation>啟動(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Take it &amp;out</source>
+        <translation>移除它(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Voters</source>
+        <translation>投票者</translation>
+    </message>
+    <message>
+        <source>behind</source>
+        <translation>落後</translation>
+    </message>
+    <message>
+        <source>directory id</source>
+        <translation>目錄 id</translation>
+    </message>
+    <message>
+        <source>disk delay</source>
+        <translation>磁碟延遲</translation>
+    </message>
+    <message>
+        <source>epoch</source>
+        <translation>紀元</translation>
+    </message>
+    <message>
+        <source>high watermark</source>
+        <translation>高水位</translation>
+    </message>
+    <message>
+        <source>if it died now</source>
+        <translation>如果它現在掛掉</translation>
+    </message>
+    <message>
+        <source>log end</source>
+        <translation>日誌末端</translation>
+    </message>
+    <message>
+        <source>log start</source>
+        <translation>日誌起點</translation>
+    </message>
+    <message>
+        <source>no majority: nothing is decided any more</source>
+        <translation>沒有過半數：什麼都不再決定</translation>
+    </message>
+    <message>
+        <source>observer</source>
+        <translation>觀察者</translation>
+    </message>
+    <message>
+        <source>role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>snapshot up to</source>
+        <translation>快照到</translation>
+    </message>
+    <message>
+        <source>voter</source>
+        <translation>投票者</translation>
+    </message>
+    <message>
+        <source>voter, leads</source>
+        <translation>投票者，領導中</translation>
     </message>
 </context>
 <context>
@@ -594,6 +761,10 @@
         <translation>群組</translation>
     </message>
     <message>
+        <source>Held</source>
+        <translation>持有</translation>
+    </message>
+    <message>
         <source>How partitions are shared out</source>
         <translation>分割槽怎麼分派</translation>
     </message>
@@ -608,6 +779,10 @@
     <message>
         <source>Members</source>
         <translation>成員</translation>
+    </message>
+    <message>
+        <source>Records that members of a share group have and have not answered for</source>
+        <translation>共享群組的成員們拿著、還沒有回覆結果的訊息</translation>
     </message>
     <message>
         <source>Records up to the high watermark not yet committed</source>
@@ -625,9 +800,23 @@
         <source>The broker that leads the group&apos;s partition of __consumer_offsets</source>
         <translation>群組所屬的 __consumer_offsets 分割槽的首領 broker</translation>
     </message>
+    <message>
+        <source>Type</source>
+        <translation>類型</translation>
+    </message>
+    <message>
+        <source>Who shares out, and what: in a classic group a member, in a consumer group its coordinator, in a streams group the coordinator shares tasks out</source>
+        <translation>由誰分派、分派什麼：classic 群組由一個成員分派，consumer 群組由協調者分派，streams 群組由協調者分派任務</translation>
+    </message>
 </context>
 <context>
     <name>GroupPage</name>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 則訊息</numerusform>
+        </translation>
+    </message>
     <message>
         <source>Describe &amp;offsets</source>
         <translation>描述位移(&amp;O)</translation>
@@ -665,8 +854,16 @@
         <translation>協調器</translation>
     </message>
     <message>
+        <source>copies of %1</source>
+        <translation>%1 的副本</translation>
+    </message>
+    <message>
         <source>generation</source>
         <translation>世代</translation>
+    </message>
+    <message>
+        <source>held by members</source>
+        <translation>成員持有</translation>
     </message>
     <message>
         <source>lag</source>
@@ -685,12 +882,32 @@
         <translation>位移分割槽</translation>
     </message>
     <message>
+        <source>prepares %1</source>
+        <translation>正在準備 %1</translation>
+    </message>
+    <message>
+        <source>share group: its members take records of the same partitions</source>
+        <translation>共享群組：成員從同樣的分割槽取訊息</translation>
+    </message>
+    <message>
         <source>state</source>
         <translation>狀態</translation>
     </message>
     <message>
         <source>stuck</source>
         <translation>卡住</translation>
+    </message>
+    <message>
+        <source>tasks %1</source>
+        <translation>任務 %1</translation>
+    </message>
+    <message>
+        <source>type</source>
+        <translation>類型</translation>
+    </message>
+    <message>
+        <source>waits for %1</source>
+        <translation>等待 %1</translation>
     </message>
 </context>
 <context>
@@ -993,6 +1210,10 @@ Its rules are those of Apache Kafka 4.4 (KRaft) unless another preset is chosen.
         <translation>群組</translation>
     </message>
     <message>
+        <source>Held</source>
+        <translation>持有</translation>
+    </message>
+    <message>
         <source>Lag</source>
         <translation>落後</translation>
     </message>
@@ -1011,6 +1232,10 @@ Its rules are those of Apache Kafka 4.4 (KRaft) unless another preset is chosen.
     <message>
         <source>Records read</source>
         <translation>已讀取的訊息</translation>
+    </message>
+    <message>
+        <source>Records that a member of a share group has and has not answered for</source>
+        <translation>共享群組的成員拿著、還沒有回覆結果的訊息</translation>
     </message>
     <message>
         <source>Records up to the high watermark not yet read</source>
@@ -1381,6 +1606,10 @@ Its rules are those of Apache Kafka 4.4 (KRaft) unless another preset is chosen.
     <message>
         <source>state</source>
         <translation>狀態</translation>
+    </message>
+    <message>
+        <source>taken by compaction</source>
+        <translation>壓縮拿走的訊息</translation>
     </message>
     <message>
         <source>told otherwise by</source>
@@ -2361,6 +2590,10 @@ Type its name to go on: %1</source>
         <translation>Broker {0} 被凍住</translation>
     </message>
     <message>
+        <source>Broker {0} is ready as the controller: it has read the state of {1} partition(s)</source>
+        <translation>broker {0} 可以當控制器了：它讀完了 {1} 個分割槽的狀態</translation>
+    </message>
+    <message>
         <source>Broker {0} is shutting down</source>
         <translation>Broker {0} 正在關閉</translation>
     </message>
@@ -2369,8 +2602,16 @@ Type its name to go on: %1</source>
         <translation>Broker {0} 正在啟動</translation>
     </message>
     <message>
+        <source>Broker {0} is the controller no more, epoch {1}</source>
+        <translation>broker {0} 不再是控制器，紀元 {1}</translation>
+    </message>
+    <message>
         <source>Broker {0} is up</source>
         <translation>Broker {0} 開始運作</translation>
+    </message>
+    <message>
+        <source>Broker {0} refuses what broker {1} has decided</source>
+        <translation>broker {0} 拒絕 broker {1} 的決定</translation>
     </message>
     <message>
         <source>Broker {0} registered</source>
@@ -2399,6 +2640,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Broker {0} was taken out of the cluster</source>
         <translation>Broker {0} 已移出叢集</translation>
+    </message>
+    <message>
+        <source>Broker {0} won /controller, epoch {1}</source>
+        <translation>broker {0} 搶到 /controller，紀元 {1}</translation>
     </message>
     <message>
         <source>Broker {0}&apos;s disk is no longer delayed</source>
@@ -2497,6 +2742,10 @@ Type its name to go on: %1</source>
         <translation>消費者 {0} 已停止；讀了 {1} 則訊息</translation>
     </message>
     <message>
+        <source>Consumer {0} takes records of {1}</source>
+        <translation>消費者 {0} 從 {1} 取訊息</translation>
+    </message>
+    <message>
         <source>Consumer {0} was told {1}</source>
         <translation>消費者 {0} 收到 {1}</translation>
     </message>
@@ -2521,6 +2770,10 @@ Type its name to go on: %1</source>
         <translation>控制器 {0} 繼續執行</translation>
     </message>
     <message>
+        <source>Controller {0} has left the cluster</source>
+        <translation>控制器 {0} 離開了叢集</translation>
+    </message>
+    <message>
         <source>Controller {0} has stopped</source>
         <translation>控制器 {0} 已停止</translation>
     </message>
@@ -2541,8 +2794,28 @@ Type its name to go on: %1</source>
         <translation>控制器 {0} 領導，紀元 {1}</translation>
     </message>
     <message>
+        <source>Controller {0} loads a snapshot of the metadata, up to offset {1}</source>
+        <translation>控制器 {0} 載入詮釋資料的快照，到位移 {1} 為止</translation>
+    </message>
+    <message>
+        <source>Controller {0} votes no more</source>
+        <translation>控制器 {0} 不再投票</translation>
+    </message>
+    <message>
+        <source>Controller {0} votes now</source>
+        <translation>控制器 {0} 現在可以投票</translation>
+    </message>
+    <message>
         <source>Controller {0} was killed</source>
         <translation>控制器 {0} 被強制終止</translation>
+    </message>
+    <message>
+        <source>Controller {0}&apos;s disk is no longer delayed</source>
+        <translation>控制器 {0} 的磁碟不再延遲</translation>
+    </message>
+    <message>
+        <source>Controller {0}&apos;s disk takes {1} longer</source>
+        <translation>控制器 {0} 的磁碟多花 {1}</translation>
     </message>
     <message>
         <source>Controllers</source>
@@ -2577,12 +2850,24 @@ Type its name to go on: %1</source>
         <translation>群組成員</translation>
     </message>
     <message>
+        <source>Group {0} gets {1} record(s) of {2} back</source>
+        <translation>群組 {0} 收回 {2} 的 {1} 則訊息</translation>
+    </message>
+    <message>
+        <source>Group {0} gives up {1} record(s) of {2}</source>
+        <translation>群組 {0} 放棄 {2} 的 {1} 則訊息</translation>
+    </message>
+    <message>
         <source>Group {0}: broker {1} is its coordinator now</source>
         <translation>群組 {0}：現在由 broker {1} 擔任協調器</translation>
     </message>
     <message>
         <source>Group {0}: generation {1}, {2} member(s)</source>
         <translation>群組 {0}：第 {1} 世代，{2} 個成員</translation>
+    </message>
+    <message>
+        <source>Group {0}: the lock of {1} record(s) of {2} is over</source>
+        <translation>群組 {0}：{2} 的 {1} 則訊息鎖定到期</translation>
     </message>
     <message>
         <source>Group {0}: {1} is back under its group.instance.id</source>
@@ -2647,6 +2932,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Invalid value {0} for configuration eligible.leader.replicas.version: 0 or 1</source>
         <translation>設定 eligible.leader.replicas.version 的值 {0} 無效：應為 0 或 1</translation>
+    </message>
+    <message>
+        <source>Invalid value {0} for configuration kraft.version: 0 or 1</source>
+        <translation>設定 kraft.version 的值 {0} 無效：只能是 0 或 1</translation>
     </message>
     <message>
         <source>JSON that begins here does not end: the text is cut off at line {0}; nothing of it is taken</source>
@@ -2877,6 +3166,10 @@ Type its name to go on: %1</source>
         <translation>設定</translation>
     </message>
     <message>
+        <source>Shared records</source>
+        <translation>共享的訊息</translation>
+    </message>
+    <message>
         <source>TLS failed: {0}</source>
         <translation>TLS 失敗：{0}</translation>
     </message>
@@ -2919,6 +3212,10 @@ Type its name to go on: %1</source>
     <message>
         <source>The consumer knows an older leader epoch than the broker</source>
         <translation>消費者知道的首領紀元比 broker 的舊</translation>
+    </message>
+    <message>
+        <source>The controller has heard of broker {0}</source>
+        <translation>控制器知道 broker {0} 了</translation>
     </message>
     <message>
         <source>The coordinator does not know the member: it left, or was taken out because no heartbeat came within session.timeout.ms = {6}, or it did not join again within max.poll.interval.ms = {7}</source>
@@ -3053,6 +3350,34 @@ Type its name to go on: %1</source>
         <translation>無法讀取的 YAML：{0}</translation>
     </message>
     <message>
+        <source>ZooKeeper ended the session of broker {0}</source>
+        <translation>ZooKeeper 結束了 broker {0} 的工作階段</translation>
+    </message>
+    <message>
+        <source>ZooKeeper ended the session of broker {0}, the controller</source>
+        <translation>ZooKeeper 結束了控制器 broker {0} 的工作階段</translation>
+    </message>
+    <message>
+        <source>ZooKeeper has stopped</source>
+        <translation>ZooKeeper 停止了</translation>
+    </message>
+    <message>
+        <source>ZooKeeper is not running</source>
+        <translation>ZooKeeper 沒有在執行</translation>
+    </message>
+    <message>
+        <source>ZooKeeper is running already</source>
+        <translation>ZooKeeper 已經在執行</translation>
+    </message>
+    <message>
+        <source>ZooKeeper refused what it wrote: there is a newer one</source>
+        <translation>ZooKeeper 拒絕了它寫的內容：已經有更新的控制器</translation>
+    </message>
+    <message>
+        <source>ZooKeeper runs again</source>
+        <translation>ZooKeeper 又在執行了</translation>
+    </message>
+    <message>
         <source>__consumer_offsets cannot be made: it wants {0} replicas (offsets.topic.replication.factor), and only {1} broker(s) can hold one</source>
         <translation>無法建立 __consumer_offsets：它需要 {0} 個副本（offsets.topic.replication.factor），而只有 {1} 個 broker 能放</translation>
     </message>
@@ -3159,6 +3484,10 @@ Type its name to go on: %1</source>
     <message>
         <source>a majority of the controllers voted for it</source>
         <translation>過半數的控制器投票給它</translation>
+    </message>
+    <message>
+        <source>a member of a share group; acknowledge={5}, work.ms={6}</source>
+        <translation>共享群組的成員；acknowledge={5}，work.ms={6}</translation>
     </message>
     <message>
         <source>a member that had not joined yet left</source>
@@ -3303,6 +3632,10 @@ Type its name to go on: %1</source>
     <message>
         <source>all its copies are in rack {0}: with it the partition goes offline</source>
         <translation>所有副本都在機架 {0}：它一倒下，分割槽就離線</translation>
+    </message>
+    <message>
+        <source>all of it, by a stop</source>
+        <translation>整個停下，是有人停的</translation>
     </message>
     <message>
         <source>an AMQP client</source>
@@ -3461,6 +3794,10 @@ Type its name to go on: %1</source>
         <translation>broker {0} 沒有 {1}-{2} 的副本（Replicas：{3}）</translation>
     </message>
     <message>
+        <source>broker {0} has no session in ZooKeeper any more</source>
+        <translation>broker {0} 在 ZooKeeper 裡已經沒有工作階段</translation>
+    </message>
+    <message>
         <source>broker {0} has stopped</source>
         <translation>broker {0} 已停止</translation>
     </message>
@@ -3477,12 +3814,20 @@ Type its name to go on: %1</source>
         <translation>broker {0} 被隔離</translation>
     </message>
     <message>
+        <source>broker {0} is gone, and for {1} nobody could elect: the controller was gone too</source>
+        <translation>broker {0} 不見了，而且有 {1} 沒有誰能選舉：控制器也不見了</translation>
+    </message>
+    <message>
         <source>broker {0} is not paused</source>
         <translation>broker {0} 沒有凍住</translation>
     </message>
     <message>
         <source>broker {0} is not running</source>
         <translation>broker {0} 沒有在執行</translation>
+    </message>
+    <message>
+        <source>broker {0} is not the controller</source>
+        <translation>broker {0} 不是控制器</translation>
     </message>
     <message>
         <source>broker {0} is paused already</source>
@@ -3531,6 +3876,10 @@ Type its name to go on: %1</source>
     <message>
         <source>broker {0} was fenced</source>
         <translation>broker {0} 被隔離</translation>
+    </message>
+    <message>
+        <source>broker {0} wrote it into ZooKeeper, and was the controller no more: no broker hears of it</source>
+        <translation>broker {0} 把它寫進 ZooKeeper 時已經不是控制器：沒有 broker 會聽說</translation>
     </message>
     <message>
         <source>broker {0}: Kafka reads {1} as &apos;{2}&apos;, with all that stands behind it; &apos;{3}&apos; was probably meant</source>
@@ -3649,8 +3998,16 @@ Type its name to go on: %1</source>
         <translation>控制器</translation>
     </message>
     <message>
+        <source>controller id {0} is negative</source>
+        <translation>控制器 id {0} 是負數</translation>
+    </message>
+    <message>
         <source>controller {0}</source>
         <translation>控制器 {0}</translation>
+    </message>
+    <message>
+        <source>controller {0} is an observer already</source>
+        <translation>控制器 {0} 已經是觀察者</translation>
     </message>
     <message>
         <source>controller {0} is not paused</source>
@@ -3673,12 +4030,24 @@ Type its name to go on: %1</source>
         <translation>控制器 {0} 已在執行</translation>
     </message>
     <message>
+        <source>controllers are added and removed since Kafka 3.9; those of preset {0} are fixed</source>
+        <translation>Kafka 3.9 起才能增減控制器；預設組 {0} 的控制器是固定的</translation>
+    </message>
+    <message>
+        <source>controllers decide again</source>
+        <translation>控制器又能做決定</translation>
+    </message>
+    <message>
         <source>count must be at least 1, not {0}</source>
         <translation>count 至少要是 1，不能是 {0}</translation>
     </message>
     <message>
         <source>cross-rack wants each of {0} copies in a rack of its own, and there are {1} racks</source>
         <translation>cross-rack 要 {0} 個副本各在一個機架，而機架有 {1} 個</translation>
+    </message>
+    <message>
+        <source>delivered {3} times without being accepted (share.delivery.count.limit)</source>
+        <translation>交出了 {3} 次都沒有被接受（share.delivery.count.limit）</translation>
     </message>
     <message>
         <source>down= and combined= do not go together: stop the broker afterwards</source>
@@ -3711,6 +4080,10 @@ Type its name to go on: %1</source>
     <message>
         <source>ended after {0} of a frame&apos;s {1} bytes</source>
         <translation>訊框共 {1} 位元組，只送了 {0} 就結束</translation>
+    </message>
+    <message>
+        <source>epoch {2} of share group {3}, which others may read with it</source>
+        <translation>共享群組 {3} 的 epoch {2}，其他成員可以一起讀</translation>
     </message>
     <message>
         <source>event {0} is no longer kept</source>
@@ -3781,6 +4154,10 @@ Type its name to go on: %1</source>
         <translation>它不讀取 {0} 位元組的回應</translation>
     </message>
     <message>
+        <source>it does not vote, and does not run</source>
+        <translation>它不投票，也沒有執行</translation>
+    </message>
+    <message>
         <source>it ends a transaction with epoch {1}, and epoch {2} is in force</source>
         <translation>它以紀元 {1} 結束交易，但現行的是紀元 {2}</translation>
     </message>
@@ -3791,6 +4168,14 @@ Type its name to go on: %1</source>
     <message>
         <source>it had them once, but it had cut its log to offset {4} before</source>
         <translation>它曾有它們，但之前已把日誌截斷到位移 {4}</translation>
+    </message>
+    <message>
+        <source>it has a new session: the old one had ended</source>
+        <translation>它有了新的工作階段：舊的已經結束</translation>
+    </message>
+    <message>
+        <source>it has a session in ZooKeeper</source>
+        <translation>它在 ZooKeeper 裡有工作階段</translation>
     </message>
     <message>
         <source>it has epoch {1}, and a newer one began with epoch {2}</source>
@@ -3805,6 +4190,18 @@ Type its name to go on: %1</source>
         <translation>它是新的，日誌是空的</translation>
     </message>
     <message>
+        <source>it is new, and takes over the metadata log first</source>
+        <translation>它是新的，先接收詮釋資料日誌</translation>
+    </message>
+    <message>
+        <source>it is no voter any more</source>
+        <translation>它不再是投票者</translation>
+    </message>
+    <message>
+        <source>it is registered, and the controller has told it its partitions</source>
+        <translation>它已註冊，控制器也把它的分割槽告訴它了</translation>
+    </message>
+    <message>
         <source>it is registered, unfenced and serves clients</source>
         <translation>它已註冊、已解除隔離，開始服務用戶端</translation>
     </message>
@@ -3815,6 +4212,10 @@ Type its name to go on: %1</source>
     <message>
         <source>it joined and then did not ask for its share within {2}</source>
         <translation>它加入後，沒在 {2} 內索取它的那一份</translation>
+    </message>
+    <message>
+        <source>it knows what it knew, and gives each session its whole time</source>
+        <translation>它還記得原來的一切，並重新給每個工作階段完整的時間</translation>
     </message>
     <message>
         <source>it left its group</source>
@@ -3845,6 +4246,10 @@ Type its name to go on: %1</source>
         <translation>它被強制終止：群組要等 session.timeout.ms 才會知道</translation>
     </message>
     <message>
+        <source>it was killed: leaders take back what it held, its group finds out by group.share.session.timeout.ms</source>
+        <translation>它被強制終止：首領收回它持有的訊息，群組要等 group.share.session.timeout.ms 才知道</translation>
+    </message>
+    <message>
         <source>it was not ended within {1} (transaction.timeout.ms)</source>
         <translation>它沒在 {1} 內結束（transaction.timeout.ms）</translation>
     </message>
@@ -3859,6 +4264,10 @@ Type its name to go on: %1</source>
     <message>
         <source>it was stopped; its coordinator did not answer</source>
         <translation>它被停止；它的協調器沒有回應</translation>
+    </message>
+    <message>
+        <source>it was the controller in epoch {2}, and broker {0} knows of epoch {3}</source>
+        <translation>它是紀元 {2} 的控制器，而 broker {0} 已經知道紀元 {3}</translation>
     </message>
     <message>
         <source>it was to send {3} record(s)</source>
@@ -3949,6 +4358,14 @@ Type its name to go on: %1</source>
         <translation>它的請求佔用 {0} 位元組</translation>
     </message>
     <message>
+        <source>its session had ended, and it has heard of it only now</source>
+        <translation>它的工作階段早已結束，它現在才知道</translation>
+    </message>
+    <message>
+        <source>its settings have changed</source>
+        <translation>它的設定已變更</translation>
+    </message>
+    <message>
         <source>joining</source>
         <translation>加入中</translation>
     </message>
@@ -3967,6 +4384,10 @@ Type its name to go on: %1</source>
     <message>
         <source>lose=: what a killed process has written is the system&apos;s, and stays; only a power loss would take it</source>
         <translation>lose=：被強制終止的行程已寫出的資料歸系統保管，不會消失；只有斷電才會帶走它</translation>
+    </message>
+    <message>
+        <source>member {3} did not answer for them within {4} (share.record.lock.duration.ms)</source>
+        <translation>成員 {3} 在 {4} 內沒有回覆結果（share.record.lock.duration.ms）</translation>
     </message>
     <message>
         <source>message.timestamp.type=LogAppendTime</source>
@@ -4037,6 +4458,18 @@ Type its name to go on: %1</source>
         <translation>沒有其他執行中而還沒有它的副本的 broker</translation>
     </message>
     <message>
+        <source>no broker is the controller just now</source>
+        <translation>現在沒有 broker 是控制器</translation>
+    </message>
+    <message>
+        <source>no broker is the controller just now: ask again when another one has won, after zookeeper.session.timeout.ms at most</source>
+        <translation>現在沒有 broker 是控制器：等另一個當上再問，最多要 zookeeper.session.timeout.ms</translation>
+    </message>
+    <message>
+        <source>no controller decides any more</source>
+        <translation>再也沒有控制器能做決定</translation>
+    </message>
+    <message>
         <source>no controller leads just now: ask again in a few seconds, as Kafka&apos;s tools do</source>
         <translation>現在沒有領導的控制器：請過幾秒再試，Kafka 的工具也是如此</translation>
     </message>
@@ -4061,6 +4494,14 @@ Type its name to go on: %1</source>
         <translation>{2} 沒有心跳（group.consumer.session.timeout.ms）</translation>
     </message>
     <message>
+        <source>no heartbeat for {2} (group.share.session.timeout.ms)</source>
+        <translation>{2} 沒有心跳（group.share.session.timeout.ms）</translation>
+    </message>
+    <message>
+        <source>no heartbeat for {2} (group.streams.session.timeout.ms)</source>
+        <translation>{2} 沒有心跳（group.streams.session.timeout.ms）</translation>
+    </message>
+    <message>
         <source>no heartbeat for {2} (session.timeout.ms)</source>
         <translation>{2} 沒有心跳（session.timeout.ms）</translation>
     </message>
@@ -4077,6 +4518,10 @@ Type its name to go on: %1</source>
         <translation>沒有名為 {0} 的真實用戶端問過任何事</translation>
     </message>
     <message>
+        <source>no sign of it for {1} (zookeeper.session.timeout.ms)</source>
+        <translation>{1} 沒有它的動靜（zookeeper.session.timeout.ms）</translation>
+    </message>
+    <message>
         <source>no such host</source>
         <translation>沒有這個主機</translation>
     </message>
@@ -4091,6 +4536,14 @@ Type its name to go on: %1</source>
     <message>
         <source>nobody</source>
         <translation>沒有</translation>
+    </message>
+    <message>
+        <source>nobody can decide that: ZooKeeper is stopped</source>
+        <translation>沒有誰能決定：ZooKeeper 停了</translation>
+    </message>
+    <message>
+        <source>nobody can decide that: of the {0} who would be left to vote {1} run, and it takes {2}</source>
+        <translation>沒有人能決定這件事：剩下的 {0} 個投票者中有 {1} 個在執行，需要 {2} 個</translation>
     </message>
     <message>
         <source>nobody can decide that: {0} of {1} controllers run, and it takes {2}. Kafka&apos;s tools say so after a minute</source>
@@ -4325,6 +4778,14 @@ Type its name to go on: %1</source>
         <translation>已送出</translation>
     </message>
     <message>
+        <source>share coordinators are told of its topics first</source>
+        <translation>先把它的主題告訴共享協調器</translation>
+    </message>
+    <message>
+        <source>share coordinators know its partitions now</source>
+        <translation>共享協調器現在知道它的分割槽了</translation>
+    </message>
+    <message>
         <source>somebody acted in the past: this belongs to the branch that was left</source>
         <translation>有人在過去做了改變：這屬於已離開的分支</translation>
     </message>
@@ -4505,6 +4966,10 @@ Type its name to go on: %1</source>
         <translation>broker {2} 上首領的日誌沒有位移 {3}</translation>
     </message>
     <message>
+        <source>the log of controller {2} does not go back to where its own ends</source>
+        <translation>控制器 {2} 的日誌已不再包含它自己末端之後的部分</translation>
+    </message>
+    <message>
         <source>the log of leader {0} ends at {1}</source>
         <translation>首領 {0} 的日誌到 {1} 為止</translation>
     </message>
@@ -4593,6 +5058,10 @@ Type its name to go on: %1</source>
         <translation>訊息正送往 broker {0}，它是 {1} 的首領</translation>
     </message>
     <message>
+        <source>the session of the member that held them has ended</source>
+        <translation>持有它們的成員，工作階段結束了</translation>
+    </message>
+    <message>
         <source>the settings of all topics</source>
         <translation>所有主題的設定</translation>
     </message>
@@ -4625,12 +5094,20 @@ Type its name to go on: %1</source>
         <translation>工具執行失敗：副本數大於執行中的 broker 數</translation>
     </message>
     <message>
+        <source>the topic is compacted: there is a newer record with the same key, or a deletion has had its time</source>
+        <translation>這個主題會壓縮：同一個鍵有更新的訊息，或者刪除標記的時間到了</translation>
+    </message>
+    <message>
         <source>the transaction of producer &apos;{0}&apos; is ending already</source>
         <translation>生產者 &apos;{0}&apos; 的交易已經在結束</translation>
     </message>
     <message>
         <source>the trusted certificates cannot be read</source>
         <translation>無法讀取受信任的憑證</translation>
+    </message>
+    <message>
+        <source>there are no share groups in Kafka {0}: they came with 4.2</source>
+        <translation>Kafka {0} 沒有共享群組：4.2 才有</translation>
     </message>
     <message>
         <source>there is a broker {0} already</source>
@@ -4713,6 +5190,10 @@ Type its name to go on: %1</source>
         <translation>裡面什麼都沒有</translation>
     </message>
     <message>
+        <source>there was none any more, and it was the first to notice</source>
+        <translation>已經沒有控制器，而它最先發現</translation>
+    </message>
+    <message>
         <source>this belongs to the branch that was left</source>
         <translation>這屬於已離開的分支</translation>
     </message>
@@ -4727,6 +5208,10 @@ Type its name to go on: %1</source>
     <message>
         <source>this client&apos;s key cannot be read</source>
         <translation>無法讀取這個用戶端的金鑰</translation>
+    </message>
+    <message>
+        <source>this cluster has no ZooKeeper: presets up to 2.8 have one</source>
+        <translation>這個叢集沒有 ZooKeeper：2.8 以前的版本預設組才有</translation>
     </message>
     <message>
         <source>this cluster has one controller, which never fails: begin one with controllers=3</source>
@@ -4789,6 +5274,10 @@ Type its name to go on: %1</source>
         <translation>這裡的時間由時間控制項移動，不用這個命令</translation>
     </message>
     <message>
+        <source>tombstones: a record that deletes a key must have one; see key and keys</source>
+        <translation>tombstones：要刪除鍵的訊息必須有鍵；見 key 和 keys</translation>
+    </message>
+    <message>
         <source>topic {0} has partitions 0 to {1}, not {2}</source>
         <translation>主題 {0} 的分割槽是 0 到 {1}，沒有 {2}</translation>
     </message>
@@ -4843,6 +5332,10 @@ Type its name to go on: %1</source>
     <message>
         <source>what broker {0} says</source>
         <translation>broker {0} 的說法</translation>
+    </message>
+    <message>
+        <source>what is not decided yet is decided now</source>
+        <translation>還沒決定的，現在決定</translation>
     </message>
     <message>
         <source>what real brokers send each other is bytes here, not packets that could be taken out</source>
@@ -4933,6 +5426,10 @@ Type its name to go on: %1</source>
         <translation>{0} 沒有及時歸還分割槽</translation>
     </message>
     <message>
+        <source>{0} did not give back its tasks in time</source>
+        <translation>{0} 沒有及時歸還任務</translation>
+    </message>
+    <message>
         <source>{0} did not join again</source>
         <translation>{0} 沒有重新加入</translation>
     </message>
@@ -4965,6 +5462,10 @@ Type its name to go on: %1</source>
         <translation>{0} 份同步，需要 {1} 份</translation>
     </message>
     <message>
+        <source>{0} is a setting of share consumers: it goes with share=true</source>
+        <translation>{0} 是共享消費者的設定：要和 share=true 一起用</translation>
+    </message>
+    <message>
         <source>{0} is being reassigned: drain broker {1} when that is done</source>
         <translation>{0} 的副本正在重新指派：完成後再清空 broker {1}</translation>
     </message>
@@ -4975,6 +5476,10 @@ Type its name to go on: %1</source>
     <message>
         <source>{0} is no number of a broker: &apos;{1}&apos;</source>
         <translation>{0} 不是 broker 編號：「{1}」</translation>
+    </message>
+    <message>
+        <source>{0} is the id of a broker</source>
+        <translation>{0} 是某個 broker 的 id</translation>
     </message>
     <message>
         <source>{0} is told that its records for {3} are written</source>
@@ -5085,6 +5590,10 @@ Type its name to go on: %1</source>
         <translation>{1} 的 {0} 則訊息遺失</translation>
     </message>
     <message>
+        <source>{0} says something else of itself</source>
+        <translation>{0} 更改了自己的資料</translation>
+    </message>
+    <message>
         <source>{0} waited too long</source>
         <translation>{0} 等太久了</translation>
     </message>
@@ -5133,6 +5642,10 @@ Type its name to go on: %1</source>
         <translation>{0}：這是只有 Java 能讀的 JKS 檔。請轉成 PKCS12：keytool -importkeystore -srckeystore OLD -destkeystore NEW -deststoretype PKCS12</translation>
     </message>
     <message>
+        <source>{0}: cleaned {1} of {2} record(s)</source>
+        <translation>{0}：{2} 則訊息清掉了 {1} 則</translation>
+    </message>
+    <message>
         <source>{0}: connection to broker {1} ended</source>
         <translation>{0}：與 broker {1} 的連線結束</translation>
     </message>
@@ -5167,6 +5680,14 @@ Type its name to go on: %1</source>
     <message>
         <source>{0}: no heartbeat for {1} (group.consumer.session.timeout.ms)</source>
         <translation>{0}：{1} 沒有心跳（group.consumer.session.timeout.ms）</translation>
+    </message>
+    <message>
+        <source>{0}: no heartbeat for {1} (group.share.session.timeout.ms)</source>
+        <translation>{0}：{1} 沒有心跳（group.share.session.timeout.ms）</translation>
+    </message>
+    <message>
+        <source>{0}: no heartbeat for {1} (group.streams.session.timeout.ms)</source>
+        <translation>{0}：{1} 沒有心跳（group.streams.session.timeout.ms）</translation>
     </message>
     <message>
         <source>{0}: no heartbeat for {1} (session.timeout.ms)</source>
@@ -5271,6 +5792,10 @@ Type its name to go on: %1</source>
     <message>
         <source>{0}:{1}: the file goes on after this line; at most {2} lines are read</source>
         <translation>{0}:{1}：檔案在這一行之後還有內容；最多讀取 {2} 行</translation>
+    </message>
+    <message>
+        <source>{1} controllers vote, and {2} of them decide</source>
+        <translation>{1} 個控制器投票，其中 {2} 個就能決定</translation>
     </message>
     <message>
         <source>{1} has no leader to send them to</source>
@@ -6069,6 +6594,10 @@ Type its name to go on: %1</source>
         <translation>丟包 %1 %</translation>
     </message>
     <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
         <source>%1 acknowledged lost</source>
         <translation>遺失 %1 則已確認</translation>
     </message>
@@ -6175,6 +6704,10 @@ Type its name to go on: %1</source>
         <translation>%1，自 %2 起</translation>
     </message>
     <message>
+        <source>%1 to %2</source>
+        <translation>%1 到 %2</translation>
+    </message>
+    <message>
         <source>%1 under min ISR</source>
         <translation>%1 個低於最小 ISR</translation>
     </message>
@@ -6189,6 +6722,10 @@ Type its name to go on: %1</source>
     <message>
         <source>%1 → %2</source>
         <translation>%1 → %2</translation>
+    </message>
+    <message>
+        <source>%1 → ZooKeeper</source>
+        <translation>%1 → ZooKeeper</translation>
     </message>
     <message>
         <source>%1 → controller</source>
@@ -6325,6 +6862,10 @@ Type its name to go on: %1</source>
         <translation>增加一個分割槽</translation>
     </message>
     <message>
+        <source>Add controller %1</source>
+        <translation>加入控制器 %1</translation>
+    </message>
+    <message>
         <source>All brokers are up and there are no faults.</source>
         <translation>所有 broker 都在運作，也沒有故障。</translation>
     </message>
@@ -6377,6 +6918,18 @@ Type its name to go on: %1</source>
         <translation>Broker %1 已有 %2 的副本。</translation>
     </message>
     <message>
+        <source>Broker %1 is the controller, epoch %2</source>
+        <translation>broker %1 是控制器，紀元 %2</translation>
+    </message>
+    <message>
+        <source>Broker %1 reads</source>
+        <translation>broker %1 在讀</translation>
+    </message>
+    <message>
+        <source>Broker %1 won, and reads the state of all partitions first</source>
+        <translation>broker %1 當上了，先讀所有分割槽的狀態</translation>
+    </message>
+    <message>
         <source>Broker %1, %2, leads %3 of %4</source>
         <translation>Broker %1，%2，%4 個副本中有 %3 個是首領</translation>
     </message>
@@ -6389,12 +6942,20 @@ Type its name to go on: %1</source>
         <translation>broker 的心跳</translation>
     </message>
     <message>
+        <source>Brokers have sessions here, and one of them is the controller: the first to write /controller when there is none. If it dies, its session has to end before another can win, and nobody elects leaders until that one has read the state of all partitions.</source>
+        <translation>broker 在這裡有工作階段，其中一個是控制器：沒有控制器時最先寫下 /controller 的那個。它倒下後，要等它的工作階段結束，別人才能當上；而且要等新的讀完所有分割槽的狀態，才有誰能選首領。</translation>
+    </message>
+    <message>
         <source>Cancel the reassignment</source>
         <translation>取消副本重新指派</translation>
     </message>
     <message>
         <source>Click for its fields; right click to hold it back or to drop it.</source>
         <translation>點一下看它的欄位；按右鍵可扣住或丟掉它。</translation>
+    </message>
+    <message>
+        <source>Click to stop it or to kill the controller.</source>
+        <translation>點一下可以停止它，或強制終止控制器。</translation>
     </message>
     <message>
         <source>Click to stop, kill or pause it.</source>
@@ -6423,6 +6984,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Controller message</source>
         <translation>控制器的訊息</translation>
+    </message>
+    <message>
+        <source>Controller: %1</source>
+        <translation>控制器：%1</translation>
     </message>
     <message>
         <source>Controllers</source>
@@ -6623,6 +7188,10 @@ Type its name to go on: %1</source>
         <translation>同步副本集：首領和跟得上它的副本。在 replica.lag.time.max.ms 內一直沒有趕上的就會離開。</translation>
     </message>
     <message>
+        <source>It does not vote. Stopped, it can leave the cluster.</source>
+        <translation>它不投票。停止之後就能離開叢集。</translation>
+    </message>
+    <message>
         <source>It exists on the other side only.</source>
         <translation>只存在於另一邊。</translation>
     </message>
@@ -6665,6 +7234,10 @@ Type its name to go on: %1</source>
     <message>
         <source>It stands at a cut.</source>
         <translation>它停在切斷的地方。</translation>
+    </message>
+    <message>
+        <source>It votes already.</source>
+        <translation>它已經在投票。</translation>
     </message>
     <message>
         <source>It was told no error.</source>
@@ -6711,6 +7284,10 @@ Type its name to go on: %1</source>
         <translation>強制終止 broker %1</translation>
     </message>
     <message>
+        <source>Kill the controller (broker %1)</source>
+        <translation>強制終止控制器（broker %1）</translation>
+    </message>
+    <message>
         <source>Kill the leader now</source>
         <translation>立即強制終止首領</translation>
     </message>
@@ -6729,6 +7306,14 @@ Type its name to go on: %1</source>
     <message>
         <source>LSO %1</source>
         <translation>LSO %1</translation>
+    </message>
+    <message>
+        <source>Let it vote</source>
+        <translation>讓它投票</translation>
+    </message>
+    <message>
+        <source>Let it vote no more</source>
+        <translation>不再讓它投票</translation>
     </message>
     <message>
         <source>Link %1 – %2</source>
@@ -6755,6 +7340,18 @@ Type its name to go on: %1</source>
         <translation>把這個副本搬到</translation>
     </message>
     <message>
+        <source>No broker is the controller: until another has won, nobody elects leaders</source>
+        <translation>沒有 broker 是控制器：在另一個當上以前，沒有誰選首領</translation>
+    </message>
+    <message>
+        <source>No controller</source>
+        <translation>沒有控制器</translation>
+    </message>
+    <message>
+        <source>No controller leads that could decide it.</source>
+        <translation>沒有領導中的控制器能決定這件事。</translation>
+    </message>
+    <message>
         <source>No link has a fault.</source>
         <translation>沒有鏈路有故障。</translation>
     </message>
@@ -6767,12 +7364,20 @@ Type its name to go on: %1</source>
         <translation>沒有過半數：什麼都決定不了</translation>
     </message>
     <message>
+        <source>No new leaders, no ISR changes, and no session ends</source>
+        <translation>不選新首領，ISR 不變，工作階段也不會結束</translation>
+    </message>
+    <message>
         <source>No replica is alive that could be elected.</source>
         <translation>沒有存活的副本可選。</translation>
     </message>
     <message>
         <source>No transaction is open.</source>
         <translation>沒有進行中的交易。</translation>
+    </message>
+    <message>
+        <source>Nobody would be left who votes.</source>
+        <translation>這樣就沒有人投票了。</translation>
     </message>
     <message>
         <source>None</source>
@@ -6795,8 +7400,16 @@ Type its name to go on: %1</source>
         <translation>與另一邊不同：</translation>
     </message>
     <message>
+        <source>Nothing is decided</source>
+        <translation>什麼都不會決定</translation>
+    </message>
+    <message>
         <source>Now</source>
         <translation>現在</translation>
+    </message>
+    <message>
+        <source>Of a share group: each record goes to one member, which holds it until it is done.</source>
+        <translation>屬於共享群組：每則訊息交給一個成員，由它持有到處理完。</translation>
     </message>
     <message>
         <source>One more failure, and nothing is decided</source>
@@ -6817,6 +7430,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Pause broker %1 (it hangs)</source>
         <translation>凍住 broker %1（行程停住不動）</translation>
+    </message>
+    <message>
+        <source>Pause the controller (broker %1)</source>
+        <translation>凍住控制器（broker %1）</translation>
     </message>
     <message>
         <source>Pause the process (it hangs)</source>
@@ -6899,6 +7516,10 @@ Type its name to go on: %1</source>
         <translation>送出一則訊息，看它怎麼走</translation>
     </message>
     <message>
+        <source>Share group %1: start offset %2</source>
+        <translation>共享群組 %1：起始 offset %2</translation>
+    </message>
+    <message>
         <source>Show its fields</source>
         <translation>顯示它的欄位</translation>
     </message>
@@ -6921,6 +7542,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Start</source>
         <translation>啟動</translation>
+    </message>
+    <message>
+        <source>Start ZooKeeper</source>
+        <translation>啟動 ZooKeeper</translation>
     </message>
     <message>
         <source>Start again</source>
@@ -6967,6 +7592,10 @@ Type its name to go on: %1</source>
         <translation>停止（並指名下一個）</translation>
     </message>
     <message>
+        <source>Stop ZooKeeper</source>
+        <translation>停止 ZooKeeper</translation>
+    </message>
+    <message>
         <source>Stop broker %1 (controlled shutdown)</source>
         <translation>停止 broker %1（受控關閉）</translation>
     </message>
@@ -6977,6 +7606,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Stopped</source>
         <translation>已停止</translation>
+    </message>
+    <message>
+        <source>Take it out of the cluster</source>
+        <translation>把它移出叢集</translation>
     </message>
     <message>
         <source>Takes all writes to the partition; the others copy from it.</source>
@@ -7009,6 +7642,14 @@ Type its name to go on: %1</source>
     <message>
         <source>The controller fences it when it heard no heartbeat for %1.</source>
         <translation>控制器若 %1 沒收到心跳，就會隔離它。</translation>
+    </message>
+    <message>
+        <source>The controller is already running.</source>
+        <translation>控制器已經在執行。</translation>
+    </message>
+    <message>
+        <source>The controller&apos;s process is not running.</source>
+        <translation>控制器的行程沒有執行。</translation>
     </message>
     <message>
         <source>The offset that the next record will get.</source>
@@ -7045,6 +7686,10 @@ Type its name to go on: %1</source>
     <message>
         <source>The records before it are committed: every in-sync replica has them. Consumers read no further.</source>
         <translation>在它之前的訊息已提交：每個同步副本都有。消費者只讀到這裡。</translation>
+    </message>
+    <message>
+        <source>There is a newer record of its key. In a compacted topic only that one stays; offsets do not change.</source>
+        <translation>同一個鍵有更新的紀錄。在壓縮的主題裡只留下最新的那一筆；位移不變。</translation>
     </message>
     <message>
         <source>There is no topic to read from.</source>
@@ -7099,6 +7744,10 @@ Type its name to go on: %1</source>
         <translation>broker 傳回的回應。</translation>
     </message>
     <message>
+        <source>Which controllers vote is fixed in this cluster (kraft.version 0).</source>
+        <translation>這個叢集裡由哪些控制器投票是固定的（kraft.version 0）。</translation>
+    </message>
+    <message>
         <source>Why its last error?</source>
         <translation>為何出現最近的錯誤？</translation>
     </message>
@@ -7115,6 +7764,20 @@ Type its name to go on: %1</source>
         <translation>首領已寫入，但還不是每個同步副本都有。消費者看不到它，它也還可能遺失。</translation>
     </message>
     <message>
+        <source>ZooKeeper is stopped</source>
+        <translation>ZooKeeper 停了</translation>
+    </message>
+    <message>
+        <source>ZooKeeper → %1</source>
+        <translation>ZooKeeper → %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>ZooKeeper: %n session(s)</source>
+        <translation>
+            <numerusform>ZooKeeper：%n 個工作階段</numerusform>
+        </translation>
+    </message>
+    <message>
         <source>a client</source>
         <translation>某個用戶端</translation>
     </message>
@@ -7123,8 +7786,16 @@ Type its name to go on: %1</source>
         <translation>某個消費者</translation>
     </message>
     <message>
+        <source>a member</source>
+        <translation>一個成員</translation>
+    </message>
+    <message>
         <source>a producer</source>
         <translation>某個生產者</translation>
+    </message>
+    <message>
+        <source>a tombstone: it has no value and deletes its key</source>
+        <translation>墓碑：沒有值，用來刪除它的鍵</translation>
     </message>
     <message>
         <source>acknowledged</source>
@@ -7171,12 +7842,24 @@ Type its name to go on: %1</source>
         <translation>加入中</translation>
     </message>
     <message>
+        <source>again</source>
+        <translation>再次</translation>
+    </message>
+    <message>
         <source>and %1 alike</source>
         <translation>還有 %1 個相同</translation>
     </message>
     <message>
         <source>answer</source>
         <translation>回應</translation>
+    </message>
+    <message>
+        <source>archived</source>
+        <translation>已封存</translation>
+    </message>
+    <message>
+        <source>archived: never given out again</source>
+        <translation>已封存：不再交出</translation>
     </message>
     <message>
         <source>asks for no answer</source>
@@ -7187,12 +7870,32 @@ Type its name to go on: %1</source>
         <translation>剛好等於最小 ISR</translation>
     </message>
     <message>
+        <source>available</source>
+        <translation>可取用</translation>
+    </message>
+    <message>
+        <source>available again after %1</source>
+        <translation>%1之後又可取用</translation>
+    </message>
+    <message>
+        <source>available again, given out ×%1</source>
+        <translation>又可取用，交出過 ×%1</translation>
+    </message>
+    <message>
         <source>being added</source>
         <translation>正在加入</translation>
     </message>
     <message>
         <source>being found out</source>
         <translation>正在求得</translation>
+    </message>
+    <message>
+        <source>believes that it is the controller, epoch %1</source>
+        <translation>以為自己是控制器，紀元 %1</translation>
+    </message>
+    <message>
+        <source>below its start offset: done</source>
+        <translation>在起始 offset 之前：已完成</translation>
     </message>
     <message>
         <source>below the high watermark: consumers may read it</source>
@@ -7217,6 +7920,10 @@ Type its name to go on: %1</source>
     <message>
         <source>broker %1 was elected without them at %2 (unclean)</source>
         <translation>broker %1 在 %2 當選首領，沒有這些訊息（不潔選舉）</translation>
+    </message>
+    <message>
+        <source>catches up, then votes</source>
+        <translation>追上之後投票</translation>
     </message>
     <message>
         <source>client</source>
@@ -7259,12 +7966,20 @@ Type its name to go on: %1</source>
         <translation>延遲 %1 </translation>
     </message>
     <message>
+        <source>delivery %1 of %2</source>
+        <translation>第 %1 次交出（最多 %2 次）</translation>
+    </message>
+    <message>
         <source>divergent</source>
         <translation>分歧</translation>
     </message>
     <message>
         <source>does not fetch (frozen)</source>
         <translation>不抓取（已停住）</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>完成</translation>
     </message>
     <message>
         <source>drop it on another broker</source>
@@ -7319,8 +8034,20 @@ Type its name to go on: %1</source>
         <translation>已離開</translation>
     </message>
     <message>
+        <source>gone by compaction</source>
+        <translation>被壓縮清掉</translation>
+    </message>
+    <message>
+        <source>gone: the topic is compacted, and only the newest record of a key stays</source>
+        <translation>已經不在：主題會壓縮，每個鍵只留最新的一則</translation>
+    </message>
+    <message>
         <source>group %1</source>
         <translation>群組 %1</translation>
+    </message>
+    <message>
+        <source>group %1: %2</source>
+        <translation>群組 %1：%2</translation>
     </message>
     <message>
         <source>has all that was committed: leads again when it returns</source>
@@ -7329,6 +8056,14 @@ Type its name to go on: %1</source>
     <message>
         <source>headers %1</source>
         <translation>標頭 %1</translation>
+    </message>
+    <message>
+        <source>held by %1</source>
+        <translation>由 %1 持有</translation>
+    </message>
+    <message>
+        <source>held by %1, %2</source>
+        <translation>由 %1 持有，%2</translation>
     </message>
     <message>
         <source>high watermark</source>
@@ -7354,9 +8089,19 @@ Type its name to go on: %1</source>
         <source>high watermark (HW)</source>
         <translation>高水位（HW）</translation>
     </message>
+    <message numerus="yes">
+        <source>holds %n record(s)</source>
+        <translation>
+            <numerusform>持有 %n 則訊息</numerusform>
+        </translation>
+    </message>
     <message>
         <source>idle: no partition left</source>
         <translation>閒置：沒有剩下的分割槽</translation>
+    </message>
+    <message>
+        <source>in force to %1</source>
+        <translation>生效到 %1</translation>
     </message>
     <message>
         <source>in sync</source>
@@ -7447,6 +8192,18 @@ Type its name to go on: %1</source>
         <translation>領導，紀元 %1</translation>
     </message>
     <message>
+        <source>loads a snapshot</source>
+        <translation>載入快照</translation>
+    </message>
+    <message>
+        <source>log %1</source>
+        <translation>日誌 %1</translation>
+    </message>
+    <message>
+        <source>log %1 to %2</source>
+        <translation>日誌 %1 到 %2</translation>
+    </message>
+    <message>
         <source>log end offset</source>
         <translation>日誌末端位移</translation>
     </message>
@@ -7461,6 +8218,10 @@ Type its name to go on: %1</source>
     <message>
         <source>log end offset (LEO)</source>
         <translation>日誌末端位移（LEO）</translation>
+    </message>
+    <message>
+        <source>log to %1</source>
+        <translation>日誌到 %1</translation>
     </message>
     <message>
         <source>loss %1 % </source>
@@ -7559,6 +8320,10 @@ Type its name to go on: %1</source>
         <translation>還沒提交</translation>
     </message>
     <message>
+        <source>not given out yet</source>
+        <translation>還沒交出</translation>
+    </message>
+    <message>
         <source>not in the ISR until it has caught up</source>
         <translation>追上之前不在 ISR 裡</translation>
     </message>
@@ -7589,6 +8354,10 @@ Type its name to go on: %1</source>
     <message>
         <source>noticed by the controller: out of the ISR</source>
         <translation>控制器已發現：不在 ISR 裡</translation>
+    </message>
+    <message>
+        <source>observes</source>
+        <translation>觀察</translation>
     </message>
     <message>
         <source>of them lost</source>
@@ -7699,8 +8468,24 @@ Type its name to go on: %1</source>
         <translation>以 acks=0 送出、從未確認：%1；遺失：%2</translation>
     </message>
     <message>
+        <source>share group</source>
+        <translation>共享群組</translation>
+    </message>
+    <message>
         <source>since %1</source>
         <translation>從 %1 起</translation>
+    </message>
+    <message>
+        <source>slow disk</source>
+        <translation>磁碟慢</translation>
+    </message>
+    <message>
+        <source>slow disk: %1</source>
+        <translation>磁碟慢：%1</translation>
+    </message>
+    <message>
+        <source>start offset %1</source>
+        <translation>起始 offset %1</translation>
     </message>
     <message>
         <source>starting</source>
@@ -7729,6 +8514,10 @@ Type its name to go on: %1</source>
     <message>
         <source>the controller</source>
         <translation>控制器</translation>
+    </message>
+    <message>
+        <source>the controller, epoch %1</source>
+        <translation>控制器，紀元 %1</translation>
     </message>
     <message>
         <source>the first of Replicas that is in sync</source>
@@ -9423,6 +10212,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>0.8: replica.lag.max.messages, unclean election on</source>
         <translation>0.8：replica.lag.max.messages，不潔選舉開啟</translation>
+    </message>
+    <message>
+        <source>2.8: ZooKeeper, and a broker is the controller</source>
+        <translation>2.8：有 ZooKeeper，由一個 broker 當控制器</translation>
     </message>
     <message>
         <source>3.9: KRaft without ELR</source>

@@ -2,6 +2,8 @@
 
 import uuid
 
+from wire import NO_ID
+
 ABSENT = str(uuid.UUID(int=7))
 TOPIC, BROKER, LOGGER, CLIENT_METRICS, GROUP = 2, 4, 8, 16, 32
 
@@ -192,4 +194,32 @@ def access(do):
            "ResourceNameFilter": "a", "PrincipalFilter": None, "HostFilter": None, **whom}])
 
 
-SCENARIOS = [access, topics_made, settings_described, settings_changed, leaders_and_replicas]
+def voters(do):
+    """AddRaftVoter, RemoveRaftVoter: the only controller votes alone."""
+    cluster = do.quietly(1, "DescribeCluster", 0)["ClusterId"]
+    quorum = do.quietly(1, "DescribeQuorum", 2, Topics=[{"TopicName": "__cluster_metadata", "Partitions": [{"PartitionIndex": 0}]}])
+    alone = quorum["Topics"][0]["Partitions"][0]["CurrentVoters"][0]
+    directory = do.know(alone["ReplicaDirectoryId"], "its directory")
+    place = [{"Name": "CONTROLLER", "Host": "127.0.0.1", "Port": 9}]
+
+    def add(voter, its_directory, listeners=(), cluster_id=cluster):
+        do(1, "AddRaftVoter", 0, ClusterId=cluster_id, TimeoutMs=5000, VoterId=voter, VoterDirectoryId=its_directory, Listeners=list(listeners))
+
+    def remove(voter, its_directory, cluster_id=cluster):
+        do(1, "RemoveRaftVoter", 0, ClusterId=cluster_id, VoterId=voter, VoterDirectoryId=its_directory)
+
+    for cluster_id in (cluster, None, "other"):
+        add(alone["ReplicaId"], directory, place, cluster_id)
+        remove(999, directory, cluster_id)
+    add(104, NO_ID, place)
+    add(-1, ABSENT, place)
+    add(104, ABSENT)
+    add(104, ABSENT, [{"Name": "OTHER", "Host": "127.0.0.1", "Port": 9}])
+    add(104, ABSENT, place)
+    remove(104, NO_ID)
+    remove(-1, ABSENT)
+    remove(alone["ReplicaId"], ABSENT)
+    remove(alone["ReplicaId"], directory)
+
+
+SCENARIOS = [access, topics_made, settings_described, settings_changed, leaders_and_replicas, voters]

@@ -40,6 +40,8 @@ def nulls(version):
 def odd(number):
     """Everything has a value: each list one element, each number that one."""
     def value_of(field, below):
+        if field.type == "uint16" and number < 0:
+            return 65535
         value = below() if field.is_struct else batch([(b"k", b"v")], time_ms=1_700_000_000_000) if field.type == "records" else ODD.get(
             field.type, number)
         return [value] if field.array else value
@@ -57,14 +59,14 @@ def says_nothing(name, version, values):
     return name == "ElectLeaders" and values.get("TopicPartitions") is None
 
 
-def ask_every(do, value_of_version, group):
+def ask_every(do, value_of_version, group, apis=None):
     do.producer(1)
     nodes = {kind: do.coordinator(group, kind) for kind in (0, 1)} if group else dict.fromkeys((0, 1), leader_of_first(do))
     do.until("the groups are read", lambda: do.quietly(nodes[0], "OffsetFetch", 5, GroupId=group, Topics=[])["ErrorCode"] == 0)
     if group:
         do.producer(nodes[1], group)
-    for name, api in sorted(APIS.items(), key=lambda item: item[1].key):
-        for version in range(api.versions[0], api.versions[1] + 1):
+    for name, api in sorted((apis or APIS).items(), key=lambda item: item[1].key):
+        for version in do.versions(name):
             values = named(api.request.fields, api.request, version, value_of_version(version))
             if says_nothing(name, version, values):
                 continue
@@ -95,10 +97,10 @@ def null_wherever_it_may_be(do):
     ask_every(do, nulls, "")
 
 
-def odd_values(do):
+def odd_values(do, apis=None):
     for number in (7, -1):
         do.note(f"every number is {number}")
-        ask_every(do, lambda _, n=number: odd(n), "odd")
+        ask_every(do, lambda _, n=number: odd(n), "odd", apis)
 
 
 SCENARIOS = [nothing_filled_in, null_wherever_it_may_be, odd_values]

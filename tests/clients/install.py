@@ -45,13 +45,13 @@ def once(folder, make):
         mark.write_text("")
 
 
-def kafka(folder):
+def kafka(folder, version="4.1.2"):
     """Kafka's jars with the tools'; a class archive makes each of the many Java programs start sooner."""
     def make():
-        quick(["mvn", "-q", "-B", "dependency:get", "-Dartifact=org.apache.kafka:kafka-clients:4.1.2:pom", "-Dtransitive=false"],
+        quick(["mvn", "-q", "-B", "dependency:get", f"-Dartifact=org.apache.kafka:kafka-clients:{version}:pom", "-Dtransitive=false"],
               "the Maven repository", 90)
         shutil.copy(POM, folder / "pom.xml")
-        command(["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=libs"], folder)
+        command(["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=libs", f"-Dkafka.version={version}"], folder)
         subprocess.run(["java", "-XX:ArchiveClassesAtExit=tools.jsa", "-XX:+UseSerialGC", "-cp", f"{folder}/libs/*",
                         "org.apache.kafka.tools.TopicCommand", "--bootstrap-server", "127.0.0.1:1", "--command-config", "/dev/null", "--version"],
                        cwd=folder, capture_output=True, stdin=subprocess.DEVNULL, timeout=120, check=False)
@@ -59,6 +59,22 @@ def kafka(folder):
     if not shutil.which("java"):
         raise Unreachable("java is not installed")
     once(folder, make)
+    return folder / "libs"
+
+
+def streams(folder, programs=()):
+    """Kafka Streams with the tools of its version, and these programs compiled beside them."""
+    def make():
+        quick(["mvn", "-q", "-B", "dependency:get", "-Dartifact=org.apache.kafka:kafka-streams:4.4.0:pom", "-Dtransitive=false"],
+              "the Maven repository", 90)
+        shutil.copy(POM.with_name("pom-streams.xml"), folder / "pom.xml")
+        command(["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=libs"], folder)
+
+    if not shutil.which("javac"):
+        raise Unreachable("javac is not installed")
+    once(folder, make)
+    if programs:
+        command(["javac", "-nowarn", "-Xlint:none", "-cp", f"{folder}/libs/*", "-d", folder / "classes", *programs], folder)
     return folder / "libs"
 
 

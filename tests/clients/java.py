@@ -14,10 +14,13 @@ NAMES = {
     "verifiable-producer": TOOLS + "VerifiableProducer", "verifiable-consumer": TOOLS + "VerifiableConsumer",
     "get-offsets": TOOLS + "GetOffsetShell", "delete-records": TOOLS + "DeleteRecordsCommand", "transactions": TOOLS + "TransactionsCommand",
     "quorum": TOOLS + "MetadataQuorumCommand", "log-dirs": TOOLS + "LogDirsCommand", "api-versions": TOOLS + "BrokerApiVersionsCommand",
+    "streams-groups": TOOLS + "streams.StreamsGroupCommand", "word-count": "WordCount", "rolling": "Rolling",
     "cluster": TOOLS + "ClusterTool", "features": TOOLS + "FeatureCommand", "e2e": TOOLS + "EndToEndLatency",
+    "configs-4.4": TOOLS + "ConfigCommand",
+    "share-groups": TOOLS + "consumer.group.ShareGroupCommand", "console-share-consumer": TOOLS + "consumer.ConsoleShareConsumer",
 }
 # These take the bootstrap list in some other place.
-BARE = {"producer-perf", "cluster", "e2e"}
+BARE = {"producer-perf", "cluster", "e2e", "word-count", "rolling"}
 LOGGING = """rootLogger.level=WARN
 rootLogger.appenderRef.err.ref=err
 appender.err.type=Console
@@ -46,7 +49,7 @@ class Tools:
         archive = pathlib.Path(self.libs).parent / "tools.jsa"
         if archive.exists():
             words.append(f"-XX:SharedArchiveFile={archive}")
-        words += [f"-Dlog4j2.configurationFile={self.logging}", "-cp", f"{self.libs}/*", NAMES[name]]
+        words += [f"-Dlog4j2.configurationFile={self.logging}", "-cp", f"{pathlib.Path(self.libs).parent}/classes:{self.libs}/*", NAMES[name]]
         if name not in BARE:
             words += ["--bootstrap-server", self.bootstrap]
         return words + [str(argument) for argument in arguments]

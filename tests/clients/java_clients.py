@@ -192,8 +192,35 @@ def cluster(tools, suite):
             expect_match(text, rf"^Feature: {name}\tSupportedMinVersion: {low}\tSupportedMaxVersion: {high}\tFinalizedVersionLevel: {level}\tEpoch: \d+$")
 
 
+def controllers(tools, suite):
+    with suite.case("metadata-quorum add-controller and remove-controller"):
+        def described():
+            rows = [line.split("\t") for line in tools("quorum", "describe", "--replication").splitlines() if line[:1].isdigit()]
+            return {row[0].strip(): (row[1].strip(), row[6].strip()) for row in rows}
+
+        tools.server.ask("controller add 104 as=observer")
+        wait_until(lambda: described().get("104", ("", ""))[1] == "Observer", 60)
+        directory = described()["104"][0]
+        data = tools.folder / "controller-104"
+        data.mkdir(exist_ok=True)
+        cluster_id = tools("cluster", "cluster-id", "--bootstrap-server", tools.server.bootstrap).split()[-1]
+        (data / "meta.properties").write_text(f"version=1\ncluster.id={cluster_id}\nnode.id=104\ndirectory.id={directory}\n")
+        config = tools.file("controller-104.properties", "process.roles=controller\nnode.id=104\ncontroller.listener.names=CONTROLLER\n"
+                            f"listeners=CONTROLLER://127.0.0.1:29104\nlog.dirs={data}\n")
+        place = f"104 with directory id {directory} and endpoints: CONTROLLER://127.0.0.1:29104"
+        expect(tools("quorum", "--command-config", config, "add-controller"), f"Added controller {place}")
+        expect_equal({node: row[1] for node, row in described().items()},
+                     {"101": "Leader", "102": "Follower", "103": "Follower", "104": "Follower", "1": "Observer", "2": "Observer", "3": "Observer"})
+        expect(tools("quorum", "--command-config", config, "add-controller", code=1), "DuplicateVoterException: The voter id for ReplicaKey(id=104, directoryId=")
+        remove = ("quorum", "remove-controller", "--controller-id", 104, "--controller-directory-id", directory)
+        expect(tools(*remove), f"KRaft controller 104 with directory id {directory}")
+        expect(tools(*remove, code=1), "VoterNotFoundException: Cannot remove voter ReplicaKey(id=104, directoryId=")
+        expect_equal(described()["104"][1], "Observer")
+
+
 def run(suite, libs, folder):
-    for name, part in (("console", console), ("perf", performance), ("verifiable", verifiable), ("transactions", transactions), ("cluster", cluster)):
+    for name, part in (("console", console), ("perf", performance), ("verifiable", verifiable), ("transactions", transactions), ("cluster", cluster),
+                       ("controllers", controllers)):
         if suite.wanted(name):
-            with Serve(settings=QUICK) as server:
+            with Serve(settings=QUICK, more=("--controllers", "3") if part is controllers else ()) as server:
                 part(Tools(libs, server, folder), suite)

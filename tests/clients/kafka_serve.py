@@ -223,7 +223,7 @@ def main():
     options.add_argument("--topic", action="append", nargs="+", default=[])
     options.add_argument("--set", action="append", nargs="+", default=[])
     options.add_argument("--advertise", default="127.0.0.1")
-    options.add_argument("--preset", choices=["4.1"], default="4.1")
+    options.add_argument("--preset", help="passed over: KAFKA_LIBS says which Kafka it is")
     arguments = options.parse_args()
     settings = [word for words in arguments.set for word in words if not word.startswith("highwater.")]
     kind = Kafka

@@ -1,6 +1,6 @@
 """Real clients, as their authors ship them, against `highwater serve`. Called by `./test clients`.
 
-run.py [SUITE[:PART] ...]   suites: java, schema, kgo, lab, both, java-old, sarama, kafkajs, kafka-python, aiokafka, confluent; all when none is
+run.py [SUITE[:PART] ...]   suites: java, shares, streams, schema, kgo, lab, both, java-old, sarama, kafkajs, kafka-python, aiokafka, confluent; all when none is
                             named. PART: only cases whose name has it (of java: topics, configs, broken, elections, reassign, empty,
                             classic, consumer, offsets, console, perf, verifiable, transactions, cluster).
 run.py compare [NAME ...]   the same scenarios on Apache Kafka and on Highwater, answers compared (compare.py)
@@ -31,6 +31,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 BUILD = ROOT / "build" / "clients"
 HERE = pathlib.Path(__file__).resolve().parent
 LIMIT = 1800
+NEWER = "4.4.0"  # which has share groups
 # Of two brokers that are told to stop at once either may be the last in the ISR; what shows it is another on each run.
 BY_CHANCE = ("article-10-min-insync.hw",)
 # Real brokers are not told to throttle from here: who does that has to see to its end, also where the window is closed before.
@@ -47,11 +48,21 @@ def run_java(suite):
         part.run(suite, libs, BUILD / "java")
 
 
+def run_streams(suite):
+    import java_streams  # pylint: disable=import-outside-toplevel
+    java_streams.run(suite, BUILD / "streams")
+
+
+def run_shares(suite):
+    import java_shares  # pylint: disable=import-outside-toplevel
+    java_shares.run(suite, install.kafka(BUILD / "kafka-newer", NEWER), BUILD / "shares")
+
+
 def run_schema(suite):
     """What our protocol says, beside what the message definitions and classes of Kafka's own client library say."""
-    libs = install.kafka(BUILD / "kafka")
+    libs = install.kafka(BUILD / "kafka-newer", NEWER)
     protocol = HERE.parent / "protocol"
-    jars = [libs / f"kafka-{name}-4.1.2.jar" for name in ("clients", "transaction-coordinator")]
+    jars = [libs / f"kafka-{name}-{NEWER}.jar" for name in ("clients", "transaction-coordinator", "share-coordinator")]
 
     def passes(words):
         result = subprocess.run([str(word) for word in words], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
@@ -154,7 +165,9 @@ def run_kafkajs(suite):
 PLAN = "produce, consume, groups, admin, transactions, brokers stopped and killed"
 SUITES = {
     "java": ("Kafka's own tools", "4.1.2", "kafka-topics, -configs, -consumer-groups, -reassign-partitions and 14 more", run_java),
-    "schema": ("Kafka's message definitions", "4.1.2", "our schema field by field, our bytes read and written by Kafka's classes", run_schema),
+    "streams": ("Kafka Streams", "4.4.0", "applications with group.protocol=streams, kafka-streams-groups, consumers that change their protocol", run_streams),
+    "shares": ("Kafka's tools and client of share groups", NEWER, "kafka-console-share-consumer, kafka-share-groups, KafkaShareConsumer, a broker killed", run_shares),
+    "schema": ("Kafka's message definitions", NEWER, "our schema field by field, our bytes read and written by Kafka's classes", run_schema),
     "kgo": ("franz-go", kgo.VERSION, f"its own tests of package kgo, {kgo.RECORDS} records", run_kgo),
     "lab": ("Apache Kafka, in the lab", "4.1.2", "seen by attach, also over TLS with SCRAM; stopped, killed, paused, slow, cut, and of two minds", run_lab),
     "both": ("Apache Kafka beside a simulation", "4.1.2", "the article's scenarios and what was recorded of topics, failures and min ISR", run_both),

@@ -54,26 +54,26 @@ def program():
     return str(max(built, key=lambda path: path.stat().st_mtime))
 
 
-def command_line(command, settings, brokers, port):
+def command_line(command, settings, brokers, port, preset):
     """The program with its options, all but --topic. It ends when this process does, however that ends."""
     words = ["setpriv", "--pdeathsig", "TERM"] if shutil.which("setpriv") else []
     if command == LAB:
         cluster = pathlib.Path(tempfile.gettempdir()) / f"cluster-at-{port}.hw"
         cluster.write_text(f"cluster ids={','.join(str(i + 1) for i in range(brokers))} {' '.join(settings)}\n", encoding="utf-8")
         return words + [program(), "lab", "--text", "--kafka", os.environ["KAFKA_LIBS"], "--port", str(port), str(cluster)]
-    words += [command or program(), "serve", "--brokers", str(brokers), "--port", str(port), "--preset", "4.1"]  # of which there are recordings
+    words += [command or program(), "serve", "--brokers", str(brokers), "--port", str(port), "--preset", preset]
     for setting in settings:
         words += ["--set", setting]
     return words
 
 
 class Serve:
-    """Brokers have the ids 1, 2, ...; `with` ends it and insists on exit code 0."""
+    """Brokers have the ids 1, 2, ...; `with` ends it and insists on exit code 0. Most recordings are of Kafka 4.1, so that is the preset."""
 
-    def __init__(self, topics=(), settings=QUICK, brokers=3, command=None, more=(), port=None):
+    def __init__(self, topics=(), settings=QUICK, brokers=3, command=None, more=(), port=None, preset="4.1"):  # of which most recordings are
         self.port, self._lock = take_slot()
         self.port = port or self.port
-        words = command_line(command, settings, brokers, self.port) + list(more)
+        words = command_line(command, settings, brokers, self.port, preset) + list(more)
         for topic in topics:
             words += ["--topic", topic]
         self._process = subprocess.Popen(words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)

@@ -13,6 +13,8 @@ import schema  # noqa: E402  pylint: disable=wrong-import-position,import-error
 APIS = {api.name: api for family in schema.read_all() for api in family.apis}
 NUMBERS = {"bool": ">?", "int8": ">b", "int16": ">h", "uint16": ">H", "int32": ">i", "int64": ">q"}
 NO_ID = str(uuid.UUID(int=0))
+# Structs that are null where nobody sets them. Others are sent with nothing filled in, as they were when answers were recorded.
+NULL = ("Topology", "UserEndpoint")
 
 
 def within(versions, version):
@@ -55,7 +57,7 @@ class Writer:
         if field.is_struct:
             return self.fields(field.fields if field.fields is not None else self.message.structs[field.type], value)
         if field.type in NUMBERS:
-            return struct.pack(NUMBERS[field.type], value)
+            return struct.pack(NUMBERS[field.type], value & 0xFFFF if field.type == "uint16" else value)
         if field.type == "uuid":
             return uuid.UUID(value).bytes
         data = value.encode() if isinstance(value, str) else value
@@ -77,7 +79,7 @@ class Writer:
             if not within(field.versions, self.version):
                 continue
             if field.tag < 0:
-                out += self.field(field, values.get(field.name, default(field) if not field.is_struct or field.array else {}))
+                out += self.field(field, values.get(field.name, default(field) if not field.is_struct or field.array or field.name in NULL else {}))
             elif field.name in values:
                 data = self.field(field, values[field.name])
                 tagged.append((field.tag, uvarint(field.tag) + uvarint(len(data)) + data))

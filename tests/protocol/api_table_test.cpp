@@ -1,4 +1,4 @@
-// What is described, against what a broker of Kafka 4.1.2 said about itself; and headers.
+// What is described, against what brokers of Kafka 4.1.2 and 4.4.0 said about themselves; and headers.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -35,6 +35,7 @@ TEST(ApiTable, AllThatKafkaServesIsHereOrSkippedWithAReason) {
     std::string name, versions;
     std::int16_t key = -1;
     words >> name >> key >> versions;
+    words >> versions;  // of Kafka 4.4, where its newer ones are served
     EXPECT_EQ(api_name(key), name);
     const ApiInfo* api = find_api(key);
     if (api == nullptr) {
@@ -47,7 +48,7 @@ TEST(ApiTable, AllThatKafkaServesIsHereOrSkippedWithAReason) {
     EXPECT_EQ(std::to_string(api->advertised_from) + "-" + std::to_string(api->versions.to), versions) << name;
   }
   EXPECT_EQ(all_apis().size(), static_cast<std::size_t>(described));
-  EXPECT_EQ(described + left_out, 77);
+  EXPECT_EQ(described + left_out, 79);
 }
 
 TEST(ApiTable, RowsAndStructsAgree) {
@@ -124,8 +125,8 @@ TEST(Exchange, AnApiVersionsVersionOfTheFuture) {  // case 47
   ASSERT_TRUE(opened.ok()) << opened.error().text;
   EXPECT_TRUE(opened.value().unknown_api_versions);
   EXPECT_EQ(opened.value().header.client_id, "new");
-  // Error 35, one row (18, 0, 4), nothing after: version 0.
-  EXPECT_EQ(refuse_api_versions(7).flat(), "\0\0\0\x10\0\0\0\x07\0\x23\0\0\0\x01\0\x12\0\0\0\x04"s);
+  // Error 35, one row (18, 0, 5), nothing after: version 0.
+  EXPECT_EQ(refuse_api_versions(7).flat(), "\0\0\0\x10\0\0\0\x07\0\x23\0\0\0\x01\0\x12\0\0\0\x05"s);
 }
 
 TEST(Exchange, RefusalsNameApiVersionAndClient) {

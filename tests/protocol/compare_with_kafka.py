@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Compares core/protocol/schema with the message definitions inside Kafka's own client library, field by field.
 
-    mvn dependency:copy -Dartifact=org.apache.kafka:kafka-clients:4.1.2 -DoutputDirectory=.
-    tests/protocol/compare_with_kafka.py kafka-clients-4.1.2.jar [kafka-transaction-coordinator-4.1.2.jar]
+    mvn dependency:copy -Dartifact=org.apache.kafka:kafka-clients:4.4.0 -DoutputDirectory=.
+    tests/protocol/compare_with_kafka.py kafka-clients-4.4.0.jar [kafka-transaction-coordinator-4.4.0.jar kafka-share-coordinator-4.4.0.jar]
 
-The second jar has what a transaction coordinator writes for itself.
+The other jars have what coordinators write for themselves.
 
 Compared: names, order, types, versions, nullable versions, tags, defaults, which versions are flexible, and for each API that the
 versions are in Kafka's range. Versions outside ours (old ones Kafka refuses, new ones it does not advertise) are left out.
@@ -21,6 +21,8 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "core/protocol/schema"))
 import schema  # noqa: E402
 
+# Fields that have another name since a later version than ours.
+RENAMED = {("TxnOffsetCommitRequest", "GenerationIdOrMemberEpoch"): "GenerationId"}
 ZERO = {"bool": "false", "string": "", "bytes": "", "uuid": "", "records": ""}
 
 
@@ -62,6 +64,7 @@ class Comparison:
     def fields(self, path, ours, theirs, live):
         # A tagged field of a broker's own records may say only in which versions it is tagged.
         theirs = [field if "versions" in field else field | {"versions": field["taggedVersions"]} for field in theirs]
+        theirs = [field | {"name": RENAMED.get((self.ours.name, field["name"]), field["name"])} for field in theirs]
         # A field that no version of ours has is nobody's business.
         theirs = [field for field in theirs if schema.meet(schema.parse_versions(field["versions"]), live) != schema.NONE]
         ours = [field for field in ours if schema.meet(field.versions, live) != schema.NONE]

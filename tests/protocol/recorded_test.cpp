@@ -83,7 +83,7 @@ TEST(RealClients, AreReadAndWrittenByteForByte) {
     int count = 0;
     for (const Recorded& item : recorded(client)) {
       SCOPED_TRACE(client + " "s + item.api + " v" + std::to_string(item.version));
-      if (!api_named(item.api).versions.has(item.version)) continue;  // see the next test
+      if (!api_named(item.api).versions.has(item.version)) continue;
       again(item);
       apis.insert(item.api);
       ++count;
@@ -93,14 +93,15 @@ TEST(RealClients, AreReadAndWrittenByteForByte) {
   EXPECT_GE(apis.size(), 35u);
 }
 
-TEST(RealClients, OneAsksForAVersionOfApiVersionsThatIsNotKnown) {
+// Before Kafka 4.4 nobody knew it, and the client had to ask again.
+TEST(RealClients, OneAsksForApiVersionsInItsNewestVersion) {
   int found = 0;
   for (const Recorded& item : recorded("franz-go")) {
     if (item.api != "ApiVersions" || !item.request) continue;
     const Result<OpenedRequest> opened = open_request(item.frame);
     ASSERT_TRUE(opened.ok()) << opened.error().text;
     EXPECT_EQ(item.version, 5);
-    EXPECT_TRUE(opened.value().unknown_api_versions);
+    EXPECT_FALSE(opened.value().unknown_api_versions);
     EXPECT_EQ(opened.value().header.client_id, "franz");
     ++found;
   }

@@ -12,11 +12,12 @@
 namespace hw {
 namespace sim_test {
 
-std::string check(const std::string& preset, std::uint64_t seed, std::int64_t runs) {
+std::string check(const std::string& preset, std::uint64_t seed, std::int64_t runs, bool flaws = false) {
   scenario::CheckOptions options;
   options.preset = preset;
   options.seed = seed;
   options.runs = runs;
+  options.flaws = flaws;
   std::ostringstream out;
   return scenario::run_check(options, out) == 0 ? "" : out.str();
 }
@@ -30,8 +31,24 @@ TEST(Check, RandomFaultsOfKafka44WithControllersThatFail) {
   std::ostringstream out;
   EXPECT_EQ(scenario::run_check(options, out), 0) << out.str();
 }
+TEST(Check, RandomFaultsOfKafka28) { EXPECT_EQ(check("2.8", 1, 200), ""); }
+TEST(Check, RandomFaultsOfCompactedTopics) {
+  scenario::CheckOptions options;
+  options.preset = "4.4";
+  options.compacted = true;
+  options.runs = 200;
+  std::ostringstream out;
+  EXPECT_EQ(scenario::run_check(options, out), 0) << out.str();
+}
 TEST(Check, RandomFaultsOfKafka011) { EXPECT_EQ(check("0.11", 1, 200), ""); }
 TEST(Check, RandomFaultsOfKafka08) { EXPECT_EQ(check("0.8", 1, 200), ""); }
+
+// A follower of 0.8 cuts its log to its own high watermark (KIP-101).
+TEST(Check, FindsTheKnownFlawOfTheAgeThatHasIt) {
+  EXPECT_NE(check("0.8", 1, 60, true).find("acknowledged with acks=all and lost, by clean elections only"), std::string::npos);
+  EXPECT_EQ(check("2.8", 1, 60, true), "");
+  EXPECT_EQ(check("4.4", 1, 60, true), "");
+}
 
 // Each was a violation once; the seed repeats the schedule that showed it.
 TEST(Check, NamedSeeds) {

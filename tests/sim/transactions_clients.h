@@ -202,7 +202,7 @@ class TxnClient {
     q.group_id = group();
     q.producer_id = have_.id;
     q.producer_epoch = have_.epoch;
-    q.topics.push_back({"a", {{0, offset_, -1, "", {}}}, {}});
+    q.topics.push_back({"a", {}, {{0, offset_, -1, "", {}}}, {}});
     send(world, q, new_ ? 5 : 3, world.meta.state(coordinator::home_of(world, group())).leader);
   }
   void send_end(World& world) {

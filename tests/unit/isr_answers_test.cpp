@@ -11,8 +11,8 @@ namespace isr_answers_test {
 class Asked : public test::Lab {
  public:
   explicit Asked(const std::string& preset) : Lab("cluster ids=1,2 seed=1 replica.lag.time.max.ms=2000 preset=" + preset) {
-    for (const char* line : {"topic create t assignment=1:2", "freeze replica t-0 2", "produce t-0 count=2 acks=1", "advance 5s",
-                             "cut controller->1", "thaw replica t-0 2", "advance 1s", "freeze replica t-0 2", "advance 1s"})
+    for (const char* line : {"topic create t assignment=1:2", "freeze replica t-0 2", "produce t-0 count=2 acks=1", "advance 8s",
+                             preset == "4.1" ? "cut controller->1" : "cut zookeeper->1", "thaw replica t-0 2", "advance 1s", "freeze replica t-0 2", "advance 1s"})
       say(line);
     EXPECT_TRUE(leader().pending_isr.has_value());
     EXPECT_EQ(join(world().meta.partition(Slot{0}).now().isr), "1,2");

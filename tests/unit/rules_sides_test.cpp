@@ -2,6 +2,7 @@
 // here is a failure. What real brokers of those versions did stands with the tests of rules_ages_test.cpp.
 #include <functional>
 
+#include "core/cluster/quorum/quorum.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/settings/client_settings.h"
 #include "core/protocol/generated/cluster.h"
@@ -211,10 +212,89 @@ std::string who_left_below_min_isr(const Preset& p) {
   return "Elr " + join(state(*lab).elr);
 }
 
+/// With ZooKeeper, and as its age is but for this rule.
+std::unique_ptr<Lab> old_lab(const Preset& p, Rule rule, const std::string& cluster) {
+  auto lab = std::make_unique<Lab>(cluster);
+  lab->world().preset.set(rule, p.has(rule));
+  return lab;
+}
+
+std::string who_hears_of_an_isr(const Preset& p) {
+  auto lab = old_lab(p, Rule::isr_writes_are_heard, "cluster ids=1,2,3 seed=1 preset=0.11 replica.lag.time.max.ms=2000");
+  lab->say("topic create t assignment=2:3");
+  lab->wait(secs(1));
+  lab->say("freeze replica t-0 3");
+  lab->say("produce t-0 count=1 acks=1");
+  lab->wait(secs(10));
+  return "Isr " + join(state(*lab).isr) + ", for broker 1 " + join(lab->world().meta.state_seen(Slot{0}, lab->world().broker(BrokerId{1})->applied)->isr);
+}
+
+std::string how_long_a_controller_reads(const Preset& p) {
+  auto lab = old_lab(p, Rule::reads_state_in_parallel, "cluster ids=1,2,3 seed=1 preset=2.8");
+  lab->say("topic create t partitions=5000 replication=1");
+  lab->say("kill controller");
+  const auto reads = [&]() -> const HostedController* {
+    for (const ZookeeperSession& s : lab->world().zookeeper.sessions)
+      if (s.hosted.ready != kNever) return &s.hosted;
+    return nullptr;
+  };
+  while (reads() == nullptr && lab->world().now() < Time{} + secs(60)) lab->cluster().next_moment();
+  return reads() == nullptr ? "never" : shown(reads()->ready - lab->world().now());
+}
+
+std::string what_an_old_controller_writes(const Preset& p) {
+  auto lab = old_lab(p, Rule::old_controllers_are_fenced, "cluster ids=1,2,3 seed=1 preset=0.11 leader.imbalance.check.interval.seconds=10");
+  lab->say("topic create t assignment=2:3");
+  lab->say("kill broker 2");
+  lab->wait(secs(8));
+  lab->say("pause broker 1");  // the controller; it would have looked for preferred leaders at 10 s
+  lab->say("start broker 2");
+  lab->wait(secs(7));  // another is the controller, and looks for preferred leaders 5 s after it was ready
+  lab->say("resume broker 1");
+  lab->wait(millis(100));
+  return std::to_string(state(*lab).leader.v) + " leads, broker 3 knows " + std::to_string(lab->world().broker(BrokerId{3})->replica(Slot{0})->leader.v);
+}
+
+std::string isr_without_a_controller(const Preset& p) {
+  auto lab = old_lab(p, Rule::isr_through_controller, "cluster ids=1,2,3 seed=1 preset=2.8 replica.lag.time.max.ms=2000");
+  lab->say("topic create t assignment=2:3");
+  lab->wait(secs(1));
+  lab->say("kill controller");
+  lab->say("freeze replica t-0 3");
+  lab->say("produce t-0 count=1 acks=1");
+  lab->wait(secs(8));  // its session lasts for 18 s
+  return "Isr " + join(state(*lab).isr);
+}
+
+std::string removed_voter(const Preset& p) {
+  auto lab = lab_of(p, "cluster ids=0,1 seed=1 controllers=3");
+  lab->wait(secs(1));
+  return quorum::remove(lab->world(), 103) ? "removed" : "fixed";
+}
+
+std::string lonely_controller(const Preset& p) {
+  auto lab = lab_of(p, "cluster ids=0,1 seed=1 controllers=3");
+  lab->say("kill controller 102");
+  lab->say("kill controller 103");
+  lab->wait(secs(30));
+  return lab->world().quorum.controllers[0].epoch > 5 ? "begins epochs" : "asks";
+}
+
+std::string observer_that_joins(const Preset& p) {
+  auto lab = lab_of(p, "cluster ids=0,1 seed=1 controllers=1 controller.quorum.auto.join.enable=true");
+  lab->say("controller add 102 as=observer");
+  lab->wait(secs(10));
+  return fmt::format("{} of 2 vote", lab->world().quorum.controllers[0].log.voters.size());
+}
+
 const std::map<Rule, Sides>& sides() {
   static const std::map<Rule, Sides> all{
       {Rule::lag_by_messages, {slow_follower, "Isr 0,1", "Isr 0"}},
       {Rule::isr_checked_twice, {isr_interval, "30 s", "15 s"}},
+      {Rule::isr_writes_are_heard, {who_hears_of_an_isr, "Isr 2, for broker 1 2,3", "Isr 2, for broker 1 2"}},
+      {Rule::reads_state_in_parallel, {how_long_a_controller_reads, "1600 ms", "900 ms"}},
+      {Rule::old_controllers_are_fenced, {what_an_old_controller_writes, "2 leads, broker 3 knows 3", "3 leads, broker 3 knows 3"}},
+      {Rule::isr_through_controller, {isr_without_a_controller, "Isr 2", "Isr 2,3"}},
       {Rule::reelected_knows_followers, {elected_again, "Isr 3", "Isr 3,2"}},
       {Rule::truncates_by_epoch, {returning_follower, "1 cut", "0 cut"}},
       {Rule::strict_offsets_replication, {offsets_topic, "made", "not made"}},
@@ -246,6 +326,8 @@ const std::map<Rule, Sides>& sides() {
       {Rule::reassigned_with_added, {[](const Preset& p) { return reassigned(p, "0,1"); }, "pending", "over"}},
       {Rule::min_isr_within_replicas, {min_isr_above_the_replicas, "acknowledged 0", "acknowledged 2"}},
       {Rule::holds_hw_below_min_isr, {high_watermark_below_min_isr, "5", "2"}},
+      {Rule::voters_change, {removed_voter, "fixed", "removed"}},
+      {Rule::asks_before_it_stands, {lonely_controller, "begins epochs", "asks"}},
       {Rule::knows_elr,
        {[](const Preset& p) {
           scenario::Session session;
@@ -259,6 +341,9 @@ const std::map<Rule, Sides>& sides() {
         },
         "refused", "taken"}},
       {Rule::elr, {who_left_below_min_isr, "Elr ", "Elr 1"}},
+      {Rule::controllers_join, {observer_that_joins, "1 of 2 vote", "2 of 2 vote"}},
+      {Rule::share_groups,
+       {[](const Preset& p) { return std::string(read_consumer_settings(p, {{"share", "true"}}).ok() ? "taken" : "refused"); }, "refused", "taken"}},
       {Rule::reassigned_unless_fewer, {[](const Preset& p) { return reassigned(p, "0,1,3"); }, "pending", "over"}},
   };
   return all;

@@ -139,6 +139,7 @@ class Draw {
 
  private:
   void one(BrokerId& out) { out = broker(); }
+  void one(std::int32_t& out) { out = static_cast<std::int32_t>(number(INT32_MAX)); }
   void one(std::int64_t& out) { out = number(INT32_MAX); }
   void one(MessageId& out) { out = MessageId{number(INT64_MAX - 1) + 1}; }
   void one(Duration& out) { out = span(); }
@@ -168,6 +169,7 @@ class Draw {
     c.verb = static_cast<cmd::BrokerVerb>(number(4));
     if (coin() || c.verb == cmd::BrokerVerb::resume || c.verb == cmd::BrokerVerb::start) c.controller = static_cast<std::int32_t>(number(200));
   }
+  void draw(cmd::ControllerAdd& c) { c = {static_cast<std::int32_t>(number(200)), coin() ? "voter" : "observer"}; }
   void draw(cmd::DeleteRecords& c) {
     c.partition = partition();
     if (coin()) c.before = number(1000);
@@ -190,6 +192,7 @@ class Draw {
   }
   void draw(cmd::TopicAlter& c) { c = {name(), number(10) - 5}; }
   void draw(cmd::SetTopic& c) { c = {name(), "min.insync.replicas", coin() ? std::optional(value()) : std::nullopt}; }
+  void draw(cmd::SetGroup& c) { c = {name(), "share.auto.offset.reset", coin() ? std::optional(value()) : std::nullopt}; }
   void draw(cmd::SetBroker& c) {
     c = {coin() ? std::optional(broker()) : std::nullopt, "k", coin() ? std::optional(value()) : std::nullopt};
   }
@@ -255,7 +258,8 @@ class Draw {
   void draw(cmd::WhatIf& c) {
     if (coin()) return;
     if (coin()) c.broker = broker();
-    else c.rack = name();
+    else if (coin()) c.rack = name();
+    else c.controller = static_cast<std::int32_t>(number(200));
   }
   void draw(cmd::Configs& c) {
     c.entity = coin() ? "topic" : "broker";
@@ -388,10 +392,10 @@ TEST(CommandText, Durations) {
 }
 
 TEST(CommandText, SlipsAreNamedWithWhatWasExpected) {
-  EXPECT_EQ(error_of("stop broke 2"), "unknown word 'broke' after 'stop' (expected: broker N, all, controller); did you mean 'broker'?");
+  EXPECT_EQ(error_of("stop broke 2"), "unknown word 'broke' after 'stop' (expected: broker N, all, controller, zookeeper); did you mean 'broker'?");
   EXPECT_EQ(error_of("stpo broker 2"), "unknown command 'stpo'; did you mean 'stop'?");
   EXPECT_EQ(error_of("make coffee"), "unknown command 'make' (`help` lists the commands)");
-  EXPECT_THAT(error_of("stop"), HasSubstr("the line ends after 'stop' (expected: broker N, all, controller)"));
+  EXPECT_THAT(error_of("stop"), HasSubstr("the line ends after 'stop' (expected: broker N, all, controller, zookeeper)"));
   EXPECT_EQ(error_of("stop broker two"), "broker: 'two' is not a whole number");
   EXPECT_THAT(error_of("stop broker -1"), HasSubstr("broker: -1 is out of range"));
   EXPECT_EQ(error_of("stop broker 1,1"), "broker 1 is given twice");

@@ -17,10 +17,14 @@ const std::map<std::string, std::function<std::int64_t(const World&, const Broke
   };
   static const std::map<std::string, std::function<std::int64_t(const World&, const Broker&, const Topic&)>> all = {
       {"cleanup.policy", log([](Of c) { return c.compact && !c.deletes; })},
+      {"delete.retention.ms", log([](Of c) { return c.delete_retention_ms; })},
+      {"max.compaction.lag.ms", log([](Of c) { return c.compaction_lag_max_ms; })},
       {"max.message.bytes", log([](Of c) { return c.max_message_bytes; })},
       {"message.timestamp.after.max.ms", log([](Of c) { return c.after_max_ms; })},
       {"message.timestamp.before.max.ms", log([](Of c) { return c.before_max_ms; })},
       {"message.timestamp.type", log([](Of c) { return c.log_append; })},
+      {"min.cleanable.dirty.ratio", log([](Of c) { return c.dirty_ratio; })},
+      {"min.compaction.lag.ms", log([](Of c) { return c.compaction_lag_min_ms; })},
       {"min.insync.replicas", [](const World& w, const Broker&, const Topic& t) { return min_isr_of(w, t); }},
       {"retention.bytes", log([](Of c) { return c.retention_bytes; })},
       {"retention.ms", log([](Of c) { return c.retention_ms; })},
@@ -35,6 +39,7 @@ const std::map<std::string, std::function<std::int64_t(const World&, const Broke
 std::pair<std::string, std::int64_t> other_value(const ConfigDef& def) {
   if (def.name == "cleanup.policy") return {"compact", 1};
   if (def.name == "message.timestamp.type") return {"LogAppendTime", 1};
+  if (def.name == "min.cleanable.dirty.ratio") return {"0.25", 250000};
   if (def.type == ConfigType::boolean) return {"true", 1};
   return {"12345678", 12345678};
 }

@@ -135,6 +135,11 @@ Cost cost_of(const Cluster& from, const Request& body, std::int16_t version) {
   const std::string bytes = wire::write_frame(*request).value().flat().substr(4);
   const std::clock_t begun = std::clock();
   Result<wire::ReadFrame> read = wire::read_frame(std::make_shared<const std::string>(bytes), 1);
+  // Its rows are so large that as many are refused, which ends the connection.
+  if (!read && Request::kMessage.api_key == static_cast<std::int16_t>(ApiKey::streams_group_topology_description_update)) {
+    EXPECT_THAT(read.error().text, testing::HasSubstr("bytes of memory when read"));
+    return {static_cast<double>(std::clock() - begun) / CLOCKS_PER_SEC, 0, true};
+  }
   EXPECT_TRUE(read.ok()) << read.error().text;
   if (!read) return {};
   external::received(world, std::move(read.value().request));

@@ -192,6 +192,23 @@ TEST(WireMixedGroup, WhatCannotBeUpgradedSaysWhy) {
             "Cannot upgrade classic group c to consumer group because the group does not use the consumer embedded protocol.");
 }
 
+// GroupMetadataManager.throwIfClassicMemberCannotJoinConsumerGroup is there since 4.4.
+TEST(WireMixedGroup, WhereNothingMayChangeItsKindClassicMembersStayOut) {
+  for (const auto& [preset, error] : {std::pair("4.1", ErrorCode::MEMBER_ID_REQUIRED), std::pair("4.4", ErrorCode::INCONSISTENT_GROUP_PROTOCOL)}) {
+    WireLab lab(std::string("cluster ids=0,1,2 seed=1 group.consumer.migration.policy=disabled preset=") + preset);
+    lab.say("topic create t partitions=4 replication=3");
+    const std::int32_t connection = connect_to_coordinator(lab, "g", "c");
+    Beat b;
+    b.group_id = "g";
+    b.member_id = "new";
+    b.rebalance_timeout_ms = 30000;
+    b.subscribed_topic_names = {"t"};
+    b.topic_partitions.emplace();
+    ASSERT_EQ(lab.call<Told>(connection, 1, b).error_code, 0);
+    EXPECT_EQ(lab.call<JoinGroupResponse>(connection, 9, join_request("g")).error_code, static_cast<std::int16_t>(error)) << preset;
+  }
+}
+
 TEST(WireMixedGroup, SimulatedConsumersShareAGroupWithARealOne) {
   WireLab lab;
   lab.say("topic create t partitions=4 replication=3");

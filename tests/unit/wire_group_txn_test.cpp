@@ -76,7 +76,7 @@ class Transactional : public WireLab {
   OffsetFetchResponse::Group::Topic::Partition fetch(bool stable) {
     OffsetFetchRequest r;
     r.require_stable = stable;
-    FetchGroupTopic topic{"t", {0}, {}};
+    FetchGroupTopic topic{"t", {}, {0}, {}};
     r.groups.push_back({"g", std::nullopt, -1, std::vector<FetchGroupTopic>{topic}, {}});
     return call<OffsetFetchResponse>(find(0, "g"), 8, r).groups.at(0).topics.at(0).partitions.at(0);
   }

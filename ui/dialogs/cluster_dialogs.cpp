@@ -53,6 +53,7 @@ NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDial
   preset_->addItem(tr("4.4: KRaft, ELR, acks=all by default"), QStringLiteral("4.4"));
   preset_->addItem(tr("4.1: a reassignment waits for all its replicas"), QStringLiteral("4.1"));
   preset_->addItem(tr("3.9: KRaft without ELR"), QStringLiteral("3.9"));
+  preset_->addItem(tr("2.8: ZooKeeper, and a broker is the controller"), QStringLiteral("2.8"));
   preset_->addItem(tr("0.11: leader epochs, unclean election off"), QStringLiteral("0.11"));
   preset_->addItem(tr("0.8: replica.lag.max.messages, unclean election on"), QStringLiteral("0.8"));
   addField(tr("&Preset"), preset_, tr("Whose rules hold"));

@@ -44,6 +44,9 @@ std::optional<bool> seen(const Command& wanted, BrokerId leader, const api::Snap
               for (const api::ControllerView& v : now.controllers)
                 if (v.id == c.controller.value_or(-1)) out = isIn(v.state, c.verb);
             },
+            [&](const cmd::ZookeeperStop&) {
+              if (now.zookeeper) out = !now.zookeeper->runs;
+            },
             [&](const cmd::KillLeader&) { out = isIn(now, leader, cmd::BrokerVerb::kill); },
             [&](const cmd::ProducerSet& c) {
               for (const api::ProducerView& p : now.producers) {

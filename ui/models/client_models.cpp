@@ -24,20 +24,22 @@ QVariant plain(int role, const std::string& s) { return role == Qt::DisplayRole 
 GroupModel::GroupModel(QObject* parent) : KeyedModel(parent) {
   setColumns([]() -> std::vector<Column> {
     return {{tr("Group"), {}, false, 90},
+            {tr("Type"), tr("Who shares out, and what: in a classic group a member, in a consumer group its coordinator, in a streams group the coordinator shares tasks out"), false, 76},
             {tr("State"), {}, false, 130},
             {tr("Assignor"), tr("How partitions are shared out"), false, 120},
             {tr("Members"), {}, true, 74},
             {tr("Generation"), tr("Rises with each rebalance"), true, 84},
             {tr("Coordinator"), tr("The broker that leads the group's partition of __consumer_offsets"), true, 90},
-            {tr("Lag"), tr("Records up to the high watermark not yet committed"), true, 64}};
+            {tr("Lag"), tr("Records up to the high watermark not yet committed"), true, 64},
+            {tr("Held"), tr("Records that members of a share group have and have not answered for"), true, 56}};
   });
 }
 
 void GroupModel::apply(const api::Snapshot& snapshot) {
   std::vector<GroupRow> next;
   for (const auto& g : snapshot.groups)
-    next.push_back({g.id, g.state, g.assignor, g.coordinator.v, g.offsets_partition, g.generation,
-                    static_cast<int>(g.members.size()), g.lag, g.standing, g.stuck});
+    next.push_back({g.id, g.type, g.state, g.assignor, g.coordinator.v, g.offsets_partition, g.generation,
+                    static_cast<int>(g.members.size()), g.lag, g.standing, g.stuck, g.held});
   setRows(std::move(next));
 }
 
@@ -46,6 +48,7 @@ QVariant GroupModel::cell(int at, int column, int role) const {
   if (role == SubjectRole) return qs(g.id);
   switch (column) {
     case id: return role == BoldRole ? QVariant(true) : plain(role, g.id);
+    case type: return plain(role, g.type);
     case state:
       if (role == Qt::ToolTipRole) return coreSaid(g.stuck);
       if (role == Qt::DisplayRole && !g.stuck.empty()) return tr("%1, stuck").arg(qs(g.state));
@@ -61,6 +64,7 @@ QVariant GroupModel::cell(int at, int column, int role) const {
       if (role == Qt::ToolTipRole && g.offsets_partition >= 0) return tr("Leads __consumer_offsets-%1").arg(g.offsets_partition);
       return role == ToneRole && g.coordinator < 0 ? tone(Tone::trouble) : QVariant();
     case lag: return count(role, g.lag);
+    case held: return g.type == "share" ? count(role, g.held) : QVariant();
     default: return {};
   }
 }
@@ -73,6 +77,7 @@ MemberModel::MemberModel(QObject* parent) : KeyedModel(parent) {
             {tr("Partitions"), tr("What the group gave it"), false, 220},
             {tr("Read"), tr("Records read"), true, 80},
             {tr("Lag"), tr("Records up to the high watermark not yet read"), true, 64},
+            {tr("Held"), tr("Records that a member of a share group has and has not answered for"), true, 56},
             {tr("Last error"), {}, false, 180}};
   });
 }
@@ -81,7 +86,7 @@ void MemberModel::apply(const api::Snapshot& snapshot) {
   std::vector<MemberRow> next;
   for (const auto& c : snapshot.consumers) {
     MemberRow r{c.index.v, c.name, c.group, c.state, {}, c.last_error, static_cast<int>(c.assigned.size()),
-                c.records_read, c.lag, c.running};
+                c.records_read, c.lag, c.running, c.share, c.held};
     for (const auto& a : c.assigned) r.partitions += (r.partitions.empty() ? "" : ", ") + a.name;
     next.push_back(std::move(r));
   }
@@ -104,7 +109,8 @@ QVariant MemberModel::cell(int at, int column, int role) const {
       if (role == Qt::DisplayRole && c.partitions.empty()) return c.running ? tr("none: idle") : QString();
       return plain(role, c.partitions);
     case read: return count(role, c.read);
-    case lag: return count(role, c.lag);
+    case lag: return c.share ? QVariant() : count(role, c.lag);
+    case held: return c.share ? count(role, c.held) : QVariant();
     case error: return role == ToneRole ? tone(Tone::trouble) : plain(role, c.error);
     default: return {};
   }

@@ -66,17 +66,18 @@ class TopicModel : public KeyedModel<int, std::shared_ptr<const api::TopicView>>
 
 /// One row a consumer group. SubjectRole: its id (QString).
 struct GroupRow {
-  std::string id, state, assignor;
+  std::string id, type, state, assignor;
   int coordinator = -1, offsets_partition = -1, generation = 0, members = 0;
   std::int64_t lag = 0;
   api::GroupState standing = api::GroupState::stable;
   std::string stuck;  // why, in the core's words
+  std::int64_t held = 0;
   bool operator==(const GroupRow&) const = default;
 };
 class GroupModel : public KeyedModel<std::string, GroupRow> {
   Q_DECLARE_TR_FUNCTIONS(GroupModel)
  public:
-  enum Field { id, state, assignor, members, generation, coordinator, lag };
+  enum Field { id, type, state, assignor, members, generation, coordinator, lag, held };
   explicit GroupModel(QObject* parent = nullptr);
   void apply(const api::Snapshot& snapshot);
 
@@ -91,13 +92,14 @@ struct MemberRow {
   std::string name, group, state, partitions, error;
   int count = 0;
   std::int64_t read = 0, lag = 0;
-  bool running = true;
+  bool running = true, share = false;
+  std::int64_t held = 0;
   bool operator==(const MemberRow&) const = default;
 };
 class MemberModel : public KeyedModel<int, MemberRow> {
   Q_DECLARE_TR_FUNCTIONS(MemberModel)
  public:
-  enum Field { name, group, state, partitions, read, lag, error };
+  enum Field { name, group, state, partitions, read, lag, held, error };
   explicit MemberModel(QObject* parent = nullptr);
   void apply(const api::Snapshot& snapshot);
 

@@ -10,7 +10,7 @@ namespace hw::ui {
 
 /// One thing of the cluster. Only the fields that `kind` names are set:
 /// broker: broker. topic: partition.topic. partition: partition. replica: partition, broker. record: partition, broker, offset.
-/// producer, consumer: client. group: group. link: from, to. packet: packet. controller: from.
+/// producer, consumer: client. group: group. link: from, to. packet: packet. controller: from, which may be ZooKeeper.
 struct Selection {
   enum class Kind { none, broker, topic, partition, replica, record, producer, consumer, group, link, packet, controller };
   Kind kind = Kind::none;
@@ -36,6 +36,7 @@ struct Selection {
   static Selection ofGroup(QString g) { return {.kind = Kind::group, .group = std::move(g)}; }
   static Selection ofLink(NodeId a, NodeId b) { return {.kind = Kind::link, .from = a, .to = b}; }
   static Selection ofController(std::int32_t id) { return {.kind = Kind::controller, .from = controller_node(id)}; }
+  static Selection ofZookeeper() { return {.kind = Kind::controller, .from = kZookeeperNode}; }
   static Selection ofPacket(MessageId id) { return {.kind = Kind::packet, .packet = id}; }
 };
 

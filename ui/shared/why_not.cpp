@@ -27,6 +27,13 @@ QString whyNotText(api::WhyNot why) {
     case W::real_client: return canvas::CanvasText::tr("It is a real client: change it where it runs.");
     case W::simulation_only: return canvas::CanvasText::tr("This is a real cluster: only a simulation can do that. A copy of it can be broken (File > Break a copy).");
     case W::read_only: return canvas::CanvasText::tr("This is a real cluster, and only looked at. Unlock it first (File > Unlock).");
+    case W::controller_runs: return canvas::CanvasText::tr("The controller is already running.");
+    case W::controller_down: return canvas::CanvasText::tr("The controller's process is not running.");
+    case W::not_a_voter: return canvas::CanvasText::tr("It does not vote. Stopped, it can leave the cluster.");
+    case W::is_voter: return canvas::CanvasText::tr("It votes already.");
+    case W::last_voter: return canvas::CanvasText::tr("Nobody would be left who votes.");
+    case W::fixed_voters: return canvas::CanvasText::tr("Which controllers vote is fixed in this cluster (kraft.version 0).");
+    case W::nobody_decides: return canvas::CanvasText::tr("No controller leads that could decide it.");
     case W::nothing_to_do: return canvas::CanvasText::tr("All brokers are up and there are no faults.");
   }
   return {};

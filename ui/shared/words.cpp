@@ -207,6 +207,7 @@ QString nodeWord(NodeId n, const api::Snapshot& s) {
         if (c.index.v == n.id) return QString::fromStdString(c.name);
       return CanvasText::tr("a consumer");
     case NodeKind::external: return CanvasText::tr("a client");
+    case NodeKind::zookeeper: return QStringLiteral("ZooKeeper");
   }
   return {};
 }

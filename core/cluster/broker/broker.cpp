@@ -15,11 +15,13 @@
 #include "core/cluster/clients/producer.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/groups/coordinator.h"
+#include "core/cluster/replica/cleaner.h"
 #include "core/cluster/replica/delete_records.h"
 #include "core/cluster/replica/fetcher.h"
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/retention.h"
+#include "core/cluster/shares/shares.h"
 #include "core/cluster/txn/transactions.h"
 #include "core/cluster/world/bookkeeping.h"
 #include "core/cluster/world/causes.h"
@@ -59,6 +61,8 @@ void register_now(World& world, Broker& b) {
 }
 
 void heartbeat_now(World& world, Broker& b) {
+  // In ZooKeeper a session goes on, and nothing else; the controller is asked.
+  if (b.state == ProcessState::shutting_down && world.zookeeper.exists) ask(world, node(b.id), kControllerNode, msg::ControlledShutdown{b.epoch});
   b.heartbeat_sent = world.now();
   b.heartbeat_corr = ask(world, node(b.id), kControllerNode, msg::Heartbeat{b.epoch, b.applied, b.state == ProcessState::shutting_down});
 }
@@ -90,6 +94,11 @@ void on_started(World& world, Broker& b) {
   plan(world, b, b.config.heartbeat_interval, timer::Task::heartbeat);
 }
 
+/// What a process that has just begun is told of all partitions.
+void apply_all(World& world, Broker& b) {
+  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) replica::apply_state(world, b, Slot{static_cast<std::int32_t>(i)});
+}
+
 void on_registered(World& world, Broker& b, const msg::RegisterAnswer& a) {
   b.heartbeat_corr = 0;
   if (a.error != ErrorCode::NONE) return;  // the heartbeat timer tries again
@@ -100,7 +109,8 @@ void on_registered(World& world, Broker& b, const msg::RegisterAnswer& a) {
   b.epoch = a.epoch;
   if (first) {
     b.applied = std::max(b.applied, a.metadata);
-    for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) replica::apply_state(world, b, Slot{static_cast<std::int32_t>(i)});
+    if (!world.zookeeper.exists) apply_all(world, b);
+    cleaner::plan(world, b);
     plan(world, b, replica::isr_check_interval(world, b), timer::Task::isr_check);
     plan(world, b, b.config.hw_checkpoint, timer::Task::hw_checkpoint);
     plan(world, b, b.config.initial_task_delay, timer::Task::retention);
@@ -114,6 +124,13 @@ void on_registered(World& world, Broker& b, const msg::RegisterAnswer& a) {
 void finish_stop(World& world, Broker& b, ProcessState state, bool clean, const char* title, const char* because,
                  std::vector<std::string> more = {});
 
+void is_up(World& world, Broker& b, const char* because) {
+  CauseScope scope(world, b.state_event);
+  b.clean_shutdown = false;  // from now on a kill leaves unflushed work behind
+  set_state(world, b, ProcessState::running, EventTone::good, "Broker {0} is up", because);
+  fetcher::kick_all(world, b);
+}
+
 void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a) {
   b.heartbeat_corr = 0;
   if (a.error == ErrorCode::STALE_BROKER_EPOCH) {
@@ -121,18 +138,47 @@ void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a)
     register_now(world, b);
     return;
   }
+  if (world.zookeeper.exists) return;
   b.fenced = a.fenced;
   apply_metadata(world, b, a.metadata);
   if (b.state == ProcessState::shutting_down && a.should_shutdown) {
     finish_stop(world, b, ProcessState::stopped, true, "Broker {0} has stopped", "its leaders have moved away");
     return;
   }
-  if (!a.fenced && b.state == ProcessState::starting) {
-    CauseScope scope(world, b.state_event);
-    b.clean_shutdown = false;  // from now on a kill leaves unflushed work behind
-    set_state(world, b, ProcessState::running, EventTone::good, "Broker {0} is up", "it is registered, unfenced and serves clients");
-    fetcher::kick_all(world, b);
+  if (!a.fenced && b.state == ProcessState::starting) is_up(world, b, "it is registered, unfenced and serves clients");
+}
+
+void on_controlled_shutdown_answer(World& world, Broker& b, const msg::ControlledShutdownAnswer& a) {
+  if (b.state == ProcessState::shutting_down && a.error == ErrorCode::NONE && a.remaining == 0)
+    finish_stop(world, b, ProcessState::stopped, true, "Broker {0} has stopped", "its leaders have moved away");
+}
+
+/// The controller, a broker itself, tells what it has decided.
+void on_decided(World& world, Broker& b, const msg::Message& m, const msg::Decided& d) {
+  // Meant for its earlier life: that connection is gone, and since KIP-380 the request names the session that it is for.
+  if ((b.state == ProcessState::starting && m.sent < b.state_since) || world.meta.broker(b.id)->epoch != b.epoch) return answer(world, m, msg::Disconnected{});
+  if (d.epoch < b.controller_epoch) {
+    Event e;
+    e.kind = EventKind::controller;
+    e.tone = EventTone::notice;
+    e.broker = b.id;
+    e.title = "Broker {0} refuses what broker {1} has decided";
+    e.because = "it was the controller in epoch {2}, and broker {0} knows of epoch {3}";
+    e.args = {std::to_string(b.id.v), std::to_string(d.controller), std::to_string(d.epoch), std::to_string(b.controller_epoch)};
+    e.cause = world.zookeeper.event;
+    report(world, std::move(e));
+    return answer(world, m, msg::DecidedAnswer{ErrorCode::STALE_CONTROLLER_EPOCH});
   }
+  b.fenced = false;
+  if (b.state == ProcessState::starting) {
+    b.applied = std::max(b.applied, d.upto);
+    apply_all(world, b);
+    is_up(world, b, "it is registered, and the controller has told it its partitions");
+  } else {
+    apply_metadata(world, b, d.upto);
+  }
+  controllers::learn(world, b, d.epoch, d.controller);
+  answer(world, m, msg::DecidedAnswer{});
 }
 
 // The connections of a process that ends break: whoever waits for an answer of it is told.
@@ -144,6 +190,7 @@ void disconnect_all(World& world, Broker& b) {
   for (const auto& [to, corr] : consumer::outstanding(world, b.id)) tell(to, corr);
   for (const auto& [to, corr] : external::outstanding(world.external, b.id)) tell(to, corr);
   for (const auto& [to, corr] : txn::outstanding(world, b.id)) tell(to, corr);
+  for (const auto& [to, corr] : share::outstanding(world, b.id)) tell(to, corr);
 }
 
 void refuse(World& world, const msg::Message& request) {
@@ -163,6 +210,7 @@ void finish_stop(World& world, Broker& b, ProcessState state, bool clean, const 
   }
   b.inbox.clear();
   b.deferred.clear();
+  if (clean && b.registered && world.zookeeper.exists) send(world, node(b.id), kZookeeperNode, 0, false, msg::EndSession{b.epoch});
   ++b.generation;
   b.registered = false;
   b.fenced = true;
@@ -276,13 +324,18 @@ void apply_metadata(World& world, Broker& b, MetadataOffset upto) {
   const std::shared_ptr<const MetadataChanges> changes = world.meta.changes(b.applied, upto);
   b.applied = upto;
   const auto own = std::equal_range(changes->replicas.begin(), changes->replicas.end(), std::pair(b.id, Slot{}), [](const auto& x, const auto& y) { return x.first < y.first; });
-  for (auto it = own.first; it != own.second; ++it) replica::apply_state(world, b, it->second);
+  for (auto it = own.first; it != own.second; ++it) {
+    // With ZooKeeper a broker that stops is told to leave the replicas that it follows with alone (StopReplica), not to follow anew.
+    const Replica* r = world.zookeeper.exists && b.state == ProcessState::shutting_down ? b.replica(it->second) : nullptr;
+    if (r == nullptr || r->role != Replica::Role::follower) replica::apply_state(world, b, it->second);
+  }
   const std::set<std::int32_t>& configured = changes->configured;
   if (!configured.empty())
     for (const Replica& r : b.replicas)
       if (r.role == Replica::Role::leader && (configured.contains(-1) || configured.contains(r.tp.topic.v))) replica::min_isr_changed(world, r.slot);
   for (TopicIndex topic : changes->gone) coordinator::on_topic_deleted(world, b, topic);
   if (!b.deletes.empty()) replica::check_deletes(world, b);
+  if (own.first != own.second || !configured.empty()) cleaner::plan(world, b);
 }
 
 namespace {
@@ -291,6 +344,7 @@ void dispatch(World& world, Broker& b, const msg::Message& m) {
   if (holds_alternative<msg::Disconnected>(m.body)) {
     fetcher::on_disconnected(world, b, m);
     txn::on_message(world, b, m);
+    share::on_message(world, b, m);
     return;
   }
   if (const auto* a = get_if<msg::FetchAnswer>(&m.body)) return fetcher::on_answer(world, b, m, *a);
@@ -309,6 +363,8 @@ void dispatch(World& world, Broker& b, const msg::Message& m) {
     if (m.corr == b.heartbeat_corr) on_heartbeat_answer(world, b, *a);
     return;
   }
+  if (const auto* d = get_if<msg::Decided>(&m.body)) return on_decided(world, b, m, *d);
+  if (const auto* a = get_if<msg::ControlledShutdownAnswer>(&m.body)) return on_controlled_shutdown_answer(world, b, *a);
   if (const auto* a = get_if<msg::AlterPartitionAnswer>(&m.body)) return replica::on_alter_answer(world, b, m, *a);
   if (const auto* q = get_if<msg::EpochQuery>(&m.body)) return replica::on_epoch_query(world, b, m, *q);
   if (const auto* a = get_if<msg::EpochAnswer>(&m.body)) return fetcher::on_epoch_answer(world, b, m, *a);
@@ -317,6 +373,8 @@ void dispatch(World& world, Broker& b, const msg::Message& m) {
   if (holds_alternative<msg::WriteMarkers>(m.body) || holds_alternative<msg::MarkersAnswer>(m.body) ||
       holds_alternative<msg::AddToTransaction>(m.body) || holds_alternative<msg::AddedToTransaction>(m.body))
     return txn::on_message(world, b, m);
+  if (holds_alternative<msg::ShareFetch>(m.body) || holds_alternative<share::Ask>(m.body) || holds_alternative<share::Told>(m.body))
+    return share::on_message(world, b, m);
   requests::on_client_request(world, b, m);
 }
 
@@ -342,13 +400,14 @@ bool on_message(World& world, Broker& b, msg::Message& m, MessagePlace at) {
     b.inbox.push_back(at);
     return false;
   }
-  const bool from_controller = m.from.kind == NodeKind::controller;
-  if (!b.process_alive() || (!b.registered && !from_controller)) {
+  const bool from_controller = m.from.kind == NodeKind::controller || m.from == kZookeeperNode;
+  const bool decided = holds_alternative<msg::Decided>(m.body);
+  if (!b.process_alive() || (!b.registered && (!from_controller || decided))) {
     // Connection refused. Answers to a process that is gone vanish.
-    if (!m.is_answer && !from_controller) refuse(world, m);
+    if (!m.is_answer && (!from_controller || decided)) refuse(world, m);
     return true;
   }
-  if (from_controller && !world.quorum.controllers.empty() && controllers::asks_another(world, b, m)) return true;
+  if (m.is_answer && m.from.kind == NodeKind::controller && controllers::may_change(world) && controllers::asks_another(world, b, m)) return true;
   if (waits_for_disk(world, b, m)) {
     deliver_at(world, m, at, b.disk_free);
     return false;
@@ -391,6 +450,8 @@ void on_task(World& world, Broker& b, const timer::OfProcess& t) {
       again(b.config.producer_expiration_check);
       for (Replica& r : b.replicas) r.log.forget_producers(world.now(), b.config.producer_expiration_ms);
       return;
+    case Task::compaction:
+      return cleaner::on_timer(world, b);
   }
 }
 
@@ -406,6 +467,7 @@ struct OnTimer {
   void operator()(const timer::AlterTimeout& t) const { replica::on_alter_timeout(world, b, t.slot); }
   void operator()(const timer::DeleteTimeout& t) const { replica::on_delete_timeout(world, b, t.request); }
   void operator()(const timer::OfTransactions& t) const { txn::on_timer(world, b, t.tag); }
+  void operator()(const timer::OfShares& t) const { share::on_timer(world, b, t.tag); }
   void operator()(const timer::OfGroups& t) const { coordinator::on_timer(world, b, t.tag); }
   void operator()(const timer::OfCluster&) const {}
 };

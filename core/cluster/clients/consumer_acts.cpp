@@ -40,6 +40,10 @@ void request_lost(World& world, Consumer& c, const ClientRequest& r) {
     case ClientAsk::metadata:
     case ClientAsk::epoch_end:
       break;
+    case ClientAsk::share_heartbeat:
+    case ClientAsk::share_fetch:
+      share_request_lost(world, c, r.what);
+      break;
     default:
       group_request_lost(world, c, r.what);
   }
@@ -52,6 +56,11 @@ void run(World& world, Consumer& c) {
   }
   if (c.phase == ConsumerPhase::stopped) return;
   client::maintain_metadata(world, c.net);
+  if (c.settings.share) {
+    share_step(world, c);
+    if (c.phase != ConsumerPhase::stopped) wake_at(world, c, std::min(client::next_wake(world, c.net), next_share_step(world, c)));
+    return;
+  }
   group_step(world, c);
   if (c.phase != ConsumerPhase::stopped && c.phase != ConsumerPhase::leaving) fetch_step(world, c);
   if (c.phase == ConsumerPhase::stopped) return;
@@ -73,6 +82,8 @@ void take_answer(World& world, Consumer& c, const ClientRequest& request, const 
   if (const auto* a = get_if<msg::ListOffsetsAnswer>(&m.body)) on_listed(world, c, *a);
   if (const auto* a = get_if<msg::FetchAnswer>(&m.body)) on_fetched(world, c, from, *a);
   if (const auto* a = get_if<msg::EpochAnswer>(&m.body)) on_epoch_end(world, c, *a);
+  if (const auto* a = get_if<msg::ShareHeartbeatAnswer>(&m.body)) on_share_heartbeat(world, c, *a);
+  if (const auto* a = get_if<msg::ShareFetchAnswer>(&m.body)) on_shared(world, c, *a);
   if (holds_alternative<msg::LeaveAnswer>(m.body)) finish(world, c, "it left its group");
 }
 
@@ -129,14 +140,15 @@ Result<ConsumerIndex> start(World& world, const cmd::ConsumerStart& command) {
   c.net.auto_create = c.settings.allow_auto_create;
   c.net.topics = c.topics;
   client::open(world, c.net, node(c.index));
+  if (c.settings.share) c.next_heartbeat = world.now();
   place = std::move(c);
   Event e;
   e.kind = EventKind::client_started;
   e.client = place.index;
   e.title = "Consumer {0} started: group {1}, topic(s) {2}";
-  e.because = "auto.offset.reset={3}, partition.assignment.strategy={4}";
+  e.because = place.settings.share ? "a member of a share group; acknowledge={5}, work.ms={6}" : "auto.offset.reset={3}, partition.assignment.strategy={4}";
   e.args = {place.name, place.group, fmt::format("{}", fmt::join(place.topics, ", ")), place.settings.offset_reset,
-            fmt::format("{}", fmt::join(place.settings.assignors, ","))};
+            fmt::format("{}", fmt::join(place.settings.assignors, ",")), place.settings.answer, std::to_string(place.settings.work.ms())};
   place.event = report(world, std::move(e));
   wake_at(world, place, world.now());
   return place.index;
@@ -147,6 +159,11 @@ Status stop(World& world, const cmd::ConsumerStop& command) {
   if (Status ok = client::check_runs(c, command.name, kRefusals, client::kStopElsewhere); !ok) return ok;
   c->running = false;
   if (command.kill) {
+    if (c->settings.share) {
+      break_connections(world, *c);
+      finish(world, *c, "it was killed: leaders take back what it held, its group finds out by group.share.session.timeout.ms");
+      return Done{};
+    }
     finish(world, *c, "it was killed: its group finds out by session.timeout.ms");
     return Done{};
   }

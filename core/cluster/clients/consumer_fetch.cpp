@@ -131,7 +131,7 @@ void read(Consumer& c, ConsumedPartition& p, const msg::FetchedPart& in) {
     const bool left_out = aborted.has(entry);
     // An answer to a question asked before the position moved elsewhere says nothing about it.
     if (entry.end() <= p.position || entry.base > p.position) continue;
-    if (!entry.batch->control && !entry.batch->hollow && !left_out) c.records_read += entry.end() - p.position;
+    if (!entry.batch->control && !left_out) c.records_read += entry.batch->records(static_cast<std::int32_t>(p.position - entry.base));
     p.position = entry.end();
     p.epoch = entry.epoch;
   }

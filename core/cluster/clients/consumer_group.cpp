@@ -70,13 +70,6 @@ void send_join(World& world, Consumer& c) {
                   std::max(c.settings.request_timeout, c.settings.max_poll_interval + kJoinSlack));
 }
 
-void find_coordinator(World& world, Consumer& c) {
-  if (world.now() < c.find_not_before || client::asking(c.net, ClientAsk::find_coordinator)) return;
-  const BrokerId broker = client::any_broker(world, c.net);
-  if (broker.v >= 0 && client::ready(world, c.net, broker))
-    client::request(world, c.net, broker, ClientAsk::find_coordinator, msg::FindCoordinator{c.group});
-}
-
 void leave(World& world, Consumer& c) {
   if (c.coordinator.v < 0 || c.member.empty() || world.now() >= c.closing_until) return finish(world, c, "it was stopped");
   if (client::asking(c.net, ClientAsk::leave) || client::asking(c.net, ClientAsk::commit)) return;
@@ -172,6 +165,13 @@ bool take_share(Consumer& c, std::vector<TopicPartition> share) {
 bool coordinator_error(ErrorCode e) { return e == ErrorCode::NOT_COORDINATOR || e == ErrorCode::COORDINATOR_NOT_AVAILABLE; }
 
 }  // namespace
+
+void find_coordinator(World& world, Consumer& c) {
+  if (world.now() < c.find_not_before || client::asking(c.net, ClientAsk::find_coordinator)) return;
+  const BrokerId broker = client::any_broker(world, c.net);
+  if (broker.v >= 0 && client::ready(world, c.net, broker))
+    client::request(world, c.net, broker, ClientAsk::find_coordinator, msg::FindCoordinator{c.group});
+}
 
 void lose_coordinator(World& world, Consumer& c) {
   if (c.coordinator.v < 0) return;

@@ -34,6 +34,17 @@ void metadata_changed(Consumer& c);
 void lose_coordinator(World& world, Consumer& c);
 Time next_group_step(const World& world, const Consumer& c);
 
+void find_coordinator(World& world, Consumer& c);
+
+// --- consumer_share.cpp: what a member of a share group does instead of the two others ---
+void share_step(World& world, Consumer& c);
+void on_share_heartbeat(World& world, Consumer& c, const msg::ShareHeartbeatAnswer& answer);
+void on_shared(World& world, Consumer& c, const msg::ShareFetchAnswer& answer);
+void share_request_lost(World& world, Consumer& c, ClientAsk what);
+/// Its process is gone: brokers see its connections end.
+void break_connections(World& world, Consumer& c);
+Time next_share_step(const World& world, const Consumer& c);
+
 // --- consumer_fetch.cpp ---
 /// What is due towards leaders: positions and fetches.
 void fetch_step(World& world, Consumer& c);

@@ -27,6 +27,7 @@ std::int64_t content_bytes(const ProducerSettings& s, std::int64_t number) {
     const auto size = static_cast<std::int64_t>(s.recipe->key_bytes(number).size());
     key = varint_bytes(size) + size;
   }
+  if (s.recipe->is_tombstone(number)) return key + 2;
   return key + varint_bytes(s.record_size) + s.record_size + 1;
 }
 

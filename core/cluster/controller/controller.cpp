@@ -15,12 +15,6 @@
 namespace hw::controller {
 namespace {
 
-void alive_changed(World& world, BrokerRegistration& b) {
-  MetadataOffset at = world.meta.append({MetadataRecord::Kind::broker, b.id.v});
-  b.alive_versions.emplace_back(at, b.active());
-  if (b.alive_versions.size() > 64) b.alive_versions.erase(b.alive_versions.begin(), b.alive_versions.begin() + 32);
-}
-
 MetadataOffset oldest_needed(const World& world) {
   MetadataOffset oldest = world.meta.offset();
   for (const Broker& b : world.brokers)
@@ -37,25 +31,6 @@ void schedule_fence_check(World& world) {
   if (next == kNever || (world.controller.next_fence_check <= next && world.controller.next_fence_check > world.now())) return;
   world.controller.next_fence_check = next;
   schedule_at(world, next, timer::fence_check());
-}
-
-// Takes `gone` out of every ISR and leadership (generateLeaderAndIsrUpdates).
-void move_away(World& world, BrokerId gone, const char* because, const std::vector<std::string>& args, EventSeq cause) {
-  const std::vector<BrokerId> alive = may_lead(world, gone);
-  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
-    const Partition& p = world.meta.partitions()[i];
-    if (p.deleted) continue;
-    const PartitionState& s = p.now();
-    if (s.leader != gone && !contains(s.isr, gone)) continue;
-    PartitionChange how;
-    std::vector<BrokerId> isr;
-    for (BrokerId b : s.isr)
-      if (b != gone) isr.push_back(b);
-    how.isr = isr;
-    how.election = unclean_enabled(world, world.meta.topic(p.tp.topic)) ? Election::unclean : Election::online;
-    how.acceptable = alive;
-    change(world, Slot{static_cast<std::int32_t>(i)}, std::move(how), because, args, cause);
-  }
 }
 
 void fence(World& world, BrokerRegistration& b) {
@@ -127,12 +102,6 @@ void on_register(World& world, const msg::Message& m, const msg::RegisterBroker&
   answer(world, m, reply);
 }
 
-bool leads_something(const World& world, BrokerId id) {
-  for (const Partition& p : world.meta.partitions())
-    if (!p.deleted && p.now().leader == id) return true;
-  return false;
-}
-
 void unfence(World& world, BrokerRegistration& b) {
   b.fenced = false;
   alive_changed(world, b);
@@ -140,13 +109,6 @@ void unfence(World& world, BrokerRegistration& b) {
                             "its heartbeat says it has caught up with the metadata", {std::to_string(b.id.v)},
                             causes::return_of(world, *world.broker(b.id)));
   elect_leaderless(world, seq);
-}
-
-void begin_shutdown(World& world, BrokerRegistration& b) {
-  b.shutting_down = true;
-  alive_changed(world, b);
-  b.shutdown_offset = world.meta.offset();
-  move_away(world, b.id, "broker {0} is shutting down (controlled shutdown)", {std::to_string(b.id.v)}, world.broker(b.id)->state_event);
 }
 
 void on_heartbeat(World& world, const msg::Message& m, const msg::Heartbeat& h) {
@@ -187,7 +149,8 @@ void on_heartbeat(World& world, const msg::Message& m, const msg::Heartbeat& h) 
 
 ErrorCode check_alter(const World& world, const PartitionState& s, BrokerId sender, const msg::AlterPartition& a) {
   const BrokerRegistration* b = world.meta.broker(sender);
-  if (b->epoch != a.broker_epoch) return ErrorCode::STALE_BROKER_EPOCH;
+  const bool written = !world.preset.has(Rule::isr_through_controller);  // by the leader: ZooKeeper compares versions, and nothing else
+  if (!written && b->epoch != a.broker_epoch) return ErrorCode::STALE_BROKER_EPOCH;
   if (a.leader_epoch < s.leader_epoch || s.leader != sender) return ErrorCode::FENCED_LEADER_EPOCH;
   if (a.leader_epoch > s.leader_epoch) return ErrorCode::NOT_CONTROLLER;
   if (a.partition_epoch < s.partition_epoch) return ErrorCode::INVALID_UPDATE_VERSION;
@@ -344,6 +307,7 @@ bool change(World& world, Slot slot, PartitionChange how, const char* because, s
     told.tell(EventKind::reassignment, EventTone::good, "{3}: reassignment complete, replicas {4}", {told.name, join(changed->state.replicas)});
     world.controller.throttles.erase(p.tp);
   }
+  changed->state.untold = false;
   world.meta.change_partition(slot, std::move(changed->state), oldest_needed(world));
   touch(world, p.tp);
   return true;
@@ -397,6 +361,7 @@ void on_message(World& world, const msg::Message& m) {
   if (const auto* r = get_if<msg::RegisterBroker>(&m.body)) return on_register(world, m, *r);
   if (const auto* h = get_if<msg::Heartbeat>(&m.body)) return on_heartbeat(world, m, *h);
   if (const auto* a = get_if<msg::AlterPartition>(&m.body)) return on_alter(world, m, *a);
+  if (holds_alternative<msg::ControlledShutdown>(m.body)) return on_controlled_shutdown(world, m);
   if (const auto* c = get_if<msg::CreateTopic>(&m.body)) {
     cmd::TopicCreate how;
     how.name = c->name;
@@ -446,6 +411,7 @@ MetadataOffset told_at(const World& world, Time sent) {
 }
 
 void publish(World& world) {
+  if (world.zookeeper.exists) return;  // there the controller is a broker, and tells each by itself (core/cluster/zookeeper)
   if (world.controller.published == world.meta.offset()) return;
   const ControllerNode* leads = controllers::deciding(world);
   if (leads == nullptr && !world.quorum.controllers.empty()) return;

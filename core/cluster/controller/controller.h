@@ -1,5 +1,5 @@
 // The controller: registrations, fencing, topics, elections, ISR changes, reassignment (KRaft's QuorumController). It is one
-// that never fails, or the one of several that leads (core/cluster/quorum). Functions over World; core thread.
+// that never fails, the one of several that leads (core/cluster/quorum), or one of the brokers (core/cluster/zookeeper). Functions over World; core thread.
 #pragma once
 
 #include <optional>
@@ -27,8 +27,21 @@ bool decides(const World& world, const msg::Message& message);
 void take_over(World& world);
 /// Fences whoever was not heard of for a session.
 void end_sessions(World& world);
+/// With ZooKeeper: brokers whose sessions have ended, and those that have new ones, all that are known of at a time.
+struct Gone {
+  BrokerId broker;
+  const char* because = nullptr;   // its partitions change, and the sentence's arguments
+  std::vector<std::string> args;
+  EventSeq cause{0};
+};
+void lose(World& world, const std::vector<Gone>& brokers);
+void welcome(World& world, const std::vector<ZookeeperSession>& sessions);
 /// Gives partitions back to their preferred leaders.
 void rebalance(World& world);
+/// The same by a broker that is the controller no more and decided up to there. ZooKeeper takes it where no newer one has decided since; brokers refuse to hear it.
+void rebalance_unheard(World& world, BrokerId by, MetadataOffset upto);
+/// A new controller has read that, and tells it.
+void tell_what_was_unheard(World& world);
 /// Tells brokers how far the metadata log reaches; after every event.
 void publish(World& world);
 /// What an update that was sent then tells of: all that was decided at that moment.
@@ -66,6 +79,7 @@ void make_partitions(World& world, NewPartitions partitions);
 
 Status set_topic(World& world, const cmd::SetTopic& how);
 Status set_broker(World& world, const cmd::SetBroker& how);
+Status set_group(World& world, const cmd::SetGroup& how);
 /// New and taken away (no value) settings of one thing: all of them or none.
 using SettingChanges = std::vector<std::pair<std::string, std::optional<std::string>>>;
 /// Checked as Kafka's broker and controller check them, and put in force unless `check_only`.
@@ -83,6 +97,8 @@ Status check_manual_assignment(const World& world, const std::vector<BrokerId>& 
 Error elect_one(World& world, Slot slot, cmd::ElectionKind kind);
 Result<std::vector<api::Elected>> elect(World& world, const cmd::Elect& how);
 Status reassign(World& world, const cmd::Reassign& how);
+/// Others lead what this broker leads, and it becomes the last replica of what it is preferred for. How many leaders moved.
+Result<std::size_t> drain(World& world, BrokerId broker);
 /// Tries a clean (or, where allowed, unclean) election for partitions without a leader.
 void elect_leaderless(World& world, EventSeq cause);
 

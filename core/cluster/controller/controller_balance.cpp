@@ -39,4 +39,32 @@ void rebalance(World& world) {
   }
 }
 
+void rebalance_unheard(World& world, BrokerId by, MetadataOffset upto) {
+  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
+    const Slot slot{static_cast<std::int32_t>(i)};
+    Partition& p = world.meta.partition(slot);
+    const BrokerId preferred = p.now().replicas.front();
+    if (p.deleted || p.now().leader == preferred || !contains(p.now().isr, preferred)) continue;
+    const PartitionState* decided = world.meta.state_seen(slot, upto);  // where a newer controller has written since, it stops
+    if (decided == nullptr || decided->leader_epoch != p.now().leader_epoch) continue;
+    PartitionChange how;
+    how.election = Election::preferred;
+    how.acceptable = may_lead(world);
+    if (!change(world, slot, std::move(how), "broker {0} wrote it into ZooKeeper, and was the controller no more: no broker hears of it", {std::to_string(by.v)}, EventSeq{0})) continue;
+    PartitionState unheard = p.now();
+    unheard.untold = true;
+    p.versions.back().second = std::make_shared<const PartitionState>(std::move(unheard));
+  }
+}
+
+void tell_what_was_unheard(World& world) {
+  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
+    const Slot slot{static_cast<std::int32_t>(i)};
+    PartitionState s = world.meta.partition(slot).now();
+    if (!s.untold) continue;
+    s.untold = false;
+    world.meta.change_partition(slot, std::move(s), MetadataOffset{0});
+  }
+}
+
 }  // namespace hw::controller

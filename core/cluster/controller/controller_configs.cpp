@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "core/api/settings.h"
+#include "core/base/iso_duration.h"
 #include "core/base/pattern.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
@@ -211,6 +212,13 @@ Status alter_broker(World& world, std::optional<BrokerId> broker, const SettingC
   return Done{};
 }
 
+Status set_group(World& world, const cmd::SetGroup& how) {
+  const auto own = world.meta.dynamic_groups.find(how.name);
+  if (!how.value && (own == world.meta.dynamic_groups.end() || !own->second.contains(how.key)))
+    return Error{ErrorCode::INVALID_CONFIG, fmt::format("Invalid config(s): {}", how.key)};
+  return alter_group(world, how.name, {{how.key, how.value}}, false);
+}
+
 Status alter_group(World& world, const std::string& group, const SettingChanges& changes, bool check_only) {
   auto refuse = [](std::string text) { return Error{ErrorCode::INVALID_CONFIG, std::move(text)}; };
   if (group.empty()) return Error{ErrorCode::INVALID_REQUEST, "Default group resources are not allowed."};
@@ -223,17 +231,31 @@ Status alter_group(World& world, const std::string& group, const SettingChanges&
     if (!fine) return fine;
   }
   // GroupConfig.validateValues, as far as groups exist here.
-  for (const char* what : {"heartbeat.interval.ms", "session.timeout.ms"}) {
-    const std::string key = fmt::format("consumer.{}", what);
-    const std::string least = fmt::format("group.consumer.min.{}", what), most = fmt::format("group.consumer.max.{}", what);
+  constexpr std::pair<const char*, const char*> kBounded[] = {
+      {"consumer", "heartbeat.interval.ms"}, {"consumer", "session.timeout.ms"},      {"share", "heartbeat.interval.ms"},        {"share", "session.timeout.ms"},
+      {"share", "delivery.count.limit"},     {"share", "partition.max.record.locks"}, {"share", "record.lock.duration.ms"},
+      {"streams", "heartbeat.interval.ms"},  {"streams", "session.timeout.ms"},
+  };
+  for (const auto& [type, what] : kBounded) {
+    const std::string key = fmt::format("{}.{}", type, what);
+    const std::string least = fmt::format("group.{}.min.{}", type, what), most = fmt::format("group.{}.max.{}", type, what);
     const std::int64_t n = config_number(group_configs(), next, key);
     if (n < config_number(broker_configs(), world.static_settings, least))
       return refuse(fmt::format("{} must be greater than or equal to {}", key, least));
     if (n > config_number(broker_configs(), world.static_settings, most))
       return refuse(fmt::format("{} must be less than or equal to {}", key, most));
   }
-  if (config_number(group_configs(), next, "consumer.session.timeout.ms") <= config_number(group_configs(), next, "consumer.heartbeat.interval.ms"))
-    return refuse("consumer.session.timeout.ms must be greater than consumer.heartbeat.interval.ms");
+  const std::int64_t standbys_max = config_number(broker_configs(), world.static_settings, "group.streams.max.standby.replicas");
+  if (config_number(group_configs(), next, "streams.num.standby.replicas") > standbys_max)
+    return refuse(fmt::format("streams.num.standby.replicas must be less than or equal to {}", standbys_max));
+  for (const std::string type : {"consumer", "share", "streams"})
+    if (config_number(group_configs(), next, type + ".session.timeout.ms") <= config_number(group_configs(), next, type + ".heartbeat.interval.ms"))
+      return refuse(fmt::format("{0}.session.timeout.ms must be greater than {0}.heartbeat.interval.ms", type));
+  // ShareGroupAutoOffsetResetStrategy
+  if (const auto reset = next.find("share.auto.offset.reset"); reset != next.end() && reset->second != "earliest" && reset->second != "latest" &&
+      (!reset->second.starts_with("by_duration:") || !read_iso_duration(std::string_view(reset->second).substr(12))))
+    return invalid_config_value("share.auto.offset.reset", reset->second,
+                                "Invalid value for share.auto.offset.reset. The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS.>'.");
   Status fine = check_lengths(changes);
   if (!fine || check_only) return fine;
   if (next.empty())

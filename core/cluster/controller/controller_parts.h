@@ -14,6 +14,15 @@ inline Error invalid_assignment(std::string text) { return {ErrorCode::INVALID_R
 /// Brokers that partitions may have as leaders, but for `gone`.
 std::vector<BrokerId> may_lead(const World& world, BrokerId gone = kNoBroker);
 
+// --- controller_sessions.cpp
+/// It is fenced or not any more, or stops: brokers hear of it.
+void alive_changed(World& world, BrokerRegistration& broker);
+bool leads_something(const World& world, BrokerId broker);
+void begin_shutdown(World& world, BrokerRegistration& broker);
+/// Takes `gone` out of every ISR and leadership (generateLeaderAndIsrUpdates); `led_only`: only of partitions that it leads.
+void move_away(World& world, BrokerId gone, const char* because, const std::vector<std::string>& args, EventSeq cause, bool led_only = false);
+void on_controlled_shutdown(World& world, const msg::Message& message);
+
 /// A line in the event log about a broker, or a partition.
 struct About {
   BrokerId broker = kNoBroker;

@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "core/base/check.h"
+#include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
 
@@ -130,6 +132,41 @@ Status reassign(World& world, const cmd::Reassign& how) {
   p.reassign_event = tell_topic(world, EventKind::reassignment, *topic, "{0}: reassignment to {1} begins", {name, join(how.replicas)});
   change(world, slot, std::move(change_to), "a reassignment to {0} was asked for", {join(how.replicas)}, p.reassign_event);
   return Done{};
+}
+
+Result<std::size_t> drain(World& world, BrokerId broker) {
+  const auto refuse = [](std::string text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
+  std::vector<std::pair<Slot, cmd::Reassign>> plan;
+  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
+    const Partition& p = world.meta.partitions()[i];
+    const PartitionState& s = p.now();
+    if (p.deleted || (s.leader != broker && s.replicas.front() != broker)) continue;
+    const std::string name = world.meta.name_of(p.tp);
+    if (!s.adding.empty() || !s.removing.empty())
+      return refuse(fmt::format(HW_WORDS("{} is being reassigned: drain broker {} when that is done"), name, broker.v));
+    // The first of the others that can lead now becomes the preferred leader, the broker comes last.
+    std::vector<BrokerId> order = s.replicas;
+    std::erase(order, broker);
+    const auto next = std::find_if(order.begin(), order.end(),
+                                   [&](BrokerId id) { return contains(s.isr, id) && world.meta.active(id); });
+    if (next == order.end() && s.leader == broker)
+      return refuse(fmt::format(HW_WORDS("{} has no other in-sync replica than broker {}"), name, broker.v));
+    if (order.empty()) continue;
+    if (next != order.end()) std::rotate(order.begin(), next, next + 1);
+    order.push_back(broker);
+    plan.emplace_back(Slot{static_cast<std::int32_t>(i)},
+                      cmd::Reassign{{world.meta.topic(p.tp.topic).name, p.tp.partition.v}, std::move(order), {}, {}});
+  }
+  std::size_t moved = 0;
+  for (const auto& [slot, order] : plan) {
+    const Status ordered = reassign(world, order);
+    HW_CHECK(ordered.ok(), ordered.error().text);
+    if (world.meta.partition(slot).now().leader != broker) continue;
+    const Error none = elect_one(world, slot, cmd::ElectionKind::preferred);
+    HW_CHECK(none.code == ErrorCode::NONE, none.text);
+    ++moved;
+  }
+  return moved;
 }
 
 }  // namespace hw::controller

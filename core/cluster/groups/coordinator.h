@@ -1,6 +1,6 @@
 // Group coordinator of a broker: members, generations, assignments, committed offsets, for simulated and for real clients alike.
-// Two kinds of groups: classic (a member shares out) and consumer (KIP-848: the coordinator does). Rules: GroupMetadataManager,
-// OffsetMetadataManager, ClassicGroup and ConsumerGroup of Kafka 4.1. Its memory is State (core/cluster/model/group_state.h).
+// Three kinds of groups: classic (a member shares out), consumer (KIP-848: the coordinator does) and streams (KIP-1071: it shares out tasks of
+// an application). Rules: GroupMetadataManager, OffsetMetadataManager, ClassicGroup, ConsumerGroup and StreamsGroup of Kafka 4.4. Its memory is State (core/cluster/model/group_state.h).
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // The life of a consumer group: heartbeats, joining, leaving, silence (GroupMetadataManager.consumerGroupHeartbeat).
-#include "core/cluster/groups/coordinator_consumer.h"
+#include "core/cluster/groups/coordinator_streams.h"
 
 #include <algorithm>
 
@@ -14,39 +14,14 @@ namespace {
 using Kind = GroupRecord::Kind;
 using wire::groups::say_beat;
 
-void bump(Draft& draft, std::string because, EventSeq cause) {
-  ++draft.group.generation;
-  draft.group.because = std::move(because);
-  draft.group.cause = cause;
-  draft.records.push_back(epoch_record(draft.group));
-}
-
 bool is_subset(const std::optional<std::vector<TopicPartition>>& owned, const std::vector<TopicPartition>& assigned) {
   return owned && std::includes(assigned.begin(), assigned.end(), owned->begin(), owned->end());
 }
 
 // throwIfConsumerGroupMemberEpochIsInvalid. The epoch before is right too: the answer with the new one may have been lost.
 Refusal check_epoch(const Member& m, const ConsumerBeat& beat) {
-  if (beat.epoch > m.consumer.epoch)
-    return {ErrorCode::FENCED_MEMBER_EPOCH,
-            fmt::format("The consumer group member has a greater member epoch ({}) than the one known by the group coordinator ({}). "
-                        "The member must abandon all its partitions and rejoin.", beat.epoch, m.consumer.epoch)};
-  if (beat.epoch == m.consumer.epoch) return {};
-  if (beat.epoch == m.consumer.previous_epoch && is_subset(beat.owned, m.assignment)) return {};
-  return {ErrorCode::FENCED_MEMBER_EPOCH,
-          fmt::format("The consumer group member has a smaller member epoch ({}) than the one known by the group coordinator ({}). "
-                      "The member must abandon all its partitions and rejoin.", beat.epoch, m.consumer.epoch)};
-}
-
-Refusal check_instance(const Member* known, const ConsumerBeat& beat) {
-  if (known == nullptr) return {ErrorCode::UNKNOWN_MEMBER_ID, fmt::format("Instance id {} is unknown.", *beat.instance)};
-  if (known->id == beat.member) return {};
-  return {ErrorCode::FENCED_INSTANCE_ID, fmt::format("Static member {} with instance id {} was fenced by member {}.", beat.member,
-                                                     *beat.instance, known->id)};
-}
-
-Refusal unknown_member(const ConsumerBeat& beat) {
-  return {ErrorCode::UNKNOWN_MEMBER_ID, fmt::format("Member {} is not a member of group {}.", beat.member, beat.group)};
+  if (beat.epoch == m.consumer.epoch || (beat.epoch == m.consumer.previous_epoch && beat.epoch < m.consumer.epoch && is_subset(beat.owned, m.assignment))) return {};
+  return fenced_epoch("consumer", beat.epoch, m.consumer.epoch);
 }
 
 // Who sends this, if it may.
@@ -54,19 +29,17 @@ Refusal check_beat(Group& group, const ConsumerBeat& beat, Member** member) {
   if (!beat.instance) {
     *member = find_member(group, beat.member);
     if (*member != nullptr) return check_epoch(**member, beat);
-    return beat.epoch == kJoinEpoch ? Refusal{} : unknown_member(beat);
+    return beat.epoch == kJoinEpoch ? Refusal{} : unknown_member(beat.group, beat.member);
   }
   *member = find_static(group, *beat.instance);
   if (beat.epoch != kJoinEpoch) {
-    const Refusal bad = check_instance(*member, beat);
+    const Refusal bad = check_instance(*member, *beat.instance, beat.member);
     return bad.error != ErrorCode::NONE ? bad : check_epoch(**member, beat);
   }
   // Who changes its protocol takes the place of its former self, which cannot say that it left for a while.
   const bool classic = *member != nullptr && (group.type == GroupType::classic || (*member)->consumer.classic);
   if (*member == nullptr || classic || (*member)->consumer.epoch == kLeaveStaticEpoch) return {};
-  return {ErrorCode::UNRELEASED_INSTANCE_ID,
-          fmt::format("Static member {} with instance id {} cannot join the group because the instance id is owned by {} member.",
-                      beat.member, *beat.instance, (*member)->id)};
+  return unreleased_instance(**member, *beat.instance, beat.member);
 }
 
 bool changes_protocol(const Member& m, const ConsumerBeat& beat) {
@@ -124,25 +97,6 @@ Member& join_member(World& world, const Broker& broker, Draft& draft, Member* kn
   return draft.group.members.back();
 }
 
-void renew_target(World& world, const Broker& broker, Draft& draft) {
-  std::vector<std::set<TopicPartition>> before;
-  for (const Member& m : draft.group.members) before.push_back(m.consumer.target);
-  make_target(world, draft.group);
-  for (std::size_t i = 0; i < before.size(); ++i)
-    if (draft.group.members[i].consumer.target != before[i])
-      draft.records.push_back(member_record(draft.group, draft.group.members[i], Kind::target));
-  draft.records.push_back(target_epoch_record(draft.group));
-  report_generation(world, broker, draft.group);
-}
-
-PendingWrite answer_with(const Asker& asker, ConsumerBeatResult told) {
-  PendingWrite write;
-  write.kind = PendingWrite::Kind::answer;
-  write.asker = asker;
-  write.reply = std::move(told);
-  return write;
-}
-
 void start_timers(World& world, Broker& broker, Group& group, Member& m, MemberStep before) {
   keep_alive(world, broker, group, m, session_of(world, broker, group.id));
   if (m.consumer.step != MemberStep::unrevoked)
@@ -157,7 +111,7 @@ void leave_by_heartbeat(World& world, Broker& broker, Group& group, const Consum
   out.member = beat.member;
   out.epoch = beat.epoch;
   Member* member = beat.instance ? find_static(group, *beat.instance) : find_member(group, beat.member);
-  const Refusal bad = beat.instance ? check_instance(member, beat) : member == nullptr ? unknown_member(beat) : Refusal{};
+  const Refusal bad = beat.instance ? check_instance(member, *beat.instance, beat.member) : member == nullptr ? unknown_member(beat.group, beat.member) : Refusal{};
   if (bad.error != ErrorCode::NONE) {
     out = {bad.error, bad.text, "", 0, std::nullopt};
     return say_beat(world, broker, asker, out);
@@ -200,9 +154,10 @@ Refusal find_or_make(World& world, Broker& broker, const ConsumerBeat& beat, Gro
   *group = find_group(broker, beat.group);
   if (*group == nullptr && beat.epoch == kJoinEpoch) *group = &make_group(world, broker, beat.group);
   if (*group == nullptr) return {ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Consumer group {} not found.", beat.group)};
-  if ((*group)->type == GroupType::classic && beat.epoch != kJoinEpoch)
+  const GroupType type = (*group)->type;
+  if (type == GroupType::share || type == GroupType::streams || (type == GroupType::classic && beat.epoch != kJoinEpoch))
     return {ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} is not a consumer group.", beat.group)};
-  if ((*group)->type == GroupType::classic && !is_empty(**group))
+  if (type == GroupType::classic && !is_empty(**group))
     if (const Refusal bad = upgrade_fault(broker, **group); bad.error != ErrorCode::NONE) return bad;
   if (is_full(broker, **group, beat.member))
     return {ErrorCode::GROUP_MAX_SIZE_REACHED,
@@ -251,6 +206,53 @@ void beat_in_draft(World& world, Broker& broker, Group& group, Member* known, co
 
 }  // namespace
 
+PendingWrite answer_with(const Asker& asker, ConsumerBeatResult told) {
+  PendingWrite write;
+  write.kind = PendingWrite::Kind::answer;
+  write.asker = asker;
+  write.reply = std::move(told);
+  return write;
+}
+
+Refusal unknown_member(const std::string& group, const std::string& member) {
+  return {ErrorCode::UNKNOWN_MEMBER_ID, fmt::format("Member {} is not a member of group {}.", member, group)};
+}
+
+Refusal fenced_epoch(std::string_view kind, std::int32_t told, std::int32_t known, std::string_view more) {
+  return {ErrorCode::FENCED_MEMBER_EPOCH, fmt::format("The {} group member has a {} member epoch ({}) than the one known by the group coordinator ({}){}. "
+                                                      "The member must abandon all its partitions and rejoin.",
+                                                      kind, told > known ? "greater" : "smaller", told, known, more)};
+}
+
+Refusal check_instance(const Member* known, const std::string& instance, const std::string& member) {
+  if (known == nullptr) return {ErrorCode::UNKNOWN_MEMBER_ID, fmt::format("Instance id {} is unknown.", instance)};
+  if (known->id == member) return {};
+  return {ErrorCode::FENCED_INSTANCE_ID, fmt::format("Static member {} with instance id {} was fenced by member {}.", member, instance, known->id)};
+}
+
+Refusal unreleased_instance(const Member& owner, const std::string& instance, const std::string& member) {
+  return {ErrorCode::UNRELEASED_INSTANCE_ID,
+          fmt::format("Static member {} with instance id {} cannot join the group because the instance id is owned by {} member.", member, instance, owner.id)};
+}
+
+void raise_epoch(Draft& draft, std::string because, EventSeq cause) {
+  ++draft.group.generation;
+  draft.group.because = std::move(because);
+  draft.group.cause = cause;
+  draft.records.push_back(epoch_record(draft.group));
+}
+
+void renew_target(World& world, const Broker& broker, Draft& draft) {
+  std::vector<std::set<TopicPartition>> before;
+  for (const Member& m : draft.group.members) before.push_back(m.consumer.target);
+  make_target(world, draft.group);
+  for (std::size_t i = 0; i < before.size(); ++i)
+    if (draft.group.members[i].consumer.target != before[i])
+      draft.records.push_back(member_record(draft.group, draft.group.members[i], Kind::target));
+  draft.records.push_back(target_epoch_record(draft.group));
+  report_generation(world, broker, draft.group);
+}
+
 bool is_full(const Broker& broker, const Group& group, const std::string& member) {
   return static_cast<std::int32_t>(group.members.size()) >= broker.config.consumer_max_size && find_member(group, member) == nullptr;
 }
@@ -270,7 +272,7 @@ Member& admit(World& world, const Broker& broker, Draft& draft, const std::strin
 void share_out(World& world, const Broker& broker, Draft& draft, Member& m, const ConsumerBeat& beat, std::string because, EventSeq cause) {
   const bool other_counts = count_topics(world, broker, draft.group);
   if (because.empty() && other_counts) because = fmt::format(HW_WORDS("{}: topics or partitions came or went"), beat.client);
-  if (!because.empty()) bump(draft, std::move(because), cause);
+  if (!because.empty()) raise_epoch(draft, std::move(because), cause);
   if (draft.group.generation > draft.group.assignment_epoch) renew_target(world, broker, draft);
   if (reconcile(draft.group, m, beat.owned)) draft.records.push_back(member_record(draft.group, m, Kind::current));
 }
@@ -305,8 +307,12 @@ void fence(World& world, Broker& broker, Group& group, const std::vector<std::st
     return prepare_rebalance(world, broker, *now, std::move(because), cause);
   }
   count_topics(world, broker, draft.group);
-  bump(draft, std::move(because), cause);
+  raise_epoch(draft, std::move(because), cause);
   if (draft.group.members.empty()) report_generation(world, broker, draft.group);
+  if (draft.group.members.empty() && group.type == GroupType::share) {
+    draft.group.assignment_epoch = draft.group.generation;
+    draft.records.push_back(target_epoch_record(draft.group));
+  }
   keep(world, broker, id, std::move(draft), std::move(write));
 }
 
@@ -360,6 +366,11 @@ void on_consumer_session_timer(World& world, Broker& broker, Group& group, Membe
   }
   const bool classic = member.consumer.classic;
   const std::string span = shown(classic ? member.session_timeout : session_of(world, broker, group.id)), id = member.id;
+  if (group.type == GroupType::share) {
+    std::string silent = fmt::format(HW_WORDS("{}: no heartbeat for {} (group.share.session.timeout.ms)"), member.client, span);
+    const EventSeq seq = report_silent(world, broker, group, member, "no heartbeat for {2} (group.share.session.timeout.ms)", span);
+    return fence(world, broker, group, {id}, std::move(silent), seq);
+  }
   std::string because = classic ? fmt::format(HW_WORDS("{}: no heartbeat for {} (session.timeout.ms)"), member.client, span)
                                 : fmt::format(HW_WORDS("{}: no heartbeat for {} (group.consumer.session.timeout.ms)"), member.client, span);
   const EventSeq seq = report_silent(world, broker, group, member,
@@ -380,7 +391,7 @@ void on_revoke_timer(World& world, Broker& broker, Group& group, Member& member)
 void become_classic(World& world, Broker& broker, Group& group) {
   PendingWrite write;
   write.group = group.id;
-  std::vector<GroupRecord> records = consumer_tombstones(group);
+  std::vector<GroupRecord> records = group.type == GroupType::streams ? streams_tombstones(group) : consumer_tombstones(group);
   Group fresh;
   fresh.id = group.id;
   fresh.partition = group.partition;

@@ -25,7 +25,7 @@ struct ConsumerBeat {
   std::optional<std::vector<TopicPartition>> owned;  // sorted
   const JoinRequest* classic = nullptr;              // it is no heartbeat: a member of the classic protocol joins
 };
-/// The group's own consumer.session.timeout.ms and consumer.heartbeat.interval.ms, or else the broker's.
+/// The group's own consumer.session.timeout.ms and consumer.heartbeat.interval.ms, or those of a share group; or else the broker's.
 Duration session_of(const World& world, const Broker& broker, const std::string& group);
 Duration heartbeat_of(const World& world, const Broker& broker, const std::string& group);
 
@@ -46,7 +46,7 @@ void consumer_heartbeat(World& world, Broker& broker, const ConsumerBeat& beat, 
 ErrorCode leave_consumer_group(World& world, Broker& broker, Group& group, std::vector<Leaver>& leavers);
 void on_consumer_session_timer(World& world, Broker& broker, Group& group, Member& member);
 void on_revoke_timer(World& world, Broker& broker, Group& group, Member& member);
-/// An empty consumer group that a classic member joins; its offsets stay.
+/// An empty consumer or streams group that a classic member joins; its offsets stay.
 void become_classic(World& world, Broker& broker, Group& group);
 /// Whether the group has no room for another member of that id (group.consumer.max.size).
 bool is_full(const Broker& broker, const Group& group, const std::string& member);
@@ -55,6 +55,19 @@ bool is_full(const Broker& broker, const Group& group, const std::string& member
 Member& admit(World& world, const Broker& broker, Draft& draft, const std::string& known, const ConsumerBeat& beat, std::string& because, EventSeq& cause);
 /// What that leads to: another epoch, another target, and the member's own way there.
 void share_out(World& world, const Broker& broker, Draft& draft, Member& member, const ConsumerBeat& beat, std::string because, EventSeq cause);
+/// Who asks is told that when all is written.
+PendingWrite answer_with(const Asker& asker, ConsumerBeatResult told);
+/// Why somebody may not speak, in Kafka's words: in consumer groups as in share and streams groups.
+Refusal unknown_member(const std::string& group, const std::string& member);
+/// `kind`: "consumer"; `more` goes behind the two epochs.
+Refusal fenced_epoch(std::string_view kind, std::int32_t told, std::int32_t known, std::string_view more = {});
+/// Whether who says to be the static member is it; null: nobody is.
+Refusal check_instance(const Member* known, const std::string& instance, const std::string& member);
+Refusal unreleased_instance(const Member& owner, const std::string& instance, const std::string& member);
+/// The group shares out anew.
+void raise_epoch(Draft& draft, std::string because, EventSeq cause);
+/// Whom what is to belong in that epoch.
+void renew_target(World& world, const Broker& broker, Draft& draft);
 /// Puts the draft in the group's place and writes it; taken back if the log refuses at once. Nothing to write: `write` is dropped.
 ErrorCode keep(World& world, Broker& broker, const std::string& id, Draft draft, PendingWrite write);
 /// Takes members out for good: the others get their partitions at their next heartbeats.
@@ -80,19 +93,20 @@ void on_joined_stored(World& world, Broker& broker, Group* group, const PendingW
 /// It did not join again, or ask for its share, in time.
 void on_classic_timer(World& world, Broker& broker, Group& group, Member& member, PendingTimer::Kind kind);
 
-
 // --- coordinator_target.cpp -----------------------------------------------------------------------------------------------
 inline constexpr const char* kAssignors[] = {"uniform", "range"};
 bool is_known_assignor(const std::string& name);
+/// As far as the broker knows.
+std::int32_t partitions_seen(const World& world, const Broker& broker, const Topic& topic);
 /// Nothing if the regular expression can be used, else what is wrong with it.
 std::optional<std::string> regex_fault(const std::string& regex);
 /// Looks at which topics the members use and how many partitions these have. Returns whether that is not as it was.
 bool count_topics(const World& world, const Broker& broker, Group& group);
 /// Shares all partitions out for the group's epoch.
 void make_target(const World& world, Group& group);
-/// Brings a member as near to its target as others and it itself allow. Returns whether it changed.
 /// Whether others still have partitions that it is to get.
 bool waits_for_others(const Group& group, const Member& member);
+/// Brings a member as near to its target as others and it itself allow. Returns whether it changed.
 bool reconcile(const Group& group, Member& member, const std::optional<std::vector<TopicPartition>>& owned);
 std::vector<TopicPartition> all_partitions(const World& world, const Group& group);
 

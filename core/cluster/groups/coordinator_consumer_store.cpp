@@ -2,6 +2,8 @@
 #include <algorithm>
 
 #include "core/cluster/groups/coordinator_consumer.h"
+#include "core/cluster/groups/coordinator_share.h"
+#include "core/cluster/world/group_settings.h"
 #include "core/cluster/world/views.h"
 
 namespace hw::coordinator {
@@ -12,6 +14,7 @@ using Kind = GroupRecord::Kind;
 GroupRecord number_record(const Group& group, Kind kind, std::int32_t number) {
   GroupRecord r;
   r.kind = kind;
+  r.of_share = group.type == GroupType::share;
   r.group = group.id;
   r.generation = number;
   return r;
@@ -100,15 +103,22 @@ void add_tombstones(const Group& group, const std::string& member, std::vector<G
 std::vector<GroupRecord> consumer_tombstones(const Group& group) {
   std::vector<GroupRecord> out;
   for (const Member& m : group.members) add_tombstones(group, m.id, out);
+  if (group.type == GroupType::share) out.push_back(tombstone(group, Kind::share_partitions, ""));
   out.push_back(tombstone(group, Kind::target_epoch, ""));
   out.push_back(tombstone(group, Kind::consumer_epoch, ""));
   return out;
 }
 
 void apply_consumer_record(Group& group, const GroupRecord& r) {
-  group.type = GroupType::consumer;
-  group.protocol_type = kConsumerProtocol;
-  if (r.kind == Kind::consumer_epoch) {
+  group.type = r.of_share ? GroupType::share : GroupType::consumer;
+  group.protocol_type = r.of_share ? kShareProtocol : kConsumerProtocol;
+  if (r.kind == Kind::share_partitions) {
+    group.initialized.clear();
+    group.initializing.clear();
+    if (r.tombstone) return;
+    group.initialized.insert(r.consumer->assigned.begin(), r.consumer->assigned.end());
+    group.initializing.insert(r.consumer->revoking.begin(), r.consumer->revoking.end());
+  } else if (r.kind == Kind::consumer_epoch) {
     group.generation = r.generation;
   } else if (r.kind == Kind::target_epoch) {
     if (!r.tombstone) group.assignment_epoch = r.generation;
@@ -127,20 +137,20 @@ void apply_consumer_record(Group& group, const GroupRecord& r) {
 
 namespace {
 
-Duration own_setting(const World& world, const std::string& group, const char* key, Duration otherwise) {
-  auto own = world.meta.dynamic_groups.find(group);
-  if (own == world.meta.dynamic_groups.end()) return otherwise;
-  auto it = own->second.find(key);
-  return it == own->second.end() ? otherwise : millis(std::stoll(it->second));
+bool is_share(const Broker& broker, const std::string& group) {
+  const Group* known = find_group(broker, group);
+  return known != nullptr && known->type == GroupType::share;
 }
 
 }  // namespace
 
 Duration session_of(const World& world, const Broker& broker, const std::string& group) {
-  return own_setting(world, group, "consumer.session.timeout.ms", broker.config.consumer_session);
+  if (is_share(broker, group)) return millis(group_number(world, group, "share.session.timeout.ms", broker.config.share_session.ms()));
+  return millis(group_number(world, group, "consumer.session.timeout.ms", broker.config.consumer_session.ms()));
 }
 Duration heartbeat_of(const World& world, const Broker& broker, const std::string& group) {
-  return own_setting(world, group, "consumer.heartbeat.interval.ms", broker.config.consumer_heartbeat);
+  if (is_share(broker, group)) return millis(group_number(world, group, "share.heartbeat.interval.ms", broker.config.share_heartbeat.ms()));
+  return millis(group_number(world, group, "consumer.heartbeat.interval.ms", broker.config.consumer_heartbeat.ms()));
 }
 
 void restore_consumer_group(World& world, Broker& broker, Group& group) {

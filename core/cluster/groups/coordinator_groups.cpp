@@ -17,7 +17,7 @@ namespace {
 bool differs(const std::optional<std::string>& asked, const std::string& mine) { return asked && !mine.empty() && *asked != mine; }
 
 ErrorCode check_sync(Group* group, const SyncRequest& request) {
-  if (group == nullptr || is_empty(*group)) return ErrorCode::UNKNOWN_MEMBER_ID;
+  if (group == nullptr || group->type != GroupType::classic || is_empty(*group)) return ErrorCode::UNKNOWN_MEMBER_ID;
   if (const ErrorCode error = check_member(*group, request.member, request.instance); error != ErrorCode::NONE) return error;
   if (request.generation != group->generation) return ErrorCode::ILLEGAL_GENERATION;
   if (differs(request.protocol_type, group->protocol_type) || differs(request.assignor, group->assignor))
@@ -108,6 +108,7 @@ void sync(World& world, Broker& broker, const SyncRequest& request, const Asker&
   if (request.group.empty()) return refuse(ErrorCode::INVALID_GROUP_ID);
   if (const ErrorCode error = check_owner(world, broker, request.group); error != ErrorCode::NONE) return refuse(error);
   Group* group = find_group(broker, request.group);
+  if (group != nullptr && group->type == GroupType::share) return refuse(ErrorCode::UNKNOWN_MEMBER_ID);
   if (group != nullptr && group->type == GroupType::consumer) return sync_mixed(world, broker, *group, request, asker);
   if (const ErrorCode error = check_sync(group, request); error != ErrorCode::NONE) return refuse(error);
   Member& member = *find_member(*group, request.member);
@@ -166,7 +167,7 @@ ErrorCode heartbeat(World& world, Broker& broker, const std::string& id, const s
   if (owner == ErrorCode::COORDINATOR_LOAD_IN_PROGRESS) return ErrorCode::NONE;
   if (owner != ErrorCode::NONE) return owner;
   Group* group = find_group(broker, id);
-  if (group == nullptr) return ErrorCode::UNKNOWN_MEMBER_ID;
+  if (group == nullptr || group->type == GroupType::share || group->type == GroupType::streams) return ErrorCode::UNKNOWN_MEMBER_ID;
   if (const ErrorCode error = check_member(*group, member_id, instance); error != ErrorCode::NONE) return error;
   if (group->type == GroupType::consumer) return heartbeat_mixed(world, broker, *group, *find_member(*group, member_id), generation);
   if (generation != group->generation) return ErrorCode::ILLEGAL_GENERATION;
@@ -178,12 +179,13 @@ ErrorCode leave(World& world, Broker& broker, const std::string& id, std::vector
   if (id.empty()) return ErrorCode::INVALID_GROUP_ID;
   if (const ErrorCode error = check_owner(world, broker, id); error != ErrorCode::NONE) return error;
   Group* group = find_group(broker, id);
+  if (group != nullptr && group->type == GroupType::share) return ErrorCode::UNKNOWN_MEMBER_ID;
   if (group != nullptr && group->type == GroupType::consumer) return leave_consumer_group(world, broker, *group, leavers);
   std::string because;
   EventSeq cause{0};
   bool any = false;
   for (Leaver& leaver : leavers) {
-    leaver.error = group == nullptr ? ErrorCode::UNKNOWN_MEMBER_ID : leave_one(world, broker, *group, leaver, because, cause);
+    leaver.error = group == nullptr || group->type == GroupType::streams ? ErrorCode::UNKNOWN_MEMBER_ID : leave_one(world, broker, *group, leaver, because, cause);
     any |= leaver.error == ErrorCode::NONE;
   }
   if (!any || group->state == GroupState::empty) return ErrorCode::NONE;

@@ -5,8 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "core/cluster/groups/coordinator_consumer.h"
-#include "core/cluster/groups/coordinator_parts.h"
+#include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/model/consumer_protocol.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/reply.h"
@@ -51,16 +50,21 @@ void on_group_timer(World& world, Broker& broker, Group& group, const PendingTim
   using Due = PendingTimer::Kind;
   if (timer.kind == Due::join && group.join_timer == tag) return on_join_timer(world, broker, group);
   if (timer.kind == Due::sync && group.sync_timer == tag) return on_sync_timer(world, broker, group);
+  if (timer.kind == Due::streams_delay && group.join_timer == tag) return on_streams_delay_timer(world, broker, group);
   if (timer.kind == Due::pending_member && group.pending.contains(timer.member))
     return on_pending_timer(world, broker, group, timer.member);
   Member* member = find_member(group, timer.member);
   if (member == nullptr) return;
   if (timer.kind == Due::session && member->session_timer == tag) {
     member->session_timer = 0;
-    if (group.type == GroupType::consumer) return on_consumer_session_timer(world, broker, group, *member);
+    if (group.type == GroupType::streams) return on_streams_session_timer(world, broker, group, *member);
+    if (group.type != GroupType::classic) return on_consumer_session_timer(world, broker, group, *member);
     return on_session_timer(world, broker, group, timer.member);
   }
-  if (timer.kind == Due::revoke && member->consumer.rebalance_timer == tag) on_revoke_timer(world, broker, group, *member);
+  if (timer.kind == Due::revoke && member->consumer.rebalance_timer == tag) {
+    if (group.type == GroupType::streams) return on_streams_revoke_timer(world, broker, group, *member);
+    return on_revoke_timer(world, broker, group, *member);
+  }
   if ((timer.kind == Due::classic_join && member->consumer.join_timer == tag) ||
       (timer.kind == Due::classic_sync && member->consumer.sync_timer == tag))
     on_classic_timer(world, broker, group, *member, timer.kind);
@@ -199,9 +203,11 @@ void set_state(const World& world, Group& group, GroupState state) {
 
 bool is_empty(const Group& group) { return state_of(group) == GroupState::empty; }
 
-// ClassicGroup.isSubscribedToTopic, ConsumerGroup.isSubscribedToTopic
+// ClassicGroup.isSubscribedToTopic, ConsumerGroup.isSubscribedToTopic, StreamsGroup.isSubscribedToTopic
 bool subscribed_to(const Group& group, const std::string& topic) {
-  if (group.type == GroupType::consumer)
+  if (group.type == GroupType::streams)
+    return !group.members.empty() && group.streams->topology && reader_of(*group.streams->topology, topic) != nullptr;
+  if (group.type != GroupType::classic)
     return std::any_of(group.counted.begin(), group.counted.end(), [&](const auto& t) { return t.first == topic; });
   if (group.protocol_type != kConsumerProtocol) return false;
   for (const Member& m : group.members)

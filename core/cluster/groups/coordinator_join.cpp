@@ -204,11 +204,13 @@ void join(World& world, Broker& broker, const JoinRequest& request, const Asker&
   if (const ErrorCode error = check_owner(world, broker, request.group); error != ErrorCode::NONE)
     return refuse(error, request.member);
   Group* group = find_group(broker, request.group);
+  if (group != nullptr && group->type == GroupType::share) return refuse(ErrorCode::INCONSISTENT_GROUP_PROTOCOL, request.member);
   if (group != nullptr && group->type == GroupType::consumer && !is_empty(*group)) return join_mixed(world, broker, *group, request, asker);
+  if (group != nullptr && group->type == GroupType::streams && !is_empty(*group)) return refuse(ErrorCode::INCONSISTENT_GROUP_PROTOCOL, "");
   if (group == nullptr) {
     if (!request.member.empty()) return refuse(ErrorCode::UNKNOWN_MEMBER_ID, request.member);
     group = &make_group(world, broker, request.group);
-  } else if (group->type == GroupType::consumer) {
+  } else if (group->type != GroupType::classic) {
     become_classic(world, broker, *group);
   }
   if (!has_room(*group, request, broker.config.group_max_size)) {

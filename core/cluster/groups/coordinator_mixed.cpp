@@ -15,6 +15,9 @@ namespace {
 
 using Kind = GroupRecord::Kind;
 
+// Since 4.4 a group takes members of the classic protocol only if it may change its kind (throwIfClassicMemberCannotJoinConsumerGroup).
+constexpr Since<bool> kMixedByPolicy[] = {{true, {4, 4}}};
+
 /// What a member said under the protocol that its group goes by; before there is one, under its first.
 const std::string& metadata_of(const Group& group, const Member& m) {
   for (const Protocol& p : m.protocols)
@@ -167,6 +170,7 @@ void join_mixed(World& world, Broker& broker, Group& group, const JoinRequest& r
     out.member = member;
     say(world, broker, asker, out);
   };
+  if (broker.config.consumer_migration == 0 && at_age(kMixedByPolicy, world.preset)) return refuse(ErrorCode::INCONSISTENT_GROUP_PROTOCOL, "");
   const std::string id = request.member.empty() ? new_id(world) : request.member;
   if (is_full(broker, group, id)) return refuse(ErrorCode::GROUP_MAX_SIZE_REACHED, "");
   if (!supports(group, request)) return refuse(ErrorCode::INCONSISTENT_GROUP_PROTOCOL, "");

@@ -3,6 +3,8 @@
 
 #include "core/cluster/groups/coordinator_consumer.h"
 #include "core/cluster/groups/coordinator_parts.h"
+#include "core/cluster/groups/coordinator_share.h"
+#include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/world/views.h"
 
 namespace hw::coordinator {
@@ -30,7 +32,30 @@ ErrorCode check_consumer(const Group& group, const CommitRequest& r, bool transa
   const bool classic = member->consumer.classic;
   if (!transactional && !classic && r.old_version) return ErrorCode::UNSUPPORTED_VERSION;
   if (r.generation == member->consumer.epoch) return ErrorCode::NONE;
-  return transactional || classic ? ErrorCode::ILLEGAL_GENERATION : ErrorCode::STALE_MEMBER_EPOCH;
+  return (transactional && r.old_version) || classic ? ErrorCode::ILLEGAL_GENERATION : ErrorCode::STALE_MEMBER_EPOCH;
+}
+
+constexpr Tasks StreamsMember::* kHeld[] = {&StreamsMember::assigned, &StreamsMember::revoking};
+
+// StreamsGroup.validateOffsetCommit. An older epoch is right for what the member has had since then.
+ErrorCode check_streams(const World& world, const Group& group, const CommitRequest& r, bool transactional) {
+  if (r.generation < 0 && group.members.empty()) return ErrorCode::NONE;
+  if (transactional && r.generation == -1 && r.member.empty() && !r.instance) return ErrorCode::NONE;
+  const Member* member = find_member(group, r.member);
+  if (member == nullptr) return ErrorCode::UNKNOWN_MEMBER_ID;
+  if (!transactional && r.old_version) return ErrorCode::UNSUPPORTED_VERSION;
+  if (r.generation == member->consumer.epoch) return ErrorCode::NONE;
+  const StreamsMember& m = *member->streams;
+  const bool had = r.generation < member->consumer.epoch && std::all_of(r.offsets.begin(), r.offsets.end(), [&](const auto& offset) {
+    const TopicPartition tp = offset.first;
+    const std::string* part = reader_of(*group.streams->topology, world.meta.topic(tp.topic).name);
+    return part != nullptr && std::any_of(std::begin(kHeld), std::end(kHeld), [&](auto held) {
+      const auto task = (m.*held).active.find({*part, tp.partition.v});
+      return task != (m.*held).active.end() && r.generation >= task->second;
+    });
+  });
+  if (had) return ErrorCode::NONE;
+  return transactional ? ErrorCode::ILLEGAL_GENERATION : ErrorCode::STALE_MEMBER_EPOCH;
 }
 
 ErrorCode check_commit(World& world, Broker& broker, const CommitRequest& r, Group** group) {
@@ -38,9 +63,11 @@ ErrorCode check_commit(World& world, Broker& broker, const CommitRequest& r, Gro
   const bool transactional = r.producer_id >= 0;
   *group = find_group(broker, r.group);
   if (*group == nullptr) {
-    if (r.generation >= 0) return transactional || r.old_version ? ErrorCode::ILLEGAL_GENERATION : ErrorCode::GROUP_ID_NOT_FOUND;
+    if (r.generation >= 0) return r.old_version ? ErrorCode::ILLEGAL_GENERATION : ErrorCode::GROUP_ID_NOT_FOUND;
     *group = &make_group(world, broker, r.group);
   }
+  if ((*group)->type == GroupType::streams) return check_streams(world, **group, r, transactional);
+  if ((*group)->type == GroupType::share) return ErrorCode::GROUP_ID_NOT_FOUND;
   return (*group)->type == GroupType::classic ? check_classic(**group, r, transactional) : check_consumer(**group, r, transactional);
 }
 
@@ -61,7 +88,8 @@ bool expired(const World& world, const Broker& broker, const Group& group, const
 
 // ClassicGroup.offsetExpirationCondition: while members join nobody knows what they will use.
 bool may_expire(const Group& group) {
-  if (group.type == GroupType::consumer || group.protocol_type.empty()) return true;
+  if (group.type == GroupType::share) return false;  // ShareGroup.shouldExpire
+  if (group.type != GroupType::classic || group.protocol_type.empty()) return true;
   return group.state == GroupState::empty || (group.state == GroupState::stable && group.protocol_type == kConsumerProtocol);
 }
 
@@ -74,8 +102,10 @@ bool has_undecided(const State& s, const Group& group) {
 std::vector<GroupRecord> last_records(const World& world, const Group& group) {
   std::vector<GroupRecord> out;
   for (const auto& [tp, offset] : group.offsets) out.push_back(offset_record(world, group, tp, nullptr));
-  if (group.type == GroupType::consumer)
+  if (group.type != GroupType::classic)
     for (GroupRecord& r : consumer_tombstones(group)) out.push_back(std::move(r));
+  else if (group.type == GroupType::streams)
+    for (GroupRecord& r : streams_tombstones(group)) out.push_back(std::move(r));
   else
     out.push_back(group_tombstone(group));
   return out;
@@ -175,6 +205,14 @@ void delete_offsets(World& world, Broker& broker, Group& group, const std::vecto
 
 ErrorCode delete_group(World& world, Broker& broker, const std::string& id, std::int64_t gather) {
   if (const ErrorCode error = check_owner(world, broker, id); error != ErrorCode::NONE) return error;
+  Group* group = find_group(broker, id);
+  if (group == nullptr) return ErrorCode::GROUP_ID_NOT_FOUND;
+  if (!is_empty(*group)) return ErrorCode::NON_EMPTY_GROUP;
+  if (group->type == GroupType::share) return delete_share_group(world, broker, *group, gather);
+  return end_group(world, broker, id, gather);
+}
+
+ErrorCode end_group(World& world, Broker& broker, const std::string& id, std::int64_t gather) {
   Group* group = find_group(broker, id);
   if (group == nullptr) return ErrorCode::GROUP_ID_NOT_FOUND;
   if (!is_empty(*group)) return ErrorCode::NON_EMPTY_GROUP;

@@ -130,6 +130,8 @@ void delete_offsets(World& world, Broker& broker, Group& group, const std::vecto
                     const std::optional<Asker>& asker, WriteReply told);
 /// Deletes a group with its offsets: NONE where it is written (gather_done is called when that has ended), else why not.
 ErrorCode delete_group(World& world, Broker& broker, const std::string& group, std::int64_t gather);
+/// The last step of it: its records end.
+ErrorCode end_group(World& world, Broker& broker, const std::string& group, std::int64_t gather);
 void on_expire_timer(World& world, Broker& broker);
 
 // --- coordinator_store.cpp --------------------------------------------------------------------------------------------------

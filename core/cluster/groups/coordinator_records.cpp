@@ -2,7 +2,7 @@
 // (GroupCoordinatorRecordHelpers; OffsetCommitValue version 3 or 1, GroupMetadataValue version 3, ConsumerGroup* version 0).
 #include <algorithm>
 
-#include "core/cluster/groups/coordinator_parts.h"
+#include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/world/reply.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/batch_build.h"
@@ -57,8 +57,18 @@ void put_compact(Writer& w, const World& world, const std::vector<TopicPartition
 
 using Kind = GroupRecord::Kind;
 
-std::int16_t key_version(Kind kind) {
-  switch (kind) {
+std::int16_t key_version(const GroupRecord& r) {
+  if (r.of_share) {
+    switch (r.kind) {
+      case Kind::consumer_member: return 10;
+      case Kind::consumer_epoch: return 11;
+      case Kind::target_epoch: return 12;
+      case Kind::target: return 13;
+      case Kind::current: return 14;
+      default: return 15;
+    }
+  }
+  switch (r.kind) {
     case Kind::offset: return 1;
     case Kind::group: return 2;
     case Kind::consumer_epoch: return 3;
@@ -66,18 +76,25 @@ std::int16_t key_version(Kind kind) {
     case Kind::target_epoch: return 6;
     case Kind::target: return 7;
     case Kind::current: return 8;
+    case Kind::streams_epoch: return 17;
+    case Kind::streams_member: return 19;
+    case Kind::streams_target_epoch: return 20;
+    case Kind::streams_target: return 21;
+    case Kind::streams_current: return 22;
+    case Kind::streams_topology: return 23;
+    case Kind::share_partitions: break;
   }
   return -1;
 }
 
 void put_key(Writer& w, const GroupRecord& r) {
-  w.int16(key_version(r.kind));
+  w.int16(key_version(r));
   put(w, r.group);
   if (r.kind == Kind::offset) {
     put(w, r.topic);
     w.int32(r.partition);
   }
-  if (r.kind == Kind::consumer_member || r.kind == Kind::target || r.kind == Kind::current) put(w, r.consumer->id);
+  if (r.consumer != nullptr) put(w, r.consumer->id);
 }
 
 void put_offset(Writer& w, const GroupRecord& r) {
@@ -142,6 +159,54 @@ void put_consumer_member(Writer& w, const ConsumerMemberRecord& m) {
   put_compact_or_null(w, m.assignor, m.assignor.empty());
 }
 
+// TopicPartitionsInfo: with the names of topics, which may be gone by now.
+void put_named(Writer& w, const World& world, const std::vector<TopicPartition>& partitions) {
+  std::map<TopicIndex, std::vector<std::int32_t>> by_topic;
+  for (TopicPartition tp : partitions) by_topic[tp.topic].push_back(tp.partition.v);
+  w.unsigned_varint(static_cast<std::uint32_t>(by_topic.size() + 1));
+  for (const auto& [topic, list] : by_topic) {
+    w.uuid(protocol::Uuid::parse(world.meta.topic(topic).id).value_or(protocol::Uuid{}));
+    put_compact(w, world.meta.topic(topic).name);
+    w.unsigned_varint(static_cast<std::uint32_t>(list.size() + 1));
+    for (std::int32_t p : list) w.int32(p);
+    put_no_tags(w);
+  }
+}
+
+void put_share_value(Writer& w, const World& world, const GroupRecord& r) {
+  w.int16(0);
+  switch (r.kind) {
+    case Kind::consumer_member:
+      put_compact_or_null(w, r.consumer->rack, r.consumer->rack.empty());
+      put_compact(w, r.consumer->client);
+      put_compact(w, r.consumer->host);
+      w.unsigned_varint(static_cast<std::uint32_t>(r.consumer->topics.size() + 1));
+      for (const std::string& topic : r.consumer->topics) put_compact(w, topic);
+      break;
+    case Kind::target:
+      put_compact(w, world, r.consumer->assigned);
+      break;
+    case Kind::current:
+      w.int32(r.consumer->epoch);
+      w.int32(r.consumer->previous_epoch);
+      w.int8(r.consumer->step);
+      put_compact(w, world, r.consumer->assigned);
+      break;
+    case Kind::share_partitions:
+      put_named(w, world, r.consumer->revoking);
+      put_named(w, world, r.consumer->assigned);
+      w.unsigned_varint(1);  // topics whose state is being deleted: none
+      break;
+    case Kind::consumer_epoch:
+      w.int32(r.generation);
+      w.int64(0);  // MetadataHash
+      break;
+    default:
+      w.int32(r.generation);
+  }
+  put_no_tags(w);
+}
+
 void put_consumer_value(Writer& w, const World& world, const GroupRecord& r) {
   w.int16(0);
   switch (r.kind) {
@@ -177,6 +242,10 @@ std::string value_of(const World& world, const GroupRecord& r) {
     put_offset(w, r);
   else if (r.kind == Kind::group)
     put_group(w, r);
+  else if (r.kind >= Kind::streams_epoch)
+    return streams_value(r);
+  else if (r.of_share)
+    put_share_value(w, world, r);
   else
     put_consumer_value(w, world, r);
   return std::string(w.own());

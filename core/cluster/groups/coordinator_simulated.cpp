@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/cluster/groups/coordinator_parts.h"
+#include "core/cluster/groups/coordinator_share.h"
 #include "core/cluster/model/consumer_protocol.h"
 
 namespace hw::coordinator {
@@ -113,6 +114,8 @@ void on_message(World& world, Broker& broker, const msg::Message& m) {
     const ErrorCode error = leave(world, broker, q->group, leavers);
     return answer(world, m, msg::LeaveAnswer{error != ErrorCode::NONE ? error : leavers.front().error});
   }
+  if (const auto* q = get_if<msg::ShareHeartbeat>(&m.body))
+    return share_heartbeat(world, broker, {q->group, q->member, q->client, "/127.0.0.1", 0, q->epoch, std::nullopt, q->topics}, asker);
   if (const auto* q = get_if<msg::OffsetCommit>(&m.body)) return on_commit(world, broker, asker, *q);
   if (const auto* q = get_if<msg::OffsetFetch>(&m.body)) return on_fetch(world, broker, m, *q);
 }

@@ -4,6 +4,8 @@
 
 #include "core/cluster/groups/coordinator_consumer.h"
 #include "core/cluster/groups/coordinator_parts.h"
+#include "core/cluster/groups/coordinator_share.h"
+#include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/model/consumer_protocol.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/world/coordinator_topics.h"
@@ -12,7 +14,9 @@ namespace hw::coordinator {
 namespace {
 
 void restore_group(World& world, Broker& broker, Group& group) {
+  if (group.type == GroupType::share) return restore_share_group(world, broker, group);
   if (group.type == GroupType::consumer) return restore_consumer_group(world, broker, group);
+  if (group.type == GroupType::streams) return restore_streams_group(world, broker, group);
   group.state = group.members.empty() ? GroupState::empty : GroupState::stable;
   for (Member& m : group.members) keep_alive(world, broker, group, m);
 }
@@ -58,7 +62,8 @@ void apply_group(const World& world, Group& group, const GroupRecord& r) {
 }
 
 void apply(const World& world, State& s, std::int32_t partition, const GroupRecord& r, std::int64_t producer_id) {
-  const bool of_group = r.kind == GroupRecord::Kind::group || r.kind == GroupRecord::Kind::consumer_epoch;
+  const bool of_group =
+      r.kind == GroupRecord::Kind::group || r.kind == GroupRecord::Kind::consumer_epoch || r.kind == GroupRecord::Kind::streams_epoch;
   if (r.tombstone && (of_group || !s.groups.contains(r.group))) {
     // Its offsets have tombstones of their own: a group that changes its kind keeps them.
     auto it = s.groups.find(r.group);
@@ -76,6 +81,7 @@ void apply(const World& world, State& s, std::int32_t partition, const GroupReco
   group.partition = partition;
   if (r.kind == GroupRecord::Kind::offset) return apply_offset(world, s, group, r, producer_id);
   if (r.kind == GroupRecord::Kind::group) return apply_group(world, group, r);
+  if (r.kind >= GroupRecord::Kind::streams_epoch) return apply_streams_record(group, r);
   apply_consumer_record(group, r);
 }
 
@@ -106,6 +112,10 @@ void decide(State& s, std::int32_t partition, std::int64_t producer_id, bool com
 void answer_write(World& world, Broker& broker, const PendingWrite& write, ErrorCode told) {
   if (!write.asker) return;
   if (write.asker->request) return wire::groups::say_written(world, broker, *write.asker, write.reply, told);
+  if (const auto* beat = get_if<ConsumerBeatResult>(&write.reply)) {
+    ConsumerBeatResult out = told == ErrorCode::NONE ? *beat : ConsumerBeatResult{told, std::string(error_text(told)), "", 0, std::nullopt};
+    return wire::groups::say_beat(world, broker, *write.asker, out);
+  }
   answer(world, node(broker.id), write.asker->from, write.asker->corr, msg::OffsetCommitAnswer{told});
 }
 

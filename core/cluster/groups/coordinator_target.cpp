@@ -5,8 +5,9 @@
 #include <set>
 
 #include "core/base/pattern.h"
-#include "core/cluster/groups/coordinator_consumer.h"
+#include "core/cluster/groups/coordinator_share.h"
 #include "core/cluster/model/assignor.h"
+#include "core/cluster/model/share_assignor.h"
 #include "core/cluster/world/views.h"
 
 namespace hw::coordinator {
@@ -17,12 +18,6 @@ void add_matches(const World& world, const Broker& broker, const std::string& re
   if (!pattern) return;
   for (const Topic& topic : world.meta.topics())
     if (world.meta.topic_seen(topic, broker.applied) && pattern.value().matches(topic.name)) topics.insert(topic.name);
-}
-
-std::int32_t partitions_seen(const World& world, const Broker& broker, const Topic& topic) {
-  return static_cast<std::int32_t>(std::count_if(topic.slots.begin(), topic.slots.end(), [&](Slot slot) {
-    return world.meta.state_seen(slot, broker.applied) != nullptr;
-  }));
 }
 
 std::vector<assignor::TopicSize> sizes_of(const World& world, const Group& group) {
@@ -108,6 +103,12 @@ void next_assignment(const Group& group, Member& m, std::int32_t epoch, const st
 
 }  // namespace
 
+std::int32_t partitions_seen(const World& world, const Broker& broker, const Topic& topic) {
+  return static_cast<std::int32_t>(std::count_if(topic.slots.begin(), topic.slots.end(), [&](Slot slot) {
+    return world.meta.state_seen(slot, broker.applied) != nullptr;
+  }));
+}
+
 bool is_known_assignor(const std::string& name) {
   return std::find(std::begin(kAssignors), std::end(kAssignors), name) != std::end(kAssignors);
 }
@@ -149,8 +150,30 @@ std::vector<TopicPartition> all_partitions(const World& world, const Group& grou
   return out;
 }
 
+namespace {
+
+// Only what share coordinators know can be read.
+void make_share_target(const World& world, Group& group) {
+  group.assignor = kShareAssignor;
+  std::set<TopicPartition> partitions;
+  for (const TopicPartition tp : all_partitions(world, group))
+    if (group.initialized.contains(tp)) partitions.insert(tp);
+  std::vector<share::Sharer> members;
+  for (const Member& m : group.members) {
+    share::Sharer& one = members.emplace_back();
+    for (const std::string& name : m.consumer.wanted)
+      if (const Topic* topic = world.meta.find(name)) one.topics.insert(topic->index);
+    one.has = m.consumer.target;
+  }
+  share::assign(members, partitions);
+  for (std::size_t i = 0; i < members.size(); ++i) group.members[i].consumer.target = std::move(members[i].has);
+}
+
+}  // namespace
+
 void make_target(const World& world, Group& group) {
   group.assignment_epoch = group.generation;
+  if (group.type == GroupType::share) return make_share_target(world, group);
   group.assignor = preferred_assignor(group);
   if (group.members.empty()) return;
   const auto& first = group.members.front().consumer.wanted;

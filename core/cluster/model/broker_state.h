@@ -11,6 +11,7 @@
 #include "core/cluster/model/group_state.h"
 #include "core/cluster/model/messages.h"
 #include "core/cluster/model/metadata.h"
+#include "core/cluster/model/share_state.h"
 #include "core/cluster/model/slot_map.h"
 #include "core/cluster/model/timer.h"
 #include "core/cluster/model/txn_state.h"
@@ -180,12 +181,14 @@ struct Broker {
   std::map<std::string, Time> topics_asked;   // auto-creations on their way
   coordinator::State groups;
   txn::State transactions;
+  share::State shares;
   FetchSessions sessions;
   std::map<std::int64_t, PendingDelete> deletes;
   std::map<std::string, std::string> logger_levels;  // set by clients; the others log at INFO
   std::map<std::int64_t, std::pair<NodeId, std::int64_t>> forwards;  // corr of what went to the controller -> who asked, corr
   std::int64_t throttled_bytes = 0;           // sent to throttled replicas in the window below
   Time throttle_window;
+  Time compaction = kNever;                   // when it looks at its logs for what to compact; kNever: there is nothing to
 
   bool process_alive() const { return state != ProcessState::stopped && state != ProcessState::killed; }
   bool working() const { return state == ProcessState::running || state == ProcessState::shutting_down; }

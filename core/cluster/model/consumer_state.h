@@ -2,6 +2,7 @@
 // core/cluster/clients.
 #pragma once
 
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
@@ -43,6 +44,21 @@ enum class ConsumerPhase : std::uint8_t {
 enum class ConsumerState : std::uint8_t { joining, stable, idle /* no partitions */, no_coordinator, stopped };
 const char* state_word(ConsumerState state);
 
+/// What a share consumer has in hand (KafkaShareConsumer): records that it holds, and answers on their way to their leaders.
+struct ShareReading {
+  struct Held {
+    TopicPartition tp;
+    Offset next, last;                 // not worked on yet
+    std::int16_t deliveries = 0;
+    std::vector<Offset> gaps;          // without a record for the application
+  };
+  std::vector<Held> held;              // in the order of work
+  Time busy_until = kNever;            // it works on the first of them; kNever: on none
+  std::map<TopicPartition, std::vector<share::Answers>> answers;  // not sent yet
+  std::int64_t accepted = 0, released = 0, rejected = 0;
+  std::int32_t epoch = 0;              // of the member; 0: not joined
+};
+
 struct Consumer {
   ConsumerIndex index{-1};
   std::string name, group;
@@ -75,6 +91,7 @@ struct Consumer {
   Time last_error_at;
   EventSeq event{0};                   // what a person (or a real client) did to it last: cause of what it does
   Time wake = kNever;                  // the timer that counts
+  ShareReading reading;                // of a share consumer
 
   std::int64_t lag() const;
   ConsumerState state() const;

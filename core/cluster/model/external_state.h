@@ -2,6 +2,7 @@
 // be sent. Filled by core/server (outside inputs), emptied by it (outbox). Values; changed by core/cluster/apis.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -60,7 +61,19 @@ struct FetchContext {
   bool committed = false;
   bool of_broker = false;         // its sender says that it is one
 };
-struct WaitContexts : Types<ProduceContext, FetchContext> {};
+/// The same for a ShareFetch and a ShareAcknowledge: the partitions in the order of the answer.
+struct ShareContext {
+  struct Part {
+    std::array<std::uint8_t, 16> topic_id{};
+    std::int32_t partition = 0;
+    ErrorCode error = ErrorCode::NONE;  // NONE where the cluster was asked
+    bool answers = false;               // it says something of records
+    bool misread = false;               // and that cannot be understood
+  };
+  std::vector<Part> parts;
+  bool whole = false;                   // all are to be told of
+};
+struct WaitContexts : Types<ProduceContext, FetchContext, ShareContext> {};
 
 /// A request on its way whose answer comes as one of the cluster's own messages (ProduceAnswer, FetchAnswer).
 struct ExternalWait {

@@ -15,6 +15,11 @@
 
 namespace hw {
 
+namespace coordinator {
+struct StreamsGroup;   // streams_state.h
+struct StreamsMember;
+}  // namespace coordinator
+
 /// A member of a group of the classic protocol, as the group's own state in __consumer_offsets names it.
 struct GroupMemberRecord {
   std::string id, client, host;
@@ -46,10 +51,18 @@ struct GroupRecord {
     consumer_member,  // what a member asked for
     target_epoch,     // epoch of the assignment aimed at
     target,           // a member's part of it
-    current           // what a member has, and what it gives back
+    current,          // what a member has, and what it gives back
+    share_partitions, // of a share group: `assigned` are known to share coordinators, `revoking` are being told to them
+    streams_epoch,    // KIP-1071: the same of a streams group
+    streams_member,
+    streams_target_epoch,
+    streams_target,
+    streams_current,
+    streams_topology  // what the application reads, keeps and writes
   };
   Kind kind = Kind::offset;
   bool tombstone = false;
+  bool of_share = false;                   // consumer_epoch to current: of a share group (KIP-932)
   std::string group;
   std::string topic;                       // offset
   std::int32_t partition = -1;
@@ -62,7 +75,9 @@ struct GroupRecord {
   std::string protocol_type, assignor, leader;
   std::int64_t state_since_ms = -1;
   std::vector<GroupMemberRecord> members;
-  std::shared_ptr<const ConsumerMemberRecord> consumer;  // consumer_member, target, current
+  std::shared_ptr<const ConsumerMemberRecord> consumer;  // consumer_member, target, current; those of streams groups too
+  std::shared_ptr<const coordinator::StreamsMember> streams_member;
+  std::shared_ptr<const coordinator::StreamsGroup> streams_group;  // streams_epoch, streams_topology
 };
 
 /// A batch of them.

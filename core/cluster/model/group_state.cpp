@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/cluster/model/streams_state.h"
+
 namespace hw::coordinator {
 namespace {
 
@@ -9,7 +11,22 @@ bool is_current(const Group& group, const Member& m) {
   return m.consumer.step == MemberStep::stable && m.consumer.epoch == group.assignment_epoch;
 }
 
+// The topics of its topology are there, and are as they must be.
+bool has_valid_topology(const Group& group) {
+  return group.streams != nullptr && group.streams->topology && group.streams->topology->epoch == group.streams->validated_epoch;
+}
+
 }  // namespace
+
+std::string type_name(GroupType type) {
+  switch (type) {
+    case GroupType::classic: return "classic";
+    case GroupType::consumer: return "consumer";
+    case GroupType::share: return "share";
+    case GroupType::streams: return "streams";
+  }
+  return "unknown";
+}
 
 std::string state_name(GroupState state) {
   switch (state) {
@@ -20,14 +37,17 @@ std::string state_name(GroupState state) {
     case GroupState::assigning: return "Assigning";
     case GroupState::reconciling: return "Reconciling";
     case GroupState::dead: return "Dead";
+    case GroupState::not_ready: return "NotReady";
   }
   return "Unknown";
 }
 
-// ConsumerGroup.maybeUpdateGroupState
+// ConsumerGroup.maybeUpdateGroupState, StreamsGroup.maybeUpdateGroupState
 GroupState state_of(const Group& group) {
   if (group.type == GroupType::classic) return group.state;
   if (group.members.empty()) return GroupState::empty;
+  if (group.type == GroupType::streams && !has_valid_topology(group)) return GroupState::not_ready;
+  if (group.type == GroupType::share) return GroupState::stable;
   if (group.generation > group.assignment_epoch) return GroupState::assigning;
   const bool all = std::all_of(group.members.begin(), group.members.end(), [&](const Member& m) { return is_current(group, m); });
   return all ? GroupState::stable : GroupState::reconciling;

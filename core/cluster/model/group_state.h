@@ -21,8 +21,14 @@ struct Request;
 namespace hw::coordinator {
 
 inline constexpr const char* kOffsetsTopic = "__consumer_offsets";
+/// Protocol type of streams groups (KIP-1071).
+inline constexpr const char* kStreamsProtocol = "streams";
 /// Protocol type of groups that share partitions out; others (Kafka Connect's "connect") share out what they like.
 inline constexpr const char* kConsumerProtocol = "consumer";
+
+struct StreamsGroup;   // streams_state.h
+struct StreamsMember;
+struct StreamsBeatResult;
 
 /// Who waits for an answer. Without `request` it is a simulated consumer, and the answer one of the cluster's own messages.
 struct Asker {
@@ -41,7 +47,7 @@ struct Protocol {
 /// Where a member of a consumer group stands (MemberState).
 enum class MemberStep : std::int8_t { stable = 0, unrevoked = 1, unreleased = 2 };
 
-/// What only members of a consumer group have.
+/// What only members of groups have whose coordinator shares out. Of a streams group: epochs, step, rack and rebalance_timer.
 struct ConsumerMember {
   std::int32_t epoch = 0, previous_epoch = -1;
   MemberStep step = MemberStep::stable;
@@ -71,10 +77,11 @@ struct Member {
   Time session_ends = kNever;
   std::int64_t session_timer = 0;        // tag of the timer that looks at it; 0: none
   ConsumerMember consumer;
+  std::shared_ptr<const StreamsMember> streams;  // of a streams group
 };
 
-enum class GroupType : std::uint8_t { classic, consumer };
-enum class GroupState : std::uint8_t { empty, preparing_rebalance, completing_rebalance, stable, assigning, reconciling, dead };
+enum class GroupType : std::uint8_t { classic, consumer, share, streams };
+enum class GroupState : std::uint8_t { empty, preparing_rebalance, completing_rebalance, stable, assigning, reconciling, dead, not_ready };
 
 struct CommittedOffset {
   Offset offset{-1};
@@ -110,6 +117,9 @@ struct Group {
   std::int32_t assignment_epoch = 0;      // the epoch for which the target was made
   std::vector<std::pair<std::string, std::int32_t>> counted;  // topics that members want, and how many partitions they have
   MetadataOffset counted_at{-1};          // as of there
+  std::shared_ptr<const StreamsGroup> streams;  // of a streams group (KIP-1071)
+  // share group (KIP-932): which partitions its share coordinators are being told of, and which they know
+  std::set<TopicPartition> initializing, initialized;
 };
 
 struct CommitRequest {
@@ -142,7 +152,7 @@ struct ConsumerBeatResult {
   std::optional<std::vector<TopicPartition>> assignment;
   Duration heartbeat{};  // until its next one
 };
-struct WriteReplies : Types<OffsetsReply, ConsumerBeatResult> {};
+struct WriteReplies : Types<OffsetsReply, ConsumerBeatResult, std::shared_ptr<const StreamsBeatResult>> {};
 using WriteReply = Choice<WriteReplies>;
 
 /// A write to __consumer_offsets that is not committed yet.
@@ -182,7 +192,8 @@ struct Gather {
 struct PendingTimer {
   enum class Kind : std::uint8_t {
     load, session, pending_member, join, sync, expire, revoke,
-    classic_join, classic_sync  // of one member of a consumer group
+    classic_join, classic_sync,  // of one member of a consumer group
+    streams_delay               // of a streams group: more members may come before the first assignment
   } kind = Kind::session;
   std::int32_t partition = -1;
   std::string group, member;
@@ -202,6 +213,8 @@ struct State {
   Time asked_topic{INT64_MIN / 2};        // when the controller was last asked for __consumer_offsets
 };
 
+/// "consumer", as ListGroups tells it.
+std::string type_name(GroupType type);
 /// "PreparingRebalance", as the tools print it.
 std::string state_name(GroupState state);
 /// State as the tools see it: of a consumer group it follows from its members.

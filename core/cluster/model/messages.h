@@ -9,6 +9,7 @@
 #include "core/base/choice.h"
 #include "core/base/error_code.h"
 #include "core/base/types.h"
+#include "core/cluster/model/share_messages.h"
 #include "core/log/partition_log.h"
 #include "core/log/record_batch.h"
 
@@ -308,14 +309,18 @@ struct Message;
 
 /// What the controller that leads wants to decide: a record of the metadata log, which is carried out once a majority has it.
 struct Decision {
-  enum class What : std::uint8_t { request, end_sessions, rebalance, elect_unclean } what = What::request;
-  std::shared_ptr<const Message> request;
+  enum class What : std::uint8_t { request, end_sessions, rebalance, elect_unclean, voters } what = What::request;
+  std::shared_ptr<const Message> request;  // of voters: who asked for them; null: somebody here
+  std::vector<std::int32_t> voters;
 };
 /// A controller's copy of the metadata log. What its records say is known from the cluster once they are in force; until then they stand here.
 struct QuorumLog {
   std::int64_t end = 0;
   std::vector<std::pair<std::int32_t, std::int64_t>> epochs;  // each epoch, and where it begins
   std::map<std::int64_t, Decision> open;
+  std::vector<std::int32_t> voters;         // by the newest record about them, in force or not (KIP-853)
+  std::vector<std::int32_t> voters_before;  // by the one before that
+  std::int64_t voters_from = 0;             // offset of the newest
 };
 struct QuorumFetch {
   std::int32_t epoch = 0;
@@ -326,6 +331,20 @@ struct QuorumFetchAnswer {
   std::int32_t epoch = 0, leader = -1;  // another than who answers: that one is to be asked
   std::int64_t high_watermark = 0;
   QuorumLog log;
+  std::int64_t snapshot = 0;        // the log begins too late for who asks: that snapshot is to be had; 0: it does not
+};
+/// All that is in force up to an offset, in the place of the log before it.
+struct FetchSnapshot {
+  std::int32_t epoch = 0;
+  std::int64_t end = 0;
+};
+struct FetchSnapshotAnswer {
+  std::int32_t epoch = 0;
+  QuorumLog log;                    // as it was there
+};
+/// A controller that has caught up asks the one that leads to let it vote (AddRaftVoter).
+struct JoinVoters {
+  std::int32_t epoch = 0;
 };
 struct Vote {
   std::int32_t epoch = 0, last_epoch = 0;
@@ -340,11 +359,45 @@ struct BeginQuorumEpoch {           // from who leads it
   std::int32_t epoch = 0;
 };
 struct EndQuorumEpoch {             // by who led it, and stops
-  std::int32_t epoch = 0, next = -1;
+  std::int32_t epoch = 0;
+  std::vector<std::int32_t> next;   // who shall lead, the best first
 };
 /// A controller that does not lead was asked something.
 struct NotController {
   std::int32_t epoch = 0, leader = -1;
+};
+
+// --- ZooKeeper, and the controller that is one of the brokers (core/cluster/zookeeper) ------------------------------------------------
+/// A broker closes its session in good order.
+struct EndSession {
+  BrokerEpoch epoch;
+};
+/// ZooKeeper tells who waits for it that something has changed there.
+struct Watched {
+  enum class What : std::uint8_t { no_controller, brokers } what = What::no_controller;
+};
+/// A broker wants to be the controller, if there is none: it makes the node /controller.
+struct ClaimController {};
+struct ClaimAnswer {
+  std::int32_t controller = -1, epoch = 0;  // who is it now, which may be another
+};
+/// What the controller has decided, for one broker: roles of its replicas, replicas that go, and what it tells clients.
+struct Decided {
+  enum class What : std::uint8_t { leader_and_isr, stop_replica, update_metadata } what = What::update_metadata;
+  MetadataOffset upto;
+  std::int32_t controller = -1, epoch = 0;
+  std::int32_t partitions = -1;             // that it is about; -1: all
+};
+struct DecidedAnswer {
+  ErrorCode error = ErrorCode::NONE;
+};
+/// A broker that stops asks the controller to move its leaders away.
+struct ControlledShutdown {
+  BrokerEpoch epoch;
+};
+struct ControlledShutdownAnswer {
+  ErrorCode error = ErrorCode::NONE;
+  std::int32_t remaining = 0;               // partitions that it still leads
 };
 
 /// A simulated producer and the coordinator of its transactions: FindCoordinator, InitProducerId, EndTxn (transaction.version 2).
@@ -372,8 +425,10 @@ struct Bodies
             ListOffsetsAnswer, FindCoordinator, FindCoordinatorAnswer, JoinGroup, JoinAnswer, SyncGroup, SyncAnswer,
             GroupHeartbeat, GroupHeartbeatAnswer, LeaveGroup, LeaveAnswer, OffsetCommit, OffsetCommitAnswer,
             OffsetFetch, OffsetFetchAnswer, WireRequest, WireAnswer, WriteMarkers, MarkersAnswer,
-            AddToTransaction, AddedToTransaction, QuorumFetch, QuorumFetchAnswer, Vote, VoteAnswer, BeginQuorumEpoch,
-            EndQuorumEpoch, NotController, Transact, Transacted, Disconnected> {};
+            AddToTransaction, AddedToTransaction, QuorumFetch, QuorumFetchAnswer, FetchSnapshot, FetchSnapshotAnswer, JoinVoters, Vote, VoteAnswer, BeginQuorumEpoch,
+            EndQuorumEpoch, NotController, EndSession, Watched, ClaimController, ClaimAnswer, Decided, DecidedAnswer,
+            ControlledShutdown, ControlledShutdownAnswer, Transact, Transacted, ShareHeartbeat, ShareHeartbeatAnswer, ShareFetch,
+            ShareFetchAnswer, share::Ask, share::Told, Disconnected> {};
 using Body = Choice<Bodies>;
 
 /// A message on its way. `corr` ties an answer to its request; the sender of the request chose it.

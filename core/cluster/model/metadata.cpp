@@ -87,7 +87,7 @@ Topic& Metadata::add_topic(std::string name, std::string id, TopicConfig config)
   t.index = TopicIndex{static_cast<std::int32_t>(topics_.size())};
   t.name = name;
   t.id = std::move(id);
-  t.internal = name == "__consumer_offsets" || name == "__transaction_state";
+  t.internal = name == "__consumer_offsets" || name == "__transaction_state" || name == "__share_group_state";
   t.config = std::move(config);
   t.created = append({MetadataRecord::Kind::topic, t.index.v});
   by_name_[name] = t.index;
@@ -116,14 +116,14 @@ void Metadata::change_partition(Slot slot, PartitionState state, MetadataOffset 
   p.versions.emplace_back(at, std::make_shared<const PartitionState>(std::move(state)));
   // A version is needed while the next one is not yet seen by everybody.
   std::size_t drop = 0;
-  while (drop + 2 < p.versions.size() && p.versions[drop + 1].first < oldest_needed) ++drop;
+  while (drop + 2 < p.versions.size() && p.versions[drop + 1].first < oldest_needed && !p.versions[drop + 1].second->untold) ++drop;
   p.versions.erase(p.versions.begin(), p.versions.begin() + static_cast<std::ptrdiff_t>(drop));
 }
 
 const PartitionState* Metadata::state_seen(Slot slot, MetadataOffset seen) const {
   const Partition& p = partition(slot);
   for (auto it = p.versions.rbegin(); it != p.versions.rend(); ++it)
-    if (it->first < seen) return it->second.get();
+    if (it->first < seen && !it->second->untold) return it->second.get();
   return nullptr;
 }
 

@@ -21,6 +21,7 @@ struct PartitionState {
   LeaderEpoch leader_epoch{0};
   PartitionEpoch partition_epoch{0};
   bool recovering = false;  // LeaderRecoveryState
+  bool untold = false;      // written into ZooKeeper by a broker that was the controller no more: no broker hears of it
   bool operator==(const PartitionState&) const = default;
 };
 using PartitionStateRef = std::shared_ptr<const PartitionState>;

@@ -15,7 +15,8 @@ namespace hw {
 enum class ClientAsk : std::uint8_t {
   connect, metadata, init_producer_id, produce, fetch, list_offsets,
   find_coordinator, join, sync, heartbeat, leave, commit, offset_fetch, epoch_end,
-  transact
+  transact,
+  share_heartbeat, share_fetch
 };
 
 /// A request whose answer has not come.

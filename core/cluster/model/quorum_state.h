@@ -1,6 +1,8 @@
 // Several controllers and the metadata log that they share (KRaft). Values; changed by core/cluster/quorum.
 #pragma once
 
+#include <optional>
+#include <utility>
 #include <vector>
 
 #include "core/base/random.h"
@@ -17,7 +19,14 @@ struct QuorumFollower {
   std::int64_t end = 0;             // of its log, as far as that is the leader's
   std::int64_t high_watermark = 0;  // that it knows
   Time heard;                       // its last fetch
+  Time caught_up{-1};               // when it had all last; -1 us: never
   std::int64_t waits = 0;           // corr of a fetch that there was nothing for; 0: none
+};
+
+/// What a controller wrote of all that was in force at some offset.
+struct QuorumSnapshot {
+  std::int64_t end = 0;
+  Time written;
 };
 
 struct ControllerNode {
@@ -38,6 +47,20 @@ struct ControllerNode {
   std::vector<QuorumFollower> followers;  // of who leads
   Time next_record;                 // of who leads: it writes one now and then, if only to hear who follows
   std::vector<MessagePlace> inbox;  // arrived while paused
+  // voting
+  bool joins = false;               // is to vote as soon as it has caught up
+  bool left = false;                // it is no part of the cluster any more; its place stays, as timers name it
+  Time next_join;                   // when it asks for that again
+  std::int32_t lost = 0, refusals = 0;  // elections in a row, and votes of this one (before KIP-996)
+  // its disk
+  EventSeq fault_event{0};          // newest about it
+  Duration disk_delay;              // each append takes so much longer
+  Time disk_free;                   // when what is being written will be
+  std::vector<std::pair<Time, std::optional<msg::Decision>>> writing;  // of who leads: in order, and when each is written
+  std::int64_t start = 0;           // of its log: what was before stands in the oldest snapshot
+  std::vector<QuorumSnapshot> snapshots;
+  std::int64_t loads = 0;           // the end of a snapshot that it fetches; 0: none
+  Time fetched;                     // when it asked last
 };
 
 struct Quorum {

@@ -40,7 +40,7 @@ struct ConsumerTurn : OfCluster {
 };
 
 /// What a broker's process does now and then.
-enum class Task : std::uint8_t { start, heartbeat, isr_check, hw_checkpoint, shutdown_limit, retention, producer_expiry };
+enum class Task : std::uint8_t { start, heartbeat, isr_check, hw_checkpoint, shutdown_limit, retention, producer_expiry, compaction };
 struct OfProcess : OfBroker {
   std::int64_t generation = 0;  // of the process: void for the next one
   Task task = Task::start;
@@ -66,6 +66,9 @@ struct OfTransactions : OfBroker {
   std::int64_t tag = 0;
 };
 struct OfGroups : OfBroker {
+  std::int64_t tag = 0;
+};
+struct OfShares : OfBroker {
   std::int64_t tag = 0;
 };
 
@@ -101,7 +104,7 @@ enum class Lane : std::uint8_t { request, answer, fetch, fetched };
 struct Packing {
   enum class Kind : std::uint8_t {
     fence_check, rebalance, unclean_check, producer_turn, consumer_turn, fetch_wait, fetcher_wake, fetcher_timeout, produce_timeout,
-    alter_timeout, delete_timeout, of_transactions, of_groups, controller_turn, of_process,  // and one more for each Task
+    alter_timeout, delete_timeout, of_transactions, of_groups, controller_turn, of_shares, of_process,  // and one more for each Task
     late_delivery = 254, delivery = 255
   };
 
@@ -159,6 +162,7 @@ inline Timer alter_timeout(std::int32_t place, Slot slot) { return Packing::make
 inline Timer delete_timeout(std::int32_t place, std::int64_t request) { return Packing::make(Packing::Kind::delete_timeout, place, request); }
 inline Timer of_transactions(std::int32_t place, std::int64_t tag) { return Packing::make(Packing::Kind::of_transactions, place, tag); }
 inline Timer of_groups(std::int32_t place, std::int64_t tag) { return Packing::make(Packing::Kind::of_groups, place, tag); }
+inline Timer of_shares(std::int32_t place, std::int64_t tag) { return Packing::make(Packing::Kind::of_shares, place, tag); }
 
 /// Of a follower's fetches, of which most bring nothing.
 inline bool is_fetchers(const Timer& t) { return Packing::is_fetchers(t); }
@@ -189,6 +193,7 @@ void visit(On&& on, const Timer& t) {
     case Kind::delete_timeout: return on(timer::DeleteTimeout{broker, about});
     case Kind::of_transactions: return on(timer::OfTransactions{broker, about});
     case Kind::of_groups: return on(timer::OfGroups{broker, about});
+    case Kind::of_shares: return on(timer::OfShares{broker, about});
     case Kind::controller_turn: return on(timer::ControllerTurn{{}, broker.broker});
     case Kind::of_process: break;
   }

@@ -15,11 +15,6 @@ namespace {
 
 std::int32_t place_of(const World& world, const ControllerNode& c) { return static_cast<std::int32_t>(&c - world.quorum.controllers.data()); }
 
-ControllerNode* leading(World& world) {
-  ControllerNode* c = find(world, world.quorum.active);
-  return c != nullptr && runs(*c) && c->role == QuorumRole::leader ? c : nullptr;
-}
-
 /// Those who would have a record at once, and the leader itself.
 std::vector<std::int32_t> reached(const World& world, const ControllerNode& leader) {
   std::vector<std::int32_t> out{leader.id};
@@ -28,18 +23,28 @@ std::vector<std::int32_t> reached(const World& world, const ControllerNode& lead
       out.push_back(c.id);
   return out;
 }
+/// Of those, who votes.
+std::size_t reached_voters(const World& world, const ControllerNode& leader) {
+  const std::vector<std::int32_t> all = reached(world, leader);
+  return static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [&](std::int32_t id) { return votes(leader.log, id); }));
+}
 
 void lead_on(World& world, ControllerNode& c) {
-  const Time limit = world.now() - kFetchTimeout * 3 / 2;
-  const auto heard = std::count_if(c.followers.begin(), c.followers.end(), [&](const QuorumFollower& f) { return f.heard > limit; });
-  if (static_cast<std::size_t>(heard) + 1 < majority(world)) return resign(world, c);
-  if (world.now() >= c.next_record) append(world, c, {});
-  wake_at(world, c, c.next_record);
+  const Time limit = world.now() - world.config.quorum.fetch_timeout * 3 / 2;
+  const auto heard = std::count_if(c.followers.begin(), c.followers.end(), [&](const QuorumFollower& f) { return f.heard > limit && votes(c.log, f.id); });
+  if (static_cast<std::size_t>(heard) + (votes(c) ? 1 : 0) < majority(c.log)) return resign(world, c);
+  write_due(world, c);
+  if (world.now() >= c.next_record && c.writing.empty()) append(world, c, {});
+  if (c.role != QuorumRole::leader) return;
+  if (c.writing.empty()) answer_patient(world, c);  // while it writes it answers nobody
+  wake_at(world, c, std::min(c.writing.empty() ? c.next_record : c.writing.front().first, world.now() + kFetchWait));
 }
 
 void turn(World& world, ControllerNode& c) {
   if (c.role == QuorumRole::leader) return lead_on(world, c);
+  if (world.now() < c.disk_free) return wake_at(world, c, c.disk_free);
   if (world.now() >= c.patience) return on_patience_over(world, c);
+  if (c.fetch != 0 && world.now() - c.fetched >= world.config.quorum.request_timeout) c.fetch = 0;
   if (c.role == QuorumRole::follower && c.fetch == 0) fetch(world, c, c.leader);
   if (c.role == QuorumRole::unattached && world.quorum.controllers.size() > 1) {
     // Somebody may know who leads.
@@ -47,31 +52,34 @@ void turn(World& world, ControllerNode& c) {
     fetch(world, c, world.quorum.controllers[next % world.quorum.controllers.size()].id);
     return wake_at(world, c, std::min(c.patience, world.now() + kRetry));
   }
-  wake_at(world, c, c.fetch == 0 ? std::min(c.patience, world.now() + kRetry) : c.patience);
+  wake_at(world, c, std::min(c.patience, c.fetch == 0 ? world.now() + kRetry : c.fetched + world.config.quorum.request_timeout));
+}
+
+/// What the controllers settle among themselves, and not by a decision of the one that leads.
+bool is_about_voters(const msg::Message& m) {
+  const auto* real = get_if<msg::WireRequest>(&m.body);
+  return real != nullptr && (real->request->api == protocol::ApiKey::add_raft_voter || real->request->api == protocol::ApiKey::remove_raft_voter);
 }
 
 void on_request(World& world, ControllerNode& c, const msg::Message& m) {
   if (c.role != QuorumRole::leader || world.quorum.active != c.id) return answer(world, m, msg::NotController{c.epoch, c.role == QuorumRole::leader ? -1 : c.leader});
-  if (!controller::decides(world, m)) return controller::on_message(world, m);
-  append(world, c, msg::Decision{msg::Decision::What::request, std::make_shared<const msg::Message>(m)});
+  if (is_about_voters(m) || !controller::decides(world, m)) return controller::on_message(world, m);
+  append(world, c, msg::Decision{msg::Decision::What::request, std::make_shared<const msg::Message>(m), {}});
 }
 
 void begin_process(World& world, ControllerNode& c) {
   c.state = ProcessState::running;
   c.role = QuorumRole::unattached;
   c.leader = -1;
-  c.patience = world.now() + kElectionTimeout;
+  c.patience = world.now() + world.config.quorum.election_timeout;
   turn(world, c);
 }
 
 void end_process(World& world, ControllerNode& c, ProcessState state) {
   const bool led = c.role == QuorumRole::leader;
-  // One that is stopped in order names who has most, so that nobody has to miss it first.
-  const auto most = std::max_element(c.followers.begin(), c.followers.end(), [](const auto& a, const auto& b) { return a.end < b.end; });
-  for (const QuorumFollower& f : c.followers) {
+  for (const QuorumFollower& f : c.followers)
     if (f.waits != 0) answer(world, node(c), controller_node(f.id), f.waits, msg::Disconnected{});
-    if (led && state == ProcessState::stopped) send(world, node(c), controller_node(f.id), 0, false, msg::EndQuorumEpoch{c.epoch, most->id});
-  }
+  if (led && state == ProcessState::stopped) name_successors(world, c);
   for (const MessagePlace at : std::exchange(c.inbox, {})) {
     const msg::Message m = std::exchange(world.message(at), msg::Message{});
     world.free_places.push_back(at);
@@ -79,6 +87,9 @@ void end_process(World& world, ControllerNode& c, ProcessState state) {
   }
   if (world.quorum.active == c.id) world.quorum.active = -1;
   c.followers.clear();
+  c.writing.clear();
+  c.disk_free = Time{};
+  c.loads = 0;
   c.role = QuorumRole::unattached;
   c.leader = -1;
   c.fetch = 0;
@@ -116,9 +127,7 @@ void change_process(World& world, ControllerNode& c, cmd::BrokerVerb verb) {
       return go_on(world, c);
     case cmd::BrokerVerb::start:
       c.state_event = tell(world, EventTone::notice, "Controller {0} is starting", "its log is as it left it", args);
-      c.state = ProcessState::starting;
-      c.patience = world.now() + world.config.startup;
-      return wake_at(world, c, c.patience);
+      return begin_start(world, c);
   }
 }
 
@@ -135,6 +144,13 @@ Status can_be(const ControllerNode& c, cmd::BrokerVerb verb) {
   return Done{};
 }
 
+/// One thread writes the log and hears the other controllers: what comes while it writes waits until that is done (KafkaRaftClientDriver).
+std::optional<Time> writes_until(const World& world, const ControllerNode& c, const msg::Message& m) {
+  const Time end = c.role != QuorumRole::leader ? c.disk_free : c.writing.empty() ? Time{} : c.writing.front().first;
+  const bool waits = m.from.kind == NodeKind::controller && world.now() < end && m.arrives > end - c.disk_delay;
+  return waits ? std::optional(end) : std::nullopt;
+}
+
 void on_disconnected(World& world, ControllerNode& c, const msg::Message& m) {
   if (m.corr != c.fetch) return;
   c.fetch = 0;
@@ -149,6 +165,17 @@ ControllerNode* find(World& world, std::int32_t id) {
   return nullptr;
 }
 
+ControllerNode* leading(World& world) {
+  ControllerNode* c = find(world, world.quorum.active);
+  return c != nullptr && runs(*c) && c->role == QuorumRole::leader ? c : nullptr;
+}
+
+void begin_start(World& world, ControllerNode& c) {
+  c.state = ProcessState::starting;
+  c.patience = world.now() + world.config.startup;
+  wake_at(world, c, c.patience);
+}
+
 void wake_at(World& world, ControllerNode& c, Time when) {
   if (when >= c.wake) return;
   c.wake = when;
@@ -158,11 +185,11 @@ void wake_at(World& world, ControllerNode& c, Time when) {
 EventSeq newest_trouble(const World& world) {
   EventSeq out = world.heal_event;
   for (const ControllerNode& c : world.quorum.controllers) {
-    out = std::max(out, c.state_event);
+    out = std::max({out, c.state_event, c.fault_event});
     if (const Broker* b = c.combined ? world.broker(BrokerId{c.id}) : nullptr) out = std::max(out, b->state_event);
   }
   for (const auto& [link, event] : world.link_events) out = std::max(out, event);
-  return out;
+  return out.v == 0 ? world.quorum.event : out;
 }
 
 EventSeq tell(World& world, EventTone tone, const char* title, const char* because, std::vector<std::string> args) {
@@ -172,7 +199,7 @@ EventSeq tell(World& world, EventTone tone, const char* title, const char* becau
   e.title = title;
   e.because = because;
   e.args = std::move(args);
-  if (!world.outside) e.cause = newest_trouble(world);
+  if (!world.outside && world.cause.v == 0) e.cause = newest_trouble(world);
   return report(world, std::move(e));
 }
 
@@ -188,14 +215,15 @@ void begin(World& world, const std::vector<std::int32_t>& ids, bool inside) {
     c.leader = ids.front();
     c.high_watermark = c.log.end = 1;
     c.log.epochs = {{1, 0}};
+    c.log.voters = c.log.voters_before = ids;
     c.hears = true;
-    c.patience = world.now() + kFetchTimeout;
-    c.next_record = world.now() + kRecordInterval;
+    c.patience = world.now() + world.config.quorum.fetch_timeout;
+    c.next_record = world.now() + kFetchWait;
     q.controllers.push_back(std::move(c));
   }
   ControllerNode& first = q.controllers.front();
   first.role = QuorumRole::leader;
-  for (std::size_t i = 1; i < ids.size(); ++i) first.followers.push_back({ids[i], 1, 1, world.now(), 0});
+  for (std::size_t i = 1; i < ids.size(); ++i) first.followers.push_back({ids[i], 1, 1, world.now(), world.now(), 0});
   wake_at(world, first, first.next_record);
   for (std::size_t i = 1; i < q.controllers.size(); ++i) {
     fetch(world, q.controllers[i], first.id);
@@ -218,16 +246,23 @@ bool on_message(World& world, const msg::Message& m, MessagePlace place) {
     if (!m.is_answer) answer(world, m, msg::Disconnected{});
     return true;
   }
+  if (const std::optional<Time> end = writes_until(world, *c, m)) {
+    deliver_at(world, m, place, *end);
+    return false;
+  }
   if (const auto* f = get_if<msg::QuorumFetch>(&m.body)) on_fetch(world, *c, m, *f);
   else if (const auto* a = get_if<msg::QuorumFetchAnswer>(&m.body)) on_fetch_answer(world, *c, m, *a);
-  else if (const auto* v = get_if<msg::Vote>(&m.body)) on_vote(world, *c, m, *v);
+  else if (const auto* s = get_if<msg::FetchSnapshot>(&m.body)) on_fetch_snapshot(world, *c, m, *s);
+  else if (const auto* all = get_if<msg::FetchSnapshotAnswer>(&m.body)) {
+    if (on_snapshot(world, *c, m, *all)) turn(world, *c);
+  } else if (const auto* j = get_if<msg::JoinVoters>(&m.body)) {
+    if (c->role == QuorumRole::leader && j->epoch == c->epoch) on_join(world, *c, controller_id_of(m.from));
+  } else if (const auto* v = get_if<msg::Vote>(&m.body)) on_vote(world, *c, m, *v);
   else if (const auto* vote = get_if<msg::VoteAnswer>(&m.body)) on_vote_answer(world, *c, m, *vote);
   else if (const auto* b = get_if<msg::BeginQuorumEpoch>(&m.body)) {
     if (b->epoch >= c->epoch) follow(world, *c, b->epoch, controller_id_of(m.from));
   } else if (const auto* e = get_if<msg::EndQuorumEpoch>(&m.body)) {
-    // Who was named stands at once, the others leave it some time.
-    if (e->epoch == c->epoch) let_go(world, *c);
-    if (e->epoch == c->epoch && e->next == c->id) stand(world, *c);
+    on_end_of_epoch(world, *c, *e);
   } else if (holds_alternative<msg::Disconnected>(m.body)) on_disconnected(world, *c, m);
   else if (!m.is_answer) on_request(world, *c, m);
   return true;
@@ -243,46 +278,50 @@ void on_timer(World& world, timer::ControllerTurn t) {
 void on_timer(World& world, timer::FenceCheck) {
   if (world.now() < world.controller.next_fence_check) return;
   world.controller.next_fence_check = kNever;
-  if (ControllerNode* c = leading(world)) append(world, *c, msg::Decision{msg::Decision::What::end_sessions, nullptr});
+  if (ControllerNode* c = leading(world)) append(world, *c, msg::Decision{msg::Decision::What::end_sessions, nullptr, {}});
 }
 
 void on_timer(World& world, timer::Rebalance) {
   ControllerNode* c = leading(world);
-  if (c != nullptr && world.config.auto_rebalance) append(world, *c, msg::Decision{msg::Decision::What::rebalance, nullptr});
+  if (c != nullptr && world.config.auto_rebalance) append(world, *c, msg::Decision{msg::Decision::What::rebalance, nullptr, {}});
   schedule(world, world.config.imbalance_check, timer::rebalance());
 }
 
 void on_timer(World& world, timer::UncleanCheck) {
-  if (ControllerNode* c = leading(world)) append(world, *c, msg::Decision{msg::Decision::What::elect_unclean, nullptr});
+  if (ControllerNode* c = leading(world)) append(world, *c, msg::Decision{msg::Decision::What::elect_unclean, nullptr, {}});
   schedule(world, world.config.unclean_interval, timer::unclean_check());
 }
 
 Status can_decide(const World& world) {
-  const std::size_t all = world.quorum.controllers.size();
-  if (all == 0) return Done{};
-  const auto alive = static_cast<std::size_t>(std::count_if(world.quorum.controllers.begin(), world.quorum.controllers.end(), runs));
-  if (const ControllerNode* c = controllers::deciding(world); c != nullptr && runs(*c) && reached(world, *c).size() >= majority(world)) return Done{};
-  return Error{ErrorCode::REQUEST_TIMED_OUT, alive < majority(world)
-                   ? fmt::format(HW_WORDS("nobody can decide that: {} of {} controllers run, and it takes {}. Kafka's tools say so after a minute"), alive, all, majority(world))
+  if (world.quorum.controllers.empty()) return Done{};
+  if (const ControllerNode* c = controllers::deciding(world); c != nullptr && runs(*c) && reached_voters(world, *c) >= majority(c->log)) return Done{};
+  const msg::QuorumLog& log = controllers::newest_log(world);
+  const auto alive = static_cast<std::size_t>(
+      std::count_if(world.quorum.controllers.begin(), world.quorum.controllers.end(), [&](const ControllerNode& c) { return runs(c) && votes(log, c.id); }));
+  return Error{ErrorCode::REQUEST_TIMED_OUT, alive < majority(log)
+                   ? fmt::format(HW_WORDS("nobody can decide that: {} of {} controllers run, and it takes {}. Kafka's tools say so after a minute"), alive, log.voters.size(), majority(log))
                    : HW_WORDS("no controller leads just now: ask again in a few seconds, as Kafka's tools do")};
 }
 
-bool can_elect(const World& world) {
+bool can_elect(const World& world, std::int32_t without) {
   const auto& all = world.quorum.controllers;
+  if (all.empty()) return true;
+  const msg::QuorumLog& log = controllers::newest_log(world);
+  const auto can_vote = [&](const ControllerNode& c) { return runs(c) && c.id != without && votes(log, c.id); };
   return std::any_of(all.begin(), all.end(), [&](const ControllerNode& c) {
     const auto hear = std::count_if(all.begin(), all.end(), [&](const ControllerNode& other) {
-      return runs(other) && (other.id == c.id || (!is_cut(world, node(c), node(other)) && !is_cut(world, node(other), node(c))));
+      return can_vote(other) && (other.id == c.id || (!is_cut(world, node(c), node(other)) && !is_cut(world, node(other), node(c))));
     });
-    return runs(c) && static_cast<std::size_t>(hear) >= majority(world);
+    return can_vote(c) && static_cast<std::size_t>(hear) >= majority(log);
   });
 }
 
 void decided(World& world) {
   ControllerNode* leader = leading(world);
   if (leader == nullptr) return;
-  append(world, *leader, {});
+  write(world, *leader, {});
   for (const std::int32_t id : reached(world, *leader)) {
-    if (id == leader->id) continue;
+    if (id == leader->id || find(world, id)->log.end < leader->start) continue;
     find(world, id)->log = leader->log;
     for (QuorumFollower& f : leader->followers)
       if (f.id == id) f.end = leader->log.end;
@@ -294,9 +333,10 @@ Status act(World& world, std::optional<std::int32_t> id, cmd::BrokerVerb verb) {
   if (world.quorum.controllers.empty()) return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("this cluster has one controller, which never fails: begin one with controllers=3")};
   if (!id && world.quorum.active < 0) return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("no controller leads: name one")};
   ControllerNode* c = find(world, id.value_or(world.quorum.active));
-  if (c == nullptr) {
+  if (c == nullptr || c->left) {
     std::string all;
-    for (const ControllerNode& one : world.quorum.controllers) all += fmt::format("{}{}", all.empty() ? "" : ",", one.id);
+    for (const ControllerNode& one : world.quorum.controllers)
+      if (!one.left) all += fmt::format("{}{}", all.empty() ? "" : ",", one.id);
     return Error{ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("there is no controller {} (there are {})"), *id, all)};
   }
   if (const Status fine = can_be(*c, verb); !fine) return fine;
@@ -306,15 +346,13 @@ Status act(World& world, std::optional<std::int32_t> id, cmd::BrokerVerb verb) {
 
 void follow_brokers(World& world) {
   for (ControllerNode& c : world.quorum.controllers) {
-    if (!c.combined) return;
+    if (!c.combined) continue;
     const Broker& b = *world.broker(BrokerId{c.id});
     const bool gone = c.state == ProcessState::stopped || c.state == ProcessState::killed;
     if (!gone && (!b.process_alive() || b.generation != c.generation)) end_process(world, c, b.clean_shutdown ? ProcessState::stopped : ProcessState::killed);
     if (b.process_alive() && b.generation != c.generation) {
       c.generation = b.generation;
-      c.state = ProcessState::starting;
-      c.patience = world.now() + world.config.startup;
-      wake_at(world, c, c.patience);
+      begin_start(world, c);
     }
     if (runs(c) && b.state == ProcessState::paused) c.state = ProcessState::paused;
     if (c.state == ProcessState::paused && b.process_alive() && b.state != ProcessState::paused) go_on(world, c);

@@ -2,11 +2,14 @@
 // Sources: KafkaRaftClient and QuorumController of Kafka 4.1; tests/data/recorded-quorum.
 #pragma once
 
+#include <memory>
 #include <optional>
+#include <string>
 
 #include "core/api/command.h"
 #include "core/base/result.h"
 #include "core/cluster/world/world.h"
+#include "core/protocol/wire_types.h"
 
 namespace hw::quorum {
 
@@ -22,10 +25,27 @@ void on_timer(World& world, timer::UncleanCheck);
 
 /// Whether something could be decided now. Errors say why not.
 Status can_decide(const World& world);
-/// Whether so many run and hear each other that one of them will lead.
-bool can_elect(const World& world);
+/// Whether so many voters run and hear each other that one of them will lead. `without`: if that one were gone.
+bool can_elect(const World& world, std::int32_t without = -1);
 /// What was asked by hand has been carried out: its record is with all who hear the leader.
 void decided(World& world);
+
+/// A change of who votes, as a client asks for it.
+struct VoterChange {
+  bool add = true;
+  std::int32_t id = -1;
+  protocol::Uuid directory;
+};
+/// Has it written, to be in force once a majority has it; who asked is told then (ports::on_voters_changed). Errors: in Kafka's words, and nothing is written.
+Status change_voters(World& world, const VoterChange& how, std::shared_ptr<const msg::Message> request);
+/// A new controller starts, and votes once it has caught up, or only observes; an observer is to vote.
+Status add(World& world, std::int32_t id, bool votes);
+/// A voter becomes an observer, at once; an observer that does not run leaves. Gives what Kafka's tool says.
+Result<std::string> remove(World& world, std::int32_t id);
+/// All run, and their disks are as fast as ever.
+void bring_back(World& world);
+/// Each append to its log takes so much longer; 0: no more. Errors: no such controller, or longer than an hour.
+Status slow_disk(World& world, std::int32_t id, Duration delay);
 
 /// Stops, kills, ... one controller, or without an id the one that leads. Errors say why it would do nothing.
 Status act(World& world, std::optional<std::int32_t> id, cmd::BrokerVerb verb);

@@ -10,7 +10,10 @@ namespace {
 /// To connect, and to write down what it votes: why two that begin almost together take each other's votes away, as in half of the recorded elections.
 constexpr Duration kToVote = millis(5);
 
-Duration drawn(World& world) { return kElectionTimeout + millis(static_cast<std::int64_t>(world.quorum.random.below(1000))); }
+Duration drawn(World& world) {
+  const Duration least = world.config.quorum.election_timeout;
+  return least + millis(static_cast<std::int64_t>(world.quorum.random.below(static_cast<std::uint64_t>(least.ms()))));
+}
 
 void wait(World& world, ControllerNode& c, Duration span) {
   c.patience = world.now() + span;
@@ -19,18 +22,20 @@ void wait(World& world, ControllerNode& c, Duration span) {
 
 void ask_for_votes(World& world, ControllerNode& c, bool pre) {
   c.votes = {c.id};
+  c.refusals = 0;
   wait(world, c, drawn(world));
   for (const ControllerNode& other : world.quorum.controllers)
-    if (other.id != c.id) send(world, node(c), node(other), 1, false, msg::Vote{c.epoch, last_epoch(c.log), c.log.end, pre}, kToVote);
+    if (other.id != c.id && votes(c.log, other.id)) send(world, node(c), node(other), 1, false, msg::Vote{c.epoch, last_epoch(c.log), c.log.end, pre}, kToVote);
 }
 
 void lead(World& world, ControllerNode& c) {
   c.role = QuorumRole::leader;
   c.leader = c.id;
   c.fetch = 0;
+  c.lost = 0;
   c.followers.clear();
   for (const ControllerNode& other : world.quorum.controllers)
-    if (other.id != c.id) c.followers.push_back({other.id, 0, 0, world.now(), 0});
+    if (other.id != c.id && !other.left) c.followers.push_back({other.id, -1, 0, world.now(), Time{-1}, 0});
   world.quorum.event = tell(world, EventTone::notice, "Controller {0} leads, epoch {1}", "a majority of the controllers voted for it",
                             {std::to_string(c.id), std::to_string(c.epoch)});
   for (const QuorumFollower& f : c.followers) send(world, node(c), controller_node(f.id), 0, false, msg::BeginQuorumEpoch{c.epoch});
@@ -41,15 +46,40 @@ void lead(World& world, ControllerNode& c) {
 void run_for_it(World& world, ControllerNode& c) {
   c.role = QuorumRole::candidate;
   ++c.epoch;
+  ++c.lost;
   c.leader = -1;
   c.voted = c.id;
   ask_for_votes(world, c, false);
-  if (c.votes.size() >= majority(world)) lead(world, c);
+  if (c.votes.size() >= majority(c.log)) lead(world, c);
 }
 
 void leads_no_more(World& world, ControllerNode& c) {
   if (world.quorum.active == c.id) world.quorum.active = -1;
   c.followers.clear();
+  c.writing.clear();
+}
+
+void let_go(World& world, ControllerNode& c) {
+  c.role = QuorumRole::unattached;
+  c.leader = -1;
+  c.fetch = 0;
+  wait(world, c, drawn(world));
+  if (!votes(c)) wake_at(world, c, world.now() + kRetry);  // it waits for no election, but looks for who leads
+}
+
+/// Asks the others whether they would vote for it, or at once for their votes.
+void stand(World& world, ControllerNode& c) {
+  c.fetch = 0;
+  if (!world.preset.has(Rule::asks_before_it_stands)) return run_for_it(world, c);
+  c.role = QuorumRole::prospective;
+  ask_for_votes(world, c, true);
+  if (c.votes.size() >= majority(c.log)) run_for_it(world, c);
+}
+
+/// Before KIP-996: who cannot win any more leaves the others some time, longer each time (binaryExponentialElectionBackoffMs).
+void back_off(World& world, ControllerNode& c) {
+  const std::uint64_t most = std::uint64_t{2} << std::min(20, c.lost - 1);
+  wait(world, c, std::min(world.config.quorum.backoff_max, millis(100) * static_cast<std::int64_t>(world.quorum.random.below(most))));
 }
 
 }  // namespace
@@ -61,6 +91,7 @@ void enter(World& world, ControllerNode& c, std::int32_t epoch) {
   c.leader = c.voted = -1;
   c.fetch = 0;
   wait(world, c, drawn(world));
+  if (!votes(c)) wake_at(world, c, world.now() + kRetry);
 }
 
 void follow(World& world, ControllerNode& c, std::int32_t epoch, std::int32_t leader) {
@@ -71,34 +102,51 @@ void follow(World& world, ControllerNode& c, std::int32_t epoch, std::int32_t le
   c.role = QuorumRole::follower;
   c.epoch = epoch;
   c.leader = leader;
-  wait(world, c, kFetchTimeout);
+  c.lost = 0;
+  c.next_join = c.joins ? world.now() : world.now() + world.config.quorum.fetch_timeout;
+  wait(world, c, world.config.quorum.fetch_timeout);
   fetch(world, c, leader);
 }
 
-void let_go(World& world, ControllerNode& c) {
-  c.role = QuorumRole::unattached;
-  c.leader = -1;
-  c.fetch = 0;
-  wait(world, c, drawn(world));
-}
-
-void stand(World& world, ControllerNode& c) {
-  c.role = QuorumRole::prospective;
-  c.fetch = 0;
-  ask_for_votes(world, c, true);
-  if (c.votes.size() >= majority(world)) run_for_it(world, c);
+// The first one named stands at once, the others leave it some time (strictExponentialElectionBackoffMs).
+void on_end_of_epoch(World& world, ControllerNode& c, const msg::EndQuorumEpoch& end) {
+  if (end.epoch != c.epoch) return;
+  let_go(world, c);
+  const auto place = std::find(end.next.begin(), end.next.end(), c.id) - end.next.begin(), all = std::ssize(end.next);
+  if (place == all || !votes(c)) return;
+  if (place == 0) return stand(world, c);
+  const std::int64_t most = world.config.quorum.backoff_max.ms();
+  wait(world, c, millis(std::min(most, (most >> (all - 1)) << (place - 1))));
 }
 
 void resign(World& world, ControllerNode& c) {
   world.quorum.event = tell(world, EventTone::trouble, "Controller {0} leads no more", "for {1} no majority of the controllers fetched from it",
-                            {std::to_string(c.id), shown(kFetchTimeout * 3 / 2)});
+                            {std::to_string(c.id), shown(world.config.quorum.fetch_timeout * 3 / 2)});
   leads_no_more(world, c);
   c.role = QuorumRole::resigned;
   c.leader = -1;
   wait(world, c, drawn(world));
 }
 
+void name_successors(World& world, const ControllerNode& c) {
+  std::vector<QuorumFollower> next;
+  for (const QuorumFollower& f : c.followers)
+    if (votes(c.log, f.id)) next.push_back(f);
+  std::stable_sort(next.begin(), next.end(), [](const QuorumFollower& a, const QuorumFollower& b) { return a.end > b.end; });
+  msg::EndQuorumEpoch end{c.epoch, {}};
+  for (const QuorumFollower& f : next) end.next.push_back(f.id);
+  for (const QuorumFollower& f : c.followers) send(world, node(c), controller_node(f.id), 0, false, end);
+}
+
+void step_down(World& world, ControllerNode& c) {
+  world.quorum.event = tell(world, EventTone::notice, "Controller {0} leads no more", "it is no voter any more", {std::to_string(c.id)});
+  name_successors(world, c);
+  leads_no_more(world, c);
+  let_go(world, c);
+}
+
 void on_patience_over(World& world, ControllerNode& c) {
+  if (!votes(c)) return let_go(world, c);
   if (c.role == QuorumRole::resigned) enter(world, c, c.epoch + 1);
   stand(world, c);
 }
@@ -128,9 +176,12 @@ void on_vote_answer(World& world, ControllerNode& c, const msg::Message& m, cons
   if (answer.epoch > c.epoch) return enter(world, c, answer.epoch);
   const bool asked = answer.pre ? c.role == QuorumRole::prospective : c.role == QuorumRole::candidate;
   const std::int32_t from = controller_id_of(m.from);
+  if (asked && !answer.granted && !answer.pre && answer.epoch == c.epoch && !world.preset.has(Rule::asks_before_it_stands) &&
+      static_cast<std::size_t>(++c.refusals) == c.log.voters.size() - majority(c.log) + 1)
+    back_off(world, c);
   if (!asked || !answer.granted || std::count(c.votes.begin(), c.votes.end(), from) > 0) return;
   c.votes.push_back(from);
-  if (c.votes.size() < majority(world)) return;
+  if (c.votes.size() < majority(c.log)) return;
   if (answer.pre) run_for_it(world, c);
   else if (answer.epoch == c.epoch) lead(world, c);
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/cluster/replica/cleaner.h"
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/replica_leader.h"
@@ -82,6 +83,7 @@ void take(World& world, Broker& broker, Replica& r, const msg::FetchedPart& part
     changed = true;
   }
   if (changed) touch(world, r.tp);
+  if (changed && config.compact) cleaner::after_write(world, broker, r);
   if (r.slow.us > 0) r.not_before = world.now() + r.slow;
 }
 

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "core/cluster/replica/cleaning.h"
 #include "core/cluster/replica/delete_records.h"
 #include "core/cluster/replica/fetcher.h"
 #include "core/cluster/replica/idle.h"
@@ -120,7 +121,7 @@ void tell_transactions(const PartitionLog& log, const msg::Fetch& request, msg::
   out.last_stable = log.last_stable_offset();
   if (!request.read_committed || out.entries.empty()) return;
   for (const AbortedTransaction& a : log.aborted(out.entries.front().base, out.entries.back().end()))
-    out.aborted.emplace_back(a.producer_id, a.first);
+    if (cleaner::has_marker(log, a)) out.aborted.emplace_back(a.producer_id, a.first);
 }
 
 // A consumer that says of which epoch its last record was may have read what a later leader never had (KIP-320, KIP-595).

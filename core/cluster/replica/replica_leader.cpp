@@ -74,7 +74,7 @@ void ask_controller(World& world, Broker& broker, Replica& r) {
   pending.sent = world.now();
   pending.corr = ask(world, node(broker.id), kControllerNode, std::move(request));
   // A write into ZooKeeper went on until its session was back.
-  if (world.preset.has(Rule::kraft)) schedule(world, kAnswerTimeout, timer::alter_timeout(world.place_of(broker.id), r.slot));
+  if (world.preset.has(Rule::isr_through_controller)) schedule(world, kAnswerTimeout, timer::alter_timeout(world.place_of(broker.id), r.slot));
 }
 
 void propose(World& world, Broker& broker, Replica& r, std::vector<BrokerId> isr, bool expand) {
@@ -86,8 +86,8 @@ void propose(World& world, Broker& broker, Replica& r, std::vector<BrokerId> isr
 enum class Refused : std::uint8_t { is_forgotten, is_asked_again, waits_for_metadata };
 
 Refused after(const World& world, ErrorCode error) {
-  // Before KRaft the leader wrote the ISR into ZooKeeper; where somebody else had, it went on with its own (Partition.updateIsr).
-  if (!world.preset.has(Rule::kraft)) return Refused::is_forgotten;
+  // Once the leader wrote the ISR into ZooKeeper; where somebody else had, it went on with its own (Partition.updateIsr).
+  if (!world.preset.has(Rule::isr_through_controller)) return Refused::is_forgotten;
   switch (error) {
     case ErrorCode::INELIGIBLE_REPLICA:
     case ErrorCode::OPERATION_NOT_ATTEMPTED:
@@ -131,8 +131,10 @@ RemoteReplica* remote_of(Replica& r, BrokerId id) {
 
 void advance(World& world, Broker& broker, Replica& r) {
   if (!increment(world, broker, r)) return;
+  const TopicPartition tp = r.tp;
   answer_waiting(world, broker, r);
   wake_readers(world, broker, r);
+  ports::readable(world, broker, tp);
 }
 
 void appended(World& world, Broker& broker, Replica& r) {

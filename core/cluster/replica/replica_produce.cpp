@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/cluster/replica/cleaner.h"
 #include "core/cluster/replica/compaction.h"
 #include "core/cluster/replica/log_validator.h"
 #include "core/cluster/replica/replica.h"
@@ -97,6 +98,7 @@ msg::ProducedPart try_append(World& world, Broker& broker, TopicPartition tp, co
   LogEntry entry{r->log.end(), r->epoch, world.now(), std::move(verdict.batch)};
   r->log.append(entry, {config.segment_bytes, config.segment_ms});
   bookkeeping::appended(world, broker, *r, entry);
+  if (config.compact) cleaner::after_write(world, broker, *r);
   if (writer == Writer::coordinator) compaction::after_write(world, r->slot, entry);
   out.base = entry.base;
   grew = true;

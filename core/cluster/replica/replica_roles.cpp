@@ -162,6 +162,7 @@ void process_ended(World& world, Broker& broker, bool clean) {
     r.not_before = Time{};
     touch(world, r.tp);
   }
+  broker.compaction = kNever;
   broker.fetchers.clear();
   broker.waiting_fetches.clear();
   broker.purgatory.clear();

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/base/check.h"
+#include "core/base/words.h"
 #include "core/cluster/settings/config_catalog.h"
 
 namespace hw {
@@ -21,12 +22,16 @@ std::shared_ptr<const RecordRecipe> recipe_of(const ProducerSettings& s) {
   } else if (s.key_mode.starts_with("random:")) {
     recipe->key = RecordRecipe::Key::random;
     recipe->key_count = std::stoll(s.key_mode.substr(7));
+  } else if (s.key_mode.starts_with("by-turns:")) {
+    recipe->key = RecordRecipe::Key::by_turns;
+    recipe->key_count = std::stoll(s.key_mode.substr(9));
   } else if (s.key_mode.starts_with("fixed:")) {
     recipe->key = RecordRecipe::Key::fixed;
     recipe->key_text = s.key_mode.substr(6);
   }
   if (s.serializer == "integer") recipe->serializer = RecordRecipe::Serializer::integer;
   if (s.serializer == "bytes") recipe->serializer = RecordRecipe::Serializer::bytes;
+  recipe->tombstones = s.tombstones;
   return recipe;
 }
 
@@ -53,6 +58,19 @@ Status check_idempotence(ProducerSettings& s, const Preset& preset, const cmd::S
   }
   if (s.max_in_flight > 5)
     return refused("Must set max.in.flight.requests.per.connection to at most 5 to use the idempotent producer.");
+  return Done{};
+}
+
+// ShareConsumerConfig: what the group's own settings say, a member cannot.
+Status check_share(const ConsumerSettings& s, const Preset& preset, const cmd::Settings& given) {
+  if (!s.share) {
+    for (const char* key : {"acknowledge", "max.poll.records", "share.acquire.mode", "work.ms"})
+      if (given.contains(key)) return refused(fmt::format(HW_WORDS("{} is a setting of share consumers: it goes with share=true"), key));
+    return Done{};
+  }
+  if (!preset.has(Rule::share_groups)) return refused(fmt::format(HW_WORDS("there are no share groups in Kafka {}: they came with 4.2"), preset.name));
+  for (const char* key : {"auto.offset.reset", "enable.auto.commit", "isolation.level", "partition.assignment.strategy", "session.timeout.ms", "heartbeat.interval.ms"})
+    if (given.contains(key)) return refused(fmt::format("{} cannot be set when using a share group.", key));
   return Done{};
 }
 
@@ -117,12 +135,14 @@ Result<ProducerSettings> read_producer_settings(const Preset& preset, const cmd:
   }
   s.retry_backoff_max = std::max(s.retry_backoff_max, s.retry_backoff);
   s.recipe = recipe_of(s);
+  if (s.tombstones > 0 && !s.recipe->has_key()) return refused(HW_WORDS("tombstones: a record that deletes a key must have one; see key and keys"));
   return s;
 }
 
 Result<ConsumerSettings> read_consumer_settings(const Preset& preset, const cmd::Settings& given) {
   ConsumerSettings s = default_consumer_settings(preset);
   if (Status status = read_all(s, kConsumers, given); !status) return status.error();
+  if (Status status = check_share(s, preset, given); !status) return status.error();
   if (s.heartbeat_interval >= s.session_timeout) return refused("Heartbeat must be set lower than the session timeout");
   s.retry_backoff_max = std::max(s.retry_backoff_max, s.retry_backoff);
   return s;

@@ -38,7 +38,8 @@ struct ProducerSettings {
   // Highwater's own
   double rate = 0;                             // rate: records a second
   std::optional<std::int32_t> partition;       // partition: all records go there
-  std::string key_mode;                        // key: none | sequence | random:N | fixed:TEXT
+  std::string key_mode;                        // key: none | sequence | random:N | fixed:TEXT; keys=N: by-turns:N
+  std::int64_t tombstones = 0;                 // tombstones: each record of so many deletes its key
   std::string serializer;                      // serializer: string | integer | bytes
   std::int64_t record_size = 0;                // record.size: bytes of a record's value
   std::optional<std::int64_t> count;           // count: stops after so many
@@ -66,6 +67,12 @@ struct ConsumerSettings {
   Duration retry_backoff_max;                  // retry.backoff.max.ms
   Duration request_timeout;                    // request.timeout.ms
   Duration metadata_max_age;                   // metadata.max.age.ms
+  std::int32_t max_poll_records = 0;           // max.poll.records
+  bool record_limit = false;                   // share.acquire.mode
+  // Highwater's own
+  bool share = false;                          // share: a member of a share group (KafkaShareConsumer)
+  Duration work;                               // work.ms: how long its program works on each record
+  std::string answer;                          // acknowledge: accept | release | reject, what a share consumer says of each record
 };
 
 /// What each setting is without being told.

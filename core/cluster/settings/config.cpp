@@ -1,5 +1,9 @@
 #include "core/cluster/settings/config.h"
 
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+
 #include <fmt/format.h>
 
 #include "core/base/check.h"
@@ -7,6 +11,8 @@
 
 namespace hw {
 namespace {
+
+constexpr double kMillion = 1e6;
 
 std::int64_t place_of_words(const ConfigDef& def, std::string_view value) {
   const std::vector<std::string> choices = split_config_list(def.choices);
@@ -34,6 +40,11 @@ std::string words_of(const ConfigDef& def, std::int64_t n) {
 std::int64_t config_number_of(const ConfigDef& def, const std::string& value) {
   if (def.type == ConfigType::text || def.type == ConfigType::list) return place_of_words(def, value);
   if (def.type == ConfigType::boolean) return read_config_bool(def.name, value).value() ? 1 : 0;
+  if (def.type == ConfigType::real) {
+    double real = 0;
+    std::from_chars(value.data(), value.data() + value.size(), real);
+    return std::llround(real * kMillion);
+  }
   return read_config_number(def.name, value, def.type).value();
 }
 
@@ -88,6 +99,8 @@ std::vector<std::pair<std::string, std::string>> broker_config_values(const Brok
     const std::int64_t n = def.read(config);
     if (def.type == ConfigType::text || def.type == ConfigType::list)
       out.emplace_back(def.name, words_of(def, n));
+    else if (def.type == ConfigType::real)
+      out.emplace_back(def.name, fmt::format("{}", static_cast<double>(n) / kMillion));
     else
       out.emplace_back(def.name, def.type == ConfigType::boolean ? (n != 0 ? "true" : "false") : std::to_string(n));
   }
@@ -106,6 +119,12 @@ LogConfig log_config(const BrokerConfig& broker, const TopicConfig& topic) {
   c.log_append = topic.log_append.value_or(broker.log_append);
   c.before_max_ms = topic.before_max_ms.value_or(broker.before_max_ms);
   c.after_max_ms = topic.after_max_ms.value_or(broker.after_max_ms);
+  c.dirty_ratio = topic.dirty_ratio.value_or(broker.dirty_ratio);
+  c.compaction_lag_min_ms = topic.compaction_lag_min_ms.value_or(broker.compaction_lag_min_ms);
+  c.compaction_lag_max_ms = topic.compaction_lag_max_ms.value_or(broker.compaction_lag_max_ms);
+  c.delete_retention_ms = topic.delete_retention_ms.value_or(broker.delete_retention_ms);
+  // So that what is due for compaction does not wait in the active segment (LogConfig.maxSegmentMs).
+  if (c.compact) c.segment_ms = std::min(c.segment_ms, c.compaction_lag_max_ms);
   return c;
 }
 

@@ -23,6 +23,8 @@ struct TopicConfig {
   std::optional<std::int64_t> before_max_ms, after_max_ms;      // message.timestamp.before/after.max.ms
   std::optional<std::int64_t> retention_ms, retention_bytes;    // -1: no limit
   std::optional<std::int64_t> segment_bytes, segment_ms;
+  std::optional<std::int64_t> dirty_ratio;                      // min.cleanable.dirty.ratio, in millionths
+  std::optional<std::int64_t> compaction_lag_min_ms, compaction_lag_max_ms, delete_retention_ms;
 };
 
 /// Bits of a cleanup.policy.
@@ -30,6 +32,20 @@ enum CleanupPolicy : std::int32_t { kCompact = 1, kDelete = 2 };
 
 /// Which way a group may go while it has members: to KIP-848, back, or both.
 enum MigrationPolicy : std::int32_t { kUpgrade = 1, kDowngrade = 2 };
+
+/// What several controllers go by (QuorumConfig, MetadataLogConfig).
+struct QuorumConfig {
+  Duration election_timeout;     // controller.quorum.election.timeout.ms, and up to as much again by chance
+  Duration fetch_timeout;        // controller.quorum.fetch.timeout.ms; a leader without followers gives up after half as long again
+  Duration backoff_max;          // controller.quorum.election.backoff.max.ms
+  Duration request_timeout;      // controller.quorum.request.timeout.ms
+  Duration idle_max;             // metadata.max.idle.interval.ms; 0: only what is decided is written
+  std::int64_t snapshot_bytes = 0;   // metadata.log.max.record.bytes.between.snapshots
+  Duration snapshot_interval;        // metadata.log.max.snapshot.interval.ms; 0: by size alone
+  std::int64_t retention_bytes = 0;  // metadata.max.retention.bytes; -1: no limit
+  std::int64_t retention_ms = 0;     // metadata.max.retention.ms; -1: no limit
+  bool auto_join = false;            // controller.quorum.auto.join.enable
+};
 
 /// What the broker settings that a rule reads mean. One for the cluster (static), plus dynamic ones. Their defaults stand in their rows
 /// (config_catalog_broker.cpp): defaults_of.
@@ -62,6 +78,14 @@ struct BrokerConfig {
   std::int32_t consumer_migration = 0;       // group.consumer.migration.policy: bits of MigrationPolicy
   Duration consumer_session;                 // group.consumer.session.timeout.ms
   Duration consumer_heartbeat;               // group.consumer.heartbeat.interval.ms
+  std::int32_t streams_max_size = 0;         // group.streams.max.size (KIP-1071)
+  Duration streams_session;                  // group.streams.session.timeout.ms
+  Duration streams_heartbeat;                // group.streams.heartbeat.interval.ms
+  std::int32_t streams_standbys = 0;         // group.streams.num.standby.replicas
+  Duration streams_initial_delay;            // group.streams.initial.rebalance.delay.ms
+  Duration streams_assignment_interval;      // group.streams.assignment.interval.ms
+  Duration streams_task_offsets;             // group.streams.task.offset.interval.ms
+  std::int64_t streams_recovery_lag = 0;     // group.streams.acceptable.recovery.lag
   std::int32_t offset_metadata_max = 0;      // offset.metadata.max.bytes
   Duration offsets_retention;                // offsets.retention.minutes
   Duration offsets_retention_check;          // offsets.retention.check.interval.ms
@@ -73,6 +97,15 @@ struct BrokerConfig {
   Duration txn_max_timeout;                  // transaction.max.timeout.ms
   Duration txn_abort_check;                  // transaction.abort.timed.out.transaction.cleanup.interval.ms
   bool txn_verification = false;             // transaction.partition.verification.enable
+  Duration share_session;                    // group.share.session.timeout.ms (KIP-932)
+  Duration share_heartbeat;                  // group.share.heartbeat.interval.ms
+  std::int32_t share_max_size = 0;           // group.share.max.size
+  Duration share_lock;                       // group.share.record.lock.duration.ms
+  std::int32_t share_deliveries = 0;         // group.share.delivery.count.limit
+  std::int32_t share_locks = 0;              // group.share.partition.max.record.locks
+  std::int32_t share_partitions = 0;         // share.coordinator.state.topic.num.partitions
+  std::int32_t share_replication = 0;        // share.coordinator.state.topic.replication.factor
+  std::int32_t share_min_isr = 0;            // share.coordinator.state.topic.min.isr
   std::int64_t message_max_bytes = 0;        // message.max.bytes
   bool log_append = false;                   // log.message.timestamp.type=LogAppendTime
   std::int32_t cleanup_policy = 0;           // log.cleanup.policy: bits of CleanupPolicy
@@ -84,6 +117,12 @@ struct BrokerConfig {
   std::int64_t segment_ms = 0;               // log.roll.ms (or .hours)
   Duration retention_check;                  // log.retention.check.interval.ms
   Duration initial_task_delay;               // log.initial.task.delay.ms: from a process's start to its first look for old segments
+  bool cleaner = false;                      // log.cleaner.enable
+  Duration cleaner_backoff;                  // log.cleaner.backoff.ms: how often its logs are looked at for what to compact
+  std::int64_t dirty_ratio = 0;              // log.cleaner.min.cleanable.ratio, in millionths
+  std::int64_t compaction_lag_min_ms = 0;    // log.cleaner.min.compaction.lag.ms
+  std::int64_t compaction_lag_max_ms = 0;    // log.cleaner.max.compaction.lag.ms
+  std::int64_t delete_retention_ms = 0;      // log.cleaner.delete.retention.ms
   std::int64_t producer_expiration_ms = 0;   // producer.id.expiration.ms
   Duration producer_expiration_check;        // producer.id.expiration.check.interval.ms
   bool delete_topics = false;                // delete.topic.enable
@@ -92,6 +131,7 @@ struct BrokerConfig {
   Duration link_delay;                       // highwater.link.delay.us: one way, without faults
   std::int64_t client_bytes_max = 0;         // highwater.log.max.bytes: memory for records of real clients
   Duration startup;                          // highwater.startup.ms: a process's start until it registers
+  QuorumConfig quorum;
 };
 
 /// What one log goes by on its broker: the topic's own settings, and the broker's where it has none (LogConfig).
@@ -102,6 +142,8 @@ struct LogConfig {
   std::int64_t max_message_bytes = 0;
   bool log_append = false;
   std::int64_t before_max_ms = 0, after_max_ms = 0;
+  std::int64_t dirty_ratio = 0;  // in millionths
+  std::int64_t compaction_lag_min_ms = 0, compaction_lag_max_ms = 0, delete_retention_ms = 0;
 };
 LogConfig log_config(const BrokerConfig& broker, const TopicConfig& topic);
 

@@ -45,7 +45,7 @@ struct ConfigDef {
   const char* other = nullptr;     // a value worth comparing a run with
 
   // Where it is read into; all null: it does nothing, or another name tells it. Of brokers and topics a text comes as the place of its word
-  // among the choices, a list as bits of them.
+  // among the choices, a list as bits of them, a real number in millionths.
   using Write = void (*)(BrokerConfig&, std::int64_t);
   using Read = std::int64_t (*)(const BrokerConfig&);
   Write write = nullptr;

@@ -88,6 +88,12 @@ Status read_key(P& s, const ConfigDef& def, const std::string& value) {
   return Done{};
 }
 
+Status read_keys(P& s, const ConfigDef& def, const std::string& value) {
+  if (Status fine = check_config_value(def, value); !fine) return fine;
+  s.key_mode = "by-turns:" + std::to_string(read_config_number(def.name, value, def.type).value());
+  return Done{};
+}
+
 Status read_offset_reset(C& s, const ConfigDef& def, const std::string& value) {
   const std::string text = lower(trimmed(value));
   if (text != "earliest" && text != "latest" && text != "none")
@@ -145,6 +151,8 @@ constexpr ConfigDef kProducerConfigs[] = {
      .other = "true", .write_producer = into<&P::idempotence>},
     {.name = "key", .type = T::text, .standard = "none", .about = "The records' keys: none, sequence, random:N or fixed:TEXT.",
      .write_producer = read_key},
+    {.name = "keys", .type = T::int64, .min = 1, .about = "The records have so many different keys, by turns.", .other = "5",
+     .write_producer = read_keys},
     {.name = "linger.ms", .type = T::int64, .standard = "5", .min = 0, .about = "How long a batch waits for more records.",
      .before = {{"0", {4, 0}}}, .other = "0", .write_producer = into<&P::linger>},
     {.name = "max.block.ms", .type = T::int64, .standard = "60000", .min = 0, .about = "How long send() waits for metadata or for room.",
@@ -169,12 +177,17 @@ constexpr ConfigDef kProducerConfigs[] = {
      .write_producer = into<&P::retry_backoff>},
     {.name = "serializer", .type = T::text, .standard = "string", .choices = "string, integer, bytes", .about = "What the values are.",
      .write_producer = into<&P::serializer>},
+    {.name = "tombstones", .type = T::int64, .standard = "0", .min = 0,
+     .about = "Each record of so many has no value, which deletes its key where a topic is compacted; 0: none.", .write_producer = into<&P::tombstones>},
     {.name = "transaction.timeout.ms", .type = T::int32, .standard = "60000", .min = 0, .about = "A transaction that takes longer is aborted by its coordinator.",
      .write_producer = into<&P::transaction_timeout>},
     {.name = "transactional.id", .type = T::text, .about = "The producer writes in transactions of that name.", .write_producer = into<&P::transactional_id>},
 };
 
 constexpr ConfigDef kConsumerConfigs[] = {
+    {.name = "acknowledge", .type = T::text, .standard = "accept", .choices = "accept, release, reject",
+     .about = "What a share consumer says of each record: done, to be given to another, or never to be given again.", .other = "release",
+     .write_consumer = into<&C::answer>},
     {.name = "allow.auto.create.topics", .type = T::boolean, .standard = "true",
      .about = "Whether a topic may be made because the consumer asks for it.", .write_consumer = into<&C::allow_auto_create>},
     {.name = "auto.commit.interval.ms", .type = T::int32, .standard = "5000", .min = 0, .about = "How often offsets are committed.",
@@ -198,6 +211,8 @@ constexpr ConfigDef kConsumerConfigs[] = {
     {.name = "max.poll.interval.ms", .type = T::int32, .standard = "300000", .min = 1,
      .about = "How long its program may work on records before it counts as gone; also how long a rebalance waits for it.",
      .write_consumer = into<&C::max_poll_interval>},
+    {.name = "max.poll.records", .type = T::int32, .standard = "500", .min = 1, .about = "How many records a share consumer takes at a time.",
+     .other = "1", .write_consumer = into<&C::max_poll_records>},
     {.name = "metadata.max.age.ms", .type = T::int64, .standard = "300000", .min = 0,
      .about = "After so long metadata is asked for anew, with or without need.", .write_consumer = into<&C::metadata_max_age>},
     {.name = "partition.assignment.strategy", .type = T::text, .standard = "range,cooperative-sticky",
@@ -212,6 +227,11 @@ constexpr ConfigDef kConsumerConfigs[] = {
     {.name = "session.timeout.ms", .type = T::int32, .standard = "45000", .min = 1,
      .about = "After so long without a heartbeat its group goes on without it.", .before = {{"30000", {0, 10}}, {"10000", {3, 0}}},
      .write_consumer = into<&C::session_timeout>},
+    {.name = "share", .type = T::boolean, .standard = "false", .about = "Whether it is a member of a share group.", .write_consumer = into<&C::share>},
+    {.name = "share.acquire.mode", .type = T::text, .standard = "batch_optimized", .choices = "batch_optimized, record_limit",
+     .about = "Whether a share consumer is given whole batches, or never more than max.poll.records.", .write_consumer = into<&C::record_limit>},
+    {.name = "work.ms", .type = T::int64, .standard = "0", .min = 0, .about = "How long a share consumer works on each record.", .other = "1000",
+     .write_consumer = into<&C::work>},
 };
 
 }  // namespace

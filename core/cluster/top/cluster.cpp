@@ -18,7 +18,9 @@
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/replica.h"
+#include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
+#include "core/cluster/zookeeper/zookeeper.h"
 #include "core/protocol/wire_types.h"
 
 namespace hw {
@@ -127,11 +129,19 @@ Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
       world.preset.set(Rule::elr, value == "1");
       continue;
     }
+    if (key == setting::kKraftVersion) {
+      if (value != "0" && value != "1") return bad(fmt::format(HW_WORDS("Invalid value {} for configuration kraft.version: 0 or 1"), value));
+      if (value == "1" && !preset->has(Rule::voters_change)) return bad(fmt::format(HW_WORDS("controllers are added and removed since Kafka 3.9; those of preset {} are fixed"), preset->name));
+      world.preset.set(Rule::voters_change, value == "1");
+      continue;
+    }
     Status set = set_broker_config(world.config, world.preset, key, value);
     if (!set) return set.error();
   }
   world.static_settings = how.settings;
   world.external.cluster_id = cluster_id_of(how.seed);
+  // ZooKeeper's clients say that they are there when a third of the session has passed.
+  if (!preset->has(Rule::kraft)) world.config.heartbeat_interval = world.config.session_timeout / 3;
   if (world.config.heartbeat_interval >= world.config.session_timeout)
     return bad(HW_WORDS("broker.heartbeat.interval.ms must be below broker.session.timeout.ms"));
   world.links = sim::Links{world.config.link_delay, how.seed};
@@ -146,6 +156,7 @@ Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
   }
   controller::refresh_defaults(world);
   begin(world, how.down);
+  if (!world.preset.has(Rule::kraft)) zookeeper::begin(world);
   if (how.controllers > 0) quorum::begin(world, controller_ids(how), how.combined);
   return cluster;
 }
@@ -157,7 +168,9 @@ bool Cluster::step() {
   world_.cause = EventSeq{0};
   run(timer);
   if (!world_.quorum.controllers.empty()) quorum::follow_brokers(world_);
+  zookeeper::follow_brokers(world_);
   controller::publish(world_);
+  zookeeper::publish(world_);
   if (checking_) check_touched();
   return true;
 }
@@ -175,7 +188,8 @@ void Cluster::advance_to(Time when) {
 
 void Cluster::run(const Timer& due) {
   const auto of_controller = [&](const auto& t) {
-    if (world_.quorum.controllers.empty()) controller::on_timer(world_, t);
+    if (world_.zookeeper.exists) zookeeper::on_timer(world_, t);
+    else if (world_.quorum.controllers.empty()) controller::on_timer(world_, t);
     else quorum::on_timer(world_, t);
   };
   visit(Overloaded{
@@ -187,7 +201,7 @@ void Cluster::run(const Timer& due) {
             [&](const timer::ConsumerTurn& t) {
               if (!world_.clients_still) consumer::on_timer(world_, t.client);
             },
-            [&](const timer::ControllerTurn& t) { quorum::on_timer(world_, t); },
+            [&](const timer::ControllerTurn& t) { world_.zookeeper.exists ? zookeeper::on_timer(world_, t) : quorum::on_timer(world_, t); },
             [&](const timer::FenceCheck& t) { of_controller(t); },
             [&](const timer::Rebalance& t) { of_controller(t); },
             [&](const timer::UncleanCheck& t) { of_controller(t); },
@@ -212,8 +226,8 @@ void Cluster::deliver(MessagePlace place) {
     }
   } else if (m.to == kControllerNode) {
     controller::on_message(world_, m);
-  } else if (m.to.kind == NodeKind::controller) {
-    if (!quorum::on_message(world_, m, place)) {
+  } else if (m.to.kind == NodeKind::controller || m.to.kind == NodeKind::zookeeper) {
+    if (!(world_.zookeeper.exists ? zookeeper::on_message(world_, m, place) : quorum::on_message(world_, m, place))) {
       world_.message(place) = std::move(m);
       return;
     }
@@ -252,6 +266,7 @@ void Cluster::check_touched() {
   for (TopicPartition tp : world_.touched) {
     if (bad_news) break;
     bad_news = invariants::check_partition(world_, tp, memory_);
+    if (!bad_news) bad_news = invariants::check_shares(world_, tp, memory_);
   }
   world_.touched.clear();
   if (!bad_news) return;
@@ -282,14 +297,14 @@ bool partition_settled(const World& world, Slot slot, const Partition& p) {
   const PartitionState& s = p.now();
   if (s.leader.v < 0) {
     for (BrokerId id : s.replicas)
-      if (const Broker* b = world.broker(id); b->state == ProcessState::running && b->applied < world.meta.offset()) return false;
+      if (const Broker* b = world.broker(id); b->state == ProcessState::running && b->applied < controllers::told(world)) return false;
     return true;
   }
   const Broker& lead = *world.broker(s.leader);
   if (lead.state == ProcessState::paused) return true;
   const Replica* l = lead.replica(slot);
   // A leader that does not hear the controller waits for its answer, however long.
-  const bool deaf = l != nullptr && l->pending_isr && apart(world, node(s.leader), kControllerNode);
+  const bool deaf = l != nullptr && l->pending_isr && !controllers::is_heard(world, s.leader);
   if (l == nullptr || l->role != Replica::Role::leader || l->epoch != s.leader_epoch || (l->pending_isr && !deaf)) return false;
   // The high watermark stands still where min ISR holds it, or a member of the ISR is kept from following.
   const Topic& topic = world.meta.topic(p.tp.topic);
@@ -315,15 +330,20 @@ bool partition_settled(const World& world, Slot slot, const Partition& p) {
 }  // namespace
 
 bool Cluster::settled() const {
+  for (const ControllerNode& c : world_.quorum.controllers)
+    if (c.state == ProcessState::starting) return false;
   // Without a majority nothing is decided, however long one waits; without a leader it soon is.
   if (!quorum::can_decide(world_)) return world_.quorum.active < 0 && !quorum::can_elect(world_);
+  if (!zookeeper::can_decide(world_)) return !zookeeper::can_elect(world_);
+  for (const ControllerNode& c : world_.quorum.controllers)
+    if (c.joins && c.state == ProcessState::running) return false;
   for (const Broker& b : world_.brokers) {
     const BrokerRegistration& r = *world_.meta.broker(b.id);
     if (b.state == ProcessState::starting || b.state == ProcessState::shutting_down) return false;
     if (!b.process_alive() && r.registered && !r.fenced) return false;
     if (b.state == ProcessState::paused && r.registered && !r.fenced) return false;
-    if (b.state == ProcessState::running && (r.fenced || b.applied < world_.meta.offset())) {
-      if (!apart(world_, node(b.id), kControllerNode)) return false;
+    if (b.state == ProcessState::running && (r.fenced || b.applied < controllers::told(world_))) {
+      if (controllers::is_heard(world_, b.id)) return false;
     }
   }
   for (const Producer& p : world_.producers)

@@ -20,7 +20,9 @@
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/top/cluster.h"
 #include "core/cluster/top/named.h"
+#include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
+#include "core/cluster/zookeeper/zookeeper.h"
 
 namespace hw {
 namespace {
@@ -28,6 +30,7 @@ namespace {
 using Ok = Result<Outcome>;
 
 Ok said(std::string output) { return Outcome{std::move(output), {}}; }
+Ok said_by(const Result<std::string>& output) { return output ? said(output.value()) : Ok(output.error()); }
 Ok from(const Status& status, std::string output = {}) {
   if (!status) return status.error();
   return said(std::move(output));
@@ -39,11 +42,13 @@ constexpr bool kIsOneOf = (std::is_same_v<C, Any> || ...);
 /// What a controller decides.
 bool is_decided(const Command& command) {
   return visit([]<class C>(const C&) {
-    return kIsOneOf<C, cmd::TopicCreate, cmd::TopicDelete, cmd::TopicAlter, cmd::SetTopic, cmd::SetBroker, cmd::BrokerRemove, cmd::Drain, cmd::Elect, cmd::Reassign>;
+    return kIsOneOf<C, cmd::TopicCreate, cmd::TopicDelete, cmd::TopicAlter, cmd::SetTopic, cmd::SetBroker, cmd::SetGroup, cmd::BrokerRemove, cmd::Drain, cmd::Elect, cmd::Reassign>;
   }, command);
 }
 
 Status check_node(World& world, NodeId n) {
+  if (n == kZookeeperNode) return world.zookeeper.exists ? Status(Done{}) : refuse(HW_WORDS("this cluster has no ZooKeeper: presets up to 2.8 have one"));
+  if (n.kind == NodeKind::controller && n != kControllerNode && world.zookeeper.exists) return check_node(world, node(BrokerId{controller_id_of(n)}));
   if (n.kind == NodeKind::controller && n != kControllerNode) {
     for (const ControllerNode& c : world.quorum.controllers)
       if (controller_node(c.id) == n) return Done{};
@@ -114,6 +119,7 @@ class Execute {
     return from(controller::set_broker(world_, c), c.broker ? fmt::format("Completed updating config for broker {}.", c.broker->v)
                                                             : "Completed updating default config for brokers in the cluster.");
   }
+  Ok operator()(const cmd::SetGroup& c) { return from(controller::set_group(world_, c), fmt::format("Completed updating config for group {}.", c.name)); }
 
   // --- brokers ---
   Ok operator()(const cmd::BrokerAction& c) {
@@ -130,11 +136,22 @@ class Execute {
   }
   Ok operator()(const cmd::ControllerAction& c) {
     // Inside a broker it lives and dies with that one.
-    const std::int32_t id = c.controller.value_or(world_.quorum.active);
+    if (world_.zookeeper.exists) {
+      const BrokerId host = world_.zookeeper.controller;
+      if (c.controller && (c.verb == cmd::BrokerVerb::start || c.verb == cmd::BrokerVerb::resume || BrokerId{*c.controller} == host)) return (*this)(cmd::BrokerAction{c.verb, BrokerId{*c.controller}, 0});
+      if (c.controller) return refuse(fmt::format(HW_WORDS("broker {} is not the controller"), *c.controller));
+      if (host.v < 0) return refuse(HW_WORDS("no broker is the controller just now"));
+      return (*this)(cmd::BrokerAction{c.verb, host, 0});
+    }
+    const std::int32_t id = c.controller.value_or(world_.quorum.active);  // inside a broker it lives and dies with that one
     for (const ControllerNode& one : world_.quorum.controllers)
       if (one.combined && one.id == id) return (*this)(cmd::BrokerAction{c.verb, BrokerId{id}, 0});
     return from(quorum::act(world_, c.controller, c.verb));
   }
+  Ok operator()(const cmd::ZookeeperStop&) { return from(zookeeper::act(world_, false)); }
+  Ok operator()(const cmd::ZookeeperStart&) { return from(zookeeper::act(world_, true)); }
+  Ok operator()(const cmd::ControllerAdd& c) { return from(quorum::add(world_, c.controller, c.as != "observer")); }
+  Ok operator()(const cmd::ControllerRemove& c) { return said_by(quorum::remove(world_, c.controller)); }
   Ok operator()(const cmd::BrokerAdd& c) { return from(broker::join(world_, c.broker, c.rack)); }
   Ok operator()(const cmd::BrokerRemove& c) { return from(broker::leave(world_, c.broker), fmt::format("Broker {} is no longer registered.", c.broker.v)); }
   Ok operator()(const cmd::DeleteRecords& c) {
@@ -158,7 +175,12 @@ class Execute {
     if (b == nullptr) return refuse(fmt::format(HW_WORDS("{}-{} has no leader"), c.partition.topic, c.partition.partition));
     return from(broker::act(world_, *b, cmd::BrokerVerb::kill, 0), fmt::format("killed broker {}", leader.v));
   }
-  Ok operator()(const cmd::Drain& c);
+  Ok operator()(const cmd::Drain& c) {
+    if (Result<Broker*> b = broker::find(world_, c.broker); !b) return b.error();
+    const Result<std::size_t> moved = controller::drain(world_, c.broker);
+    if (!moved) return moved.error();
+    return said(fmt::format("moved the leadership of {} away from broker {}", counted(static_cast<std::uint64_t>(moved.value()), "partition"), c.broker.v));
+  }
   Ok operator()(const cmd::DropBelowMinIsr& c) {
     Result<Slot> slot = find_partition(world_, c.partition);
     if (!slot) return slot.error();
@@ -195,9 +217,8 @@ class Execute {
       if (!b.process_alive() || b.state == ProcessState::shutting_down) (void)broker::act(world_, b, cmd::BrokerVerb::start, 0);
       fetcher::kick_all(world_, b);
     }
-    for (const ControllerNode& one : world_.quorum.controllers)
-      if (!one.combined && one.state != ProcessState::running)
-        (void)quorum::act(world_, one.id, one.state == ProcessState::paused ? cmd::BrokerVerb::resume : cmd::BrokerVerb::start);
+    quorum::bring_back(world_);
+    (void)zookeeper::act(world_, true);
     release_held(world_);
     return said("");
   }
@@ -222,6 +243,7 @@ class Execute {
                {std::to_string(c.broker.v), shown(c.delay)}, c.broker);
     return said("");
   }
+  Ok operator()(const cmd::SlowController& c) { return from(quorum::slow_disk(world_, c.controller, c.delay)); }
   Ok operator()(const cmd::LinkDelay& c) {
     if (c.delay.us < 0 || c.delay > kFaultMax) return refuse(HW_WORDS("a delay is between 0 and 1 hour"));
     return link(c.from, c.to, "Link {0} \xE2\x86\x92 {1}: {2} longer", shown(c.delay), [&](sim::LinkFault& f) { f.delay = c.delay; });
@@ -326,6 +348,10 @@ class Execute {
 
   template <class F>
   Ok link(NodeId a, NodeId b, const char* title, std::string value, F f) {
+    // The broker that is the controller now: the next one has its own way to ZooKeeper.
+    for (NodeId* end : {&a, &b})
+      if (world_.zookeeper.exists && *end == kControllerNode && (a == kZookeeperNode || b == kZookeeperNode) && world_.zookeeper.controller.v >= 0)
+        *end = node(world_.zookeeper.controller);
     for (NodeId n : {a, b})
       if (Status fine = check_node(world_, n); !fine) return fine.error();
     if (a == b) return refuse(HW_WORDS("a link joins two different nodes"));
@@ -354,42 +380,6 @@ class Execute {
 
   World& world_;
 };
-
-Ok Execute::operator()(const cmd::Drain& c) {
-  Result<Broker*> b = broker::find(world_, c.broker);
-  if (!b) return b.error();
-  std::vector<std::pair<Slot, cmd::Reassign>> plan;
-  for (std::size_t i = 0; i < world_.meta.partitions().size(); ++i) {
-    const Partition& p = world_.meta.partitions()[i];
-    const PartitionState& s = p.now();
-    if (p.deleted || (s.leader != c.broker && s.replicas.front() != c.broker)) continue;
-    const std::string name = world_.meta.name_of(p.tp);
-    if (!s.adding.empty() || !s.removing.empty())
-      return refuse(fmt::format(HW_WORDS("{} is being reassigned: drain broker {} when that is done"), name, c.broker.v));
-    // The first of the others that can lead now becomes the preferred leader, the broker comes last.
-    std::vector<BrokerId> order = s.replicas;
-    std::erase(order, c.broker);
-    const auto next = std::find_if(order.begin(), order.end(),
-                                   [&](BrokerId id) { return contains(s.isr, id) && world_.meta.active(id); });
-    if (next == order.end() && s.leader == c.broker)
-      return refuse(fmt::format(HW_WORDS("{} has no other in-sync replica than broker {}"), name, c.broker.v));
-    if (order.empty()) continue;
-    if (next != order.end()) std::rotate(order.begin(), next, next + 1);
-    order.push_back(c.broker);
-    plan.emplace_back(Slot{static_cast<std::int32_t>(i)},
-                      cmd::Reassign{{world_.meta.topic(p.tp.topic).name, p.tp.partition.v}, std::move(order), {}, {}});
-  }
-  std::size_t moved = 0;
-  for (const auto& [slot, order] : plan) {
-    const Status ordered = controller::reassign(world_, order);
-    HW_CHECK(ordered.ok(), ordered.error().text);
-    if (world_.meta.partition(slot).now().leader != c.broker) continue;
-    const Error none = controller::elect_one(world_, slot, cmd::ElectionKind::preferred);
-    HW_CHECK(none.code == ErrorCode::NONE, none.text);
-    ++moved;
-  }
-  return said(fmt::format("moved the leadership of {} away from broker {}", counted(static_cast<std::uint64_t>(moved), "partition"), c.broker.v));
-}
 
 /// On its way; null: it is not, or not any more.
 msg::Message* find_message(World& world, MessageId id) {
@@ -447,7 +437,7 @@ Ok Execute::operator()(const cmd::DropPacket& c) {
     world_.link_events[{asker, target}] =
         tell_link(world_, asker, target, "Packet {0} from {1} to {2} was dropped, and its connection with it",
                   {std::to_string(c.message.v), node_name(world_, asker), node_name(world_, target)});
-    if (!was_answer && asker.kind != NodeKind::controller) answer(world_, target, asker, corr, msg::Disconnected{});
+    if (!was_answer && (asker.kind != NodeKind::controller || world_.zookeeper.exists)) answer(world_, target, asker, corr, msg::Disconnected{});
     return said("");
   }
   return no_such_packet(c.message);
@@ -464,6 +454,8 @@ Ok Execute::operator()(const cmd::Elect& c) {
 Result<Outcome> Cluster::execute(const Command& command) {
   finish_moment();
   const bool is_of_controller = !world_.quorum.controllers.empty() && is_decided(command);
+  if (world_.zookeeper.exists && is_decided(command))
+    if (const Status fine = zookeeper::can_decide(world_); !fine) return fine.error();
   if (is_of_controller)
     if (const Status fine = quorum::can_decide(world_); !fine) return fine.error();
   const Random chance = world_.random;
@@ -472,7 +464,9 @@ Result<Outcome> Cluster::execute(const Command& command) {
     Result<Outcome> done = visit(Execute(world_), command);
     if (done.ok() && is_of_controller) quorum::decided(world_);
     if (done.ok() && !world_.quorum.controllers.empty()) quorum::follow_brokers(world_);
+    zookeeper::follow_brokers(world_);
     controller::publish(world_);
+    zookeeper::publish(world_);
     return done;
   }();
   // What is refused changes nothing, nor what chance brings next: a journal leaves it out.

@@ -6,6 +6,7 @@
 
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
+#include "core/cluster/world/controllers.h"
 
 namespace hw::invariants {
 namespace {
@@ -57,7 +58,8 @@ std::optional<std::string> check_logs(const World& world, TopicPartition tp, con
     if (x == nullptr || y == nullptr || x->epoch != y->epoch) continue;
     // Each cleans its own log, of what it knows to be decided.
     if (x->batch->hollow || y->batch->hollow) continue;
-    if (x->batch != y->batch || x->base != y->base)
+    const bool alike = x->batch == y->batch || (x->batch->id >= 0 && x->batch->id == y->batch->id);
+    if (!alike || x->base != y->base)
       return violated(world, tp, fmt::format("brokers {} and {} both have offset {} under epoch {} but not the same batch", first_id.v, id.v,
                                              at.v, x->epoch.v));
   }
@@ -135,6 +137,7 @@ std::optional<std::string> check_idempotence(const World& world, TopicPartition 
   std::optional<std::string> bad;
   r->log.for_each_from(r->log.start(), [&](const LogEntry& e) {
     const RecordBatch& batch = *e.batch;
+    if (batch.is_gap()) next.clear();  // compaction took some, and nobody knows whose
     if (bad || batch.producer_id < 0 || batch.base_sequence < 0) return;
     auto [it, first] = next.try_emplace({batch.producer_id, batch.producer_epoch}, batch.base_sequence);
     if (!first && batch.base_sequence != it->second)
@@ -168,7 +171,6 @@ std::optional<std::string> check_causes(const World& world, Memory& memory) {
 std::optional<std::string> check_quorum(const World& world, Memory& memory) {
   const std::vector<ControllerNode>& all = world.quorum.controllers;
   if (all.empty()) return std::nullopt;
-  std::size_t have = 0;
   std::optional<std::pair<std::int32_t, std::int64_t>> newest;  // epoch and begin of what is in force last
   const auto epoch_at = [](const msg::QuorumLog& log, std::int64_t offset) {
     std::pair<std::int32_t, std::int64_t> out{0, 0};
@@ -183,12 +185,27 @@ std::optional<std::string> check_quorum(const World& world, Memory& memory) {
     }
     if (c.id == world.quorum.active) newest = epoch_at(c.log, world.quorum.in_force - 1);
   }
-  if (newest)
-    for (const ControllerNode& c : all) have += c.log.end >= world.quorum.in_force && epoch_at(c.log, world.quorum.in_force - 1) == *newest;
-  if (newest && have < all.size() / 2 + 1) {
-    std::string logs;
-    for (const ControllerNode& c : all) logs += fmt::format("; {}: to {}, epoch {} from {}", c.id, c.log.end, c.log.epochs.back().first, c.log.epochs.back().second);
-    return fmt::format("offset {} of the metadata log is in force, and only {} of {} controllers have it{}", world.quorum.in_force - 1, have, all.size(), logs);
+  if (newest) {
+    const msg::QuorumLog& log = controllers::newest_log(world);
+    // Whoever comes to decide has all that was in force before.
+    if (memory.in_force > 0 && epoch_at(log, memory.in_force - 1) != memory.in_force_epoch)
+      return fmt::format("offset {} of the metadata log was in force under epoch {}, and controller {} does not have it", memory.in_force - 1, memory.in_force_epoch.first,
+                         world.quorum.active);
+    memory.in_force = world.quorum.in_force;
+    memory.in_force_epoch = *newest;
+    const auto have = [&](const std::vector<std::int32_t>& voters) {
+      return std::count_if(all.begin(), all.end(), [&](const ControllerNode& c) {
+        return std::find(voters.begin(), voters.end(), c.id) != voters.end() && c.log.end >= world.quorum.in_force && epoch_at(c.log, world.quorum.in_force - 1) == *newest;
+      });
+    };
+    // While the voters change, either majority may have decided.
+    const auto decided = [&](const std::vector<std::int32_t>& voters) { return have(voters) >= std::ssize(voters) / 2 + 1; };
+    if (!decided(log.voters) && !decided(log.voters_before)) {
+      std::string logs;
+      for (const ControllerNode& c : all)
+        if (!c.log.epochs.empty()) logs += fmt::format("; {}: to {}, epoch {} from {}", c.id, c.log.end, c.log.epochs.back().first, c.log.epochs.back().second);
+      return fmt::format("offset {} of the metadata log is in force, and only {} of {} voters have it{}", world.quorum.in_force - 1, have(log.voters), log.voters.size(), logs);
+    }
   }
   for (const Broker& b : world.brokers) {
     auto& [generation, applied] = memory.metadata[b.id];
@@ -206,7 +223,7 @@ std::optional<std::string> check_groups(const World& world) {
     if (p.unclean_elections > 0 && world.meta.topic(p.tp.topic).internal) return std::nullopt;
   std::map<std::pair<std::string, TopicPartition>, std::pair<std::int32_t, std::string>> owners;
   for (const Consumer& c : world.consumers) {
-    if (!c.running) continue;
+    if (!c.running || c.settings.share) continue;
     for (const ConsumedPartition& a : c.assigned) {
       auto key = std::make_pair(c.group, a.tp);
       auto [it, fresh] = owners.try_emplace(key, c.generation, c.name);

@@ -19,6 +19,7 @@ Result<Slot> find_partition(const World& world, const cmd::PartitionName& name) 
 std::string node_name(const World& world, NodeId n) {
   const auto at = static_cast<std::size_t>(n.id);
   if (n == kControllerNode) return HW_WORDS("controller");
+  if (n == kZookeeperNode) return "ZooKeeper";
   if (n.kind == NodeKind::controller) return fmt::format(HW_WORDS("controller {}"), controller_id_of(n));
   if (n.kind == NodeKind::producer && at < world.producers.size()) return world.producers[at].name;
   if (n.kind == NodeKind::consumer && at < world.consumers.size()) return world.consumers[at].name;

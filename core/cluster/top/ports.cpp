@@ -1,10 +1,13 @@
 // Who hears what the lower parts have to tell.
 #include "core/cluster/world/ports.h"
 
+#include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/apis/gate/dispatch.h"
 #include "core/cluster/apis/groups/groups.h"
 #include "core/cluster/apis/txn/transaction.h"
 #include "core/cluster/groups/coordinator.h"
+#include "core/cluster/groups/coordinator_share.h"
+#include "core/cluster/shares/shares.h"
 #include "core/cluster/txn/transactions.h"
 
 namespace hw::ports {
@@ -29,22 +32,34 @@ bool is_of(const World& world, TopicPartition tp, const char* topic) { return wo
 void coordinate(World& world, Broker& broker, TopicPartition tp) {
   if (is_of(world, tp, coordinator::kOffsetsTopic)) coordinator::on_leader(world, broker, tp.partition.v);
   if (is_of(world, tp, txn::kStateTopic)) txn::on_leader(world, broker, tp.partition.v);
+  share::on_leader(world, broker, tp);
 }
 
 void resign(World& world, Broker& broker, TopicPartition tp) {
   if (is_of(world, tp, coordinator::kOffsetsTopic)) coordinator::on_resign(world, broker, tp.partition.v);
   if (is_of(world, tp, txn::kStateTopic)) txn::on_resign(world, broker, tp.partition.v);
+  share::on_resign(world, broker, tp);
 }
 
 void coordinators_gone(World& world, Broker& broker) {
   coordinator::on_process_end(world, broker);
   txn::on_process_end(world, broker);
+  share::on_process_end(world, broker);
 }
 
 void written(World& world, Broker& broker, TopicPartition tp, const RecordBatch& batch, std::int64_t tag, ErrorCode error) {
   if (batch.control) return txn::on_marker_committed(world, broker, tp, tag, error);
   if (is_of(world, tp, txn::kStateTopic)) return txn::on_committed(world, broker, tag, error);
+  if (is_of(world, tp, share::kStateTopic)) return share::on_committed(world, broker, tag, error);
   coordinator::on_committed(world, broker, tag, error);
+}
+
+void readable(World& world, Broker& broker, TopicPartition tp) { share::on_readable(world, broker, tp); }
+
+void share_gathered(World& world, Broker& broker, const share::Gather& gather) {
+  if (gather.what == share::Gather::For::request) return wire::groups::tell(world, broker, gather);
+  if (gather.what == share::Gather::For::new_partitions) return coordinator::on_share_initialized(world, broker, gather);
+  coordinator::end_share_group(world, broker, gather);
 }
 
 bool hold_produce(World& world, Broker& broker, NodeId from, std::int64_t corr, const msg::Produce& request) {
@@ -57,6 +72,7 @@ void offsets_decided(World& world, Broker& broker, std::int32_t partition, std::
 
 void go_on(World& world, Broker& broker, const txn::Reply& reply, const txn::Outcome& outcome) { visit(GoOn{world, broker, outcome}, reply); }
 
+void on_voters_changed(World& world, const msg::Message& request) { wire::on_voters_changed(world, request); }
 void on_request(World& world, Broker& broker, const msg::Message& message) { wire::on_request(world, broker, message); }
 void on_controller_request(World& world, const msg::Message& message) { wire::on_controller_request(world, message); }
 void on_forwarded(World& world, Broker& broker, const msg::Message& message) { wire::on_forwarded(world, broker, message); }

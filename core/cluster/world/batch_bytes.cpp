@@ -2,6 +2,7 @@
 #include "core/cluster/world/batch_bytes.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -14,6 +15,14 @@
 namespace hw::wire {
 namespace {
 
+/// Of the batch as it was made, what compaction left.
+std::string compacted(const World& world, const std::string& whole, const RecordBatch& batch) {
+  std::vector<std::int32_t> places;
+  for (std::int32_t i = 0; i < batch.count; ++i)
+    if (batch.has(i)) places.push_back(i);
+  return protocol::keep_records(whole, places, horizon_ms(world, batch)).value();
+}
+
 // A batch of a simulated producer has no bytes until somebody asks for them.
 std::string made_now(const World& world, const LogEntry& entry) {
   const RecordBatch& batch = *entry.batch;
@@ -24,6 +33,7 @@ std::string made_now(const World& world, const LogEntry& entry) {
   how.producer_epoch = batch.producer_epoch;
   how.base_sequence = batch.base_sequence;
   how.transactional = batch.transactional;
+  how.control = batch.control;
   const std::int64_t stamp = wall_ms(world, batch.created), newest = wall_ms(world, batch.newest_record());
   if (batch.hollow) return protocol::build_empty_batch(how, batch.count, stamp);
   std::vector<std::string> keys(static_cast<std::size_t>(batch.count)), values(static_cast<std::size_t>(batch.count));
@@ -37,15 +47,21 @@ std::string made_now(const World& world, const LogEntry& entry) {
         records[i].key = keys[i];
       }
       values[i] = batch.recipe->value_shown(n);
-      records[i].value = values[i];
+      if (!batch.recipe->is_tombstone(n)) records[i].value = values[i];
     }
   }
   std::string out = protocol::build_batch(how, records);
+  if (batch.left != nullptr || batch.delete_horizon != kNever) out = compacted(world, out, batch);
   if (batch.log_append_time) protocol::set_max_timestamp(out, protocol::TimestampType::log_append_time, newest);
   return out;
 }
 
 }  // namespace
+
+std::optional<std::int64_t> horizon_ms(const World& world, const RecordBatch& batch) {
+  if (batch.delete_horizon == kNever) return std::nullopt;
+  return wall_ms(world, batch.delete_horizon);
+}
 
 std::int64_t max_timestamp_ms(const World& world, const RecordBatch& batch) {
   return batch.newest_record() == kNoTime ? -1 : wall_ms(world, batch.newest_record());
@@ -64,11 +80,24 @@ void each_shown(const RecordBatch& batch, const Show& show) {
   (void)protocol::each_record(views.value().front(), kShownUnpackedMax, show);
 }
 
+/// Compaction leaves places without a record.
+template <class T>
+T& at_place(std::vector<T>& all, const RecordBatch& batch, const protocol::RecordView& record) {
+  const auto place = batch.left == nullptr ? all.size() : static_cast<std::size_t>(record.offset_delta);
+  if (all.size() <= place) all.resize(place + 1);
+  return all[place];
+}
+
 }  // namespace
 
-std::vector<std::pair<std::string, std::string>> shown_records(const RecordBatch& batch) {
+std::vector<std::pair<std::string, std::string>> shown_records(const RecordBatch& batch, std::int32_t first) {
   std::vector<std::pair<std::string, std::string>> out;
-  each_shown(batch, [&](const protocol::RecordView& record) { out.emplace_back(shown_text(record.key), shown_text(record.value)); });
+  each_shown(batch, [&](const protocol::RecordView& record) {
+    auto& [key, value] = at_place(out, batch, record);
+    if (std::cmp_less_equal(out.size(), first)) return;
+    key = shown_text(record.key);
+    value = shown_text(record.value);
+  });
   return out;
 }
 
@@ -103,7 +132,7 @@ std::string shown_headers(const protocol::RecordView& record) {
 
 std::vector<std::string> shown_headers(const RecordBatch& batch) {
   std::vector<std::string> out;
-  each_shown(batch, [&](const protocol::RecordView& record) { out.push_back(shown_headers(record)); });
+  each_shown(batch, [&](const protocol::RecordView& record) { at_place(out, batch, record) = shown_headers(record); });
   return out;
 }
 

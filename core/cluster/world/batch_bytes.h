@@ -20,6 +20,8 @@ namespace hw::wire {
 
 /// The newest timestamp of its records; -1 where they have none. Simulated records are as old as their batch.
 std::int64_t max_timestamp_ms(const World& world, const RecordBatch& batch);
+/// Until when tombstones stay in it; nothing where that is not decided.
+std::optional<std::int64_t> horizon_ms(const World& world, const RecordBatch& batch);
 /// The whole batch with its offset and leader epoch, as one string.
 std::string batch_bytes(const World& world, const LogEntry& entry);
 
@@ -32,8 +34,9 @@ std::string shown_text(const std::optional<std::string_view>& bytes);
 std::string shown_time(std::int64_t unix_ms);
 /// "a=1, b=2"
 std::string shown_headers(const protocol::RecordView& record);
-/// Keys and values of a real client's batch as a person reads them, in order; empty for batches too large to be worth it.
-std::vector<std::pair<std::string, std::string>> shown_records(const RecordBatch& batch);
+/// Keys and values of a real client's batch as a person reads them, by their places in it; those before the place `first` are left empty,
+/// and all are for batches too large to be worth it.
+std::vector<std::pair<std::string, std::string>> shown_records(const RecordBatch& batch, std::int32_t first = 0);
 /// Their headers, "a=1, b=2" each.
 std::vector<std::string> shown_headers(const RecordBatch& batch);
 

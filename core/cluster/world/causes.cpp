@@ -46,6 +46,7 @@ namespace {
 
 /// What the controller is called in faults of links.
 std::vector<NodeId> names_of_controller(const World& world) {
+  if (world.zookeeper.exists) return {kZookeeperNode};  // which listens to brokers there
   std::vector<NodeId> out{kControllerNode};
   if (const ControllerNode* c = controllers::deciding(world)) {
     out.push_back(controller_node(c->id));
@@ -64,14 +65,14 @@ EventSeq silence(const World& world, const Broker& broker) {
     way = newest(way, one);
   }
   if (broker.state_event.v > 0) return broker.state_event;
-  return way.v > 0 ? way : world.quorum.event;  // it was heard by a controller that leads no more
+  return way.v > 0 ? way : newest(world.quorum.event, world.zookeeper.event);  // it was heard by a controller that leads no more
 }
 
 EventSeq return_of(const World& world, const Broker& broker) {
   EventSeq out = broker.state_event;
   for (const NodeId controller : names_of_controller(world))
     if (controller != node(broker.id)) out = newest(out, link(world, node(broker.id), controller));
-  return out.v > 0 ? out : world.quorum.event;
+  return out.v > 0 ? out : newest(world.quorum.event, world.zookeeper.event);
 }
 
 EventSeq lag(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower) {

@@ -1,5 +1,7 @@
 #include "core/cluster/world/controllers.h"
 
+#include <tuple>
+
 namespace hw::controllers {
 namespace {
 
@@ -7,15 +9,24 @@ namespace {
 bool replaces(const msg::Body& a, const msg::Body& b) {
   const auto is_session = [](const msg::Body& x) { return holds_alternative<msg::Heartbeat>(x) || holds_alternative<msg::RegisterBroker>(x); };
   if (is_session(a)) return is_session(b);
+  if (holds_alternative<msg::ControlledShutdown>(a)) return holds_alternative<msg::ControlledShutdown>(b);
   const auto *isr = get_if<msg::AlterPartition>(&a), *older = get_if<msg::AlterPartition>(&b);
   if (isr != nullptr && older != nullptr) return isr->tp == older->tp;
   const auto *topic = get_if<msg::CreateTopic>(&a), *same = get_if<msg::CreateTopic>(&b);
   return topic != nullptr && same != nullptr && topic->name == same->name;
 }
 
+std::size_t candidates(const World& world) { return world.zookeeper.exists ? world.zookeeper.sessions.size() : world.quorum.controllers.size(); }
+
 NodeId next_one(const World& world, Broker& broker) {
-  const auto& all = world.quorum.controllers;
-  return controller_node(all[broker.controllers_tried++ % all.size()].id);
+  const std::size_t i = broker.controllers_tried++ % candidates(world);
+  return controller_node(world.zookeeper.exists ? world.zookeeper.sessions[i].broker.v : world.quorum.controllers[i].id);
+}
+
+/// With ZooKeeper: what a broker tells that, and not the controller.
+bool is_for_zookeeper(const World& world, const msg::Body& body) {
+  if (holds_alternative<msg::AlterPartition>(body)) return !world.preset.has(Rule::isr_through_controller);
+  return holds_alternative<msg::Heartbeat>(body) || holds_alternative<msg::RegisterBroker>(body);
 }
 
 void ask_again(World& world, Broker& broker, std::int64_t corr, NodeId whom) {
@@ -31,7 +42,47 @@ const ControllerNode* deciding(const World& world) {
   return nullptr;
 }
 
+const ZookeeperSession* hosting(const World& world) {
+  for (const ZookeeperSession& s : world.zookeeper.sessions)
+    if (s.broker == world.zookeeper.controller && s.hosted.epoch == world.zookeeper.epoch && s.hosted.ready == kNever) return &s;
+  return nullptr;
+}
+
+NodeId place(const World& world) {
+  if (const ControllerNode* c = deciding(world)) return controller_node(c->id);
+  return world.zookeeper.controller.v >= 0 ? controller_node(world.zookeeper.controller.v) : kControllerNode;
+}
+
+MetadataOffset told(const World& world) { return world.zookeeper.exists ? world.controller.published : world.meta.offset(); }
+
+bool is_heard(const World& world, BrokerId broker) {
+  const NodeId hears = world.zookeeper.exists ? kZookeeperNode : kControllerNode;
+  if (is_cut(world, node(broker), hears) || is_cut(world, hears, node(broker))) return false;
+  return !world.zookeeper.exists || (!is_cut(world, node(broker), place(world)) && !is_cut(world, place(world), node(broker)));
+}
+
+const msg::QuorumLog& newest_log(const World& world) {
+  if (const ControllerNode* c = deciding(world)) return c->log;
+  const msg::QuorumLog* out = &world.quorum.controllers.front().log;
+  const auto age = [](const msg::QuorumLog& log) { return std::tuple(log.epochs.empty() ? 0 : log.epochs.back().first, log.end); };
+  for (const ControllerNode& c : world.quorum.controllers)
+    if (!c.left && age(c.log) > age(*out)) out = &c.log;
+  return *out;
+}
+
+protocol::Uuid directory_id(const World& world, std::int32_t node) {
+  Random random{world.seed ^ (0x646972ull << 32) ^ static_cast<std::uint64_t>(node)};
+  protocol::Uuid id;
+  for (std::uint8_t& byte : id.bytes) byte = static_cast<std::uint8_t>(random.below(256));
+  return id;
+}
+
+protocol::Uuid voter_directory(const World& world, std::int32_t node) {
+  return world.preset.has(Rule::voters_change) ? directory_id(world, node) : protocol::Uuid{};
+}
+
 NodeId way_in(World& world, NodeId from, std::int64_t corr, const msg::Body& body) {
+  if (world.zookeeper.exists && is_for_zookeeper(world, body)) return kZookeeperNode;
   Broker& b = *world.broker(BrokerId{from.id});
   std::erase_if(b.asked_controller, [&](const auto& one) { return replaces(body, one.second); });
   b.asked_controller.emplace(corr, body);
@@ -54,7 +105,7 @@ bool asks_another(World& world, Broker& broker, const msg::Message& answer) {
   }
   if (controller_node(broker.controller) == answer.from) broker.controller = -1;
   // Each once; then whoever comes to lead will say so.
-  if (broker.asked_controller.contains(answer.corr) && broker.controllers_tried < world.quorum.controllers.size())
+  if (broker.asked_controller.contains(answer.corr) && broker.controllers_tried < candidates(world))
     ask_again(world, broker, answer.corr, next_one(world, broker));
   return true;
 }

@@ -8,8 +8,8 @@
 
 namespace hw::ports {
 
-/// From core/cluster/replica. Two topics hold what coordinators know: __consumer_offsets and __transaction_state; others are no concern of
-/// theirs. The broker leads this partition now, or does not any more.
+/// From core/cluster/replica. Three topics hold what coordinators know: __consumer_offsets, __transaction_state and __share_group_state; of the
+/// others only share groups want to know. The broker leads this partition now, or does not any more.
 void coordinate(World& world, Broker& broker, TopicPartition tp);
 void resign(World& world, Broker& broker, TopicPartition tp);
 /// The process ends, and with it what its coordinators had in mind.
@@ -18,6 +18,12 @@ void coordinators_gone(World& world, Broker& broker);
 void written(World& world, Broker& broker, TopicPartition tp, const RecordBatch& batch, std::int64_t tag, ErrorCode error);
 /// Whether a produce must wait for the coordinator of its transaction; replica::produce_verified is called when it has answered.
 bool hold_produce(World& world, Broker& broker, NodeId from, std::int64_t corr, const msg::Produce& request);
+
+/// Consumers may read further in a partition that this broker leads.
+void readable(World& world, Broker& broker, TopicPartition tp);
+
+/// From core/cluster/shares: share coordinators have answered all that was asked together.
+void share_gathered(World& world, Broker& broker, const share::Gather& gather);
 
 /// From core/cluster/txn: a transaction's marker is committed in this partition of __consumer_offsets, so its offsets are decided.
 void offsets_decided(World& world, Broker& broker, std::int32_t partition, std::int64_t producer_id, bool commit);
@@ -29,5 +35,7 @@ void go_on(World& world, Broker& broker, const txn::Reply& reply, const txn::Out
 void on_request(World& world, Broker& broker, const msg::Message& message);
 void on_controller_request(World& world, const msg::Message& message);
 void on_forwarded(World& world, Broker& broker, const msg::Message& message);
+/// From core/cluster/quorum: the change of voters that a real client asked for is in force.
+void on_voters_changed(World& world, const msg::Message& request);
 
 }  // namespace hw::ports

@@ -42,6 +42,7 @@ std::int64_t& next_corr(World& world, NodeId from) {
       return world.consumers[static_cast<std::size_t>(from.id)].net.next_corr;
     case NodeKind::controller:
     case NodeKind::external:
+    case NodeKind::zookeeper:
       break;
   }
   return world.next_corr;
@@ -101,12 +102,15 @@ std::vector<NodeId> names_of(const World& world, NodeId n) {
   out.push_back(kControllerNode);
   for (const ControllerNode& c : world.quorum.controllers)
     if (c.combined && controller_node(c.id) == n) out.push_back(node(BrokerId{c.id}));
+  if (world.zookeeper.exists) out.push_back(node(BrokerId{controller_id_of(n)}));
   return out;
 }
 
 template <class Each>
 void each_way(const World& world, NodeId from, NodeId to, Each each) {
-  if (world.quorum.controllers.empty() || world.links.faults().empty() || (from.kind != NodeKind::controller && to.kind != NodeKind::controller)) return each(from, to);
+  const auto host = [](NodeId n) { return n.kind == NodeKind::controller ? controller_id_of(n) : n.kind == NodeKind::broker ? n.id : -2; };
+  if (world.zookeeper.exists && host(from) == host(to)) return each(from, to);  // a broker and the controller in it
+  if (!controllers::may_change(world) || world.links.faults().empty() || (from.kind != NodeKind::controller && to.kind != NodeKind::controller)) return each(from, to);
   for (const NodeId a : names_of(world, from))
     for (const NodeId b : names_of(world, to))
       if (a != b) each(a, b);
@@ -130,7 +134,7 @@ bool is_cut(const World& world, NodeId from, NodeId to) {
 }
 
 MessageId send(World& world, NodeId from, NodeId to, std::int64_t corr, bool is_answer, msg::Body body, Duration extra) {
-  if (to == kControllerNode && !world.quorum.controllers.empty()) to = controllers::way_in(world, from, corr, body);
+  if (to == kControllerNode && controllers::may_change(world)) to = controllers::way_in(world, from, corr, body);
   msg::Message message;
   message.from = from;
   message.to = to;

@@ -23,6 +23,7 @@
 #include "core/cluster/model/quorum_state.h"
 #include "core/cluster/model/timer.h"
 #include "core/cluster/model/transcript.h"
+#include "core/cluster/model/zookeeper_state.h"
 #include "core/sim/links.h"
 #include "core/sim/scheduler.h"
 
@@ -73,6 +74,7 @@ struct State {
   Metadata meta;
   ControllerState controller;
   Quorum quorum;
+  Zookeeper zookeeper;
   std::vector<Broker> brokers;              // in the order of the cluster's ids
   std::vector<Producer> producers;          // by ProducerIndex
   std::vector<Consumer> consumers;          // by ConsumerIndex

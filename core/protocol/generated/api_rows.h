@@ -57,16 +57,33 @@ enum class ApiKey : std::int16_t {
   consumer_group_describe = 69,
   list_config_resources = 74,
   describe_topic_partitions = 75,
+  share_group_heartbeat = 76,
+  share_group_describe = 77,
+  share_fetch = 78,
+  share_acknowledge = 79,
+  add_raft_voter = 80,
+  remove_raft_voter = 81,
+  initialize_share_group_state = 83,
+  read_share_group_state = 84,
+  write_share_group_state = 85,
+  delete_share_group_state = 86,
+  read_share_group_state_summary = 87,
+  streams_group_heartbeat = 88,
+  streams_group_describe = 89,
+  describe_share_group_offsets = 90,
+  alter_share_group_offsets = 91,
+  delete_share_group_offsets = 92,
+  streams_group_topology_description_update = 93,
 };
 
 // key, name, versions from and to, first version advertised, first flexible version
 #define HW_PROTOCOL_API_ROWS(row) \
   row(produce, Produce, 3, 13, 0, 9) \
   row(fetch, Fetch, 4, 18, 4, 12) \
-  row(list_offsets, ListOffsets, 1, 10, 1, 6) \
+  row(list_offsets, ListOffsets, 1, 11, 1, 6) \
   row(metadata, Metadata, 0, 13, 0, 9) \
-  row(offset_commit, OffsetCommit, 2, 9, 2, 8) \
-  row(offset_fetch, OffsetFetch, 1, 9, 1, 6) \
+  row(offset_commit, OffsetCommit, 2, 10, 2, 8) \
+  row(offset_fetch, OffsetFetch, 1, 10, 1, 6) \
   row(find_coordinator, FindCoordinator, 0, 6, 0, 3) \
   row(join_group, JoinGroup, 0, 9, 0, 6) \
   row(heartbeat, Heartbeat, 0, 4, 0, 4) \
@@ -75,7 +92,7 @@ enum class ApiKey : std::int16_t {
   row(describe_groups, DescribeGroups, 0, 6, 0, 5) \
   row(list_groups, ListGroups, 0, 5, 0, 3) \
   row(sasl_handshake, SaslHandshake, 0, 1, 0, kLastVersion) \
-  row(api_versions, ApiVersions, 0, 4, 0, 3) \
+  row(api_versions, ApiVersions, 0, 5, 0, 3) \
   row(create_topics, CreateTopics, 2, 7, 2, 5) \
   row(delete_topics, DeleteTopics, 1, 6, 1, 4) \
   row(delete_records, DeleteRecords, 0, 2, 0, 2) \
@@ -84,18 +101,18 @@ enum class ApiKey : std::int16_t {
   row(add_partitions_to_txn, AddPartitionsToTxn, 0, 5, 0, 3) \
   row(add_offsets_to_txn, AddOffsetsToTxn, 0, 4, 0, 3) \
   row(end_txn, EndTxn, 0, 5, 0, 3) \
-  row(write_txn_markers, WriteTxnMarkers, 1, 1, 1, 1) \
-  row(txn_offset_commit, TxnOffsetCommit, 0, 5, 0, 3) \
+  row(write_txn_markers, WriteTxnMarkers, 1, 2, 1, 1) \
+  row(txn_offset_commit, TxnOffsetCommit, 0, 6, 0, 3) \
   row(describe_acls, DescribeAcls, 1, 3, 1, 2) \
   row(create_acls, CreateAcls, 1, 3, 1, 2) \
   row(delete_acls, DeleteAcls, 1, 3, 1, 2) \
   row(describe_configs, DescribeConfigs, 1, 4, 1, 4) \
   row(alter_configs, AlterConfigs, 0, 2, 0, 2) \
   row(alter_replica_log_dirs, AlterReplicaLogDirs, 1, 2, 1, 2) \
-  row(describe_log_dirs, DescribeLogDirs, 1, 4, 1, 2) \
+  row(describe_log_dirs, DescribeLogDirs, 1, 5, 1, 2) \
   row(sasl_authenticate, SaslAuthenticate, 0, 2, 0, 2) \
   row(create_partitions, CreatePartitions, 0, 3, 0, 2) \
-  row(delete_groups, DeleteGroups, 0, 2, 0, 2) \
+  row(delete_groups, DeleteGroups, 0, 3, 0, 2) \
   row(elect_leaders, ElectLeaders, 0, 2, 0, 2) \
   row(incremental_alter_configs, IncrementalAlterConfigs, 0, 1, 0, 1) \
   row(alter_partition_reassignments, AlterPartitionReassignments, 0, 1, 0, 0) \
@@ -109,6 +126,23 @@ enum class ApiKey : std::int16_t {
   row(consumer_group_heartbeat, ConsumerGroupHeartbeat, 0, 1, 0, 0) \
   row(consumer_group_describe, ConsumerGroupDescribe, 0, 1, 0, 0) \
   row(list_config_resources, ListConfigResources, 0, 1, 0, 0) \
-  row(describe_topic_partitions, DescribeTopicPartitions, 0, 0, 0, 0)
+  row(describe_topic_partitions, DescribeTopicPartitions, 0, 0, 0, 0) \
+  row(share_group_heartbeat, ShareGroupHeartbeat, 1, 1, 1, 0) \
+  row(share_group_describe, ShareGroupDescribe, 1, 1, 1, 0) \
+  row(share_fetch, ShareFetch, 1, 2, 1, 0) \
+  row(share_acknowledge, ShareAcknowledge, 1, 2, 1, 0) \
+  row(add_raft_voter, AddRaftVoter, 0, 1, 0, 0) \
+  row(remove_raft_voter, RemoveRaftVoter, 0, 0, 0, 0) \
+  row(initialize_share_group_state, InitializeShareGroupState, 0, 0, 0, 0) \
+  row(read_share_group_state, ReadShareGroupState, 0, 0, 0, 0) \
+  row(write_share_group_state, WriteShareGroupState, 0, 1, 0, 0) \
+  row(delete_share_group_state, DeleteShareGroupState, 0, 0, 0, 0) \
+  row(read_share_group_state_summary, ReadShareGroupStateSummary, 0, 1, 0, 0) \
+  row(streams_group_heartbeat, StreamsGroupHeartbeat, 0, 1, 0, 0) \
+  row(streams_group_describe, StreamsGroupDescribe, 0, 1, 0, 0) \
+  row(describe_share_group_offsets, DescribeShareGroupOffsets, 0, 1, 0, 0) \
+  row(alter_share_group_offsets, AlterShareGroupOffsets, 0, 0, 0, 0) \
+  row(delete_share_group_offsets, DeleteShareGroupOffsets, 0, 0, 0, 0) \
+  row(streams_group_topology_description_update, StreamsGroupTopologyDescriptionUpdate, 0, 0, 0, 0)
 
 }  // namespace hw::protocol

@@ -122,13 +122,17 @@ struct MetadataResponse {
 struct ApiVersionsRequest {
   std::string client_software_name;
   std::string client_software_version;
+  std::optional<std::string> cluster_id;
+  std::int32_t node_id = -1;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"ApiVersions request", 18, {0, 4}, 3};
+  static constexpr MessageInfo kMessage{"ApiVersions request", 18, {0, 5}, 3};
   static constexpr bool kIsStructure = true;
   bool operator==(const ApiVersionsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ClientSoftwareName", {3}}, s.client_software_name);
     v.field({"ClientSoftwareVersion", {3}}, s.client_software_version);
+    v.field({"ClusterId", {5}, {5}}, s.cluster_id);
+    v.field({"NodeId", {5}}, s.node_id);
   }
 };
 
@@ -180,7 +184,7 @@ struct ApiVersionsResponse {
   std::vector<FinalizedFeature> finalized_features;
   bool zk_migration_ready = false;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"ApiVersions response", 18, {0, 4}, 3};
+  static constexpr MessageInfo kMessage{"ApiVersions response", 18, {0, 5}, 3};
   static constexpr bool kIsStructure = true;
   bool operator==(const ApiVersionsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -15,9 +15,17 @@
 #include "core/protocol/generated/inspect.h"
 #include "core/protocol/generated/logs.h"
 #include "core/protocol/generated/offsets.h"
+#include "core/protocol/generated/share_groups.h"
+#include "core/protocol/generated/share_log.h"
+#include "core/protocol/generated/share_records.h"
+#include "core/protocol/generated/share_state.h"
+#include "core/protocol/generated/streams_groups.h"
+#include "core/protocol/generated/streams_inspect.h"
+#include "core/protocol/generated/streams_log.h"
 #include "core/protocol/generated/topics.h"
 #include "core/protocol/generated/transaction_log.h"
 #include "core/protocol/generated/transactions.h"
+#include "core/protocol/generated/voters.h"
 
 namespace hw::protocol {
 
@@ -171,6 +179,57 @@ bool with_api(std::int16_t key, F&& f) {
       return true;
     case ApiKey::describe_topic_partitions:
       f.template operator()<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse>();
+      return true;
+    case ApiKey::share_group_heartbeat:
+      f.template operator()<ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse>();
+      return true;
+    case ApiKey::share_group_describe:
+      f.template operator()<ShareGroupDescribeRequest, ShareGroupDescribeResponse>();
+      return true;
+    case ApiKey::share_fetch:
+      f.template operator()<ShareFetchRequest, ShareFetchResponse>();
+      return true;
+    case ApiKey::share_acknowledge:
+      f.template operator()<ShareAcknowledgeRequest, ShareAcknowledgeResponse>();
+      return true;
+    case ApiKey::add_raft_voter:
+      f.template operator()<AddRaftVoterRequest, AddRaftVoterResponse>();
+      return true;
+    case ApiKey::remove_raft_voter:
+      f.template operator()<RemoveRaftVoterRequest, RemoveRaftVoterResponse>();
+      return true;
+    case ApiKey::initialize_share_group_state:
+      f.template operator()<InitializeShareGroupStateRequest, InitializeShareGroupStateResponse>();
+      return true;
+    case ApiKey::read_share_group_state:
+      f.template operator()<ReadShareGroupStateRequest, ReadShareGroupStateResponse>();
+      return true;
+    case ApiKey::write_share_group_state:
+      f.template operator()<WriteShareGroupStateRequest, WriteShareGroupStateResponse>();
+      return true;
+    case ApiKey::delete_share_group_state:
+      f.template operator()<DeleteShareGroupStateRequest, DeleteShareGroupStateResponse>();
+      return true;
+    case ApiKey::read_share_group_state_summary:
+      f.template operator()<ReadShareGroupStateSummaryRequest, ReadShareGroupStateSummaryResponse>();
+      return true;
+    case ApiKey::streams_group_heartbeat:
+      f.template operator()<StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse>();
+      return true;
+    case ApiKey::streams_group_describe:
+      f.template operator()<StreamsGroupDescribeRequest, StreamsGroupDescribeResponse>();
+      return true;
+    case ApiKey::describe_share_group_offsets:
+      f.template operator()<DescribeShareGroupOffsetsRequest, DescribeShareGroupOffsetsResponse>();
+      return true;
+    case ApiKey::alter_share_group_offsets:
+      f.template operator()<AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse>();
+      return true;
+    case ApiKey::delete_share_group_offsets:
+      f.template operator()<DeleteShareGroupOffsetsRequest, DeleteShareGroupOffsetsResponse>();
+      return true;
+    case ApiKey::streams_group_topology_description_update:
+      f.template operator()<StreamsGroupTopologyDescriptionUpdateRequest, StreamsGroupTopologyDescriptionUpdateResponse>();
       return true;
   }
   return false;

@@ -398,7 +398,7 @@ struct DescribeGroupsResponse {
 struct DeleteGroupsRequest {
   std::vector<std::string> groups_names;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"DeleteGroups request", 42, {0, 2}, 2};
+  static constexpr MessageInfo kMessage{"DeleteGroups request", 42, {0, 3}, 2};
   static constexpr bool kIsStructure = true;
   bool operator==(const DeleteGroupsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -410,18 +410,20 @@ struct DeleteGroupsResponse {
   struct Group {
     std::string group_id;
     std::int16_t error_code = 0;
+    std::optional<std::string> error_message;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"GroupId", {0}}, s.group_id);
       v.field({"ErrorCode", {0}}, s.error_code);
+      v.field({"ErrorMessage", {3}, {3}}, s.error_message);
     }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Group> results;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"DeleteGroups response", 42, {0, 2}, 2};
+  static constexpr MessageInfo kMessage{"DeleteGroups response", 42, {0, 3}, 2};
   static constexpr bool kIsStructure = true;
   bool operator==(const DeleteGroupsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

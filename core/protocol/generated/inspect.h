@@ -322,7 +322,7 @@ struct DescribeLogDirsRequest {
   };
   std::optional<std::vector<LogDirTopic>> topics{std::in_place};
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"DescribeLogDirs request", 35, {1, 4}, 2};
+  static constexpr MessageInfo kMessage{"DescribeLogDirs request", 35, {1, 5}, 2};
   static constexpr bool kIsStructure = true;
   bool operator==(const DescribeLogDirsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -363,6 +363,7 @@ struct DescribeLogDirsResponse {
     std::vector<Topic> topics;
     std::int64_t total_bytes = -1;
     std::int64_t usable_bytes = -1;
+    bool is_cordoned = false;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
     bool operator==(const Result&) const = default;
@@ -372,13 +373,14 @@ struct DescribeLogDirsResponse {
       v.field({"Topics", {0}}, s.topics);
       v.field({"TotalBytes", {4}}, s.total_bytes);
       v.field({"UsableBytes", {4}}, s.usable_bytes);
+      v.field({"IsCordoned", {5}}, s.is_cordoned);
     }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
   std::vector<Result> results;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"DescribeLogDirs response", 35, {1, 4}, 2};
+  static constexpr MessageInfo kMessage{"DescribeLogDirs response", 35, {1, 5}, 2};
   static constexpr bool kIsStructure = true;
   bool operator==(const DescribeLogDirsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -42,7 +42,7 @@ struct ListOffsetsRequest {
   std::vector<Topic> topics;
   std::int32_t timeout_ms = 0;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"ListOffsets request", 2, {1, 10}, 6};
+  static constexpr MessageInfo kMessage{"ListOffsets request", 2, {1, 11}, 6};
   static constexpr bool kIsStructure = true;
   bool operator==(const ListOffsetsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -85,7 +85,7 @@ struct ListOffsetsResponse {
   std::int32_t throttle_time_ms = 0;
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"ListOffsets response", 2, {1, 10}, 6};
+  static constexpr MessageInfo kMessage{"ListOffsets response", 2, {1, 11}, 6};
   static constexpr bool kIsStructure = true;
   bool operator==(const ListOffsetsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

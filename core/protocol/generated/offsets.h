@@ -30,12 +30,14 @@ struct OffsetCommitRequest {
       }
     };
     std::string name;
+    Uuid topic_id;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
+      v.field({"Name", {0, 9}}, s.name);
+      v.field({"TopicId", {10}}, s.topic_id);
       v.field({"Partitions", {0}}, s.partitions);
     }
   };
@@ -46,7 +48,7 @@ struct OffsetCommitRequest {
   std::int64_t retention_time_ms = -1;
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"OffsetCommit request", 8, {2, 9}, 8};
+  static constexpr MessageInfo kMessage{"OffsetCommit request", 8, {2, 10}, 8};
   static constexpr bool kIsStructure = true;
   bool operator==(const OffsetCommitRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -73,19 +75,21 @@ struct OffsetCommitResponse {
       }
     };
     std::string name;
+    Uuid topic_id;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
+      v.field({"Name", {0, 9}}, s.name);
+      v.field({"TopicId", {10}}, s.topic_id);
       v.field({"Partitions", {0}}, s.partitions);
     }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"OffsetCommit response", 8, {2, 9}, 8};
+  static constexpr MessageInfo kMessage{"OffsetCommit response", 8, {2, 10}, 8};
   static constexpr bool kIsStructure = true;
   bool operator==(const OffsetCommitResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -109,12 +113,14 @@ struct OffsetFetchRequest {
   struct Group {
     struct Topic {
       std::string name;
+      Uuid topic_id;
       std::vector<std::int32_t> partition_indexes;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Name", {8}}, s.name);
+        v.field({"Name", {8, 9}}, s.name);
+        v.field({"TopicId", {10}}, s.topic_id);
         v.field({"PartitionIndexes", {8}}, s.partition_indexes);
       }
     };
@@ -137,7 +143,7 @@ struct OffsetFetchRequest {
   std::vector<Group> groups;
   bool require_stable = false;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"OffsetFetch request", 9, {1, 9}, 6};
+  static constexpr MessageInfo kMessage{"OffsetFetch request", 9, {1, 10}, 6};
   static constexpr bool kIsStructure = true;
   bool operator==(const OffsetFetchRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -197,12 +203,14 @@ struct OffsetFetchResponse {
         }
       };
       std::string name;
+      Uuid topic_id;
       std::vector<Partition> partitions;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Name", {8}}, s.name);
+        v.field({"Name", {8, 9}}, s.name);
+        v.field({"TopicId", {10}}, s.topic_id);
         v.field({"Partitions", {8}}, s.partitions);
       }
     };
@@ -223,7 +231,7 @@ struct OffsetFetchResponse {
   std::int16_t error_code = 0;
   std::vector<Group> groups;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"OffsetFetch response", 9, {1, 9}, 6};
+  static constexpr MessageInfo kMessage{"OffsetFetch response", 9, {1, 10}, 6};
   static constexpr bool kIsStructure = true;
   bool operator==(const OffsetFetchResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -226,12 +226,14 @@ struct TxnOffsetCommitRequest {
       }
     };
     std::string name;
+    Uuid topic_id;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
+      v.field({"Name", {0, 5}}, s.name);
+      v.field({"TopicId", {6}}, s.topic_id);
       v.field({"Partitions", {0}}, s.partitions);
     }
   };
@@ -244,7 +246,7 @@ struct TxnOffsetCommitRequest {
   std::optional<std::string> group_instance_id;
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"TxnOffsetCommit request", 28, {0, 5}, 3};
+  static constexpr MessageInfo kMessage{"TxnOffsetCommit request", 28, {0, 6}, 3};
   static constexpr bool kIsStructure = true;
   bool operator==(const TxnOffsetCommitRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -273,19 +275,21 @@ struct TxnOffsetCommitResponse {
       }
     };
     std::string name;
+    Uuid topic_id;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
+      v.field({"Name", {0, 5}}, s.name);
+      v.field({"TopicId", {6}}, s.topic_id);
       v.field({"Partitions", {0}}, s.partitions);
     }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"TxnOffsetCommit response", 28, {0, 5}, 3};
+  static constexpr MessageInfo kMessage{"TxnOffsetCommit response", 28, {0, 6}, 3};
   static constexpr bool kIsStructure = true;
   bool operator==(const TxnOffsetCommitResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -312,6 +316,7 @@ struct WriteTxnMarkersRequest {
     bool transaction_result = false;
     std::vector<Topic> topics;
     std::int32_t coordinator_epoch = 0;
+    std::int8_t transaction_version = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
     bool operator==(const Marker&) const = default;
@@ -321,11 +326,12 @@ struct WriteTxnMarkersRequest {
       v.field({"TransactionResult", {0}}, s.transaction_result);
       v.field({"Topics", {0}}, s.topics);
       v.field({"CoordinatorEpoch", {0}}, s.coordinator_epoch);
+      v.field({"TransactionVersion", {2}}, s.transaction_version);
     }
   };
   std::vector<Marker> markers;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"WriteTxnMarkers request", 27, {1, 1}, 1};
+  static constexpr MessageInfo kMessage{"WriteTxnMarkers request", 27, {1, 2}, 1};
   static constexpr bool kIsStructure = true;
   bool operator==(const WriteTxnMarkersRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -369,7 +375,7 @@ struct WriteTxnMarkersResponse {
   };
   std::vector<Marker> markers;
   std::vector<UnknownTag> unknown_tags;
-  static constexpr MessageInfo kMessage{"WriteTxnMarkers response", 27, {1, 1}, 1};
+  static constexpr MessageInfo kMessage{"WriteTxnMarkers response", 27, {1, 2}, 1};
   static constexpr bool kIsStructure = true;
   bool operator==(const WriteTxnMarkersResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

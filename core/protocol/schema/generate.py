@@ -57,7 +57,7 @@ def standard(field):
         return field.default if field.type != "string" else f'"{field.default}"'
     if kind == "bool":
         return "false"
-    return "0" if "int" in kind and not field.array else f"{kind}{{}}"
+    return "0" if kind.startswith("std::") and "int" in kind and not field.array else f"{kind}{{}}"
 
 
 def member(field):

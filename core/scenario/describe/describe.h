@@ -16,6 +16,9 @@
 namespace hw::protocol {
 struct RecordView;
 }
+namespace hw::history {
+struct IfControllerDied;
+}
 
 namespace hw::scenario {
 
@@ -62,6 +65,7 @@ Result<std::string> show_transcript(const World& world, const std::string& clien
 std::string show_found(const std::vector<api::FoundRecord>& found);
 /// One line a broker and rack, two where unclean elections make a difference.
 std::string show_what_if(const history::WhatIfTable& found);
+std::string show_if_controller_died(const history::IfControllerDied& found);
 /// One line for each thing that will come, and up to when that is all.
 std::string show_future(const history::Future& future);
 /// Behind what-if: for each rack that it asks about and that holds two or more copies of a partition, a line that begins with a

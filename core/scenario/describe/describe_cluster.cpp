@@ -7,6 +7,7 @@
 #include "core/api/answers.h"
 #include "core/base/words.h"
 #include "core/cluster/world/bookkeeping.h"
+#include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/scenario/describe/describe.h"
 #include "core/scenario/words/command_text.h"
@@ -59,6 +60,7 @@ std::string log_line(const World& world, const Partition& partition, Slot slot, 
   if (const Offset stable = replica->log.last_stable_offset(); stable < replica->log.high_watermark())
     out += fmt::format("  lso {} (a transaction is open)", stable.v);
   if (replica->log.start().v > 0) out += fmt::format("  start {}  bytes {}", replica->log.start().v, replica->log.size_bytes());
+  if (replica->log.compacted() > 0) out += fmt::format("  compacted {}", replica->log.compacted());
   const Broker* leader = state.leader.v < 0 || state.leader == id ? nullptr : world.broker(state.leader);
   const Replica* leading = leader == nullptr ? nullptr : leader->replica(slot);
   if (leading != nullptr) {
@@ -176,6 +178,7 @@ std::string node_name(const World& world, NodeId id) {
     case NodeKind::consumer:
       return "consumer " + (id.id >= 0 && at < world.consumers.size() ? world.consumers[at].name : std::to_string(id.id));
     case NodeKind::external: return fmt::format("client {}", id.id);
+    case NodeKind::zookeeper: return "ZooKeeper";
   }
   return "?";
 }
@@ -247,13 +250,40 @@ std::string show_brokers(const World& world) {
   return table(rows);
 }
 
+namespace {
+
+/// With ZooKeeper the controller is one of the brokers.
+std::string show_zookeeper(const World& world) {
+  const Zookeeper& z = world.zookeeper;
+  std::vector<std::vector<std::string>> rows{{"BROKER", "SESSION", "CONTROLLER", "EPOCH"}};
+  for (const ZookeeperSession& s : z.sessions) {
+    const bool is = s.broker == z.controller, believes = s.hosted.epoch >= 0;
+    rows.push_back({std::to_string(s.broker.v), s.alive ? "alive" : "-", is ? (s.hosted.ready == kNever ? "yes" : "reads the state") : believes ? "believes so" : "-",
+                    believes ? std::to_string(s.hosted.epoch) : "-"});
+  }
+  std::string out = table(rows);
+  if (!z.runs) out += "\nZooKeeper is stopped";
+  else if (z.controller.v < 0) out += "\nno broker is the controller";
+  for (const Broker& b : world.brokers)
+    if (const std::int64_t behind = world.meta.offset().v - b.applied.v; b.working() && behind > 0) out += fmt::format("\nbroker {} has not heard of the last {} changes", b.id.v, behind);
+  return out;
+}
+
+}  // namespace
+
 std::string show_quorum(const World& world) {
+  if (world.zookeeper.exists) return show_zookeeper(world);
   if (world.quorum.controllers.empty()) return HW_WORDS("One controller decides, and never fails. With controllers=3 a cluster has several that may.");
-  std::vector<std::vector<std::string>> rows{{"NODE", "PROCESS", "ROLE", "EPOCH", "LEADER", "LOG-END", "HIGH-WATERMARK"}};
+  const msg::QuorumLog& log = controllers::newest_log(world);
+  std::vector<std::vector<std::string>> rows{{"NODE", "PROCESS", "ROLE", "EPOCH", "LEADER", "LOG-END", "HIGH-WATERMARK", "SNAPSHOT", "DIRECTORY", "FAULTS"}};
   for (const ControllerNode& c : world.quorum.controllers) {
+    if (c.left) continue;
     const bool alive = c.state == ProcessState::running || c.state == ProcessState::paused;
-    rows.push_back({std::to_string(c.id), state_word(c.state), alive ? std::string(role_word(c.role)) : "-", std::to_string(c.epoch), c.leader < 0 ? "-" : std::to_string(c.leader),
-                    std::to_string(c.log.end), std::to_string(c.high_watermark)});
+    const std::string role(c.role == QuorumRole::leader || controllers::votes(log, c.id) ? role_word(c.role) : "observer");
+    rows.push_back({std::to_string(c.id), state_word(c.state), alive ? role : "-", std::to_string(c.epoch), c.leader < 0 ? "-" : std::to_string(c.leader),
+                    std::to_string(c.log.end), std::to_string(c.high_watermark), c.snapshots.empty() ? "-" : std::to_string(c.snapshots.back().end),
+                    world.preset.has(Rule::voters_change) ? controllers::directory_id(world, c.id).text() : "-",
+                    c.disk_delay.us > 0 ? "slow disk " + format_duration(c.disk_delay) : "-"});
   }
   std::string out = table(rows);
   for (const Broker& b : world.brokers)

@@ -1,12 +1,16 @@
-// What a simulation's groups are, for kafka-consumer-groups (core/api/group_text.h).
+// What a simulation's groups are, for kafka-consumer-groups and kafka-share-groups (core/api/group_text.h, share_group_text.h).
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 
 #include <fmt/format.h>
 
 #include "core/api/group_text.h"
+#include "core/api/share_group_text.h"
+#include "core/api/streams_text.h"
 #include "core/cluster/groups/coordinator.h"
+#include "core/cluster/model/streams_state.h"
 #include "core/history/stuck.h"
 #include "core/scenario/describe/describe.h"
 
@@ -73,7 +77,7 @@ api::GroupTable table_of(const World& world, const Home& home) {
   out.coordinator = address_of(world, home.coordinator->id);
   out.coordinator_id = home.coordinator->id;
   // Only members of a consumer group have epochs, and something they are still to get (KIP-848).
-  const bool has_epochs = group.type == coordinator::GroupType::consumer;
+  const bool has_epochs = group.type != coordinator::GroupType::classic;
   if (has_epochs) out.epoch = group.assignment_epoch;
   // Of a classic group its coordinator tells it only while the group is stable (recorded with Kafka 4.1.2).
   if (has_epochs || out.state == "Stable") out.assignor = group.assignor;
@@ -88,6 +92,52 @@ api::GroupTable table_of(const World& world, const Home& home) {
   }
   for (const auto& [tp, committed] : places)
     out.offsets.push_back({world.meta.topic(tp.topic).name, tp.partition.v, committed, log_end(world, tp).value_or(Offset{-1})});
+  return out;
+}
+
+api::StreamsTable streams_table_of(const coordinator::Group& group) {
+  const auto names = [](const std::set<coordinator::TaskId>& tasks) {
+    std::vector<std::string> out;
+    for (const coordinator::TaskId& task : tasks) out.push_back(fmt::format("{}_{}", task.subtopology, task.partition));
+    return out;
+  };
+  api::StreamsTable out{group.id, group.assignment_epoch, group.streams->topology ? group.streams->topology->epoch : 0, {}};
+  for (const coordinator::Member& m : group.members) {
+    const coordinator::Tasks &has = m.streams->assigned, &target = m.streams->target;
+    out.members.push_back({m.id, m.streams->process, m.client, m.consumer.epoch,
+                           {{"ACTIVE", names(active_of(has))}, {"STANDBY", names(has.standby)}, {"WARMUP", names(has.warmup)},
+                            {"TARGET-ACTIVE", names(active_of(target))}, {"TARGET-STANDBY", names(target.standby)}, {"TARGET-WARMUP", names(target.warmup)}}});
+  }
+  return out;
+}
+
+/// What its share coordinator keeps of that partition; null: nothing, or nobody can be asked.
+const share::Kept* kept_of(const World& world, const share::Key& key) {
+  for (const Broker& broker : world.brokers) {
+    if (!broker.working()) continue;
+    for (const auto& [partition, home] : broker.shares.homes)
+      if (const auto found = home.kept.find(key); !home.loading && found != home.kept.end()) return &found->second;
+  }
+  return nullptr;
+}
+
+api::ShareGroupTable share_table_of(const World& world, const Home& home) {
+  const coordinator::Group& group = *home.group;
+  api::ShareGroupTable out;
+  out.id = group.id;
+  out.state = coordinator::state_name(coordinator::state_of(group));
+  out.coordinator = address_of(world, home.coordinator->id);
+  out.coordinator_id = home.coordinator->id;
+  for (const coordinator::Member& member : group.members)
+    out.members.push_back({member.id, member.host, member.client, share_of(world, member.assignment), {}, member.consumer.epoch});
+  for (const TopicPartition tp : group.initialized) {
+    const share::Kept* kept = kept_of(world, {group.id, tp});
+    const std::optional<Offset> end = log_end(world, tp);
+    api::ShareGroupTable::Place& place = out.offsets.emplace_back();
+    place = {world.meta.topic(tp.topic).name, tp.partition.v, kept == nullptr ? Offset{-1} : kept->start, -1};
+    if (place.start.v >= 0 && kept->complete >= 0 && end) place.lag = std::max<std::int64_t>(0, *end - place.start - kept->complete);
+  }
+  std::sort(out.offsets.begin(), out.offsets.end(), [](const auto& a, const auto& b) { return std::tie(a.topic, a.partition) < std::tie(b.topic, b.partition); });
   return out;
 }
 
@@ -122,6 +172,11 @@ Result<std::string> one_group(const World& world, const std::string& id, const s
                              coordinator::kOffsetsTopic,
                              home.partition)};
   if (home.group == nullptr) return Error{ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} not found.", id)};
+  if (home.group->type == coordinator::GroupType::streams && view == "members") return streams_members_text(streams_table_of(*home.group));
+  if (home.group->type == coordinator::GroupType::share) {
+    const api::ShareGroupTable table = share_table_of(world, home);
+    return view == "members" ? share_members_text(table) : view == "state" ? share_state_text(table) : share_offsets_text(table);
+  }
   const api::GroupTable table = table_of(world, home);
   return view == "members" ? group_members_text(table) : view == "state" ? group_state_text(table) : group_offsets_text(table);
 }

@@ -1,5 +1,6 @@
 // The fields of a message on its way, by Kafka's names for its requests.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/base/overloaded.h"
 #include "core/base/words.h"
@@ -59,14 +60,32 @@ class Body {
   }
   std::string operator()(const msg::QuorumFetch& b) const { return fmt::format("Fetch of the metadata log, from offset {}, epoch {}", b.log.end, b.epoch); }
   std::string operator()(const msg::QuorumFetchAnswer& b) const {
+    if (b.snapshot > 0) return fmt::format("Fetch answer, epoch {}, leader {}: the log begins later, take the snapshot up to offset {}", b.epoch, b.leader, b.snapshot);
     return fmt::format("Fetch answer, epoch {}, leader {}, log end {}, high watermark {}", b.epoch, b.leader, b.log.end, b.high_watermark);
   }
+  std::string operator()(const msg::FetchSnapshot& b) const { return fmt::format("FetchSnapshot, up to offset {}, epoch {}", b.end, b.epoch); }
+  std::string operator()(const msg::FetchSnapshotAnswer& b) const { return fmt::format("snapshot of the metadata, up to offset {}", b.log.end); }
+  std::string operator()(const msg::JoinVoters& b) const { return fmt::format("AddRaftVoter for itself, epoch {}", b.epoch); }
   std::string operator()(const msg::Vote& b) const {
     return fmt::format("Vote{}, epoch {}, log end {} of epoch {}", b.pre ? " (would you?)" : "", b.epoch, b.end, b.last_epoch);
   }
   std::string operator()(const msg::VoteAnswer& b) const { return fmt::format("Vote answer, epoch {}, {}", b.epoch, b.granted ? "granted" : "not granted"); }
   std::string operator()(const msg::BeginQuorumEpoch& b) const { return fmt::format("BeginQuorumEpoch, epoch {}", b.epoch); }
-  std::string operator()(const msg::EndQuorumEpoch& b) const { return fmt::format("EndQuorumEpoch, epoch {}, next {}", b.epoch, b.next); }
+  std::string operator()(const msg::EndQuorumEpoch& b) const { return fmt::format("EndQuorumEpoch, epoch {}, next {}", b.epoch, fmt::join(b.next, ",")); }
+  std::string operator()(const msg::EndSession&) const { return "the session is closed"; }
+  std::string operator()(const msg::Watched& b) const { return b.what == msg::Watched::What::brokers ? "/brokers/ids has changed" : "/controller is gone"; }
+  std::string operator()(const msg::ClaimController&) const { return "create /controller"; }
+  std::string operator()(const msg::ClaimAnswer& b) const { return fmt::format("/controller is broker {}, epoch {}", b.controller, b.epoch); }
+  std::string operator()(const msg::Decided& b) const {
+    constexpr const char* kWhat[] = {"LeaderAndIsr", "StopReplica", "UpdateMetadata"};
+    return fmt::format("{}, {}, controller {}, epoch {}", kWhat[static_cast<std::size_t>(b.what)],
+                       b.partitions < 0 ? "all partitions" : counted(static_cast<std::uint64_t>(b.partitions), "partition"), b.controller, b.epoch);
+  }
+  std::string operator()(const msg::DecidedAnswer& b) const { return "answer to the controller" + error_field(b.error); }
+  std::string operator()(const msg::ControlledShutdown& b) const { return fmt::format("ControlledShutdown, broker epoch {}", b.epoch.v); }
+  std::string operator()(const msg::ControlledShutdownAnswer& b) const {
+    return fmt::format("ControlledShutdown answer, {} left{}", counted(static_cast<std::uint64_t>(b.remaining), "partition"), error_field(b.error));
+  }
   std::string operator()(const msg::NotController& b) const { return fmt::format("another controller leads: {}, epoch {}", b.leader, b.epoch); }
   std::string operator()(const msg::AlterPartition& b) const {
     return fmt::format("AlterPartition {}, leader epoch {}, partition epoch {}, new ISR {}", name(b.tp), b.leader_epoch.v,
@@ -208,9 +227,56 @@ class Body {
     for (const auto& [tp, error] : b.parts) out += fmt::format("\n  {}{}", name(tp), error_field(error));
     return out;
   }
+  std::string operator()(const msg::ShareHeartbeat& b) const {
+    return fmt::format("ShareGroupHeartbeat of group {}, member epoch {}", b.group, b.epoch);
+  }
+  std::string operator()(const msg::ShareHeartbeatAnswer& b) const {
+    std::string out = fmt::format("ShareGroupHeartbeat answer, member epoch {}{}", b.epoch, error_field(b.error));
+    if (b.assignment)
+      for (TopicPartition tp : *b.assignment) out += "\n  " + name(tp);
+    return out;
+  }
+  std::string operator()(const msg::ShareFetch& b) const {
+    std::string out = fmt::format("{} of group {}, member '{}'{}", b.reads ? "ShareFetch" : "ShareAcknowledge", b.group, b.member,
+                                  b.closes ? ", the last one" : "");
+    for (const auto& part : b.parts) {
+      out += "\n  " + name(part.tp);
+      for (const share::Answers& a : part.answers) out += fmt::format(", offsets {}-{}: {}", a.first.v, a.last.v, answer_words(a));
+    }
+    return out;
+  }
+  std::string operator()(const msg::ShareFetchAnswer& b) const {
+    std::string out = "ShareFetch answer, records are held for " + format_duration(b.lock);
+    for (const auto& part : b.parts) {
+      out += "\n  " + name(part.tp) + error_field(part.error) + error_field(part.answers_error);
+      for (const share::Acquired& a : part.acquired) out += fmt::format(", offsets {}-{} for the {}. time", a.first.v, a.last.v, a.deliveries);
+    }
+    return out;
+  }
+  std::string operator()(const share::Ask& b) const {
+    constexpr const char* kWhat[] = {"InitializeShareGroupState", "ReadShareGroupState", "WriteShareGroupState", "DeleteShareGroupState",
+                                     "ReadShareGroupStateSummary"};
+    return fmt::format("{} of group {}, {}{}", kWhat[static_cast<std::size_t>(b.what)], b.group, name(b.tp), kept_text(b.kept));
+  }
+  std::string operator()(const share::Told& b) const {
+    return "answer of a share coordinator" + error_field(b.error) + kept_text(b.kept);
+  }
   std::string operator()(const msg::Disconnected&) const { return "the connection breaks: the answer will not come"; }
 
  private:
+  static std::string answer_words(const share::Answers& a) {
+    constexpr const char* kWords[] = {"gap", "accept", "release", "reject", "renew"};
+    std::vector<std::string> words;
+    for (const std::int8_t type : a.types) words.emplace_back(type >= 0 && type <= 4 ? kWords[type] : "?");
+    return fmt::format("{}", fmt::join(words, ","));
+  }
+  static std::string kept_text(const share::Kept& kept) {
+    std::string out = kept.start.v < 0 ? std::string() : fmt::format(", start offset {}", kept.start.v);
+    for (const share::StateBatch& b : kept.batches)
+      out += fmt::format("\n  offsets {}-{}: {}, delivered {} time(s)", b.first.v, b.last.v,
+                         b.state == share::RecordState::available ? "available" : b.state == share::RecordState::archived ? "archived" : "acknowledged", b.deliveries);
+    return out;
+  }
   std::string name(TopicPartition tp) const { return partition_name(world_, tp); }
   const World& world_;
 };

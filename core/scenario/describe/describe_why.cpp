@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/history/if_controller_died.h"
 #include "core/history/what_if.h"
 #include "core/history/why.h"
 #include "core/scenario/describe/describe.h"
@@ -66,6 +67,16 @@ std::string show_what_if(const history::WhatIfTable& found) {
     }
   }
   return table(rows);
+}
+
+std::string show_if_controller_died(const history::IfControllerDied& found) {
+  const std::string who = fmt::format("controller {}: ", found.controller);
+  if (!found.runs) return who + "it does not run, so nothing more would happen";
+  if (!found.votes) return who + "it does not vote: nothing changes";
+  if (!found.decides)
+    return who + fmt::format("{} of {} voters would be left, and it takes {}: nothing is decided any more. Records go on flowing; a dead broker keeps its leaders, ISRs stay as they "
+                             "are, and no topic is made, until a controller returns", found.left, found.voters, found.voters / 2 + 1);
+  return who + (found.led ? fmt::format("another leads {:.1f} s later; no client notices", found.undecided.seconds()) : std::string("the one that leads goes on leading"));
 }
 
 std::string show_future(const history::Future& future) {

@@ -73,6 +73,7 @@ struct Printer {
   std::string operator()(const cmd::Describe&) const { return topic_command(error); }
   std::string operator()(const cmd::SetTopic&) const { return config_command(command, error); }
   std::string operator()(const cmd::SetBroker&) const { return config_command(command, error); }
+  std::string operator()(const cmd::SetGroup&) const { return config_command(command, error); }
   std::string operator()(const cmd::Offsets&) const { return "Error occurred: " + error.text; }
   std::string operator()(const cmd::Reassign&) const {
     // What the tool finds itself it prints bare; what the cluster answers, with its class.

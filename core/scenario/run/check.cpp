@@ -60,6 +60,8 @@ class Run {
       if (cluster.violation()) return cluster.violation();
       if (auto found = cluster.find_violation()) return found;
     }
+    if (options_.flaws)
+      if (auto found = unheard(cluster)) return found;
     return nothing_lost(cluster);
   }
 
@@ -81,6 +83,8 @@ class Run {
     if (options_.controllers > 0 && age.has(Rule::kraft)) {
       how_.controllers = options_.controllers;
       how_.combined = others_.chance(0.5) && how_.ids.size() >= static_cast<std::size_t>(options_.controllers);
+      if (others_.chance(0.5)) how_.settings["metadata.log.max.record.bytes.between.snapshots"] = "500", how_.settings["metadata.max.retention.bytes"] = "1500";
+      if (others_.chance(0.2)) how_.settings["controller.quorum.auto.join.enable"] = "true";
     }
     if (age.has(Rule::lag_by_messages)) how_.settings["replica.lag.max.messages"] = pick<std::string>(random_, {"5", "50", "4000"});
     if (age.has(Rule::elr) && random_.chance(0.25)) how_.settings[setting::kElrVersion] = "0";
@@ -89,6 +93,7 @@ class Run {
     how_.settings["unclean.leader.election.interval.ms"] = "15000";
     how_.settings["offsets.topic.num.partitions"] = "3";
     if (random_.chance(0.3)) how_.settings["log.retention.check.interval.ms"] = "5000";
+    if (options_.compacted) how_.settings["log.cleaner.backoff.ms"] = "500";
   }
 
   void set_up(Cluster& cluster) {
@@ -110,6 +115,29 @@ class Run {
       c.settings["session.timeout.ms"] = "6000";
       tell(cluster, c);
     }
+    shares_ = cluster.world().preset.has(Rule::share_groups) && others_.chance(0.4);
+    if (!shares_) return;
+    tell(cluster, cmd::SetGroup{"s", "share.auto.offset.reset", "earliest"});
+    tell(cluster, cmd::SetGroup{"s", "share.record.lock.duration.ms", pick<std::string>(others_, {"15000", "30000"})});
+    for (int n = 0; n < 3; ++n) tell(cluster, new_member(fmt::format("s{}", n)));
+  }
+
+  Command new_member(const std::string& name) {
+    cmd::ConsumerStart c;
+    c.name = name;
+    c.group = "s";
+    c.topics = {topics_[others_.below(topics_.size())]};
+    c.settings["share"] = "true";
+    c.settings["acknowledge"] = pick<std::string>(others_, {"accept", "accept", "release", "reject"});
+    c.settings["work.ms"] = pick<std::string>(others_, {"0", "200", "3000"});
+    c.settings["max.poll.records"] = pick<std::string>(others_, {"3", "500"});
+    return c;
+  }
+
+  Command fault_of_shares() {
+    const std::string name = fmt::format("s{}", others_.below(3));
+    if (others_.chance(0.5)) return new_member(name);
+    return cmd::ConsumerStop{name, others_.chance(0.5)};
   }
 
   Command new_topic(const std::string& name) {
@@ -119,6 +147,12 @@ class Run {
     c.replication = static_cast<std::int64_t>(1 + random_.below(std::min<std::uint64_t>(3, how_.ids.size())));
     c.settings[setting::kMinIsr] = std::to_string(1 + random_.below(2));
     if (random_.chance(0.1)) c.settings["retention.ms"] = "3000";
+    if (options_.compacted) {
+      c.settings["cleanup.policy"] = others_.chance(0.3) ? "compact,delete" : "compact";
+      c.settings["segment.ms"] = "1000";
+      c.settings["min.cleanable.dirty.ratio"] = "0.01";
+      c.settings["delete.retention.ms"] = others_.chance(0.5) ? "0" : "5000";
+    }
     return c;
   }
 
@@ -133,6 +167,10 @@ class Run {
       c.settings["request.timeout.ms"] = "3000";
       c.settings["linger.ms"] = "0";
       if (find_preset(how_.preset).value_or(Preset{}).has(Rule::delivery_timeout)) c.settings["delivery.timeout.ms"] = "8000";
+    }
+    if (options_.compacted) {
+      c.settings["key"] = "random:5";
+      c.settings["tombstones"] = "7";
     }
     // What is sent again may come twice, or behind what was sent after it.
     if (random_.chance(0.3)) c.settings["enable.idempotence"] = "false", c.settings["request.timeout.ms"] = "1000";
@@ -153,10 +191,16 @@ class Run {
     return {topic, t == nullptr ? 0 : static_cast<std::int32_t>(random_.below(t->slots.size()))};
   }
 
-  /// Of the controllers, or of producers in transactions, which came later: the others' chances stay as they were.
+  /// Of the controllers, or of producers in transactions, which came later (as did share groups): the others' chances stay as they were.
   Command fault_of_controllers() {
     const auto pick_id = [this] { return how_.combined ? pick_broker().v : 101 + static_cast<std::int32_t>(others_.below(static_cast<std::uint64_t>(how_.controllers))); };
     const std::int32_t a = pick_id(), b = pick_id();
+    // Voters come and go: one of them, or one more that is in no broker.
+    if (others_.chance(0.25)) {
+      const std::int32_t who = others_.chance(0.5) ? a : 201;
+      return others_.chance(0.5) ? Command{cmd::ControllerAdd{who, others_.chance(0.8) ? "voter" : "observer"}} : Command{cmd::ControllerRemove{who}};
+    }
+    if (others_.chance(0.15)) return cmd::SlowController{a, millis(pick<std::int64_t>(others_, {0, 0, 50, 700, 3000}))};
     if (others_.chance(0.2) && a != b) return cmd::LinkCut{controller_node(a), controller_node(b)};
     if (others_.chance(0.2)) return cmd::ProducerStart{"x", pick_topic(), {{"transactional.id", "x"}, {"rate", "20/s"}}};
     return cmd::ControllerAction{pick<cmd::BrokerVerb>(others_, {cmd::BrokerVerb::kill, cmd::BrokerVerb::stop, cmd::BrokerVerb::pause, cmd::BrokerVerb::resume, cmd::BrokerVerb::start, cmd::BrokerVerb::start}), a};
@@ -164,6 +208,7 @@ class Run {
 
   Command random_fault(const Cluster& cluster) {
     if (how_.controllers > 0 && others_.chance(0.3)) return fault_of_controllers();
+    if (shares_ && others_.chance(0.15)) return fault_of_shares();
     switch (random_.below(25)) {
       case 0:
       case 1:
@@ -239,10 +284,19 @@ class Run {
     differs_ = differs_ || history::state_hash(played_->world()) != history::state_hash(cluster.world());
   }
 
+  /// KAFKA-6082: a broker that was the controller no more has written a leader into ZooKeeper, and no broker heard of it.
+  static std::optional<std::string> unheard(const Cluster& cluster) {
+    const World& world = cluster.world();
+    for (const Partition& p : world.meta.partitions())
+      if (!p.deleted && p.now().untold)
+        return fmt::format("ZooKeeper says that broker {} leads {} in epoch {}, and no broker has heard of it", p.now().leader.v, world.meta.name_of(p.tp), p.now().leader_epoch.v);
+    return std::nullopt;
+  }
+
   // acks=all loses nothing where every election was clean and no disk lost anything; the truncation before KIP-279 is a known flaw.
   std::optional<std::string> nothing_lost(const Cluster& cluster) const {
     const World& world = cluster.world();
-    if (!world.preset.has(Rule::epoch_end_names_epoch) || world.disk_losses > 0) return std::nullopt;
+    if ((!world.preset.has(Rule::epoch_end_names_epoch) && !options_.flaws) || world.disk_losses > 0) return std::nullopt;
     for (const Partition& p : world.meta.partitions())
       if (p.unclean_elections > 0) return std::nullopt;
     for (const LostRun& run : world.ledger.lost_runs()) {
@@ -258,7 +312,7 @@ class Run {
   cmd::CreateCluster how_;
   std::vector<std::string> topics_, commands_;
   std::optional<Cluster> played_;  // the same once more, with every fetch played (core/cluster/replica/idle.h)
-  bool differs_ = false;
+  bool differs_ = false, shares_ = false;
   Time last_;
   std::int64_t steps_ = 0;
 };
@@ -292,7 +346,7 @@ int run_check(const CheckOptions& options, std::ostream& out) {
     out << "violated (seed " << seed << ", preset " << run.preset() << "): " << *violation << "\n"
         << "to repeat: highwater check --runs 1 --seed " << seed << " --seconds " << options.seconds
         << (options.preset ? " --preset " + *options.preset : std::string())
-        << (options.controllers > 0 ? fmt::format(" --controllers {}", options.controllers) : std::string()) << "\n";
+        << (options.flaws ? " --flaws" : "") << (options.controllers > 0 ? fmt::format(" --controllers {}", options.controllers) : std::string()) << "\n";
     return 1;
   }
   out << fmt::format("{} of {} s each, {} events, no violation\n", counted(static_cast<std::uint64_t>(options.runs), "run"), options.seconds, steps);

@@ -17,6 +17,8 @@ struct CheckOptions {
   std::optional<std::string> preset;   // absent: each run draws one
   std::int64_t seconds = 60;           // virtual, of each run
   std::int32_t controllers = 0;        // several that fail as well, in half of the runs inside brokers; 0: one that never does
+  bool compacted = false;              // all topics are, and all records have one of few keys
+  bool flaws = false;                  // what an age is known to do wrong counts as well
   bool verbose = false;                // prints every command of every run
   /// Looks at what each run has come to after its last fault. A sentence is a violation.
   std::function<std::optional<std::string>(const Cluster&)> also = {};

@@ -11,7 +11,7 @@ namespace hw::scenario {
 namespace {
 
 bool has(std::span<const ConfigDef> rows, const std::string& name) { return find_config(rows, name) != nullptr; }
-bool brokers_know(const std::string& name) { return has(broker_configs(), name) || name == setting::kElrVersion; }
+bool brokers_know(const std::string& name) { return has(broker_configs(), name) || name == setting::kElrVersion || name == setting::kKraftVersion; }
 
 /// The settings by whose they are.
 struct Sorted {

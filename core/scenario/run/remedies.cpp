@@ -9,6 +9,8 @@
 #include <fmt/format.h>
 
 #include "core/base/words.h"
+#include "core/cluster/quorum/quorum.h"
+#include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/scenario/words/command_text.h"
@@ -43,12 +45,13 @@ RemedySearch::Fared fared(const World& world, double no_writes_s) {
     out.refusing += standing == Standing::refusing;
     out.short_of_replicas += standing != Standing::well;
   });
+  out.undecided = quorum::can_decide(world) ? 0 : 1;
   for (const auto& [tp, records] : world.ledger.lost_now()) out.lost += records;
   for (const Producer& p : world.producers) out.failed += world.ledger.sums(p.index).failed;
   return out;
 }
 
-auto rank(const RemedySearch::Fared& f) { return std::tuple(f.offline, f.refusing, f.lost, f.failed, f.short_of_replicas, f.no_writes_s); }
+auto rank(const RemedySearch::Fared& f) { return std::tuple(f.offline, f.refusing, f.undecided, f.lost, f.failed, f.short_of_replicas, f.no_writes_s); }
 
 /// What is better, and what is worse, than if nobody acts; and what it does not save. `lost_by_now`: records.
 history::Remedy told(const std::string& line, const RemedySearch::Fared& alone, const RemedySearch::Fared& then, std::int64_t lost_by_now) {
@@ -69,6 +72,7 @@ history::Remedy told(const std::string& line, const RemedySearch::Fared& alone, 
   compare(alone.refusing, then.refusing,
           {HW_WORDS("1 partition takes writes of acks=all again"), HW_WORDS("{0} partitions take writes of acks=all again")},
           {HW_WORDS("1 partition refuses writes of acks=all"), HW_WORDS("{0} partitions refuse writes of acks=all")});
+  compare(alone.undecided, then.undecided, {HW_WORDS("controllers decide again"), ""}, {HW_WORDS("no controller decides any more"), ""});
   compare(alone.lost, then.lost, {HW_WORDS("1 record is not lost"), HW_WORDS("{0} records are not lost")},
           {HW_WORDS("1 record is lost"), HW_WORDS("{0} records are lost")});
   if (then.lost <= alone.lost)
@@ -98,6 +102,12 @@ void RemedySearch::choose_acts(const Fared& left_alone) {
     if ((b.process_alive() && b.state != ProcessState::paused) || !belongs(world, b)) continue;
     ++down;
     lines.push_back(fmt::format("{} broker {}", b.state == ProcessState::paused ? "resume" : "start", b.id.v));
+  }
+  // Each alone may bring a majority back.
+  for (const ControllerNode& c : world.quorum.controllers) {
+    if (c.left || c.combined || c.state == ProcessState::running || c.state == ProcessState::starting || !controllers::votes(controllers::newest_log(world), c.id)) continue;
+    ++down;
+    lines.push_back(fmt::format("{} controller {}", c.state == ProcessState::paused ? "resume" : "start", c.id));
   }
   const auto faulty = [](const auto& link) { return !link.second.healthy(); };
   if (std::any_of(world.links.faults().begin(), world.links.faults().end(), faulty)) lines.emplace_back("heal");

@@ -32,6 +32,7 @@ class RemedySearch {
     std::int64_t short_of_replicas = 0;      // partitions at its end
     std::int64_t lost = 0, failed = 0;       // records: taken as written and in no leader's log; given up by their producers
     double no_writes_s = 0;                  // summed over partitions
+    std::int64_t undecided = 0;              // 1: no controller decides anything at its end
     bool operator==(const Fared&) const = default;
   };
 

@@ -7,6 +7,7 @@
 #include "core/base/words.h"
 #include "core/history/find.h"
 #include "core/history/foresight.h"
+#include "core/history/if_controller_died.h"
 #include "core/history/what_if.h"
 #include "core/history/why.h"
 #include "core/scenario/describe/describe.h"
@@ -43,8 +44,16 @@ struct Answering {
     return out;
   }
   Answer operator()(const cmd::WhatIf& c) const {
+    if (c.controller) {
+      const Result<history::IfControllerDied> found = history::if_controller_died(cluster, *c.controller);
+      return found.ok() ? answered(show_if_controller_died(found.value())) : refusal(c, found.error());
+    }
     const Result<history::WhatIfTable> found = history::what_if(cluster, c);
-    return found.ok() ? answered(show_what_if(found.value()) + show_doubled_racks(world, c)) : refusal(c, found.error());
+    if (!found.ok()) return refusal(c, found.error());
+    std::string out = show_what_if(found.value()) + show_doubled_racks(world, c);
+    for (const ControllerNode& one : world.quorum.controllers)
+      if (!c.broker && !c.rack && !one.left) out += '\n' + show_if_controller_died(history::if_controller_died(cluster, one.id).value());
+    return answered(out);
   }
   Answer operator()(const cmd::Future& c) const { return answered(show_future(history::future_of(cluster, c))); }
   Answer operator()(const cmd::Brokers&) const { return answered(show_brokers(world)); }

@@ -95,6 +95,7 @@ std::string text(const cmd::Configs& c) {
 }
 
 std::string text(const cmd::SetTopic& c) { return "set topic " + in_quotes(c.name) + ' ' + setting_text(c.key, c.value); }
+std::string text(const cmd::SetGroup& c) { return "set group " + in_quotes(c.name) + ' ' + setting_text(c.key, c.value); }
 std::string text(const cmd::SetBroker& c) {
   return "set broker " + (c.broker ? std::to_string(c.broker->v) : "default") + ' ' + setting_text(c.key, c.value);
 }
@@ -118,6 +119,7 @@ std::string text(const cmd::Elect& c) {
 
 std::string text(const cmd::WhatIf& c) {
   if (c.broker) return fmt::format("what-if broker {}", c.broker->v);
+  if (c.controller) return fmt::format("what-if controller {}", *c.controller);
   return c.rack ? "what-if rack " + in_quotes(*c.rack) : std::string("what-if");
 }
 

@@ -43,6 +43,7 @@ void read(Reader&, Commands&, As<cmd::CreateCluster>);
 void read(Reader&, Commands&, As<cmd::TopicCreate>);
 void read(Reader&, Commands&, As<cmd::SetTopic>);
 void read(Reader&, Commands&, As<cmd::SetBroker>);
+void read(Reader&, Commands&, As<cmd::SetGroup>);
 void read(Reader&, Commands&, As<cmd::BrokerAction>);
 void read(Reader&, Commands&, As<cmd::ControllerAction>);
 void read(Reader&, Commands&, As<cmd::Heal>);

@@ -176,19 +176,21 @@ Commands configs(const std::vector<Word>& words) {
                         {"entity-type", "entity-name", "add-config", "delete-config", "bootstrap-server", "topic", "broker"});
   const std::string action = options.action({"alter", "describe"}, "Command must include exactly one action: --describe, --alter");
   std::string type = options.has("topic") ? "topics" : options.has("broker") ? "brokers" : options.required("entity-type");
-  if (type != "topics" && type != "brokers")
-    throw ParseFault{fmt::format("entity type '{}' is not known here (expected: topics, brokers)", type)};
-  const bool of_topic = type == "topics";
+  if (type != "topics" && type != "brokers" && type != "groups")
+    throw ParseFault{fmt::format("entity type '{}' is not known here (expected: topics, brokers, groups)", type)};
+  const bool of_topic = type == "topics", of_group = type == "groups";
   std::string name = options.value(of_topic ? "topic" : "broker").value_or(options.value("entity-name").value_or(""));
   const bool is_default = options.has("entity-default");
-  if (is_default && (of_topic || !name.empty())) throw ParseFault{"--entity-default stands alone, with --entity-type brokers"};
-  if (!of_topic && !name.empty()) read_broker(name);
+  if (is_default && (of_topic || of_group || !name.empty())) throw ParseFault{"--entity-default stands alone, with --entity-type brokers"};
+  if (!of_topic && !of_group && !name.empty()) read_broker(name);
+  if (of_group && action == "describe") throw ParseFault{"settings of groups are told by `groups G`"};
   if (action == "describe") return {cmd::Configs{of_topic ? "topic" : "broker", is_default ? "default" : name}};
   if (name.empty() && !is_default)
     throw ParseFault{"an entity name must be specified with --alter: --entity-name or --entity-default"};
   Commands out;
   const auto add = [&](const std::string& key, std::optional<std::string> value) {
     if (of_topic) out.emplace_back(cmd::SetTopic{name, key, std::move(value)});
+    else if (of_group) out.emplace_back(cmd::SetGroup{name, key, std::move(value)});
     else out.emplace_back(cmd::SetBroker{is_default ? std::nullopt : std::optional(read_broker(name)), key, std::move(value)});
   };
   for (const std::string& list : options.all("delete-config"))

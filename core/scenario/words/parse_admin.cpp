@@ -163,6 +163,14 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::SetBroker>) {
   });
 }
 
+void by_hand::read(Reader& reader, Commands& out, As<cmd::SetGroup>) {
+  reader.keyword({"group G"});
+  const std::string name = reader.name("the group's name");
+  each_setting(reader, [&](std::string key, std::optional<std::string> value) {
+    out.emplace_back(cmd::SetGroup{name, std::move(key), std::move(value)});
+  });
+}
+
 void by_hand::read(Reader& reader, Commands& out, As<cmd::Elect>) {
   cmd::Elect elect;
   elect.kind = reader.keyword({"preferred", "unclean"}) == 0 ? cmd::ElectionKind::preferred : cmd::ElectionKind::unclean;

@@ -39,6 +39,9 @@ void check(const cmd::Listen& command) { check_range(command.port, "port", 0, 65
 void check(const cmd::DropBelowMinIsr& command) {
   if (command.how != "stop" && command.how != "kill") throw ParseFault{fmt::format("how: '{}' is neither stop nor kill", command.how)};
 }
+void check(const cmd::ControllerAdd& command) {
+  if (command.as != "voter" && command.as != "observer") throw ParseFault{fmt::format("as: '{}' is neither voter nor observer", command.as)};
+}
 void check(const cmd::ResetOffsets& command) {
   if (command.to != "earliest" && command.to != "latest") throw ParseFault{fmt::format("to: '{}' is neither earliest nor latest", command.to)};
 }
@@ -107,10 +110,11 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Why>) {
 void by_hand::read(Reader& reader, Commands& out, As<cmd::WhatIf>) {
   cmd::WhatIf what;
   if (!reader.at_end()) {
-    if (reader.keyword({"broker N", "rack NAME"}) == 0)
-      what.broker = read_broker(reader.next("the broker's number").text);
-    else
-      what.rack = reader.name("the rack's name");
+    switch (reader.keyword({"broker N", "rack NAME", "controller N"})) {
+      case 0: what.broker = read_broker(reader.next("the broker's number").text); break;
+      case 1: what.rack = reader.name("the rack's name"); break;
+      default: what.controller = static_cast<std::int32_t>(read_integer(reader.next("the controller's number").text, "controller", 0, std::numeric_limits<std::int32_t>::max() - 1));
+    }
   }
   reader.finish();
   out.emplace_back(std::move(what));

@@ -31,6 +31,7 @@ void check(const cmd::Listen& command);
 void check(const cmd::Events& command);
 void check(const cmd::ConsumerStart& command);
 void check(const cmd::DropBelowMinIsr& command);
+void check(const cmd::ControllerAdd& command);
 void check(const cmd::ResetOffsets& command);
 
 namespace plain {

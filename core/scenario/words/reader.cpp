@@ -161,6 +161,7 @@ cmd::PartitionName read_partition(std::string_view text) {
 
 NodeId read_node(std::string_view text) {
   if (text == "controller") return kControllerNode;
+  if (text == "zookeeper") return kZookeeperNode;
   if (text.starts_with("controller-")) return controller_node(static_cast<std::int32_t>(read_integer(text.substr(11), "controller", 0, std::numeric_limits<std::int32_t>::max() - 1)));
   for (const auto& [prefix, kind] : {std::pair<std::string_view, NodeKind>{"producer:", NodeKind::producer},
                                      {"consumer:", NodeKind::consumer},
@@ -170,7 +171,7 @@ NodeId read_node(std::string_view text) {
                                                                  std::numeric_limits<std::int32_t>::max()))};
   }
   if (!all_digits(text) && !text.starts_with('-'))
-    throw ParseFault{fmt::format("'{}' is no end of a link (expected: a broker's number, controller, or controller-101)", text)};
+    throw ParseFault{fmt::format("'{}' is no end of a link (expected: a broker's number, controller, controller-101, or zookeeper)", text)};
   return node(read_broker(text));
 }
 
@@ -198,6 +199,7 @@ std::string format_node(NodeId id) {
     case NodeKind::producer: return fmt::format("producer:{}", id.id);
     case NodeKind::consumer: return fmt::format("consumer:{}", id.id);
     case NodeKind::external: return fmt::format("external:{}", id.id);
+    case NodeKind::zookeeper: return "zookeeper";
   }
   return "?";
 }

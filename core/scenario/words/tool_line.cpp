@@ -43,6 +43,7 @@ std::string host(NodeId id) {
   switch (id.kind) {
     case NodeKind::broker: return fmt::format("<host of broker {}>", id.id);
     case NodeKind::controller: return id == kControllerNode ? "<host of the controller>" : fmt::format("<host of controller {}>", controller_id_of(id));
+    case NodeKind::zookeeper: return "<host of ZooKeeper>";
     default: return "<host of the client>";
   }
 }
@@ -203,6 +204,9 @@ std::string line_of(const Command& command) {
           [](const cmd::SetBroker& c) {
             return configs_alter("--entity-type brokers " + (c.broker ? fmt::format("--entity-name {}", c.broker->v)
                                                              : "--entity-default"), c.key, c.value);
+          },
+          [](const cmd::SetGroup& c) {
+            return configs_alter("--entity-type groups --entity-name " + shell(c.name), c.key, c.value);
           },
           [](const cmd::LagBroker& c) {
             return c.lag.us == 0 ? fmt::format("tc qdisc del dev eth0 root{}", on(node(c.broker)))

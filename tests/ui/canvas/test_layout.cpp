@@ -4,6 +4,7 @@
 
 #include "fake_snapshot.h"
 #include "ui/canvas/layout/cell_layout.h"
+#include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/layout/routes.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/canvas/layout/traffic.h"
@@ -292,6 +293,28 @@ class TestLayout : public QObject {
     t.advance(5000);
     QCOMPARE(t.tracks().size(), std::size_t{1});
     QVERIFY(std::abs(t.tracks()[0].place - 0.55) < 0.01);
+  }
+  void sharedRecordsSayInWordsOrSignsWhatBecameOfThem() {
+    api::RecordsView seen;
+    seen.shares.push_back({"work", Offset{2}, Offset{9}, 5,
+                           {{Offset{2}, Offset{6}, api::Shared::held, 2, "w1", kNever}, {Offset{7}, Offset{7}, api::Shared::acknowledged, 1, {}, kNever},
+                            {Offset{8}, Offset{8}, api::Shared::archived, 5, {}, kNever}}});
+    const LogScale scale{200, 900, 0, 30, 30};
+    const std::vector<SharesRow> rows = layoutShares(seen, scale, QRectF(0, 0, 900, 600), 20, 100, Fonts(QGuiApplication::font()));
+    QCOMPARE(rows.size(), std::size_t{1});
+    QCOMPARE(rows[0].boxes.size(), std::size_t{4});
+    QCOMPARE(rows[0].boxes[0].text.text, QStringLiteral("done"));
+    QCOMPARE(rows[0].boxes[1].text.text, QStringLiteral("held by w1 ×2"));
+    std::vector<Box> all;
+    add(all, QStringLiteral("group"), rows[0].texts);
+    for (const SharedBox& b : rows[0].boxes) {
+      all.push_back({b.text.text, b.rect});
+      QVERIFY(!b.text.text.isEmpty() || !b.sign.isEmpty());
+    }
+    QCOMPARE(overlapIn(all), QString());
+    QCOMPARE(rows[0].start_x, 260.0);
+    QCOMPARE(sharesSentence(seen.shares[0]), QStringLiteral("Share group work: start offset 2; 2 to 6 held by w1, delivery 2 of 5; 7 acknowledged; 8 archived: never given out again"));
+    QCOMPARE(sharedLine(seen.shares[0], Offset{1}), QStringLiteral("group work: below its start offset: done"));
   }
 };
 

@@ -105,8 +105,9 @@ QString controlName(const api::Snapshot& s, const Control& c) {
   switch (c.kind) {
     case ControlKind::broker: {
       const auto* v = findBroker(s, c.target.broker);
-      return v ? CanvasText::tr("Broker %1, %2, leads %3 of %4").arg(b).arg(brokerStateWord(*v)).arg(v->leads).arg(v->replicas)
-          : QString();
+      if (!v) return {};
+      const QString controls = controlsWord(s, *v);
+      return CanvasText::tr("Broker %1, %2, leads %3 of %4").arg(b).arg(brokerStateWord(*v)).arg(v->leads).arg(v->replicas) + (controls.isEmpty() ? QString() : QStringLiteral(", ") + controls);
     }
     case ControlKind::power: return c.on ? CanvasText::tr("Stop broker %1 (controlled shutdown)").arg(b)
         : CanvasText::tr("Start broker %1").arg(b);
@@ -132,6 +133,7 @@ QString controlName(const api::Snapshot& s, const Control& c) {
     case ControlKind::controller: return selectionTitle(s, c.target);
     case ControlKind::records_back: return CanvasText::tr("Back to all partitions");
     case ControlKind::records_row:
+    case ControlKind::records_shares:
     case ControlKind::records_head:
     case ControlKind::records_gone: return recordsControlName(s, c);
   }
@@ -178,10 +180,15 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       Html out = name + lineBreak()
           + CanvasText::tr("state %1, records read: %2, lag %3").arg(coreSaid(v->state)).arg(v->records_read).arg(v->lag);
       if (!v->assigned.empty()) out += lineBreak() + CanvasText::tr("partitions %1").arg(assignedText(*v));
+      if (v->share) return out + lineBreak() + CanvasText::tr("Of a share group: each record goes to one member, which holds it until it is done.");
       return out + lineBreak() + CanvasText::tr("It never reads past the high watermark.");
     }
     case ControlKind::acks: return acksTip(c.value);
     case ControlKind::controller:
+      if (s.zookeeper)
+        return name + lineBreak() + CanvasText::tr("Brokers have sessions here, and one of them is the controller: the first to write /controller when there is none. If it dies, its session has to end "
+                                                   "before another can win, and nobody elects leaders until that one has read the state of all partitions.")
+            + lineBreak() + CanvasText::tr("Click to stop it or to kill the controller.");
       return name + lineBreak() + CanvasText::tr("One of the controllers leads and decides who leads partitions, who is in an ISR and which topics there are. What it decides holds "
                                                  "once a majority of them has written it down.")
           + lineBreak() + CanvasText::tr("Click to stop, kill or pause it.");

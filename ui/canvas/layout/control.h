@@ -12,7 +12,7 @@ namespace hw::ui::canvas {
 
 enum class ControlKind {
   broker, power, kill, pause, lag, topic, partition, cell, producer, acks, consumer, group, died, add_producer, add_consumer,
-  controller, records_row, records_head, records_gone, records_back
+  controller, records_row, records_shares, records_head, records_gone, records_back
 };
 
 struct Control {

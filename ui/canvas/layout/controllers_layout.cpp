@@ -21,12 +21,28 @@ QString stateWord(const api::ControllerView& c) {
     default: break;
   }
   if (c.role == api::ControllerRole::leader) return CanvasText::tr("leads, epoch %1").arg(c.epoch);
+  if (c.loading) return CanvasText::tr("loads a snapshot");
+  if (!c.voter) return c.joins ? CanvasText::tr("catches up, then votes") : CanvasText::tr("observes");
   if (c.role == api::ControllerRole::undecided) return CanvasText::tr("votes, epoch %1").arg(c.epoch);
-  return c.behind > 2 ? CanvasText::tr("%1 behind").arg(c.behind) : CanvasText::tr("follows");
+  return CanvasText::tr("follows");
+}
+
+/// How far its copy of the metadata log goes: "log 118, 5 behind", "log 40 to 118, in force to 117".
+QString logText(const api::ControllerView& c) {
+  QString out = c.log_start > 0 ? CanvasText::tr("log %1 to %2").arg(c.log_start).arg(c.log_end) : CanvasText::tr("log to %1").arg(c.log_end);
+  if (c.behind > 2) out += QStringLiteral(", ") + CanvasText::tr("%1 behind").arg(c.behind);
+  else if (isAlive(c)) out += QStringLiteral(", ") + CanvasText::tr("in force to %1").arg(c.high_watermark);
+  return out;
+}
+
+/// "102 follows, slow disk"
+QString headText(const api::ControllerView& c) {
+  const QString out = QStringLiteral("%1 %2").arg(c.id).arg(stateWord(c));
+  return c.disk_delay.us > 0 && isAlive(c) ? out + QStringLiteral(", ") + CanvasText::tr("slow disk") : out;
 }
 
 Tone toneOf(const api::ControllerView& c) {
-  if (c.state == api::BrokerState::paused) return Tone::trouble;
+  if (c.state == api::BrokerState::paused || c.disk_delay.us > 0) return Tone::trouble;
   return isAlive(c) ? Tone::text : Tone::text_dim;
 }
 
@@ -37,8 +53,8 @@ struct LaneVerdict {
 };
 
 LaneVerdict laneVerdict(const api::Snapshot& s) {
-  const auto all = static_cast<qsizetype>(s.controllers.size()), needed = all / 2 + 1;
-  const auto alive = std::count_if(s.controllers.begin(), s.controllers.end(), isAlive);
+  const auto voters = std::count_if(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.voter; }), needed = voters / 2 + 1;
+  const auto alive = std::count_if(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.voter && isAlive(c); });
   if (alive < needed)
     return {{CanvasText::tr("No majority of controllers: no new leaders, no ISR changes, no new topics"), CanvasText::tr("No majority: nothing is decided")}, Tone::loss};
   if (s.controller < 0) return {{CanvasText::tr("They vote. Until one leads, nothing is decided"), CanvasText::tr("They vote")}, Tone::trouble};
@@ -50,24 +66,74 @@ LaneVerdict laneVerdict(const api::Snapshot& s) {
 
 QString controllerSentence(const api::ControllerView& c) {
   QString out = CanvasText::tr("Controller %1: %2").arg(c.id).arg(stateWord(c));
+  if (c.disk_delay.us > 0) out += QStringLiteral(", ") + CanvasText::tr("slow disk: %1").arg(durationText(c.disk_delay));
   if (c.inside.v >= 0) out += QStringLiteral(" (") + CanvasText::tr("inside broker %1").arg(c.inside.v) + QLatin1Char(')');
   return out;
 }
 
 const ControllerBox* ControllersLayout::find(NodeId node, const api::Snapshot& s) const {
+  if (s.zookeeper) return boxes.empty() ? nullptr : &boxes.front();
   const std::int32_t id = node == kControllerNode ? s.controller : controller_id_of(node);
   for (const ControllerBox& b : boxes)
     if (b.id == id) return &b;
   return nullptr;
 }
 
+std::optional<Tone> crownOf(const api::Snapshot& s, const api::BrokerView& b) {
+  if (!s.zookeeper || b.controls < 0) return std::nullopt;
+  return s.controller == b.id.v ? Tone::leader : Tone::trouble;
+}
+
+QString controlsWord(const api::Snapshot& s, const api::BrokerView& b) {
+  if (!s.zookeeper || b.controls < 0) return {};
+  return s.controller == b.id.v ? CanvasText::tr("the controller, epoch %1").arg(b.controls) : CanvasText::tr("believes that it is the controller, epoch %1").arg(b.controls);
+}
+
+QString zookeeperSentence(const api::ZookeeperView& z) {
+  return z.runs ? CanvasText::tr("ZooKeeper: %n session(s)", nullptr, z.sessions) : CanvasText::tr("ZooKeeper is stopped");
+}
+
+namespace {
+
+LaneVerdict zookeeperVerdict(const api::Snapshot& s) {
+  const api::ZookeeperView& z = *s.zookeeper;
+  if (!z.runs) return {{CanvasText::tr("No new leaders, no ISR changes, and no session ends"), CanvasText::tr("Nothing is decided")}, Tone::loss};
+  if (z.controller < 0) return {{CanvasText::tr("No broker is the controller: until another has won, nobody elects leaders"), CanvasText::tr("No controller")}, Tone::loss};
+  if (z.ready) return {{CanvasText::tr("Broker %1 won, and reads the state of all partitions first").arg(z.controller), CanvasText::tr("Broker %1 reads").arg(z.controller)}, Tone::trouble};
+  return {{CanvasText::tr("Broker %1 is the controller, epoch %2").arg(z.controller).arg(z.epoch), CanvasText::tr("Controller: %1").arg(z.controller)}, Tone::text_dim};
+}
+
+/// What the cluster's life depends on, behind the boxes.
+void addVerdict(ControllersLayout& out, const LaneVerdict& verdict, const QRectF& lane, double x, const Fonts& f) {
+  const double room = lane.right() - x - kBetween;
+  if (room <= 40) return;
+  const QString text = f.first(FontRole::body_bold, verdict.words, room);
+  if (!text.isEmpty()) out.verdict = textAt(f, FontRole::body_bold, verdict.tone, text, x + kBetween, lane.top() + 2, room, lane.height() - 4);
+}
+
+ControllersLayout layoutZookeeper(const api::Snapshot& s, const QRectF& lane, const Fonts& f) {
+  ControllersLayout out;
+  ControllerBox box;
+  box.alive = s.zookeeper->runs;
+  const QString text = f.width(FontRole::body_bold, zookeeperSentence(*s.zookeeper)) < lane.width() / 2 ? zookeeperSentence(*s.zookeeper) : QStringLiteral("ZooKeeper");
+  const double w = f.width(FontRole::body_bold, text) + 2 * kInside, h = lane.height() - 4;
+  box.rect = QRectF(lane.left(), lane.top() + 2, w, h);
+  box.text = textAt(f, FontRole::body_bold, box.alive ? Tone::text : Tone::loss, text, box.rect.left() + kInside, box.rect.top(), w, h);
+  out.boxes.push_back(std::move(box));
+  addVerdict(out, zookeeperVerdict(s), lane, lane.left() + w + kBetween, f);
+  return out;
+}
+
+}  // namespace
+
 ControllersLayout layoutControllers(const api::Snapshot& s, const QRectF& lane, const Fonts& f) {
+  if (!lane.isEmpty() && s.zookeeper) return layoutZookeeper(s, lane, f);
   ControllersLayout out;
   if (lane.isEmpty() || s.controllers.empty()) return out;
   const QString title = CanvasText::tr("Controllers");
   double wanted = f.width(FontRole::body_bold, title) + kBetween;
   for (const api::ControllerView& c : s.controllers)
-    wanted += f.width(FontRole::body_bold, QStringLiteral("%1 %2").arg(c.id).arg(stateWord(c))) + 2 * kInside + kCrown + kBetween;
+    wanted += std::max(f.width(FontRole::body_bold, headText(c)) + kCrown, f.width(FontRole::small, logText(c))) + 2 * kInside + kBetween;
   const bool in_full = wanted < lane.width() * 0.75;
   double x = lane.left();
   const double h = lane.height() - 4;
@@ -77,22 +143,21 @@ ControllersLayout layoutControllers(const api::Snapshot& s, const QRectF& lane, 
     ControllerBox box;
     box.id = c.id;
     box.alive = isAlive(c);
+    box.voter = c.voter;
     const bool leads = box.alive && c.role == api::ControllerRole::leader;
-    const QString text = in_full ? QStringLiteral("%1 %2").arg(c.id).arg(stateWord(c)) : QString::number(c.id);
+    const QString text = in_full ? headText(c) : QString::number(c.id);
     const FontRole font = leads ? FontRole::body_bold : FontRole::body;
-    const double crown = leads ? kCrown : 0, w = f.width(font, text) + 2 * kInside + crown;
+    const QString log = in_full ? logText(c) : box.alive && c.disk_delay.us > 0 ? CanvasText::tr("slow disk") : CanvasText::tr("log %1").arg(c.log_end);
+    const double crown = leads ? kCrown : 0, w = std::max(f.width(font, text) + crown, f.width(FontRole::small, log)) + 2 * kInside;
+    const double first = f.height(font), second = f.height(FontRole::small), top = lane.top() + 2 + (h - first - second) / 2;
     box.rect = QRectF(x, lane.top() + 2, w, h);
-    if (leads) box.crown = QRectF(x + kInside - 2, box.rect.center().y() - 7, 14, 14);
-    box.text = textAt(f, font, toneOf(c), text, x + kInside + crown, box.rect.top(), w, h);
+    if (leads) box.crown = QRectF(x + kInside - 2, top + first / 2 - 7, 14, 14);
+    box.text = textAt(f, font, toneOf(c), text, x + kInside + crown, top, w, first);
+    box.log = textAt(f, FontRole::small, c.behind > 2 ? Tone::trouble : Tone::text_dim, log, x + kInside, top + first, w, second);
     x += w + kBetween;
     out.boxes.push_back(std::move(box));
   }
-  const LaneVerdict verdict = laneVerdict(s);
-  const double room = lane.right() - x - kBetween;
-  if (room > 40) {
-    const QString text = f.first(FontRole::body_bold, verdict.words, room);
-    if (!text.isEmpty()) out.verdict = textAt(f, FontRole::body_bold, verdict.tone, text, x + kBetween, lane.top() + 2, room, h);
-  }
+  addVerdict(out, laneVerdict(s), lane, x, f);
   return out;
 }
 

@@ -209,6 +209,7 @@ Selection onOtherSide(const Selection& of, const api::Snapshot& side, const api:
     case K::link: return of.from.kind == NodeKind::broker && of.to.kind == NodeKind::broker ? out : Selection{};
     case K::packet: return {};
     case K::controller:
+      if (other.zookeeper) return of.from == kZookeeperNode ? out : Selection{};
       for (const api::ControllerView& c : other.controllers)
         if (controller_node(c.id) == of.from) return out;
       return {};

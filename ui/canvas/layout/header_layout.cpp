@@ -26,6 +26,14 @@ QString stateText(const api::BrokerView& b, std::optional<Duration> fenced_in, c
 /// The brokers of a real cluster have no buttons: they stop and fail where they run.
 bool breakable(const api::BrokerView& b) { return b.can_kill != api::WhyNot::simulation_only; }
 
+/// Behind the last text, which is the broker's name.
+void crownAfterName(HeaderLayout& h, double end) {
+  if (h.crown.isNull()) return;
+  const QRectF name = h.texts.back().rect;
+  const double size = h.crown.width();
+  h.crown.moveTo(std::min(name.right() + 6, end - size), name.center().y() - size / 2);
+}
+
 void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> fenced_in) {
   const double pad = 12, button = 24 * f.scale();
   const double left = h.rect.left() + pad, right = h.rect.right() - pad;
@@ -42,7 +50,8 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
   const double name_room = end - left;
   const FontRole name_font = f.width(FontRole::title, name) <= name_room ? FontRole::title : FontRole::body_bold;
   h.texts.push_back(textAt(f, name_font, h.down ? Tone::offline : Tone::text, name, left, y, name_room, row));
-  const double after = h.texts.back().rect.right() + 8;
+  crownAfterName(h, end);
+  const double after = std::max(h.texts.back().rect.right(), h.crown.right()) + 8;
   const QString rack = b.rack.empty() ? QString() : CanvasText::tr("rack %1").arg(QString::fromStdString(b.rack));
   if (!rack.isEmpty() && f.width(FontRole::small, rack) < end - after)
     h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, rack, after, y + 1, end - after, row));
@@ -76,9 +85,10 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
   QString name = CanvasText::tr("Broker %1").arg(b.id.v);
   if (f.width(FontRole::body_bold, name) > room) name = QString::number(b.id.v);
   h.texts.push_back(textAt(f, FontRole::body_bold, h.down ? Tone::offline : Tone::text, name, left, y, room, line));
+  crownAfterName(h, right);
   if (!b.rack.empty()) {
     const QString rack = CanvasText::tr("rack %1").arg(QString::fromStdString(b.rack));
-    const double beside = right - h.texts.back().rect.right() - 8;
+    const double beside = right - std::max(h.texts.back().rect.right(), h.crown.right()) - 8;
     if (f.width(FontRole::small, rack) <= beside) h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, rack, right, y, beside, line));
   }
   y += line;
@@ -108,8 +118,12 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
 }  // namespace
 
 HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMode mode, const Fonts& f, Duration lag, int column,
-                          double column_step, std::optional<Duration> fenced_in) {
+                          double column_step, std::optional<Duration> fenced_in, std::optional<Tone> crown) {
   HeaderLayout h;
+  if (crown && mode != HeaderMode::tiny) {
+    h.crown = QRectF(0, 0, 14 * f.scale(), 14 * f.scale());
+    h.crown_tone = *crown;
+  }
   h.rect = rect;
   h.up = brokerIsUp(b);
   h.down = brokerIsDown(b);

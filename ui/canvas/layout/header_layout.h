@@ -13,14 +13,16 @@ struct HeaderLayout {
   QRectF rect;
   std::vector<TextBox> texts;
   QRectF state_glyph;
+  QRectF crown;               // it is the controller, or (crown_tone: trouble) believes so; empty: neither
+  Tone crown_tone = Tone::leader;
   QRectF power, kill, pause;  // empty: not drawn (tiny header)
   QRectF lag;                 // the slider's place to grab; the track runs in its middle
   bool up = false, down = false;
 };
 
-/// `fenced_in`: how long it is not fenced yet, if it will be.
+/// `fenced_in`: how long it is not fenced yet, if it will be. `crown`: see above.
 HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMode mode, const Fonts& fonts, Duration shown_lag,
-                          int column, double column_step, std::optional<Duration> fenced_in = {});
+                          int column, double column_step, std::optional<Duration> fenced_in = {}, std::optional<Tone> crown = {});
 
 /// The slider is not even: a tenth of a second needs as much room as ten seconds. t in 0..1 and back.
 Duration lagAt(double t);

@@ -156,8 +156,9 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   double x1 = l.right.left() - l.right_lane - 12;
   placeColumns(l, f, x0, x1);
   double y = kMargin;
-  if (view.show_control || !s.controllers.empty()) {
-    l.strip = QRectF(l.left.right() + 12, y, l.right.left() - l.left.right() - 24, 30 * f.scale());
+  if (view.show_control || !s.controllers.empty() || s.zookeeper) {
+    // A line for each of several controllers, and a small one below that tells of its log.
+    l.strip = QRectF(l.left.right() + 12, y, l.right.left() - l.left.right() - 24, (s.controllers.empty() ? 30 : 44) * f.scale());
     y += l.strip.height() + 14;
   }
   y = std::ceil(y);

@@ -23,6 +23,7 @@ QString termText(Term term) {
     case Term::producer: return CanvasText::tr("producer");
     case Term::record_committed: return CanvasText::tr("committed");
     case Term::record_alone: return CanvasText::tr("only one broker has it");
+    case Term::record_compacted: return CanvasText::tr("gone by compaction");
     case Term::isr: return QStringLiteral("ISR");
     case Term::min_isr: return CanvasText::tr("min ISR");
     case Term::elr: return QStringLiteral("ELR");
@@ -53,6 +54,7 @@ QString termMeaning(Term term) {
     case Term::producer: return CanvasText::tr("Its records have this colour. acks says what it waits for before it takes a record as written.");
     case Term::record_committed: return CanvasText::tr("Every in-sync replica has it. Consumers may read it.");
     case Term::record_alone: return CanvasText::tr("If this broker is lost, or another one leads, the record is gone.");
+    case Term::record_compacted: return CanvasText::tr("There is a newer record of its key. In a compacted topic only that one stays; offsets do not change.");
     case Term::isr:
       return CanvasText::tr("In-sync replicas: the leader and those that keep up with it. Whoever has not caught up for replica.lag.time.max.ms leaves.");
     case Term::min_isr: return CanvasText::tr("min.insync.replicas: with fewer in the ISR, writes with acks=all are refused.");
@@ -65,7 +67,7 @@ QString termMeaning(Term term) {
 
 std::vector<Term> termsToLearn() {
   return {Term::leader, Term::in_sync, Term::out_of_sync, Term::offline, Term::isr, Term::min_isr, Term::elr, Term::log_end,
-          Term::high_watermark, Term::uncommitted, Term::epoch, Term::divergent, Term::record_alone, Term::request, Term::answer, Term::ack,
+          Term::high_watermark, Term::uncommitted, Term::epoch, Term::divergent, Term::record_alone, Term::record_compacted, Term::request, Term::answer, Term::ack,
           Term::error};
 }
 
@@ -126,6 +128,7 @@ std::vector<LegendEntry> recordsLegend(const QRectF& room, const Fonts& f, const
     if (!topic || v.topic != topic->name) continue;
     line.add(Term::producer, 11, QStringLiteral("%1 (acks=%2)").arg(QString::fromStdString(v.name), acksWord(v.acks)), v.index);
   }
+  if (p.compacted > 0) line.add(Term::record_compacted, 14, termText(Term::record_compacted));
   for (const Term t : {Term::record_committed, Term::record_uncommitted, Term::record_alone}) line.add(t, 14, termText(t));
   return line.fromLeft();
 }

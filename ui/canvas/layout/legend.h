@@ -12,7 +12,7 @@ namespace hw::ui::canvas {
 /// The first four are those of ReplicaState.
 enum class Term : std::uint8_t {
   leader, in_sync, out_of_sync, offline, high_watermark, uncommitted, divergent, epoch, request, answer, ack, error, differs,
-  producer, record_committed, record_uncommitted, record_alone,  // where records are shown one by one
+  producer, record_committed, record_uncommitted, record_alone, record_compacted,  // where records are shown one by one
   isr, min_isr, elr, log_end                                     // words without a mark
 };
 

@@ -55,13 +55,33 @@ Entries brokerMenu(const api::Snapshot& s, const api::BrokerView& b) {
   }
   cuts.push_back(entry(CanvasText::tr("%1 → controller").arg(b.id.v), cmd::LinkCut{node(b.id), kControllerNode}));
   cuts.push_back(entry(CanvasText::tr("controller → %1").arg(b.id.v), cmd::LinkCut{kControllerNode, node(b.id)}));
+  if (s.zookeeper) {
+    cuts.push_back(entry(CanvasText::tr("%1 → ZooKeeper").arg(b.id.v), cmd::LinkCut{node(b.id), kZookeeperNode}));
+    cuts.push_back(entry(CanvasText::tr("ZooKeeper → %1").arg(b.id.v), cmd::LinkCut{kZookeeperNode, node(b.id)}));
+  }
   e.push_back(submenu(CanvasText::tr("Cut one way"), std::move(cuts)));
   e.push_back(separator());
   e.push_back(entry(CanvasText::tr("Bring everything back"), cmd::BringBack{}, s.can_bring_back));
   return e;
 }
 
+Entries zookeeperMenu(const api::Snapshot& s) {
+  const api::ZookeeperView& z = *s.zookeeper;
+  Entries e;
+  e.push_back(entry(CanvasText::tr("Stop ZooKeeper"), cmd::ZookeeperStop{}, z.can_stop));
+  e.push_back(entry(CanvasText::tr("Start ZooKeeper"), cmd::ZookeeperStart{}, z.can_start));
+  if (const auto* b = findBroker(s, BrokerId{z.controller})) {
+    e.push_back(separator());
+    e.push_back(entry(CanvasText::tr("Kill the controller (broker %1)").arg(z.controller), cmd::ControllerAction{cmd::BrokerVerb::kill, std::nullopt}, b->can_kill));
+    e.push_back(entry(CanvasText::tr("Pause the controller (broker %1)").arg(z.controller), cmd::ControllerAction{cmd::BrokerVerb::pause, std::nullopt}, b->can_pause));
+  }
+  e.push_back(separator());
+  e.push_back(entry(CanvasText::tr("Bring everything back"), cmd::BringBack{}, s.can_bring_back));
+  return e;
+}
+
 Entries controllerMenu(const api::Snapshot& s, NodeId of) {
+  if (s.zookeeper) return zookeeperMenu(s);
   using V = cmd::BrokerVerb;
   Entries e;
   for (const api::ControllerView& c : s.controllers) {
@@ -72,7 +92,20 @@ Entries controllerMenu(const api::Snapshot& s, NodeId of) {
     e.push_back(entry(CanvasText::tr("Pause the process (it hangs)"), act(V::pause), c.can_pause));
     e.push_back(entry(CanvasText::tr("Resume the process"), act(V::resume), c.can_resume));
     e.push_back(entry(CanvasText::tr("Start"), act(V::start), c.can_start));
+    e.push_back(separator());
+    if (c.voter) e.push_back(entry(CanvasText::tr("Let it vote no more"), cmd::ControllerRemove{c.id}, c.can_remove));
+    else e.push_back(entry(CanvasText::tr("Let it vote"), cmd::ControllerAdd{c.id, "voter"}, c.can_join));
+    if (!c.voter) e.push_back(entry(CanvasText::tr("Take it out of the cluster"), cmd::ControllerRemove{c.id}, c.can_remove));
+    Entries disk;
+    for (const std::int64_t ms : {0, 100, 1000, 3000})
+      disk.push_back(checkedEntry(ms == 0 ? CanvasText::tr("None") : durationText(millis(ms)), cmd::SlowController{c.id, millis(ms)}, c.disk_delay == millis(ms)));
+    e.push_back(submenu(CanvasText::tr("Slow disk"), std::move(disk)));
   }
+  std::int32_t next = 101;
+  for (const api::ControllerView& o : s.controllers) next = std::max(next, o.id + 1);
+  for (const auto& b : s.brokers) next = std::max(next, b->id.v + 1);
+  const bool fixed = std::any_of(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.can_join == api::WhyNot::fixed_voters; });
+  e.push_back(entry(CanvasText::tr("Add controller %1").arg(next), cmd::ControllerAdd{next, "voter"}, fixed ? api::WhyNot::fixed_voters : api::WhyNot::possible));
   Entries cuts;
   for (const api::ControllerView& o : s.controllers) {
     if (controller_node(o.id) == of) continue;
@@ -328,7 +361,8 @@ std::optional<Command> newConsumer(const api::Snapshot& s, const QString& topic,
   const std::string t = firstTopic(s, topic);
   if (t.empty()) return std::nullopt;
   const std::string g = !group.isEmpty() ? group.toStdString() : s.groups.empty() ? std::string("g1") : s.groups.front().id;
-  return cmd::ConsumerStart{freeName("c", s.consumers), g, {t}, {}};
+  const bool share = std::any_of(s.groups.begin(), s.groups.end(), [&](const api::GroupView& v) { return v.id == g && v.share; });
+  return cmd::ConsumerStart{freeName("c", s.consumers), g, {t}, share ? cmd::Settings{{"share", "true"}} : cmd::Settings{}};
 }
 
 QString selectionTitle(const api::Snapshot& s, const Selection& of) {
@@ -350,6 +384,7 @@ QString selectionTitle(const api::Snapshot& s, const Selection& of) {
     case K::link: return CanvasText::tr("Link %1 – %2").arg(nodeWord(of.from, s), nodeWord(of.to, s));
     case K::packet: return CanvasText::tr("Packet %1").arg(of.packet.v);
     case K::controller:
+      if (s.zookeeper) return zookeeperSentence(*s.zookeeper);
       for (const api::ControllerView& c : s.controllers)
         if (controller_node(c.id) == of.from) return controllerSentence(c);
       return {};

@@ -26,6 +26,8 @@ class RecordsBuilder {
     placeScale();
     y = placeReaders(y + 6);
     const double foot = placeScrollBar();
+    if (seen_ != nullptr) l_.shares = layoutShares(*seen_, l_.scale, l_.area, y, (foot - y) / 4, f_);
+    if (!l_.shares.empty()) y = l_.shares.back().rect.bottom();
     plan();
     placeRows(y, foot);
     // What time stands still for hides no record: the rows say less then.
@@ -300,10 +302,8 @@ class RecordsBuilder {
     return {l_.scale.x(static_cast<double>(offset)) + gap / 2, lane.top(), l_.scale.slot - gap, lane.height()};
   }
 
-  QString numberOf(std::int64_t offset) const {
-    const QString text = QString::number(offset);
-    return f_.width(FontRole::mono_tiny, text) <= l_.scale.slot - 4 ? text : QString();
-  }
+  QString fitting(const QString& text) const { return f_.width(FontRole::mono_tiny, text) <= l_.scale.slot - 4 ? text : QString(); }
+  QString numberOf(std::int64_t offset) const { return fitting(QString::number(offset)); }
 
   void placeBoxes(RecordsRow& row, const Plan& plan) {
     const api::ReplicaView& r = *plan.replica;
@@ -313,12 +313,14 @@ class RecordsBuilder {
       const std::int64_t place = seen_ ? o - seen_->from.v : -1;
       if (plan.close && place >= 0 && place < static_cast<std::int64_t>(plan.close->places.size())) {
         box.index = plan.close->places[static_cast<std::size_t>(place)];
-        if (box.index >= 0) box.producer = seen_->records[static_cast<std::size_t>(box.index)].cell.producer;
       }
+      const api::RecordCell* cell = box.index < 0 ? nullptr : &seen_->records[static_cast<std::size_t>(box.index)].cell;
+      if (cell) box.producer = cell->producer, box.key = fitting(QString::fromStdString(cell->key));
       const bool alone = !plan.alone.isEmpty() && o >= plan.close->only_from.v;
       // Where somebody else leads, what is committed at that offset is another record.
       box.committed = o < (alone && led_ ? r.hw.v : std::max(committed_, r.hw.v));
       if (alone) box.look = RecordBox::Look::alone;
+      else if (cell && cell->compacted) box.look = RecordBox::Look::compacted;
       else if (box.committed) box.look = RecordBox::Look::committed;
       row.boxes.push_back(std::move(box));
     }

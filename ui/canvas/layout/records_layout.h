@@ -9,6 +9,7 @@
 #include "core/api/records.h"
 #include "ui/canvas/layout/icon_names.h"
 #include "ui/canvas/layout/layout.h"
+#include "ui/canvas/layout/records_shares.h"
 
 namespace hw::ui::canvas {
 
@@ -23,7 +24,7 @@ struct LogScale {
 };
 
 struct RecordBox {
-  enum class Look : std::uint8_t { committed, uncommitted, alone, lost, again };
+  enum class Look : std::uint8_t { committed, uncommitted, alone, lost, again, compacted };
   QRectF rect;
   std::int64_t offset = 0;
   int index = -1;              // in RecordsView::records; of a record that is gone in LeftOutView::seen
@@ -31,6 +32,7 @@ struct RecordBox {
   Look look = Look::committed;
   QString number;              // empty: no room
   bool committed = false;      // also where only one broker has it
+  QString key = {};            // empty: it has none, or no room
 };
 
 /// Records too small to be told apart, of one leader epoch.
@@ -71,6 +73,7 @@ struct RecordsLayout {
   LogScale scale;
   std::vector<TextBox> texts;  // of the head
   std::vector<ReadingMark> marks;
+  std::vector<SharesRow> shares;
   std::vector<RecordsRow> rows;
   QRectF gone, gone_glyph;     // the row of what was left out
   bool loses = false;          // some of it is lost; else all of it is safe, or will be

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "ui/canvas/layout/layout.h"
+#include "ui/canvas/layout/records_shares.h"
 
 namespace hw::ui::canvas {
 
@@ -202,6 +203,12 @@ QString leftOutSum(const api::LeftOutView& v) {
 }
 
 QString recordsControlName(const api::Snapshot& s, const Control& c) {
+  if (c.kind == ControlKind::records_shares) {
+    if (s.records)
+      for (const api::ShareGroupView& g : s.records->shares)
+        if (QString::fromStdString(g.group) == c.target.group) return sharesSentence(g);
+    return {};
+  }
   const api::PartitionView* p = findPartition(s, c.target.partition);
   if (!p) return {};
   const api::RecordsView* seen = recordsOf(s, *p);
@@ -228,13 +235,17 @@ QString recordsControlName(const api::Snapshot& s, const Control& c) {
 Html recordTip(const api::Snapshot& s, const api::PartitionView& p, const api::RecordView& v) {
   const api::RecordCell& c = v.cell;
   const auto line = [](const QString& name, const std::string& value) { return value.empty() ? QString() : name.arg(QString::fromStdString(value)); };
-  return tipOf(CanvasText::tr("offset %1").arg(offsetText(c.offset.v)),
-               {line(CanvasText::tr("key %1"), c.key), line(CanvasText::tr("value %1"), c.value), line(CanvasText::tr("headers %1"), v.headers),
+  const QString value = c.compacted ? CanvasText::tr("gone: the topic is compacted, and only the newest record of a key stays")
+                        : c.tombstone ? CanvasText::tr("a tombstone: it has no value and deletes its key") : line(CanvasText::tr("value %1"), c.value);
+  QStringList others{line(CanvasText::tr("key %1"), c.key), value, line(CanvasText::tr("headers %1"), v.headers),
                 producerLine(s, c.producer), CanvasText::tr("leader epoch %1, written %2").arg(c.epoch.v).arg(clockText(v.written)),
                 toldWord(v.told, true),
                 std::any_of(p.replicas.begin(), p.replicas.end(), [&](const api::ReplicaView& r) { return r.leader && c.offset < r.hw; })
                     ? CanvasText::tr("below the high watermark: consumers may read it")
-                    : CanvasText::tr("not below the leader's high watermark: no consumer sees it")});
+                    : CanvasText::tr("not below the leader's high watermark: no consumer sees it")};
+  if (const api::RecordsView* seen = recordsOf(s, p))
+    for (const api::ShareGroupView& g : seen->shares) others << sharedLine(g, c.offset);
+  return tipOf(CanvasText::tr("offset %1").arg(offsetText(c.offset.v)), others);
 }
 
 Html goneTip(const api::Snapshot& s, const api::GoneRecord& g) {

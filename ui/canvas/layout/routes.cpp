@@ -133,6 +133,11 @@ const Route* Router::route(NodeId from, NodeId to, TopicPartition tp) {
 }
 
 std::optional<Route> Router::make(NodeId from, NodeId to, int row) const {
+  if (s_.snapshot->zookeeper && (from.kind == NodeKind::controller || to.kind == NodeKind::controller)) {
+    // There the controller is a broker, and speaks from there.
+    const auto where = [this](NodeId n) { return n.kind != NodeKind::controller ? n : node(BrokerId{n == kControllerNode ? s_.snapshot->controller : controller_id_of(n)}); };
+    return where(from) == where(to) ? std::nullopt : make(where(from), where(to), -1);
+  }
   const bool from_broker = from.kind == NodeKind::broker, to_broker = to.kind == NodeKind::broker;
   if (from_broker && to_broker) return row >= 0 ? makeReplication(BrokerId{from.id}, BrokerId{to.id}, row)
     : makeBus(BrokerId{from.id}, BrokerId{to.id});
@@ -140,8 +145,9 @@ std::optional<Route> Router::make(NodeId from, NodeId to, int row) const {
   std::optional<Route> back;
   if (isClient(to) && from_broker) back = makeClient(to, BrokerId{from.id}, row);
   if (to.kind == NodeKind::controller && from.kind == NodeKind::controller) return makeVote(from, to);
-  if (to.kind == NodeKind::controller && from_broker) return makeController(BrokerId{from.id}, to);
-  if (from.kind == NodeKind::controller && to_broker) back = makeController(BrokerId{to.id}, from);
+  const auto decides = [](NodeId n) { return n.kind == NodeKind::controller || n.kind == NodeKind::zookeeper; };
+  if (decides(to) && from_broker) return makeController(BrokerId{from.id}, to);
+  if (decides(from) && to_broker) back = makeController(BrokerId{to.id}, from);
   if (!back) return std::nullopt;
   const bool seen = back->visible;
   Route r = reversed(std::move(*back));
@@ -233,7 +239,7 @@ std::optional<Route> Router::makeController(BrokerId broker, NodeId controller) 
   if (col < 0 || l.strip.isEmpty()) return std::nullopt;
   const double x = l.columnX(col) + l.column_w / 2;
   Builder b(QPointF(x, l.headers.top()));
-  if (!s_.snapshot->controllers.empty()) {
+  if (!s_.controllers.boxes.empty()) {
     const ControllerBox* box = s_.controllers.find(controller, *s_.snapshot);
     if (box == nullptr) return std::nullopt;
     const double y = l.strip.bottom() + 6, end = box->rect.center().x();

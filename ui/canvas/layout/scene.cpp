@@ -222,12 +222,12 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
   for (int c = 0; c < l.columns(); ++c) {
     const api::BrokerView& b = *snap.brokers[static_cast<std::size_t>(c)];
     const Duration lag = held.broker == b.id ? held.lag : b.lag;
-    s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, coming::untilFenced(snap, b.id)));
+    s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, coming::untilFenced(snap, b.id), crownOf(snap, b)));
     addHeaderControls(s, c);
   }
   s.controllers = layoutControllers(snap, l.strip, f);
   for (const ControllerBox& box : s.controllers.boxes)
-    s.controls.push_back({QStringLiteral("controller/%1").arg(box.id), ControlKind::controller, box.rect, Selection::ofController(box.id)});
+    s.controls.push_back({QStringLiteral("controller/%1").arg(box.id), ControlKind::controller, box.rect, snap.zookeeper ? Selection::ofZookeeper() : Selection::ofController(box.id)});
   s.countdowns = layoutCountdowns(snap, l, f);
   s.sides = layoutSides(snap, l, f, selection);
   s.layout.view.left_scroll = std::min(s.layout.view.left_scroll, s.sides.max_left_scroll);

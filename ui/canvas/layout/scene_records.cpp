@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "ui/canvas/layout/records_layout.h"
+#include "ui/canvas/layout/records_words.h"
 #include "ui/canvas/layout/scene.h"
 
 namespace hw::ui::canvas {
@@ -14,6 +15,11 @@ void addRecordsControls(Scene& s, const api::PartitionView& p) {
   const RecordsLayout& r = *s.records;
   std::vector<Control> own{{QStringLiteral("records/back"), ControlKind::records_back, r.back, Selection::ofPartition(p.id)},
                            {QStringLiteral("records/head"), ControlKind::records_head, r.head.adjusted(r.back.width() + 4, 0, 0, 0), Selection::ofPartition(p.id)}};
+  const api::RecordsView* seen = recordsOf(*s.snapshot, p);
+  for (const SharesRow& row : r.shares) {
+    const QString group = QString::fromStdString(seen->shares[static_cast<std::size_t>(row.index)].group);
+    own.push_back({QStringLiteral("records/group/%1").arg(group), ControlKind::records_shares, row.rect, Selection::ofGroup(group)});
+  }
   for (const RecordsRow& row : r.rows) {
     own.push_back({QStringLiteral("records/%1").arg(row.broker.v), ControlKind::records_row, row.rect, Selection::ofReplica(p.id, row.broker)});
     const api::BrokerView* b = findBroker(*s.snapshot, row.broker);

@@ -159,7 +159,11 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
     c.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, f.first(FontRole::small, words, right - left), left, y, right - left, line));
   }
   y += line;
-  if (!v.assigned.empty()) {
+  if (!v.assigned.empty() && v.share) {
+    const QString holds = CanvasText::tr("holds %n record(s)", nullptr, pluralOf(v.held));
+    c.texts.push_back(textAt(f, FontRole::small_bold, v.held > 0 ? Tone::packet_consume : Tone::text_dim, holds, left, y, right - left, line));
+    y += line;
+  } else if (!v.assigned.empty()) {
     const TextBox lag = textAt(f, FontRole::small_bold, v.lag > 100 ? Tone::notice : Tone::text_dim,
                                CanvasText::tr("lag %1").arg(countText(v.lag)), left, y, right - left, line);
     c.texts.push_back(lag);
@@ -182,7 +186,7 @@ GroupHeading layoutGroup(const api::GroupView& g, double x, double y, double w, 
   h.texts.push_back(textAt(f, FontRole::body_bold, Tone::text, CanvasText::tr("group %1").arg(h.id), x + 2, y, w - 4, head));
   const QString state = QString::fromStdString(g.state);
   const double after = h.texts.back().rect.right() + 8;
-  QString second = QString::fromStdString(g.assignor);
+  QString second = g.share ? CanvasText::tr("share group") : QString::fromStdString(g.assignor);
   if (f.width(FontRole::small, state) < x + w - 2 - after)
     h.texts.push_back(textEndingAt(f, FontRole::small, calm ? Tone::good : Tone::notice, state, x + w - 2, y, w, head));
   else

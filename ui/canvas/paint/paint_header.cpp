@@ -126,6 +126,7 @@ void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const He
     return;
   }
   paintStateGlyph(p, b, h.state_glyph);
+  if (!h.crown.isEmpty()) drawIcon(p, Icon::crown, h.crown, toneColor(h.crown_tone));
   if (h.power.isEmpty()) return paintTexts(p, f, h.texts);
   const QString base = QStringLiteral("broker/%1").arg(b.id.v);
   paintBrokerButton(p, brokerButton(b, ControlKind::pause, h.pause), hovered, pressed);

@@ -56,6 +56,10 @@ BoxInk inkOfBox(const RecordBox& b, bool offline) {
       ink.pen = QPen(toneColor(Tone::loss), 1.2, Qt::DotLine);
       break;
     case Look::again: ink.pen = QPen(color, 1.2, Qt::DotLine); break;
+    case Look::compacted:
+      ink.edge = ink.text = toneColor(Tone::text_dim);
+      ink.pen = QPen(toneColor(Tone::panel_border), 1.2, Qt::DotLine);
+      break;
   }
   return ink;
 }
@@ -77,12 +81,16 @@ void paintRecordBox(QPainter& p, const Fonts& f, const RecordBox& b, bool offlin
   p.drawRoundedRect(b.rect.adjusted(in, in, -in, -in), 3.5, 3.5);
   const double line = f.height(FontRole::mono_tiny), sign = std::min(6.0, b.rect.height() - line - 2);
   const bool signs = sign >= 4 && !b.number.isEmpty();
-  const double top = b.rect.center().y() - (line + (signs ? sign : 0)) / 2;
+  const double top = b.rect.center().y() - (line + (!b.key.isEmpty() ? line - 2 : signs ? sign : 0)) / 2;
   if (!b.number.isEmpty()) {
     p.setPen(ink.text);
     f.draw(p, FontRole::mono_tiny, {b.rect.center().x() - f.width(FontRole::mono_tiny, b.number) / 2, top}, b.number);
   }
-  if (signs) paintProducerSign(p, b.producer, QRectF(b.rect.center().x() - sign / 2, top + line - 1.5, sign, sign), ink.text);
+  if (signs && b.key.isEmpty()) paintProducerSign(p, b.producer, QRectF(b.rect.center().x() - sign / 2, top + line - 1.5, sign, sign), ink.text);
+  if (!b.key.isEmpty()) {
+    p.setPen(ink.text);
+    f.draw(p, FontRole::mono_tiny, {b.rect.center().x() - f.width(FontRole::mono_tiny, b.key) / 2, top + line - 2}, b.key);
+  }
   if (b.look != Look::lost) return;
   p.setPen(QPen(withAlpha(toneColor(Tone::loss), 170), 1.3));
   p.drawLine(QLineF(b.rect.left() + 3, b.rect.bottom() - 3, b.rect.right() - 3, b.rect.top() + 3));
@@ -162,6 +170,29 @@ void paintReaders(QPainter& p, const Fonts& f, const RecordsLayout& l) {
   }
 }
 
+void paintSharedBox(QPainter& p, const Fonts& f, const SharedBox& b) {
+  const QColor color = toneColor(b.tone), panel = toneColor(Tone::window);
+  const bool small = b.rect.width() < 12;
+  p.setRenderHint(QPainter::Antialiasing, !small);
+  p.setPen(b.full ? QPen(Qt::NoPen) : QPen(mix(panel, color, 0.6), 1));
+  p.setBrush(b.full ? color : mix(panel, color, 0.12));
+  if (small) p.drawRect(b.rect);
+  else p.drawRoundedRect(b.rect.adjusted(0.5, 0.5, -0.5, -0.5), 3.5, 3.5);
+  if (!b.sign.isEmpty()) drawIcon(p, b.icon, b.sign, b.full ? toneColor(Tone::text_on_accent) : color);
+  if (!b.text.text.isEmpty()) paintText(p, f, b.text);
+}
+
+/// Its start offset is a line: what is left of it is done.
+void paintShares(QPainter& p, const Fonts& f, const SharesRow& r, bool hot, bool chosen) {
+  p.setRenderHint(QPainter::Antialiasing);
+  p.setPen(chosen ? QPen(toneColor(Tone::selection), 2.2) : QPen(toneColor(hot ? Tone::accent : Tone::panel_border), 1));
+  p.setBrush(Qt::NoBrush);
+  p.drawRoundedRect(r.rect.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+  paintTexts(p, f, r.texts);
+  for (const SharedBox& b : r.boxes) paintSharedBox(p, f, b);
+  if (r.start_x >= 0) p.fillRect(QRectF(r.start_x - 1.2, r.lane.top() - 2, 2.4, r.lane.height() + 4), toneColor(Tone::packet_consume));
+}
+
 void paintGone(QPainter& p, const Fonts& f, const RecordsLayout& l, bool hot) {
   if (l.gone.isEmpty()) return;
   const Tone tone = l.loses ? Tone::loss : Tone::good;
@@ -197,6 +228,11 @@ void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* ho
   const TopicPartition id = l.wanted.partition;
   paintRecordsHead(p, f, l, hovered);
   paintReaders(p, f, l);
+  for (const SharesRow& r : l.shares) {
+    const QString group = QString::fromStdString(s.snapshot->records->shares[static_cast<std::size_t>(r.index)].group);
+    const bool hot = hovered && hovered->kind == ControlKind::records_shares && hovered->target.group == group;
+    paintShares(p, f, r, hot, chosen(Selection::ofGroup(group)));
+  }
   for (const RecordsRow& r : l.rows) {
     paintRecordsRow(p, f, s, r, hovered, pressed, chosen(Selection::ofReplica(id, r.broker)));
     for (const RecordBox& b : r.boxes) {
@@ -212,7 +248,10 @@ void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* ho
 
 void paintRecordTerm(QPainter& p, const Fonts& f, const LegendEntry& e) {
   if (e.term == Term::producer) return paintProducerSign(p, e.producer, e.sign.adjusted(0.5, 1, -0.5, -1), producerColor(e.producer));
-  const Look look = e.term == Term::record_committed ? Look::committed : e.term == Term::record_alone ? Look::alone : Look::uncommitted;
+  const Look look = e.term == Term::record_committed   ? Look::committed
+                    : e.term == Term::record_alone     ? Look::alone
+                    : e.term == Term::record_compacted ? Look::compacted
+                                                       : Look::uncommitted;
   paintRecordBox(p, f, {e.sign.adjusted(0, -0.5, 0, 0.5), 0, -1, ProducerIndex{-1}, look, {}}, false);
 }
 

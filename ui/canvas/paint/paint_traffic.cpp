@@ -89,7 +89,7 @@ QString faultText(const api::LinkView& f) {
 }
 
 QString nodeShort(NodeId n) { return n.kind == NodeKind::broker ? QString::number(n.id) : n.kind == NodeKind::controller
-    ? CanvasText::tr("controller") : CanvasText::tr("client"); }
+    ? CanvasText::tr("controller") : n.kind == NodeKind::zookeeper ? QStringLiteral("ZooKeeper") : CanvasText::tr("client"); }
 
 /// Where a fault's chip may lie: beside the middle of its line, where packets are held.
 std::optional<QRectF> roomForChip(const QRectF& bus, double middle, QSizeF size, const std::vector<QRectF>& taken) {
@@ -258,9 +258,11 @@ void paintControllers(QPainter& p, const Fonts& f, const ControllersLayout& lane
     if (!box.alive) pen.setDashPattern({3, 3});
     p.setPen(pen);
     p.setBrush(toneColor(Tone::panel));
-    p.drawRoundedRect(box.rect, box.rect.height() / 2, box.rect.height() / 2);
+    if (!box.voter) p.setBrush(Qt::NoBrush);  // an observer is drawn as an outline
+    p.drawRoundedRect(box.rect, 10, 10);
     if (leads) drawIcon(p, Icon::crown, box.crown, toneColor(Tone::leader));
     paintText(p, f, box.text);
+    paintText(p, f, box.log);
   }
   for (const TextBox* text : {&lane.title, &lane.verdict})
     if (!text->text.isEmpty()) paintText(p, f, *text);
@@ -274,7 +276,7 @@ void paintController(QPainter& p, const Fonts& f, const Scene& s, Router& router
   p.setRenderHint(QPainter::Antialiasing);
   if (!s.controllers.boxes.empty() && !ways) return paintControllers(p, f, s.controllers);
   for (const auto& b : s.snapshot->brokers) {
-    const Route* r = router.route(node(b->id), kControllerNode, {});
+    const Route* r = router.route(node(b->id), s.snapshot->zookeeper ? kZookeeperNode : kControllerNode, {});
     if (!r) continue;
     QPen pen(toneColor(b->registration == api::Registration::fenced ? Tone::trouble : Tone::link), 1.2);
     if (b->registration == api::Registration::fenced || b->registration == api::Registration::none) pen.setDashPattern({3, 3});

@@ -77,7 +77,13 @@ void CanvasImpl::activateControl(const Control& c, QPointF at) {
       break;
     case ControlKind::cell: choose(recordAt(c, at)); break;
     case ControlKind::lag: choose(c.target); break;
-    case ControlKind::controller: q->openMenu(c.target, q->mapToGlobal(c.rect.bottomLeft().toPoint())); break;
+    case ControlKind::controller: {
+      const Selection target = c.target;  // choosing it may lay the scene out anew
+      const QPoint below = q->mapToGlobal(c.rect.bottomLeft().toPoint());
+      choose(target);
+      q->openMenu(target, below);
+      break;
+    }
     case ControlKind::records_back: setRecords({}); break;
     case ControlKind::records_row: chooseRecord(c, at); break;
     case ControlKind::records_gone: askWhyGone(); break;

@@ -126,7 +126,7 @@ void CanvasImpl::paintHeaders(QPainter& p, bool live) {
     const Duration lag = held.broker == b.id ? held.lag : b.lag;
     const auto paint_it = [&](QPainter& painter) { paintHeader(painter, fonts, b, h, l.header_mode, lag, snapshot->lag_time_max, hot, down); };
     // A tiny one is a mark, which is as quickly painted.
-    const PieceLook look(h.texts, h.state_glyph, h.power, h.lag, b.state, b.registration, b.can_stop, b.can_kill, b.can_pause, b.can_resume, b.can_start,
+    const PieceLook look(h.texts, h.state_glyph, h.crown, h.crown_tone, h.power, h.lag, b.state, b.registration, b.can_stop, b.can_kill, b.can_pause, b.can_resume, b.can_start,
                          lag.us, snapshot->lag_time_max.us, touchOf(Selection::ofBroker(b.id)));
     piece(p, live && l.header_mode != HeaderMode::tiny, Piece::header, c, l.headerRect(c).adjusted(0, -3, 0, 3), look, paint_it);
     if (scene.compared.all && scene.compared.all->of(b.id)) paintBrokerDifference(p, l.headerRect(c), l.header_mode);

@@ -2,6 +2,7 @@
 #include <QLocale>
 
 #include "core/api/source.h"
+#include "ui/canvas/layout/controllers_layout.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/docks/inspector/remedy_list.h"
 #include "ui/shared/style.h"
@@ -44,10 +45,14 @@ class ClusterPage : public InspectorPage {
     }
     const int all = static_cast<int>(s.brokers.size());
     form_->set(tr("brokers up"), tr("%1 of %2").arg(up).arg(all), up == all ? Tone::good : Tone::trouble);
-    const auto voting = std::count_if(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.state == api::BrokerState::running; });
-    const auto voters = static_cast<std::ptrdiff_t>(s.controllers.size());
+    const auto voting = std::count_if(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.voter && c.state == api::BrokerState::running; });
+    const auto voters = std::count_if(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.voter; });
     form_->setOrHide(tr("controllers up"), voters == 0 ? QString() : tr("%1 of %2").arg(voting).arg(voters),
                      voting == voters ? Tone::good : voting > voters / 2 ? Tone::trouble : Tone::loss);
+    if (s.zookeeper) {
+      form_->set(tr("ZooKeeper"), s.zookeeper->runs ? tr("%n session(s)", nullptr, s.zookeeper->sessions) : tr("stopped"), s.zookeeper->runs ? Tone::good : Tone::loss);
+      form_->set(tr("controller"), s.controller < 0 ? tr("none") : tr("broker %1, epoch %2").arg(s.controller).arg(s.zookeeper->epoch), s.controller < 0 ? Tone::loss : Tone::text);
+    }
     form_->set(tr("partitions"), text::number(partitions));
     const auto count = [this](const QString& key, int n, Tone loud) { form_->set(key, text::number(n), n > 0 ? loud : Tone::text_dim); };
     count(tr("under-replicated"), under, Tone::notice);
@@ -142,6 +147,10 @@ class BrokerPage : public InspectorPage {
     session_->set(tr("last heartbeat"), tr("%1 s ago").arg(QLocale().toString(ago.seconds(), 'f', 1)),
                   ago > b->session_timeout / 2 ? Tone::trouble : Tone::text);
     session_->set(tr("session timeout"), text::span(b->session_timeout));
+    session_->setOrHide(tr("controller"), canvas::controlsWord(s, *b), s.controller == b->id.v ? Tone::leader : Tone::trouble);
+    session_->setOrHide(tr("metadata offset"), s.source ? QString() : b->metadata_behind > 0 ? tr("%1, %2 behind").arg(b->metadata_offset).arg(b->metadata_behind)
+                                                                                           : QString::number(b->metadata_offset),
+                        b->metadata_behind > 0 ? Tone::trouble : Tone::text);
     for (const auto& [key, value] : b->settings) session_->set(text::qs(key), text::qs(value));
   }
 

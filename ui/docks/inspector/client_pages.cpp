@@ -139,7 +139,7 @@ class ConsumerPage : public InspectorPage {
   ConsumerPage(ConsumerIndex index, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), index_(index) {
     form_ = new KeyValueForm(this);
     box()->addWidget(form_);
-    section(tr("Its partitions: position of committed, lag"));
+    about_assigned_ = section({});
     assigned_ = new KeyValueForm(this);
     box()->addWidget(assigned_);
     none_ = roleLabel(tr("none: there are more consumers than partitions, or the group is rebalancing"), "small", this);
@@ -161,7 +161,8 @@ class ConsumerPage : public InspectorPage {
     form_->set(tr("group"), text::qs(c->group));
     form_->set(tr("state"), coreSaid(c->state), c->standing == api::ConsumerState::stable ? Tone::good : Tone::notice);
     form_->set(tr("records read"), text::number(c->records_read));
-    form_->set(tr("lag"), text::number(c->lag), c->lag > 0 ? Tone::text : Tone::text_dim);
+    form_->setOrHide(tr("lag"), c->share ? QString() : text::number(c->lag), c->lag > 0 ? Tone::text : Tone::text_dim);
+    showShare(*c);
     form_->setOrHide(tr("last error"), text::qs(c->last_error), Tone::trouble);
     why_error_->setVisible(!c->last_error.empty());
     QStringList names;
@@ -172,8 +173,9 @@ class ConsumerPage : public InspectorPage {
       QString where = tr("%1 of %2, %3")
                           .arg(a.position.v < 0 ? QStringLiteral("?") : QString::number(a.position.v),
                                a.high_watermark.v < 0 ? QStringLiteral("?") : QString::number(a.high_watermark.v), QString::number(a.lag));
+      if (c->share) where = tr("shared with the group's other members");
       if (a.last_stable.v >= 0) where += tr("; an open transaction begins at %1").arg(a.last_stable.v);
-      assigned_->set(text::qs(a.name), where, a.lag > 0 ? Tone::notice : Tone::text);
+      assigned_->set(text::qs(a.name), where, a.lag > 0 && !c->share ? Tone::notice : Tone::text);
     }
     none_->setVisible(c->assigned.empty());
     form_->setOrHide(tr("software"), text::qs(c->software), Tone::text);
@@ -185,11 +187,20 @@ class ConsumerPage : public InspectorPage {
   }
 
  private:
+  /// A member of a share group has records, and no place in a partition.
+  void showShare(const api::ConsumerView& c) {
+    about_assigned_->setText(c.share ? tr("Its partitions") : tr("Its partitions: position of committed, lag"));
+    form_->setOrHide(tr("holds"), c.share ? tr("%1 record(s)", nullptr, text::plural(c.held)).arg(text::number(c.held)) : QString(), Tone::text);
+    const bool counted = c.share && !c.real;
+    form_->setOrHide(tr("accepted"), counted ? text::number(c.accepted) : QString(), Tone::text);
+    form_->setOrHide(tr("released"), counted ? text::number(c.released) : QString(), Tone::text);
+    form_->setOrHide(tr("rejected"), counted ? text::number(c.rejected) : QString(), Tone::text);
+  }
   ConsumerIndex index_;
   std::string name_, group_;
   QStringList shown_;
   KeyValueForm *form_, *assigned_;
-  QLabel* none_;
+  QLabel *none_, *about_assigned_;
   ReasonButton *stop_, *kill_, *why_error_, *transcript_;
 };
 
@@ -217,17 +228,22 @@ class GroupPage : public InspectorPage {
     coordinator_ = g->coordinator;
     form_->set(tr("state"), text::qs(g->state), g->standing == api::GroupState::stable ? Tone::good : Tone::notice);
     form_->setOrHide(tr("stuck"), coreSaid(g->stuck), Tone::trouble);
+    form_->setOrHide(tr("type"), text::qs(g->type));
     form_->set(tr("assignor"), text::qs(g->assignor));
     form_->set(tr("generation"), text::number(g->generation));
     form_->set(tr("coordinator"), g->coordinator == kNoBroker ? tr("none available") : tr("broker %1").arg(g->coordinator.v),
                g->coordinator == kNoBroker ? Tone::trouble : Tone::text);
     form_->setOrHide(tr("offsets partition"), g->offsets_partition < 0 ? QString() : QStringLiteral("__consumer_offsets-%1").arg(g->offsets_partition));
     form_->set(tr("lag"), text::number(g->lag));
+    form_->setOrHide(tr("type"), g->share ? tr("share group: its members take records of the same partitions") : QString(), Tone::text);
+    form_->setOrHide(tr("held by members"), g->share ? tr("%1 record(s)", nullptr, text::plural(g->held)).arg(text::number(g->held)) : QString(), Tone::text);
     QStringList names;
     for (const auto& [name, owned] : g->members) names << text::qs(name);
     if (names != shown_) members_->clear();
     shown_ = names;
-    for (const auto& [name, owned] : g->members) {
+    for (const api::StreamsMemberView& m : g->streams)
+      members_->set(text::qs(m.client), tasksOf(m), m.awaited.empty() && !(m.active.empty() && m.standby.empty()) ? Tone::text : Tone::notice);
+    for (const auto& [name, owned] : g->streams.empty() ? g->members : decltype(g->members)()) {
       QStringList parts;
       for (const auto& p : owned) parts << text::qs(p);
       members_->set(text::qs(name), parts.isEmpty() ? tr("none: idle") : parts.join(QStringLiteral(", ")),
@@ -237,6 +253,21 @@ class GroupPage : public InspectorPage {
   }
 
  private:
+  /// "tasks 0_0, 1_0; copies of 1_1; waits for 0_1", of a member of a streams group.
+  static QString tasksOf(const api::StreamsMemberView& m) {
+    const auto named = [](const std::vector<std::string>& tasks) {
+      QStringList out;
+      for (const auto& task : tasks) out << text::qs(task);
+      return out.join(QStringLiteral(", "));
+    };
+    QStringList out;
+    if (!m.active.empty()) out << tr("tasks %1").arg(named(m.active));
+    if (!m.standby.empty()) out << tr("copies of %1").arg(named(m.standby));
+    if (!m.warmup.empty()) out << tr("prepares %1").arg(named(m.warmup));
+    if (!m.awaited.empty()) out << tr("waits for %1").arg(named(m.awaited));
+    return out.isEmpty() ? tr("none: idle") : out.join(QStringLiteral("; "));
+  }
+
   QString id_;
   BrokerId coordinator_{-1};
   QStringList shown_;

@@ -74,7 +74,7 @@ InspectorPage* makePage(const Selection& s, HostBridge& bridge, QWidget* parent)
     case K::group: return makeGroupPage(s.group, bridge, parent);
     case K::link: return makeLinkPage(s.from, s.to, bridge, parent);
     case K::packet: return makePacketPage(s.packet, bridge, parent);
-    case K::controller: break;  // its box and its menu say all
+    case K::controller: return makeControllerPage(controller_id_of(s.from), bridge, parent);
   }
   return makeClusterPage(bridge, parent);
 }

@@ -63,6 +63,7 @@ InspectorPage* makePage(const Selection& selection, HostBridge& bridge, QWidget*
 // The makers of the single pages, by file.
 InspectorPage* makeClusterPage(HostBridge& bridge, QWidget* parent);
 InspectorPage* makeBrokerPage(BrokerId broker, HostBridge& bridge, QWidget* parent);
+InspectorPage* makeControllerPage(std::int32_t controller, HostBridge& bridge, QWidget* parent);
 InspectorPage* makeTopicPage(TopicIndex topic, HostBridge& bridge, QWidget* parent);
 InspectorPage* makePartitionPage(TopicPartition partition, HostBridge& bridge, QWidget* parent);
 InspectorPage* makeReplicaPage(TopicPartition partition, BrokerId broker, HostBridge& bridge, QWidget* parent);

@@ -209,6 +209,7 @@ class PartitionPage : public InspectorPage {
     if (const auto* lead = findReplica(*p, p->leader)) {
       form_->set(tr("log end offset"), text::number(lead->leo.v));
       form_->set(tr("high watermark"), text::number(lead->hw.v), lead->hw < lead->leo ? Tone::high_watermark : Tone::text);
+      form_->setOrHide(tr("taken by compaction"), p->compacted == 0 ? QString() : text::number(p->compacted));
       form_->setOrHide(tr("last stable offset"), p->last_stable.v < 0 ? QString() : tr("%1: a transaction is open").arg(p->last_stable.v), Tone::notice);
     }
     QStringList otherwise;

@@ -56,6 +56,8 @@ std::vector<std::int32_t> plain_ids(const std::vector<BrokerId>& ids);
 std::int32_t controller_id(const World& world);
 /// Where a broker says its logs are.
 std::string log_dir_of(BrokerId broker);
+/// The change of voters that this request asked for is in force: it is told so.
+void on_voters_changed(World& world, const msg::Message& request);
 /// Loggers of a broker with their levels.
 std::vector<std::pair<std::string, std::string>> loggers(const Broker& broker);
 

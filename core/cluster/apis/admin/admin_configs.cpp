@@ -218,8 +218,9 @@ Result<std::vector<ShownConfig>> shown(World& world, const Broker& broker, const
       auto own = world.meta.dynamic_groups.find(name);
       std::vector<ShownConfig> out;
       const cmd::Settings fixed = static_settings(world, &broker);
+      const cmd::Settings given = own == world.meta.dynamic_groups.end() ? cmd::Settings{} : own->second;
       for (const ConfigDef& def : group_configs())
-        out.push_back(shown_group_config(world, fixed, own == world.meta.dynamic_groups.end() ? cmd::Settings{} : own->second, def));
+        if (!def.hidden || given.contains(std::string(def.name))) out.push_back(shown_group_config(world, fixed, given, def));
       return out;
     }
   }

@@ -1,5 +1,4 @@
-// What tools ask to look inside: brokers, partitions page by page, disks, the quorum (KafkaApis, DescribeTopicPartitionsRequestHandler,
-// KafkaRaftClient of Kafka 4.1; golden a-create-topic, c-min-insync).
+// What tools ask to look inside: brokers, partitions page by page, disks (KafkaApis, DescribeTopicPartitionsRequestHandler of Kafka 4.1; golden a-create-topic, c-min-insync).
 #include <algorithm>
 #include <map>
 #include <set>
@@ -9,10 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "core/base/random.h"
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/apis/shared/named_controller.h"
-#include "core/cluster/world/controllers.h"
 #include "core/cluster/world/views.h"
 #include "core/cluster/world/world.h"
 #include "core/protocol/generated/cluster.h"
@@ -25,8 +22,6 @@ using protocol::DescribeClusterRequest;
 using protocol::DescribeClusterResponse;
 using protocol::DescribeLogDirsRequest;
 using protocol::DescribeLogDirsResponse;
-using protocol::DescribeQuorumRequest;
-using protocol::DescribeQuorumResponse;
 using protocol::DescribeTopicPartitionsRequest;
 using protocol::DescribeTopicPartitionsResponse;
 using protocol::Uuid;
@@ -141,7 +136,7 @@ class Pages {
     DescribeTopicPartitionsResponse::Topic row;
     row.name = name;
     row.error_code = code(check_topic_name(name) ? ErrorCode::UNKNOWN_TOPIC_OR_PARTITION : ErrorCode::INVALID_TOPIC_EXCEPTION);
-    row.is_internal = name == "__consumer_offsets" || name == "__transaction_state";
+    row.is_internal = name == "__consumer_offsets" || name == "__transaction_state" || name == "__share_group_state";
     row.topic_authorized_operations = kTopicOperations;
     out_.topics.push_back(std::move(row));
   }
@@ -261,83 +256,13 @@ static void describe_log_dirs(World& world, Broker& broker, const Caller& caller
   reply(world, caller, std::move(out));
 }
 
-namespace {
-
-// KafkaRaftClient forgets an observer that has not fetched for this long.
-constexpr Duration kObserverSession = secs(300);
-
-// A random UUID on a real node; here one that the cluster's seed gives again.
-Uuid directory_id(const World& world, std::int32_t node) {
-  Random random{world.seed ^ (0x646972ull << 32) ^ static_cast<std::uint64_t>(node)};
-  Uuid id;
-  for (std::uint8_t& byte : id.bytes) byte = static_cast<std::uint8_t>(random.below(256));
-  return id;
-}
-
-DescribeQuorumResponse::ReplicaState node_state(const World& world, std::int32_t id, MetadataOffset end, Time fetched, Time caught_up) {
-  auto wall = [&](Time t) { return world.external.epoch_ms + t.us / 1000; };
-  return {id, directory_id(world, id), end.v, wall(fetched), wall(caught_up), {}};
-}
-
-DescribeQuorumResponse::Topic::Partition describe_metadata(const World& world) {
-  DescribeQuorumResponse::Topic::Partition part;
-  const ControllerNode* leader = controllers::deciding(world);
-  part.leader_id = leader == nullptr ? controller_id(world) : leader->id;
-  part.leader_epoch = leader == nullptr ? 1 : leader->epoch;
-  part.high_watermark = leader == nullptr ? world.meta.offset().v : leader->high_watermark;
-  part.current_voters.push_back(node_state(world, part.leader_id, MetadataOffset{leader == nullptr ? part.high_watermark : leader->log.end}, world.now(), world.now()));
-  if (leader != nullptr)
-    for (const QuorumFollower& f : leader->followers)
-      part.current_voters.push_back(node_state(world, f.id, MetadataOffset{f.end}, f.heard, f.end == leader->log.end ? world.now() : f.heard));
-  if (leader != nullptr && leader->combined) return part;  // brokers that are voters are no observers (tests/data/recorded-quorum/f-combined.txt)
-  for (const BrokerRegistration& b : world.meta.brokers) {
-    if (!b.registered || world.now() - b.last_contact > kObserverSession) continue;
-    const Broker& process = *world.broker(b.id);
-    const Time fetched = process.working() && process.registered ? world.now() : b.last_contact;
-    const std::int64_t behind = world.meta.offset().v - process.applied.v;
-    part.observers.push_back(node_state(world, b.id.v, MetadataOffset{part.high_watermark - behind}, fetched, behind == 0 ? fetched : b.last_contact));
-  }
-  return part;
-}
-
-}  // namespace
-
-static void describe_quorum(World& world, const Caller& caller) {
-  const auto& request = caller.body<DescribeQuorumRequest>();
-  DescribeQuorumResponse out;
-  const bool right = request.topics.size() == 1 && request.topics.front().topic_name == "__cluster_metadata" &&
-                     request.topics.front().partitions.size() == 1 && request.topics.front().partitions.front().partition_index == 0;
-  for (const auto& topic : request.topics) {
-    DescribeQuorumResponse::Topic row;
-    row.topic_name = topic.topic_name;
-    for (const auto& asked : topic.partitions) {
-      DescribeQuorumResponse::Topic::Partition part;
-      if (right) {
-        part = describe_metadata(world);
-      } else {
-        part.partition_index = asked.partition_index;
-        part.error_code = code(ErrorCode::UNKNOWN_TOPIC_OR_PARTITION);
-        part.error_message = std::string(error_text(ErrorCode::UNKNOWN_TOPIC_OR_PARTITION));
-      }
-      row.partitions.push_back(std::move(part));
-    }
-    out.topics.push_back(std::move(row));
-  }
-  // The controller is inside the program: no port of its own.
-  if (right && world.quorum.controllers.empty()) out.nodes.push_back({controller_id(world), {}, {}});
-  for (const ControllerNode& c : world.quorum.controllers)
-    if (right) out.nodes.push_back({c.id, {}, {}});
-  reply(world, caller, std::move(out));
-}
-
 std::span<const Row> admin_describe_rows() {
   using protocol::ApiKey;
   static constexpr Row kRows[] = {
     {.api = ApiKey::describe_cluster, .at_broker = describe_cluster, .served = {{0, {2, 8}}, {1, {3, 7}}, {2, {4, 0}}}},
     {.api = ApiKey::describe_topic_partitions, .at_broker = describe_topic_partitions, .served = {{0, {3, 8}}}},
     {.api = ApiKey::alter_replica_log_dirs, .at_broker = alter_replica_log_dirs, .served = {{1, {2, 0}}, {2, {2, 7}}}},
-    {.api = ApiKey::describe_log_dirs, .at_broker = describe_log_dirs, .served = {{1, {2, 0}}, {2, {2, 6}}, {3, {3, 2}}, {4, {3, 3}}}},
-    {.api = ApiKey::describe_quorum, .at_controller = describe_quorum, .served = {{0, {2, 7}}, {1, {3, 3}}, {2, {3, 9}}}},
+    {.api = ApiKey::describe_log_dirs, .at_broker = describe_log_dirs, .served = {{1, {2, 0}}, {2, {2, 6}}, {3, {3, 2}}, {4, {3, 3}}, {5, {4, 3}}}},
   };
   return kRows;
 }

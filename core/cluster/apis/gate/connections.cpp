@@ -13,6 +13,7 @@
 #include "core/cluster/apis/records/data.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/replica/replica.h"
+#include "core/cluster/shares/shares.h"
 #include "core/cluster/world/world.h"
 #include "core/protocol/first_error.h"
 #include "core/protocol/generated/cluster.h"
@@ -151,7 +152,15 @@ void closed(World& world, std::int32_t connection, const std::string& why) {
       wire::connection_lost(world, c, wait->second);
       world.external.waits.erase(wait);
     }
-    if (Broker* broker = world.broker(c.broker)) replica::forget_reader(world, *broker, node_of(connection));
+    if (Broker* broker = world.broker(c.broker)) {
+      replica::forget_reader(world, *broker, node_of(connection));
+      share::forget(world, *broker, node_of(connection));
+    }
+  }
+  // A hung process hears of it when it goes on, and a dead one has no sessions.
+  if (Broker* broker = world.broker(c.broker); broker != nullptr && broker->working()) {
+    CauseScope scope(world, c.event);
+    wire::end_share_sessions(world, *broker, connection);
   }
   constexpr std::size_t kGoneMax = 256;
   world.external.gone[connection] = c.event;

@@ -1,5 +1,6 @@
 // FindCoordinator, ListGroups, DescribeGroups, DeleteGroups.
 #include <cctype>
+#include <charconv>
 #include <set>
 #include <string_view>
 
@@ -8,6 +9,7 @@
 #include "core/cluster/apis/groups/groups.h"
 #include "core/cluster/apis/shared/answer_room.h"
 #include "core/cluster/broker/broker.h"
+#include "core/cluster/shares/shares.h"
 #include "core/cluster/txn/transactions.h"
 #include "core/protocol/generated/groups.h"
 
@@ -26,6 +28,19 @@ struct Found {
   std::string host;
 };
 
+/// "group:id of the topic:partition" (SharePartitionKey.validate)
+std::optional<share::Key> share_key(const World& world, const std::string& key) {
+  const std::size_t last = key.rfind(':'), middle = last == std::string::npos || last == 0 ? std::string::npos : key.rfind(':', last - 1);
+  if (middle == std::string::npos || middle == 0) return std::nullopt;
+  const std::string id = key.substr(middle + 1, last - middle - 1), number = key.substr(last + 1);
+  std::int32_t partition = -1;
+  const auto [end, error] = std::from_chars(number.data(), number.data() + number.size(), partition);
+  if (error != std::errc{} || end != number.data() + number.size() || number.empty()) return std::nullopt;
+  for (const Topic& topic : world.meta.topics())
+    if (topic.id == id) return share::Key{key.substr(0, middle), {topic.index, PartitionIndex{partition}}};
+  return std::nullopt;
+}
+
 // KafkaApis.getCoordinator
 Found find(World& world, Broker& broker, std::int8_t key_type, const std::string& key) {
   Found out;
@@ -34,8 +49,10 @@ Found find(World& world, Broker& broker, std::int8_t key_type, const std::string
     out.error = coordinator::find_coordinator(world, broker, key, &id);
   else if (key_type == kOfTransactions)
     out.error = txn::find_coordinator(world, broker, key, &id);
+  else if (const std::optional<share::Key> of_share = share_key(world, key); of_share && world.preset.has(Rule::share_groups))
+    out.error = share::find_coordinator(world, broker, *of_share, &id);
   else
-    out.error = ErrorCode::INVALID_REQUEST;  // share groups are not served
+    out.error = ErrorCode::INVALID_REQUEST;
   if (out.error != ErrorCode::NONE) return out;
   auto endpoint = world.external.endpoints.find(id);
   if (endpoint == world.external.endpoints.end()) {
@@ -63,8 +80,6 @@ std::set<std::string> words_of(const std::vector<std::string>& filter) {
 }
 
 bool passes(const std::set<std::string>& filter, const std::string& value) { return filter.empty() || filter.contains(lower(value)); }
-
-std::string type_name(GroupType type) { return type == GroupType::classic ? "classic" : "consumer"; }
 
 protocol::DescribeGroupsResponse::Group::Member describe_member(const Group& group, const coordinator::Member& m) {
   protocol::DescribeGroupsResponse::Group::Member out;
@@ -142,7 +157,7 @@ static void list(World& world, Broker& broker, const Caller& caller) {
   }
   const std::set<std::string> states = words_of(in.states_filter), types = words_of(in.types_filter);
   for (const auto& [id, group] : broker.groups.groups) {
-    const std::string state = coordinator::state_name(coordinator::state_of(group)), type = type_name(group.type);
+    const std::string state = coordinator::state_name(coordinator::state_of(group)), type = coordinator::type_name(group.type);
     if (passes(states, state) && passes(types, type)) out.groups.push_back({id, group.protocol_type, state, type, {}});
   }
   reply(world, caller, std::move(out));
@@ -180,7 +195,7 @@ static void remove(World& world, Broker& broker, const Caller& caller) {
 
 void say_deleted(World& world, const Broker& broker, const coordinator::Gather& gather) {
   protocol::DeleteGroupsResponse out;
-  for (const auto& [id, error] : gather.results) out.results.push_back({id, code(error), {}});
+  for (const auto& [id, error] : gather.results) out.results.push_back({id, code(error), {}, {}});
   reply(world, caller_of(broker, gather.asker), std::move(out));
 }
 
@@ -197,7 +212,7 @@ std::span<const Row> group_admin_rows() {
         .served = {{1, {0, 8}}, {2, {2, 0}}, {3, {2, 4}}, {4, {2, 6}}, {5, {3, 8}}}},
     {.api = ApiKey::describe_groups, .at_broker = groups::describe,
         .served = {{1, {0, 8}}, {2, {2, 0}}, {3, {2, 3}}, {5, {2, 4}}, {6, {4, 0}}}},
-    {.api = ApiKey::delete_groups, .at_broker = groups::remove, .served = {{0, {1, 1}}, {1, {2, 0}}, {2, {2, 4}}}},
+    {.api = ApiKey::delete_groups, .at_broker = groups::remove, .served = {{0, {1, 1}}, {1, {2, 0}}, {2, {2, 4}}, {3, {4, 4}}}},
   };
   return kRows;
 }

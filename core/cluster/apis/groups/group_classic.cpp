@@ -21,6 +21,20 @@ Caller caller_of(const Broker& broker, const coordinator::Asker& asker) {
   return {node(broker.id), asker.from, asker.corr, asker.request};
 }
 
+ErrorCode find_typed_group(const World& world, const Broker& broker, const std::string& id, coordinator::GroupType type, const coordinator::Group** group,
+                           std::string* text) {
+  *group = nullptr;
+  if (id.empty()) return ErrorCode::INVALID_GROUP_ID;
+  if (const ErrorCode error = coordinator::check_owner(world, broker, id); error != ErrorCode::NONE) return error;
+  const coordinator::Group* found = coordinator::find_group(broker, id);
+  if (found != nullptr && found->type == type) {
+    *group = found;
+    return ErrorCode::NONE;
+  }
+  *text = fmt::format("Group {} {}", id, found == nullptr ? "not found." : fmt::format("is not a {} group.", coordinator::type_name(type)));
+  return ErrorCode::GROUP_ID_NOT_FOUND;
+}
+
 static void join(World& world, Broker& broker, const Caller& caller) {
   const auto& in = caller.body<protocol::JoinGroupRequest>();
   coordinator::JoinRequest out;

@@ -11,6 +11,7 @@
 #include "core/cluster/groups/coordinator_consumer.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/generated/consumer_groups.h"
+#include "core/protocol/generated/share_groups.h"
 
 namespace hw::wire::groups {
 namespace {
@@ -72,8 +73,6 @@ std::vector<TopicPartition> owned_of(const World& world, const Broker& broker, c
   return out;
 }
 
-protocol::Uuid id_of(const Topic& topic) { return protocol::Uuid::parse(topic.id).value_or(protocol::Uuid{}); }
-
 template <class Partitions>
 std::map<TopicIndex, std::vector<std::int32_t>> by_topic(const Partitions& partitions) {
   std::map<TopicIndex, std::vector<std::int32_t>> out;
@@ -86,7 +85,7 @@ Described::MemberAssignment describe_assignment(const World& world, const Partit
   Described::MemberAssignment out;
   for (auto& [index, list] : by_topic(partitions)) {
     const Topic& topic = world.meta.topic(index);
-    out.topic_partitions.push_back({id_of(topic), topic.name, list, {}});
+    out.topic_partitions.push_back({uuid_of(topic), topic.name, list, {}});
   }
   return out;
 }
@@ -109,19 +108,8 @@ Described::Group::Member describe_member(const World& world, const coordinator::
 
 Described::Group describe_group(const World& world, const Broker& broker, const std::string& id) {
   Described::Group out;
-  out.group_id = id;
-  const ErrorCode error = id.empty() ? ErrorCode::INVALID_GROUP_ID : coordinator::check_owner(world, broker, id);
-  out.error_code = code(error);
-  if (error != ErrorCode::NONE) return out;
-  const coordinator::Group* group = coordinator::find_group(broker, id);
-  if (group == nullptr || group->type != coordinator::GroupType::consumer) {
-    out.error_code = code(ErrorCode::GROUP_ID_NOT_FOUND);
-    out.error_message = fmt::format("Group {} {}", id, group == nullptr ? "not found." : "is not a consumer group.");
-    return out;
-  }
-  out.group_state = coordinator::state_name(coordinator::state_of(*group));
-  out.group_epoch = group->generation;
-  out.assignment_epoch = group->assignment_epoch;
+  const coordinator::Group* group = begin_description(world, broker, id, coordinator::GroupType::consumer, out);
+  if (group == nullptr) return out;
   out.assignor_name = group->assignor.empty() ? coordinator::kAssignors[0] : group->assignor;
   for (const coordinator::Member& m : group->members) out.members.push_back(describe_member(world, m));
   return out;
@@ -129,8 +117,10 @@ Described::Group describe_group(const World& world, const Broker& broker, const 
 
 }  // namespace
 
-void say_beat(World& world, const Broker& broker, const coordinator::Asker& asker, const coordinator::ConsumerBeatResult& result) {
-  const Caller caller = caller_of(broker, asker);
+namespace {
+
+template <class Response>
+void say(World& world, const Caller& caller, const coordinator::ConsumerBeatResult& result) {
   Response out;
   out.error_code = code(result.error);
   if (result.error != ErrorCode::NONE) {
@@ -143,25 +133,30 @@ void say_beat(World& world, const Broker& broker, const coordinator::Asker& aske
   if (result.assignment) {
     out.assignment.emplace();
     for (auto& [topic, list] : by_topic(*result.assignment))
-      out.assignment->topic_partitions.push_back({id_of(world.meta.topic(topic)), list, {}});
+      out.assignment->topic_partitions.push_back({uuid_of(world.meta.topic(topic)), list, {}});
   }
   reply(world, caller, std::move(out));
+}
+
+}  // namespace
+
+void say_beat(World& world, const Broker& broker, const coordinator::Asker& asker, const coordinator::ConsumerBeatResult& result) {
+  // Simulated consumers are members of share groups, or speak the classic protocol.
+  if (!asker.request)
+    return answer(world, node(broker.id), asker.from, asker.corr,
+                  msg::ShareHeartbeatAnswer{result.error, result.text, result.member, result.epoch, result.heartbeat, result.assignment});
+  if (asker.request->api == protocol::ApiKey::share_group_heartbeat)
+    return say<protocol::ShareGroupHeartbeatResponse>(world, caller_of(broker, asker), result);
+  say<Response>(world, caller_of(broker, asker), result);
 }
 
 static void consumer_heartbeat(World& world, Broker& broker, const Caller& caller) {
   const auto& in = caller.body<Request>();
   if (const auto bad = check(in, caller.version()); bad.error != ErrorCode::NONE)
     return say_beat(world, broker, asker_of(caller), bad);
-  coordinator::ConsumerBeat out;
-  out.group = in.group_id;
-  out.member = in.member_id;
+  auto out = beat_of<coordinator::ConsumerBeat>(world, caller, in);
   if (out.member.empty()) out.member = coordinator::random_uuid(world);
-  out.client = client_name(*caller.request);
-  out.host = client_host(world, caller);
-  out.connection = caller.request->connection;
-  out.epoch = in.member_epoch;
   out.instance = in.instance_id;
-  out.rack = in.rack_id;
   out.regex = in.subscribed_topic_regex;
   out.assignor = in.server_assignor;
   if (in.rebalance_timeout_ms != -1) out.rebalance_timeout = millis(std::max(in.rebalance_timeout_ms, 0));
@@ -175,15 +170,7 @@ static void consumer_heartbeat(World& world, Broker& broker, const Caller& calle
 
 static void consumer_describe(World& world, Broker& broker, const Caller& caller) {
   const auto& in = caller.body<protocol::ConsumerGroupDescribeRequest>();
-  Described out;
-  AnswerRoom room;
-  for (const std::string& id : in.group_ids) {
-    out.groups.push_back(describe_group(world, broker, id));
-    if (!room.takes(out.groups.back())) return AnswerRoom::refuse(world, caller);
-    if (in.include_authorized_operations && out.groups.back().error_code == 0)
-      out.groups.back().authorized_operations = kGroupOperations;
-  }
-  reply(world, caller, std::move(out));
+  describe_each<Described>(world, caller, in.group_ids, in.include_authorized_operations, [&](const std::string& id) { return describe_group(world, broker, id); });
 }
 
 }  // namespace hw::wire::groups

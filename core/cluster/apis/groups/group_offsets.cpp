@@ -6,7 +6,7 @@
 #include "core/cluster/apis/groups/groups.h"
 #include "core/cluster/apis/shared/answer_room.h"
 #include "core/cluster/broker/broker.h"
-#include "core/cluster/groups/coordinator_consumer.h"
+#include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/txn/transactions.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/generated/offsets.h"
@@ -25,21 +25,31 @@ std::size_t java_length(const std::string& text) {
   return out;
 }
 
+// Since when topics stand in a message by their ids, and not by their names (KIP-848, KIP-1319).
+constexpr std::int16_t kOffsetsById = 10, kTxnOffsetsById = 6;
+
+template <class Asked>
+const Topic* topic_of(const World& world, const Broker& broker, const Asked& asked, bool by_id) {
+  return by_id ? find_topic(world, broker, asked.topic_id) : find_topic(world, broker, asked.name);
+}
+ErrorCode unknown_topic(bool by_id) { return by_id ? ErrorCode::UNKNOWN_TOPIC_ID : ErrorCode::UNKNOWN_TOPIC_OR_PARTITION; }
+
 // The answer of a commit, with what the broker knows before the coordinator is asked; what is to be committed goes into `offsets`.
 // Returns whether there is anything to ask for.
 template <class Request>
-bool prepare_commit(const World& world, const Broker& broker, const Request& in, std::int64_t expires_ms, coordinator::OffsetsReply& out,
-                    coordinator::Offsets& offsets) {
+bool prepare_commit(const World& world, const Broker& broker, const Request& in, bool by_id, std::int64_t expires_ms,
+                    coordinator::OffsetsReply& out, coordinator::Offsets& offsets) {
   bool any = false;
   for (const auto& topic : in.topics) {
     auto& topic_out = out.topics.emplace_back();
     topic_out.name = topic.name;
+    const Topic* known = topic_of(world, broker, topic, by_id);
     for (const auto& p : topic.partitions) {
       auto& part = topic_out.parts.emplace_back();
       part.partition = p.partition_index;
-      const TopicPartition tp = find_partition(world, broker, topic.name, p.partition_index);
+      const TopicPartition tp = known == nullptr ? TopicPartition{} : find_partition(world, broker, *known, p.partition_index);
       if (tp.topic.v < 0) {
-        part.error = ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
+        part.error = known == nullptr ? unknown_topic(by_id) : ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
         continue;
       }
       any = true;
@@ -72,14 +82,18 @@ Response response_of(const coordinator::OffsetsReply& told) {
   return out;
 }
 
-template <class Response>
+template <class Request, class Response>
 void say_commit(World& world, const Caller& caller, coordinator::OffsetsReply told, ErrorCode error) {
   // Every partition that the coordinator was asked about has its error.
   if (error != ErrorCode::NONE)
     for (auto& topic : told.topics)
       for (auto& part : topic.parts)
         if (part.error == ErrorCode::NONE || part.error == ErrorCode::OFFSET_METADATA_TOO_LARGE) part.error = error;
-  reply(world, caller, response_of<Response>(told));
+  Response out = response_of<Response>(told);
+  // The same topics in the same order as they were asked about; an id that nobody knows has no name.
+  const auto& asked = caller.body<Request>().topics;
+  for (std::size_t i = 0; i < out.topics.size(); ++i) out.topics[i].topic_id = asked[i].topic_id;
+  reply(world, caller, std::move(out));
 }
 
 // What a client of TxnOffsetCommit can make do with (AddPartitionsToTxnManager).
@@ -107,7 +121,7 @@ std::vector<FetchRequest::Group> groups_of(const Caller& caller) {
   if (!in.topics) {
     one.topics.reset();
   } else {
-    for (const auto& t : *in.topics) one.topics->push_back({t.name, t.partition_indexes, {}});
+    for (const auto& t : *in.topics) one.topics->push_back({t.name, {}, t.partition_indexes, {}});
   }
   return {std::move(one)};
 }
@@ -129,13 +143,18 @@ FetchResponse::Group::Topic::Partition fetched(const Broker& broker, const coord
 }
 
 void fetch_all(const World& world, const Broker& broker, const coordinator::Group& group, bool stable, FetchResponse::Group& out) {
-  std::map<std::string, std::vector<FetchResponse::Group::Topic::Partition>> topics;
-  for (const auto& [tp, offset] : group.offsets)
-    topics[world.meta.topic(tp.topic).name].push_back(fetched(broker, &group, tp, tp.partition.v, stable));
-  for (auto& [name, partitions] : topics) out.topics.push_back({name, std::move(partitions), {}});
+  std::map<std::string, FetchResponse::Group::Topic> topics;
+  for (const auto& [tp, offset] : group.offsets) {
+    const Topic& topic = world.meta.topic(tp.topic);
+    FetchResponse::Group::Topic& row = topics[topic.name];
+    row.name = topic.name;
+    row.topic_id = protocol::Uuid::parse(topic.id).value_or(protocol::Uuid{});
+    row.partitions.push_back(fetched(broker, &group, tp, tp.partition.v, stable));
+  }
+  for (auto& [name, row] : topics) out.topics.push_back(std::move(row));
 }
 
-FetchResponse::Group fetch_group(World& world, Broker& broker, const FetchRequest::Group& in, bool stable) {
+FetchResponse::Group fetch_group(World& world, Broker& broker, const FetchRequest::Group& in, bool stable, bool by_id) {
   FetchResponse::Group out;
   out.group_id = in.group_id;
   out.error_code = code(coordinator::check_offset_fetch(world, broker, in.group_id, in.member_id, in.member_epoch));
@@ -148,10 +167,13 @@ FetchResponse::Group fetch_group(World& world, Broker& broker, const FetchReques
   for (const auto& topic : *in.topics) {
     auto& topic_out = out.topics.emplace_back();
     topic_out.name = topic.name;
-    const Topic* known = find_topic(world, broker, topic.name);
-    for (std::int32_t p : topic.partition_indexes)
+    topic_out.topic_id = topic.topic_id;
+    const Topic* known = topic_of(world, broker, topic, by_id);
+    for (std::int32_t p : topic.partition_indexes) {
       topic_out.partitions.push_back(
           fetched(broker, group, known == nullptr ? TopicPartition{} : TopicPartition{known->index, PartitionIndex{p}}, p, stable));
+      if (known == nullptr && by_id) topic_out.partitions.back().error_code = code(ErrorCode::UNKNOWN_TOPIC_ID);
+    }
   }
   return out;
 }
@@ -175,7 +197,7 @@ void fetch_now(World& world, Broker& broker, const Caller& caller) {
   FetchResponse out;
   AnswerRoom room;
   for (const FetchRequest::Group& asked : groups_of(caller)) {
-    FetchResponse::Group group = fetch_group(world, broker, asked, stable);
+    FetchResponse::Group group = fetch_group(world, broker, asked, stable, caller.version() >= kOffsetsById);
     if (!room.takes(group)) return AnswerRoom::refuse(world, caller);
     if (caller.version() >= 8) {
       out.groups.push_back(std::move(group));
@@ -216,8 +238,8 @@ static void offset_commit(World& world, Broker& broker, const Caller& caller) {
   out.old_version = caller.version() < 9;
   const std::int64_t expires = expiry_ms(wall_ms(world), in.retention_time_ms);
   coordinator::OffsetsReply told;
-  if (!prepare_commit(world, broker, in, expires, told, out.offsets))
-    return say_commit<protocol::OffsetCommitResponse>(world, caller, std::move(told), ErrorCode::NONE);
+  if (!prepare_commit(world, broker, in, caller.version() >= kOffsetsById, expires, told, out.offsets))
+    return say_commit<protocol::OffsetCommitRequest, protocol::OffsetCommitResponse>(world, caller, std::move(told), ErrorCode::NONE);
   coordinator::commit(world, broker, out, asker_of(caller), std::move(told));
 }
 
@@ -228,11 +250,12 @@ static void txn_offset_commit(World& world, Broker& broker, const Caller& caller
   out.member = in.member_id;
   out.instance = instance_of(world, in.group_instance_id);
   out.generation = in.generation_id;
+  out.old_version = caller.version() < kTxnOffsetsById;
   out.producer_id = in.producer_id;
   out.producer_epoch = in.producer_epoch;
   coordinator::OffsetsReply told;
-  if (!prepare_commit(world, broker, in, -1, told, out.offsets))
-    return say_commit<protocol::TxnOffsetCommitResponse>(world, caller, std::move(told), ErrorCode::NONE);
+  if (!prepare_commit(world, broker, in, caller.version() >= kTxnOffsetsById, -1, told, out.offsets))
+    return say_commit<protocol::TxnOffsetCommitRequest, protocol::TxnOffsetCommitResponse>(world, caller, std::move(told), ErrorCode::NONE);
   const coordinator::Asker asker = asker_of(caller);
   if (in.group_id.empty()) return say_written(world, broker, asker, told, ErrorCode::INVALID_GROUP_ID);
   if (const ErrorCode error = coordinator::check_owner(world, broker, in.group_id); error != ErrorCode::NONE)
@@ -257,15 +280,22 @@ void say_written(World& world, const Broker& broker, const coordinator::Asker& a
     if (error == ErrorCode::NONE) return say_beat(world, broker, asker, *beat);
     return say_beat(world, broker, asker, {error, std::string(error_text(error)), "", 0, std::nullopt});
   }
+  if (const auto* beat = get_if<std::shared_ptr<const coordinator::StreamsBeatResult>>(&told)) {
+    if (error == ErrorCode::NONE) return say_streams_beat(world, broker, asker, **beat);
+    coordinator::StreamsBeatResult failed;
+    failed.error = error;
+    failed.text = std::string(error_text(error));
+    return say_streams_beat(world, broker, asker, failed);
+  }
   const auto& offsets = get<coordinator::OffsetsReply>(told);
   const Caller caller = caller_of(broker, asker);
   switch (caller.request->api) {
     case protocol::ApiKey::offset_commit:
-      return say_commit<protocol::OffsetCommitResponse>(world, caller, offsets, error);
+      return say_commit<protocol::OffsetCommitRequest, protocol::OffsetCommitResponse>(world, caller, offsets, error);
     case protocol::ApiKey::txn_offset_commit:
       // Producers before 2.3 could not bear to be told that the coordinator is still loading (KAFKA-7296).
       if (error == ErrorCode::COORDINATOR_LOAD_IN_PROGRESS && caller.version() < 2) error = ErrorCode::COORDINATOR_NOT_AVAILABLE;
-      return say_commit<protocol::TxnOffsetCommitResponse>(world, caller, offsets, error);
+      return say_commit<protocol::TxnOffsetCommitRequest, protocol::TxnOffsetCommitResponse>(world, caller, offsets, error);
     default:
       break;
   }
@@ -336,12 +366,12 @@ std::span<const Row> group_offset_rows() {
   using protocol::ApiKey;
   static constexpr Row kRows[] = {
     {.api = ApiKey::offset_commit, .at_broker = groups::offset_commit, .drawn = kDrawnAsGroup,
-        .served = {{3, {0, 8}}, {4, {2, 0}}, {6, {2, 1}}, {7, {2, 3}}, {8, {2, 4}}, {9, {3, 7}}}},
+        .served = {{3, {0, 8}}, {4, {2, 0}}, {6, {2, 1}}, {7, {2, 3}}, {8, {2, 4}}, {9, {3, 7}}, {10, {4, 2}}}},
     {.api = ApiKey::offset_fetch, .at_broker = groups::offset_fetch, .drawn = kDrawnAsGroup,
-        .served = {{3, {0, 8}}, {4, {2, 0}}, {5, {2, 1}}, {6, {2, 4}}, {7, {2, 5}}, {8, {3, 0}}, {9, {3, 7}}}},
+        .served = {{3, {0, 8}}, {4, {2, 0}}, {5, {2, 1}}, {6, {2, 4}}, {7, {2, 5}}, {8, {3, 0}}, {9, {3, 7}}, {10, {4, 2}}}},
     {.api = ApiKey::offset_delete, .at_broker = groups::offset_delete, .served = {{0, {2, 4}}}},
     {.api = ApiKey::txn_offset_commit, .at_broker = groups::txn_offset_commit, .drawn = kDrawnAsGroup,
-        .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 1}}, {3, {2, 5}}, {4, {3, 8}}, {5, {4, 0}}}},
+        .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 1}}, {3, {2, 5}}, {4, {3, 8}}, {5, {4, 0}}, {6, {4, 4}}}},
   };
   return kRows;
 }

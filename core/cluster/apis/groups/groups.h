@@ -2,6 +2,10 @@
 // the version of the request. Core thread.
 #pragma once
 
+#include <string>
+#include <vector>
+
+#include "core/cluster/apis/shared/answer_room.h"
 #include "core/cluster/apis/shared/wire.h"
 #include "core/cluster/groups/coordinator_parts.h"
 
@@ -10,6 +14,10 @@ namespace hw::wire::groups {
 /// The transaction's coordinator has answered whether the offsets may be part of it.
 void tell(World& world, Broker& broker, const txn::CommitOffsets& asked, const txn::Outcome& admitted);
 
+/// Share coordinators have answered what a real client's request asks of them.
+void tell(World& world, Broker& broker, const share::Gather& gather);
+void answer_state(World& world, const share::Gather& gather);
+
 /// Operations on a group as bits (AclEntry.supportedOperations): without an authorizer all are allowed.
 inline constexpr std::int32_t kGroupOperations = 3400;
 
@@ -17,5 +25,54 @@ inline coordinator::Asker asker_of(const Caller& caller) { return {caller.from, 
 Caller caller_of(const Broker& broker, const coordinator::Asker& asker);
 /// group.instance.id as brokers of the cluster's age take it: before KIP-345 it said nothing.
 std::optional<std::string> instance_of(const World& world, const std::optional<std::string>& asked);
+
+// --- groups whose assignment the coordinator makes: consumer, share and streams groups --------------------------------------
+inline protocol::Uuid uuid_of(const Topic& topic) { return protocol::Uuid::parse(topic.id).value_or(protocol::Uuid{}); }
+
+/// What every heartbeat says: who, in which group and epoch.
+template <class Beat, class Request>
+Beat beat_of(const World& world, const Caller& caller, const Request& in) {
+  Beat out;
+  out.group = in.group_id;
+  out.member = in.member_id;
+  out.client = client_name(*caller.request);
+  out.host = client_host(world, caller);
+  out.connection = caller.request->connection;
+  out.epoch = in.member_epoch;
+  out.rack = in.rack_id;
+  return out;
+}
+
+/// The group if it is one of that type and this broker's, or why not; `text` is for those whom the code does not say enough.
+ErrorCode find_typed_group(const World& world, const Broker& broker, const std::string& id, coordinator::GroupType type, const coordinator::Group** group,
+                           std::string* text);
+
+/// What is told of every group, into its row; null: the row has the error.
+template <class Row>
+const coordinator::Group* begin_description(const World& world, const Broker& broker, const std::string& id, coordinator::GroupType type, Row& out) {
+  out.group_id = id;
+  const coordinator::Group* group = nullptr;
+  std::string text;
+  out.error_code = code(find_typed_group(world, broker, id, type, &group, &text));
+  if (!text.empty()) out.error_message = text;
+  if (group == nullptr) return nullptr;
+  out.group_state = coordinator::state_name(coordinator::state_of(*group));
+  out.group_epoch = group->generation;
+  out.assignment_epoch = group->assignment_epoch;
+  return group;
+}
+
+/// Answers with a row for each group, as far as they fit into an answer.
+template <class Response, class Describe>
+void describe_each(World& world, const Caller& caller, const std::vector<std::string>& ids, bool with_operations, Describe&& describe) {
+  Response out;
+  AnswerRoom room;
+  for (const std::string& id : ids) {
+    out.groups.push_back(describe(id));
+    if (!room.takes(out.groups.back())) return AnswerRoom::refuse(world, caller);
+    if (with_operations && out.groups.back().error_code == 0) out.groups.back().authorized_operations = kGroupOperations;
+  }
+  reply(world, caller, std::move(out));
+}
 
 }  // namespace hw::wire::groups

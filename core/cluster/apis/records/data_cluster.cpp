@@ -129,12 +129,21 @@ static void metadata(World& world, Broker& broker, const Caller& caller) {
   reply(world, caller, std::move(out));
 }
 
-static void api_versions(World& world, Broker&, const Caller& caller) {
+// A client may say which broker of which cluster it means: both or neither (KIP-1242).
+static ErrorCode check_meant(const World& world, const Broker& broker, const protocol::ApiVersionsRequest& request) {
+  if (!request.cluster_id && request.node_id == -1) return ErrorCode::NONE;
+  if (!request.cluster_id || request.node_id == -1) return ErrorCode::INVALID_REQUEST;
+  return *request.cluster_id == world.external.cluster_id && request.node_id == broker.id.v ? ErrorCode::NONE : ErrorCode::REBOOTSTRAP_REQUIRED;
+}
+
+static void api_versions(World& world, Broker& broker, const Caller& caller) {
   protocol::ApiVersionsResponse out;
   if (caller.version() >= 3 && !clients::names_itself(caller.body<protocol::ApiVersionsRequest>())) {
     out.error_code = code(ErrorCode::INVALID_REQUEST);
     return reply(world, caller, std::move(out));
   }
+  if (caller.version() >= 5) out.error_code = code(check_meant(world, broker, caller.body<protocol::ApiVersionsRequest>()));
+  if (out.error_code != 0) return reply(world, caller, std::move(out));
   for (const protocol::ApiInfo& api : protocol::all_apis()) {
     if (const auto served = served_versions(api, world.preset)) out.api_keys.push_back({static_cast<std::int16_t>(api.key), api.advertised_from, served->to, {}});
   }
@@ -154,7 +163,7 @@ std::span<const Row> cluster_rows() {
         .served = {{4, {0, 8}}, {5, {1, 0}}, {6, {2, 0}}, {7, {2, 1}}, {8, {2, 3}}, {9, {2, 4}}, {11, {2, 8}}, {12, {3, 1}},
                    {13, {4, 0}}}},
     {.api = ApiKey::api_versions, .at_broker = api_versions, .note = clients::note_software,
-        .served = {{1, {0, 8}}, {2, {2, 0}}, {3, {2, 4}}, {4, {3, 9}}}},
+        .served = {{1, {0, 8}}, {2, {2, 0}}, {3, {2, 4}}, {4, {3, 9}}, {5, {4, 4}}}},
   };
   return kRows;
 }

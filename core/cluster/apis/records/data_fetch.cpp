@@ -77,7 +77,9 @@ PartitionData data_of(const World& world, const msg::FetchedPart& part, const Fe
     data.aborted_transactions.reset();
   }
   data.records = protocol::Records{};
-  for (const LogEntry& entry : part.entries) append_batch(world, entry, *data.records);
+  // Where compaction took a batch there is none; but a client that got nothing at all would ask for the same again.
+  for (const LogEntry& entry : part.entries)
+    if (!entry.batch->is_gap() || &entry == &part.entries.back()) append_batch(world, entry, *data.records);
   return data;
 }
 

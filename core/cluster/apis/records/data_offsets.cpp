@@ -11,11 +11,11 @@ namespace hw::wire {
 namespace {
 
 // ListOffsetsRequest's special timestamps.
-constexpr std::int64_t kLatest = -1, kEarliest = -2, kMaxTimestamp = -3, kEarliestLocal = -4, kLatestTiered = -5;
+constexpr std::int64_t kLatest = -1, kEarliest = -2, kMaxTimestamp = -3, kEarliestLocal = -4, kLatestTiered = -5, kEarliestToTier = -6;
 
-// Each came with a version of its own (KIP-734, 405, 1005).
+// Each came with a version of its own (KIP-734, 405, 1005, 1023).
 std::int16_t first_version(std::int64_t when) {
-  return when == kMaxTimestamp ? 7 : when == kEarliestLocal ? 8 : when == kLatestTiered ? 9 : 1;
+  return when == kMaxTimestamp ? 7 : when == kEarliestLocal ? 8 : when == kLatestTiered ? 9 : when == kEarliestToTier ? 11 : 1;
 }
 
 struct Found {
@@ -69,7 +69,7 @@ Found by_newest(const World& world, const Replica& r) {
   std::int64_t stamp = -1;
   r.log.for_each_from(r.log.start(), [&](const LogEntry& entry) {
     const std::int64_t at = max_timestamp_ms(world, *entry.batch);
-    if (at <= stamp) return;
+    if (at <= stamp || entry.batch->hollow) return;
     stamp = at;
     newest = &entry;
   });
@@ -86,7 +86,7 @@ Found look_up(const World& world, const Broker& broker, TopicPartition tp, std::
     out.error = error;
     return out;
   };
-  if (when < kLatestTiered || version < first_version(when)) return refuse(ErrorCode::UNSUPPORTED_VERSION);
+  if (when < kEarliestToTier || version < first_version(when)) return refuse(ErrorCode::UNSUPPORTED_VERSION);
   if (tp.topic.v < 0) return refuse(ErrorCode::UNKNOWN_TOPIC_OR_PARTITION);
   const Replica* r = broker.replica(world.meta.slot_of(tp));
   if (r == nullptr || (r->role != Replica::Role::leader && asks != kDebugger)) return refuse(ErrorCode::NOT_LEADER_OR_FOLLOWER);
@@ -101,8 +101,8 @@ Found look_up(const World& world, const Broker& broker, TopicPartition tp, std::
     out.epoch = r->epoch;
   } else if (when == kEarliest || when == kEarliestLocal) {
     out.offset = r->log.start();
-    out.epoch = r->log.epoch_at(r->log.start());
-  } else if (when == kLatestTiered) {
+    out.epoch = r->log.start() < r->log.end() ? r->log.epoch_at(r->log.start()) : r->epoch;
+  } else if (when == kLatestTiered || when == kEarliestToTier) {
     // Nothing is ever tiered here: no offset, as Kafka says without remote storage.
   } else {
     out = when == kMaxTimestamp ? by_newest(world, *r) : by_timestamp(world, *r, when);
@@ -187,7 +187,8 @@ std::span<const Row> offset_rows() {
   using protocol::ApiKey;
   static constexpr Row kRows[] = {
     {.api = ApiKey::list_offsets, .at_broker = list_offsets,
-        .served = {{2, {0, 8}}, {3, {2, 0}}, {4, {2, 1}}, {5, {2, 2}}, {6, {2, 8}}, {7, {3, 0}}, {8, {3, 5}}, {9, {3, 9}}, {10, {4, 0}}}},
+        .served = {{2, {0, 8}}, {3, {2, 0}}, {4, {2, 1}}, {5, {2, 2}}, {6, {2, 8}}, {7, {3, 0}}, {8, {3, 5}}, {9, {3, 9}}, {10, {4, 0}},
+                   {11, {4, 2}}}},
     {.api = ApiKey::offset_for_leader_epoch, .at_broker = offset_for_leader_epoch, .served = {{2, {2, 1}}, {3, {2, 3}}, {4, {2, 8}}}},
   };
   return kRows;

@@ -282,6 +282,7 @@ void connection_lost(World& world, ExternalConnection&, const ExternalWait& wait
 Answer translate(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::Message& m) {
   if (const auto* a = get_if<msg::ProduceAnswer>(&m.body)) return translate_produce(world, connection, wait, *a);
   if (const auto* a = get_if<msg::FetchAnswer>(&m.body)) return translate_fetch(world, connection, wait, *a);
+  if (const auto* a = get_if<msg::ShareFetchAnswer>(&m.body)) return translate_share(world, connection, wait, *a);
   connection_lost(world, connection, wait);
   Answer out;
   out.request = wait.request;

@@ -7,9 +7,11 @@
 #include "core/cluster/world/causes.h"
 #include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/consumer_groups.h"
+#include "core/protocol/generated/streams_groups.h"
 #include "core/protocol/generated/data.h"
 #include "core/protocol/generated/groups.h"
 #include "core/protocol/generated/offsets.h"
+#include "core/protocol/generated/share_groups.h"
 
 namespace hw::wire::clients {
 namespace {
@@ -117,6 +119,15 @@ void note_consumer(World& world, ExternalConnection& c, const Request& request) 
   note_group(world, c, request.as<protocol::ConsumerGroupHeartbeatRequest>().group_id);
 }
 
+void note_streams(World& world, ExternalConnection& c, const Request& request) {
+  note_group(world, c, request.as<protocol::StreamsGroupHeartbeatRequest>().group_id);
+}
+
+void note_sharer(World& world, ExternalConnection& c, const Request& request) {
+  note_group(world, c, request.as<protocol::ShareGroupHeartbeatRequest>().group_id);
+  if (c.consumer.v >= 0) world.consumers[static_cast<std::size_t>(c.consumer.v)].settings.share = true;
+}
+
 void note_gone(World& world, ExternalConnection& c) {
   if (c.producer.v >= 0) {
     Producer& p = world.producers[static_cast<std::size_t>(c.producer.v)];
@@ -195,13 +206,20 @@ void note_records(World& world, ExternalConnection& c, const msg::FetchAnswer& a
   if (c.consumer.v < 0) return;
   Consumer& x = world.consumers[static_cast<std::size_t>(c.consumer.v)];
   for (const msg::FetchedPart& part : answer.parts) {
-    for (const LogEntry& entry : part.entries) x.records_read += entry.batch->hollow ? 0 : entry.batch->count;
+    for (const LogEntry& entry : part.entries) x.records_read += entry.batch->records();
     auto at = std::lower_bound(x.assigned.begin(), x.assigned.end(), part.tp,
                                [](const ConsumedPartition& p, TopicPartition t) { return p.tp < t; });
     if (at == x.assigned.end() || at->tp != part.tp || part.error != ErrorCode::NONE) continue;
     at->high_watermark = part.high_watermark;
     if (!part.entries.empty()) at->position = part.entries.back().end();
   }
+}
+
+void note_shared(World& world, ExternalConnection& c, const msg::ShareFetchAnswer& answer) {
+  if (c.consumer.v < 0) return;
+  Consumer& x = world.consumers[static_cast<std::size_t>(c.consumer.v)];
+  for (const auto& part : answer.parts)
+    for (const share::Acquired& a : part.acquired) x.records_read += a.last - a.first + 1;
 }
 
 }  // namespace hw::wire::clients

@@ -23,6 +23,8 @@ bool names_itself(const protocol::ApiVersionsRequest& request);
 void note_software(World& world, ExternalConnection& connection, const Request& request);
 void note_member(World& world, ExternalConnection& connection, const Request& request);
 void note_consumer(World& world, ExternalConnection& connection, const Request& request);
+void note_streams(World& world, ExternalConnection& connection, const Request& request);
+void note_sharer(World& world, ExternalConnection& connection, const Request& request);
 void note_gone(World& world, ExternalConnection& connection);
 /// The drawn producer of this connection's client, made at its first Produce.
 ProducerIndex producer_of(World& world, ExternalConnection& connection, const Request& request);
@@ -35,5 +37,7 @@ void note_error(World& world, ProducerIndex producer, TopicPartition tp, BrokerI
 void note_read(World& world, ExternalConnection& connection, TopicPartition tp, Offset offset);
 /// It was given these records.
 void note_records(World& world, ExternalConnection& connection, const msg::FetchAnswer& answer);
+/// The same of a member of a share group.
+void note_shared(World& world, ExternalConnection& connection, const msg::ShareFetchAnswer& answer);
 
 }  // namespace hw::wire::clients

@@ -3,6 +3,7 @@
 namespace hw::wire {
 
 std::int32_t named_controller(const World& world, const Broker& asked, const Caller& caller) {
+  if (world.zookeeper.exists) return asked.controller;
   std::vector<std::int32_t> alive;
   for (const BrokerRegistration& b : world.meta.brokers)
     if (world.meta.alive_seen(b.id, asked.applied) && world.external.endpoints.contains(b.id)) alive.push_back(b.id.v);

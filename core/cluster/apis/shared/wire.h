@@ -47,9 +47,10 @@ struct Row {
   Since<std::int16_t> served[12] = {};
 };
 /// The rows stand below their functions, a list for each file; find_row knows them all.
-std::span<const Row> admin_topic_rows(), admin_config_rows(), admin_alter_config_rows(), admin_election_rows(), admin_describe_rows(),
+std::span<const Row> admin_topic_rows(), admin_config_rows(), admin_alter_config_rows(), admin_election_rows(), admin_describe_rows(), admin_quorum_rows(),
     produce_rows(), fetch_rows(), offset_rows(), cluster_rows(), transaction_producer_rows(), transaction_partition_rows(),
-    transaction_inspect_rows(), group_classic_rows(), group_offset_rows(), group_admin_rows(), group_consumer_rows(), access_rows();
+    transaction_inspect_rows(), group_classic_rows(), group_offset_rows(), group_admin_rows(), group_consumer_rows(), group_streams_rows(),
+    group_share_rows(), share_state_rows(), share_rows(), access_rows();
 /// Null if the API is not served; then it is not advertised either.
 const Row* find_row(protocol::ApiKey api);
 /// The versions of the API that a broker of that age serves, as far as they can be spoken here; nothing where it did not have the API.

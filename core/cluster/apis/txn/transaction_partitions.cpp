@@ -194,7 +194,7 @@ std::span<const Row> transaction_partition_rows() {
         .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 7}}, {3, {2, 8}}, {4, {3, 6}}, {5, {3, 8}}}},
     {.api = ApiKey::add_offsets_to_txn, .at_broker = add_offsets_to_txn,
         .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 7}}, {3, {2, 8}}, {4, {3, 8}}}},
-    {.api = ApiKey::write_txn_markers, .at_broker = write_txn_markers, .served = {{1, {2, 8}}}},
+    {.api = ApiKey::write_txn_markers, .at_broker = write_txn_markers, .served = {{1, {2, 8}}, {2, {4, 2}}}},
   };
   return kRows;
 }

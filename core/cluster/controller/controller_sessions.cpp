@@ -1,0 +1,89 @@
+// Brokers come, go and stop: what that does to partitions. In the age of ZooKeeper the controller hears of sessions there, and is asked by a broker
+// that stops (KafkaController: onBrokerFailure, onBrokerStartup, doControlledShutdown).
+#include "core/cluster/controller/controller.h"
+#include "core/cluster/controller/controller_parts.h"
+
+namespace hw::controller {
+
+void alive_changed(World& world, BrokerRegistration& b) {
+  MetadataOffset at = world.meta.append({MetadataRecord::Kind::broker, b.id.v});
+  b.alive_versions.emplace_back(at, b.active());
+  if (b.alive_versions.size() > 64) b.alive_versions.erase(b.alive_versions.begin(), b.alive_versions.begin() + 32);
+}
+
+// Takes `gone` out of every ISR and leadership (generateLeaderAndIsrUpdates).
+void move_away(World& world, BrokerId gone, const char* because, const std::vector<std::string>& args, EventSeq cause, bool led_only) {
+  const std::vector<BrokerId> alive = may_lead(world, gone);
+  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
+    const Partition& p = world.meta.partitions()[i];
+    if (p.deleted) continue;
+    const PartitionState& s = p.now();
+    if (s.leader != gone && (led_only || !contains(s.isr, gone))) continue;
+    PartitionChange how;
+    std::vector<BrokerId> isr;
+    for (BrokerId b : s.isr)
+      if (b != gone) isr.push_back(b);
+    how.isr = isr;
+    how.election = unclean_enabled(world, world.meta.topic(p.tp.topic)) ? Election::unclean : Election::online;
+    how.acceptable = alive;
+    change(world, Slot{static_cast<std::int32_t>(i)}, std::move(how), because, args, cause);
+  }
+}
+
+bool leads_something(const World& world, BrokerId id) {
+  for (const Partition& p : world.meta.partitions())
+    if (!p.deleted && p.now().leader == id) return true;
+  return false;
+}
+
+void begin_shutdown(World& world, BrokerRegistration& b) {
+  b.shutting_down = true;
+  alive_changed(world, b);
+  b.shutdown_offset = world.meta.offset();
+  move_away(world, b.id, "broker {0} is shutting down (controlled shutdown)", {std::to_string(b.id.v)}, world.broker(b.id)->state_event);
+}
+
+void lose(World& world, const std::vector<Gone>& brokers) {
+  for (const Gone& gone : brokers) {
+    BrokerRegistration& b = *world.meta.broker(gone.broker);
+    b.fenced = true;
+    b.shutting_down = false;
+  }
+  // Each partition changes for its own leader's sake first, where several are gone.
+  for (const Gone& gone : brokers) move_away(world, gone.broker, gone.because, gone.args, gone.cause, true);
+  for (const Gone& gone : brokers) {
+    move_away(world, gone.broker, gone.because, gone.args, gone.cause);
+    alive_changed(world, *world.meta.broker(gone.broker));
+  }
+}
+
+void welcome(World& world, const std::vector<ZookeeperSession>& sessions) {
+  EventSeq newest{0};
+  for (const ZookeeperSession& session : sessions) {
+    BrokerRegistration& b = *world.meta.broker(session.broker);
+    b.registered = true;
+    b.fenced = b.shutting_down = false;
+    b.incarnation = session.incarnation;
+    b.epoch = session.epoch;
+    alive_changed(world, b);
+    newest = tell(world, EventKind::broker_unfenced, EventTone::good, {b.id}, "The controller has heard of broker {0}", "it has a session in ZooKeeper",
+                  {std::to_string(b.id.v)}, session.event);
+  }
+  if (!sessions.empty()) elect_leaderless(world, newest);
+}
+
+void on_controlled_shutdown(World& world, const msg::Message& m) {
+  BrokerRegistration& b = *world.meta.broker(BrokerId{m.from.id});
+  msg::ControlledShutdownAnswer reply;
+  if (!b.registered || b.fenced) {
+    reply.error = ErrorCode::BROKER_NOT_AVAILABLE;
+    return answer(world, m, reply);
+  }
+  if (b.shutting_down) move_away(world, b.id, "broker {0} is shutting down (controlled shutdown)", {std::to_string(b.id.v)}, world.broker(b.id)->state_event);
+  else begin_shutdown(world, b);
+  // A partition without another replica stays with it, and is not waited for.
+  for (const Partition& p : world.meta.partitions()) reply.remaining += !p.deleted && p.now().leader == b.id && p.now().replicas.size() > 1;
+  answer(world, m, reply);
+}
+
+}  // namespace hw::controller

@@ -1,0 +1,478 @@
+// The life of a streams group: heartbeats, joining, leaving, silence (GroupMetadataManager.streamsGroupHeartbeat).
+#include "core/cluster/groups/coordinator_streams.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "core/base/words.h"
+#include "core/cluster/world/reply.h"
+#include "core/cluster/world/views.h"
+
+namespace hw::coordinator {
+namespace {
+
+using Kind = GroupRecord::Kind;
+using wire::groups::say_streams_beat;
+
+// Groups of Kafka 4.4 begin with this epoch.
+constexpr std::int32_t kFirstEpoch = 1;
+
+Duration session_of_streams(const World& world, const Broker& broker, const std::string& group) {
+  return millis(streams_setting(world, group, "streams.session.timeout.ms", broker.config.streams_session.ms()));
+}
+
+template <class T>
+bool differs(const std::optional<T>& told, const T& known) {
+  return told && *told != known;
+}
+
+// --- who may speak ----------------------------------------------------------------------------------------------------------
+
+Refusal find_draft(const World& world, const Broker& broker, const StreamsBeat& beat, Draft& draft) {
+  const Group* group = find_group(broker, beat.group);
+  const bool joins = beat.epoch == kJoinEpoch;
+  if (group == nullptr && !joins) return {ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Streams group {} not found.", beat.group)};
+  if (group != nullptr && group->type == GroupType::streams) {
+    draft.group = *group;
+    return {};
+  }
+  if (group != nullptr && !(joins && group->type == GroupType::classic && is_empty(*group)))
+    return {ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} is not a streams group.", beat.group)};
+  // An empty classic group becomes a streams group; its offsets stay.
+  if (group != nullptr && !group->protocol_type.empty()) draft.records.push_back(group_tombstone(*group));
+  Group& g = draft.group;
+  g.id = beat.group;
+  g.partition = coordinator::home_of(world, beat.group).partition.v;
+  if (group != nullptr) g.offsets = group->offsets;
+  g.type = GroupType::streams;
+  g.protocol_type = kStreamsProtocol;
+  g.assignor = kStreamsAssignor;
+  g.generation = g.assignment_epoch = kFirstEpoch;
+  g.streams = std::make_shared<StreamsGroup>();
+  return {};
+}
+
+bool owns_no_other(const std::optional<Tasks>& owned, const Tasks& assigned) {
+  const auto within = [](const auto& a, const auto& b) { return std::all_of(a.begin(), a.end(), [&](const TaskId& t) { return b.contains(t); }); };
+  return owned && within(active_of(*owned), assigned.active) && within(owned->standby, assigned.standby) && within(owned->warmup, assigned.warmup);
+}
+
+// throwIfStreamsGroupMemberEpochIsInvalid. The epoch before is right too: the answer with the new one may have been lost.
+Refusal check_epoch(const Member& m, const StreamsBeat& beat) {
+  const std::int32_t known = m.consumer.epoch;
+  if (beat.epoch == kJoinEpoch || beat.epoch == known) return {};
+  if (beat.epoch < known && beat.epoch == m.consumer.previous_epoch && owns_no_other(beat.owned, m.streams->assigned)) return {};
+  return fenced_epoch("streams", beat.epoch, known);
+}
+
+// Who sends this, if it may; null: a new member.
+Refusal check_beat(Group& group, const StreamsBeat& beat, Member** member) {
+  if (!beat.instance) {
+    *member = find_member(group, beat.member);
+    if (*member != nullptr) return check_epoch(**member, beat);
+    return beat.epoch == kJoinEpoch ? Refusal{} : unknown_member(beat.group, beat.member);
+  }
+  *member = find_static(group, *beat.instance);
+  if (beat.epoch != kJoinEpoch) {
+    const Refusal bad = check_instance(*member, *beat.instance, beat.member);
+    return bad.error != ErrorCode::NONE ? bad : check_epoch(**member, beat);
+  }
+  if (*member == nullptr || (*member)->consumer.epoch == kLeaveStaticEpoch) return {};
+  return unreleased_instance(**member, *beat.instance, beat.member);
+}
+
+Refusal check_room(const Broker& broker, Group& group, const StreamsBeat& beat) {
+  const std::int32_t most = broker.config.streams_max_size;
+  if (beat.epoch != kJoinEpoch || static_cast<std::int32_t>(group.members.size()) < most || find_member(group, beat.member) != nullptr ||
+      (beat.instance && find_static(group, *beat.instance) != nullptr))
+    return {};
+  return {ErrorCode::GROUP_MAX_SIZE_REACHED, fmt::format("The streams group has reached its maximum capacity of {} members.", most)};
+}
+
+// Tasks that there are not.
+Refusal check_owned(const std::optional<Tasks>& owned, const ConfiguredTopology& configured) {
+  if (!owned) return {};
+  std::set<TaskId> all = active_of(*owned);
+  all.insert(owned->standby.begin(), owned->standby.end());
+  all.insert(owned->warmup.begin(), owned->warmup.end());
+  for (const TaskId& task : all) {
+    const auto part = configured.parts.find(task.subtopology);
+    if (part == configured.parts.end())
+      return {ErrorCode::INVALID_REQUEST, fmt::format("Subtopology {} does not exist in the topology.", task.subtopology)};
+    if (task.partition < 0 || task.partition >= part->second.tasks)
+      return {ErrorCode::INVALID_REQUEST, fmt::format("Task {} for subtopology {} is invalid. Number of tasks for this subtopology: {}",
+                                                      task.partition, task.subtopology, part->second.tasks)};
+  }
+  return {};
+}
+
+// --- what it changes --------------------------------------------------------------------------------------------------------
+
+/// A heartbeat at work on its draft.
+struct Turn {
+  World& world;
+  Broker& broker;
+  const StreamsBeat& beat;
+  Draft draft{};
+  std::string because{};  // why the group shares out anew; empty: it need not
+  EventSeq cause{0};
+  std::vector<std::pair<StreamsStatus, std::string>> statuses{};
+  bool other_endpoint = false;
+
+  void want(std::string why) {
+    if (because.empty()) because = std::move(why);
+  }
+};
+
+Member& join_member(Turn& t, Member* known) {
+  Group& g = t.draft.group;
+  if (known == nullptr) {
+    Member& m = g.members.emplace_back();
+    m.id = t.beat.member;
+    m.client = t.beat.client;
+    m.instance = t.beat.instance;
+    m.consumer.previous_epoch = 0;
+    m.streams = std::make_shared<StreamsMember>();
+    t.cause = report_member(t.world, t.broker, g, m, "Group {0}: {1} joined");
+    return m;
+  }
+  if (known->id == t.beat.member) return *known;
+  // A static member that comes back under another id: it gets what it had.
+  add_streams_tombstones(g, known->id, t.draft.records);
+  known->id = t.beat.member;
+  known->consumer.epoch = known->consumer.previous_epoch = 0;
+  known->consumer.rebalance_timer = known->session_timer = 0;
+  known->session_ends = kNever;
+  for (Kind kind : {Kind::streams_member, Kind::streams_target, Kind::streams_current}) t.draft.records.push_back(streams_member_record(g, *known, kind));
+  return *known;
+}
+
+/// Takes over what the heartbeat says of the member.
+void take_over(Turn& t, Member& m, bool fresh) {
+  const StreamsBeat& beat = t.beat;
+  const StreamsMember& s = *m.streams;
+  const bool joins = beat.epoch == kJoinEpoch;
+  const std::int32_t topology = beat.topology ? beat.topology->epoch : s.topology_epoch;
+  const bool matters = differs(beat.rack, m.consumer.rack) || differs(beat.process, s.process) || differs(beat.tags, s.tags) || topology != s.topology_epoch;
+  const bool other_endpoint = joins ? beat.endpoint != s.endpoint : beat.endpoint && beat.endpoint != s.endpoint;
+  m.connection = beat.connection;
+  if (!fresh && !matters && !other_endpoint && !differs(beat.rebalance_timeout, m.rebalance_timeout) && beat.client == m.client && beat.host == m.host)
+    return;
+  if (beat.rack) m.consumer.rack = *beat.rack;
+  if (beat.rebalance_timeout) m.rebalance_timeout = *beat.rebalance_timeout;
+  m.client = beat.client;
+  m.host = beat.host;
+  StreamsMember& to = edit(m.streams);
+  if (beat.process) to.process = *beat.process;
+  if (beat.tags) to.tags = *beat.tags;
+  if (other_endpoint) to.endpoint = beat.endpoint;
+  to.topology_epoch = topology;
+  t.draft.records.push_back(streams_member_record(t.draft.group, m, Kind::streams_member));
+  t.other_endpoint = other_endpoint;
+  if (fresh)
+    t.want(fmt::format(HW_WORDS("{} joined"), beat.client));
+  else if (matters || !beat.instance)
+    t.want(fmt::format(HW_WORDS("{} says something else of itself"), beat.client));
+}
+
+Refusal take_topology(Turn& t) {
+  Group& g = t.draft.group;
+  const std::optional<Topology>& told = t.beat.topology;
+  if (!g.streams->topology) {
+    if (!told) return {ErrorCode::UNKNOWN_SERVER_ERROR, std::string(error_text(ErrorCode::UNKNOWN_SERVER_ERROR))};
+    edit(g.streams).topology = told;
+    t.draft.records.push_back(streams_topology_record(g));
+    return {};
+  }
+  if (!told || told->epoch < g.streams->topology->epoch || *told == *g.streams->topology) return {};
+  return {ErrorCode::INVALID_REQUEST, "Topology updates are not supported yet."};
+}
+
+/// Looks at the topics again if the metadata have changed since.
+Refusal look_at_topics(Turn& t) {
+  Group& g = t.draft.group;
+  if (g.streams->configured && g.counted_at == t.broker.applied) return {};
+  g.counted_at = t.broker.applied;
+  const Topology& topology = *g.streams->topology;
+  auto seen = topics_seen(t.world, t.broker, topology);
+  const bool others = seen != g.streams->seen;
+  if (!others && g.streams->configured) return {};
+  ConfiguredTopology configured;
+  if (const Refusal bad = configure(t.world, t.broker, topology, configured); bad.error != ErrorCode::NONE) return bad;
+  StreamsGroup& s = edit(g.streams);
+  s.seen = std::move(seen);
+  s.configured = std::move(configured);
+  if (others) t.want(fmt::format(HW_WORDS("{}: topics or partitions came or went"), t.beat.client));
+  return {};
+}
+
+void take_offsets(const StreamsBeat& beat, Member& m) {
+  if (!beat.offsets && !beat.end_offsets) return;
+  StreamsMember& s = edit(m.streams);
+  if (beat.offsets) s.offsets = *beat.offsets;
+  if (beat.end_offsets) s.end_offsets = *beat.end_offsets;
+}
+
+void bump(Turn& t) {
+  Group& g = t.draft.group;
+  const std::int32_t valid = g.streams->configured && !g.streams->configured->fault ? g.streams->topology->epoch : -1;
+  auto configs = assignment_configs(t.world, t.broker, g.id);
+  if (valid != g.streams->validated_epoch) t.want(fmt::format(HW_WORDS("{}: topics or partitions came or went"), t.beat.client));
+  if (configs != g.streams->configs) t.want(HW_WORDS("its settings have changed"));
+  if (t.because.empty()) return;
+  StreamsGroup& s = edit(g.streams);
+  s.validated_epoch = valid;
+  s.configs = std::move(configs);
+  ++g.generation;
+  g.because = t.because;
+  if (t.cause.v != 0) g.cause = t.cause;  // else what made the group share out before
+  t.draft.records.push_back(streams_epoch_record(g));
+}
+
+void make_target(World& world, Broker& broker, Draft& draft) {
+  Group& g = draft.group;
+  std::vector<std::shared_ptr<const StreamsMember>> before;
+  for (const Member& m : g.members) before.push_back(m.streams);
+  edit(g.streams).assigned_ms = wall_ms(world);
+  make_streams_target(g);
+  for (std::size_t i = 0; i < before.size(); ++i)
+    if (g.members[i].streams->target != before[i]->target)
+      draft.records.push_back(streams_member_record(g, g.members[i], Kind::streams_target));
+  draft.records.push_back(streams_target_epoch_record(g));
+  report_generation(world, broker, g);
+}
+
+/// Shares out for the newest epoch, unless more members may come or the last time was just now.
+void share_out(Turn& t, bool was_empty) {
+  Group& g = t.draft.group;
+  const auto delay = millis(streams_setting(t.world, g.id, "streams.initial.rebalance.delay.ms", t.broker.config.streams_initial_delay.ms()));
+  if (was_empty && delay.us > 0 && g.join_timer == 0)
+    g.join_timer = start_timer(t.world, t.broker, {PendingTimer::Kind::streams_delay, g.partition, g.id, {}}, delay);
+  if (g.join_timer != 0) {
+    t.statuses.emplace_back(StreamsStatus::assignment_delayed, "Assignment delayed due to the configured initial rebalance delay.");
+    return;
+  }
+  if (g.assignment_epoch >= g.generation) return;
+  const std::int64_t interval = streams_setting(t.world, g.id, "streams.assignment.interval.ms", t.broker.config.streams_assignment_interval.ms());
+  if (g.streams->assigned_ms != 0 && interval != 0 && wall_ms(t.world) < g.streams->assigned_ms + interval) {
+    t.statuses.emplace_back(StreamsStatus::assignment_delayed, "Assignment delayed due to the configured assignment interval.");
+    return;
+  }
+  make_target(t.world, t.broker, t.draft);
+}
+
+// --- what it is told ----------------------------------------------------------------------------------------------------------
+
+std::vector<StreamsBeatResult::At> endpoints_of(const World& world, const Broker& broker, const Group& g) {
+  std::vector<StreamsBeatResult::At> out;
+  for (const Member& m : g.members) {
+    if (!m.streams->endpoint) continue;
+    std::set<TaskId> copies = m.streams->assigned.standby;
+    copies.insert(m.streams->assigned.warmup.begin(), m.streams->assigned.warmup.end());
+    out.push_back({*m.streams->endpoint, sources_of(world, broker, *g.streams->topology, active_of(m.streams->assigned)),
+                   sources_of(world, broker, *g.streams->topology, copies)});
+  }
+  return out;
+}
+
+void add_statuses(const Group& g, const Member& m, std::vector<std::pair<StreamsStatus, std::string>>& out) {
+  const StreamsGroup& s = *g.streams;
+  if (m.streams->topology_epoch < s.topology->epoch)
+    out.insert(out.begin(), {StreamsStatus::stale_topology, fmt::format("The member's topology epoch {} is behind the group's topology epoch {}.",
+                                                                        m.streams->topology_epoch, s.topology->epoch)});
+  if (s.configured && s.configured->fault) out.push_back(*s.configured->fault);
+  if (!s.shutdown_by.empty())
+    out.emplace_back(StreamsStatus::shutdown_application,
+                     fmt::format("Streams group member {} encountered a fatal error and requested a shutdown for the entire application.", s.shutdown_by));
+}
+
+StreamsBeatResult result_of(Turn& t, const Member& m, bool changed) {
+  Group& g = t.draft.group;
+  const auto setting = [&](const char* key, std::int64_t otherwise) { return streams_setting(t.world, g.id, key, otherwise); };
+  const BrokerConfig& config = t.broker.config;
+  StreamsBeatResult out;
+  out.member = m.id;
+  out.epoch = m.consumer.epoch;
+  out.heartbeat = millis(setting("streams.heartbeat.interval.ms", config.streams_heartbeat.ms()));
+  out.task_offsets = millis(setting("streams.task.offset.interval.ms", config.streams_task_offsets.ms()));
+  out.recovery_lag = setting("streams.acceptable.recovery.lag", config.streams_recovery_lag);
+  out.statuses = t.statuses;
+  add_statuses(g, m, out.statuses);
+  if (changed || t.beat.epoch == kJoinEpoch) out.tasks = m.streams->assigned;
+  out.endpoint_epoch = g.streams->endpoint_epoch;
+  const bool newer = t.other_endpoint || (changed && m.streams->endpoint);
+  if (out.endpoint_epoch + static_cast<std::int32_t>(newer) != t.beat.endpoint_epoch) out.endpoints = endpoints_of(t.world, t.broker, g);
+  // Who makes the group is not counted: Kafka forgets that with the request.
+  if (newer && find_group(t.broker, g.id) != nullptr) out.endpoint_epoch = ++edit(g.streams).endpoint_epoch;
+  return out;
+}
+
+PendingWrite answer_with(const Asker& asker, StreamsBeatResult told) {
+  PendingWrite write;
+  write.kind = PendingWrite::Kind::answer;
+  write.asker = asker;
+  write.reply = std::make_shared<const StreamsBeatResult>(std::move(told));
+  return write;
+}
+
+void start_streams_timers(World& world, Broker& broker, Group& group, Member& m, MemberStep before) {
+  m.session_timeout = session_of_streams(world, broker, group.id);
+  keep_alive(world, broker, group, m);
+  if (m.consumer.step != MemberStep::unrevoked)
+    m.consumer.rebalance_timer = 0;
+  else if (before != MemberStep::unrevoked || m.consumer.rebalance_timer == 0)
+    m.consumer.rebalance_timer = start_timer(world, broker, {PendingTimer::Kind::revoke, group.partition, group.id, m.id}, m.rebalance_timeout);
+}
+
+/// `keep` for a group that may not be there yet; one that could not be written is not there afterwards.
+ErrorCode keep_streams(World& world, Broker& broker, Draft draft, PendingWrite write) {
+  const std::string id = draft.group.id;
+  const bool fresh = find_group(broker, id) == nullptr;
+  show_partitions(world, broker, draft.group);
+  make_group(world, broker, id);
+  const ErrorCode error = keep(world, broker, id, std::move(draft), std::move(write));
+  if (fresh && error != ErrorCode::NONE) broker.groups.groups.erase(id);
+  return error;
+}
+
+/// Takes a member out for good: the others get its tasks at their next heartbeats.
+void fence_streams(World& world, Broker& broker, const Group& group, const std::string& member, std::string because, EventSeq cause,
+                   PendingWrite write = {}) {
+  Draft draft{group, {}};
+  Group& g = draft.group;
+  add_streams_tombstones(g, member, draft.records);
+  std::erase_if(g.members, [&](const Member& m) { return m.id == member; });
+  ++g.generation;
+  g.because = std::move(because);
+  g.cause = cause;
+  draft.records.push_back(streams_epoch_record(g));
+  if (g.members.empty()) {
+    StreamsGroup& s = edit(g.streams);
+    s.shutdown_by.clear();
+    s.assigned_ms = 0;
+    g.assignment_epoch = g.generation;
+    draft.records.push_back(streams_target_epoch_record(g));
+    report_generation(world, broker, g);
+  }
+  keep_streams(world, broker, std::move(draft), std::move(write));
+}
+
+void leave(World& world, Broker& broker, const StreamsBeat& beat, const Asker& asker) {
+  const auto refuse = [&](const Refusal& bad) {
+    StreamsBeatResult out;
+    out.error = bad.error;
+    out.text = bad.text;
+    say_streams_beat(world, broker, asker, out);
+  };
+  Group* group = find_group(broker, beat.group);
+  if (group == nullptr || group->type != GroupType::streams)
+    return refuse({ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} {}", beat.group, group == nullptr ? "not found." : "is not a streams group.")});
+  if (beat.shutdown && group->streams->shutdown_by.empty()) edit(group->streams).shutdown_by = beat.member;
+  Member* member = beat.instance ? find_static(*group, *beat.instance) : find_member(*group, beat.member);
+  const Refusal bad = beat.instance ? check_instance(member, *beat.instance, beat.member) : member == nullptr ? unknown_member(beat.group, beat.member) : Refusal{};
+  if (bad.error != ErrorCode::NONE) return refuse(bad);
+  StreamsBeatResult out;
+  out.member = beat.member;
+  out.epoch = beat.epoch;
+  if (beat.epoch == kLeaveStaticEpoch && beat.instance) {
+    // It will be back: its tasks wait for it as long as its session lasts.
+    report_member(world, broker, *group, *member, "Group {0}: {1} left for a while, and keeps its partitions");
+    Draft draft{*group, {}};
+    Member& m = *find_member(draft.group, beat.member);
+    m.consumer.epoch = kLeaveStaticEpoch;
+    m.consumer.rebalance_timer = 0;
+    StreamsMember& s = edit(m.streams);
+    s.revoking = {};
+    for (auto& [task, epoch] : s.assigned.active) epoch = 0;
+    draft.records.push_back(streams_member_record(draft.group, m, Kind::streams_current));
+    keep_streams(world, broker, std::move(draft), answer_with(asker, std::move(out)));
+    return;
+  }
+  const std::string id = member->id, client = member->client;
+  const EventSeq seq = report_member(world, broker, *group, *member, "Group {0}: {1} left");
+  fence_streams(world, broker, *group, id, fmt::format(HW_WORDS("{} left"), client), seq, answer_with(asker, std::move(out)));
+}
+
+Refusal work(Turn& t, Member** member) {
+  Group& g = t.draft.group;
+  if (const Refusal full = check_room(t.broker, g, t.beat); full.error != ErrorCode::NONE) return full;
+  if (const Refusal bad = check_beat(g, t.beat, member); bad.error != ErrorCode::NONE) return bad;
+  const bool fresh = *member == nullptr, was_empty = g.members.empty();
+  if (t.beat.epoch == kJoinEpoch) *member = &join_member(t, *member);
+  Member& m = **member;
+  take_over(t, m, fresh);
+  if (const Refusal bad = take_topology(t); bad.error != ErrorCode::NONE) return bad;
+  if (const Refusal bad = look_at_topics(t); bad.error != ErrorCode::NONE) return bad;
+  if (!g.streams->configured->fault)
+    if (const Refusal bad = check_owned(t.beat.owned, *g.streams->configured); bad.error != ErrorCode::NONE) return bad;
+  take_offsets(t.beat, m);
+  bump(t);
+  share_out(t, was_empty);
+  // While the first assignment waits, it has nothing, and is at the epoch before that.
+  if (reconcile_tasks(g, m, t.beat.owned)) t.draft.records.push_back(streams_member_record(g, m, Kind::streams_current));
+  if (t.beat.shutdown && g.streams->shutdown_by.empty()) edit(g.streams).shutdown_by = m.id;
+  return {};
+}
+
+}  // namespace
+
+void streams_heartbeat(World& world, Broker& broker, const StreamsBeat& beat, const Asker& asker) {
+  const auto refuse = [&](const Refusal& bad) {
+    StreamsBeatResult out;
+    out.error = bad.error;
+    out.text = bad.text;
+    say_streams_beat(world, broker, asker, out);
+  };
+  if (const ErrorCode error = check_owner(world, broker, beat.group); error != ErrorCode::NONE)
+    return refuse({error, std::string(error_text(error))});
+  if (beat.epoch == kLeaveEpoch || beat.epoch == kLeaveStaticEpoch) return leave(world, broker, beat, asker);
+  Turn t{world, broker, beat};
+  if (const Refusal bad = find_draft(world, broker, beat, t.draft); bad.error != ErrorCode::NONE) return refuse(bad);
+  const Member* before = beat.instance ? find_static(t.draft.group, *beat.instance) : find_member(t.draft.group, beat.member);
+  const std::shared_ptr<const StreamsMember> had = before == nullptr ? nullptr : before->streams;
+  const MemberStep step = before == nullptr ? MemberStep::stable : before->consumer.step;
+  Member* m = nullptr;
+  if (const Refusal bad = work(t, &m); bad.error != ErrorCode::NONE) return refuse(bad);
+  const bool changed = had == nullptr ? !m->streams->assigned.empty() : had->assigned != m->streams->assigned;
+  const StreamsBeatResult result = result_of(t, *m, changed);
+  const ConfiguredTopology configured = *t.draft.group.streams->configured;
+  const bool writes = !t.draft.records.empty();
+  if (keep_streams(world, broker, std::move(t.draft), answer_with(asker, result)) != ErrorCode::NONE) return;
+  if (Group* now = find_group(broker, beat.group))
+    if (Member* member = find_member(*now, result.member)) start_streams_timers(world, broker, *now, *member, step);
+  if (!writes) say_streams_beat(world, broker, asker, result);
+  create_missing(world, broker, configured, world.cause);
+}
+
+void on_streams_delay_timer(World& world, Broker& broker, Group& group) {
+  group.join_timer = 0;
+  if (group.members.empty() || group.generation <= group.assignment_epoch || !group.streams->configured) return;
+  Draft draft{group, {}};
+  make_target(world, broker, draft);
+  keep_streams(world, broker, std::move(draft), {});
+}
+
+void on_streams_session_timer(World& world, Broker& broker, Group& group, Member& member) {
+  if (member.session_ends > world.now()) {
+    member.session_timer = start_timer(world, broker, {PendingTimer::Kind::session, group.partition, group.id, member.id},
+                                       member.session_ends - world.now());
+    return;
+  }
+  const std::string span = shown(member.session_timeout), id = member.id;
+  std::string because = fmt::format(HW_WORDS("{}: no heartbeat for {} (group.streams.session.timeout.ms)"), member.client, span);
+  const EventSeq seq = report_silent(world, broker, group, member, "no heartbeat for {2} (group.streams.session.timeout.ms)", span);
+  fence_streams(world, broker, group, id, std::move(because), seq);
+}
+
+void on_streams_revoke_timer(World& world, Broker& broker, Group& group, Member& member) {
+  member.consumer.rebalance_timer = 0;
+  if (member.consumer.step != MemberStep::unrevoked) return;
+  const std::string id = member.id;
+  std::string because = fmt::format(HW_WORDS("{} did not give back its tasks in time"), member.client);
+  const EventSeq seq = report_silent(world, broker, group, member, "it did not give back what it must within {2} (max.poll.interval.ms)",
+                                     shown(member.rebalance_timeout));
+  fence_streams(world, broker, group, id, std::move(because), seq);
+}
+
+}  // namespace hw::coordinator

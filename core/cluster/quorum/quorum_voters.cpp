@@ -1,0 +1,204 @@
+// Which controllers vote, and how that changes while they run: one at a time, by a record of the metadata log that holds for whoever has it, in force or
+// not (AddVoterHandler, RemoveVoterHandler; KIP-853). Errors in Kafka's words; tests/data/recorded-quorum/h-add-remove-controller.txt.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "core/base/words.h"
+#include "core/cluster/quorum/quorum.h"
+#include "core/cluster/quorum/quorum_parts.h"
+#include "core/cluster/world/causes.h"
+#include "core/cluster/world/ports.h"
+
+namespace hw::quorum {
+namespace {
+
+constexpr std::size_t kControllersMax = 9;
+
+std::string key_text(std::int32_t id, const protocol::Uuid& directory) { return fmt::format("ReplicaKey(id={}, directoryId={})", id, directory.text()); }
+
+// A set of Java has no order; as recorded.
+std::string keys_text(const World& world, std::vector<std::int32_t> ids) {
+  std::sort(ids.rbegin(), ids.rend());
+  std::string out;
+  for (const std::int32_t id : ids) out += (out.empty() ? "" : ", ") + key_text(id, controllers::directory_id(world, id));
+  return '[' + out + ']';
+}
+
+Error timed_out(std::string text) { return {ErrorCode::REQUEST_TIMED_OUT, std::move(text)}; }
+Error refused(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+
+Status can_join(World& world, const ControllerNode& leader, const VoterChange& how) {
+  const ControllerNode* c = find(world, how.id);
+  const bool answers = c != nullptr && runs(*c) && !is_cut(world, node(leader), node(*c)) && !is_cut(world, node(*c), node(leader));
+  if (!answers) return timed_out("Aborted add voter operation for since API_VERSIONS returned an error BROKER_NOT_AVAILABLE");
+  const auto f = std::find_if(leader.followers.begin(), leader.followers.end(), [&](const QuorumFollower& one) { return one.id == how.id; });
+  const bool has_all = f != leader.followers.end() && f->caught_up.us >= 0 && how.directory == controllers::directory_id(world, how.id);
+  if (!has_all) return timed_out(fmt::format("Aborted add voter operation for {} since it is lagging behind", key_text(how.id, how.directory)));
+  return Done{};
+}
+
+/// The voters after the change, or why it cannot be.
+Result<std::vector<std::int32_t>> changed(World& world, const ControllerNode& leader, const VoterChange& how) {
+  const msg::QuorumLog& log = leader.log;
+  const bool is_written = std::any_of(leader.writing.begin(), leader.writing.end(), [](const auto& w) { return w.second && w.second->what == msg::Decision::What::voters; });
+  if (log.voters_from >= leader.high_watermark || is_written) return timed_out("Request timed out waiting for leader to handle previous voter change request");
+  if (!world.preset.has(Rule::voters_change))
+    return Error{ErrorCode::UNSUPPORTED_VERSION, fmt::format("Cluster doesn't support {} voter because the kraft.version feature is 0", how.add ? "adding" : "removing")};
+  std::vector<std::int32_t> voters = log.voters;
+  const auto at = std::find(voters.begin(), voters.end(), how.id);
+  if (how.add) {
+    if (at != voters.end())
+      return Error{ErrorCode::DUPLICATE_VOTER, fmt::format("The voter id for {} is already part of the set of voters {}.", key_text(how.id, how.directory), keys_text(world, voters))};
+    if (const Status fine = can_join(world, leader, how); !fine) return fine.error();
+    voters.push_back(how.id);
+    return voters;
+  }
+  if (at == voters.end() || voters.size() == 1 || how.directory != controllers::directory_id(world, how.id))
+    return Error{ErrorCode::VOTER_NOT_FOUND, fmt::format("Cannot remove voter {} from the set of voters {}", key_text(how.id, how.directory), keys_text(world, voters))};
+  voters.erase(at);
+  return voters;
+}
+
+Error no_such(const World& world, std::int32_t id) {
+  std::string all;
+  for (const ControllerNode& c : world.quorum.controllers)
+    if (!c.left) all += (all.empty() ? "" : ",") + std::to_string(c.id);
+  return refused(fmt::format(HW_WORDS("there is no controller {} (there are {})"), id, all));
+}
+
+Error only_one() { return refused(HW_WORDS("this cluster has one controller, which never fails: begin one with controllers=3")); }
+
+ControllerNode& place_for(World& world, std::int32_t id) {
+  ControllerNode* old = find(world, id);
+  ControllerNode& c = old != nullptr ? *old : world.quorum.controllers.emplace_back();
+  const Time wake = c.wake;  // a turn that it still has
+  c = ControllerNode{};
+  c.wake = old != nullptr ? wake : kNever;
+  c.id = id;
+  c.epoch = 0;
+  return c;
+}
+
+}  // namespace
+
+Status change_voters(World& world, const VoterChange& how, std::shared_ptr<const msg::Message> request) {
+  ControllerNode* leader = leading(world);
+  if (leader == nullptr) return can_decide(world);
+  Result<std::vector<std::int32_t>> voters = changed(world, *leader, how);
+  if (!voters) return voters.error();
+  append(world, *leader, msg::Decision{msg::Decision::What::voters, std::move(request), std::move(voters.value())});
+  return Done{};
+}
+
+void voters_changed(World& world, ControllerNode& leader, const msg::Decision& d) {
+  const msg::QuorumLog& log = leader.log;
+  const auto others = [](const std::vector<std::int32_t>& in, const std::vector<std::int32_t>& than) {
+    std::vector<std::int32_t> out;
+    std::copy_if(in.begin(), in.end(), std::back_inserter(out), [&](std::int32_t id) { return std::find(than.begin(), than.end(), id) == than.end(); });
+    return out;
+  };
+  CauseScope scope(world, d.request != nullptr ? causes::request(world, *d.request) : world.cause);
+  const std::vector<std::string> counts{std::to_string(log.voters.size()), std::to_string(majority(log))};
+  for (const std::int32_t id : others(log.voters, log.voters_before)) {
+    if (ControllerNode* c = find(world, id)) c->joins = false;
+    world.quorum.event = tell(world, EventTone::good, "Controller {0} votes now", "{1} controllers vote, and {2} of them decide", {std::to_string(id), counts[0], counts[1]});
+  }
+  for (const std::int32_t id : others(log.voters_before, log.voters)) {
+    if (ControllerNode* c = find(world, id)) c->next_join = world.now() + world.config.quorum.fetch_timeout;
+    world.quorum.event = tell(world, EventTone::notice, "Controller {0} votes no more", "{1} controllers vote, and {2} of them decide", {std::to_string(id), counts[0], counts[1]});
+  }
+  if (d.request != nullptr) ports::on_voters_changed(world, *d.request);
+}
+
+void ask_to_vote(World& world, ControllerNode& c) {
+  const bool by_itself = world.config.quorum.auto_join && world.preset.has(Rule::controllers_join) && world.preset.has(Rule::voters_change);
+  if (votes(c) || (!c.joins && !by_itself) || world.now() < c.next_join) return;
+  c.next_join = world.now() + (c.joins ? kFetchWait : world.config.quorum.fetch_timeout);
+  send(world, node(c), controller_node(c.leader), 0, false, msg::JoinVoters{c.epoch});
+}
+
+void on_join(World& world, ControllerNode& leader, std::int32_t who) {
+  if (world.quorum.active == leader.id) (void)change_voters(world, {true, who, controllers::directory_id(world, who)}, nullptr);
+}
+
+Status add(World& world, std::int32_t id, bool votes_too) {
+  if (world.quorum.controllers.empty()) return only_one();
+  if (!world.preset.has(Rule::voters_change)) return Error{ErrorCode::UNSUPPORTED_VERSION, "Cluster doesn't support adding voter because the kraft.version feature is 0"};
+  ControllerNode* old = find(world, id);
+  if (old == nullptr || old->left) {
+    if (id < 0) return refused(fmt::format(HW_WORDS("controller id {} is negative"), id));
+    if (world.broker(BrokerId{id}) != nullptr) return refused(fmt::format(HW_WORDS("{} is the id of a broker"), id));
+    const auto all = std::count_if(world.quorum.controllers.begin(), world.quorum.controllers.end(), [](const ControllerNode& c) { return !c.left; });
+    if (static_cast<std::size_t>(all) >= kControllersMax) return refused(fmt::format(HW_WORDS("a cluster has at most {} controllers here"), kControllersMax));
+    ControllerNode& c = place_for(world, id);
+    c.joins = votes_too;
+    c.state_event = tell(world, EventTone::notice, "Controller {0} is starting", "it is new, and takes over the metadata log first", {std::to_string(id)});
+    begin_start(world, c);
+    return Done{};
+  }
+  if (votes(controllers::newest_log(world), id))
+    return Error{ErrorCode::DUPLICATE_VOTER, fmt::format("The voter id for {} is already part of the set of voters {}.", key_text(id, controllers::directory_id(world, id)),
+                                                         keys_text(world, controllers::newest_log(world).voters))};
+  if (!votes_too) return refused(fmt::format(HW_WORDS("controller {} is an observer already"), id));
+  if (!runs(*old)) return timed_out("Aborted add voter operation for since API_VERSIONS returned an error BROKER_NOT_AVAILABLE");
+  old->joins = true;
+  old->next_join = world.now();
+  return Done{};
+}
+
+Result<std::string> remove(World& world, std::int32_t id) {
+  if (world.quorum.controllers.empty()) return only_one();
+  ControllerNode* c = find(world, id);
+  if (c == nullptr || c->left) return no_such(world, id);
+  const msg::QuorumLog& log = controllers::newest_log(world);
+  const protocol::Uuid directory = controllers::directory_id(world, id);
+  const bool is_gone = c->state == ProcessState::stopped || c->state == ProcessState::killed;
+  const ControllerNode* decides = leading(world);  // what is no more than written may yet be undone
+  if (decides != nullptr && log.voters_from < decides->high_watermark && !votes(log, id) && is_gone && !c->combined) {
+    c->left = true;
+    c->joins = false;
+    world.quorum.event = tell(world, EventTone::notice, "Controller {0} has left the cluster", "it does not vote, and does not run", {std::to_string(id)});
+    return std::string();
+  }
+  ControllerNode* leader = leading(world);
+  if (leader == nullptr) return can_decide(world).error();
+  const Result<std::vector<std::int32_t>> voters = changed(world, *leader, {false, id, directory});
+  if (!voters) return voters.error();
+  // Those who are left decide it, also without who is dead and shall go.
+  const auto heard = std::count_if(voters.value().begin(), voters.value().end(), [&](std::int32_t one) {
+    const ControllerNode* other = find(world, one);
+    return one == leader->id || (runs(*other) && !is_cut(world, node(*other), node(*leader)) && !is_cut(world, node(*leader), node(*other)));
+  });
+  if (static_cast<std::size_t>(heard) < voters.value().size() / 2 + 1)
+    return timed_out(fmt::format(HW_WORDS("nobody can decide that: of the {} who would be left to vote {} run, and it takes {}"), voters.value().size(), heard, voters.value().size() / 2 + 1));
+  c->joins = false;
+  write(world, *leader, msg::Decision{msg::Decision::What::voters, nullptr, voters.value()});
+  decided(world);
+  return fmt::format("Removed  KRaft controller {} with directory id {}", id, directory.text());
+}
+
+void bring_back(World& world) {
+  for (const ControllerNode& c : world.quorum.controllers) {
+    if (c.disk_delay.us > 0) (void)slow_disk(world, c.id, Duration{});
+    if (!c.combined && !c.left && c.state != ProcessState::running)
+      (void)act(world, c.id, c.state == ProcessState::paused ? cmd::BrokerVerb::resume : cmd::BrokerVerb::start);
+  }
+}
+
+Status slow_disk(World& world, std::int32_t id, Duration delay) {
+  if (world.quorum.controllers.empty()) return only_one();
+  if (delay.us < 0 || delay > secs(3600)) return refused(HW_WORDS("a disk delay is between 0 and 1 hour"));
+  ControllerNode* c = find(world, id);
+  if (c == nullptr || c->left) return no_such(world, id);
+  c->disk_delay = delay;
+  c->fault_event = tell(world, EventTone::notice, delay.us > 0 ? "Controller {0}'s disk takes {1} longer" : "Controller {0}'s disk is no longer delayed", "",
+                        {std::to_string(id), shown(delay)});
+  if (delay.us > 0) return Done{};
+  for (auto& [end, decision] : c->writing) end = std::min(end, world.now());
+  c->disk_free = std::min(c->disk_free, world.now());
+  if (runs(*c)) wake_at(world, *c, world.now());
+  return Done{};
+}
+
+}  // namespace hw::quorum

@@ -1,0 +1,234 @@
+// Sessions, the node /controller, and the ISRs that leaders write.
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "core/base/words.h"
+#include "core/cluster/controller/controller.h"
+#include "core/cluster/world/causes.h"
+#include "core/cluster/world/controllers.h"
+#include "core/cluster/zookeeper/zookeeper.h"
+#include "core/cluster/zookeeper/zookeeper_parts.h"
+
+namespace hw::zookeeper {
+namespace {
+
+constexpr Duration kIsrNotice = millis(2500);  // ReplicaManager's isr-change-propagation
+constexpr std::uint64_t kNoticedWithin = 3000;  // us: who is told first that there is no controller is chance
+
+void plan_check(World& world) {
+  if (world.controller.next_fence_check > world.now() && world.controller.next_fence_check != kNever) return;
+  Time next = kNever;
+  for (const ZookeeperSession& s : world.zookeeper.sessions)
+    if (s.alive) next = std::min(next, world.meta.broker(s.broker)->last_contact + world.config.session_timeout);
+  if (next == kNever) return;
+  world.controller.next_fence_check = next;
+  schedule_at(world, next, timer::fence_check());
+}
+
+void notify(World& world, BrokerId who, msg::Watched::What what) {
+  const Duration extra = what == msg::Watched::What::no_controller ? micros(static_cast<std::int64_t>(world.zookeeper.random.below(kNoticedWithin))) : Duration{};
+  send(world, kZookeeperNode, controller_node(who.v), 0, false, msg::Watched{what}, extra);
+}
+
+void sessions_changed(World& world) {
+  if (world.zookeeper.controller.v >= 0) return notify(world, world.zookeeper.controller, msg::Watched::What::brokers);
+  for (std::size_t i = 0; i < world.zookeeper.sessions.size(); ++i)
+    if (world.zookeeper.sessions[i].alive) notify(world, world.zookeeper.sessions[i].broker, msg::Watched::What::no_controller);
+}
+
+void end_session(World& world, ZookeeperSession& s, bool expired) {
+  const Broker& process = *world.broker(s.broker);
+  s.alive = false;
+  s.ended = world.now();
+  const bool controlled = world.zookeeper.controller == s.broker;
+  s.event = !expired ? process.state_event
+                     : tell(world, EventKind::broker_fenced, EventTone::trouble, s.broker, controlled ? "ZooKeeper ended the session of broker {0}, the controller" : "ZooKeeper ended the session of broker {0}",
+                            "no sign of it for {1} (zookeeper.session.timeout.ms)",
+                            {std::to_string(s.broker.v), shown(world.now() - world.meta.broker(s.broker)->last_contact)}, causes::silence(world, process));
+  if (controlled) {
+    world.zookeeper.controller = kNoBroker;
+    world.zookeeper.event = s.event;
+  }
+  sessions_changed(world);
+}
+
+void on_register(World& world, const msg::Message& m, const msg::RegisterBroker& r) {
+  ZookeeperSession& s = session_of(world, BrokerId{m.from.id});
+  msg::RegisterAnswer reply;
+  if (s.alive && s.incarnation != r.incarnation) {
+    // The node of its earlier life is still there. Kafka's process ends then, and whoever watches over it starts it again.
+    reply.error = ErrorCode::DUPLICATE_BROKER_REGISTRATION;
+    return answer(world, m, reply);
+  }
+  const bool fresh = !s.alive;
+  if (fresh) {
+    const char* because = s.incarnation == r.incarnation ? "it has a new session: the old one had ended" : r.clean_start ? "it started" : "it started after an unclean shutdown";
+    s.event = tell(world, EventKind::broker_registered, EventTone::quiet, s.broker, "Broker {0} registered", because, {std::to_string(s.broker.v)},
+                   causes::return_of(world, *world.broker(s.broker)));
+    s.alive = true;
+    s.incarnation = r.incarnation;
+    s.epoch = BrokerEpoch{++world.zookeeper.writes};
+  }
+  world.meta.broker(s.broker)->last_contact = world.now();
+  reply.epoch = s.epoch;
+  answer(world, m, reply);
+  if (fresh && world.zookeeper.controller.v >= 0) notify(world, world.zookeeper.controller, msg::Watched::What::brokers);
+  if (fresh && world.zookeeper.controller.v < 0) notify(world, s.broker, msg::Watched::What::no_controller);
+}
+
+void on_ping(World& world, const msg::Message& m, const msg::Heartbeat& h) {
+  const ZookeeperSession& s = session_of(world, BrokerId{m.from.id});
+  msg::HeartbeatAnswer reply;
+  if (s.alive && s.epoch == h.epoch)
+    world.meta.broker(s.broker)->last_contact = world.now();
+  else
+    reply.error = ErrorCode::STALE_BROKER_EPOCH;
+  answer(world, m, reply);
+}
+
+void on_claim(World& world, const msg::Message& m) {
+  Zookeeper& z = world.zookeeper;
+  const ZookeeperSession& s = session_of(world, broker_of(m.from));
+  if (z.controller.v < 0 && s.alive) {
+    ++z.epoch;
+    z.controller = s.broker;
+    z.event = tell(world, EventKind::controller, EventTone::notice, s.broker, "Broker {0} won /controller, epoch {1}",
+                   "there was none any more, and it was the first to notice", {std::to_string(s.broker.v), std::to_string(z.epoch)}, std::max(z.event, s.event));
+  }
+  answer(world, m, msg::ClaimAnswer{z.controller.v, z.epoch});
+}
+
+/// Written on the condition that nobody has written since (the partition epoch is the node's version). The controller takes no part in it.
+void on_isr(World& world, const msg::Message& m) {
+  Zookeeper& z = world.zookeeper;
+  const MetadataOffset before = world.meta.offset();
+  const Slot slot = world.meta.slot_of(get<msg::AlterPartition>(m.body).tp);
+  // The controller waits for the ISR of a partition that is reassigned, in every age.
+  const bool awaited = slot.v >= 0 && (!world.meta.partition(slot).now().adding.empty() || !world.meta.partition(slot).now().removing.empty());
+  controller::on_message(world, m);
+  if (world.meta.offset() == before || awaited) return;
+  if (world.controller.published >= before || z.unheard == before) z.unheard = world.meta.offset();
+  const ZookeeperSession* host = controllers::hosting(world);
+  if (host == nullptr || !world.preset.has(Rule::isr_writes_are_heard)) return;
+  ZookeeperSession& s = session_of(world, host->broker);
+  if (s.hosted.tell_isr == kNever) s.hosted.tell_isr = world.now() + kIsrNotice;
+  wake_at(world, s, s.hosted.tell_isr);
+}
+
+bool on_zookeeper_message(World& world, const msg::Message& m, MessagePlace place) {
+  if (!world.zookeeper.runs) {
+    world.zookeeper.inbox.push_back(place);  // its clients go on trying until it is there again
+    return false;
+  }
+  if (const auto* r = get_if<msg::RegisterBroker>(&m.body)) on_register(world, m, *r);
+  else if (const auto* h = get_if<msg::Heartbeat>(&m.body)) on_ping(world, m, *h);
+  else if (holds_alternative<msg::ClaimController>(m.body)) on_claim(world, m);
+  else if (holds_alternative<msg::AlterPartition>(m.body)) on_isr(world, m);
+  else if (const auto* e = get_if<msg::EndSession>(&m.body)) {
+    ZookeeperSession& s = session_of(world, BrokerId{m.from.id});
+    if (s.alive && s.epoch == e->epoch) end_session(world, s, false);
+  }
+  plan_check(world);
+  return true;
+}
+
+}  // namespace
+
+ZookeeperSession& session_of(World& world, BrokerId broker) {
+  for (ZookeeperSession& s : world.zookeeper.sessions)
+    if (s.broker == broker) return s;
+  world.zookeeper.sessions.emplace_back().broker = broker;
+  return world.zookeeper.sessions.back();
+}
+
+bool reaches_zookeeper(const World& world, BrokerId broker) {
+  return world.zookeeper.runs && !is_cut(world, node(broker), kZookeeperNode) && !is_cut(world, kZookeeperNode, node(broker));
+}
+
+EventSeq tell(World& world, EventKind kind, EventTone tone, BrokerId broker, const char* title, const char* because, std::vector<std::string> args, EventSeq cause) {
+  Event e;
+  e.kind = kind;
+  e.tone = tone;
+  e.broker = broker;
+  e.title = title;
+  e.because = because;
+  e.args = std::move(args);
+  e.cause = cause;
+  return report(world, std::move(e));
+}
+
+void begin(World& world) {
+  Zookeeper& z = world.zookeeper;
+  z.exists = true;
+  z.random = Random{world.seed * 0xd1342543de82ef95ULL + 0x7a6f6fULL};
+  z.writes = world.meta.offset().v;
+  for (const Broker& b : world.brokers) {
+    ZookeeperSession& s = z.sessions.emplace_back();
+    s.broker = b.id;
+    s.alive = b.process_alive();
+    s.incarnation = b.generation;
+    s.epoch = world.meta.broker(b.id)->epoch;
+    if (s.alive && z.controller.v < 0) z.controller = b.id;
+  }
+  if (z.controller.v < 0) return;
+  z.epoch = 1;
+  ZookeeperSession& host = session_of(world, z.controller);
+  host.hosted.epoch = z.epoch;
+  host.hosted.session = host.epoch;
+  host.hosted.upto = world.meta.offset();
+  host.hosted.rebalance = world.now() + world.config.imbalance_check;
+  wake_at(world, host, host.hosted.rebalance);
+  begin_telling(world, host);
+  for (ToldBroker& t : host.hosted.brokers) t.told = world.meta.offset();
+  for (Broker& b : world.brokers) {
+    b.controller = z.controller.v;
+    b.controller_epoch = z.epoch;
+  }
+}
+
+bool on_message(World& world, msg::Message& m, MessagePlace place) {
+  return m.to == kZookeeperNode ? on_zookeeper_message(world, m, place) : on_controller_message(world, m, place);
+}
+
+void on_timer(World& world, timer::FenceCheck) {
+  if (world.now() < world.controller.next_fence_check) return;
+  world.controller.next_fence_check = kNever;
+  if (!world.zookeeper.runs) return;
+  for (std::size_t i = 0; i < world.zookeeper.sessions.size(); ++i) {
+    ZookeeperSession& s = world.zookeeper.sessions[i];
+    if (s.alive && world.now() - world.meta.broker(s.broker)->last_contact >= world.config.session_timeout) end_session(world, s, true);
+  }
+  plan_check(world);
+}
+
+Status act(World& world, bool start) {
+  Zookeeper& z = world.zookeeper;
+  const auto refused = [](const char* text) { return Error{ErrorCode::INVALID_REQUEST, text}; };
+  if (!z.exists) return refused(HW_WORDS("this cluster has no ZooKeeper: presets up to 2.8 have one"));
+  if (z.runs == start) return refused(start ? HW_WORDS("ZooKeeper is running already") : HW_WORDS("ZooKeeper is not running"));
+  z.runs = start;
+  if (!start) {
+    z.event = tell(world, EventKind::controller, EventTone::loss, kNoBroker, "ZooKeeper has stopped", "all of it, by a stop", {}, EventSeq{0});
+    return Done{};
+  }
+  z.event = tell(world, EventKind::controller, EventTone::good, kNoBroker, "ZooKeeper runs again", "it knows what it knew, and gives each session its whole time", {}, EventSeq{0});
+  for (const ZookeeperSession& s : z.sessions)
+    if (s.alive) world.meta.broker(s.broker)->last_contact = world.now();
+  for (const MessagePlace at : std::exchange(z.inbox, {})) {
+    msg::Message& m = world.message(at);
+    const Broker* asked = world.broker(broker_of(m.from));
+    if (asked == nullptr || !asked->process_alive()) {
+      m = msg::Message{};
+      world.free_places.push_back(at);
+      continue;
+    }
+    m.arrives = world.now();
+    deliver_at(world, m, at, world.now());
+  }
+  plan_check(world);
+  return Done{};
+}
+
+}  // namespace hw::zookeeper

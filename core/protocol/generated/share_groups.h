@@ -1,0 +1,396 @@
+// Made by core/protocol/schema/generate.py from share_groups.schema. Change that, not this.
+// Share groups (KIP-932): members, and what administrators ask.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/protocol/schema_types.h"
+#include "core/protocol/wire_types.h"
+
+namespace hw::protocol {
+
+struct ShareGroupHeartbeatRequest {
+  std::string group_id;
+  std::string member_id;
+  std::int32_t member_epoch = 0;
+  std::optional<std::string> rack_id;
+  std::optional<std::vector<std::string>> subscribed_topic_names;
+  std::vector<UnknownTag> unknown_tags;
+  static constexpr MessageInfo kMessage{"ShareGroupHeartbeat request", 76, {1, 1}, 0};
+  static constexpr bool kIsStructure = true;
+  bool operator==(const ShareGroupHeartbeatRequest&) const = default;
+  template <class S, class V> static void visit(S& s, V& v) {
+    v.field({"GroupId", {0}}, s.group_id);
+    v.field({"MemberId", {0}}, s.member_id);
+    v.field({"MemberEpoch", {0}}, s.member_epoch);
+    v.field({"RackId", {0}, {0}}, s.rack_id);
+    v.field({"SubscribedTopicNames", {0}, {0}}, s.subscribed_topic_names);
+  }
+};
+
+struct ShareGroupHeartbeatResponse {
+  struct MemberAssignment {
+    struct AssignedTopic {
+      Uuid topic_id;
+      std::vector<std::int32_t> partitions;
+      std::vector<UnknownTag> unknown_tags;
+      static constexpr bool kIsStructure = true;
+      bool operator==(const AssignedTopic&) const = default;
+      template <class S, class V> static void visit(S& s, V& v) {
+        v.field({"TopicId", {0}}, s.topic_id);
+        v.field({"Partitions", {0}}, s.partitions);
+      }
+    };
+    std::vector<AssignedTopic> topic_partitions;
+    std::vector<UnknownTag> unknown_tags;
+    static constexpr bool kIsStructure = true;
+    bool operator==(const MemberAssignment&) const = default;
+    template <class S, class V> static void visit(S& s, V& v) {
+      v.field({"TopicPartitions", {0}}, s.topic_partitions);
+    }
+  };
+  std::int32_t throttle_time_ms = 0;
+  std::int16_t error_code = 0;
+  std::optional<std::string> error_message;
+  std::optional<std::string> member_id;
+  std::int32_t member_epoch = 0;
+  std::int32_t heartbeat_interval_ms = 0;
+  std::optional<MemberAssignment> assignment;
+  std::vector<UnknownTag> unknown_tags;
+  static constexpr MessageInfo kMessage{"ShareGroupHeartbeat response", 76, {1, 1}, 0};
+  static constexpr bool kIsStructure = true;
+  bool operator==(const ShareGroupHeartbeatResponse&) const = default;
+  template <class S, class V> static void visit(S& s, V& v) {
+    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
+    v.field({"ErrorCode", {0}}, s.error_code);
+    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
+    v.field({"MemberId", {0}, {0}}, s.member_id);
+    v.field({"MemberEpoch", {0}}, s.member_epoch);
+    v.field({"HeartbeatIntervalMs", {0}}, s.heartbeat_interval_ms);
+    v.field({"Assignment", {0}, {0}}, s.assignment);
+  }
+};
+
+struct ShareGroupDescribeRequest {
+  std::vector<std::string> group_ids;
+  bool include_authorized_operations = false;
+  std::vector<UnknownTag> unknown_tags;
+  static constexpr MessageInfo kMessage{"ShareGroupDescribe request", 77, {1, 1}, 0};
+  static constexpr bool kIsStructure = true;
+  bool operator==(const ShareGroupDescribeRequest&) const = default;
+  template <class S, class V> static void visit(S& s, V& v) {
+    v.field({"GroupIds", {0}}, s.group_ids);
+    v.field({"IncludeAuthorizedOperations", {0}}, s.include_authorized_operations);
+  }
+};
+
+struct ShareGroupDescribeResponse {
+  struct Group {
+    struct Member {
+      struct MemberAssignment {
+        struct AssignedTopic {
+          Uuid topic_id;
+          std::string topic_name;
+          std::vector<std::int32_t> partitions;
+          std::vector<UnknownTag> unknown_tags;
+          static constexpr bool kIsStructure = true;
+          bool operator==(const AssignedTopic&) const = default;
+          template <class S, class V> static void visit(S& s, V& v) {
+            v.field({"TopicId", {0}}, s.topic_id);
+            v.field({"TopicName", {0}}, s.topic_name);
+            v.field({"Partitions", {0}}, s.partitions);
+          }
+        };
+        std::vector<AssignedTopic> topic_partitions;
+        std::vector<UnknownTag> unknown_tags;
+        static constexpr bool kIsStructure = true;
+        bool operator==(const MemberAssignment&) const = default;
+        template <class S, class V> static void visit(S& s, V& v) {
+          v.field({"TopicPartitions", {0}}, s.topic_partitions);
+        }
+      };
+      std::string member_id;
+      std::optional<std::string> rack_id;
+      std::int32_t member_epoch = 0;
+      std::string client_id;
+      std::string client_host;
+      std::vector<std::string> subscribed_topic_names;
+      MemberAssignment assignment;
+      std::vector<UnknownTag> unknown_tags;
+      static constexpr bool kIsStructure = true;
+      bool operator==(const Member&) const = default;
+      template <class S, class V> static void visit(S& s, V& v) {
+        v.field({"MemberId", {0}}, s.member_id);
+        v.field({"RackId", {0}, {0}}, s.rack_id);
+        v.field({"MemberEpoch", {0}}, s.member_epoch);
+        v.field({"ClientId", {0}}, s.client_id);
+        v.field({"ClientHost", {0}}, s.client_host);
+        v.field({"SubscribedTopicNames", {0}}, s.subscribed_topic_names);
+        v.field({"Assignment", {0}}, s.assignment);
+      }
+    };
+    std::int16_t error_code = 0;
+    std::optional<std::string> error_message;
+    std::string group_id;
+    std::string group_state;
+    std::int32_t group_epoch = 0;
+    std::int32_t assignment_epoch = 0;
+    std::string assignor_name;
+    std::vector<Member> members;
+    std::int32_t authorized_operations = -2147483648;
+    std::vector<UnknownTag> unknown_tags;
+    static constexpr bool kIsStructure = true;
+    bool operator==(const Group&) const = default;
+    template <class S, class V> static void visit(S& s, V& v) {
+      v.field({"ErrorCode", {0}}, s.error_code);
+      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
+      v.field({"GroupId", {0}}, s.group_id);
+      v.field({"GroupState", {0}}, s.group_state);
+      v.field({"GroupEpoch", {0}}, s.group_epoch);
+      v.field({"AssignmentEpoch", {0}}, s.assignment_epoch);
+      v.field({"AssignorName", {0}}, s.assignor_name);
+      v.field({"Members", {0}}, s.members);
+      v.field({"AuthorizedOperations", {0}}, s.authorized_operations);
+    }
+  };
+  std::int32_t throttle_time_ms = 0;
+  std::vector<Group> groups;
+  std::vector<UnknownTag> unknown_tags;
+  static constexpr MessageInfo kMessage{"ShareGroupDescribe response", 77, {1, 1}, 0};
+  static constexpr bool kIsStructure = true;
+  bool operator==(const ShareGroupDescribeResponse&) const = default;
+  template <class S, class V> static void visit(S& s, V& v) {
+    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
+    v.field({"Groups", {0}}, s.groups);
+  }
+};
+
+struct DescribeShareGroupOffsetsRequest {
+  struct Group {
+    struct Topic {
+      std::string topic_name;
+      std::vector<std::int32_t> partitions;
+      std::vector<UnknownTag> unknown_tags;
+      static constexpr bool kIsStructure = true;
+      bool operator==(const Topic&) const = default;
+      template <class S, class V> static void visit(S& s, V& v) {
+        v.field({"TopicName", {0}}, s.topic_name);
+        v.field({"Partitions", {0}}, s.partitions);
+      }
+    };
+    std::string group_id;
+    std::optional<std::vector<Topic>> topics{std::in_place};
+    std::vector<UnknownTag> unknown_tags;
+    static constexpr bool kIsStructure = true;
+    bool operator==(const Group&) const = default;
+    template <class S, class V> static void visit(S& s, V& v) {
+      v.field({"GroupId", {0}}, s.group_id);
+      v.field({"Topics", {0}, {0}}, s.topics);
+    }
+  };
+  std::vector<Group> groups;
+  std::vector<UnknownTag> unknown_tags;
+  static constexpr MessageInfo kMessage{"DescribeShareGroupOffsets request", 90, {0, 1}, 0};
+  static constexpr bool kIsStructure = true;
+  bool operator==(const DescribeShareGroupOffsetsRequest&) const = default;
+  template <class S, class V> static void visit(S& s, V& v) {
+    v.field({"Groups", {0}}, s.groups);
+  }
+};
+
+struct DescribeShareGroupOffsetsResponse {
+  struct Group {
+    struct Topic {
+      struct Partition {
+        std::int32_t partition_index = 0;
+        std::int64_t start_offset = 0;
+        std::int32_t leader_epoch = 0;
+        std::int64_t lag = -1;
+        std::int16_t error_code = 0;
+        std::optional<std::string> error_message;
+        std::vector<UnknownTag> unknown_tags;
+        static constexpr bool kIsStructure = true;
+        bool operator==(const Partition&) const = default;
+        template <class S, class V> static void visit(S& s, V& v) {
+          v.field({"PartitionIndex", {0}}, s.partition_index);
+          v.field({"StartOffset", {0}}, s.start_offset);
+          v.field({"LeaderEpoch", {0}}, s.leader_epoch);
+          v.field({"Lag", {1}}, s.lag);
+          v.field({"ErrorCode", {0}}, s.error_code);
+          v.field({"ErrorMessage", {0}, {0}}, s.error_message);
+        }
+      };
+      std::string topic_name;
+      Uuid topic_id;
+      std::vector<Partition> partitions;
+      std::vector<UnknownTag> unknown_tags;
+      static constexpr bool kIsStructure = true;
+      bool operator==(const Topic&) const = default;
+      template <class S, class V> static void visit(S& s, V& v) {
+        v.field({"TopicName", {0}}, s.topic_name);
+        v.field({"TopicId", {0}}, s.topic_id);
+        v.field({"Partitions", {0}}, s.partitions);
+      }
+    };
+    std::string group_id;
+    std::vector<Topic> topics;
+    std::int16_t error_code = 0;
+    std::optional<std::string> error_message;
+    std::vector<UnknownTag> unknown_tags;
+    static constexpr bool kIsStructure = true;
+    bool operator==(const Group&) const = default;
+    template <class S, class V> static void visit(S& s, V& v) {
+      v.field({"GroupId", {0}}, s.group_id);
+      v.field({"Topics", {0}}, s.topics);
+      v.field({"ErrorCode", {0}}, s.error_code);
+      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
+    }
+  };
+  std::int32_t throttle_time_ms = 0;
+  std::vector<Group> groups;
+  std::vector<UnknownTag> unknown_tags;
+  static constexpr MessageInfo kMessage{"DescribeShareGroupOffsets response", 90, {0, 1}, 0};
+  static constexpr bool kIsStructure = true;
+  bool operator==(const DescribeShareGroupOffsetsResponse&) const = default;
+  template <class S, class V> static void visit(S& s, V& v) {
+    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
+    v.field({"Groups", {0}}, s.groups);
+  }
+};
+
+struct AlterShareGroupOffsetsRequest {
+  struct Topic {
+    struct Partition {
+      std::int32_t partition_index = 0;
+      std::int64_t start_offset = 0;
+      std::vector<UnknownTag> unknown_tags;
+      static constexpr bool kIsStructure = true;
+      bool operator==(const Partition&) const = default;
+      template <class S, class V> static void visit(S& s, V& v) {
+        v.field({"PartitionIndex", {0}}, s.partition_index);
+        v.field({"StartOffset", {0}}, s.start_offset);
+      }
+    };
+    std::string topic_name;
+    std::vector<Partition> partitions;
+    std::vector<UnknownTag> unknown_tags;
+    static constexpr bool kIsStructure = true;
+    bool operator==(const Topic&) const = default;
+    template <class S, class V> static void visit(S& s, V& v) {
+      v.field({"TopicName", {0}}, s.topic_name);
+      v.field({"Partitions", {0}}, s.partitions);
+    }
+  };
+  std::string group_id;
+  std::vector<Topic> topics;
+  std::vector<UnknownTag> unknown_tags;
+  static constexpr MessageInfo kMessage{"AlterShareGroupOffsets request", 91, {0, 0}, 0};
+  static constexpr bool kIsStructure = true;
+  bool operator==(const AlterShareGroupOffsetsRequest&) const = default;
+  template <class S, class V> static void visit(S& s, V& v) {
+    v.field({"GroupId", {0}}, s.group_id);
+    v.field({"Topics", {0}}, s.topics);
+  }
+};
+
+struct AlterShareGroupOffsetsResponse {
+  struct Topic {
+    struct Partition {
+      std::int32_t partition_index = 0;
+      std::int16_t error_code = 0;
+      std::optional<std::string> error_message;
+      std::vector<UnknownTag> unknown_tags;
+      static constexpr bool kIsStructure = true;
+      bool operator==(const Partition&) const = default;
+      template <class S, class V> static void visit(S& s, V& v) {
+        v.field({"PartitionIndex", {0}}, s.partition_index);
+        v.field({"ErrorCode", {0}}, s.error_code);
+        v.field({"ErrorMessage", {0}, {0}}, s.error_message);
+      }
+    };
+    std::string topic_name;
+    Uuid topic_id;
+    std::vector<Partition> partitions;
+    std::vector<UnknownTag> unknown_tags;
+    static constexpr bool kIsStructure = true;
+    bool operator==(const Topic&) const = default;
+    template <class S, class V> static void visit(S& s, V& v) {
+      v.field({"TopicName", {0}}, s.topic_name);
+      v.field({"TopicId", {0}}, s.topic_id);
+      v.field({"Partitions", {0}}, s.partitions);
+    }
+  };
+  std::int32_t throttle_time_ms = 0;
+  std::int16_t error_code = 0;
+  std::optional<std::string> error_message;
+  std::vector<Topic> responses;
+  std::vector<UnknownTag> unknown_tags;
+  static constexpr MessageInfo kMessage{"AlterShareGroupOffsets response", 91, {0, 0}, 0};
+  static constexpr bool kIsStructure = true;
+  bool operator==(const AlterShareGroupOffsetsResponse&) const = default;
+  template <class S, class V> static void visit(S& s, V& v) {
+    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
+    v.field({"ErrorCode", {0}}, s.error_code);
+    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
+    v.field({"Responses", {0}}, s.responses);
+  }
+};
+
+struct DeleteShareGroupOffsetsRequest {
+  struct Topic {
+    std::string topic_name;
+    std::vector<UnknownTag> unknown_tags;
+    static constexpr bool kIsStructure = true;
+    bool operator==(const Topic&) const = default;
+    template <class S, class V> static void visit(S& s, V& v) {
+      v.field({"TopicName", {0}}, s.topic_name);
+    }
+  };
+  std::string group_id;
+  std::vector<Topic> topics;
+  std::vector<UnknownTag> unknown_tags;
+  static constexpr MessageInfo kMessage{"DeleteShareGroupOffsets request", 92, {0, 0}, 0};
+  static constexpr bool kIsStructure = true;
+  bool operator==(const DeleteShareGroupOffsetsRequest&) const = default;
+  template <class S, class V> static void visit(S& s, V& v) {
+    v.field({"GroupId", {0}}, s.group_id);
+    v.field({"Topics", {0}}, s.topics);
+  }
+};
+
+struct DeleteShareGroupOffsetsResponse {
+  struct Topic {
+    std::string topic_name;
+    Uuid topic_id;
+    std::int16_t error_code = 0;
+    std::optional<std::string> error_message;
+    std::vector<UnknownTag> unknown_tags;
+    static constexpr bool kIsStructure = true;
+    bool operator==(const Topic&) const = default;
+    template <class S, class V> static void visit(S& s, V& v) {
+      v.field({"TopicName", {0}}, s.topic_name);
+      v.field({"TopicId", {0}}, s.topic_id);
+      v.field({"ErrorCode", {0}}, s.error_code);
+      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
+    }
+  };
+  std::int32_t throttle_time_ms = 0;
+  std::int16_t error_code = 0;
+  std::optional<std::string> error_message;
+  std::vector<Topic> responses;
+  std::vector<UnknownTag> unknown_tags;
+  static constexpr MessageInfo kMessage{"DeleteShareGroupOffsets response", 92, {0, 0}, 0};
+  static constexpr bool kIsStructure = true;
+  bool operator==(const DeleteShareGroupOffsetsResponse&) const = default;
+  template <class S, class V> static void visit(S& s, V& v) {
+    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
+    v.field({"ErrorCode", {0}}, s.error_code);
+    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
+    v.field({"Responses", {0}}, s.responses);
+  }
+};
+
+}  // namespace hw::protocol

@@ -1,0 +1,109 @@
+// Share groups in a whole cluster: simulated members, locks, a leader's death, and how it is shown.
+#include "clients_run.h"
+#include "core/cluster/model/share_partition.h"
+#include "core/picture/records_picture.h"
+
+namespace hw {
+namespace shares_test {
+
+using test::Lab;
+using testing::ContainsRegex;
+
+constexpr TopicPartition kJobs{TopicIndex{0}, PartitionIndex{0}};
+
+/// A topic with one partition that the group reads from its beginning.
+void prepare(Lab& lab) {
+  lab.say("topic create jobs assignment=0:1:2 min.insync.replicas=2");
+  lab.say("set group work share.auto.offset.reset=earliest");
+}
+
+const share::Partition* led(Lab& lab) {
+  for (const Broker& b : lab.world().brokers)
+    if (const auto found = b.shares.partitions.find({"work", kJobs}); b.working() && found != b.shares.partitions.end()) return &found->second;
+  return nullptr;
+}
+
+TEST(Shares, TwoMembersTakeRecordsOfOnePartition) {
+  Lab lab;
+  prepare(lab);
+  for (const char* name : {"w1", "w2"}) lab.say(std::string("consumer start ") + name + " group=work topic=jobs share=true max.poll.records=5 work.ms=20");
+  lab.wait(secs(8));
+  lab.say("produce jobs-0 count=200 acks=all batch.size=1");
+  lab.wait(secs(8));
+  EXPECT_EQ(lab.share("w1"), "0");
+  EXPECT_EQ(lab.share("w2"), "0");
+  const auto &a = lab.consumer("w1").reading, &b = lab.consumer("w2").reading;
+  EXPECT_GT(a.accepted, 50);
+  EXPECT_GT(b.accepted, 50);
+  EXPECT_EQ(a.accepted + b.accepted, 200);
+  ASSERT_NE(led(lab), nullptr);
+  EXPECT_EQ(led(lab)->start, Offset{200});
+  EXPECT_NE(lab.world().meta.find(share::kStateTopic), nullptr);
+  // Where it begins is written down with the next answer.
+  EXPECT_THAT(lab.say("groups work"), ContainsRegex("work            jobs            0          [0-9]+ +0$"));
+}
+
+TEST(Shares, WhatASlowMemberHoldsGoesToAnother) {
+  Lab lab("cluster ids=0,1,2 seed=1 group.share.min.record.lock.duration.ms=1000");
+  prepare(lab);
+  lab.say("set group work share.record.lock.duration.ms=2000");
+  lab.say("consumer start slow group=work topic=jobs share=true work.ms=60000");
+  lab.wait(secs(8));
+  lab.say("produce jobs-0 count=3 acks=all");
+  lab.wait(secs(1));
+  ASSERT_EQ(share::held_by(*led(lab), "slow"), 3);
+  lab.say("consumer start quick group=work topic=jobs share=true");
+  lab.wait(secs(8));
+  EXPECT_EQ(lab.consumer("quick").reading.accepted, 3);
+  EXPECT_EQ(lab.events(EventKind::share_delivery, "share.record.lock.duration.ms"), 1);
+}
+
+TEST(Shares, WhatNobodyAcceptsIsGivenUp) {
+  Lab lab;
+  prepare(lab);
+  lab.say("set group work share.delivery.count.limit=3");
+  lab.say("consumer start w1 group=work topic=jobs share=true acknowledge=release");
+  lab.wait(secs(8));
+  lab.say("produce jobs-0 count=1 acks=all");
+  lab.wait(secs(5));
+  EXPECT_EQ(lab.consumer("w1").reading.released, 3);
+  EXPECT_EQ(led(lab)->start, Offset{1});
+  EXPECT_EQ(lab.events(EventKind::share_delivery, "share.delivery.count.limit"), 1);
+}
+
+TEST(Shares, TheNextLeaderKnowsWhatIsDone) {
+  Lab lab;
+  prepare(lab);
+  lab.say("consumer start w1 group=work topic=jobs share=true");
+  lab.wait(secs(8));
+  lab.say("produce jobs-0 count=50 acks=all");
+  lab.wait(secs(3));
+  EXPECT_EQ(lab.consumer("w1").reading.accepted, 50);
+  lab.say("kill leader jobs-0");
+  lab.wait(secs(20));
+  lab.say("produce jobs-0 count=10 acks=all");
+  lab.wait(secs(20));
+  EXPECT_EQ(lab.consumer("w1").reading.accepted, 60) << "none comes twice, and none is missing";
+  EXPECT_EQ(led(lab)->start, Offset{60});
+}
+
+TEST(Shares, ThePictureSaysWhoHoldsWhat) {
+  Lab lab;
+  prepare(lab);
+  lab.say("consumer start w1 group=work topic=jobs share=true max.poll.records=2 work.ms=60000");
+  lab.wait(secs(8));
+  lab.say("produce jobs-0 count=6 acks=all batch.size=1");
+  lab.wait(secs(1));
+  const auto seen = api::records_picture(lab.world(), {kJobs, Offset{0}, 20});
+  ASSERT_EQ(seen->shares.size(), 1u);
+  const api::ShareGroupView& g = seen->shares.front();
+  EXPECT_EQ(g.group, "work");
+  EXPECT_EQ(g.start, Offset{0});
+  ASSERT_FALSE(g.runs.empty());
+  EXPECT_EQ(g.runs.front().state, api::Shared::held);
+  EXPECT_EQ(g.runs.front().member, "w1");
+  EXPECT_EQ(g.runs.front().deliveries, 1);
+}
+
+}  // namespace shares_test
+}  // namespace hw
