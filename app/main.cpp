@@ -155,8 +155,6 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   hw::Result<Session> session = session_of(arguments.file, at.value());
   if (!session.ok()) return fail(session.error().text);
   session.value().show_topic_ids(true);
-  // Painting needs no display; a person may still name another platform.
-  setenv("QT_QPA_PLATFORM", "offscreen", 0);
   hw::server::CoreThread host(std::move(session.value()), {true, 1});
   hw::ui::ShotOptions options;
   options.path = arguments.out;
@@ -183,7 +181,6 @@ int run_report(const ReportArguments& arguments, int& argc, char** argv) {
   hw::Result<Session> session = is_session ? hw::Result<Session>(Session()) : session_of(arguments.file, at.value());
   if (!session.ok()) return fail(session.error().text);
   session.value().show_topic_ids(true);
-  setenv("QT_QPA_PLATFORM", "offscreen", 0);
   hw::server::CoreThread host(std::move(session.value()), {true, 1});
   hw::ui::ReportRunOptions options;
   options.path = arguments.out;

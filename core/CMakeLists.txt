@@ -1,10 +1,10 @@
-# One library. The folders are levels: base, sim, log, protocol, api, cluster, history, scenario (words, describe, run), importer, picture, engine,
+# One library. The folders are levels: base, system, sim, log, protocol, api, cluster, history, scenario (words, describe, run), importer, picture, engine,
 # server, attach, lab; each includes only those before it in that list (tests/lint/include_levels.py checks it).
 file(GLOB_RECURSE HW_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 # What stands below cluster/ is compiled by itself: everything above shares a precompiled header with the cluster in it.
 set(HW_BELOW_SOURCES ${HW_CORE_SOURCES})
-list(FILTER HW_BELOW_SOURCES INCLUDE REGEX "/core/(base|sim|log|protocol)/")
-list(FILTER HW_CORE_SOURCES EXCLUDE REGEX "/core/(base|sim|log|protocol)/")
+list(FILTER HW_BELOW_SOURCES INCLUDE REGEX "/core/(base|system|sim|log|protocol)/")
+list(FILTER HW_CORE_SOURCES EXCLUDE REGEX "/core/(base|system|sim|log|protocol)/")
 add_library(highwater_below OBJECT ${HW_BELOW_SOURCES})
 add_library(highwater_core STATIC ${HW_CORE_SOURCES} $<TARGET_OBJECTS:highwater_below>)
 # What core/protocol needs: CRC32C, and Kafka's codecs; core/base/pattern: RE2; core/importer: yaml-cpp; core/remote and core/server: OpenSSL.

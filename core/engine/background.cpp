@@ -1,17 +1,15 @@
 #include "core/engine/background.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <cstdio>
 #include <exception>
 #include <utility>
 
 #include "core/base/checks_throw.h"
+#include "core/system/system.h"
 
 namespace hw::engine {
 namespace {
-constexpr int kNice = 10;  // the core's thread and the window's go first
 }
 
 Background::Background(std::vector<Errand*> errands, On on) : errands_(std::move(errands)) {
@@ -63,7 +61,7 @@ std::optional<Clock::time_point> Background::turn() {
 
 void Background::run() {
   const ChecksThrow throwing;
-  (void)!::nice(kNice);  // on Linux of this thread alone
+  os::let_others_go_first();  // the core's thread and the window's
   std::unique_lock lock(mutex_);
   while (!stop_) {
     woken_ = false;

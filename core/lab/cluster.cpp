@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -11,7 +10,6 @@
 #include <thread>
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include "core/lab/shared.h"
 #include "core/protocol/wire_types.h"
@@ -47,12 +45,7 @@ std::string new_id() {
 
 Result<std::string> find_java() {
   const char* home = std::getenv("JAVA_HOME");
-  if (home != nullptr && *home != '\0')
-    if (std::string java = std::string(home) + "/bin/java"; ::access(java.c_str(), X_OK) == 0) return java;
-  const char* path = std::getenv("PATH");
-  std::istringstream folders(path == nullptr ? "" : path);
-  for (std::string folder; std::getline(folders, folder, ':');)
-    if (std::string java = folder + "/java"; ::access(java.c_str(), X_OK) == 0) return java;
+  if (const auto java = os::find_program("java", home != nullptr && *home != '\0' ? std::string(home) + "/bin" : std::string())) return *java;
   return refuse("Apache Kafka needs Java, and there is none: install a JRE (17 or newer for Kafka 4), or set JAVA_HOME");
 }
 
@@ -366,23 +359,16 @@ WhyNot LabCluster::can(BrokerVerb verb, BrokerId id) {
 
 Status LabCluster::act(BrokerVerb verb, BrokerId id) {
   Node& node = nodes_.at(id);
+  const auto signal = [&](os::Signal which, bool& state, bool then) -> Status {
+    if (!processes_.signal(node.pid, which)) return refuse("this system can kill a process, and neither pause it nor ask it to end");
+    state = then;
+    return Done{};
+  };
   switch (verb) {
-    case BrokerVerb::stop:
-      node.stopping = true;
-      processes_.signal(node.pid, SIGTERM);
-      return Done{};
-    case BrokerVerb::kill:
-      node.killed = true;
-      processes_.signal(node.pid, SIGKILL);
-      return Done{};
-    case BrokerVerb::pause:
-      node.paused = true;
-      processes_.signal(node.pid, SIGSTOP);
-      return Done{};
-    case BrokerVerb::resume:
-      node.paused = false;
-      processes_.signal(node.pid, SIGCONT);
-      return Done{};
+    case BrokerVerb::stop: return signal(os::Signal::end, node.stopping, true);
+    case BrokerVerb::kill: return signal(os::Signal::kill, node.killed, true);
+    case BrokerVerb::pause: return signal(os::Signal::pause, node.paused, true);
+    case BrokerVerb::resume: return signal(os::Signal::resume, node.paused, false);
     case BrokerVerb::start: break;
   }
   const Result<int> pid = run(std::to_string(id.v));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <utility>
 
 #include "core/base/result.h"
@@ -16,16 +17,13 @@ class HeldPort {
   static Result<HeldPort> take(std::uint16_t port);
   /// The first from there on that is free.
   static Result<HeldPort> take_from(std::uint16_t port);
-  ~HeldPort();
-  HeldPort(HeldPort&& other) noexcept : socket_(std::exchange(other.socket_, -1)), port_(other.port_) {}
-  HeldPort(const HeldPort&) = delete;
-  HeldPort& operator=(const HeldPort&) = delete;
 
   std::uint16_t port() const { return port_; }
 
  private:
-  HeldPort(int socket, std::uint16_t port) : socket_(socket), port_(port) {}
-  int socket_;
+  struct Socket;
+  HeldPort(std::shared_ptr<Socket> socket, std::uint16_t port) : socket_(std::move(socket)), port_(port) {}
+  std::shared_ptr<Socket> socket_;
   std::uint16_t port_;
 };
 

@@ -9,10 +9,11 @@
 #include <boost/asio/thread_pool.hpp>
 
 #include "core/base/result.h"
+#include "core/system/system.h"
 
 namespace hw::lab {
 
-/// The kernel kills each of them when the thread that began it is gone (PR_SET_PDEATHSIG): one thread begins them all, and lives as long as this. So they end
+/// The kernel kills each of them when the thread that began it is gone (os::start): one thread begins them all, and lives as long as this. So they end
 /// also with a program that was killed.
 class Processes {
  public:
@@ -25,16 +26,16 @@ class Processes {
   /// `line`: the program's path, then its arguments. What it prints is added to the file `log`. Gives its number. Errors: it cannot be run, as a sentence.
   Result<int> start(const std::vector<std::string>& line, const std::string& folder, const std::string& log);
   bool runs(int pid);
-  /// Nothing where it has ended.
-  void signal(int pid, int signal);
+  /// Nothing where it has ended. False: this system has no such signal.
+  bool signal(int pid, os::Signal signal);
   /// Waits until it has ended by itself. Gives its exit code, or the signal that ended it, below 0.
   int wait(int pid);
 
  private:
-  bool reap(int pid, bool wait);
+  std::optional<int> reap(int pid);
 
   std::mutex mutex_;
-  std::map<int, int> ended_;  // 0 while it runs, else 1 + waitpid's status
+  std::map<int, std::optional<int>> ended_;  // nothing while it runs
   boost::asio::thread_pool starter_{1};
 };
 

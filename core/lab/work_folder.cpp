@@ -5,11 +5,9 @@
 #include <filesystem>
 #include <utility>
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/file.h>
-#include <unistd.h>
 
+#include "core/system/system.h"
 
 namespace hw::lab {
 namespace {
@@ -17,25 +15,17 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::string_view kBegin = "highwater-lab-";
-constexpr std::string_view kLock = "/in-use";
-
-/// The handle of its lock; -1: somebody has it.
-int lock(const std::string& folder, int flags) {
-  const int fd = ::open((folder + std::string(kLock)).c_str(), flags | O_RDWR | O_CLOEXEC, 0600);
-  if (fd >= 0 && ::flock(fd, LOCK_EX | LOCK_NB) == 0) return fd;
-  if (fd >= 0) ::close(fd);
-  return -1;
-}
+constexpr const char* kLock = "/in-use";
 
 void sweep(const fs::path& among) {
   std::error_code ignored;
   for (const fs::directory_entry& entry : fs::directory_iterator(among, ignored)) {
     const std::string path = entry.path().string();
     if (!entry.path().filename().string().starts_with(kBegin)) continue;
-    const int held = lock(path, 0);
+    const int held = os::lock(path + kLock, false);
     if (held < 0) continue;
     fs::remove_all(path, ignored);
-    ::close(held);
+    os::unlock(held);
   }
 }
 
@@ -53,11 +43,11 @@ Result<WorkFolder> WorkFolder::make(const std::string& path) {
   const fs::path among = fs::temp_directory_path(error);
   if (error) return cannot("TMPDIR", error.message());
   sweep(among);
-  std::string made = (among / (std::string(kBegin) + "XXXXXX")).string();
-  if (::mkdtemp(made.data()) == nullptr) return cannot(made, std::strerror(errno));
-  const int held = lock(made, O_CREAT);
-  if (held < 0) return cannot(made, std::strerror(errno));
-  return WorkFolder(made, held);
+  const Result<std::string> made = os::make_folder((among / kBegin).string());
+  if (!made.ok()) return cannot(among.string(), made.error().text);
+  const int held = os::lock(made.value() + kLock, true);
+  if (held < 0) return cannot(made.value(), std::strerror(errno));
+  return WorkFolder(made.value(), held);
 }
 
 WorkFolder::WorkFolder(WorkFolder&& other) noexcept : path_(std::move(other.path_)), lock_(std::exchange(other.lock_, -1)) {}
@@ -66,7 +56,7 @@ WorkFolder::~WorkFolder() {
   if (lock_ < 0) return;
   std::error_code ignored;
   fs::remove_all(path_, ignored);
-  ::close(lock_);
+  os::unlock(lock_);
 }
 
 }  // namespace hw::lab

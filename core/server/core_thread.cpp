@@ -1,7 +1,5 @@
 #include "core/server/core_thread.h"
 
-#include <unistd.h>
-
 #include <atomic>
 #include <filesystem>
 #include <future>
@@ -23,6 +21,7 @@
 #include "core/scenario/words/command_text.h"
 #include "core/server/address.h"
 #include "core/server/listeners.h"
+#include "core/system/system.h"
 
 namespace hw::server {
 
@@ -109,7 +108,7 @@ struct CoreThread::Impl {
     if (engine.records()) {
       try {
         std::string path = failure_path;
-        if (path.empty()) path = (std::filesystem::temp_directory_path() / fmt::format("highwater-{}.hwsession", ::getpid())).string();
+        if (path.empty()) path = (std::filesystem::temp_directory_path() / fmt::format("highwater-{}.hwsession", os::own_process())).string();
         const Status saved = engine.rescue_session(path);
         (saved ? out.saved_to : out.not_saved) = saved ? path : saved.error().text;
       } catch (const std::exception& again) {

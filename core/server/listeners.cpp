@@ -1,7 +1,5 @@
 #include "core/server/listeners.h"
 
-#include <sys/resource.h>
-
 #include <algorithm>
 #include <cstdlib>
 #include <map>
@@ -16,6 +14,7 @@
 #include "core/server/address.h"
 #include "core/server/connection.h"
 #include "core/server/tls.h"
+#include "core/system/system.h"
 
 namespace hw::server {
 
@@ -108,14 +107,7 @@ struct Listeners::Impl {
   }
 
   /// Each connection needs a descriptor; many systems give a program no more than 1,024 unless it asks.
-  static void ask_for_descriptors(std::int32_t connections_max) {
-    rlimit limit{};
-    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
-    const rlim_t wanted = static_cast<rlim_t>(connections_max) + 1000;
-    if (limit.rlim_cur >= wanted) return;
-    limit.rlim_cur = std::min(limit.rlim_max, wanted);
-    (void)::setrlimit(RLIMIT_NOFILE, &limit);
-  }
+  static void ask_for_descriptors(std::int32_t connections_max) { os::allow_descriptors(connections_max + 1000); }
 
   void tell_shortage(const error_code& error) {
     if (std::exchange(short_of_descriptors, true)) return;

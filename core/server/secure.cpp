@@ -1,8 +1,5 @@
 #include "core/server/secure.h"
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
@@ -15,6 +12,7 @@
 #include "core/server/address.h"
 #include "core/server/login.h"
 #include "core/server/tls.h"
+#include "core/system/system.h"
 
 namespace hw::server {
 namespace {
@@ -124,16 +122,8 @@ Result<std::string> with_logins(const SecureOptions& options, ListenOptions& lis
 }  // namespace
 
 Status write_file(const std::string& option, const std::string& path, const std::string& text, bool secret) {
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, secret ? 0600 : 0644);
-  bool written = file >= 0;
-  for (std::size_t at = 0; written && at < text.size();) {
-    const ssize_t count = ::write(file, text.data() + at, text.size() - at);
-    written = count > 0;
-    at += written ? static_cast<std::size_t>(count) : 0;
-  }
-  const int why = errno;
-  if (file >= 0) ::close(file);
-  if (!written) return faulty(option, fmt::format("{} cannot be written: {}", path, std::strerror(why)));
+  const Status written = os::write_file(path, text, secret);
+  if (!written) return faulty(option, fmt::format("{} cannot be written: {}", path, written.error().text));
   return Done{};
 }
 

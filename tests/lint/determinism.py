@@ -1,4 +1,4 @@
-"""A run is its version, seed and inputs. What the core (but for core/engine, server, remote, attach and lab) must not use, since two runs would differ by it."""
+"""A run is its version, seed and inputs. What the core (but for core/system, engine, server, remote, attach and lab) must not use, since two runs would differ by it."""
 
 import re
 
@@ -16,6 +16,7 @@ FORBIDDEN = [(re.compile(pattern), sentence) for pattern, sentence in [
     (r"\bstd::hash\s*<[^>]*>\s*[({]", "differs from one standard library to the next"),
     (r"\b(secure_)?getenv\s*\(", "reads the environment; what a run depends on is in its journal"),
     (r"\bthis_thread\b|\bstd::j?thread\b|\bstd::async\b|\bthread_local\b", "knows threads; only core/engine, server, remote, attach and lab do"),
+    (r"\bos::(?!back_memory\b)\w+", "asks the operating system"),
     (r"\b__(DATE|TIME|TIMESTAMP)__\b", "differs from build to build"),
     (r"\bstd::locale\b|\bsetlocale\s*\(", "depends on the person's language"),
 ]]
@@ -26,7 +27,7 @@ EXEMPT = {"core/base/types.h": "std::hash"}
 
 def check(root):
     for name in lint.files(root):
-        if not name.endswith(lint.CPP) or not name.startswith("core/") or name.startswith(("core/engine/", "core/server/", "core/remote/", "core/attach/", "core/lab/")):
+        if not name.endswith(lint.CPP) or not name.startswith("core/") or name.startswith(("core/system/", "core/engine/", "core/server/", "core/remote/", "core/attach/", "core/lab/")):
             continue
         text = lint.code(lint.read(root, name) or "")
         if name in EXEMPT:

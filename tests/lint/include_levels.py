@@ -13,6 +13,7 @@ import lint
 # A folder below one of these belongs to it, unless it has a line of its own. Others hold no code.
 LEVELS = {
     "core/base": 0,
+    "core/system": 1,
     "core/sim": 1,
     "core/log": 2,
     "core/protocol": 3,
@@ -108,7 +109,7 @@ def fault(name, quoted, target):
             return f"core/ must not know {target}"
         if rest[0] not in ("server", "remote", "attach", "lab") and target.startswith("boost/"):
             return f"only what talks to the world (core/server, remote, attach, lab) may include <{target}>"
-        if rest[0] not in ("engine", "server", "remote", "attach", "lab") and target in THREADS:
+        if rest[0] not in ("system", "engine", "server", "remote", "attach", "lab") and target in THREADS:
             return f"only core/engine and what talks to the world (server, remote, attach, lab) may include <{target}>"
     elif top == "ui":
         if target.startswith(("core/", "app/", "tests/", "boost/")) and not target.startswith(UI_MAY):

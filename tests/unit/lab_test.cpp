@@ -91,12 +91,12 @@ TEST(LabProcesses, TheyAreStartedPausedAndEnded) {
 
     const int sleeper = processes.start({"/bin/sleep", "1000"}, "/", log).value();
     EXPECT_TRUE(processes.runs(sleeper));
-    processes.signal(sleeper, SIGTERM);
+    processes.signal(sleeper, os::Signal::end);
     EXPECT_EQ(processes.wait(sleeper), -SIGTERM);
-    processes.signal(sleeper, SIGTERM);  // nothing any more
+    processes.signal(sleeper, os::Signal::end);  // nothing any more
 
     left = processes.start({"/bin/sleep", "1000"}, "/", log).value();
-    processes.signal(left, SIGSTOP);
+    processes.signal(left, os::Signal::pause);
   }
   EXPECT_TRUE(has_ended(left)) << "also a paused one, which hears no SIGTERM";
 }
@@ -108,7 +108,7 @@ TEST(LabProcesses, NoneOutlivesAProgramThatIsKilled) {
   if (program == 0) {
     Processes processes;
     const int pids[2] = {processes.start({"/bin/sleep", "1000"}, "/", "/dev/null").value(), processes.start({"/bin/sleep", "1000"}, "/", "/dev/null").value()};
-    processes.signal(pids[1], SIGSTOP);
+    processes.signal(pids[1], os::Signal::pause);
     (void)!::write(tell[1], pids, sizeof pids);
     for (;;) ::pause();
   }

@@ -1,0 +1,327 @@
+#include "core/system/system.h"
+
+#include <fcntl.h>
+#if defined(_WIN32)
+#include <io.h>
+#include <share.h>
+#include <sys/stat.h>
+#include <windows.h>
+#else
+#include <poll.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#endif
+#if defined(__linux__)
+#include <sys/prctl.h>
+#endif
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <mutex>
+#include <sstream>
+
+#if !defined(_WIN32)
+extern char** environ;
+#endif
+
+namespace hw::os {
+namespace {
+
+Error failed(int why = errno) { return {ErrorCode::INVALID_REQUEST, std::strerror(why)}; }
+
+std::vector<std::string> folders_of_programs(const std::string& first, char between) {
+  std::vector<std::string> out;
+  if (!first.empty()) out.push_back(first);
+  const char* path = std::getenv("PATH");
+  std::istringstream all(path == nullptr ? "" : path);
+  for (std::string folder; std::getline(all, folder, between);) out.push_back(folder);
+  return out;
+}
+
+std::vector<std::string> environment_of(const Program& program) {
+  std::vector<std::string> out;
+  for (char** one = environ; *one != nullptr; ++one)
+    if (!program.environment.contains(std::string(*one, std::strcspn(*one, "=")))) out.emplace_back(*one);
+  for (const auto& [name, value] : program.environment) out.push_back(name + '=' + value);
+  return out;
+}
+
+}  // namespace
+
+#if !defined(_WIN32)
+
+namespace {
+
+std::vector<char*> pointers_to(const std::vector<std::string>& words) {
+  std::vector<char*> out;
+  for (const std::string& word : words) out.push_back(const_cast<char*>(word.c_str()));
+  out.push_back(nullptr);
+  return out;
+}
+
+/// Sockets of the program: a copy in a child would keep a connection open that was closed here.
+void close_all_at_exec() {
+#if defined(CLOSE_RANGE_CLOEXEC)
+  if (::close_range(3, ~0U, CLOSE_RANGE_CLOEXEC) == 0) return;
+#endif
+  for (int fd = 3, end = std::min(::getdtablesize(), 1 << 16); fd < end; ++fd) ::fcntl(fd, F_SETFD, FD_CLOEXEC);
+}
+
+/// In the child: nothing but system calls, since other threads may have held any lock when it was made.
+[[noreturn]] void become(const Program& program, char* const* line, char* const* environment, pid_t parent, int report) {
+#if defined(__linux__)
+  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+#endif
+  if (::getppid() != parent) ::_exit(127);  // it ended before that was said
+  // Ctrl+C in a terminal is for the program, which ends its children in its own way; but only the terminal's own group may read from it.
+  if (!program.log.empty() || ::isatty(STDIN_FILENO) == 0) ::setpgid(0, 0);
+  sigset_t none;
+  sigemptyset(&none);
+  ::sigprocmask(SIG_SETMASK, &none, nullptr);
+  ::signal(SIGPIPE, SIG_DFL);
+  bool fine = true;
+  if (!program.log.empty()) {
+    const int in = ::open("/dev/null", O_RDONLY), out = ::open(program.log.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0600);
+    fine = in >= 0 && out >= 0 && ::dup2(in, 0) >= 0 && ::dup2(out, 1) >= 0 && ::dup2(out, 2) >= 0;
+  }
+  if (fine && ::chdir(program.folder.c_str()) == 0) {
+    close_all_at_exec();
+    ::execve(line[0], line, environment);
+  }
+  const int why = errno;
+  (void)!::write(report, &why, sizeof why);
+  ::_exit(127);
+}
+
+}  // namespace
+
+int own_process() { return ::getpid(); }
+
+std::int64_t memory_bytes() { return std::max<std::int64_t>(0, ::sysconf(_SC_PHYS_PAGES)) * ::sysconf(_SC_PAGESIZE); }
+
+void let_others_go_first() {
+#if defined(__linux__)
+  (void)!::nice(10);  // elsewhere that is of the whole process
+#endif
+}
+
+void allow_descriptors(std::int32_t count) {
+  rlimit limit{};
+  if (::getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= static_cast<rlim_t>(count)) return;
+  limit.rlim_cur = std::min(limit.rlim_max, static_cast<rlim_t>(count));
+  (void)::setrlimit(RLIMIT_NOFILE, &limit);
+}
+
+void back_memory([[maybe_unused]] char* at, [[maybe_unused]] std::size_t bytes) {
+#if defined(MADV_POPULATE_WRITE)
+  static const auto page = static_cast<std::uintptr_t>(::sysconf(_SC_PAGESIZE));
+  const auto begin = reinterpret_cast<std::uintptr_t>(at), from = (begin + page - 1) / page * page, to = (begin + bytes) / page * page;
+  if (from < to) (void)::madvise(reinterpret_cast<void*>(from), to - from, MADV_POPULATE_WRITE);  // older systems refuse, and lose nothing
+#endif
+}
+
+std::optional<std::size_t> read_input(std::span<char> room, int wait_ms) {
+  // `highwater serve &`: what is typed is the shell's, and who reads it from behind is stopped.
+  const pid_t front = ::tcgetpgrp(STDIN_FILENO);
+  pollfd input{front > 0 && front != ::getpgrp() ? -1 : STDIN_FILENO, POLLIN, 0};
+  if (::poll(&input, 1, wait_ms) <= 0) return std::nullopt;
+  const ssize_t count = ::read(STDIN_FILENO, room.data(), room.size());
+  if (count < 0 && (errno == EINTR || errno == EAGAIN)) return std::nullopt;
+  return static_cast<std::size_t>(std::max<ssize_t>(count, 0));
+}
+
+Status write_file(const std::string& path, const std::string& text, bool secret) {
+  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, secret ? 0600 : 0644);
+  bool written = file >= 0;
+  for (std::size_t at = 0; written && at < text.size();) {
+    const ssize_t count = ::write(file, text.data() + at, text.size() - at);
+    written = count > 0;
+    at += written ? static_cast<std::size_t>(count) : 0;
+  }
+  const int why = errno;
+  if (file >= 0) ::close(file);
+  return written ? Status(Done{}) : failed(why);
+}
+
+Result<std::string> make_folder(const std::string& begin) {
+  std::string made = begin + "XXXXXX";
+  if (::mkdtemp(made.data()) == nullptr) return failed();
+  return made;
+}
+
+int lock(const std::string& path, bool create) {
+  const int fd = ::open(path.c_str(), (create ? O_CREAT : 0) | O_RDWR | O_CLOEXEC, 0600);
+  if (fd >= 0 && ::flock(fd, LOCK_EX | LOCK_NB) == 0) return fd;
+  if (fd >= 0) ::close(fd);
+  return -1;
+}
+
+void unlock(int handle) { ::close(handle); }
+
+std::optional<std::string> find_program(const std::string& name, const std::string& first) {
+  for (const std::string& folder : folders_of_programs(first, ':'))
+    if (std::string path = folder + '/' + name; ::access(path.c_str(), X_OK) == 0) return path;
+  return std::nullopt;
+}
+
+std::vector<std::string> shell_line(const std::string& command) { return {"/bin/sh", "-c", command}; }
+
+Result<int> start(const Program& program) {
+  const std::vector<std::string> variables = environment_of(program);
+  const std::vector<char*> line = pointers_to(program.line), environment = pointers_to(variables);
+  int report[2];
+  if (::pipe(report) != 0) return failed();
+  for (const int end : report) ::fcntl(end, F_SETFD, FD_CLOEXEC);
+  const pid_t self = ::getpid(), pid = ::fork();
+  if (pid == 0) become(program, line.data(), environment.data(), self, report[1]);
+  int why = errno;
+  ::close(report[1]);
+  const bool runs = pid > 0 && ::read(report[0], &why, sizeof why) != sizeof why;
+  ::close(report[0]);
+  if (runs) return static_cast<int>(pid);
+  if (pid > 0) ::waitpid(pid, nullptr, 0);
+  return failed(why);
+}
+
+bool send(int process, Signal signal) {
+  constexpr int kNumbers[] = {SIGTERM, SIGKILL, SIGSTOP, SIGCONT};
+  ::kill(::getpgid(process) == process ? -process : process, kNumbers[static_cast<std::size_t>(signal)]);
+  return true;
+}
+
+void wait_for(int process) {
+  siginfo_t ignored;
+  while (::waitid(P_PID, static_cast<id_t>(process), &ignored, WEXITED | WNOWAIT) != 0 && errno == EINTR) {
+  }
+}
+
+std::optional<int> reap(int process) {
+  int status = 0;
+  if (::waitpid(process, &status, WNOHANG) != process) return std::nullopt;
+  return WIFEXITED(status) ? WEXITSTATUS(status) : -WTERMSIG(status);
+}
+
+#else
+
+namespace {
+
+/// A job of its own for each child: all that is in it ends when its handle is closed, also by the end of this program.
+struct Child {
+  HANDLE process = nullptr, job = nullptr;
+};
+std::mutex children_mutex;
+std::map<int, Child> children;
+
+Child child_of(int process) {
+  const std::lock_guard guard(children_mutex);
+  const auto found = children.find(process);
+  return found == children.end() ? Child{} : found->second;
+}
+
+}  // namespace
+
+int own_process() { return static_cast<int>(::GetCurrentProcessId()); }
+
+std::int64_t memory_bytes() {
+  MEMORYSTATUSEX status{sizeof status};
+  return ::GlobalMemoryStatusEx(&status) ? static_cast<std::int64_t>(status.ullTotalPhys) : 0;
+}
+
+void let_others_go_first() { ::SetThreadPriority(::GetCurrentThread(), THREAD_PRIORITY_LOWEST); }
+void allow_descriptors(std::int32_t) {}
+void back_memory(char*, std::size_t) {}
+
+std::optional<std::size_t> read_input(std::span<char> room, int wait_ms) {
+  const HANDLE input = ::GetStdHandle(STD_INPUT_HANDLE);
+  DWORD count = 0;
+  if (::PeekNamedPipe(input, nullptr, 0, nullptr, &count, nullptr) && count == 0) {
+    ::Sleep(static_cast<DWORD>(wait_ms));
+    return std::nullopt;
+  }
+  if (::GetFileType(input) == FILE_TYPE_CHAR && ::WaitForSingleObject(input, static_cast<DWORD>(wait_ms)) == WAIT_TIMEOUT) return std::nullopt;
+  return ::ReadFile(input, room.data(), static_cast<DWORD>(room.size()), &count, nullptr) ? count : 0;
+}
+
+// Who may read a file is a matter of its folder here.
+Status write_file(const std::string& path, const std::string& text, bool) {
+  std::ofstream file(path, std::ios::binary);
+  return file << text << std::flush ? Status(Done{}) : failed();
+}
+
+Result<std::string> make_folder(const std::string& begin) {
+  std::error_code error;
+  for (int number = own_process(); !error; ++number)
+    if (std::string made = begin + std::to_string(number); std::filesystem::create_directory(made, error)) return made;
+  return Error{ErrorCode::INVALID_REQUEST, error.message()};
+}
+
+int lock(const std::string& path, bool create) {
+  return ::_sopen(path.c_str(), (create ? _O_CREAT : 0) | _O_RDWR | _O_NOINHERIT, _SH_DENYRW, _S_IREAD | _S_IWRITE);
+}
+
+void unlock(int handle) { ::_close(handle); }
+
+std::optional<std::string> find_program(const std::string& name, const std::string& first) {
+  for (const std::string& folder : folders_of_programs(first, ';'))
+    if (std::string path = folder + '\\' + name + ".exe"; ::_access(path.c_str(), 0) == 0) return path;
+  return std::nullopt;
+}
+
+std::vector<std::string> shell_line(const std::string& command) { return {"cmd.exe", "/s", "/c", command}; }
+
+Result<int> start(const Program& program) {
+  std::string line, environment;
+  for (const std::string& word : program.line) line += word.starts_with('/') ? word + ' ' : '"' + word + "\" ";
+  for (const std::string& variable : environment_of(program)) environment += variable + '\0';
+  SECURITY_ATTRIBUTES inherited{sizeof inherited, nullptr, TRUE};
+  STARTUPINFOA how{sizeof how};
+  if (!program.log.empty()) {
+    how.dwFlags = STARTF_USESTDHANDLES;
+    how.hStdOutput = how.hStdError = ::CreateFileA(program.log.c_str(), FILE_APPEND_DATA, FILE_SHARE_READ | FILE_SHARE_WRITE, &inherited, OPEN_ALWAYS, 0, nullptr);
+  }
+  PROCESS_INFORMATION made{};
+  const bool runs = ::CreateProcessA(nullptr, line.data(), nullptr, nullptr, !program.log.empty(), CREATE_SUSPENDED, environment.data(), program.folder.c_str(), &how, &made);
+  const DWORD why = ::GetLastError();
+  if (!program.log.empty()) ::CloseHandle(how.hStdOutput);
+  if (!runs) return Error{ErrorCode::INVALID_REQUEST, std::system_category().message(static_cast<int>(why))};
+  const HANDLE job = ::CreateJobObjectA(nullptr, nullptr);
+  JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
+  limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE;
+  ::SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
+  ::AssignProcessToJobObject(job, made.hProcess);
+  ::ResumeThread(made.hThread);
+  ::CloseHandle(made.hThread);
+  const std::lock_guard guard(children_mutex);
+  children[static_cast<int>(made.dwProcessId)] = {made.hProcess, job};
+  return static_cast<int>(made.dwProcessId);
+}
+
+bool send(int process, Signal signal) {
+  if (signal == Signal::kill) ::TerminateJobObject(child_of(process).job, 1);
+  return signal == Signal::kill;
+}
+
+void wait_for(int process) { ::WaitForSingleObject(child_of(process).process, INFINITE); }
+
+std::optional<int> reap(int process) {
+  const Child child = child_of(process);
+  DWORD code = 0;
+  if (::WaitForSingleObject(child.process, 0) != WAIT_OBJECT_0 || !::GetExitCodeProcess(child.process, &code)) return std::nullopt;
+  ::CloseHandle(child.process);
+  ::CloseHandle(child.job);
+  const std::lock_guard guard(children_mutex);
+  children.erase(process);
+  return static_cast<int>(code);
+}
+
+#endif
+
+}  // namespace hw::os

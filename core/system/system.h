@@ -1,0 +1,59 @@
+// What the program asks of the operating system itself. Any thread.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/base/result.h"
+
+namespace hw::os {
+
+int own_process();
+/// Of the machine; 0: not known.
+std::int64_t memory_bytes();
+/// The calling thread runs when no other wants to. This and the next two are wishes: a system that cannot does nothing.
+void let_others_go_first();
+/// So many files and sockets may be open at once.
+void allow_descriptors(std::int32_t count);
+/// This memory is about to be filled: one call, where each of its pages would interrupt the thread.
+void back_memory(char* at, std::size_t bytes);
+
+/// Waits for standard input, at most so long. Gives how many bytes came, 0 at its end, nothing if none came in time.
+std::optional<std::size_t> read_input(std::span<char> room, int wait_ms);
+
+/// `secret`: only its owner may read it, from its first byte on. Errors: the system's words.
+Status write_file(const std::string& path, const std::string& text, bool secret);
+/// A new folder of this user's alone, whose path begins so. Errors: the system's words.
+Result<std::string> make_folder(const std::string& begin);
+/// A handle that holds the file until unlock(), or until the process ends however it does; -1: somebody has it, or it is not there.
+int lock(const std::string& path, bool create);
+void unlock(int handle);
+
+/// The path of a program in that folder, if any is given, or else in one of PATH.
+std::optional<std::string> find_program(const std::string& name, const std::string& first);
+/// What runs a command line as a person types it.
+std::vector<std::string> shell_line(const std::string& command);
+
+struct Program {
+  std::vector<std::string> line;  // its path, then its arguments
+  std::string folder = ".";
+  std::string log;                // the file to which its output is added; empty: it has this program's input and output
+  std::map<std::string, std::string> environment;  // beside this program's
+};
+/// Gives its number. It is killed when the calling thread ends (Linux) or this program does (Windows), however that comes; macOS has no such thing.
+/// Errors: the system's words.
+Result<int> start(const Program& program);
+
+enum class Signal : std::uint8_t { end, kill, pause, resume };
+/// To a process that was not reaped yet, and to those that it began, unless they share a terminal with this one. False: this system has no such signal.
+bool send(int process, Signal signal);
+/// Until it has ended. Its number is its own until it is reaped.
+void wait_for(int process);
+/// Its exit code, or the signal that ended it, below 0; nothing while it runs.
+std::optional<int> reap(int process);
+
+}  // namespace hw::os

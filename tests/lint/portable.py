@@ -1,0 +1,28 @@
+"""One file calls the operating system, core/system/system.cpp; all else builds wherever C++20, Asio and Qt are."""
+
+import re
+
+import lint
+
+THE_ONE = "core/system/system.cpp"
+FORBIDDEN = re.compile(r"#\s*include\s*<((sys|linux|netinet|arpa|mach)/\w+|unistd|fcntl|poll|pthread|netdb|dirent|dlfcn|spawn|malloc|pwd|windows|io)\.h>"
+                       r"|(?<![\w.>])(setenv|mkdtemp|mkstemp|timegm|gmtime_r|localtime_r|strcasecmp|getpid)\s*\("
+                       r"|\b(SIG(KILL|STOP|CONT|PIPE|HUP|USR\d)|__builtin_\w+|__int128|__attribute__|ssize_t)\b|\basio::posix\b")
+
+
+def check(root):
+    for name in lint.files(root):
+        if name.endswith(lint.CPP) and name.startswith(("core/", "ui/", "app/")) and name != THE_ONE:
+            for number, line in enumerate(lint.code(lint.read(root, name) or "").split("\n"), 1):
+                if found := FORBIDDEN.search(re.sub(r'"(\\.|[^"\\])*"', "", line)):
+                    yield f"{name}:{number}: {found[0]} is not on every system; ask core/system/system.h"
+
+
+PLANTED = {
+    "core/server/serve.cpp": ("#include <sys/signalfd.h>\n#include <unistd.h>\n", 2),
+    "app/main.cpp": ('setenv("A", "b", 0);\nsend(pid, SIGSTOP);\n', 2),
+}
+CLEAN = {THE_ONE: "#include <unistd.h>\n", "core/api/help.h": '// SIGSTOP\nconst char* t = "hangs (SIGSTOP)";\nwait(SIGTERM);\n'}
+
+if __name__ == "__main__":
+    lint.main(check, PLANTED, CLEAN)
