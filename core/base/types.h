@@ -90,6 +90,8 @@ struct NodeId {
 constexpr NodeId node(BrokerId b) { return NodeId{NodeKind::broker, b.v}; }
 /// ZooKeeper, which is one box.
 inline constexpr NodeId kZookeeperNode{NodeKind::zookeeper, 0};
+/// Controllers that are no brokers have the free node ids from this one on.
+inline constexpr std::int32_t kFirstControllerId = 101;
 /// Whoever leads the controllers.
 inline constexpr NodeId kControllerNode{NodeKind::controller, 0};
 /// One of several controllers, by its node.id, or that part of a broker that is the controller; and back: -1 for kControllerNode.

@@ -42,18 +42,12 @@ NOW = re.compile(r"\b1[78]\d{11}\b|-92\d{17}\b")
 ORDERED = ("Produce", "Fetch")
 NAMELESS = "Kafka's clients refuse the empty name themselves, with the words that are used here"
 NOT_SERVED = re.findall(r"^\| \w+ \| (\d+) \|", (HERE.parents[1] / "core/protocol/SKIPPED.md").read_text(), re.MULTILINE)
-LATER = (r"Name=(errors\.deadletterqueue|max\.decompressed|remote\.copy\.lag|log\.remote\.copy\.lag|(consumer|share|streams)\.assignment\.interval|"
-         r"share\.(delivery|partition|renew)|streams\.(assignor|initial|rack))", "settings that came after Kafka 4.1 are not in the catalogue")
-# What the preset does not follow yet. age: {scenario: why}
-NOT_YET = {"4.4": {"consumer_groups": "the first epoch of a group is 2 since then", "groups_upgraded": "the same; who gets which partition follows from it"}}
-# scenario: (pattern of the lines that are left out on both sides, why)
+# scenario, or one of an age: (pattern of the lines that are left out on both sides, why)
 KNOWN = {
-    "topics_made": [(r"ErrorMessage=(Topic name is invalid: the empty|The given topic name '')", NAMELESS), LATER,
-                    (r"because only 3 broker\(s\) are registered", "since 4.4 the sentence goes on, about log directories")],
-    "settings_described": [(r"ErrorMessage=(Topic name is invalid: the empty|The given topic name '')", NAMELESS), LATER],
-    "settings_changed": [(r"Cannot update these configs dynamically", "since 4.4 the list has other brackets"),
-                         (r"consumer.session.timeout.ms must be", "since 4.4 both limits are named at once")],
+    "topics_made": [(r"ErrorMessage=(Topic name is invalid: the empty|The given topic name '')", NAMELESS)],
+    "settings_described": [(r"ErrorMessage=(Topic name is invalid: the empty|The given topic name '')", NAMELESS)],
     "consumer_groups": [(r"is not a valid regular expression", "another library of regular expressions words it")],
+    "4.4 groups_upgraded": [(r"TargetAssignment.TopicPartitions\[|MemberAssignment=00", "which of three members gets the fourth partition goes by a hash map of random ids")],
     "streams_joined": [(r"Internal topics are missing", "in the order of a hash map")],
     "strangers": [(rf"ApiKey=({'|'.join(NOT_SERVED)}) M", "APIs that are not served: core/protocol/SKIPPED.md")],
 }
@@ -230,7 +224,7 @@ def ask_all(scenarios, command, age=NEWEST):
 def differences(name, found, age=NEWEST):
     """Where the lines are not those of Kafka, as a unified diff."""
     wanted = (RECORDED[age] / f"{name}.txt").read_text(encoding="utf-8").splitlines()
-    known = [re.compile(pattern) for pattern, _ in KNOWN.get(name, ())]
+    known = [re.compile(pattern) for pattern, _ in KNOWN.get(name, []) + KNOWN.get(f"{age} {name}", [])]
     wanted, found = ([line for line in lines if not any(pattern.search(line) for pattern in known)] for lines in (wanted, found))
     return list(difflib.unified_diff(wanted, found, "Apache Kafka", "Highwater", lineterm="", n=3))
 
@@ -244,8 +238,6 @@ def run(suite):
     """As a suite of run.py: a case for each scenario."""
     for age in RECORDED:
         for name, lines in ask_all(recorded(age), None, age).items():
-            if name in NOT_YET.get(age, ()):
-                continue
             with suite.case(f"{age}: {name.replace('_', ' ')}"):
                 difference = differences(name, lines, age)
                 assert not difference, "\n".join(difference)
@@ -269,14 +261,15 @@ def main(words):
         return 0
     found = ask_all(scenarios, os.environ.get("HIGHWATER_SERVE"), age)
     failed = 0
-    for name in NOT_YET.get(age, {}).keys() & found.keys():  # asked all the same: others go on from there
-        print(f"not yet   {name.replace('_', ' ')}: {NOT_YET[age][name]}", flush=True)
-        del found[name]
     for name, lines in found.items():
         difference = differences(name, lines, age)
         failed += bool(difference)
         print(f"{'DIFFERENT' if difference else 'equal    '} {name.replace('_', ' ')}: {len(lines)} lines", flush=True)
         print("".join(f"  {line}\n" for line in difference), end="", flush=True)
+    lines = [line for some in found.values() for line in some]
+    asked = [tuple(line.split()[1:3]) for line in lines if line.startswith("> ")]
+    fields = sum(len(re.findall(r"\b[A-Z]\w*=", line)) for line in lines if line.startswith("  "))
+    print(f"{len(asked)} requests of {len({api for api, _ in asked})} APIs in {len(set(asked))} versions, {fields} fields of answers")
     print(f"{len(found) - failed} passed, {failed} failed")
     return 1 if failed else 0
 

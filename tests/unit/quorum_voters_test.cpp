@@ -171,7 +171,7 @@ TEST(SettingsOfControllers, AreWhatTheyGoBy) {
   EXPECT_GE(without("controller.quorum.fetch.timeout.ms=6000"), 5.9);
   EXPECT_LE(without("controller.quorum.fetch.timeout.ms=600 controller.quorum.election.timeout.ms=200"), 1.5);
   EXPECT_EQ(attempt(*std::make_unique<scenario::Session>(begun("controllers=3")), "set broker default controller.quorum.fetch.timeout.ms=1000").error.text,
-            "Cannot update these configs dynamically: Set(controller.quorum.fetch.timeout.ms)");
+            "Cannot update these configs dynamically: [controller.quorum.fetch.timeout.ms]");
 }
 
 TEST(SettingsOfControllers, WithNothingToDecideTheLogMayStandStill) {

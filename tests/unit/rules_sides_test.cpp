@@ -6,6 +6,7 @@
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/settings/client_settings.h"
 #include "core/protocol/generated/cluster.h"
+#include "core/protocol/generated/consumer_groups.h"
 #include "core/protocol/generated/logs.h"
 #include "wire_group_classic.h"
 
@@ -287,6 +288,36 @@ std::string observer_that_joins(const Preset& p) {
   return fmt::format("{} of 2 vote", lab->world().quorum.controllers[0].log.voters.size());
 }
 
+std::string epochs_after_a_visit(const Preset& p) {
+  auto lab = lab_of<WireLab>(p, "cluster ids=0,1,2 seed=1");
+  const std::int32_t connection = test::connect_to_coordinator(*lab, "g", "app");
+  protocol::ConsumerGroupHeartbeatRequest beat;
+  beat.group_id = "g";
+  beat.member_id = "m";
+  beat.rebalance_timeout_ms = 30000;
+  beat.subscribed_topic_names = std::vector<std::string>{"t"};
+  beat.topic_partitions.emplace();
+  for (const int epoch : {0, -1}) {
+    beat.member_epoch = epoch;
+    (void)lab->call<protocol::ConsumerGroupHeartbeatResponse>(connection, 1, beat);
+  }
+  protocol::ConsumerGroupDescribeRequest describe;
+  describe.group_ids = {"g"};
+  const auto group = lab->call<protocol::ConsumerGroupDescribeResponse>(connection, 1, describe).groups.at(0);
+  return fmt::format("group {}, assignment {}", group.group_epoch, group.assignment_epoch);
+}
+
+/// What the refusal of a line says behind these words.
+auto refusal_behind(std::string line, std::string words) {
+  return [=](const Preset& p) {
+    scenario::Session session;
+    (void)tests::attempt(session, "cluster ids=0");
+    session.cluster().world().preset = p;
+    const std::string text = tests::attempt(session, line).error.text;
+    return text.substr(text.find(words) + words.size());
+  };
+}
+
 const std::map<Rule, Sides>& sides() {
   static const std::map<Rule, Sides> all{
       {Rule::lag_by_messages, {slow_follower, "Isr 0,1", "Isr 0"}},
@@ -345,6 +376,12 @@ const std::map<Rule, Sides>& sides() {
       {Rule::share_groups,
        {[](const Preset& p) { return std::string(read_consumer_settings(p, {{"share", "true"}}).ok() ? "taken" : "refused"); }, "refused", "taken"}},
       {Rule::reassigned_unless_fewer, {[](const Preset& p) { return reassigned(p, "0,1,3"); }, "pending", "over"}},
+      {Rule::groups_begin_at_one, {epochs_after_a_visit, "group 2, assignment 1", "group 3, assignment 2"}},
+      {Rule::speaks_of_cordons, {refusal_behind("topic create t replication=2", "are registered"), ".", " or some brokers have all their log directories cordoned."}},
+      {Rule::lists_in_brackets, {refusal_behind("set broker 0 num.partitions=2", "dynamically: "), "Set(num.partitions)", "[num.partitions]"}},
+      {Rule::empty_groups_are_assigned, {epochs_after_a_visit, "group 2, assignment 1", "group 2, assignment 2"}},
+      {Rule::names_both_bounds,
+       {refusal_behind("set group g consumer.session.timeout.ms=5", "must be "), "greater than or equal to group.consumer.min.session.timeout.ms", "in the range 45000 to 60000 inclusive."}},
   };
   return all;
 }

@@ -19,7 +19,8 @@ constexpr std::int8_t kSet = 0, kRemove = 1, kAppend = 2, kSubtract = 3;
 
 class ConfigLab : public AdminLab {
  public:
-  using AdminLab::AdminLab;
+  /// What is expected here was recorded of Kafka 4.1.
+  explicit ConfigLab(const std::string& cluster = "cluster ids=1,2,3 seed=1") : AdminLab(cluster + " preset=4.1") {}
   DescribeConfigsResponse::Resource describe(std::int8_t type, const std::string& name, std::int32_t broker = 1,
                                              std::optional<std::vector<std::string>> keys = std::nullopt) {
     DescribeConfigsRequest r;

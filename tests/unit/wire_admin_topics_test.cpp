@@ -42,7 +42,7 @@ TEST(WireCreateTopics, MakesATopicAndTellsItsSettings) {
   EXPECT_EQ(row.error_message, std::nullopt);
   EXPECT_EQ(row.num_partitions, 6);
   EXPECT_EQ(row.replication_factor, 3);
-  ASSERT_EQ(row.configs->size(), 33u);
+  ASSERT_EQ(row.configs->size(), 37u);
   const Topic* made = lab.world().meta.find("orders");
   ASSERT_NE(made, nullptr);
   EXPECT_EQ(row.topic_id.text(), made->id);

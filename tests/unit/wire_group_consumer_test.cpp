@@ -14,6 +14,9 @@ using test::WireLab;
 using Beat = ConsumerGroupHeartbeatRequest;
 using Told = ConsumerGroupHeartbeatResponse;
 
+// Epochs are counted as Kafka 4.1 does; those of 4.4 are compared in tests/clients/answers.py.
+constexpr const char* kAsRecorded = "cluster ids=0,1,2 seed=1 preset=4.1";
+
 std::int16_t code(ErrorCode e) { return static_cast<std::int16_t>(e); }
 
 /// A client of the new protocol: it does what it is told, one heartbeat at a time.
@@ -111,7 +114,7 @@ ConsumerGroupDescribeResponse::Group describe(WireLab& lab, const Client& c, con
 }
 
 TEST(WireConsumerGroup, OneMemberGetsAll) {
-  WireLab lab;
+  WireLab lab(kAsRecorded);
   lab.say("topic create t partitions=3 replication=3");
   Client a(lab, "a");
   const Told told = a.join();
@@ -132,7 +135,7 @@ TEST(WireConsumerGroup, OneMemberGetsAll) {
 }
 
 TEST(WireConsumerGroup, NewMemberWaitsUntilTheOtherHasGivenBack) {
-  WireLab lab;
+  WireLab lab(kAsRecorded);
   lab.say("topic create t partitions=4 replication=3");
   Client a(lab, "a"), b(lab, "b");
   a.join();
@@ -155,7 +158,7 @@ TEST(WireConsumerGroup, NewMemberWaitsUntilTheOtherHasGivenBack) {
 }
 
 TEST(WireConsumerGroup, RangeIfMostAskForIt) {
-  WireLab lab;
+  WireLab lab(kAsRecorded);
   lab.say("topic create t partitions=3 replication=3");
   lab.say("topic create u partitions=3 replication=3");
   Client a(lab, "a"), b(lab, "b");
@@ -174,7 +177,7 @@ TEST(WireConsumerGroup, RangeIfMostAskForIt) {
 }
 
 TEST(WireConsumerGroup, RegexFollowsTheTopics) {
-  WireLab lab;
+  WireLab lab(kAsRecorded);
   lab.say("topic create logs-a partitions=1 replication=3");
   lab.say("topic create other partitions=1 replication=3");
   Client a(lab, "a");
@@ -193,7 +196,7 @@ TEST(WireConsumerGroup, RegexFollowsTheTopics) {
 }
 
 TEST(WireConsumerGroup, RefusedAsKafkaDoes) {
-  WireLab lab;
+  WireLab lab(kAsRecorded);
   lab.say("topic create t partitions=3 replication=3");
   Client a(lab, "a"), b(lab, "b");
   Beat beat = b.beat();
@@ -226,7 +229,7 @@ TEST(WireConsumerGroup, RefusedAsKafkaDoes) {
 }
 
 TEST(WireConsumerGroup, StaticMemberKeepsItsPartitionsForAWhile) {
-  WireLab lab;
+  WireLab lab(kAsRecorded);
   lab.say("topic create t partitions=4 replication=3");
   Client a(lab, "a"), b(lab, "b");
   a.set_instance("box-a");
@@ -250,7 +253,7 @@ TEST(WireConsumerGroup, StaticMemberKeepsItsPartitionsForAWhile) {
 }
 
 TEST(WireConsumerGroup, SilentAndSlowMembersAreFenced) {
-  WireLab lab;
+  WireLab lab(kAsRecorded);
   lab.say("topic create t partitions=4 replication=3");
   Client a(lab, "a"), b(lab, "b");
   a.join();
@@ -272,7 +275,7 @@ TEST(WireConsumerGroup, SilentAndSlowMembersAreFenced) {
 }
 
 TEST(WireConsumerGroup, CommitsNeedTheMembersEpoch) {
-  WireLab lab;
+  WireLab lab(kAsRecorded);
   lab.say("topic create t partitions=3 replication=3");
   Client a(lab, "a");
   a.join();
@@ -301,7 +304,7 @@ TEST(WireConsumerGroup, CommitsNeedTheMembersEpoch) {
 }
 
 TEST(WireConsumerGroup, SurvivesItsCoordinator) {
-  WireLab lab;
+  WireLab lab(kAsRecorded);
   lab.say("topic create t partitions=4 replication=3");
   Client a(lab, "a"), b(lab, "b");
   a.join();
@@ -326,7 +329,7 @@ TEST(WireConsumerGroup, SurvivesItsCoordinator) {
 }
 
 TEST(WireConsumerGroup, EmptyGroupsChangeTheirKindAndKeepOffsets) {
-  WireLab lab;
+  WireLab lab(kAsRecorded);
   lab.say("topic create t partitions=1 replication=3");
   lab.say("produce t count=10");
   lab.say("consumer start c group=g topic=t auto.offset.reset=earliest");
@@ -413,7 +416,7 @@ TEST(WireConsumerGroup, NoPartitionHasTwoOwnersInAnyRun) {
 }
 
 TEST(WireConsumerGroup, TheLogHasRealRecords) {
-  WireLab lab;
+  WireLab lab(kAsRecorded);
   lab.say("topic create t partitions=1 replication=3");
   Client a(lab, "a");
   a.join();

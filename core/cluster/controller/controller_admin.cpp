@@ -48,7 +48,7 @@ Result<Assignment> place(World& world, std::int32_t partitions, std::int32_t rep
   std::vector<UsableBroker> brokers;
   for (const BrokerRegistration& b : world.meta.brokers)
     if (b.registered) brokers.push_back({b.id, b.rack, !b.active()});
-  Result<Assignment> placed = place_striped(brokers, partitions, replication, world.random);
+  Result<Assignment> placed = place_striped(brokers, partitions, replication, world.random, world.preset.has(Rule::speaks_of_cordons));
   if (!placed) return placed;
   for (const auto& replicas : placed.value())
     if (std::none_of(replicas.begin(), replicas.end(), [&](BrokerId b) { return world.meta.active(b); }))
@@ -149,7 +149,7 @@ Status create_topic(World& world, const cmd::TopicCreate& how) {
     return Error{ErrorCode::INVALID_PARTITIONS, "The partitions must be greater than 0"};
   if (how.replication && (*how.replication < 1 || *how.replication > 32767))
     return Error{ErrorCode::INVALID_REPLICATION_FACTOR, "The replication factor must be between 1 and 32767 inclusive"};
-  Result<TopicConfig> config = read_topic_config(how.settings, world.static_settings);
+  Result<TopicConfig> config = read_topic_config(how.settings, world.static_settings, &world.preset);
   if (!config) return config.error();
   if (how.if_not_exists && world.meta.find(how.name) != nullptr) return Done{};
   Status fine = check_new_name(world, how.name);
@@ -165,7 +165,7 @@ Status create_topic(World& world, const cmd::TopicCreate& how) {
 Result<TopicConfig> check_new_topic(const World& world, const cmd::TopicCreate& how) {
   const Status fine = check_new_name(world, how.name);
   if (!fine) return fine.error();
-  return read_topic_config(how.settings, world.static_settings);
+  return read_topic_config(how.settings, world.static_settings, &world.preset);
 }
 
 Result<NewTopic> plan_topic(World& world, const cmd::TopicCreate& how) {

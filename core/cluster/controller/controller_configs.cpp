@@ -106,7 +106,7 @@ Status alter_topic(World& world, const std::string& name, const SettingChanges& 
   if (!fine) return fine;
   Topic* topic = world.meta.find(name);
   Result<TopicConfig> config = read_topic_config(with_changes(topic == nullptr ? cmd::Settings{} : topic->config.overrides, changes),
-                                                  world.static_settings);
+                                                  world.static_settings, &world.preset);
   if (!config) return config.error();
   if (topic == nullptr) return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("The topic '{}' does not exist.", name)};
   if (check_only) return Done{};
@@ -137,7 +137,9 @@ Status set_broker(World& world, const cmd::SetBroker& how) {
 
 namespace {
 
-std::string java_set(const std::vector<std::string>& words) { return fmt::format("Set({})", fmt::join(words, ", ")); }
+std::string java_set(const Preset& preset, const std::vector<std::string>& words) {
+  return fmt::format(fmt::runtime(preset.has(Rule::lists_in_brackets) ? "[{}]" : "Set({})"), fmt::join(words, ", "));
+}
 
 // DynamicBrokerConfig.validateConfigs. Kafka calls what is refused here an invalid request, not an invalid setting (KAFKA-13609).
 Status check_broker_settings(const World& world, const cmd::Settings& settings, bool of_one) {
@@ -146,7 +148,7 @@ Status check_broker_settings(const World& world, const cmd::Settings& settings, 
   for (const auto& [key, value] : settings) {
     if (is_known_broker_config(key) && !is_dynamic_broker_config(key)) fixed.push_back(key);
   }
-  if (!fixed.empty()) return refuse("Cannot update these configs dynamically: " + java_set(fixed));
+  if (!fixed.empty()) return refuse("Cannot update these configs dynamically: " + java_set(world.preset, fixed));
   BrokerConfig scratch = world.config;
   for (const auto& [key, value] : settings) {
     if (!is_known_broker_config(key)) continue;
@@ -154,7 +156,7 @@ Status check_broker_settings(const World& world, const cmd::Settings& settings, 
     if (!fine) return refuse(fine.error().text);
   }
   if (!of_one && settings.contains("listeners"))
-    return refuse("Cannot update these configs at default cluster level, broker id must be specified: Set(listeners)");
+    return refuse("Cannot update these configs at default cluster level, broker id must be specified: " + java_set(world.preset, {"listeners"}));
   return Done{};
 }
 
@@ -226,7 +228,7 @@ Status alter_group(World& world, const std::string& group, const SettingChanges&
   cmd::Settings next = with_changes(own == world.meta.dynamic_groups.end() ? cmd::Settings{} : own->second, changes);
   for (const auto& [key, value] : next) {
     const ConfigDef* def = find_config(group_configs(), key);
-    if (def == nullptr) return refuse(fmt::format("Unknown group config name: {}", key));
+    if (def == nullptr || !exists_in(*def, world.preset)) return refuse(fmt::format("Unknown group config name: {}", key));
     Status fine = check_config_value(*def, value);
     if (!fine) return fine;
   }
@@ -240,10 +242,10 @@ Status alter_group(World& world, const std::string& group, const SettingChanges&
     const std::string key = fmt::format("{}.{}", type, what);
     const std::string least = fmt::format("group.{}.min.{}", type, what), most = fmt::format("group.{}.max.{}", type, what);
     const std::int64_t n = config_number(group_configs(), next, key);
-    if (n < config_number(broker_configs(), world.static_settings, least))
-      return refuse(fmt::format("{} must be greater than or equal to {}", key, least));
-    if (n > config_number(broker_configs(), world.static_settings, most))
-      return refuse(fmt::format("{} must be less than or equal to {}", key, most));
+    const std::int64_t from = config_number(broker_configs(), world.static_settings, least), to = config_number(broker_configs(), world.static_settings, most);
+    if ((n < from || n > to) && world.preset.has(Rule::names_both_bounds)) return refuse(fmt::format("{} must be in the range {} to {} inclusive.", key, from, to));
+    if (n < from) return refuse(fmt::format("{} must be greater than or equal to {}", key, least));
+    if (n > to) return refuse(fmt::format("{} must be less than or equal to {}", key, most));
   }
   const std::int64_t standbys_max = config_number(broker_configs(), world.static_settings, "group.streams.max.standby.replicas");
   if (config_number(group_configs(), next, "streams.num.standby.replicas") > standbys_max)

@@ -134,14 +134,14 @@ void leave_by_heartbeat(World& world, Broker& broker, Group& group, const Consum
 }
 
 // An empty classic group becomes a consumer group; its offsets stay.
-Draft draft_of(const Group& group) {
+Draft draft_of(const World& world, const Group& group) {
   Draft draft{group, {}};
   if (group.type == GroupType::consumer) return draft;
   if (!group.protocol_type.empty()) draft.records.push_back(group_tombstone(group));
   Group& g = draft.group;
   g.type = GroupType::consumer;
   g.state = GroupState::empty;
-  g.generation = g.assignment_epoch = 0;
+  g.generation = g.assignment_epoch = world.preset.has(Rule::groups_begin_at_one) ? 1 : 0;
   g.protocol_type = kConsumerProtocol;
   g.assignor.clear();
   g.leader.clear();
@@ -183,7 +183,7 @@ bool is_settled(const Group& group, const Member& m) {
 void beat_in_draft(World& world, Broker& broker, Group& group, Member* known, const ConsumerBeat& beat, const Asker& asker) {
   const std::string old_id = known == nullptr ? "" : known->id;
   const bool upgrades = group.type == GroupType::classic && !is_empty(group);
-  Draft draft = upgrades ? upgrade(world, broker, group) : draft_of(group);
+  Draft draft = upgrades ? upgrade(world, broker, group) : draft_of(world, group);
   const Member* before = find_member(draft.group, old_id);
   const std::vector<TopicPartition> had = before == nullptr ? std::vector<TopicPartition>{} : before->assignment;
   const MemberStep step = before == nullptr ? MemberStep::stable : before->consumer.step;
@@ -309,7 +309,7 @@ void fence(World& world, Broker& broker, Group& group, const std::vector<std::st
   count_topics(world, broker, draft.group);
   raise_epoch(draft, std::move(because), cause);
   if (draft.group.members.empty()) report_generation(world, broker, draft.group);
-  if (draft.group.members.empty() && group.type == GroupType::share) {
+  if (draft.group.members.empty() && world.preset.has(Rule::empty_groups_are_assigned)) {
     draft.group.assignment_epoch = draft.group.generation;
     draft.records.push_back(target_epoch_record(draft.group));
   }

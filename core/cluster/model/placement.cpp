@@ -108,13 +108,13 @@ class Stripes {
 }  // namespace
 
 Result<std::vector<std::vector<BrokerId>>> place_striped(std::vector<UsableBroker> brokers, std::int32_t partitions,
-                                                         std::int32_t replication, Random& random) {
+                                                         std::int32_t replication, Random& random, bool cordons) {
   auto total = static_cast<std::int32_t>(brokers.size());
   Stripes stripes(brokers, random);
   if (stripes.unfenced() == 0) return cannot(replication, "All brokers are currently fenced.");
   if (replication > total)
-    return cannot(replication, fmt::format("The target replication factor of {} cannot be reached because only {} broker(s) are registered.",
-                                           replication, total));
+    return cannot(replication, fmt::format("The target replication factor of {} cannot be reached because only {} broker(s) are registered{}.",
+                                           replication, total, cordons ? " or some brokers have all their log directories cordoned" : ""));
   std::vector<std::vector<BrokerId>> out;
   for (std::int32_t p = 0; p < partitions; ++p) out.push_back(stripes.next(replication));
   return out;

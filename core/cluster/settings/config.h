@@ -159,9 +159,10 @@ bool is_known_broker_config(const std::string& key);
 std::vector<std::pair<std::string, std::string>> broker_config_values(const BrokerConfig& config, const Preset& preset);
 
 /// Checks one topic setting ("Unknown topic config name: x", "Invalid value 0 for configuration ...").
-Status check_topic_config(const std::string& key, const std::string& value);
+/// With a preset, here and below, a setting that is newer is unknown.
+Status check_topic_config(const std::string& key, const std::string& value, const Preset* preset = nullptr);
 /// Checks all and reads them. `brokers`: what the brokers were started with, which counts where settings are checked together.
-Result<TopicConfig> read_topic_config(const cmd::Settings& overrides, const cmd::Settings& brokers = {});
+Result<TopicConfig> read_topic_config(const cmd::Settings& overrides, const cmd::Settings& brokers = {}, const Preset* preset = nullptr);
 /// Topic.validate: length, characters, "." and "..". `error` names the rule in Kafka's words.
 Status check_topic_name(const std::string& name);
 

@@ -43,6 +43,7 @@ struct ConfigDef {
   bool hidden = false;             // none of Kafka 4.1's public ones: DescribeConfigs tells it only where it was set
   DefaultBefore before[3] = {};    // in older versions of Kafka, rising; those without a version are no entries
   const char* other = nullptr;     // a value worth comparing a run with
+  KafkaVersion since{};            // of those that came after 4.1 (recorded-rules/from-4.1-to-4.4.txt)
 
   // Where it is read into; all null: it does nothing, or another name tells it. Of brokers and topics a text comes as the place of its word
   // among the choices, a list as bits of them, a real number in millionths.
@@ -58,6 +59,12 @@ struct ConfigDef {
   WriteClient<ProducerSettings> write_producer = nullptr;
   WriteClient<ConsumerSettings> write_consumer = nullptr;
 };
+
+constexpr ConfigDef came_with(KafkaVersion version, ConfigDef def) {
+  def.since = version;
+  return def;
+}
+inline bool exists_in(const ConfigDef& def, const Preset& preset) { return def.since <= preset.version; }
 
 /// Rising by name.
 std::span<const ConfigDef> topic_configs();

@@ -29,16 +29,16 @@ Status check_together(const TopicConfig& config, const cmd::Settings& brokers) {
 
 }  // namespace
 
-Status check_topic_config(const std::string& key, const std::string& value) {
+Status check_topic_config(const std::string& key, const std::string& value, const Preset* preset) {
   const ConfigDef* def = find_config(topic_configs(), key);
-  if (def == nullptr) return Error{ErrorCode::INVALID_CONFIG, fmt::format("Unknown topic config name: {}", key)};
+  if (def == nullptr || (preset && !exists_in(*def, *preset))) return Error{ErrorCode::INVALID_CONFIG, fmt::format("Unknown topic config name: {}", key)};
   return check_config_value(*def, value);
 }
 
-Result<TopicConfig> read_topic_config(const cmd::Settings& overrides, const cmd::Settings& brokers) {
+Result<TopicConfig> read_topic_config(const cmd::Settings& overrides, const cmd::Settings& brokers, const Preset* preset) {
   TopicConfig config;
   for (const auto& [key, value] : overrides) {
-    Status fine = check_topic_config(key, value);
+    Status fine = check_topic_config(key, value, preset);
     if (!fine) return fine.error();
     const ConfigDef& def = *find_config(topic_configs(), key);
     if (def.write_topic != nullptr) def.write_topic(config, config_number_of(def, value));

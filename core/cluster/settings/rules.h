@@ -55,6 +55,11 @@ enum class Rule : std::uint8_t {
   controllers_join,
   share_groups,
   reassigned_unless_fewer,
+  groups_begin_at_one,
+  speaks_of_cordons,
+  lists_in_brackets,
+  empty_groups_are_assigned,
+  names_both_bounds,
   count  // no rule
 };
 
@@ -148,6 +153,13 @@ inline constexpr RuleRow kRules[] = {
     {Rule::reassigned_unless_fewer, "reassigned-unless-fewer",
      "A reassignment that adds no fewer replicas than it removes is over when the added ones are in the ISR", {4, 3}, kStill,
      "KAFKA-19975, reassignment-completion.txt"},
+    {Rule::groups_begin_at_one, "groups-begin-at-one", "A new consumer group has epoch 1, so its first member is told 2", {4, 3}, kStill, "from-4.1-to-4.4.txt"},
+    {Rule::speaks_of_cordons, "speaks-of-cordons", "Who asks for more replicas than there are brokers hears of cordoned log directories too", {4, 3}, kStill,
+     "from-4.1-to-4.4.txt"},
+    {Rule::lists_in_brackets, "lists-in-brackets", "Settings that cannot be changed are named as [a, b]; before that as Set(a, b)", {4, 3}, kStill, "from-4.1-to-4.4.txt"},
+    {Rule::empty_groups_are_assigned, "empty-groups-are-assigned", "When its last member leaves, a group's assignment gets the new epoch at once", {4, 4}, kStill,
+     "from-4.1-to-4.4.txt"},
+    {Rule::names_both_bounds, "names-both-bounds", "A group's setting out of its range is refused with both bounds as numbers", {4, 4}, kStill, "from-4.1-to-4.4.txt"},
 };
 static_assert([] {
   for (std::size_t i = 0; i < std::size(kRules); ++i)

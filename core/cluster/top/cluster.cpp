@@ -48,7 +48,7 @@ Status check_shape(const cmd::CreateCluster& how) {
 
 std::vector<std::int32_t> controller_ids(const cmd::CreateCluster& how) {
   std::vector<std::int32_t> out;
-  for (std::int32_t id = 101; !how.combined && out.size() < static_cast<std::size_t>(how.controllers); ++id)
+  for (std::int32_t id = kFirstControllerId; !how.combined && out.size() < static_cast<std::size_t>(how.controllers); ++id)
     if (!contains(how.ids, BrokerId{id})) out.push_back(id);
   for (std::size_t i = 0; how.combined && i < static_cast<std::size_t>(how.controllers); ++i) out.push_back(how.ids[i].v);
   return out;

@@ -144,7 +144,7 @@ std::vector<ShownConfig> shown_broker_configs(const World& world, const Broker& 
   const cmd::Settings fixed = static_settings(world, &broker);
   std::vector<std::string> names;
   for (const ConfigDef& def : broker_configs())
-    if (!def.hidden && !def.name.ends_with(".replication.throttled.rate")) names.emplace_back(def.name);
+    if (!def.hidden && exists_in(def, world.preset) && !def.name.ends_with(".replication.throttled.rate")) names.emplace_back(def.name);
   auto more = [&](const cmd::Settings& settings) {
     for (const auto& [key, value] : settings) names.push_back(key);
   };
@@ -220,7 +220,7 @@ Result<std::vector<ShownConfig>> shown(World& world, const Broker& broker, const
       const cmd::Settings fixed = static_settings(world, &broker);
       const cmd::Settings given = own == world.meta.dynamic_groups.end() ? cmd::Settings{} : own->second;
       for (const ConfigDef& def : group_configs())
-        if (!def.hidden || given.contains(std::string(def.name))) out.push_back(shown_group_config(world, fixed, given, def));
+        if ((!def.hidden && exists_in(def, world.preset)) || given.contains(std::string(def.name))) out.push_back(shown_group_config(world, fixed, given, def));
       return out;
     }
   }
@@ -263,6 +263,7 @@ std::vector<ShownConfig> shown_topic_configs(const World& world, const Broker* b
   const cmd::Settings fixed = static_settings(world, broker);
   std::vector<ShownConfig> out;
   for (const ConfigDef& def : topic_configs()) {
+    if (!exists_in(def, world.preset)) continue;
     ShownConfig c;
     c.name = def.name;
     c.type = static_cast<std::int8_t>(def.type);
