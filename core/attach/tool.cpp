@@ -112,6 +112,8 @@ int run_text(HostOptions options, std::istream& lines, std::ostream& out, std::o
     const std::lock_guard lock(typed->mutex);
     if (waits != 0 || typed->lines.empty()) continue;
     const std::string line = typed->lines.front();
+    // Lines of a pipe are here before the cluster's first answer is.
+    if (const auto now = host.latest(); line != "quit" && now->brokers.empty() && (!now->source || now->source->trouble.empty())) continue;
     typed->lines.pop_front();
     if (line == "quit") return printer.refused() ? kRefused : 0;
     if (!line.empty()) waits = host.submit_line(line);

@@ -157,10 +157,18 @@ awaitable<Status> Watcher::pulse(bool* changed) {
   const Result<remote::QuorumPulse> told = co_await see_quorum(*main_, next_);
   if (!told.ok() && is_refusal(told.error())) {
     has_pulse_ = false;
+    pulses_missed_ = 0;
     untold(HW_WORDS("its controllers"), told.error());
     co_return Done{};
   }
-  if (!told.ok()) co_return told.error();
+  // Once it may be the broker. After that it is the controllers, who have no majority: what the brokers know is worth most just then.
+  pulses_missed_ = told.ok() ? 0 : std::min(pulses_missed_ + 1, 2);
+  if (pulses_missed_ == 1) co_return told.error();
+  if (!told.ok()) {
+    untold(HW_WORDS("its controllers"), told.error());
+    *changed = true;
+    co_return Done{};
+  }
   untold(HW_WORDS("its controllers"), Done{});
   const std::int64_t end = told.value().high_watermark, growth = metadata_end_ < 0 ? 2 : end - metadata_end_;
   // Without any change the log grows by one every half second; see what the metadata log of Kafka 4.1.2 does.
@@ -191,7 +199,7 @@ awaitable<Status> Watcher::survey() {
     fine = co_await see_eligible(*main_, next_);
     untold(HW_WORDS("who may lead outside the ISR"), fine);
   }
-  if (main_->is_open()) {
+  if (main_->is_open() && pulses_missed_ == 0) {
     fine = co_await see_moving(*main_, next_);
     untold(HW_WORDS("reassignments under way"), fine);
   }

@@ -89,6 +89,7 @@ class Watcher {
   std::shared_ptr<remote::Connection> main_;
   std::size_t tried_ = 0;              // of addresses()
   bool has_pulse_ = true;              // DescribeQuorum is answered
+  int pulses_missed_ = 0;              // one after the other
   std::int64_t metadata_end_ = -1, growth_ = 0;
   int looks_left_ = 1;                 // after a change the first answers may be of before it
   Clock::time_point looked_{}, surveyed_{}, settings_at_{}, counted_{};
