@@ -36,6 +36,8 @@ constexpr bool kByHand<cmd::CreateCluster> = true;
 template <>
 constexpr bool kByHand<cmd::BrokerAction> = true;
 template <>
+constexpr bool kByHand<cmd::ControllerAction> = true;
+template <>
 constexpr bool kByHand<cmd::KillLeader> = true;
 template <>
 constexpr bool kByHand<cmd::DropBelowMinIsr> = true;

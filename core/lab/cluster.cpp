@@ -29,7 +29,6 @@ using cmd::BrokerVerb;
 constexpr std::chrono::milliseconds kBetweenLooks{100};
 constexpr std::chrono::minutes kPatience{5};  // of a slow machine; what ends is told at once
 constexpr int kLogLines = 6;
-constexpr const char* kController = "controller";
 constexpr const char* kLoginBy = "SCRAM-SHA-256";
 constexpr const char* kCertificate = "login.pem";
 
@@ -124,16 +123,12 @@ Result<std::unique_ptr<LabCluster>> LabCluster::start(ClusterOptions options) {
     const Status done = (out.get()->*step)();
     if (!done.ok()) return done.error();
   }
-  if (!out->options_.combined) {
-    const Result<int> pid = out->run(kController);
-    if (!pid.ok()) return pid.error();
-    out->controller_pid_ = pid.value();
-  }
-  for (auto& [id, node] : out->nodes_) {
-    const Result<int> pid = out->run(std::to_string(id.v));
-    if (!pid.ok()) return pid.error();
-    node.pid = pid.value();
-  }
+  for (auto* all : {&out->controllers_, &out->nodes_})
+    for (auto& [id, node] : *all) {
+      const Result<int> pid = out->run(std::to_string(id.v));
+      if (!pid.ok()) return pid.error();
+      node.pid = pid.value();
+    }
   const Status up = out->wait_until_up();
   if (!up.ok()) return up.error();
   return out;
@@ -153,12 +148,13 @@ Status LabCluster::take_ports() {
       if (!login.ok()) return login.error();
       place->second.login.emplace(std::move(login.value()));
     }
-    controller_id_ = std::max(controller_id_, id.v + 1);
   }
-  if (options_.combined) return Done{};
-  Result<HeldPort> apart = HeldPort::take(0);
-  if (!apart.ok()) return apart.error();
-  controller_port_.emplace(std::move(apart.value()));
+  for (BrokerId id{kFirstControllerId}; !options_.combined && std::ssize(controllers_) < options_.controllers; ++id.v) {
+    if (nodes_.contains(id)) continue;
+    const Result<HeldPort> port = HeldPort::take(0);
+    if (!port.ok()) return port.error();
+    controllers_.emplace(id, Node{port.value(), port.value(), port.value(), {}});
+  }
   return Done{};
 }
 
@@ -183,16 +179,11 @@ Status LabCluster::write_login() {
 
 /// Who votes, as one node is told: each way to a controller has a port of its own, so that it can be cut. Brokers keep to these addresses, which they would
 /// not with controller.quorum.bootstrap.servers.
-Result<std::string> LabCluster::voters_for(std::optional<BrokerId> id) {
-  if (!options_.combined) {
-    if (!id) return fmt::format("{}@127.0.0.1:{}", controller_id_, controller_port_->port());
-    const Result<std::uint16_t> way = links_.open(node(*id), kControllerNode, controller_port_->port());
-    if (!way.ok()) return way.error();
-    return fmt::format("{}@127.0.0.1:{}", controller_id_, way.value());
-  }
+Result<std::string> LabCluster::voters_for(BrokerId id) {
   std::string out;
-  for (const auto& [other, its] : nodes_) {
-    const Result<std::uint16_t> way = other == *id ? Result<std::uint16_t>(its.controller.port()) : links_.open(node(*id), node(other), its.controller.port());
+  for (const auto& [other, its] : options_.combined ? nodes_ : controllers_) {
+    Result<std::uint16_t> way = its.controller.port();
+    if (other != id && nodes_.contains(id)) way = links_.open(node(id), options_.combined ? node(other) : kControllerNode, its.controller.port());
     if (!way.ok()) return way.error();
     out += fmt::format("{}{}@127.0.0.1:{}", out.empty() ? "" : ",", other.v, way.value());
   }
@@ -257,13 +248,16 @@ Status LabCluster::write_files() {
     if (!way.ok()) return way.error();
     done = put(std::to_string(id.v), properties_of(id, its, voters.value()) + fmt::format("advertised.listeners={}\n", listeners_of(its, way.value())));
   }
-  if (!done.ok() || options_.combined) return done;
   // Some settings that people take for a broker's are the controller's: broker.session.timeout.ms.
   std::string text;
   for (const auto& [key, value] : options_.settings) text += fmt::format("{}={}\n", key, value);
-  return put(kController, text + fmt::format("process.roles=controller\nnode.id={}\ncontroller.quorum.voters={}\nlisteners=CONTROLLER://127.0.0.1:{}\n"
-                                             "controller.listener.names=CONTROLLER\nlog.dirs={}\n",
-                                             controller_id_, voters_for(std::nullopt).value(), controller_port_->port(), path(kController, "data")));
+  for (const auto& [id, its] : controllers_) {
+    if (!done.ok()) return done;
+    const std::string name = std::to_string(id.v);
+    done = put(name, text + fmt::format("process.roles=controller\nnode.id={}\ncontroller.quorum.voters={}\nlisteners=CONTROLLER://127.0.0.1:{}\n"
+                                        "controller.listener.names=CONTROLLER\nlog.dirs={}\n", name, voters_for(id).value(), its.controller.port(), path(name, "data")));
+  }
+  return done;
 }
 
 std::vector<std::string> LabCluster::java_line(const std::vector<std::string>& options) const {
@@ -276,7 +270,7 @@ std::vector<std::string> LabCluster::java_line(const std::vector<std::string>& o
 }
 
 Status LabCluster::format() {
-  const std::string first = options_.combined ? std::to_string(nodes_.begin()->first.v) : kController;
+  const std::string first = std::to_string((options_.combined ? nodes_ : controllers_).begin()->first.v);
   std::vector<std::string> words{"kafka.tools.StorageTool", "format", "-t", new_id(), "-c", path(first, "server.properties")};
   if (const std::size_t colon = options_.login.find(':'); colon != std::string::npos)
     words.insert(words.end(), {"--add-scram", fmt::format("{}=[name={},password={}]", kLoginBy, options_.login.substr(0, colon), options_.login.substr(colon + 1))});
@@ -284,13 +278,14 @@ Status LabCluster::format() {
   if (!tool.ok()) return tool.error();
   if (processes_.wait(tool.value()) != 0) return refuse(fmt::format("Apache Kafka could not format its storage: {}", end_of_log(first)));
   const std::string meta = read_file(path(first, "data/meta.properties")), checkpoint = read_file(path(first, "data/bootstrap.checkpoint"));
-  for (const auto& [id, its] : nodes_) {
-    const std::string name = std::to_string(id.v);
-    if (name == first) continue;
-    Status done = write_file(path(name, "data/meta.properties"), meta_of(meta, id.v));
-    if (done.ok() && options_.combined) done = write_file(path(name, "data/bootstrap.checkpoint"), checkpoint);
-    if (!done.ok()) return done;
-  }
+  for (const auto* all : {&controllers_, &nodes_})
+    for (const auto& [id, its] : *all) {
+      const std::string name = std::to_string(id.v);
+      if (name == first) continue;
+      Status done = write_file(path(name, "data/meta.properties"), meta_of(meta, id.v));
+      if (done.ok() && (options_.combined || all == &controllers_)) done = write_file(path(name, "data/bootstrap.checkpoint"), checkpoint);
+      if (!done.ok()) return done;
+    }
   return Done{};
 }
 
@@ -301,7 +296,8 @@ Result<int> LabCluster::run(const std::string& name) {
 Status LabCluster::wait_until_up() {
   const auto until = std::chrono::steady_clock::now() + kPatience;
   for (;; std::this_thread::sleep_for(kBetweenLooks)) {
-    if (controller_pid_ != 0 && !processes_.runs(controller_pid_)) return refuse(fmt::format("the controller has ended: {}", end_of_log(kController)));
+    for (const auto& [id, its] : controllers_)
+      if (!processes_.runs(its.pid)) return refuse(fmt::format("controller {} has ended: {}", id.v, end_of_log(id)));
     bool up = true;
     for (auto& [id, node] : nodes_) {
       if (!processes_.runs(node.pid)) return refuse(fmt::format("broker {} has ended: {}", id.v, end_of_log(id)));
@@ -325,6 +321,12 @@ std::vector<BrokerId> LabCluster::brokers() const {
   return out;
 }
 
+std::vector<BrokerId> LabCluster::controllers() const {
+  std::vector<BrokerId> out;
+  for (const auto& [id, node] : controllers_) out.push_back(id);
+  return out;
+}
+
 std::vector<remote::Address> LabCluster::addresses() const {
   std::vector<remote::Address> out;
   for (const auto& [id, node] : nodes_) out.push_back(address(id));
@@ -334,7 +336,7 @@ std::vector<remote::Address> LabCluster::addresses() const {
 remote::Address LabCluster::address(BrokerId id) const { return {"127.0.0.1", nodes_.at(id).client.port()}; }
 
 BrokerState LabCluster::state(BrokerId id) {
-  Node& node = nodes_.at(id);
+  Node& node = node_of(id);
   if (!processes_.runs(node.pid)) return node.killed || !node.stopping ? BrokerState::killed : BrokerState::stopped;
   if (node.paused) return BrokerState::paused;
   if (node.stopping) return BrokerState::shutting_down;
@@ -358,7 +360,7 @@ WhyNot LabCluster::can(BrokerVerb verb, BrokerId id) {
 }
 
 Status LabCluster::act(BrokerVerb verb, BrokerId id) {
-  Node& node = nodes_.at(id);
+  Node& node = node_of(id);
   const auto signal = [&](os::Signal which, bool& state, bool then) -> Status {
     if (!processes_.signal(node.pid, which)) return refuse("this system can kill a process, and neither pause it nor ask it to end");
     state = then;

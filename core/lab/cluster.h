@@ -21,7 +21,8 @@ struct ClusterOptions {
   std::string kafka;   // an unpacked release, or the folder of its jars
   std::vector<BrokerId> brokers{BrokerId{1}, BrokerId{2}, BrokerId{3}};
   std::vector<std::string> racks;  // of the brokers, in turn; none for none
-  bool combined = false;           // each broker is a controller too; else one controller stands apart
+  bool combined = false;           // each broker is a controller too; else controllers stand apart
+  std::int32_t controllers = 1;    // so many, with the ids that a simulation gives them
   std::string folder;              // for data and logs; empty: one that goes with the cluster
   std::uint16_t port = 9092;       // of the first broker for clients, then the next free ones; 0: any
   std::string login;               // USER:PASSWORD; each broker has one more port, with TLS, where this user logs in by SCRAM. Empty: no such port
@@ -48,7 +49,9 @@ class LabCluster {
   const std::string& version() const { return release_.version; }
   const std::string& folder() const { return folder_.path(); }
   std::vector<BrokerId> brokers() const;
-  /// Where clients find them.
+  /// Those that stand apart. Brokers and controllers share one range of node ids, and state(), can() and act() take either.
+  std::vector<BrokerId> controllers() const;
+  /// Where clients find the brokers.
   std::vector<remote::Address> addresses() const;
   remote::Address address(BrokerId id) const;
   /// client.properties for the ports with a login; empty: there are none.
@@ -67,12 +70,13 @@ class LabCluster {
 
  private:
   struct Node {
-    HeldPort client, internal, controller;
+    HeldPort client, internal, controller;  // of a controller that stands apart all three are its one port
     std::optional<HeldPort> login;
     int pid = 0;
     bool paused = false, stopping = false, up = false, killed = false;
   };
   LabCluster(ClusterOptions options, Release release, std::string java, WorkFolder folder);
+  Node& node_of(BrokerId id) { return nodes_.contains(id) ? nodes_.at(id) : controllers_.at(id); }
   Status take_ports();
   Status write_login();
   Status write_files();
@@ -81,7 +85,7 @@ class LabCluster {
   Status wait_until_up();
   std::string properties_of(BrokerId id, const Node& node, const std::string& voters) const;
   std::string listeners_of(const Node& node, std::uint16_t internal) const;
-  Result<std::string> voters_for(std::optional<BrokerId> id);
+  Result<std::string> voters_for(BrokerId id);
   std::vector<std::string> java_line(const std::vector<std::string>& options) const;
   std::string end_of_log(const std::string& name) const;
   std::string path(const std::string& name, const std::string& file) const { return folder_.path() + "/" + name + "/" + file; }
@@ -90,9 +94,7 @@ class LabCluster {
   Release release_;
   std::string java_;
   WorkFolder folder_;
-  std::map<BrokerId, Node> nodes_;
-  std::optional<HeldPort> controller_port_;  // of the one that stands apart
-  int controller_id_ = 100, controller_pid_ = 0;
+  std::map<BrokerId, Node> nodes_, controllers_;
   Proxies links_;
   Processes processes_;  // last: what uses the folder and the ports ends first
 };

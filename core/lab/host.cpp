@@ -30,15 +30,17 @@ constexpr Duration kSoon = millis(50), kSettled = secs(2);
 constexpr Duration kFaultMost = secs(3600);
 
 /// The sentences of the simulation, for the same.
-std::string sentence_of(WhyNot why, BrokerId id) {
-  const auto told = [&](const char* text) { return fmt::format(fmt::runtime(text), id.v); };
+std::string sentence_of(WhyNot why, BrokerId id, bool of_controller = false) {
+  const auto told = [&](const char* broker, const char* controller) { return fmt::format(fmt::runtime(of_controller ? controller : broker), id.v); };
   switch (why) {
-    case WhyNot::already_running: return told(HW_WORDS("broker {} is running already"));
-    case WhyNot::already_stopped: return told(HW_WORDS("broker {} is not running"));
-    case WhyNot::already_paused: return told(HW_WORDS("broker {} is paused already"));
-    case WhyNot::not_paused: return told(HW_WORDS("broker {} is not paused"));
-    case WhyNot::paused_process: return told(HW_WORDS("broker {} is paused: a hung process does not answer a signal; resume or kill it"));
-    default: return told(HW_WORDS("broker {} is shutting down already"));
+    case WhyNot::already_running: return told(HW_WORDS("broker {} is running already"), HW_WORDS("controller {} is running already"));
+    case WhyNot::already_stopped: return told(HW_WORDS("broker {} is not running"), HW_WORDS("controller {} is not running"));
+    case WhyNot::already_paused: return told(HW_WORDS("broker {} is paused already"), HW_WORDS("controller {} is paused already"));
+    case WhyNot::not_paused: return told(HW_WORDS("broker {} is not paused"), HW_WORDS("controller {} is not paused"));
+    case WhyNot::paused_process:
+      return told(HW_WORDS("broker {} is paused: a hung process does not answer a signal; resume or kill it"),
+                  HW_WORDS("controller {} is paused: a hung process does not answer a signal; resume or kill it"));
+    default: return told(HW_WORDS("broker {} is shutting down already"), HW_WORDS("controller {} is not running"));
   }
 }
 
@@ -64,7 +66,7 @@ class LabHands final : public attach::Hands {
     for (const auto& [way, fault] : faults) picture.links.push_back({way.first, way.second, fault.delay, fault.jitter, fault.loss, fault.cut});
     if (producers_) producers_->add_to(picture);
     if (consumers_) consumers_->add_to(picture);
-    const bool well = faults.empty() && std::all_of(picture.brokers.begin(), picture.brokers.end(), [](const auto& b) { return b->lag.us == 0 && b->state == BrokerState::running; });
+    const bool well = faults.empty() && controllers_run() && std::all_of(picture.brokers.begin(), picture.brokers.end(), [](const auto& b) { return b->lag.us == 0 && b->state == BrokerState::running; });
     picture.can_bring_back = well ? WhyNot::nothing_to_do : WhyNot::possible;
     std::map<TopicIndex, Controlled> before;
     before.swap(controlled_);
@@ -80,6 +82,7 @@ class LabHands final : public attach::Hands {
     if (!producers_) producers_ = std::make_unique<Producers>(seen);
     if (!consumers_) consumers_ = std::make_unique<Consumers>(seen);
     if (const auto* c = get_if<cmd::BrokerAction>(&command)) co_return co_await act(*c);
+    if (const auto* c = get_if<cmd::ControllerAction>(&command)) co_return co_await act(*c, seen);
     if (const auto* c = get_if<cmd::BringBack>(&command)) co_return co_await bring_back(*c);
     if (const auto* c = get_if<cmd::Produce>(&command)) co_return co_await producers_->produce(*c);
     if (const auto* c = get_if<cmd::ProducerStart>(&command)) co_return co_await producers_->start(*c);
@@ -126,7 +129,7 @@ class LabHands final : public attach::Hands {
 
   Status known(NodeId n) const {
     if (n == kControllerNode && !cluster_->combined()) return Done{};
-    if (n.kind == NodeKind::controller) return refuse(HW_WORDS("the controllers run inside the brokers here: name a broker"));
+    if (n.kind == NodeKind::controller && cluster_->combined()) return refuse(HW_WORDS("the controllers run inside the brokers here: name a broker"));
     if (n.kind != NodeKind::broker) return refuse(HW_WORDS("only the ways between brokers lead through here, and those to the controller"));
     if (has(BrokerId{n.id})) return Done{};
     return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, fmt::format(HW_WORDS("there is no broker {} (there are {})"), n.id, join(cluster_->brokers()))};
@@ -168,6 +171,27 @@ class LabHands final : public attach::Hands {
     co_return std::string();
   }
 
+  awaitable<Said> act(cmd::ControllerAction c, const remote::Seen& seen) {
+    const BrokerId id{c.controller.value_or(seen.controller)};
+    if (id.v < 0) co_return refuse(HW_WORDS("no controller leads: name one"));
+    const cmd::BrokerAction its_broker{c.verb, id, 0};
+    if (cluster_->combined()) co_return co_await act(its_broker);
+    if (!contains(cluster_->controllers(), id)) co_return refuse(fmt::format(HW_WORDS("there is no controller {} (there are {})"), id.v, join(cluster_->controllers())));
+    co_return co_await to_controller(c.verb, id);
+  }
+
+  awaitable<Said> to_controller(BrokerVerb verb, BrokerId id) {
+    while (verb == BrokerVerb::start && cluster_->state(id) == BrokerState::shutting_down) co_await pause(kSoon);
+    if (const WhyNot why = cluster_->can(verb, id); why != WhyNot::possible) co_return refuse(sentence_of(why, id, true));
+    const Status done = cluster_->act(verb, id);
+    co_return done.ok() ? Said(std::string()) : Said(done.error());
+  }
+
+  bool controllers_run() {
+    const std::vector<BrokerId> all = cluster_->controllers();
+    return std::all_of(all.begin(), all.end(), [&](BrokerId id) { return cluster_->state(id) == BrokerState::running; });
+  }
+
   /// A fault may keep one that runs out of the cluster for ever.
   bool is_settled(BrokerId id, bool alive) {
     const BrokerState now = cluster_->state(id);
@@ -202,6 +226,10 @@ class LabHands final : public attach::Hands {
 
   awaitable<Said> bring_back(cmd::BringBack) {
     cluster_->links().heal();
+    for (const BrokerId id : cluster_->controllers()) {
+      (void)co_await to_controller(BrokerVerb::resume, id);
+      (void)co_await to_controller(BrokerVerb::start, id);
+    }
     for (const BrokerId id : cluster_->brokers()) {
       cluster_->links().set_lag(id, {});
       (void)do_to(BrokerVerb::resume, id);

@@ -20,7 +20,10 @@ Result<ClusterOptions> options_for(const cmd::CreateCluster& command) {
   if (const std::optional<Preset> age = find_preset(command.preset); !age || !age->has(Rule::kraft))
     return refuse(fmt::format("preset={}: real brokers are of the version that they are", command.preset));
   if (!command.down.empty()) return refuse("down=: real brokers are known once they have run; stop them afterwards");
+  if (command.combined && command.controllers != std::ssize(command.ids)) return refuse("combined=: of real brokers all are controllers, or none");
   ClusterOptions out;
+  out.combined = command.combined;
+  out.controllers = std::max(1, command.controllers);
   out.brokers = command.ids;
   out.racks = command.racks;
   for (const auto& [name, value] : command.settings)
@@ -32,7 +35,7 @@ namespace {
 
 void take_over(ClusterOptions& cluster, const ToolOptions& options) {
   cluster.kafka = options.kafka;
-  cluster.combined = options.combined;
+  cluster.combined = cluster.combined || (options.combined && cluster.controllers == 1);
   cluster.folder = options.folder;
   cluster.login = options.login;
   cluster.port = static_cast<std::uint16_t>(options.port);
