@@ -5250,6 +5250,14 @@ Type its name to go on: %1</source>
         <translation>这一行不是 JSON</translation>
     </message>
     <message>
+        <source>this link is not whole: a part of it is missing, or was changed on its way</source>
+        <translation>这个链接不完整：少了一部分，或在传送途中被改动了</translation>
+    </message>
+    <message>
+        <source>this link is of version {0}, which takes a newer Highwater</source>
+        <translation>这个链接是第 {0} 版，需要较新的 Highwater</translation>
+    </message>
+    <message>
         <source>this port takes no logins (security.protocol without SASL is right there)</source>
         <translation>这个端口不接受登录（这里该用没有 SASL 的 security.protocol）</translation>
     </message>
@@ -5260,6 +5268,10 @@ Type its name to go on: %1</source>
     <message>
         <source>this port wants TLS, and what came looks like {0}</source>
         <translation>这个端口要求 TLS，而送来的看起来像是{0}</translation>
+    </message>
+    <message>
+        <source>this run does not fit into a link of {0} characters: hand it on as a file</source>
+        <translation>这次运行放不进 {0} 个字符的链接：请改用文件分享</translation>
     </message>
     <message>
         <source>throttles are not set from here: use kafka-reassign-partitions.sh --throttle</source>
@@ -6063,6 +6075,14 @@ Type its name to go on: %1</source>
         <translation>全部恢复</translation>
     </message>
     <message>
+        <source>Cop&amp;y the run as a scenario</source>
+        <translation>将这次运行复制为场景文件(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Copy the run as a lin&amp;k</source>
+        <translation>将这次运行复制为链接(&amp;K)</translation>
+    </message>
+    <message>
         <source>Create &amp;topic…</source>
         <translation>创建主题(&amp;T)…</translation>
     </message>
@@ -6237,6 +6257,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Open s&amp;ession…</source>
         <translation>打开会话文件(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Pas&amp;te a run</source>
+        <translation>粘贴一次运行(&amp;T)</translation>
     </message>
     <message>
         <source>Paste what kafka-topics --describe or kcat prints, and ask what if a broker were lost</source>
@@ -11035,6 +11059,21 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Find a setting…</source>
         <translation>查找设置…</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::Sharing</name>
+    <message>
+        <source>The link is on the clipboard. File &gt; Paste a run opens it.</source>
+        <translation>链接已在剪贴板里。用“文件 &gt; 粘贴一次运行”即可打开。</translation>
+    </message>
+    <message>
+        <source>The scenario is on the clipboard, as text and as a file.</source>
+        <translation>场景文件已在剪贴板里，可以粘贴成文本或文件。</translation>
+    </message>
+    <message>
+        <source>There is no run to paste: neither a link that begins with highwater: nor a scenario.</source>
+        <translation>没有可以粘贴的运行：既不是以 highwater: 开头的链接，也不是场景文件。</translation>
     </message>
 </context>
 <context>

@@ -5250,6 +5250,14 @@ Type its name to go on: %1</source>
         <translation>這一行不是 JSON</translation>
     </message>
     <message>
+        <source>this link is not whole: a part of it is missing, or was changed on its way</source>
+        <translation>這個連結不完整：少了一部分，或在傳送途中被改動了</translation>
+    </message>
+    <message>
+        <source>this link is of version {0}, which takes a newer Highwater</source>
+        <translation>這個連結是第 {0} 版，需要較新的 Highwater</translation>
+    </message>
+    <message>
         <source>this port takes no logins (security.protocol without SASL is right there)</source>
         <translation>這個埠不接受登入（這裡該用沒有 SASL 的 security.protocol）</translation>
     </message>
@@ -5260,6 +5268,10 @@ Type its name to go on: %1</source>
     <message>
         <source>this port wants TLS, and what came looks like {0}</source>
         <translation>這個埠要求 TLS，而送來的看起來像是{0}</translation>
+    </message>
+    <message>
+        <source>this run does not fit into a link of {0} characters: hand it on as a file</source>
+        <translation>這次執行放不進 {0} 個字元的連結：請改用檔案分享</translation>
     </message>
     <message>
         <source>throttles are not set from here: use kafka-reassign-partitions.sh --throttle</source>
@@ -6063,6 +6075,14 @@ Type its name to go on: %1</source>
         <translation>全部恢復</translation>
     </message>
     <message>
+        <source>Cop&amp;y the run as a scenario</source>
+        <translation>將這次執行複製為情境檔(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Copy the run as a lin&amp;k</source>
+        <translation>將這次執行複製為連結(&amp;K)</translation>
+    </message>
+    <message>
         <source>Create &amp;topic…</source>
         <translation>建立主題(&amp;T)…</translation>
     </message>
@@ -6237,6 +6257,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Open s&amp;ession…</source>
         <translation>開啟工作紀錄檔(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Pas&amp;te a run</source>
+        <translation>貼上一次執行(&amp;T)</translation>
     </message>
     <message>
         <source>Paste what kafka-topics --describe or kcat prints, and ask what if a broker were lost</source>
@@ -11035,6 +11059,21 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Find a setting…</source>
         <translation>尋找設定…</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::Sharing</name>
+    <message>
+        <source>The link is on the clipboard. File &gt; Paste a run opens it.</source>
+        <translation>連結已在剪貼簿裡。用「檔案 &gt; 貼上一次執行」即可開啟。</translation>
+    </message>
+    <message>
+        <source>The scenario is on the clipboard, as text and as a file.</source>
+        <translation>情境檔已在剪貼簿裡，可以貼成文字或檔案。</translation>
+    </message>
+    <message>
+        <source>There is no run to paste: neither a link that begins with highwater: nor a scenario.</source>
+        <translation>沒有可以貼上的執行：既不是以 highwater: 開頭的連結，也不是情境檔。</translation>
     </message>
 </context>
 <context>

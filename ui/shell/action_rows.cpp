@@ -25,6 +25,7 @@
 #include "ui/shell/panels.h"
 #include "ui/shell/presenter.h"
 #include "ui/shell/session_keeper.h"
+#include "ui/shell/sharing.h"
 #include "ui/shell/stage.h"
 #include "ui/shell/top_bar.h"
 #include "ui/shell/views.h"
@@ -329,6 +330,11 @@ void Actions::addFiles() {
   add({.id = "file.export_animation", .menu = menu, .text = tr("Export &animation…"),
        .does = [this] { parts_.files.exportAnimation(parts_.time, parts_.canvas); }, .simulated = true});
   add({.id = "file.export_report", .menu = menu, .text = tr("Export &report…"), .does = [this] { parts_.files.exportReport(); }, .simulated = true});
+  add({.id = "file.copy_link", .menu = menu, .text = tr("Copy the run as a lin&k"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C),
+       .does = [this] { parts_.files.sharing().copyLink(); }, .line_before = true});
+  add({.id = "file.copy_scenario", .menu = menu, .text = tr("Cop&y the run as a scenario"), .does = [this] { parts_.files.sharing().copyScenario(); }});
+  add({.id = "file.paste", .menu = menu, .text = tr("Pas&te a run"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V),
+       .does = [this] { parts_.files.sharing().paste(); }, .simulated = true});
   add({.id = "file.quit", .menu = menu, .text = tr("&Quit"), .keys = QKeySequence(Qt::CTRL | Qt::Key_Q),
        .does = [this] { parts_.window.close(); },
        .line_before = true});

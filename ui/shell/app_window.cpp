@@ -113,7 +113,7 @@ int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& opti
   if (options.scenario.empty())
     window.showFirstHint();
   else
-    QTimer::singleShot(0, &window, [&] { window.files().openScenario(QString::fromStdString(options.scenario)); });
+    QTimer::singleShot(0, &window, [&] { window.files().open(QString::fromStdString(options.scenario)); });
   return QApplication::exec();
 }
 

@@ -8,8 +8,10 @@
 #include <QProcess>
 #include <QPushButton>
 #include <QStandardPaths>
+#include <QUrl>
 #include <algorithm>
 
+#include "core/api/link.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/bridge/scenario_runner.h"
 #include "ui/dialogs/attach_dialog.h"
@@ -24,20 +26,31 @@
 #include "ui/shared/text.h"
 #include "ui/shell/panels.h"
 #include "ui/shell/session_keeper.h"
+#include "ui/shell/sharing.h"
 #include "ui/shell/work.h"
 #include "ui/timebar/time_bar.h"
 
 namespace hw::ui {
 
 Files::Files(QMainWindow& window, HostBridge& bridge, Panels& panels, Work& work)
-    : QObject(&window), bridge_(bridge), panels_(panels), window_(window), work_(work), runner_(new ScenarioRunner(bridge, this)),
-      starter_([](const QStringList& arguments) { return QProcess::startDetached(QCoreApplication::applicationFilePath(), arguments); }) {
+    : QObject(&window), bridge_(bridge), panels_(panels), window_(window), work_(work), runner_(new ScenarioRunner(bridge, this)), sharing_(new Sharing(*this, bridge)),
+      starter_([](const QStringList& arguments) {
+        // In the folder that brings its own libraries, the program that runs is their loader.
+        return QProcess::startDetached(qEnvironmentVariable("HIGHWATER_LAUNCHER", QCoreApplication::applicationFilePath()), arguments);
+      }) {
   connect(runner_, &ScenarioRunner::ran, &panels, &Panels::echo);
   connect(runner_, &ScenarioRunner::finished, this, [this](const QString& sentence, bool ok) {
     panels_.console().note(sentence, ok ? Tone::good : Tone::trouble);
     emit messageRequested(sentence);
   });
   connect(&panels.lessons(), &LessonsPanel::openFileRequested, this, &Files::askLesson);
+}
+
+void Files::open(const QString& what) {
+  if (api::is_link(what.toStdString())) return sharing_->openText(what);
+  const QString path = what.startsWith(QLatin1String("file:")) ? QUrl(what).toLocalFile() : what;
+  if (QFile file(path); file.open(QIODevice::ReadOnly) && api::holds_session(file.peek(1).toStdString())) return openSession(path);
+  openScenario(path);
 }
 
 void Files::openScenario(const QString& path) {

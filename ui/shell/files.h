@@ -20,6 +20,7 @@ class HostBridge;
 class Panels;
 class ScenarioRunner;
 class SessionKeeper;
+class Sharing;
 class TimeBar;
 class Work;
 
@@ -28,6 +29,9 @@ class Files : public QObject {
  public:
   Files(QMainWindow& window, HostBridge& bridge, Panels& panels, Work& work);
 
+  /// Whatever a desktop hands to the program: a scenario, a lesson, a session or a link.
+  void open(const QString& what);
+  Sharing& sharing() { return *sharing_; }
   /// Runs a scenario file; a lesson opens in its panel.
   void openScenario(const QString& path);
   void openLesson(const QString& path);
@@ -75,6 +79,7 @@ class Files : public QObject {
   QMainWindow& window_;
   Work& work_;
   ScenarioRunner* runner_;
+  Sharing* sharing_;
   Starter starter_;
 };
 

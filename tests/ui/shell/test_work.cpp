@@ -2,13 +2,17 @@
 #include "tests/ui/hand_window.h"
 
 #include <QAbstractButton>
+#include <QClipboard>
 #include <QMenu>
 #include <QMessageBox>
+#include <QMimeData>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 
 #include "ui/lessons/lessons_panel.h"
 #include "ui/shell/files.h"
 #include "ui/shell/session_keeper.h"
+#include "ui/shell/sharing.h"
 #include "ui/shell/work.h"
 
 using namespace hw;
@@ -101,6 +105,49 @@ class TestWork : public QObject, private HandWindow {
     entry->trigger();
     QVERIFY(until([&] { return shown().brokers.size() == 3; }));
     QVERIFY(killed(1) && shown().now == Time{3000000});
+  }
+
+  void aRunIsHandedOnByTheClipboard() {
+    for (const auto copy : {&Sharing::copyLink, &Sharing::copyScenario}) {
+      open();
+      QClipboard& clipboard = *QGuiApplication::clipboard();
+      clipboard.clear();
+      run("advance 200ms");
+      run("kill broker 1");
+      (window_->files().sharing().*copy)();
+      QVERIFY(until([&] { return !clipboard.text().isEmpty(); }));
+      if (copy == &Sharing::copyLink) QVERIFY(clipboard.text().startsWith(QLatin1String("highwater:1/")) && !clipboard.text().contains(QLatin1Char('\n')));
+      else QVERIFY(clipboard.text().contains(QLatin1String("kill broker 1")) && QFile::exists(clipboard.mimeData()->urls().value(0).toLocalFile()));
+      cleanup();
+      open();
+      QVERIFY(!killed(1));
+      window_->files().sharing().paste();
+      QVERIFY(until([&] { return killed(1); }));
+      cleanup();
+    }
+  }
+
+  void whatIsNoRunLeavesThisOneAlone() {
+    open();
+    run("kill broker 1");
+    QSignalSpy said(&window_->files(), &Files::messageRequested);
+    for (const auto& [pasted, why] : std::map<std::string, const char*>{{"", "no run to paste"}, {"Dear all,", "no run to paste"}, {"highwater:1/H4sI", "not whole"}, {"highwater:2/x", "newer Highwater"}}) {
+      QGuiApplication::clipboard()->setText(QString::fromStdString(pasted));
+      window_->files().sharing().paste();
+      QVERIFY2(said.size() == 1 && said.takeFirst().at(0).toString().contains(QLatin1String(why)), pasted.c_str());
+      QVERIFY(!question() && killed(1));
+    }
+  }
+
+  void aDesktopHandsOverASessionAsAUrl() {
+    open();
+    run("kill broker 1");
+    const QString path = folder_->filePath(QStringLiteral("my run.hwsession"));
+    window_->bridge().saveSession(path, window_.get(), [](const api::CommandResult&) {});
+    run("cluster brokers=2");
+    settle();
+    window_->files().open(QUrl::fromLocalFile(path).toString(QUrl::FullyEncoded));
+    QVERIFY(until([&] { return work().path() == path && shown().brokers.size() == 3 && killed(1); }));
   }
 
   void onlyTheLastTenAreKept() {

@@ -1,0 +1,54 @@
+#include "core/api/link.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "core/base/words.h"
+#include "core/protocol/compression.h"
+#include "core/remote/scram.h"
+
+namespace hw::api {
+namespace {
+
+constexpr std::string_view kScheme = "highwater:", kLinkVersion = "1";
+/// What people and their programs put around a link, and into it.
+constexpr std::string_view kAroundLinks = " \t\r\n\"'`<>().,";
+
+Error bad_link(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+
+}  // namespace
+
+bool is_link(std::string_view text) { return text.substr(std::min(text.find_first_not_of(kAroundLinks), text.size())).starts_with(kScheme); }
+
+bool holds_session(std::string_view text) { return text.starts_with('{'); }
+
+Result<std::string> make_link(std::string_view file_text) {
+  if (file_text.size() <= kLinkedBytesMax) {
+    std::string out = fmt::format("{}{}/", kScheme, kLinkVersion);
+    for (const char c : remote::to_base64(protocol::compress(protocol::Codec::gzip, file_text)))
+      if (c != '=') out += c == '+' ? '-' : c == '/' ? '_' : c;
+    if (out.size() <= kLinkLengthMax) return out;
+  }
+  return bad_link(fmt::format(HW_WORDS("this run does not fit into a link of {} characters: hand it on as a file"), kLinkLengthMax));
+}
+
+Result<std::string> read_link(std::string_view link) {
+  const Error damaged = bad_link(HW_WORDS("this link is not whole: a part of it is missing, or was changed on its way"));
+  if (!is_link(link)) return damaged;
+  std::string text(link);
+  std::erase_if(text, [](char c) { return kAroundLinks.find(c) != std::string_view::npos; });
+  const std::size_t slash = text.find_first_not_of("0123456789", kScheme.size());
+  if (slash == std::string::npos || slash == kScheme.size() || text[slash] != '/' || text.size() > kLinkLengthMax) return damaged;
+  if (const std::string version = text.substr(kScheme.size(), slash - kScheme.size()); version != kLinkVersion)
+    return bad_link(fmt::format(HW_WORDS("this link is of version {}, which takes a newer Highwater"), version));
+  text.erase(0, slash + 1);
+  for (char& c : text) c = c == '-' ? '+' : c == '_' ? '/' : c;
+  text.append((4 - text.size() % 4) % 4, '=');
+  const Result<std::string> packed = remote::from_base64(text);
+  if (!packed || packed.value().empty()) return damaged;
+  const Result<std::string> unpacked = protocol::decompress(protocol::Codec::gzip, packed.value(), kLinkedBytesMax);
+  return unpacked ? unpacked : damaged;
+}
+
+}  // namespace hw::api
