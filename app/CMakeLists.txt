@@ -1,15 +1,18 @@
-# The program: options and wiring. The rules live in core/, the window in ui/.
+# The programs: options and wiring. The rules live in core/, the window in ui/.
 find_package(CLI11 REQUIRED)
 
-add_executable(highwater main.cpp)
-target_compile_definitions(highwater PRIVATE HIGHWATER_VERSION="${PROJECT_VERSION}")
-target_link_libraries(highwater PRIVATE highwater_core CLI11::CLI11)
-if(HIGHWATER_UI)
-  target_compile_definitions(highwater PRIVATE HIGHWATER_WITH_UI)
-  target_link_libraries(highwater PRIVATE highwater_ui)
-  target_sources(highwater PRIVATE ${CMAKE_SOURCE_DIR}/resources/resources.qrc)
-  set_target_properties(highwater PROPERTIES AUTORCC ON)
-endif()
+add_library(highwater_program STATIC program.cpp manual.cpp)
+target_compile_definitions(highwater_program PUBLIC HIGHWATER_VERSION="${PROJECT_VERSION}")
+target_link_libraries(highwater_program PUBLIC highwater_core CLI11::CLI11 Boost::headers)
 
-include(GNUInstallDirs)
-install(TARGETS highwater RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+add_executable(highwater-cli main_cli.cpp)
+target_link_libraries(highwater-cli PRIVATE highwater_program)
+
+if(HIGHWATER_UI)
+  add_executable(highwater main.cpp ${CMAKE_SOURCE_DIR}/resources/resources.qrc)
+  set_target_properties(highwater PROPERTIES AUTORCC ON)
+  target_link_libraries(highwater PRIVATE highwater_program highwater_ui)
+else()
+  add_executable(highwater main_cli.cpp)
+  target_link_libraries(highwater PRIVATE highwater_program)
+endif()

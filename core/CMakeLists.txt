@@ -13,6 +13,12 @@ find_package(OpenSSL 3 REQUIRED)
 foreach(library isal lz4 zstd snappy re2 yaml-cpp)
   find_library(HW_LIB_${library} ${library} REQUIRED)
 endforeach()
+# Where they are not the system's own: Homebrew, vcpkg.
+foreach(header isa-l/crc.h lz4frame.h zstd.h snappy.h re2/re2.h yaml-cpp/yaml.h)
+  string(MAKE_C_IDENTIFIER HW_INCLUDE_${header} where)
+  find_path(${where} ${header} REQUIRED)
+  include_directories(SYSTEM ${${where}})
+endforeach()
 foreach(target highwater_below highwater_core)
   target_include_directories(${target} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(${target} PUBLIC fmt::fmt Threads::Threads PRIVATE nlohmann_json::nlohmann_json Boost::headers

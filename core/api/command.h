@@ -434,7 +434,7 @@ struct Commands
             ZookeeperStop, ZookeeperStart, BrokerAdd, BrokerRemove,
             KillLeader, Drain, BringBack, DropBelowMinIsr, LagBroker, SlowDisk, SlowController, LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, ReplicaFreeze, ReplicaSlow,
             DropPacket, HoldPacket, Produce, ProducerStart, ProducerSet, ProducerSend, ProducerCommit, ProducerAbort, ProducerStop, ConsumerStart, ConsumerStop, Elect, Reassign,
-            ReassignList, Advance, Listen, Settle, Step, Describe, Topics, Offsets, Log, Groups, Ledger, Events, Why, WhatIf, Future, Brokers, Quorum, Configs,
+            ReassignList, Advance, Listen, Settle, Step, Describe, Topics, Offsets, Log, Groups, Ledger, Events, Why, WhatIf, Future, Brokers, Health, Quorum, Configs,
             Packet, Transcript, Record, Transactions, Find, Unlock, Lock, Help> {};
 using Command = Choice<Commands>;
 

@@ -80,6 +80,10 @@ struct Brokers {
   static constexpr Sort sort = Sort::question;
   static constexpr Row rows[] = {{"brokers", "The brokers: process, registration, leaders, replicas, faults."}};
 };
+struct Health {
+  static constexpr Sort sort = Sort::question;
+  static constexpr Row rows[] = {{"health", "One line: whether all brokers serve, a controller decides, and every replica is in sync. If not, it counts as refused, for scripts."}};
+};
 struct Quorum {
   static constexpr Sort sort = Sort::question;
   static constexpr Row rows[] = {{"quorum", "The controllers: which one leads, how far their copies of the metadata log go, and the brokers that follow it.",

@@ -17,9 +17,11 @@ namespace {
 
 constexpr std::int64_t kRunsOfOneCluster = 25;
 constexpr Duration kFallsBehind = secs(7);  // longer than replica.lag.time.max.ms below, and the time between two looks at it
+constexpr Duration kElected = secs(15);     // a process begins, votes are split once or twice, and a session ends under who won
 
-cmd::CreateCluster brokers() {
+cmd::CreateCluster brokers(std::int32_t controllers) {
   cmd::CreateCluster out;
+  out.controllers = controllers;
   out.ids = {BrokerId{1}, BrokerId{2}, BrokerId{3}};
   // What happens by itself happens soon, or not at all while a run lasts: a follower that hears nothing over a cut link asks anew after
   // request.timeout.ms, which brings it back into the ISR for a moment.
@@ -37,7 +39,8 @@ class Run {
     tell(new_topic());
     look();
     for (std::int64_t i = 0; i < acts; ++i) {
-      tell(act());
+      if (!world().quorum.controllers.empty() && random_.chance(0.35)) break_quorum();
+      else tell(act());
       look();
     }
     for (const std::string& name : sent_) tell(cmd::Ledger{name});
@@ -130,6 +133,25 @@ class Run {
     return slow_ ? Command{cmd::LinkCut{node(from), node(to)}} : Command{cmd::Heal{}};
   }
 
+  /// Who leads the controllers is by chance on both sides, so they are named; whether there is a majority is not.
+  void break_quorum() {
+    const auto& all = world().quorum.controllers;
+    const auto is_up = [](const ControllerNode& c) { return c.state == ProcessState::running; };
+    const ControllerNode& one = all[random_.below(all.size())];
+    const std::int32_t id = one.id;
+    const bool is_last = is_up(one) && static_cast<std::size_t>(std::count_if(all.begin(), all.end(), is_up)) == all.size() / 2 + 1;
+    tell(cmd::ControllerAction{!is_up(one) ? cmd::BrokerVerb::start : random_.chance(0.6) ? cmd::BrokerVerb::kill : cmd::BrokerVerb::stop, id});
+    tell(cmd::Advance{kElected});
+    if (!is_last) return;
+    // Without a majority records flow, and a dead broker keeps what it leads.
+    tell(produce());
+    if (const Command death = harm(cmd::BrokerVerb::kill); holds_alternative<cmd::BrokerAction>(death) && random_.chance(0.5)) tell(death);
+    tell(cmd::Advance{kElected});
+    tell(cmd::Describe{topic_});
+    tell(cmd::ControllerAction{cmd::BrokerVerb::start, id});
+    tell(cmd::Advance{kElected + kElected});
+  }
+
   Command act() {
     switch (random_.below(24)) {
       case 0:
@@ -163,16 +185,16 @@ class Run {
 
 }  // namespace
 
-int run_check(const CheckOptions& options, std::ostream& out) {
+int run_check(const scenario::CheckOptions& options, const CheckOptions& real, std::ostream& out) {
   std::ostringstream told;
   std::unique_ptr<LabExecutor> both;
   std::int64_t used = 0, different = 0;
   for (std::int64_t i = 0; i < options.runs; ++i) {
     const std::uint64_t seed = options.seed + static_cast<std::uint64_t>(i);
-    const Command made = brokers();
+    const Command made = brokers(options.controllers);
     if (!both || used++ == kRunsOfOneCluster) {
       both.reset();  // its ports and its memory are free before there is another
-      both = std::make_unique<LabExecutor>(options.kafka, true, told);
+      both = std::make_unique<LabExecutor>(real.kafka, true, told);
       used = 1;
       scenario::ScenarioStep first;
       first.text = scenario::format_command(made);
@@ -183,19 +205,22 @@ int run_check(const CheckOptions& options, std::ostream& out) {
       }
     }
     Run run(seed, *both);
-    run.go(options.acts);
+    run.go(real.acts);
     const bool differs = both->differences() > 0;
     if (options.verbose || differs) {
       out << scenario::format_command(made) << "\n";
       for (const std::string& line : run.commands()) out << line << "\n";
     }
+    if (options.verdicts != nullptr)
+      options.verdicts->push_back({fmt::format("seed {}", seed), differs ? scenario::Verdict::Kind::failed : scenario::Verdict::Kind::passed, told.str()});
     if (!differs) continue;
     ++different;
-    out << told.str() << fmt::format("another answer (seed {}); to repeat: highwater check --on kafka:{} --runs 1 --seed {} --acts {}\n\n", seed, options.kafka, seed, options.acts) << std::flush;
+    out << told.str() << fmt::format("another answer (seed {}); to repeat: highwater check --on kafka:{} --runs 1 --seed {} --acts {}{}\n\n", seed, real.kafka, seed, real.acts,
+                                     options.controllers > 0 ? fmt::format(" --controllers {}", options.controllers) : "") << std::flush;
     told.str("");
     both.reset();  // they may not be in the same state any more
   }
-  out << fmt::format("{} of {} on Apache Kafka and on a simulation: {} with other answers\n", counted(static_cast<std::uint64_t>(options.runs), "run"), counted(static_cast<std::uint64_t>(options.acts), "act"), different);
+  out << fmt::format("{} of {} on Apache Kafka and on a simulation: {} with other answers\n", counted(static_cast<std::uint64_t>(options.runs), "run"), counted(static_cast<std::uint64_t>(real.acts), "act"), different);
   return different == 0 ? 0 : 1;
 }
 

@@ -18,6 +18,24 @@ boost::system::error_code bind_port(asio::ip::tcp::acceptor& acceptor, const std
   return error;
 }
 
+Result<std::int32_t> open_port(boost::asio::ip::tcp::acceptor& acceptor, const char* option, const std::string& address, std::int32_t port) {
+  boost::system::error_code error = bind_port(acceptor, address, port);
+  if (!error) acceptor.listen(boost::asio::socket_base::max_listen_connections, error);
+  if (error) return Error{ErrorCode::INVALID_REQUEST, fmt::format("{} {}: {} cannot be listened on: {}", option, port, address, error.message())};
+  return acceptor.local_endpoint(error).port();
+}
+
+void accept_all(boost::asio::ip::tcp::acceptor& acceptor, boost::asio::steady_timer& again, std::function<void(boost::asio::ip::tcp::socket)> take) {
+  acceptor.async_accept([&acceptor, &again, take](const boost::system::error_code& error, boost::asio::ip::tcp::socket socket) {
+    if (error == boost::asio::error::operation_aborted) return;
+    if (!error) take(std::move(socket));
+    again.expires_after(std::chrono::milliseconds(error ? 100 : 0));
+    again.async_wait([&acceptor, &again, take](const boost::system::error_code& ended) {
+      if (!ended) accept_all(acceptor, again, take);
+    });
+  });
+}
+
 std::string host_told(const ListenOptions& options) {
   if (!options.advertise.empty()) return options.advertise;
   return options.bind == "0.0.0.0" || options.bind == "::" ? "localhost" : options.bind;

@@ -1,10 +1,14 @@
-// Where a port is opened, and what others are told of it: the same for the brokers' ports and for that of the metrics. Any thread.
+// Where a port is opened, and what others are told of it: the same for the brokers' ports and for those of metrics and control. Any thread.
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/steady_timer.hpp>
+
+#include "core/base/result.h"
 
 namespace hw::server {
 
@@ -13,6 +17,11 @@ struct ListenOptions;
 /// Closes what was open and binds it there, without listening: connections are refused, and nobody else gets the port. `address` is an IP address or
 /// "localhost"; port 0: any free one.
 boost::system::error_code bind_port(boost::asio::ip::tcp::acceptor& acceptor, const std::string& address, std::int32_t port);
+
+/// Binds and listens. Gives the port. Errors: a sentence that begins with the option.
+Result<std::int32_t> open_port(boost::asio::ip::tcp::acceptor& acceptor, const char* option, const std::string& address, std::int32_t port);
+/// Hands on each connection until the acceptor is closed; waits by `again` while no descriptor is free.
+void accept_all(boost::asio::ip::tcp::acceptor& acceptor, boost::asio::steady_timer& again, std::function<void(boost::asio::ip::tcp::socket)> take);
 
 /// The host that others connect to. "Every address" is none that anybody could.
 std::string host_told(const ListenOptions& options);

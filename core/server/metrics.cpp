@@ -189,18 +189,7 @@ class Visit : public std::enable_shared_from_this<Visit> {
 struct MetricsPort::Impl {
   explicit Impl(Text given) : acceptor(context), again(context), text(std::move(given)) {}
   void accept() {
-    acceptor.async_accept([this](const boost::system::error_code& error, tcp::socket socket) {
-      if (error == boost::asio::error::operation_aborted) return;
-      if (!error) {
-        std::make_shared<Visit>(std::move(socket), text)->begin();
-        return accept();
-      }
-      // No file descriptor is free, most likely.
-      again.expires_after(std::chrono::milliseconds(100));
-      again.async_wait([this](const boost::system::error_code& ended) {
-        if (!ended) accept();
-      });
-    });
+    accept_all(acceptor, again, [this](tcp::socket socket) { std::make_shared<Visit>(std::move(socket), text)->begin(); });
   }
 
   boost::asio::io_context context;
@@ -227,9 +216,7 @@ std::int32_t MetricsPort::port() const {
 
 Result<std::unique_ptr<MetricsPort>> MetricsPort::open(const std::string& bind, std::int32_t port, Text text) {
   auto impl = std::make_unique<Impl>(std::move(text));
-  boost::system::error_code error = bind_port(impl->acceptor, bind, port);
-  if (!error) impl->acceptor.listen(boost::asio::socket_base::max_listen_connections, error);
-  if (error) return Error{ErrorCode::INVALID_REQUEST, fmt::format("--metrics {}: {} cannot be listened on: {}", port, bind, error.message())};
+  if (const Result<std::int32_t> opened = open_port(impl->acceptor, "--metrics", bind, port); !opened) return opened.error();
   return std::unique_ptr<MetricsPort>(new MetricsPort(std::move(impl)));
 }
 

@@ -1,27 +1,14 @@
 #include "core/server/serve.h"
 
 #include <algorithm>
-#include <csignal>
-#include <deque>
-#include <map>
-#include <ostream>
 
 #include <fmt/format.h>
-#include <fcntl.h>
-#include <poll.h>
-#include <sys/signalfd.h>
-#include <unistd.h>
 
-#include "core/scenario/run/session.h"
 #include "core/scenario/words/command_text.h"
-#include "core/server/address.h"
-#include "core/server/core_thread.h"
-#include "core/server/metrics.h"
+#include "core/system/system.h"
 
 namespace hw::server {
 namespace {
-
-constexpr int kFaulty = 2;
 
 std::vector<std::string> split(const std::string& text, char at, std::size_t most) {
   std::vector<std::string> out{""};
@@ -32,115 +19,6 @@ std::vector<std::string> split(const std::string& text, char at, std::size_t mos
       out.back() += c;
   }
   return out;
-}
-
-/// Signals as something to wait for, beside standard input. Blocked before any other thread begins, so that none takes them.
-class Signals {
- public:
-  Signals() {
-    sigemptyset(&set_);
-    sigaddset(&set_, SIGTERM);
-    sigaddset(&set_, SIGINT);
-    pthread_sigmask(SIG_BLOCK, &set_, &before_);
-    fd_ = signalfd(-1, &set_, SFD_CLOEXEC);
-  }
-  ~Signals() {
-    ::close(fd_);
-    pthread_sigmask(SIG_SETMASK, &before_, nullptr);
-  }
-  Signals(const Signals&) = delete;
-  Signals& operator=(const Signals&) = delete;
-  int fd() const { return fd_; }
-  /// Takes the signal that came; one left pending would end the process with its own code when it is unblocked.
-  void take() const {
-    signalfd_siginfo ignored;
-    (void)!::read(fd_, &ignored, sizeof ignored);
-  }
-
- private:
-  sigset_t set_{}, before_{};
-  int fd_ = -1;
-};
-
-/// Lines go in, answers come out in the order of their lines.
-class Desk {
- public:
-  Desk(CoreThread& core, std::ostream& out, std::ostream& err) : core_(core), out_(out), err_(err) {}
-
-  void submit(const std::string& line) {
-    const std::size_t first = line.find_first_not_of(" \t\r");
-    if (first == std::string::npos || line[first] == '#') return;
-    waiting_.push_back(core_.submit_line(line));
-  }
-  bool waits() const { return !waiting_.empty(); }
-  /// Some line was refused: whoever runs a file of them learns it at the end.
-  bool refused() const { return refused_; }
-  void print() {
-    for (api::CommandResult& result : core_.take_results()) given_.emplace(result.id, std::move(result));
-    while (!waiting_.empty()) {
-      auto found = given_.find(waiting_.front());
-      if (found == given_.end()) return;
-      const api::CommandResult& result = found->second;
-      if (!result.output.empty()) out_ << result.output << std::endl;
-      if (!result.ok) err_ << result.error << std::endl;
-      refused_ = refused_ || !result.ok;
-      given_.erase(found);
-      waiting_.pop_front();
-    }
-  }
-
- private:
-  CoreThread& core_;
-  std::ostream& out_;
-  std::ostream& err_;
-  std::deque<api::CommandId> waiting_;
-  std::map<api::CommandId, api::CommandResult> given_;
-  bool refused_ = false;
-};
-
-int wait_and_serve(CoreThread& core, Signals& signals, std::ostream& out, std::ostream& err) {
-  Desk desk(core, out, err);
-  int bell[2];
-  if (::pipe2(bell, O_CLOEXEC | O_NONBLOCK) != 0) return kFaulty;
-  core.set_wakeup([fd = bell[1]] { (void)!::write(fd, "", 1); });
-  std::string pending;
-  bool open = true, quit = false;
-  std::optional<api::Failure> failure;
-  while (!quit || desk.waits()) {
-    pollfd fds[3] = {{signals.fd(), POLLIN, 0}, {bell[0], POLLIN, 0}, {open && !quit ? STDIN_FILENO : -1, POLLIN, 0}};
-    if (::poll(fds, 3, -1) < 0) continue;
-    if (fds[0].revents != 0) {
-      signals.take();
-      break;
-    }
-    if (fds[1].revents != 0) {
-      char ignored[256];
-      while (::read(bell[0], ignored, sizeof ignored) > 0) {
-      }
-      (void)core.latest();
-      desk.print();
-      out.flush();
-      if ((failure = core.failure())) break;
-    }
-    if (fds[2].revents == 0) continue;
-    char bytes[4096];
-    const ssize_t count = ::read(STDIN_FILENO, bytes, sizeof bytes);
-    if (count <= 0) open = false;
-    pending.append(bytes, count > 0 ? static_cast<std::size_t>(count) : 0);
-    for (std::size_t end; (end = pending.find('\n')) != std::string::npos; pending.erase(0, end + 1)) {
-      const std::string line = pending.substr(0, end);
-      if (line == "quit" || line == "exit") quit = true;
-      else if (!quit) desk.submit(line);
-    }
-  }
-  core.set_wakeup({});
-  ::close(bell[0]);
-  ::close(bell[1]);
-  if (failure) {
-    err << "highwater: " << sentence_of(*failure) << std::endl;
-    return kFaultOfProgram;
-  }
-  return desk.refused() ? kFaulty : 0;
 }
 
 // Clients connect to what they are told: a host, beside which stands each broker's own port.
@@ -158,9 +36,9 @@ Status check_advertised(const std::string& host) {
 // Who is left on for a week keeps what half of the machine's memory takes, unless told otherwise.
 ServeOptions with_room(ServeOptions options) {
   constexpr std::string_view kName = "highwater.log.max.bytes=";
-  const std::int64_t pages = ::sysconf(_SC_PHYS_PAGES), each = ::sysconf(_SC_PAGESIZE);
+  const std::int64_t bytes = os::memory_bytes();
   const bool told = std::any_of(options.settings.begin(), options.settings.end(), [&](const std::string& s) { return s.starts_with(kName); });
-  if (pages > 0 && each > 0 && !told) options.settings.push_back(fmt::format("{}{}", kName, pages / 2 * each));
+  if (bytes > 0 && !told) options.settings.push_back(fmt::format("{}{}", kName, bytes / 2));
   return options;
 }
 
@@ -209,45 +87,16 @@ Result<std::vector<std::string>> serve_lines(const ServeOptions& options) {
   return lines;
 }
 
-int serve(const ServeOptions& options, std::ostream& out, std::ostream& err) {
-  Signals signals;
-  const auto refuse = [&err](const std::string& why) {
-    err << "highwater: " << why << '\n';
-    return kFaulty;
-  };
-  Result<std::vector<std::string>> lines = serve_lines(with_room(options));
-  if (!lines) return refuse(lines.error().text);
-  ListenOptions listen = options.listen;
-  const Result<std::string> for_clients = secure(options.secure, listen);
-  if (!for_clients) return refuse(for_clients.error().text);
+Result<scenario::Session> serve_session(const ServeOptions& options) {
+  const Result<std::vector<std::string>> lines = serve_lines(with_room(options));
+  if (!lines) return lines.error();
   scenario::Session session;
   session.show_topic_ids(true);
   for (const std::string& line : lines.value()) {
     const scenario::Answer answer = session.execute(scenario::parse_command(line).value());
-    if (!answer.ok) return refuse(fmt::format("`{}`: {}", line, answer.error.text));
+    if (!answer.ok) return Error{answer.error.code, fmt::format("`{}`: {}", line, answer.error.text)};
   }
-  // Nobody looks at pictures here but whoever reads the metrics.
-  CoreThread core(std::move(session), {.packets = false, .record = false, .frame = std::chrono::seconds(1)});
-  const Result<std::string> bootstrap = core.listen(listen);
-  if (!bootstrap) return refuse(bootstrap.error().text);
-  std::unique_ptr<MetricsPort> metrics;
-  if (options.metrics_port >= 0) {
-    Result<std::unique_ptr<MetricsPort>> port = MetricsPort::open(options.listen.bind, options.metrics_port, [&core, counts = std::make_shared<Counts>()] {
-      std::int64_t dropped = 0;
-      for (std::vector<Event> some; !(some = core.take_events(4096, &dropped)).empty(); counts->add(some)) counts->miss(dropped);
-      return metrics_text(*core.latest(), *counts);
-    });
-    if (!port) return refuse(port.error().text);
-    metrics = std::move(port.value());
-  }
-  if (!options.secure.properties_out.empty()) {
-    const std::string text = fmt::format("bootstrap.servers={}\n{}", bootstrap.value(), for_clients.value());
-    if (const Status written = write_file("--client-properties", options.secure.properties_out, text, true); !written) return refuse(written.error().text);
-  }
-  out << "bootstrap.servers=" << bootstrap.value() << std::endl;
-  if (metrics) out << fmt::format("metrics=http://{}/metrics", host_and_port(host_told(options.listen), metrics->port())) << std::endl;
-  if (options.begun) options.begun(core);
-  return wait_and_serve(core, signals, out, err);
+  return session;
 }
 
 }  // namespace hw::server

@@ -1,4 +1,4 @@
-foreach(rule include_levels state_is_data architecture versions determinism colours file_sizes folders texts waits glossary coroutines)
+foreach(rule include_levels state_is_data architecture versions determinism colours file_sizes folders texts waits glossary coroutines portable)
   add_test(NAME lint.${rule} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${rule}.py ${CMAKE_SOURCE_DIR})
   add_test(NAME lint.${rule}.self_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${rule}.py --self-test)
   set_tests_properties(lint.${rule} lint.${rule}.self_test PROPERTIES LABELS lint TIMEOUT 60)
@@ -22,13 +22,9 @@ endif()
 
 # The same whatever this build is made for; once, in the plain one, is enough.
 if(HIGHWATER_UI AND NOT HIGHWATER_SANITIZE AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
-  find_package(CLI11 REQUIRED)
-  add_executable(highwater_without_window ${CMAKE_SOURCE_DIR}/app/main.cpp)
-  target_compile_definitions(highwater_without_window PRIVATE HIGHWATER_VERSION="${PROJECT_VERSION}")
-  target_link_libraries(highwater_without_window PRIVATE highwater_core CLI11::CLI11)
   add_test(NAME lint.core_without_qt
            COMMAND ${CMAKE_COMMAND} -DSOURCE=${CMAKE_SOURCE_DIR} -DSCRATCH=${CMAKE_BINARY_DIR}/core_without_qt -DCOMPILER=${CMAKE_CXX_COMPILER}
-                   -DCOMMANDS=${CMAKE_BINARY_DIR}/compile_commands.json -DPROGRAM=$<TARGET_FILE:highwater_without_window>
+                   -DCOMMANDS=${CMAKE_BINARY_DIR}/compile_commands.json -DPROGRAM=$<TARGET_FILE:highwater-cli>
                    -P ${CMAKE_CURRENT_SOURCE_DIR}/core_without_qt.cmake)
   set_tests_properties(lint.core_without_qt PROPERTIES LABELS lint TIMEOUT 120)
 endif()

@@ -9,7 +9,7 @@ MACHINE = re.compile(r"(?<![\w.}/])/(?:wo" r"rk/|ro" r"ot\b|ho" r"me/\w|Use" r"r
 SOURCE = (".h", ".hpp", ".cpp", ".py", ".cmake", ".json", ".sh", ".qrc", ".svg", ".desktop", ".clang-format", ".editorconfig",
           "CMakeLists.txt", "/run", "/test", "/setup.sh")
 BYTES = "tests/fuzz/corpus/"
-PICTURES = (".png", ".ico", ".jpg", ".qm")
+PICTURES = (".png", ".ico", ".jpg", ".gif", ".qm")
 
 
 def check(root):

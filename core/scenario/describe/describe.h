@@ -46,6 +46,8 @@ Result<std::string> show_log(const World& world, const cmd::PartitionName& parti
 Result<std::string> show_ledger(const World& world, const cmd::Ledger& what);
 /// One line an event: time, kind, what happened, why.
 std::string show_events(const World& world, const cmd::Events& what);
+/// "healthy: ..."; the error "unhealthy: ..." has the same counts.
+Result<std::string> show_health(const World& world);
 /// One line a broker.
 std::string show_brokers(const World& world);
 /// The controllers, where there are several.

@@ -6,6 +6,7 @@
 #include "core/api/answers.h"
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/controller/controller.h"
+#include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/scenario/describe/describe.h"
 #include "core/scenario/describe/java_order.h"
@@ -168,6 +169,29 @@ Result<std::string> describe_topics(const World& world, const cmd::Describe& wha
   }
   drop_last_newline(out);
   return out;
+}
+
+Result<std::string> show_health(const World& world) {
+  std::int64_t brokers = 0, serving = 0, partitions = 0, offline = 0, below_min_isr = 0, under_replicated = 0;
+  for (const Broker& broker : world.brokers) {
+    brokers += belongs(world, broker);
+    serving += broker.state == ProcessState::running && world.meta.active(broker.id);
+  }
+  for (const Partition& p : world.meta.partitions()) {
+    if (p.deleted) continue;
+    const auto is = [&](cmd::DescribeFilter filter) { return passes(world, world.meta.topic(p.tp.topic), p.now(), filter); };
+    ++partitions;
+    offline += is(cmd::DescribeFilter::unavailable);
+    // With fewer replicas than min.insync.replicas a partition takes writes all the same, where Kafka counts so.
+    below_min_isr += is(cmd::DescribeFilter::under_min_isr) && (is(cmd::DescribeFilter::under_replicated) || !world.preset.has(Rule::min_isr_within_replicas));
+    under_replicated += is(cmd::DescribeFilter::under_replicated);
+  }
+  const bool decides = world.zookeeper.exists ? world.zookeeper.runs && controllers::hosting(world) != nullptr
+                                              : !controllers::may_change(world) || controllers::deciding(world) != nullptr;
+  const std::string counts = fmt::format("{} of {} brokers serve, {} controller decides; partitions: {}, offline {}, below min ISR {}, under-replicated {}", serving, brokers,
+                                         decides ? "a" : "no", partitions, offline, below_min_isr, under_replicated);
+  if (decides && serving == brokers && offline + below_min_isr + under_replicated == 0) return "healthy: " + counts;
+  return Error{ErrorCode::BROKER_NOT_AVAILABLE, "unhealthy: " + counts};
 }
 
 std::string list_topics(const World& world) {

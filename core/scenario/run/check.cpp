@@ -193,7 +193,7 @@ class Run {
 
   /// Of the controllers, or of producers in transactions, which came later (as did share groups): the others' chances stay as they were.
   Command fault_of_controllers() {
-    const auto pick_id = [this] { return how_.combined ? pick_broker().v : 101 + static_cast<std::int32_t>(others_.below(static_cast<std::uint64_t>(how_.controllers))); };
+    const auto pick_id = [this] { return how_.combined ? pick_broker().v : kFirstControllerId + static_cast<std::int32_t>(others_.below(static_cast<std::uint64_t>(how_.controllers))); };
     const std::int32_t a = pick_id(), b = pick_id();
     // Voters come and go: one of them, or one more that is in no broker.
     if (others_.chance(0.25)) {
@@ -342,11 +342,16 @@ int run_check(const CheckOptions& options, std::ostream& out) {
     steps += run.steps();
     if (options.verbose || violation)
       for (const std::string& line : run.commands()) out << line << "\n";
+    if (options.verdicts != nullptr) options.verdicts->push_back({fmt::format("seed {}", seed)});
     if (!violation) continue;
-    out << "violated (seed " << seed << ", preset " << run.preset() << "): " << *violation << "\n"
-        << "to repeat: highwater check --runs 1 --seed " << seed << " --seconds " << options.seconds
-        << (options.preset ? " --preset " + *options.preset : std::string())
-        << (options.flaws ? " --flaws" : "") << (options.controllers > 0 ? fmt::format(" --controllers {}", options.controllers) : std::string()) << "\n";
+    const std::string found = fmt::format("violated (seed {0}, preset {1}): {2}\nto repeat: highwater check --runs 1 --seed {0} --seconds {3}{4}{5}{6}{7}\n", seed, run.preset(),
+                                          *violation, options.seconds, options.preset ? " --preset " + *options.preset : "", options.flaws ? " --flaws" : "",
+                                          options.compacted ? " --compacted" : "", options.controllers > 0 ? fmt::format(" --controllers {}", options.controllers) : "");
+    out << found;
+    if (options.verdicts != nullptr) {
+      options.verdicts->back().kind = Verdict::Kind::failed;
+      options.verdicts->back().text = fmt::format("{}{}\n", found, fmt::join(run.commands(), "\n"));
+    }
     return 1;
   }
   out << fmt::format("{} of {} s each, {} events, no violation\n", counted(static_cast<std::uint64_t>(options.runs), "run"), options.seconds, steps);

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "core/cluster/top/cluster.h"
+#include "core/scenario/run/junit.h"
 
 namespace hw::scenario {
 
@@ -22,6 +23,7 @@ struct CheckOptions {
   bool verbose = false;                // prints every command of every run
   /// Looks at what each run has come to after its last fault. A sentence is a violation.
   std::function<std::optional<std::string>(const Cluster&)> also = {};
+  std::vector<Verdict>* verdicts = nullptr;  // gets one for each run
 };
 
 /// Runs them; returns 0, or 1 after the first violation (printed with its commands), 2 for options that make no sense.

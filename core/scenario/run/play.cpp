@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/api/link.h"
 #include "core/base/check.h"
 #include "core/scenario/words/command_text.h"
 
@@ -112,7 +113,7 @@ class Player {
       // Without a cluster nothing after this means anything.
       if (!answer.ok && !known_form &&
           (!executor_->has_cluster() || holds_alternative<cmd::CreateCluster>(step.commands.front()))) {
-        err_ << fmt::format("{}:{}: {}\n", scenario_.name, step.line, answer.error.text);
+        complain(fmt::format("{}:{}: {}\n", scenario_.name, step.line, answer.error.text));
         return kFaulty;
       }
       const bool matches = !step.expected || options_.record || *step.expected == answer.output;
@@ -122,21 +123,29 @@ class Player {
       out_.flush();  // whoever waits for the ports of a `listen` reads them from a pipe
       if (!matches) {
         code_ = std::max<int>(code_, kDiffers);
-        err_ << fmt::format("{}:{}: the output of `{}` is not as expected (- expected, + given):\n{}", scenario_.name, step.line,
+        complain(fmt::format("{}:{}: the output of `{}` is not as expected (- expected, + given):\n{}", scenario_.name, step.line,
                             step.text,
-                            diff_lines(*step.expected, answer.output));
+                            diff_lines(*step.expected, answer.output)));
       }
     }
     executor_->finish();
     return options_.record ? record() : code_;
   }
 
+  /// All that was said on `err`.
+  const std::string& complaints() const { return complaints_; }
+
  private:
+  void complain(const std::string& text) {
+    err_ << text;
+    complaints_ += text;
+  }
+
   /// The file goes on, as a person at the console would.
   void refuse(const ScenarioStep& step, const Answer& answer) {
     code_ = kFaulty;
-    err_ << fmt::format("{}:{}: `{}` was refused{}\n", scenario_.name, step.line, step.text,
-                        answer.output.empty() || options_.json ? ": " + answer.error.text : "");
+    complain(fmt::format("{}:{}: `{}` was refused{}\n", scenario_.name, step.line, step.text,
+                        answer.output.empty() || options_.json ? ": " + answer.error.text : ""));
   }
 
   void print_json(const ScenarioStep& step, const Answer& answer, bool matches) {
@@ -188,7 +197,7 @@ class Player {
 
   int write(const std::string& text) {
     const Status written = write_text_file(scenario_.name, text);
-    if (!written) err_ << written.error().text << "\n";
+    if (!written) complain(written.error().text + "\n");
     return written ? kAsExpected : kFaulty;
   }
 
@@ -198,6 +207,7 @@ class Player {
   std::ostream& err_;
   std::unique_ptr<Executor> executor_;
   std::vector<std::string> outputs_;
+  std::string complaints_;
   int code_ = kAsExpected;
 };
 
@@ -238,9 +248,18 @@ int play(const std::vector<std::string>& paths, const PlayOptions& options, std:
   int worst = kAsExpected;
   for (const std::string& path : paths) {
     Result<Scenario> scenario = load_scenario(path);
+    if (options.record && api::is_link(path)) scenario = Error{ErrorCode::INVALID_REQUEST, "--record writes into files, and a link is none"};
     int code = kFaulty;
-    if (scenario.ok()) code = Player(std::move(scenario.value()), options, out, err).run();
-    else err << scenario.error().text << '\n';
+    std::string why;
+    if (scenario.ok()) {
+      Player player(std::move(scenario.value()), options, out, err);
+      code = player.run();
+      why = player.complaints();
+    } else {
+      why = scenario.error().text;
+      err << why << '\n';
+    }
+    if (options.verdicts != nullptr) options.verdicts->push_back({path, static_cast<Verdict::Kind>(code), why});
     worst = std::max(worst, code);
   }
   return worst;

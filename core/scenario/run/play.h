@@ -31,6 +31,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/scenario/run/junit.h"
 #include "core/scenario/run/lesson.h"
 #include "core/scenario/run/session.h"
 
@@ -59,7 +60,9 @@ Result<std::string> read_text_file(const std::string& path);
 Status write_text_file(const std::string& path, const std::string& text);
 /// Reads all commands of a text. Errors: one sentence `name:line: ...` for each fault, under each other.
 Result<Scenario> parse_scenario(std::string name, std::string_view text);
-/// Both.
+/// The text of a file, or of a link (core/api/link.h).
+Result<std::string> read_file_or_link(const std::string& path);
+/// Reads a file or a link, and all its commands.
 Result<Scenario> load_scenario(const std::string& path);
 
 /// Runs a scenario up to a moment of virtual time (its last `advance` is cut short, or time runs on after its end), or to its end.
@@ -84,6 +87,7 @@ struct PlayOptions {
   /// Makes the executor for files with a `listen`, which need sockets and a clock. Without it `listen` is an error there.
   std::function<std::unique_ptr<Executor>()> live;
   bool always_live = false;              // for all other files too
+  std::vector<Verdict>* verdicts = nullptr;  // gets one for each file
 };
 
 /// Plays files one after the other, each from nothing. Output goes to `out`, differences and faults to `err` as `file:line: ...`.

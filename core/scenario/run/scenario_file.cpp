@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "core/api/link.h"
 #include "core/base/words.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/command_text.h"
@@ -200,10 +201,14 @@ Result<Scenario> parse_scenario(std::string name, std::string_view text) {
   return fault(fmt::format("{}", fmt::join(faults, "\n")));
 }
 
+Result<std::string> read_file_or_link(const std::string& path) { return api::is_link(path) ? api::read_link(path) : read_text_file(path); }
+
 Result<Scenario> load_scenario(const std::string& path) {
-  Result<std::string> text = read_text_file(path);
+  Result<std::string> text = read_file_or_link(path);
   if (!text.ok()) return text.error();
-  return parse_scenario(path, text.value());
+  const std::string name = api::is_link(path) ? "link" : path;
+  if (api::holds_session(text.value())) return fault(fmt::format("{}:1: this is no scenario; if it is a session, the window opens it, and can save it as one", name));
+  return parse_scenario(name, text.value());
 }
 
 }  // namespace hw::scenario

@@ -1,0 +1,38 @@
+#include "core/scenario/run/junit.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+namespace hw::scenario {
+namespace {
+
+/// Outputs may hold any bytes, of a record or a file's name; XML takes neither what is no UTF-8 nor control characters.
+std::string xml_text(const std::string& text) {
+  const std::string valid = nlohmann::json::parse(nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  std::string out;
+  for (const char c : valid) {
+    if (c == '&' || c == '<' || c == '>' || c == '"') out += fmt::format("&#{};", static_cast<int>(c));
+    else if (static_cast<unsigned char>(c) < ' ' && c != '\n' && c != '\t') out += "\ufffd";
+    else out += c;
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string junit_xml(const std::string& suite, const std::vector<Verdict>& verdicts) {
+  const auto count = [&](Verdict::Kind kind) { return std::count_if(verdicts.begin(), verdicts.end(), [&](const Verdict& v) { return v.kind == kind; }); };
+  std::string out = fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"{}\">\n", suite,
+                                verdicts.size(), count(Verdict::Kind::failed), count(Verdict::Kind::faulty));
+  for (const Verdict& v : verdicts) {
+    out += fmt::format("    <testcase classname=\"{}\" name=\"{}\">", suite, xml_text(v.name));
+    if (v.kind != Verdict::Kind::passed)
+      out += fmt::format("<{0} message=\"{1}\">{2}</{0}>", v.kind == Verdict::Kind::failed ? "failure" : "error", xml_text(v.text.substr(0, v.text.find('\n'))), xml_text(v.text));
+    out += "</testcase>\n";
+  }
+  return out + "  </testsuite>\n</testsuites>\n";
+}
+
+}  // namespace hw::scenario

@@ -1,0 +1,20 @@
+// What `play` and `check` found, as the XML that CI servers read. Values; any thread.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace hw::scenario {
+
+/// A file that was played, or a random run.
+struct Verdict {
+  enum class Kind { passed, failed, faulty };  // as the exit codes 0, 1 and 2
+  std::string name;
+  Kind kind = Kind::passed;
+  std::string text;  // why not; its first line is the message
+};
+
+/// Without times: the same run gives the same file.
+std::string junit_xml(const std::string& suite, const std::vector<Verdict>& verdicts);
+
+}  // namespace hw::scenario

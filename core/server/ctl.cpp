@@ -1,0 +1,87 @@
+#include "core/server/ctl.h"
+
+#include <chrono>
+#include <sstream>
+#include <thread>
+
+#include <boost/asio/ip/tcp.hpp>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "core/remote/address.h"
+#include "core/scenario/run/play.h"
+#include "core/server/desk.h"
+
+namespace hw::server {
+namespace {
+
+std::chrono::milliseconds span_of(double seconds) { return std::chrono::milliseconds(static_cast<std::int64_t>(seconds * 1000)); }
+
+Result<remote::Address> control_address(const CtlOptions& options) {
+  if (options.ready_file.empty())
+    return remote::read_address(options.control.find_first_not_of("0123456789") == std::string::npos ? "127.0.0.1:" + options.control : options.control);
+  const Result<std::string> text = scenario::read_text_file(options.ready_file);
+  if (!text) return text.error();
+  auto ready = nlohmann::ordered_json::parse(text.value(), nullptr, false);
+  if (ready.is_object() && ready["control"].is_string()) return remote::read_address(ready["control"].get<std::string>());
+  constexpr std::string_view kName = "control=";
+  std::istringstream lines(text.value());
+  for (std::string line; std::getline(lines, line);)
+    if (line.starts_with(kName)) return remote::read_address(line.substr(kName.size()));
+  return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: it names no control port; `serve --control 0` opens one", options.ready_file)};
+}
+
+Status reach(boost::asio::ip::tcp::iostream& stream, const CtlOptions& options) {
+  const Result<remote::Address> address = control_address(options);
+  if (!address) return address.error();
+  stream.clear();
+  stream.expires_after(span_of(options.timeout_s));
+  stream.connect(address.value().host, std::to_string(address.value().port));
+  if (stream) return Done{};
+  return Error{ErrorCode::NETWORK_EXCEPTION, fmt::format("no cluster takes commands at {} ({}); `serve --control PORT` opens such a port, and --control names it here",
+                                                         remote::shown(address.value()), stream.error().message())};
+}
+
+/// The exit code so far.
+int send_line(boost::asio::ip::tcp::iostream& stream, const std::string& line, const CtlOptions& options, std::ostream& out, std::ostream& err) {
+  stream.expires_after(span_of(options.timeout_s));
+  stream << line + '\n' << std::flush;
+  std::string text;
+  if (!std::getline(stream, text)) {
+    err << fmt::format("highwater: `{}` has no answer: {}\n", line, stream.error().message());
+    return 2;
+  }
+  auto answer = nlohmann::ordered_json::parse(text, nullptr, false);
+  if (!answer.is_object() || !answer["ok"].is_boolean() || !answer["output"].is_string() || !answer["error"].is_string()) {
+    err << "highwater: what answers there is no control port of Highwater\n";
+    return 2;
+  }
+  const bool ok = answer["ok"].get<bool>();
+  const std::string output = options.json ? text : answer["output"].get<std::string>();
+  if (!output.empty() && (ok || options.json)) out << output << std::endl;
+  if (!ok && !options.json) err << answer["error"].get<std::string>() << std::endl;
+  return ok ? 0 : 1;
+}
+
+}  // namespace
+
+int ctl(const CtlOptions& options, std::istream& in, std::ostream& out, std::ostream& err) {
+  boost::asio::ip::tcp::iostream stream;
+  const auto until = std::chrono::steady_clock::now() + span_of(options.wait_s);
+  for (Status reached = reach(stream, options); !reached; reached = reach(stream, options)) {
+    if (std::chrono::steady_clock::now() >= until) {
+      err << "highwater: " << reached.error().text << '\n';
+      return 2;
+    }
+    std::this_thread::sleep_for(std::chrono::milliseconds(20));
+  }
+  std::istringstream given(fmt::format("{}", fmt::join(options.lines, "\n")));
+  for (std::string line; std::getline(options.lines.empty() ? in : given, line);) {
+    const LineKind kind = kind_of_line(line);
+    if (kind == LineKind::nothing) continue;
+    if (const int code = send_line(stream, line, options, out, err); code != 0 || kind == LineKind::quit) return code;
+  }
+  return 0;
+}
+
+}  // namespace hw::server

@@ -1,0 +1,63 @@
+#include "core/server/desk.h"
+
+#include <boost/asio/post.hpp>
+#include <nlohmann/json.hpp>
+
+#include "core/system/system.h"
+
+namespace hw::server {
+
+LineKind kind_of_line(std::string_view line) {
+  const std::size_t first = line.find_first_not_of(" \t\r");
+  if (first == std::string_view::npos || line[first] == '#') return LineKind::nothing;
+  line = line.substr(first, line.find_last_not_of(" \t\r") + 1 - first);
+  return line == "quit" || line == "exit" ? LineKind::quit : LineKind::command;
+}
+
+std::string answer_json(const api::CommandResult& result) {
+  const nlohmann::ordered_json out{{"ok", result.ok}, {"output", result.output}, {"error", result.error}};
+  return out.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+Desk::Desk(boost::asio::io_context& loop, api::Host& core, std::function<void()> failed) : core_(core) {
+  const auto look = [this, failed = std::move(failed)] {
+    (void)core_.latest();
+    for (const api::CommandResult& result : core_.take_results())
+      if (const auto asked = waiting_.extract(result.id)) asked.mapped()(result);
+    if (core_.failure()) failed();
+  };
+  core_.set_wakeup([&loop, look] { boost::asio::post(loop, look); });
+}
+
+Desk::~Desk() { core_.set_wakeup({}); }
+
+void Desk::ask(std::string line, Answered answered) {
+  if (line.ends_with('\r')) line.pop_back();
+  waiting_.emplace(core_.submit_line(std::move(line)), std::move(answered));
+}
+
+InputLines::InputLines(boost::asio::io_context& loop, Take take) {
+  thread_ = std::thread([this, &loop, take = std::move(take)] {
+    constexpr int kLookMs = 50;  // whether it is over
+    const auto hand = [&](std::optional<std::string> what) { boost::asio::post(loop, [take, what = std::move(what)] { take(what); }); };
+    std::string line;
+    char bytes[4096];
+    while (!over_) {
+      const std::optional<std::size_t> count = os::read_input(bytes, kLookMs);
+      if (count == 0u) break;
+      for (const char c : std::string_view(bytes, count.value_or(0))) {
+        if (c == '\n') hand(std::exchange(line, {}));
+        else line += c;
+      }
+    }
+    hand(line);
+    hand(std::nullopt);
+  });
+}
+
+InputLines::~InputLines() {
+  over_ = true;
+  thread_.join();
+}
+
+}  // namespace hw::server
