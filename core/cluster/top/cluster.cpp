@@ -18,6 +18,7 @@
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/replica.h"
+#include "core/cluster/top/settled.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/cluster/zookeeper/zookeeper.h"
@@ -284,77 +285,6 @@ std::optional<std::string> Cluster::find_violation() const {
   return invariants::check_groups(world_);
 }
 
-namespace {
-
-bool apart(const World& world, NodeId a, NodeId b) { return is_cut(world, a, b) || is_cut(world, b, a); }
-
-// A follower that nobody keeps from following.
-bool should_follow(const World& world, const Broker& b, const Replica& r, BrokerId leader) {
-  return b.state == ProcessState::running && !b.fenced && !r.frozen && !apart(world, node(b.id), node(leader));
-}
-
-bool partition_settled(const World& world, Slot slot, const Partition& p) {
-  const PartitionState& s = p.now();
-  if (s.leader.v < 0) {
-    for (BrokerId id : s.replicas)
-      if (const Broker* b = world.broker(id); b->state == ProcessState::running && b->applied < controllers::told(world)) return false;
-    return true;
-  }
-  const Broker& lead = *world.broker(s.leader);
-  if (lead.state == ProcessState::paused) return true;
-  const Replica* l = lead.replica(slot);
-  // A leader that does not hear the controller waits for its answer, however long.
-  const bool deaf = l != nullptr && l->pending_isr && !controllers::is_heard(world, s.leader);
-  if (l == nullptr || l->role != Replica::Role::leader || l->epoch != s.leader_epoch || (l->pending_isr && !deaf)) return false;
-  // The high watermark stands still where min ISR holds it, or a member of the ISR is kept from following.
-  const Topic& topic = world.meta.topic(p.tp.topic);
-  bool held = deaf || (world.preset.has(Rule::holds_hw_below_min_isr) &&
-                       static_cast<std::int32_t>(s.isr.size()) < effective_min_isr(world, topic, s.replicas.size()));
-  for (BrokerId id : s.isr) {
-    const Broker& b = *world.broker(id);
-    const Replica* r = b.replica(slot);
-    held = held || (id != s.leader && (r == nullptr || !should_follow(world, b, *r, s.leader)));
-  }
-  if (!held && l->log.high_watermark() != l->log.end()) return false;
-  for (BrokerId id : s.replicas) {
-    const Broker& b = *world.broker(id);
-    if (id == s.leader || !b.process_alive()) continue;
-    const Replica* r = b.replica(slot);
-    if (r == nullptr || !should_follow(world, b, *r, s.leader)) continue;
-    if (r->leader != s.leader || r->log.end() != l->log.end() || r->log.high_watermark() != l->log.high_watermark()) return false;
-    if (!contains(s.isr, id)) return false;
-  }
-  return s.adding.empty() && s.removing.empty();
-}
-
-}  // namespace
-
-bool Cluster::settled() const {
-  for (const ControllerNode& c : world_.quorum.controllers)
-    if (c.state == ProcessState::starting) return false;
-  // Without a majority nothing is decided, however long one waits; without a leader it soon is.
-  if (!quorum::can_decide(world_)) return world_.quorum.active < 0 && !quorum::can_elect(world_);
-  if (!zookeeper::can_decide(world_)) return !zookeeper::can_elect(world_);
-  for (const ControllerNode& c : world_.quorum.controllers)
-    if (c.joins && c.state == ProcessState::running) return false;
-  for (const Broker& b : world_.brokers) {
-    const BrokerRegistration& r = *world_.meta.broker(b.id);
-    if (b.state == ProcessState::starting || b.state == ProcessState::shutting_down) return false;
-    if (!b.process_alive() && r.registered && !r.fenced) return false;
-    if (b.state == ProcessState::paused && r.registered && !r.fenced) return false;
-    if (b.state == ProcessState::running && (r.fenced || b.applied < controllers::told(world_))) {
-      if (controllers::is_heard(world_, b.id)) return false;
-    }
-  }
-  for (const Producer& p : world_.producers)
-    if ((p.one_shot || !p.running) && producer::busy(world_, p)) return false;
-  for (std::size_t i = 0; i < world_.meta.partitions().size(); ++i) {
-    const Partition& p = world_.meta.partitions()[i];
-    if (!p.deleted && !partition_settled(world_, Slot{static_cast<std::int32_t>(i)}, p)) return false;
-  }
-  for (const Consumer& c : world_.consumers)
-    if (c.running && c.state() == ConsumerState::joining) return false;
-  return true;
-}
+bool Cluster::settled() const { return is_settled(world_, kNever); }
 
 }  // namespace hw

@@ -7,6 +7,7 @@
 
 #include "core/base/overloaded.h"
 #include "core/base/words.h"
+#include "core/cluster/top/settled.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::scenario {
@@ -38,7 +39,8 @@ std::optional<Answer> Wait::over(const Cluster& cluster) const {
   }
   if (holds_alternative<cmd::Advance>(command_)) return ran_ && cluster.now() >= until_ ? std::optional(Answer{}) : std::nullopt;
   if (const auto* settle = get_if<cmd::Settle>(&command_)) {
-    if (cluster.settled()) return Answer{};
+    // What was on its way when the wait began has arrived a second later; what comes after that is a stream.
+    if (is_settled(cluster.world(), until_ + (secs(1) - settle->limit))) return Answer{};
     if (cluster.now() < until_) return std::nullopt;
     return gone_by(ErrorCode::REQUEST_TIMED_OUT,
                    fmt::format(HW_WORDS("the cluster has not settled within {}"), format_duration(settle->limit)));
