@@ -94,7 +94,7 @@ class Run {
     return last ? Command{cmd::BringBack{}} : Command{cmd::BrokerAction{verb, id, 0}};
   }
 
-  Command produce() {
+  cmd::Produce produce() {
     cmd::Produce c;
     c.topic = topic_;
     c.partition = pick_partition();
@@ -143,8 +143,10 @@ class Run {
     tell(cmd::ControllerAction{!is_up(one) ? cmd::BrokerVerb::start : random_.chance(0.6) ? cmd::BrokerVerb::kill : cmd::BrokerVerb::stop, id});
     tell(cmd::Advance{kElected});
     if (!is_last) return;
-    // Without a majority records flow, and a dead broker keeps what it leads.
-    tell(produce());
+    // Without a majority records flow, and a dead broker keeps what it leads. Whether a producer gets an id goes by the broker that it happens to ask.
+    cmd::Produce plain = produce();
+    plain.settings["enable.idempotence"] = "false";
+    tell(plain);
     if (const Command death = harm(cmd::BrokerVerb::kill); holds_alternative<cmd::BrokerAction>(death) && random_.chance(0.5)) tell(death);
     tell(cmd::Advance{kElected});
     tell(cmd::Describe{topic_});
@@ -206,6 +208,10 @@ int run_check(const scenario::CheckOptions& options, const CheckOptions& real, s
     }
     Run run(seed, *both);
     run.go(real.acts);
+    if (both->is_alone()) {
+      out << "check: " << told.str();
+      return 2;
+    }
     const bool differs = both->differences() > 0;
     if (options.verbose || differs) {
       out << scenario::format_command(made) << "\n";

@@ -277,14 +277,16 @@ Status LabCluster::format() {
   const Result<int> tool = processes_.start(java_line(words), folder_.path(), path(first, "log.txt"));
   if (!tool.ok()) return tool.error();
   if (processes_.wait(tool.value()) != 0) return refuse(fmt::format("Apache Kafka could not format its storage: {}", end_of_log(first)));
-  const std::string meta = read_file(path(first, "data/meta.properties")), checkpoint = read_file(path(first, "data/bootstrap.checkpoint"));
+  const std::string meta = read_file(path(first, "data/meta.properties"));
   for (const auto* all : {&controllers_, &nodes_})
     for (const auto& [id, its] : *all) {
       const std::string name = std::to_string(id.v);
       if (name == first) continue;
-      Status done = write_file(path(name, "data/meta.properties"), meta_of(meta, id.v));
-      if (done.ok() && (options_.combined || all == &controllers_)) done = write_file(path(name, "data/bootstrap.checkpoint"), checkpoint);
-      if (!done.ok()) return done;
+      // Controllers begin with the same records, which each version of Kafka keeps in another file.
+      std::error_code error;
+      if (options_.combined || all == &controllers_) fs::copy(path(first, "data"), path(name, "data"), fs::copy_options::recursive, error);
+      if (error) return refuse(fmt::format("{}: {}", path(name, "data"), error.message()));
+      if (const Status done = write_file(path(name, "data/meta.properties"), meta_of(meta, id.v)); !done.ok()) return done;
     }
   return Done{};
 }

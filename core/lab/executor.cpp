@@ -61,7 +61,9 @@ scenario::Answer LabExecutor::beside(const scenario::ScenarioStep& step, const s
     return on_real({there}, scenario::format_command(there));
   }
   scenario::Answer given = on_real(step.commands, step.text);
-  const bool cannot = holds_alternative<cmd::CreateCluster>(first) ? !given.ok : api::can_do(source().get(), first) != api::WhyNot::possible;
+  // A cluster that real brokers cannot be is left to the simulation; one that they failed to become is a failure.
+  const auto* made = get_if<cmd::CreateCluster>(&first);
+  const bool cannot = made != nullptr ? !options_for(*made).ok() : api::can_do(source().get(), first) != api::WhyNot::possible;
   if (cannot && expected.ok && !given.ok) {
     left_out_ = true;
     errors_ << fmt::format("line {}: `{}`: from here on a simulation alone: {}\n", step.line, step.text, given.error.text);

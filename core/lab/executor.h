@@ -27,6 +27,8 @@ class LabExecutor final : public scenario::Executor {
   const Cluster* simulated() const { return simulated_ && simulated_->has_cluster() ? &simulated_->cluster() : nullptr; }
   /// How many answers differed.
   std::int64_t differences() const { return differences_; }
+  /// The real brokers could not follow: nothing is compared any more.
+  bool is_alone() const { return left_out_; }
 
  private:
   /// The step on the real brokers, or what comes nearest to it there.

@@ -99,6 +99,7 @@ void on_client_request(World& world, Broker& broker, const msg::Message& m) {
   if (const auto* q = get_if<msg::MetadataQuery>(&m.body)) return on_metadata(world, broker, m, *q);
   if (const auto* q = get_if<msg::ListOffsets>(&m.body)) return on_list_offsets(world, broker, m, *q);
   if (holds_alternative<msg::InitProducerId>(m.body)) {
+    if (!txn::has_producer_ids(world, broker)) return answer(world, m, msg::InitProducerIdAnswer{ErrorCode::COORDINATOR_LOAD_IN_PROGRESS});
     answer(world, m, msg::InitProducerIdAnswer{ErrorCode::NONE, txn::next_producer_id(world, broker), 0});
     return;
   }

@@ -29,6 +29,8 @@ namespace txn {
 /// A producer id that no other broker gives. Brokers take them in blocks (AllocateProducerIds), so ids of different brokers lie far
 /// apart, and those that a process had left are lost with it.
 std::int64_t next_producer_id(World& world, Broker& broker);
+/// It has some left, or controllers could give it a block; else it says COORDINATOR_LOAD_IN_PROGRESS (recorded-quorum/producer-ids.txt).
+bool has_producer_ids(const World& world, const Broker& broker);
 
 // --- finding the coordinator, and being it (transactions_home.cpp, transactions_store.cpp) -------------------------------------
 /// Which broker coordinates this transactional id, by the view of `broker`: NONE and the broker, or what FindCoordinator answers.

@@ -5,6 +5,7 @@
 
 #include "core/api/settings.h"
 #include "core/cluster/txn/transactions_parts.h"
+#include "core/cluster/world/controllers.h"
 #include "core/cluster/world/coordinator_topics.h"
 #include "core/cluster/world/ports.h"
 
@@ -109,6 +110,10 @@ void take(World& world, Broker& broker, const LookForTimeouts&, const Outcome&) 
     expire(world, broker);
   }
   begin_checking(world, broker);
+}
+
+bool has_producer_ids(const World& world, const Broker& broker) {
+  return broker.transactions.next_producer_id < broker.transactions.producer_ids_end || world.quorum.controllers.empty() || controllers::deciding(world) != nullptr;
 }
 
 std::int64_t next_producer_id(World& world, Broker& broker) {

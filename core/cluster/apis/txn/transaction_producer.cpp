@@ -25,6 +25,7 @@ static void init_producer_id(World& world, Broker& broker, const Caller& caller)
   const txn::ReplyInit to{caller};
   // KIP-360: a producer that gives its id gives its epoch too.
   if ((request.producer_id == -1) != (request.producer_epoch == -1)) return tell(world, broker, to, {ErrorCode::INVALID_REQUEST});
+  if (!request.transactional_id && !txn::has_producer_ids(world, broker)) return tell(world, broker, to, {ErrorCode::COORDINATOR_LOAD_IN_PROGRESS});
   if (!request.transactional_id) return tell(world, broker, to, {ErrorCode::NONE, txn::next_producer_id(world, broker), 0});
   std::optional<std::pair<std::int64_t, std::int16_t>> expected;
   if (request.producer_id != -1) expected = {request.producer_id, request.producer_epoch};
