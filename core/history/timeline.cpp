@@ -77,6 +77,7 @@ void Timeline::record(Place before, Input input) {
   Branch& b = branches_.at(current_);
   HW_CHECK(before.inputs >= b.end.inputs, "inputs come in order");
   journal_bytes_ += bytes_of(input);
+  bytes_since_checkpoint_ += bytes_of(input);
   if (holds_alternative<Command>(input)) b.commands.push_back(b.forgotten + static_cast<std::int64_t>(b.journal.size()));
   b.journal.push_back({before, std::move(input)});
   b.end = {before.at, before.steps, before.inputs + 1};
@@ -86,7 +87,10 @@ void Timeline::moved(BranchId id, const Cluster& tip) {
   Branch& b = branches_.at(id);
   b.end = place_of(tip.world());
   if (id == current_ && journal_bytes_ > limits_.journal_bytes) forget_oldest(b, tip);
-  if (b.end.steps - b.checkpoints.back().place.steps < b.steps_between * b.seldom) return;
+  // The past is forgotten up to a checkpoint: without some among the bytes of large requests, all of it would go at once.
+  const bool by_bytes = id == current_ && bytes_since_checkpoint_ > limits_.journal_bytes / 8 && b.checkpoints.back().place < b.end;
+  if (!by_bytes && b.end.steps - b.checkpoints.back().place.steps < b.steps_between * b.seldom) return;
+  if (id == current_) bytes_since_checkpoint_ = 0;
   const std::int64_t replicas = replicas_of(tip);
   b.seldom = std::max<std::int64_t>(1, replicas * kStepsPerReplica / std::max<std::int64_t>(1, limits_.steps_between));
   b.checkpoints.push_back({b.end, shared(tip)});

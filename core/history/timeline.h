@@ -158,7 +158,7 @@ class Timeline {
   std::map<BranchId, Branch> branches_;
   BranchId current_{0};
   std::int32_t next_branch_ = 1;
-  std::int64_t journal_bytes_ = 0;
+  std::int64_t journal_bytes_ = 0, bytes_since_checkpoint_ = 0;
   struct Passed {
     BranchId branch;
     Checkpoint checkpoint;

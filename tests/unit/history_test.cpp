@@ -282,6 +282,7 @@ TEST(Timeline, LargeRequestsAreForgottenAlsoBeforeThereIsACheckpoint) {
     run.timeline().record(before, std::move(input));
     run.run_for(millis(20));
     ASSERT_LT(run.timeline().journal_bytes(), 40000 + 6000);
+    ASSERT_GE(run.timeline().journal_bytes(), std::min(i * 5000, 20000)) << "the oldest goes, not all";
   }
   EXPECT_GT(run.timeline().begin_of(BranchId{0}).at, Time{});
   Replay replay = run.timeline().replay(BranchId{0}, Time{});
