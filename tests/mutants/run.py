@@ -101,7 +101,7 @@ def prepare(faults):
     # A run that was ended in the middle of a fault has left objects that have it.
     broken = [file for file in SOURCES.rglob("*") if file.is_file() and (ROOT / file.relative_to(SOURCES)).is_file()
               and file.read_bytes() != (ROOT / file.relative_to(SOURCES)).read_bytes()]
-    for name in ("CMakeLists.txt", "app", "core", "tests", "resources"):
+    for name in ("CMakeLists.txt", "app", "core", "tests", "resources", "docs", "CHANGELOG.md"):
         # Times of files that are as they were stay, so that a second run builds little.
         if (ROOT / name).is_dir():
             shutil.rmtree(SOURCES / name, ignore_errors=True)

@@ -288,6 +288,16 @@ std::string observer_that_joins(const Preset& p) {
   return fmt::format("{} of 2 vote", lab->world().quorum.controllers[0].log.voters.size());
 }
 
+std::string joiner_that_lost_its_log(const Preset& p) {
+  auto lab = lab_of(p, "cluster brokers=3 broker.heartbeat.interval.ms=500 replica.lag.time.max.ms=2000 highwater.startup.ms=200");
+  for (const char* line : {"topic create t assignment=0:1:2 min.insync.replicas=2", "freeze replica t-0 1", "produce t-0 count=3 acks=all", "delay 0->controller 4s",
+                           "advance 5s", "delay 0->controller 8s", "advance 5s", "delay 0->controller 12s",
+                           "thaw replica t-0 1", "advance 100ms", "freeze replica t-0 1", "kill broker 1 lose=3",
+                           "start broker 1", "advance 13s", "kill broker 0", "advance 25s"})
+    lab->say(line);
+  return std::to_string(state(*lab).leader.v) + " leads";
+}
+
 std::string epochs_after_a_visit(const Preset& p) {
   auto lab = lab_of<WireLab>(p, "cluster ids=0,1,2 seed=1");
   const std::int32_t connection = test::connect_to_coordinator(*lab, "g", "app");
@@ -355,6 +365,7 @@ const std::map<Rule, Sides>& sides() {
         "\tLastKnownElr: \nLeader: none\t"}},
       {Rule::sticks_by_bytes, {partitions_of_few_records, "all", "one"}},
       {Rule::reassigned_with_added, {[](const Preset& p) { return reassigned(p, "0,1"); }, "pending", "over"}},
+      {Rule::joins_under_its_epoch, {joiner_that_lost_its_log, "1 leads", "2 leads"}},
       {Rule::min_isr_within_replicas, {min_isr_above_the_replicas, "acknowledged 0", "acknowledged 2"}},
       {Rule::holds_hw_below_min_isr, {high_watermark_below_min_isr, "5", "2"}},
       {Rule::voters_change, {removed_voter, "fixed", "removed"}},

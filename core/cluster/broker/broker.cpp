@@ -211,6 +211,8 @@ void finish_stop(World& world, Broker& b, ProcessState state, bool clean, const 
   b.inbox.clear();
   b.deferred.clear();
   if (clean && b.registered && world.zookeeper.exists) send(world, node(b.id), kZookeeperNode, 0, false, msg::EndSession{b.epoch});
+  // The mark of a clean shutdown names the broker epoch (KIP-966): who never got one cannot wipe out the kill before.
+  b.clean_shutdown = clean && (b.registered || b.clean_shutdown);
   ++b.generation;
   b.registered = false;
   b.fenced = true;
@@ -221,7 +223,6 @@ void finish_stop(World& world, Broker& b, ProcessState state, bool clean, const 
   b.sessions = FetchSessions{};
   b.deletes.clear();
   b.logger_levels.clear();
-  b.clean_shutdown = clean;
   set_state(world, b, state, clean ? EventTone::notice : EventTone::loss, title, because, std::move(more));
   if (!std::exchange(b.start_again, false) || !clean) return;
   CauseScope scope(world, b.state_event);
@@ -247,7 +248,7 @@ Status stop(World& world, Broker& b) {
 
 Status kill(World& world, Broker& b, std::int64_t lose) {
   if (!b.process_alive()) return nothing(b, HW_WORDS("broker {} is not running"));
-  b.lose_on_start = lose;
+  b.lose_on_start = std::max(b.lose_on_start, lose);  // it may not have come so far since the last one
   if (lose == 0) {
     finish_stop(world, b, ProcessState::killed, false, "Broker {0} was killed", "by a kill");
     return Done{};

@@ -158,6 +158,9 @@ ErrorCode check_alter(const World& world, const PartitionState& s, BrokerId send
     if (!contains(s.replicas, id)) return ErrorCode::INVALID_REQUEST;
     if (!world.meta.active(id)) return ErrorCode::INELIGIBLE_REPLICA;
   }
+  // It has started anew since it caught up, and may have lost what it had.
+  if (world.preset.has(Rule::joins_under_its_epoch) && a.joiner_epoch.v >= 0 && a.joiner_epoch != world.meta.broker(a.new_isr.back())->epoch)
+    return ErrorCode::INELIGIBLE_REPLICA;
   return ErrorCode::NONE;
 }
 

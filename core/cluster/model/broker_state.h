@@ -38,6 +38,7 @@ struct PendingIsr {
   std::vector<BrokerId> proposed;
   std::int64_t corr = 0;
   Time sent;
+  BrokerEpoch joiner_epoch{-1};  // as msg::AlterPartition has it
 };
 
 /// A produce of acks=all waiting for the high watermark.

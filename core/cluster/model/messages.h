@@ -54,6 +54,7 @@ struct AlterPartition {
   PartitionEpoch partition_epoch;
   std::vector<BrokerId> new_isr;
   bool recovered = false;  // leader recovery is done
+  BrokerEpoch joiner_epoch{-1};  // under which the last of new_isr fetched, where it is new there (KIP-903); else -1
 };
 struct AlterPartitionAnswer {
   TopicPartition tp;

@@ -349,7 +349,7 @@ void follow_brokers(World& world) {
     if (!c.combined) continue;
     const Broker& b = *world.broker(BrokerId{c.id});
     const bool gone = c.state == ProcessState::stopped || c.state == ProcessState::killed;
-    if (!gone && (!b.process_alive() || b.generation != c.generation)) end_process(world, c, b.clean_shutdown ? ProcessState::stopped : ProcessState::killed);
+    if (!gone && (!b.process_alive() || b.generation != c.generation)) end_process(world, c, b.clean_shutdown || b.state == ProcessState::stopped ? ProcessState::stopped : ProcessState::killed);
     if (b.process_alive() && b.generation != c.generation) {
       c.generation = b.generation;
       begin_start(world, c);

@@ -29,8 +29,8 @@ ErrorCode check_leader(const World& world, const Broker& broker, const Replica* 
   return ErrorCode::NONE;
 }
 
-void heard_from(World& world, Broker& broker, Replica& r, BrokerId follower, const msg::FetchPart& part, Offset leader_end) {
-  RemoteReplica* remote = leader::remote_of(r, follower);
+void heard_from(World& world, Broker& broker, Replica& r, const msg::Fetch& request, const msg::FetchPart& part, Offset leader_end) {
+  RemoteReplica* remote = leader::remote_of(r, request.replica);
   if (remote == nullptr) return;
   const Offset offset = part.offset;
   remote->log_start = part.log_start;
@@ -45,7 +45,7 @@ void heard_from(World& world, Broker& broker, Replica& r, BrokerId follower, con
   remote->end = offset;
   remote->last_fetch = world.now();
   remote->leader_end_at_last_fetch = leader_end;
-  leader::maybe_expand_isr(world, broker, r, *remote);
+  leader::maybe_expand_isr(world, broker, r, *remote, request.replica_epoch);
   leader::advance(world, broker, r);
   if (!broker.deletes.empty()) check_deletes(world, broker);
 }
@@ -186,7 +186,7 @@ Read read_part(World& world, Broker& broker, const msg::Fetch& request, const ms
   }
   if (!follower) tell_transactions(r->log, request, read.out);
   read.speaks = read.bytes > 0 || !follower || part.known_hw != read.out.high_watermark || part.log_start < read.out.log_start;
-  if (follower && first_look) heard_from(world, broker, *r, request.replica, part, r->log.end());
+  if (follower && first_look) heard_from(world, broker, *r, request, part, r->log.end());
   return read;
 }
 

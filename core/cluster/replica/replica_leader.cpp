@@ -70,6 +70,7 @@ void ask_controller(World& world, Broker& broker, Replica& r) {
   request.leader_epoch = r.epoch;
   request.partition_epoch = r.partition_epoch;
   request.new_isr = pending.proposed;
+  request.joiner_epoch = pending.joiner_epoch;
   request.recovered = true;  // the leader has its log; its recovery ends with its first granted change (golden c: leaderRecoveryState 0)
   pending.sent = world.now();
   pending.corr = ask(world, node(broker.id), kControllerNode, std::move(request));
@@ -77,8 +78,8 @@ void ask_controller(World& world, Broker& broker, Replica& r) {
   if (world.preset.has(Rule::isr_through_controller)) schedule(world, kAnswerTimeout, timer::alter_timeout(world.place_of(broker.id), r.slot));
 }
 
-void propose(World& world, Broker& broker, Replica& r, std::vector<BrokerId> isr, bool expand) {
-  r.pending_isr = PendingIsr{expand, std::move(isr), kToAskAgain, world.now()};
+void propose(World& world, Broker& broker, Replica& r, std::vector<BrokerId> isr, bool expand, BrokerEpoch joiner_epoch = BrokerEpoch{-1}) {
+  r.pending_isr = PendingIsr{expand, std::move(isr), kToAskAgain, world.now(), joiner_epoch};
   ask_controller(world, broker, r);
 }
 
@@ -166,13 +167,13 @@ void resign(World& world, Broker& broker, Replica& r) {
   for (std::int64_t wait : waits) complete_fetch(world, broker, wait);
 }
 
-void maybe_expand_isr(World& world, Broker& broker, Replica& r, const RemoteReplica& remote) {
+void maybe_expand_isr(World& world, Broker& broker, Replica& r, const RemoteReplica& remote, BrokerEpoch fetched_under) {
   if (r.pending_isr || contains(r.isr, remote.broker) || !may_join(world, broker, remote.broker)) return;
   if (remote.end < r.log.high_watermark()) return;
   if (!world.preset.has(Rule::lag_by_messages) && remote.end < r.epoch_start) return;
   std::vector<BrokerId> isr = r.isr;
   isr.push_back(remote.broker);
-  propose(world, broker, r, std::move(isr), true);
+  propose(world, broker, r, std::move(isr), true, fetched_under);
 }
 
 }  // namespace leader

@@ -20,7 +20,7 @@ void advance(World& world, Broker& broker, Replica& r);
 void appended(World& world, Broker& broker, Replica& r);
 /// Leadership ends: everybody who waits is told NOT_LEADER_OR_FOLLOWER.
 void resign(World& world, Broker& broker, Replica& r);
-void maybe_expand_isr(World& world, Broker& broker, Replica& r, const RemoteReplica& remote);
+void maybe_expand_isr(World& world, Broker& broker, Replica& r, const RemoteReplica& remote, BrokerEpoch fetched_under);
 /// One part of a produce request has its answer; the request is answered when all have.
 void finish_part(World& world, Broker& broker, const WaitingAck& which, ErrorCode error);
 /// Answers the consumers' long polls for which there is enough now.
