@@ -1,6 +1,6 @@
 """Real clients, as their authors ship them, against `highwater serve`. Called by `./test clients`.
 
-run.py [SUITE[:PART] ...]   suites: java, shares, streams, schema, kgo, lab, both, java-old, sarama, kafkajs, kafka-python, aiokafka, confluent; all when none is
+run.py [SUITE[:PART] ...]   suites: java, shares, streams, schema, kgo, lab, both, java-old, sarama, kafkajs, kafka-python, aiokafka, confluent, helpers; all when none is
                             named. PART: only cases whose name has it (of java: topics, configs, broken, elections, reassign, empty,
                             classic, consumer, offsets, console, perf, verifiable, transactions, cluster).
 run.py compare [NAME ...]   the same scenarios on Apache Kafka and on Highwater, answers compared (compare.py)
@@ -19,6 +19,7 @@ import sys
 import time
 
 import answers
+import helpers
 import install
 import kafka_go
 import kgo
@@ -184,6 +185,8 @@ SUITES = {
     "kafka-python": ("kafka-python", "", PLAN, run_python("client_kafka_python.py")),
     "aiokafka": ("aiokafka", "", PLAN, run_python("client_aiokafka.py")),
     "confluent": ("confluent-kafka", "", PLAN + ", KIP-848", run_python("client_confluent.py")),
+    "helpers": ("our test helpers", "", "pytest, go, junit, wheel: their own tests; each example green, and red when careless",
+                lambda suite: helpers.run(suite, BUILD / "helpers")),
 }
 
 # Other people's tests that take long: run when they are named, or with `all`.

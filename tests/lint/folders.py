@@ -3,7 +3,7 @@
 import lint
 
 TOP = {"CMakeLists.txt", "CMakePresets.json", "README.md", "CHANGELOG.md", "run", "test",
-       "app", "core", "docs", "ui", "resources", "tests"}
+       "app", "clients", "core", "docs", "ui", "resources", "tests"}
 # A licence is the owner's to add.
 TOP_MAY = TOP | {"LICENSE", "LICENSE.md", "LICENSE.txt", "COPYING"}
 
@@ -40,7 +40,7 @@ PLANTED = {
 }
 CLEAN = {
     "CMakeLists.txt": "", "CMakePresets.json": "", "README.md": "", "CHANGELOG.md": "", "run": "", "test": "", "docs/guide.md": "", ".gitignore": "",
-    "app/main.cpp": "", "resources/a.svg": "", "tests/CMakeLists.txt": "", "ui/CMakeLists.txt": "",
+    "app/main.cpp": "", "clients/README.md": "", "resources/a.svg": "", "tests/CMakeLists.txt": "", "ui/CMakeLists.txt": "",
     "core/log/README.md": WORDS, "core/sim/README.md": WORDS, "core/CMakeLists.txt": "",
 }
 

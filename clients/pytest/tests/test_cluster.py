@@ -1,0 +1,80 @@
+"""Options and acts, on the real program."""
+
+import concurrent.futures
+import re
+import socket
+
+import pytest
+
+from pytest_highwater import Refused
+
+pytestmark = pytest.mark.highwater("orders:2:3:min.insync.replicas=2", quick=True)
+
+
+def leader(cluster, partition):
+    return re.findall(r"Leader: (\S+)", cluster.run("describe orders"))[partition]
+
+
+def process(cluster, broker):
+    return cluster.run("brokers").splitlines()[int(broker)].split()[2]
+
+
+@pytest.mark.highwater(brokers=2, settings={"num.partitions": 7}, args=["--control", 0])
+def test_options_reach_the_cluster(highwater):
+    addresses = [*highwater.bootstrap_servers.split(","), highwater.control]
+    assert len(addresses) == 3
+    for address in addresses:
+        socket.create_connection(tuple(address.split(":"))).close()
+    highwater.run("topic create plain")
+    assert "PartitionCount: 7" in highwater.run("describe plain")
+
+
+def test_create_topic(highwater):
+    highwater.create_topic("bills", 4, 2, {"unclean.leader.election.enable": True})
+    assert re.search(r"PartitionCount: 4\sReplicationFactor: 2.*election.enable=true", highwater.run("describe bills"))
+
+
+def test_a_killed_leader_is_replaced_quickly(highwater):
+    old = leader(highwater, 1)
+    highwater.kill_leader("orders", 1)
+    assert process(highwater, old) == "killed"
+    highwater.run("settle limit=6s")
+    assert leader(highwater, 1) not in (old, "none")
+
+
+def test_stop_and_start(highwater):
+    highwater.stop_broker(2)
+    highwater.settle()
+    assert process(highwater, 2) == "stopped"
+    highwater.start_broker(2)
+    highwater.settle()
+    assert process(highwater, 2) == "running"
+
+
+def test_below_min_isr_and_back_under_load(highwater):
+    highwater.run("producer start load topic=orders rate=100/s")
+    highwater.drop_below_min_isr("orders")
+    assert "Partition: 0" in highwater.run("describe orders under-min-isr")
+    highwater.bring_back()
+    assert highwater.run("health").startswith("healthy:")
+
+
+def test_the_cluster_runs_on_after_a_refusal(highwater):
+    with pytest.raises(Refused, match="refused 'stop broker 9': .*9"):
+        highwater.stop_broker(9)
+    assert "orders" in highwater.run("topics")
+
+
+@pytest.mark.parametrize("line", [" ", " # why", "topics\ntopics"])
+def test_only_one_command_is_sent(highwater, line):
+    with pytest.raises(ValueError, match="not one command"):
+        highwater.run(line)
+
+
+def test_each_thread_gets_its_own_answers(highwater):
+    def ask(number):
+        highwater.create_topic(f"t{number}", 1, 1)
+        return {highwater.run(f"describe t{number}").split()[1] for _ in range(20)}
+
+    with concurrent.futures.ThreadPoolExecutor(8) as pool:
+        assert list(pool.map(ask, range(8))) == [{f"t{number}"} for number in range(8)]
