@@ -41,6 +41,26 @@ xvfb                           Xvfb
 xauth                          xauth
 python3                        Python 3.9 or newer
 patch                          patch
+zsh                            zsh, whose completion is tried
+fish                           fish, the same
+'
+
+proof_packages='
+spin                           SPIN
+tshark                         tshark
+python3-confluent-kafka        librdkafka for Python
+'
+
+packing_packages='
+dpkg-dev                       dpkg-shlibdeps
+file                           file
+fonts-wqy-microhei             a Chinese font for the portable folder
+qt6-translations-l10n          the words of Qt itself, for the same
+lintian                        lintian
+mmdebstrap                     mmdebstrap
+appstream                      appstreamcli
+desktop-file-utils             desktop-file-validate
+imagemagick                    ImageMagick
 '
 
 fuzz_packages='

@@ -3,6 +3,7 @@
 #   scenarios/             *.hw, one test for each: `highwater play` must find its output as expected. resources/ too: lessons
 #   ui/*/CMakeLists.txt    tests of the window
 #   rdkafka/ kcat/ clients/   real clients against `highwater serve`, each by its own CMakeLists.txt
+#   program/               the command line, and the commands that the docs show
 #   bench/                 bench_*.cpp, Google Benchmark; target `benches`
 #   lint/                  rules about the sources
 set(HW_UNITY ${CMAKE_UNITY_BUILD})
@@ -19,7 +20,7 @@ target_link_libraries(tests_common PUBLIC highwater_core)
 
 # Inline functions stand in the objects of tests too, and the linker takes the first: under sanitizers that is the program's.
 function(hw_program_first target)
-  if(HIGHWATER_SANITIZE)
+  if(HIGHWATER_SANITIZE OR HIGHWATER_COVERAGE)
     list(TRANSFORM ARGN REPLACE "(.+)" "$<TARGET_FILE:\\1>")
     target_link_options(${target} PRIVATE LINKER:--whole-archive ${ARGN} LINKER:--no-whole-archive)
   endif()
@@ -82,7 +83,7 @@ if(HIGHWATER_UI)
   endforeach()
 endif()
 
-foreach(folder rdkafka kcat clients)
+foreach(folder rdkafka kcat clients program)
   if(TARGET highwater AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

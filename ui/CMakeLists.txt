@@ -30,14 +30,14 @@ target_link_libraries(highwater_ui PUBLIC highwater_canvas PRIVATE GIF::GIF)
 # Lessons and accidents, inside the program.
 file(GLOB HW_LESSONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/lessons/*.hw)
 file(GLOB HW_ACCIDENTS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/accidents/*.hw)
-qt_add_resources(highwater_ui accidents PREFIX /accidents BASE ${CMAKE_SOURCE_DIR}/resources/accidents FILES ${HW_ACCIDENTS})
-qt_add_resources(highwater_ui lessons PREFIX /lessons BASE ${CMAKE_SOURCE_DIR}/resources/lessons FILES ${HW_LESSONS})
+qt_add_resources(highwater_ui accidents PREFIX /accidents BASE ${CMAKE_SOURCE_DIR}/resources/accidents FILES ${HW_ACCIDENTS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
+qt_add_resources(highwater_ui lessons PREFIX /lessons BASE ${CMAKE_SOURCE_DIR}/resources/lessons FILES ${HW_LESSONS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 
 # Translations: resources/translations/*.ts become .qm inside the program. `update_translations` brings the .ts files up to date with
 # the sources and lists what is to be translated (ui/README.md).
 file(GLOB HW_TRANSLATIONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/*.ts)
 qt_add_lrelease(highwater_canvas TS_FILES ${HW_TRANSLATIONS} QM_FILES_OUTPUT_VARIABLE HW_QM OPTIONS -silent)
-qt_add_resources(highwater_canvas translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${HW_QM})
+qt_add_resources(highwater_canvas translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${HW_QM} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 find_package(Python3 COMPONENTS Interpreter)
 if(Python3_FOUND)
   add_custom_target(update_translations

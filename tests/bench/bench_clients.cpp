@@ -8,7 +8,9 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <filesystem>
 #include <fstream>
+#include <functional>
 #include <string>
 #include <thread>
 #include <vector>
@@ -23,6 +25,7 @@
 
 #include "core/protocol/batch_build.h"
 #include "core/protocol/exchange.h"
+#include "core/protocol/frame_rooms.h"
 #include "core/protocol/generated/data.h"
 
 namespace {
@@ -223,10 +226,57 @@ double median(std::vector<double> of) {
   return of[of.size() / 2];
 }
 
+/// Seconds on a core of a process's threads whose names begin so.
+double cpu_seconds(pid_t process, const std::string& threads = "") {
+  double sum = 0;
+  for (const auto& task : std::filesystem::directory_iterator("/proc/" + std::to_string(process) + "/task")) {
+    std::string name;
+    double ns = 0;
+    std::ifstream(task.path() / "comm") >> name;
+    std::ifstream(task.path() / "schedstat") >> ns;
+    if (name.starts_with(threads)) sum += ns / 1e9;
+  }
+  return sum;
+}
+
+double clock_seconds(clockid_t clock) {
+  timespec now{};
+  clock_gettime(clock, &now);
+  return static_cast<double>(now.tv_sec) + static_cast<double>(now.tv_nsec) / 1e9;
+}
+
+/// The limit: a thread that does nothing but read one socket of loopback, into the same memory as the mock does, or into new memory as a log must.
+void measure_bare_socket(bool keep) {
+  constexpr std::size_t kFrame = 500000, kFrames = 2000, kRecord = 118;  // on the wire, with its key of 8 bytes
+  const int port = socket(AF_INET, SOCK_STREAM, 0);
+  sockaddr_in address{.sin_family = AF_INET, .sin_addr = {htonl(INADDR_LOOPBACK)}};
+  socklen_t size = sizeof address;
+  auto* where = reinterpret_cast<sockaddr*>(&address);
+  if (bind(port, where, size) != 0 || listen(port, 1) != 0 || getsockname(port, where, &size) != 0) std::perror("listen"), std::exit(2);
+  const int out = connect_to("127.0.0.1:" + std::to_string(ntohs(address.sin_port))), in = accept(port, nullptr, nullptr);
+  std::thread writer([out] {
+    const std::string frame(kFrame, 'x');
+    for (std::size_t i = 0; i < kFrames; ++i) (void)!write(out, frame.data(), frame.size());
+  });
+  hw::protocol::FrameRooms rooms;
+  std::vector<std::shared_ptr<char[]>> kept;
+  const double before = clock_seconds(CLOCK_THREAD_CPUTIME_ID);
+  for (std::size_t i = 0; i < kFrames; ++i) {
+    if (keep || kept.empty()) kept.push_back(rooms.take(kFrame));
+    (void)!recv(in, kept.back().get(), kFrame, MSG_WAITALL);
+  }
+  const double ns = (clock_seconds(CLOCK_THREAD_CPUTIME_ID) - before) * 1e9 / (kFrame * kFrames / kRecord);
+  writer.join();
+  for (const int fd : {port, in, out}) close(fd);
+  std::printf("one core that only reads one socket and %s: %.0f ns a record, %.0f M records/s\n", keep ? "keeps all" : "keeps nothing", ns, 1000 / ns);
+}
+
 /// A cluster under load, and what was seen of it.
 struct Contender {
   std::string name, servers;
   std::vector<double> rate[3], consume, p50, p99;
+  std::function<double()> cpu = [] { return 0.0; };  // seconds so far
+  std::vector<double> cpu_ns, client_ns;              // for each record
 };
 
 constexpr const char* kAcks[] = {"0", "1", "all"};
@@ -234,7 +284,11 @@ constexpr const char* kAcks[] = {"0", "1", "all"};
 void one_round(Contender& c, long count) {
   for (int i = 0; i < 3; ++i) {
     Delivery d;
+    const auto client_cpu = [] { return clock_seconds(CLOCK_PROCESS_CPUTIME_ID) - cpu_seconds(getpid(), "rdk:mock"); };
+    const double before = c.cpu(), client_before = client_cpu();
     c.rate[i].push_back(produce(c.servers, count, 100, kAcks[i], "5", 0, d));
+    c.cpu_ns.push_back((c.cpu() - before) * 1e9 / static_cast<double>(count));
+    c.client_ns.push_back((client_cpu() - client_before) * 1e9 / static_cast<double>(count));
     if (d.failed > 0) std::printf("%s: %ld of %ld records failed with acks=%s\n", c.name.c_str(), d.failed, count, kAcks[i]);
   }
   c.consume.push_back(consume(c.servers, count));
@@ -250,6 +304,8 @@ void compare(std::vector<Contender>& all, long count, int rounds) {
   for (const Contender& c : all)
     std::printf("%-12s produce %9.0f %9.0f %9.0f records/s (acks 0, 1, all), consume %9.0f records/s, acks=all at 1,000 records/s: p50 %.2f p99 %.2f ms\n",
                 c.name.c_str(), median(c.rate[0]), median(c.rate[1]), median(c.rate[2]), median(c.consume), median(c.p50), median(c.p99));
+  for (const Contender& c : all)
+    if (median(c.cpu_ns) > 0) std::printf("%-12s a record costs it %.0f ns of a core, and its producer %.0f ns\n", c.name.c_str(), median(c.cpu_ns), median(c.client_ns));
   const Contender& ours = all.front();
   for (const Contender& c : all) {
     if (&c == &ours) continue;
@@ -311,6 +367,8 @@ int main(int argc, char** argv) {
     std::vector<Contender> all(2);
     all[0].name = "highwater", all[0].servers = serve.servers;
     all[1].name = "mock", all[1].servers = mock.servers;
+    all[0].cpu = [&] { return cpu_seconds(serve.pid); };
+    all[1].cpu = [] { return cpu_seconds(getpid(), "rdk:mock"); };
     const char* given = std::getenv("PEERS");
     const std::string peers = given != nullptr ? given : "";
     for (std::size_t at = 0; at < peers.size();) {
@@ -322,4 +380,5 @@ int main(int argc, char** argv) {
     compare(all, count, rounds);
   }
   measure_crowd(program, count);
+  for (const bool keep : {false, true}) measure_bare_socket(keep);
 }
