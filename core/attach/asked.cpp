@@ -186,7 +186,11 @@ awaitable<Status> ask_offsets(remote::Connection& broker, BrokerId id, const rem
   if (leads.empty()) co_return Done{};
   const Result<ListOffsetsResponse> marks = co_await broker.ask<ListOffsetsResponse>(offsets_request(leads, kAsConsumer, kLatest));
   if (!marks.ok()) co_return marks.error();
-  take_offsets(marks.value(), numbers, [&](PartitionNumbers& p, Offset mark) { p.high_watermark = mark; });
+  take_offsets(marks.value(), numbers, [&](PartitionNumbers& p, Offset mark) { p.high_watermark = mark, p.withheld = false; });
+  for (const auto& t : marks.value().topics)
+    for (const auto& p : t.partitions)
+      if (p.error_code == static_cast<std::int16_t>(ErrorCode::OFFSET_NOT_AVAILABLE))
+        change_numbers(numbers, t.name, [&](TopicNumbers& of) { of[p.partition_index].withheld = true; });
   // Before the next high watermark: nothing that is committed later makes it look as if a transaction were open.
   const Result<ListOffsetsResponse> stable = co_await broker.ask<ListOffsetsResponse>(offsets_request(leads, kAsConsumer, kLatest, true));
   if (!stable.ok()) co_return stable.error();

@@ -21,6 +21,7 @@ struct PartitionNumbers {
   std::map<BrokerId, std::int64_t> sizes_bytes;
   std::vector<api::ToldOtherwise> otherwise;
   Offset last_stable{-1};
+  bool withheld = false;  // a new leader does not tell its high watermark yet (KIP-207): the one here is older
   bool operator==(const PartitionNumbers&) const = default;
 };
 using TopicNumbers = std::map<std::int32_t, PartitionNumbers>;

@@ -35,7 +35,7 @@ Answer offsets(const cmd::Offsets& what, const remote::Seen& seen, const Numbers
     const PartitionNumbers* known = numbers_of(numbers, what.topic, static_cast<std::int32_t>(i));
     if (!out.empty()) out += '\n';
     // What its last leader told is no answer.
-    if (t->second->partitions[i].leader.v < 0) out += api::no_offset_text(what.topic, i);
+    if (t->second->partitions[i].leader.v < 0 || (known != nullptr && known->withheld)) out += api::no_offset_text(what.topic, i);
     else out += fmt::format("{}:{}:{}", what.topic, i, known ? show(known->high_watermark) : "-");
   }
   return {true, out, {}};

@@ -216,7 +216,9 @@ class LabHands final : public attach::Hands {
     remote::Seen before;
     for (Duration quiet; quiet < kSettled && std::chrono::steady_clock::now() < until; quiet = quiet + kSoon) {
       const bool same = seen.topics == before.topics && seen.brokers == before.brokers;
-      const bool whole = std::all_of(seen.brokers.begin(), seen.brokers.end(), [&](const auto& b) { return !has(b.first) || is_settled(b.first, b.second.alive); });
+      // Of a broker that is down and has no replica the cluster tells nothing.
+      const std::vector<BrokerId> all = cluster_->brokers();
+      const bool whole = std::all_of(all.begin(), all.end(), [&](BrokerId id) { return is_settled(id, seen.brokers.contains(id) && seen.brokers.at(id).alive); });
       if (!same || !whole || !is_in_step(seen)) quiet = {};
       before = seen;
       co_await pause(kSoon);
