@@ -15,6 +15,8 @@ import sysconfig
 import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
+# Has the notices of the libraries that are compiled into the program.
+NOTICES = pathlib.Path(os.environ.get("HIGHWATER_SOURCES", HERE.parents[1])) / "resources" / "packaging" / "copyright"
 SHARE = pathlib.Path("/usr/share")
 
 
@@ -54,6 +56,8 @@ def add_copyrights(unpacked):
     libraries = sorted(path.name for path in unpacked.glob("*.libs/*"))
     if len(packages) != len(libraries):
         sys.exit(f"Not all of {libraries} are from Debian's packages (found: {packages}), so a copyright file would be missing.")
+    (info / "licenses" / "highwater").mkdir(parents=True)
+    shutil.copyfile(NOTICES, info / "licenses" / "highwater" / "copyright")
     for package in packages:
         folder = info / "licenses" / package
         folder.mkdir(parents=True, exist_ok=True)

@@ -177,7 +177,7 @@ def run_junit(suite, build):
 
 
 def make_wheel(tools, source):
-    code, text = call([tools / "venv/bin/python", "make_wheel.py", program(), "dist"], source, SOURCE_DATE_EPOCH=1700000000)
+    code, text = call([tools / "venv/bin/python", "make_wheel.py", program(), "dist"], source, SOURCE_DATE_EPOCH=1700000000, HIGHWATER_SOURCES=CLIENTS.parent)
     assert code == 0, text[-2000:]
     return source / text.splitlines()[-1]
 

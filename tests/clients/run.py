@@ -158,7 +158,7 @@ def run_kafkajs(suite):
     modules = install.node(BUILD / "node")
     port, lock = serve.take_slot()
     with lock:
-        words = serve.command_line(None, serve.QUICK, 3, port)
+        words = serve.command_line(None, serve.QUICK, 3, port, "4.1")
         run_script(suite, ["node", HERE / "client_kafkajs.js", *([suite.only] if suite.only else [])],
                    {"SERVE_COMMAND": json.dumps(words), "KAFKAJS": str(modules)})
 

@@ -48,7 +48,7 @@ TEST(Admin, RefusalsHaveKafkasNamesAndWords) {
          "Topic name is invalid: 'a b' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'");
   expect(admin.create_topic("t", 1, 4), "INVALID_REPLICATION_FACTOR",
          "Unable to replicate the partition 4 time(s): The target replication factor of 4 cannot be reached because only 3 broker(s) are "
-         "registered.");
+         "registered or some brokers have all their log directories cordoned.");
   expect(admin.create_topic("t", 1, 1, {{"no.such.config", "1"}}), "INVALID_CONFIG", "Unknown topic config name: no.such.config");
   expect(admin.create_topic("t", 1, 1, {{"min.insync.replicas", "0"}}), "INVALID_CONFIG",
          "Invalid value 0 for configuration min.insync.replicas: Value must be at least 1");

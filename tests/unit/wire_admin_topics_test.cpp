@@ -77,7 +77,7 @@ TEST(WireCreateTopics, ValidateOnlyMakesNothing) {
 }
 
 TEST(WireCreateTopics, ErrorsAreKafkas) {
-  AdminLab lab;
+  AdminLab lab("cluster ids=1,2,3 seed=1 preset=4.1");
   create(lab, wanted("dup", 1, 1));
   create(lab, wanted("a.b", 1, 1));
   auto expect = [&](CreateTopicsRequest::Topic topic, ErrorCode code, const std::string& text) {

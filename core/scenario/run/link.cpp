@@ -43,6 +43,7 @@ Result<std::string> read_link(std::string_view link) {
   if (const std::string version = text.substr(kScheme.size(), slash - kScheme.size()); version != kLinkVersion)
     return bad_link(fmt::format(HW_WORDS("this link is of version {}, which takes a newer Highwater"), version));
   text.erase(0, slash + 1);
+  if (text.size() % 4 == 1) return damaged;  // no bytes end so; OpenSSL would make up a zero
   for (char& c : text) c = c == '-' ? '+' : c == '_' ? '/' : c;
   text.append((4 - text.size() % 4) % 4, '=');
   const Result<std::string> packed = remote::from_base64(text);
