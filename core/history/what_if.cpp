@@ -8,6 +8,7 @@
 
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
+#include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/cluster/zookeeper/zookeeper.h"
@@ -33,6 +34,7 @@ std::int32_t to_spare(const World& world, const Partition& p) {
 
 /// Nothing is under way: who is silent is fenced, and who runs knows all that the controller decided.
 bool is_quiet(const World& world) {
+  if (!quorum::can_decide(world)) return world.quorum.active < 0 && !quorum::can_elect(world);
   if (!zookeeper::can_decide(world)) return !zookeeper::can_elect(world);
   for (const Broker& b : world.brokers) {
     const BrokerRegistration& r = *world.meta.broker(b.id);
@@ -250,7 +252,8 @@ void WhatIf::count_partition(const World& base, std::size_t i, std::int64_t& eve
   if (was.leader.v < 0) return;
   IfDiedPartition out;
   out.partition = p.tp;
-  out.offline = p.now().leader.v < 0;
+  // Where no controller decides, who died goes on leading on paper.
+  out.offline = p.now().leader.v < 0 || is_victim(found_, *world.broker(p.now().leader));
   const std::int32_t spare = out.offline ? 0 : to_spare(world, p);
   out.under_min_isr = !out.offline && was.to_spare >= 0 && spare < 0;
   out.at_min_isr = !out.offline && was.to_spare > 0 && spare == 0;
