@@ -43,7 +43,7 @@ QString headText(const api::ControllerView& c) {
 
 Tone toneOf(const api::ControllerView& c) {
   if (c.state == api::BrokerState::paused || c.disk_delay.us > 0) return Tone::trouble;
-  return isAlive(c) ? Tone::text : Tone::text_dim;
+  return isAlive(c) ? Tone::text : c.state == api::BrokerState::killed ? Tone::loss : Tone::text_dim;
 }
 
 /// A sentence for a room, and a short one for where there is little place.
@@ -147,7 +147,7 @@ ControllersLayout layoutControllers(const api::Snapshot& s, const QRectF& lane, 
     const bool leads = box.alive && c.role == api::ControllerRole::leader;
     const QString text = in_full ? headText(c) : QString::number(c.id);
     const FontRole font = leads ? FontRole::body_bold : FontRole::body;
-    const QString log = in_full ? logText(c) : box.alive && c.disk_delay.us > 0 ? CanvasText::tr("slow disk") : CanvasText::tr("log %1").arg(c.log_end);
+    const QString log = in_full ? logText(c) : !box.alive ? stateWord(c) : c.disk_delay.us > 0 ? CanvasText::tr("slow disk") : CanvasText::tr("log %1").arg(c.log_end);
     const double crown = leads ? kCrown : 0, w = std::max(f.width(font, text) + crown, f.width(FontRole::small, log)) + 2 * kInside;
     const double first = f.height(font), second = f.height(FontRole::small), top = lane.top() + 2 + (h - first - second) / 2;
     box.rect = QRectF(x, lane.top() + 2, w, h);
