@@ -152,7 +152,7 @@ void add_ctl_options(CLI::App& ctl, server::CtlOptions& options) {
   ctl.add_option("LINE", options.lines, "Scenario commands, each in quotes: 'kill broker 2' settle health; without any, those of standard input");
   ctl.add_option("--control", options.control, "The control port, [HOST:]PORT")->envname(server::kControlVariable)->capture_default_str();
   ctl.add_option("--ready-file", options.ready_file, "Takes it from the file that `serve --ready-file` writes");
-  ctl.add_option("--wait", options.wait_s, "So many seconds the cluster may take to be there")->check(CLI::Range(0.0, 86400.0));
+  ctl.add_option("--wait", options.wait_s, "So many seconds the cluster may take to be there")->check(CLI::Range(0.0, 86400.0))->capture_default_str();
   ctl.add_option("--timeout", options.timeout_s, "So many seconds an answer may take")->check(CLI::Range(0.001, 86400.0))->capture_default_str();
   ctl.add_flag("--json", options.json, "Each answer as a line of JSON");
   ctl.footer("Ends with 1 at the first line that is refused, or at a `health` that is not good; with 2 where no cluster answers.");
@@ -345,7 +345,7 @@ int parse_and_run(int argc, char** argv, Window* window) {
   // Last, or each command would inherit it.
   app.footer(std::string(window != nullptr ? "Without a command the window opens on the article's cluster: three brokers, one topic, six partitions, three\nreplicas.\n" : "") +
              "Exit codes: 0 as expected, 1 output differs or a check failed, 2 the options or a file are faulty, or a line was refused, 70 a\n"
-             "fault of the program itself.");
+             "fault of the program itself. Those of `ctl` and of `serve --exec` stand with them.");
   try {
     app.parse(without_qt_options(argc, argv));
   } catch (const CLI::Success& success) {

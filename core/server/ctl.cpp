@@ -18,6 +18,7 @@ namespace {
 std::chrono::milliseconds span_of(double seconds) { return std::chrono::milliseconds(static_cast<std::int64_t>(seconds * 1000)); }
 
 Result<remote::Address> control_address(const CtlOptions& options) {
+  if (options.ready_file.empty() && options.control == kNoControl) return Error{ErrorCode::INVALID_REQUEST, "this cluster has no control port; `serve --control 0` opens one"};
   if (options.ready_file.empty())
     return remote::read_address(options.control.find_first_not_of("0123456789") == std::string::npos ? "127.0.0.1:" + options.control : options.control);
   const Result<std::string> text = scenario::read_text_file(options.ready_file);
@@ -38,7 +39,7 @@ Status reach(boost::asio::ip::tcp::iostream& stream, const CtlOptions& options) 
   stream.expires_after(span_of(options.timeout_s));
   stream.connect(address.value().host, std::to_string(address.value().port));
   if (stream) return Done{};
-  return Error{ErrorCode::NETWORK_EXCEPTION, fmt::format("no cluster takes commands at {} ({}); `serve --control PORT` opens such a port, and --control names it here",
+  return Error{ErrorCode::NETWORK_EXCEPTION, fmt::format("no cluster takes commands at {} ({}); `serve --control PORT` opens such a port, --control names it here, and --wait gives it time",
                                                          remote::shown(address.value()), stream.error().message())};
 }
 
@@ -60,6 +61,8 @@ int send_line(boost::asio::ip::tcp::iostream& stream, const std::string& line, c
   const std::string output = options.json ? text : answer["output"].get<std::string>();
   if (!output.empty() && (ok || options.json)) out << output << std::endl;
   if (!ok && !options.json) err << answer["error"].get<std::string>() << std::endl;
+  if (!ok && options.lines.size() > 1 && line.find(' ') == std::string::npos && line != "health" && line != "settle")
+    err << "highwater: each argument is a command of its own: put one of several words in quotes, 'kill broker 2'\n";
   return ok ? 0 : 1;
 }
 

@@ -12,13 +12,15 @@ namespace hw::server {
 inline constexpr std::int32_t kUsualControlPort = 9089;
 /// The variable of the environment that names a control port.
 inline constexpr const char* kControlVariable = "HIGHWATER_CONTROL";
+/// Its value under a cluster without one: left empty, commands would go to whichever cluster has the usual port.
+inline constexpr const char* kNoControl = "none";
 
 struct CtlOptions {
   std::vector<std::string> lines;  // none: those of `in`
   std::string control = "127.0.0.1:" + std::to_string(kUsualControlPort);
   std::string ready_file;          // names the port instead
   bool json = false;
-  double wait_s = 0;               // for the file and the port to be there
+  double wait_s = 1;               // for the file and the port to be there
   double timeout_s = 120;          // for each answer
 };
 

@@ -8,6 +8,7 @@
 #include <boost/asio/signal_set.hpp>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
+#include <re2/re2.h>
 
 #include "core/remote/address.h"
 #include "core/scenario/run/play.h"
@@ -112,12 +113,18 @@ class Serving {
     return all.dump(-1, ' ', false, Json::error_handler_t::replace) + '\n';
   }
 
+  bool may_be_replaced() const {
+    const Result<std::string> text = scenario::read_text_file(options_.ready_file);
+    static const RE2 ours(R"(|\{"bootstrap_servers":.*\n|bootstrap\.servers=.*\n((metrics|control)=.*\n)*)");
+    return text && RE2::FullMatch(text.value(), ours);
+  }
+
   Status tell() {
     if (!options_.ready_file.empty()) {
       std::error_code ignored;
       // It is renamed into its place, and taken away at the end.
-      if (const auto there = std::filesystem::symlink_status(options_.ready_file, ignored); exists(there) && !is_regular_file(there))
-        return Error{ErrorCode::INVALID_REQUEST, fmt::format("--ready-file {}: something is there that is no plain file", options_.ready_file)};
+      if (const auto there = std::filesystem::symlink_status(options_.ready_file, ignored); exists(there) && (!is_regular_file(there) || !may_be_replaced()))
+        return Error{ErrorCode::INVALID_REQUEST, fmt::format("--ready-file {}: something is there that is neither empty nor a ready file", options_.ready_file)};
       const Status written = scenario::write_text_file(options_.ready_file, ready_text(true));
       if (!written) return Error{written.error().code, "--ready-file " + written.error().text};
       has_ready_file_ = true;
@@ -129,7 +136,7 @@ class Serving {
 
   Status begin_child() {
     if (options_.exec.empty()) return Done{};
-    const Result<int> child = os::start({.line = os::shell_line(options_.exec), .environment = {{"KAFKA_BROKERS", bootstrap_}, {kControlVariable, control_at_}}});
+    const Result<int> child = os::start({.line = os::shell_line(options_.exec), .environment = {{"KAFKA_BROKERS", bootstrap_}, {kControlVariable, control_at_.empty() ? kNoControl : control_at_}}});
     if (!child) return Error{child.error().code, "--exec: no shell can be run: " + child.error().text};
     child_ = child.value();
     child_waiter_ = std::thread([this, process = *child_] {

@@ -62,17 +62,22 @@ class Serve(InAFolder):
 
     def test_the_ready_file_is_there_while_the_cluster_is(self):
         for form in ((), ("--json",)):
+            killed, _ = self.serve("--ready-file", "ready")
+            killed.kill()  # and leaves it behind
+            killed.wait()
             asker = self.start("ctl", "--ready-file", "ready", "--wait", "60", "health", "quit")
             self.assertEqual(run("serve", "--port", "0", "--ready-file", "ready", *form).returncode, 0)
             self.assertEqual(asker.wait(60), 0)
             self.assertEqual(os.listdir(), [])
         os.symlink("/dev/null", "link")
-        for path in ("link", "no/folder"):
+        pathlib.Path("mine").write_text("bootstrap.servers=a:1\nacks=all\n")
+        for path in ("link", "mine", "no/folder"):
             self.assertIn("--ready-file", run("serve", "--port", "0", "--ready-file", path).stderr)
 
     def test_a_cluster_with_logins_has_no_open_door_beside_them(self):
         self.assertIsNone(self.serve("--sasl", "a:b", "--ready-file", "ready")[1]["control"])
         self.assertIn("names no control port", run("ctl", "--ready-file", "ready", "health").stderr)
+        self.assertIn("has no control port", run("serve", "--port", "0", "--sasl", "a:b", "--exec", f"'{PROGRAM}' ctl health").stderr)
 
     def test_a_cluster_without_a_majority_can_be_looked_at(self):
         _, ready = self.serve("--control", "0", "--controllers", "3", "--topic", "orders:1:3")
