@@ -105,7 +105,7 @@ class Filler {
     if (null && spec.null.has(version_)) {
       value.reset();
     } else {
-      fill(spec, value.emplace());
+      fill(spec, value.emplace(std::decay_t<decltype(*value)>{}));
     }
   }
 

@@ -186,9 +186,9 @@ class Life {
     request.correlation_id = static_cast<std::int32_t>(++requests_);
     const Topic* topic = world().meta.find("t");
     const protocol::Uuid topic_id = topic == nullptr ? protocol::Uuid{} : protocol::Uuid::parse(topic->id).value_or(protocol::Uuid{});
-    protocol::with_api(static_cast<std::int16_t>(api.key), [&]<class Request, class Response>() {
+    protocol::with_api(static_cast<std::int16_t>(api.key), [&, &learned = client.learned]<class Request, class Response>() {
       auto body = std::make_shared<Request>();
-      Plausible(choices, request.version, topic_id, &client.learned).structure(*body);
+      Plausible(choices, request.version, topic_id, &learned).structure(*body);
       request.body = std::move(body);
     });
     // As bytes and back: what cannot be written cannot arrive.

@@ -72,7 +72,7 @@ std::string member_value(const GroupRecord& r) {
   out.topology_epoch = m.topology_epoch;
   out.process_id = m.process;
   if (m.endpoint) {
-    out.user_endpoint.emplace();
+    out.user_endpoint = protocol::StreamsGroupMemberMetadataValue::Endpoint{};
     out.user_endpoint->host = m.endpoint->host;
     out.user_endpoint->port = m.endpoint->port;
   }

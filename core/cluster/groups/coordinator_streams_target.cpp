@@ -222,7 +222,7 @@ class Way {
   Way(const Group& group, const StreamsMember& m, std::int32_t epoch) : has_(m.assigned), target_(m.target), owners_(owners_of(group, m.process)) {
     for (const auto& [task, since] : has_.active) (target_.active.contains(task) ? keep : revoke).active.emplace(task, since);
     for (const auto& [task, unused] : target_.active)
-      if (!keep.active.contains(task)) want(is_active_taken(task), [&] { take.active.emplace(task, epoch); });
+      if (!keep.active.contains(task)) want(is_active_taken(task), [&, &wanted = task] { take.active.emplace(wanted, epoch); });
     differ(has_.standby, target_.standby, keep.standby, revoke.standby, take.standby, [&](const TaskId& t) { return is_standby_taken(t); });
     differ(has_.warmup, target_.warmup, keep.warmup, revoke.warmup, take.warmup, [&](const TaskId& t) { return is_warmup_taken(t); });
     change_roles();
