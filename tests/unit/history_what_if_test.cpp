@@ -52,7 +52,9 @@ IfDied really(Lab& lab, const std::vector<int>& brokers) {
   for (std::size_t i = 0; i < before.size(); ++i) {
     const Partition& p = world.meta.partitions()[i];
     if (world.meta.topic(p.tp.topic).internal || !is_on(p, brokers)) continue;
-    const auto now = state(p);
+    auto now = state(p);
+    // With ZooKeeper the last broker takes the controller with it, and nobody writes down that it leads no more.
+    now.first = now.first || std::count(brokers.begin(), brokers.end(), p.now().leader.v) > 0;
     out.partitions_offline += now.first && !before[i].first;
     out.partitions_under_min_isr += !now.first && now.second && !before[i].second && !before[i].first;
   }
