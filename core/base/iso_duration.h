@@ -9,10 +9,10 @@
 
 namespace hw {
 
-/// Nothing where it is none, or one below 0.
+/// Nothing where it is none, one below 0, or too long to be counted in microseconds.
 constexpr std::optional<Duration> read_iso_duration(std::string_view text) {
   if (text.size() < 3 || text.front() != 'P') return std::nullopt;
-  std::int64_t us = 0, number = 0, part = 0, scale = 1;
+  std::int64_t us = 0, number = 0, part = 0, scale = 1, unit_before = INT64_MAX;
   bool in_day = true, digits = false, fraction = false, any = false;
   constexpr std::int64_t kMost = 1'000'000'000;
   for (const char c : text.substr(1)) {
@@ -31,14 +31,15 @@ constexpr std::optional<Duration> read_iso_duration(std::string_view text) {
       continue;
     }
     const std::int64_t unit = in_day ? (c == 'D' ? 86400 : 0) : c == 'H' ? 3600 : c == 'M' ? 60 : c == 'S' ? 1 : 0;
-    if (unit == 0 || !digits || (fraction && c != 'S')) return std::nullopt;
+    if (unit == 0 || unit >= unit_before || number * unit > 1000 * kMost || !digits || (fraction && c != 'S')) return std::nullopt;
     us += number * unit * 1'000'000 + part * (1'000'000 / scale);
+    unit_before = unit;
     number = part = 0;
     scale = 1;
     digits = fraction = false;
     any = true;
   }
-  return digits || !any ? std::nullopt : std::optional(Duration{us});
+  return digits || !any || text.back() == 'T' ? std::nullopt : std::optional(Duration{us});
 }
 
 }  // namespace hw

@@ -77,6 +77,9 @@ class Tool {
   bool is_planned() const { return !options_.plan.empty() || !options_.goals.empty(); }
 
   int make_plan() {
+    // Losses without it would be the answer to another question.
+    if (!options_.plan.empty() && std::none_of(found_.accounts.begin(), found_.accounts.end(), [](const auto& a) { return a.is_plan; }))
+      return fail("--plan " + options_.plan + ": no reassignment can be read there");
     const Result<std::vector<Plan::Stuck>> stuck = add_goals(layout_, options_.goals);
     if (!stuck.ok()) return fail("--goal " + stuck.error().text);
     for (const Plan::Stuck& one : stuck.value()) errors_ << fmt::format("highwater: {}: {}\n", shown(one.partition), one.why);
