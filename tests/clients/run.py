@@ -101,9 +101,26 @@ def run_lab(suite):
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=LIMIT, check=False)
             assert seen.returncode == 0 and " 0 skipped" in seen.stdout, seen.stdout[-2000:]
     with suite.case("a stop, an election and a reassignment are answered as by a simulation"):
-        played = subprocess.run([serve.program(), "play", "--on", f"kafka:{libs}", "--both", HERE / "both.hw"], stdin=subprocess.DEVNULL,
-                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=LIMIT, check=False)
-        assert played.returncode == 0 and "t:0:25" in played.stdout and "is another on real brokers" not in played.stdout, played.stdout[-3000:]
+        assert "t:0:25" in on_both("play", "--both", HERE / "both.hw")
+
+
+def on_both(*words, libs=None):
+    """What a command prints that runs on Apache Kafka and on a simulation, and finds no difference."""
+    done = subprocess.run([serve.program(), *words, "--on", f"kafka:{libs or install.kafka(BUILD / 'kafka')}"], stdin=subprocess.DEVNULL,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=LIMIT, check=False)
+    assert done.returncode == 0 and "is another on real brokers" not in done.stdout and "a simulation alone" not in done.stdout, done.stdout[-3000:]
+    return done.stdout
+
+
+def run_combined(suite):
+    with suite.case("groups and slow links are answered as by a simulation"):
+        on_both("play", "--both", HERE / "both-groups.hw")
+
+
+def run_quorum(suite):
+    with suite.case("random acts, a lost majority among them, are answered as by a simulation"):
+        said = on_both("check", "--controllers", "3", "--runs", "1", "--acts", "6", "--verbose", libs=install.kafka(BUILD / "kafka-newer", NEWER))
+        assert "enable.idempotence=false" in said, "this seed loses no majority any more"
 
 
 def run_both(suite):
@@ -171,6 +188,8 @@ SUITES = {
     "schema": ("Kafka's message definitions", NEWER, "our schema field by field, our bytes read and written by Kafka's classes", run_schema),
     "kgo": ("franz-go", kgo.VERSION, f"its own tests of package kgo, {kgo.RECORDS} records", run_kgo),
     "lab": ("Apache Kafka, in the lab", "4.1.2", "seen by attach, also over TLS with SCRAM; stopped, killed, paused, slow, cut, and of two minds", run_lab),
+    "combined": ("Apache Kafka, brokers that are controllers", "4.1.2", "groups and slow links beside a simulation", run_combined),
+    "quorum": ("Apache Kafka, three controllers", NEWER, "random acts beside a simulation", run_quorum),
     "both": ("Apache Kafka beside a simulation", "4.1.2", "the article's scenarios and what was recorded of topics, failures and min ISR", run_both),
     "answers": ("Kafka's answers", "4.1.2", "whole answers of every API in every version, field by field", answers.run),
     "kafka-go": ("kafka-go", kafka_go.VERSION, "its own tests of package kafka",
@@ -190,7 +209,7 @@ SUITES = {
 }
 
 # Other people's tests that take long: run when they are named, or with `all`.
-LONG = ("kafka-go", "librdkafka", "both")
+LONG = ("kafka-go", "librdkafka", "both", "combined", "quorum")
 
 
 def main():

@@ -123,6 +123,36 @@ class Control(InAFolder):
         self.assertIn(f"--control {self.port}", run("serve", "--port", "0", "--control", self.port).stderr)
 
 
+class Operators(InAFolder):
+    def test_a_running_cluster_is_imported_planned_for_and_kept(self):
+        _, ready = self.serve("--brokers", "4", "--racks", "a,a,b,c", "--topic", "t:4:2:min.insync.replicas=2")
+        asked = ("import", "--from", ready["bootstrap_servers"])
+        self.assertEqual(run(*asked, "--lose", "any=2", "--out", "kept.hw").returncode, 1)
+        self.assertEqual(run("play", "kept.hw").returncode, 0)
+        self.assertTrue(json.loads(run(*asked, "--lose", "rack=a", "--lose", "broker=3,4", "--json").stdout))
+        self.assertEqual(run(*asked, "--goal", "rf=3", "--plan-out", "plan.json", "--batch", "3", "--lose", "any=2").returncode, 0)
+        plans = [json.loads(file.read_text())["partitions"] for file in sorted(pathlib.Path().glob("plan*.json"))]
+        self.assertEqual([[len(one["replicas"]) for one in plan] for plan in plans], [[3, 3, 3], [3]])
+        for faulty in (("--lose", "broker=9"), ("--lose", "rack=z"), ("--lose", "disk"), ("--goal", "peace"), ("--plan", "none.json"),
+                       ("--out", "no/folder.hw"), ("--config", "none"), ("--goal", "rf=3", "--plan-out", "no/folder.json")):
+            self.assertEqual(run(*asked, *faulty).returncode, 2, faulty)
+
+    def test_a_group_of_an_attached_cluster_reads_anew_once_it_is_empty(self):
+        _, ready = self.serve("--control", "0", "--topic", "t:1:3", "--set", "group.initial.rebalance.delay.ms=0")
+        ctl = lambda *lines: run("ctl", "--control", ready["control"], *lines).stdout
+        ctl("produce t-0 count=5", "consumer start c group=g topic=t auto.offset.reset=earliest", "consumer start d group=h topic=t", "settle", "advance 1s",
+            "consumer stop c", "advance 1s")
+        self.assertRegex(ctl("groups g"), r"t +0 +5 +5 +0")
+        lines = "offsets t\nlog t-0\ngroups\ngroups h members\ngroups * state\nunlock it\nreset-offsets h topic=t\nreset-offsets none topic=t\nreset-offsets g topic=t\nquit\n"
+        # Groups are known a moment after the offsets are.
+        for _ in range(20):
+            done = run("attach", "--text", "--forget", "--name", "it", ready["bootstrap_servers"], given=lines)
+            if "Stable" in done.stdout and "Empty" in done.stdout:
+                break
+        self.assertEqual(len(done.stderr.splitlines()), 2, done.stderr)
+        self.assertRegex(ctl("groups g"), r"t +0 +0 +5 +5")
+
+
 class Files(InAFolder):
     def test_junit_of_play_has_a_case_for_each_file(self):
         pathlib.Path("good.hw").write_text("cluster brokers=1\n")
