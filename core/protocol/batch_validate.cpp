@@ -63,18 +63,30 @@ bool in_time(std::int64_t timestamp, const BatchRules& rules) {
   return from_to(timestamp, *rules.now_ms) <= rules.before_max_ms && from_to(*rules.now_ms, timestamp) <= rules.after_max_ms;
 }
 
-void take_record(const RecordView& record, std::int32_t index, const BatchRules& rules, BatchVerdict& verdict) {
-  if (record.timestamp_ms > verdict.max_timestamp_ms) {
-    verdict.max_timestamp_ms = record.timestamp_ms;
-    verdict.max_timestamp_offset = index;
-  }
-  // Nearly all are right: only of the others is more to say.
-  if (record.offset_delta == index && (record.key || !rules.keys_required) && in_time(record.timestamp_ms, rules)) return;
-  RecordFault fault = judge_record(record.key.has_value(), record.timestamp_ms, index, rules);
-  if (record.offset_delta != index)
-    fault = {index, fmt::format("Offset {} after the batch's first; expected {}", record.offset_delta, index), ErrorCode::INVALID_RECORD};
+void note_fault(std::int32_t offset_delta, bool has_key, std::int64_t timestamp_ms, std::int32_t index, const BatchRules& rules, BatchVerdict& verdict) {
+  RecordFault fault = judge_record(has_key, timestamp_ms, index, rules);
+  if (offset_delta != index)
+    fault = {index, fmt::format("Offset {} after the batch's first; expected {}", offset_delta, index), ErrorCode::INVALID_RECORD};
   if (fault.code != ErrorCode::NONE && verdict.faults.size() < std::max<std::size_t>(rules.most_faults, 1)) verdict.faults.push_back(std::move(fault));
 }
+
+struct TakeRecord {
+  const BatchRules& rules;
+  BatchVerdict& verdict;
+  std::int32_t index = 0;
+  std::int64_t good_ms = -1;  // a time that is within the bounds: most records have that of the one before
+
+  [[gnu::always_inline]] void operator()(const RecordView& record) {
+    if (record.timestamp_ms > verdict.max_timestamp_ms) {
+      verdict.max_timestamp_ms = record.timestamp_ms;
+      verdict.max_timestamp_offset = index;
+    }
+    if (record.timestamp_ms != good_ms && in_time(record.timestamp_ms, rules)) good_ms = record.timestamp_ms;
+    if (record.offset_delta != index || (!record.key && rules.keys_required) || record.timestamp_ms != good_ms) [[unlikely]]
+      note_fault(record.offset_delta, record.key.has_value(), record.timestamp_ms, index, rules, verdict);
+    ++index;
+  }
+};
 
 }  // namespace
 
@@ -161,12 +173,10 @@ BatchVerdict validate_batch(std::string_view bytes, const BatchRules& rules) {
   const BatchView batch{verdict.header, bytes.substr(0, verdict.header.size_bytes())};
   judge_header(batch, rules, verdict);
   if (!verdict.ok()) return verdict;
-  std::int32_t index = 0;
   std::string unpacked;
   const Result<std::string_view> plain = plain_bytes(batch, rules.most_unpacked_bytes, unpacked);
   verdict.unpacked_bytes = plain ? unpacked.size() : rules.most_unpacked_bytes;
-  const Status read = plain ? walk(verdict.header, plain.value(), [&](const RecordView& record) { take_record(record, index++, rules, verdict); })
-                            : Status(plain.error());
+  const Status read = plain ? walk(verdict.header, plain.value(), TakeRecord{rules, verdict}) : Status(plain.error());
   if (!read) {
     // Packed bytes that do not unpack, under a checksum that is right, are an error Kafka has no name for (recorded: 4.1.2 says -1).
     const bool broken = read.error().code == ErrorCode::CORRUPT_MESSAGE && verdict.header.codec() != Codec::none;

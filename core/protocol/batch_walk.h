@@ -11,21 +11,27 @@
 
 namespace hw::protocol {
 
+// The program is built with -O1, which by itself would call each of these, and keep a record in memory instead of in registers.
+
 /// A varint of at most ten bytes; null where it is longer or cut off.
-inline const char* quick_varint(const char* at, const char* end, std::int64_t& value) {
-  std::uint64_t bits = 0;
-  for (int shift = 0; at != end && shift < 64; shift += 7) {
-    const auto byte = static_cast<unsigned char>(*at++);
-    bits |= static_cast<std::uint64_t>(byte & 0x7f) << shift;
-    if (byte < 0x80) {
-      value = static_cast<std::int64_t>(bits >> 1) ^ -static_cast<std::int64_t>(bits & 1);
-      return at;
+[[gnu::always_inline]] inline const char* quick_varint(const char* at, const char* end, std::int64_t& value) {
+  if (at == end) return nullptr;
+  std::uint64_t bits = static_cast<unsigned char>(*at++);
+  if (bits >= 0x80) {
+    if (at == end) return nullptr;
+    std::uint64_t byte = static_cast<unsigned char>(*at++);
+    bits = (bits & 0x7f) | (byte & 0x7f) << 7;
+    for (int shift = 14; byte >= 0x80; shift += 7) [[unlikely]] {
+      if (at == end || shift >= 64) return nullptr;
+      byte = static_cast<unsigned char>(*at++);
+      bits |= (byte & 0x7f) << shift;
     }
   }
-  return nullptr;
+  value = static_cast<std::int64_t>(bits >> 1) ^ -static_cast<std::int64_t>(bits & 1);
+  return at;
 }
 
-inline const char* quick_bytes(const char* at, const char* end, std::optional<std::string_view>& value) {
+[[gnu::always_inline]] inline const char* quick_bytes(const char* at, const char* end, std::optional<std::string_view>& value) {
   std::int64_t size = 0;
   if ((at = quick_varint(at, end, size)) == nullptr || size < -1 || size > end - at) return nullptr;
   if (size == -1) return at;
@@ -34,7 +40,7 @@ inline const char* quick_bytes(const char* at, const char* end, std::optional<st
 }
 
 /// A record without headers, as nearly all are. False where anything is unusual: then careful_one has the say, and the sentence.
-inline bool quick_one(const char* at, const char* end, const BatchHeader& batch, RecordView& record) {
+[[gnu::always_inline]] inline bool quick_one(const char* at, const char* end, const BatchHeader& batch, RecordView& record) {
   std::int64_t timestamp_delta = 0, offset_delta = 0, headers = 0;
   if (at == end) return false;
   ++at;  // attributes: none in use

@@ -122,13 +122,17 @@ struct Serve {
   std::string servers;
   Clock::time_point began = Clock::now();
 
-  explicit Serve(const std::string& program) {
+  /// `brief`: it keeps 5 MB of each partition, as the mock does.
+  explicit Serve(const std::string& program, bool brief = false) {
     int to[2], from[2];
     if (pipe(to) != 0 || pipe(from) != 0) std::exit(2);
     pid = fork();
     if (pid == 0) {
       dup2(to[0], 0), dup2(from[1], 1);
       for (int fd : {to[0], to[1], from[0], from[1]}) close(fd);
+      if (brief)
+        execl(program.c_str(), program.c_str(), "serve", "--port", "0", "--topic", "load:6:3:retention.bytes=5000000,segment.bytes=1048576", "--set",
+              "log.retention.check.interval.ms=50", nullptr);
       execl(program.c_str(), program.c_str(), "serve", "--port", "0", "--topic", "load:6:3", nullptr);
       _exit(127);
     }
@@ -306,13 +310,12 @@ void compare(std::vector<Contender>& all, long count, int rounds) {
                 c.name.c_str(), median(c.rate[0]), median(c.rate[1]), median(c.rate[2]), median(c.consume), median(c.p50), median(c.p99));
   for (const Contender& c : all)
     if (median(c.cpu_ns) > 0) std::printf("%-12s a record costs it %.0f ns of a core, and its producer %.0f ns\n", c.name.c_str(), median(c.cpu_ns), median(c.client_ns));
-  const Contender& ours = all.front();
-  for (const Contender& c : all) {
-    if (&c == &ours) continue;
-    std::printf("%s / %-10s produce %.2f %.2f %.2f, consume %.2f, p99 %.2f\n", ours.name.c_str(), c.name.c_str(), median(ours.rate[0]) / median(c.rate[0]),
-                median(ours.rate[1]) / median(c.rate[1]), median(ours.rate[2]) / median(c.rate[2]), median(ours.consume) / median(c.consume),
-                median(ours.p99) / median(c.p99));
-  }
+}
+
+void tell_ratios(const Contender& ours, const Contender& c) {
+  std::printf("%s / %-10s produce %.2f %.2f %.2f, consume %.2f, p99 %.2f\n", ours.name.c_str(), c.name.c_str(), median(ours.rate[0]) / median(c.rate[0]),
+              median(ours.rate[1]) / median(c.rate[1]), median(ours.rate[2]) / median(c.rate[2]), median(ours.consume) / median(c.consume),
+              median(ours.p99) / median(c.p99));
 }
 
 void measure_start(const std::string& program) {
@@ -362,9 +365,11 @@ int main(int argc, char** argv) {
   measure_start(program);
   measure_memory(program, count);
   {
-    Serve serve(program);
+    Serve serve(program), brief(program, true);
     Mock mock;
-    std::vector<Contender> all(2);
+    std::vector<Contender> all(3);
+    all[2].name = "keeping 5 MB", all[2].servers = brief.servers;
+    all[2].cpu = [&] { return cpu_seconds(brief.pid); };
     all[0].name = "highwater", all[0].servers = serve.servers;
     all[1].name = "mock", all[1].servers = mock.servers;
     all[0].cpu = [&] { return cpu_seconds(serve.pid); };
@@ -378,6 +383,8 @@ int main(int argc, char** argv) {
       at = end + 1;
     }
     compare(all, count, rounds);
+    for (std::size_t i = 1; i < all.size(); ++i) tell_ratios(all[0], all[i]);
+    tell_ratios(all[2], all[1]);
   }
   measure_crowd(program, count);
   for (const bool keep : {false, true}) measure_bare_socket(keep);

@@ -76,6 +76,15 @@ TEST(FrameSplitter, AnAnnouncedSizeTakesNoMemory) {
   EXPECT_EQ(splitter.end().error().text, "ended after 3000000 of a frame's 100663296 bytes");
 }
 
+TEST(FrameRooms, AChunkIsFilledAgainOnlyWhenAllItsFramesAreGone) {
+  FrameRooms rooms;
+  const std::shared_ptr<char[]> kept = rooms.take(FrameRooms::kTrustedBytes);
+  std::set<const char*> places;
+  for (int i = 0; i < 200; ++i) places.insert(rooms.take(FrameRooms::kTrustedBytes).get());
+  EXPECT_FALSE(places.contains(kept.get()));
+  EXPECT_EQ(places.size(), 3u + 4u) << "the rest of the first chunk, and one more";
+}
+
 TEST(FrameSplitter, FramesOfSeveralConnectionsShareMemoryAndKeepTheirBytes) {
   const auto rooms = std::make_shared<FrameRooms>();
   std::vector<FrameSplitter> splitters;
