@@ -351,6 +351,8 @@ int parse_and_run(int argc, char** argv, Window* window) {
   } catch (const CLI::Success& success) {
     return app.exit(success);
   } catch (const CLI::ParseError& error) {
+    if (window == nullptr && argc > 1 && argv[1][0] != '-' && app.get_subcommands().empty())
+      return fail(fmt::format("{} is no command of highwater-cli (--help lists them); windows and pictures are those of `highwater`", argv[1]));
     return fail(fmt::format("{} (`{} --help` shows the options)", error.what(), app.get_name()));
   }
   if (const std::optional<int> code = commands.run()) return *code;

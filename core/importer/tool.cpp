@@ -18,7 +18,7 @@
 namespace hw::importer {
 namespace {
 
-constexpr int kOffline = 1, kFaulty = 2;
+constexpr int kNotGood = 1, kFaulty = 2;
 constexpr std::size_t kPairsTold = 20;
 
 class Tool {
@@ -52,9 +52,10 @@ class Tool {
     Result<scenario::Session> session = session_of(layout_);
     if (!session.ok()) return fail(session.error().text);
     if (!options_.out.empty() && !keep()) return fail(options_.out + " cannot be written");
-    if (!options_.as.empty()) return print();
-    if (options_.lose.empty() && !options_.json) return 0;
-    return lose_all(session.value().cluster());
+    int code = 0;
+    if (!options_.as.empty()) code = print();
+    else if (!options_.lose.empty() || options_.json) code = lose_all(session.value().cluster());
+    return std::max(code, goal_missed_ ? kNotGood : 0);
   }
 
  private:
@@ -83,6 +84,7 @@ class Tool {
     const Result<std::vector<Plan::Stuck>> stuck = add_goals(layout_, options_.goals);
     if (!stuck.ok()) return fail("--goal " + stuck.error().text);
     for (const Plan::Stuck& one : stuck.value()) errors_ << fmt::format("highwater: {}: {}\n", shown(one.partition), one.why);
+    goal_missed_ = !stuck.value().empty();
     if (options_.plan_out.empty()) return 0;
     const std::size_t batch = options_.batch == 0 ? std::max<std::size_t>(1, layout_.plan.size()) : options_.batch;
     for (std::size_t from = 0, n = 1; from == 0 || from < layout_.plan.size(); from += batch, ++n) {
@@ -151,7 +153,7 @@ class Tool {
     if (options_.json) out_ << as_json(layout_, advice_on(layout_), losses) << '\n';
     else
       for (const Loss& loss : losses) out_ << '\n' << told(loss);
-    return std::any_of(losses.begin(), losses.end(), [](const Loss& l) { return !l.offline.empty(); }) ? kOffline : 0;
+    return std::any_of(losses.begin(), losses.end(), [](const Loss& l) { return !l.offline.empty(); }) ? kNotGood : 0;
   }
 
   const ToolOptions& options_;
@@ -159,6 +161,7 @@ class Tool {
   std::ostream &out_, &errors_;
   Found found_;
   Layout layout_;
+  bool goal_missed_ = false;
 };
 
 }  // namespace

@@ -355,14 +355,14 @@ TEST(ImportForm, WhatHasNotChangedComesOutByteForByte) {
 
 TEST(ImportForm, AfterAPlanOnlyTheRowsThatItMovesAreOthers) {
   const std::string describe = content("kafka-4.1-1.txt");
-  const std::string drained = printed(describe, "describe", {"drain=3"});
+  const std::string drained = printed(describe, "describe", {"drain=3"}, 1);  // orders has three copies and stays
   EXPECT_EQ(changed_lines(describe, drained), (Names{"\tTopic: audit\tPartition: 0\tLeader: 2\tReplicas: 2,1\tIsr: 1,2\tElr: \tLastKnownElr: ",
                                                      "\tTopic: audit\tPartition: 2\tLeader: 2\tReplicas: 2,1\tIsr: 2,1\tElr: \tLastKnownElr: "}));
   const std::string smaller = printed(describe, "original", {"rf=1"});
   EXPECT_EQ(changed_lines(describe, smaller).size(), 12u) << "two headers and ten rows";
   EXPECT_NE(smaller.find("PartitionCount: 4\tReplicationFactor: 1\tConfigs"), std::string::npos);
   const std::string old = replaced(replaced(describe, "\t", "    "), "\n", "\r\n");
-  EXPECT_EQ(changed_lines(old, printed(old, "describe", {"drain=3"})).front(), "    Topic: audit    Partition: 0    Leader: 2    Replicas: 2,1    Isr: 1,2    Elr:     LastKnownElr: \r");
+  EXPECT_EQ(changed_lines(old, printed(old, "describe", {"drain=3"}, 1)).front(), "    Topic: audit    Partition: 0    Leader: 2    Replicas: 2,1    Isr: 1,2    Elr:     LastKnownElr: \r");
   const std::string in_one_line = "Topic: t PartitionCount: 2 ReplicationFactor: 2 Configs:  Topic: t Partition: 0 Leader: 1 Replicas: 1, 2 Isr: 1, 2  Topic: t Partition: 1 Leader: 2 Replicas: 2 Isr: 2";
   EXPECT_EQ(printed(in_one_line, "describe", {"rf=1"}), replaced(replaced(in_one_line, "1, 2", "1"), "Factor: 2", "Factor: 1"));
 
@@ -396,6 +396,12 @@ TEST(ImportForm, AnOlderLookAndAPlanInTheTextStayAsTheyAre) {
 }
 
 // --- what a reassignment takes ---------------------------------------------------------------------------------------------------------
+
+TEST(ImportGoal, ThatCannotBeReachedEndsWithOne) {
+  const std::string text = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\n";
+  (void)printed(text, "reassignment", {"rf=1"}, 0);
+  (void)printed(text, "reassignment", {"rf=9"}, 1);
+}
 
 Looked planned(std::string text, std::vector<std::string> goals, std::size_t batch = 0, bool under_way = false) {
   api::ImportWanted wanted;
