@@ -89,7 +89,7 @@ inline constexpr std::array kEventKinds = std::to_array<EventKindRow>({
     {EventKind::client_started, "client_started", HW_WORDS("Clients started")},
     {EventKind::client_stopped, "client_stopped", HW_WORDS("Clients stopped")},
     {EventKind::out_of_range, "out_of_range", HW_WORDS("Offsets out of range")},
-    {EventKind::share_delivery, "share_delivery", HW_WORDS("Shared records")},
+    {EventKind::share_delivery, "share_delivery", HW_WORDS("Shared records"), false, false, true},
     {EventKind::connection, "connection", HW_WORDS("Connections")},
     {EventKind::warning, "warning", HW_WORDS("Warnings")},
 });

@@ -247,6 +247,7 @@ struct ProducerView {
   Time last_error_at;
   std::optional<Time> acked_at;      // the newest answer that took records as written; nothing: there was none, or it is a real client
   std::optional<Time> waits_since;   // the oldest record of which it has heard nothing was made then; nothing: it waits for none, or is a real client
+  std::int64_t unanswered = 0;       // how many such records it has, sent or not; 0 too where that is not known
   LedgerView ledger;
   std::vector<LostView> lost;        // the newest 20
   bool real = false;                 // a real client, over a connection; its settings are its own

@@ -27,7 +27,7 @@ bool is_election(EventKind kind) {
 bool matters(const World& world, const Event& e) {
   if (!row_of(e.kind).foretold || e.outside || is_internal(world, e.partition)) return false;
   if (e.kind == EventKind::produce_error) return too_few_in_sync(e) || (e.tone >= EventTone::trouble && e.knows<fact::Refusal>() != nullptr);
-  if (e.kind == EventKind::group_member) return e.tone >= EventTone::trouble;
+  if (e.kind == EventKind::group_member || e.kind == EventKind::share_delivery) return e.tone >= EventTone::trouble;
   if (e.kind == EventKind::broker_state) {
     const Broker* b = world.broker(e.broker);
     return b != nullptr && b->state == ProcessState::stopped;
@@ -37,7 +37,7 @@ bool matters(const World& world, const Event& e) {
 
 /// Groups and clients are told apart by name; brokers and partitions are counted.
 bool is_named(EventKind kind) {
-  return kind == EventKind::group_rebalance || kind == EventKind::group_member || kind == EventKind::produce_error;
+  return kind == EventKind::group_rebalance || kind == EventKind::group_member || kind == EventKind::share_delivery || kind == EventKind::produce_error;
 }
 
 /// Those of `a` that are not in `b`.
@@ -98,6 +98,9 @@ bool Digest::is_news(const Event& e) {
   if (e.kind == EventKind::group_rebalance && !e.args.empty()) {
     again = kRebalancesAgain;
     about = e.args.front();
+  } else if (e.kind == EventKind::share_delivery) {
+    again = kRefusedAgain;
+    about = e.args.at(0) + e.title;
   } else if (const auto* refusal = e.kind == EventKind::produce_error ? e.knows<fact::Refusal>() : nullptr) {
     again = kRefusedAgain;
     if (!too_few_in_sync(e)) about = text_of(static_cast<std::int64_t>(refusal->error)) + ' ' + e.args.at(0);
@@ -162,7 +165,7 @@ void Digest::one(const World& world, const Event& e) {
     if (loss->acknowledged) sums_[at].acked += e.count;
   }
   if (e.kind == EventKind::group_member && e.args.size() > 1) sums_[at].detail = e.args[1];
-  if (e.kind == EventKind::controller) found_[at].phrases = {{e.title, e.args}};
+  if (e.kind == EventKind::controller || e.kind == EventKind::share_delivery) found_[at].phrases = {{e.title, e.args}};
   if (!sums_[at].whose.empty()) sums_[at].name = names_of(world, sums_[at].whose);
   say(at);
 }
@@ -232,6 +235,7 @@ void Digest::say(std::size_t at) {
     case EventKind::broker_state: add(HW_WORDS("broker {0} has stopped"), {broker}); break;
     case EventKind::broker_fenced: add(HW_WORDS("broker {0} is fenced"), {broker}); break;
     case EventKind::broker_unfenced: add(HW_WORDS("broker {0} is unfenced"), {broker}); break;
+    case EventKind::share_delivery:
     case EventKind::controller: return;  // as the event says it
     case EventKind::isr_shrunk:
       count(sum.count, HW_WORDS("broker {1} leaves the ISR of {0}"), HW_WORDS("broker {1} leaves the ISR of {0} partitions"), {sum.name, broker});

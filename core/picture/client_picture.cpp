@@ -20,16 +20,18 @@ LedgerView ledger_picture(const LedgerSums& s) {
                     s.duplicated, s.out_of_order, s.unconfirmed, s.unconfirmed_lost};
 }
 
-/// When the oldest record was made that it knows nothing of.
-std::optional<Time> waits_since(const Producer& p) {
-  std::optional<Time> out;
+/// The records that it knows nothing of.
+void show_waiting(const Producer& p, ProducerView& v) {
   for (const std::int32_t number : p.active) {
     const auto found = p.partitions.find(number);
     if (found == p.partitions.end()) continue;
-    for (const auto* batches : {&found->second.flying, &found->second.waiting})
-      for (const ProducerBatch& b : *batches) out = std::min(out.value_or(b.created), b.created);
+    for (const auto* batches : {&found->second.flying, &found->second.waiting}) {
+      for (const ProducerBatch& b : *batches) {
+        v.waits_since = std::min(v.waits_since.value_or(b.created), b.created);
+        v.unanswered += std::ssize(b.numbers);
+      }
+    }
   }
-  return out;
 }
 
 Acks acks_of(std::int8_t acks) { return acks == 0 ? Acks::none : acks == 1 ? Acks::leader : Acks::all; }
@@ -49,7 +51,7 @@ ProducerView producer_picture(const World& world, const Producer& p) {
   v.aborted = p.transaction.aborts;
   v.last_error = shown(p.last_error);
   v.last_error_at = p.last_error_at;
-  v.waits_since = waits_since(p);
+  show_waiting(p, v);
   v.acked_at = p.acked_at;
   v.ledger = ledger_picture(world.ledger.sums(p.index));
   return v;

@@ -6740,6 +6740,14 @@ Type its name to go on: %1</source>
         <translation>%1 个副本不足</translation>
     </message>
     <message>
+        <source>%1 waiting</source>
+        <translation>%1 条等待中</translation>
+    </message>
+    <message>
+        <source>%1 waiting for %2 s</source>
+        <translation>%1 条已等待 %2 秒</translation>
+    </message>
+    <message>
         <source>%1 writes to %2</source>
         <translation>%1 写入 %2</translation>
     </message>
@@ -7264,6 +7272,10 @@ Type its name to go on: %1</source>
         <translation>它已经在投票。</translation>
     </message>
     <message>
+        <source>It was rejected, or given out too often: the share group never gets it again.</source>
+        <translation>它被拒绝了，或投递太多次：共享组不会再拿到它。</translation>
+    </message>
+    <message>
         <source>It was told no error.</source>
         <translation>它没有收到任何错误。</translation>
     </message>
@@ -7434,6 +7446,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Of a share group: each record goes to one member, which holds it until it is done.</source>
         <translation>属于共享组：每条消息交给一个成员，由它持有到处理完。</translation>
+    </message>
+    <message>
+        <source>One member of the share group works on it. No other gets it until that one answers or its lock is over.</source>
+        <translation>共享组的一个成员正在处理。在它响应或锁到期之前，别的成员拿不到。</translation>
     </message>
     <message>
         <source>One more failure, and nothing is decided</source>
@@ -7676,6 +7692,10 @@ Type its name to go on: %1</source>
         <translation>控制器的进程没有运行。</translation>
     </message>
     <message>
+        <source>The next member of the share group that asks may get it.</source>
+        <translation>共享组中下一个来要的成员可以拿到它。</translation>
+    </message>
+    <message>
         <source>The offset that the next record will get.</source>
         <translation>下一条消息会得到的位移。</translation>
     </message>
@@ -7710,6 +7730,10 @@ Type its name to go on: %1</source>
     <message>
         <source>The records before it are committed: every in-sync replica has them. Consumers read no further.</source>
         <translation>在它之前的消息已提交：每个同步副本都有。消费者只读到这里。</translation>
+    </message>
+    <message>
+        <source>The share group has finished with it. It stays in the log, for other groups.</source>
+        <translation>共享组已处理完。它仍留在日志里，供其他组读取。</translation>
     </message>
     <message>
         <source>There is a newer record of its key. In a compacted topic only that one stays; offsets do not change.</source>
@@ -8088,6 +8112,10 @@ Type its name to go on: %1</source>
     <message>
         <source>held by %1, %2</source>
         <translation>由 %1 持有，%2</translation>
+    </message>
+    <message>
+        <source>held by a member</source>
+        <translation>由成员持有</translation>
     </message>
     <message>
         <source>high watermark</source>

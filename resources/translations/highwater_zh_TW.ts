@@ -6740,6 +6740,14 @@ Type its name to go on: %1</source>
         <translation>%1 個副本不足</translation>
     </message>
     <message>
+        <source>%1 waiting</source>
+        <translation>%1 則等待中</translation>
+    </message>
+    <message>
+        <source>%1 waiting for %2 s</source>
+        <translation>%1 則已等待 %2 秒</translation>
+    </message>
+    <message>
         <source>%1 writes to %2</source>
         <translation>%1 寫入 %2</translation>
     </message>
@@ -7264,6 +7272,10 @@ Type its name to go on: %1</source>
         <translation>它已經在投票。</translation>
     </message>
     <message>
+        <source>It was rejected, or given out too often: the share group never gets it again.</source>
+        <translation>它被拒絕了，或交付太多次：共享群組不會再拿到它。</translation>
+    </message>
+    <message>
         <source>It was told no error.</source>
         <translation>它沒有收到任何錯誤。</translation>
     </message>
@@ -7434,6 +7446,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Of a share group: each record goes to one member, which holds it until it is done.</source>
         <translation>屬於共享群組：每則訊息交給一個成員，由它持有到處理完。</translation>
+    </message>
+    <message>
+        <source>One member of the share group works on it. No other gets it until that one answers or its lock is over.</source>
+        <translation>共享群組的一個成員正在處理。在它回應或鎖到期之前，別的成員拿不到。</translation>
     </message>
     <message>
         <source>One more failure, and nothing is decided</source>
@@ -7676,6 +7692,10 @@ Type its name to go on: %1</source>
         <translation>控制器的行程沒有執行。</translation>
     </message>
     <message>
+        <source>The next member of the share group that asks may get it.</source>
+        <translation>共享群組中下一個來要的成員可以拿到它。</translation>
+    </message>
+    <message>
         <source>The offset that the next record will get.</source>
         <translation>下一則訊息會得到的位移。</translation>
     </message>
@@ -7710,6 +7730,10 @@ Type its name to go on: %1</source>
     <message>
         <source>The records before it are committed: every in-sync replica has them. Consumers read no further.</source>
         <translation>在它之前的訊息已提交：每個同步副本都有。消費者只讀到這裡。</translation>
+    </message>
+    <message>
+        <source>The share group has finished with it. It stays in the log, for other groups.</source>
+        <translation>共享群組已處理完。它仍留在日誌裡，供其他群組讀取。</translation>
     </message>
     <message>
         <source>There is a newer record of its key. In a compacted topic only that one stays; offsets do not change.</source>
@@ -8088,6 +8112,10 @@ Type its name to go on: %1</source>
     <message>
         <source>held by %1, %2</source>
         <translation>由 %1 持有，%2</translation>
+    </message>
+    <message>
+        <source>held by a member</source>
+        <translation>由成員持有</translation>
     </message>
     <message>
         <source>high watermark</source>

@@ -50,6 +50,13 @@ TEST(Foresight, RefusalsAreToldOnceAndSayWhy) {
   for (const std::string& s : sentences(future_of(later.cluster(), {}))) EXPECT_EQ(s.find("refused"), std::string::npos) << s;
 }
 
+TEST(Foresight, TellsWhenTheLockOfASharedRecordIsOver) {
+  const scenario::Session session =
+      tests::session({"cluster brokers=3", "topic create t partitions=1", "producer start p topic=t rate=1/s",
+                      "consumer start w group=g topic=t share=true work.ms=100000 max.poll.records=1", "advance 15s"});
+  EXPECT_THAT(sentences(future_of(session.cluster(), {})), testing::Contains("Group g: the lock of 1 record of t-0 is over").Times(1));
+}
+
 TEST(Foresight, IsKnownFurtherWhileTimePasses) {
   scenario::Session session = tests::session({"cluster brokers=3", "topic create t assignment=2:0:1", "advance 5s", "kill broker 2"});
   Foresight ahead(session.cluster());

@@ -116,6 +116,8 @@ class TestLayout : public QObject {
     QCOMPARE(said(), QStringLiteral("yes: the leader has them"));
     p.waits_since = s.now - millis(3400);
     QCOMPARE(said(), QStringLiteral("no answer for 3 s"));
+    p.unanswered = 68;
+    QCOMPARE(said(), QStringLiteral("68 waiting for 3 s"));
     p.last_error = "NOT_ENOUGH_REPLICAS";
     p.last_error_at = s.now - secs(1);
     QCOMPARE(said(), QStringLiteral("not enough replicas"));
@@ -234,6 +236,15 @@ class TestLayout : public QObject {
     QCOMPARE(late.state, ReplicaState::out_of_sync);
     QCOMPARE(lead.hw_x, late.hw_x);  // the same high watermark stands at the same place
     QVERIFY(scale.start + scale.count >= static_cast<double>(p.replicas[1].leo.v));
+  }
+  void aHighWatermarkThatHasLeftThePictureIsStillNamed() {
+    const Fonts f(QGuiApplication::font());
+    api::PartitionView p = *fake::broken()->topics[0]->partitions[2];
+    p.replicas[1].hw = Offset{43};
+    for (api::ReplicaView& r : p.replicas) r.leo = Offset{900};
+    const CellLayout lead = layoutCell(p, p.replicas[1], QRectF(0, 0, 236, 60), Level::middle, offsetScale(p, 220, Level::middle, f), f);
+    QVERIFY(lead.hw_x < 0);
+    QCOMPARE(lead.texts.back().text, QStringLiteral("HW 43"));
   }
   void lagSliderGoesThereAndBack() {
     const QRectF track(100, 0, 160, 20);

@@ -22,6 +22,12 @@ Icon stateIcon(ReplicaState s) {
   return Icon::circle;
 }
 
+/// A leader keeps its crown until another is elected, dead or not.
+void placeStateSign(CellLayout& out, const api::ReplicaView& r, const QRectF& where) {
+  const bool no_answer = givesNoAnswer(r);
+  out.glyphs.push_back({no_answer ? Icon::crown : stateIcon(out.state), where, no_answer ? Tone::loss : replicaTone(out.state)});
+}
+
 QStringList stateTexts(const api::ReplicaView& r, ReplicaState s) {
   const QString word = replicaStateWord(s);
   if (s == ReplicaState::out_of_sync) {
@@ -118,7 +124,14 @@ void placeBottomLine(CellLayout& out, const api::PartitionView& p, const api::Re
     out.texts.push_back(textAt(f, FontRole::small, b.tone, b.text, x + h + 2, y, right - x, h));
     x = out.texts.back().rect.right() + 8;
   }
-  if (out.hw_x < 0) return;
+  if (out.hw_x < 0) {
+    // It stands still while the log grows, and has left the picture: just when it matters most.
+    const QString text = CanvasText::tr("HW %1").arg(offsetText(r.hw.v));
+    if (out.state > ReplicaState::in_sync || r.hw.v < 0 || r.hw >= r.leo || x + 13 + f.width(FontRole::mono, text) > right) return;
+    out.glyphs.push_back({Icon::arrow_left, QRectF(x, y + h / 2 - 3, 10, 10), Tone::high_watermark});
+    out.texts.push_back(textAt(f, FontRole::mono, Tone::high_watermark, text, x + 12, y + 2, right - x - 12, h));
+    return;
+  }
   for (const QString& t : {CanvasText::tr("HW %1").arg(offsetText(r.hw.v)), CanvasText::tr("HW %1").arg(offsetEndText(r.hw.v)),
       CanvasText::tr("HW")}) {
     const double w = std::ceil(f.width(FontRole::mono, t));
@@ -145,8 +158,7 @@ void layoutCompact(CellLayout& out, const api::ReplicaView& r, const Fonts& f) {
   const QRectF c = out.rect;
   const double side = std::min(13.0 * f.scale(), c.height() - 4);
   const QRectF sign(c.left() + 5, c.center().y() - side / 2, side, side);
-  const bool no_answer = givesNoAnswer(r);
-  out.glyphs.push_back({no_answer ? Icon::crown : stateIcon(out.state), sign, no_answer ? Tone::loss : replicaTone(out.state)});
+  placeStateSign(out, r, sign);
   const QString leo = offsetText(r.leo.v);
   const double w = f.width(FontRole::mono_tiny, leo);
   if (c.width() > 150 && w < f.width(FontRole::mono_tiny, QStringLiteral("00,000,000"))
@@ -218,7 +230,7 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
   const double pad = padOf(cell);
   double x = cell.left() + pad;
   const double side = line - 2;
-  out.glyphs.push_back({stateIcon(out.state), QRectF(x, y + 1, side, side), replicaTone(out.state)});
+  placeStateSign(out, r, QRectF(x, y + 1, side, side));
   x += side + (cell.width() < 90 ? 3 : 5);
   placeTopLine(out, r, f, x, cell.right() - pad, y, line);
   placeBottomLine(out, p, r, f, cell.left() + pad, cell.right() - pad, cell.bottom() - line - 3, line, differs);

@@ -24,6 +24,10 @@ QString termText(Term term) {
     case Term::record_committed: return CanvasText::tr("committed");
     case Term::record_alone: return CanvasText::tr("only one broker has it");
     case Term::record_compacted: return CanvasText::tr("gone by compaction");
+    case Term::shared_available: return CanvasText::tr("available");
+    case Term::shared_held: return CanvasText::tr("held by a member");
+    case Term::shared_done: return CanvasText::tr("done");
+    case Term::shared_archived: return CanvasText::tr("archived");
     case Term::isr: return QStringLiteral("ISR");
     case Term::min_isr: return CanvasText::tr("min ISR");
     case Term::elr: return QStringLiteral("ELR");
@@ -55,6 +59,10 @@ QString termMeaning(Term term) {
     case Term::record_committed: return CanvasText::tr("Every in-sync replica has it. Consumers may read it.");
     case Term::record_alone: return CanvasText::tr("If this broker is lost, or another one leads, the record is gone.");
     case Term::record_compacted: return CanvasText::tr("There is a newer record of its key. In a compacted topic only that one stays; offsets do not change.");
+    case Term::shared_available: return CanvasText::tr("The next member of the share group that asks may get it.");
+    case Term::shared_held: return CanvasText::tr("One member of the share group works on it. No other gets it until that one answers or its lock is over.");
+    case Term::shared_done: return CanvasText::tr("The share group has finished with it. It stays in the log, for other groups.");
+    case Term::shared_archived: return CanvasText::tr("It was rejected, or given out too often: the share group never gets it again.");
     case Term::isr:
       return CanvasText::tr("In-sync replicas: the leader and those that keep up with it. Whoever has not caught up for replica.lag.time.max.ms leaves.");
     case Term::min_isr: return CanvasText::tr("min.insync.replicas: with fewer in the ISR, writes with acks=all are refused.");
@@ -68,7 +76,17 @@ QString termMeaning(Term term) {
 std::vector<Term> termsToLearn() {
   return {Term::leader, Term::in_sync, Term::out_of_sync, Term::offline, Term::isr, Term::min_isr, Term::elr, Term::log_end,
           Term::high_watermark, Term::uncommitted, Term::epoch, Term::divergent, Term::record_alone, Term::record_compacted, Term::request, Term::answer, Term::ack,
-          Term::error};
+          Term::error, Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archived};
+}
+
+std::optional<api::Shared> sharedOf(Term term) {
+  switch (term) {
+    case Term::shared_available: return api::Shared::available;
+    case Term::shared_held: return api::Shared::held;
+    case Term::shared_done: return api::Shared::acknowledged;
+    case Term::shared_archived: return api::Shared::archived;
+    default: return std::nullopt;
+  }
 }
 
 namespace {
@@ -128,6 +146,8 @@ std::vector<LegendEntry> recordsLegend(const QRectF& room, const Fonts& f, const
     if (!topic || v.topic != topic->name) continue;
     line.add(Term::producer, 11, QStringLiteral("%1 (acks=%2)").arg(QString::fromStdString(v.name), acksWord(v.acks)), v.index);
   }
+  if (s.records && !s.records->shares.empty())
+    for (const Term t : {Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archived}) line.add(t, 16, termText(t));
   if (p.compacted > 0) line.add(Term::record_compacted, 14, termText(Term::record_compacted));
   for (const Term t : {Term::record_committed, Term::record_uncommitted, Term::record_alone}) line.add(t, 14, termText(t));
   return line.fromLeft();

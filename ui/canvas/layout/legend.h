@@ -3,8 +3,10 @@
 #pragma once
 
 #include <QString>
+#include <optional>
 #include <vector>
 
+#include "core/api/records.h"
 #include "ui/canvas/layout/layout.h"
 
 namespace hw::ui::canvas {
@@ -13,6 +15,7 @@ namespace hw::ui::canvas {
 enum class Term : std::uint8_t {
   leader, in_sync, out_of_sync, offline, high_watermark, uncommitted, divergent, epoch, request, answer, ack, error, differs,
   producer, record_committed, record_uncommitted, record_alone, record_compacted,  // where records are shown one by one
+  shared_available, shared_held, shared_done, shared_archived,                     // in the row of a share group
   isr, min_isr, elr, log_end                                     // words without a mark
 };
 
@@ -29,6 +32,9 @@ struct LegendEntry {
   QRectF sign, rect;  // of its mark; of both
   ProducerIndex producer{-1};
 };
+
+/// Nothing unless it is a state of records in a share group.
+std::optional<api::Shared> sharedOf(Term term);
 
 /// As many as there is room for, in the order of need.
 std::vector<LegendEntry> tableLegend(const QRectF& room, const Fonts& fonts, Level level, bool compared);

@@ -108,6 +108,13 @@ std::vector<SharesRow> layoutShares(const api::RecordsView& seen, const LogScale
   return rows;
 }
 
+SharedBox sharedSign(Shared state, const QRectF& rect) {
+  api::SharedRun run;
+  run.state = state;
+  const SharedWords words = wordsOfRun(run);
+  return {rect, words.icon, words.tone, words.full, QRectF(rect.center() - QPointF(4.5, 4.5), QSizeF(9, 9)), {}};
+}
+
 QString sharesSentence(const api::ShareGroupView& g) {
   QString out = CanvasText::tr("Share group %1: start offset %2").arg(QString::fromStdString(g.group), offsetText(g.start.v));
   for (const api::SharedRun& run : g.runs) {

@@ -33,6 +33,9 @@ struct SharesRow {
 /// Below `y`. Where rows would take more than `room`, the last groups have none.
 std::vector<SharesRow> layoutShares(const api::RecordsView& seen, const LogScale& scale, const QRectF& area, double y, double room, const Fonts& fonts);
 
+/// Its mark without words, for the legend.
+SharedBox sharedSign(api::Shared state, const QRectF& rect);
+
 /// "Share group work: start offset 4; 4 to 6 held by w1; 7 acknowledged": what a screen reader says of a row.
 QString sharesSentence(const api::ShareGroupView& group);
 /// What a share group says of one record: "group work: held by w1, delivery 2 of 5".

@@ -22,8 +22,11 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   if (news || (!p.running && open)) return {{errorWords(p.last_error)}, Icon::cross, news ? Tone::loss : Tone::text_dim};
   if (!p.running) return {};
   if (p.acks == api::Acks::none) return {{CanvasText::tr("asks for no answer"), CanvasText::tr("no answer asked"), CanvasText::tr("no answer")}, Icon::ring, Tone::text_dim};
-  if (p.waits_since && s.now - *p.waits_since > kUsualWait + millis(p.linger_ms))
-    return {{CanvasText::tr("no answer for %1 s").arg((s.now - *p.waits_since).us / 1000000), CanvasText::tr("no answer yet")}, Icon::hourglass, Tone::notice};
+  if (p.waits_since && s.now - *p.waits_since > kUsualWait + millis(p.linger_ms)) {
+    const QString seconds = QString::number((s.now - *p.waits_since).us / 1000000), count = countText(p.unanswered);
+    if (p.unanswered == 0) return {{CanvasText::tr("no answer for %1 s").arg(seconds), CanvasText::tr("no answer yet")}, Icon::hourglass, Tone::notice};
+    return {{CanvasText::tr("%1 waiting for %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("no answer yet")}, Icon::hourglass, Tone::notice};
+  }
   if (p.ledger.acked == 0) return {{CanvasText::tr("no answer yet")}, Icon::ring, Tone::text_dim};
   // Written, and worth nothing yet to who reads committed records.
   if (p.transaction_since && s.now - *p.transaction_since > kLongTransaction)

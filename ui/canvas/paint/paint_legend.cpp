@@ -76,7 +76,7 @@ void paintSign(QPainter& p, const QRectF& box, Term term) {
 void paintTermSign(QPainter& p, const Fonts& f, const LegendEntry& e, Level level) {
   if (e.term >= Term::isr) return;  // a word without a mark
   if (e.term == Term::differs) return paintDifferenceSign(p, e.sign, level);
-  if (e.term >= Term::producer && e.term <= Term::record_compacted) return paintRecordTerm(p, f, e);
+  if (e.term >= Term::producer) return paintRecordTerm(p, f, e);
   if (level != Level::far) return paintSign(p, e.sign, e.term);
   p.setRenderHint(QPainter::Antialiasing, false);
   const QRectF mark(std::round(e.sign.left()) + 2, std::round(e.sign.center().y()) - 4, 14, 8);

@@ -248,6 +248,7 @@ void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* ho
 
 void paintRecordTerm(QPainter& p, const Fonts& f, const LegendEntry& e) {
   if (e.term == Term::producer) return paintProducerSign(p, e.producer, e.sign.adjusted(0.5, 1, -0.5, -1), producerColor(e.producer));
+  if (const auto state = sharedOf(e.term)) return paintSharedBox(p, f, sharedSign(*state, e.sign.adjusted(0, -1, 0, 1)));
   const Look look = e.term == Term::record_committed   ? Look::committed
                     : e.term == Term::record_alone     ? Look::alone
                     : e.term == Term::record_compacted ? Look::compacted
