@@ -209,7 +209,7 @@ class Hash {
             default_replication, auto_create, auto_rebalance, imbalance_check, imbalance_percent, unclean_interval,
             fetch_wait_max, fetch_backoff, request_timeout, fetch_bytes, hw_checkpoint, offsets_partitions, offsets_replication,
             group_initial_delay, group_min_session, group_max_session, group_max_size, consumer_max_size, consumer_migration, consumer_session,
-            consumer_heartbeat, share_session, share_heartbeat, share_max_size, share_lock, share_deliveries, share_locks,
+            consumer_heartbeat, consumer_assignment_interval, share_assignment_interval, share_session, share_heartbeat, share_max_size, share_lock, share_deliveries, share_locks,
             share_partitions, share_replication, share_min_isr, streams_max_size, streams_session, streams_heartbeat, streams_standbys,
             streams_initial_delay, streams_assignment_interval, streams_task_offsets, streams_recovery_lag, offset_metadata_max,
             offsets_retention, offsets_retention_check, txn_partitions,
@@ -383,12 +383,12 @@ class Hash {
   HW_FIELDS(coordinator::CommitRequest, group, member, instance, generation, old_version, producer_id, producer_epoch, offsets)
   HW_FIELDS(coordinator::CommittedOffset, offset, leader_epoch, metadata, committed_ms, expires_ms)
   HW_FIELDS(coordinator::ConsumerBeatResult, error, text, member, epoch, assignment, heartbeat)
-  HW_FIELDS(coordinator::ConsumerMember, epoch, previous_epoch, step, rack, regex, assignor, topics, wanted, revoking, target,
+  HW_FIELDS(coordinator::ConsumerMember, epoch, previous_epoch, step, rack, regex, assignor, topics, wanted, revoking, target, held_since,
             rebalance_timer, classic, join_timer, sync_timer)
   HW_FIELDS(coordinator::Gather, asker, left, results, places)
   HW_FIELDS(coordinator::Group, id, partition, type, state, generation, protocol_type, assignor, leader, state_since_ms,
             members, pending, offsets, initial_delay, member_added, delay, delay_left, join_timer, sync_timer, storing, because,
-            cause, event, assignment_epoch, counted, counted_at, initializing, initialized, streams)
+            cause, event, assignment_epoch, assigned_ms, counted, counted_at, initializing, initialized, streams)
   HW_FIELDS(coordinator::Member, id, client, host, instance, connection, session_timeout, rebalance_timeout, protocols, share,
             assignment, joining, syncing, is_new, sync_due, session_ends, session_timer, consumer, streams)
   HW_FIELDS(coordinator::OffsetsReply, topics)
@@ -407,7 +407,7 @@ class Hash {
   HW_FIELDS(coordinator::StreamsBeatResult, error, text, member, epoch, heartbeat, task_offsets, recovery_lag, statuses, tasks,
             endpoint_epoch, endpoints)
   HW_FIELDS(coordinator::StreamsBeatResult::At, endpoint, active, standby)
-  HW_FIELDS(coordinator::StreamsGroup, topology, configured, validated_epoch, configs, seen, assigned_ms, shutdown_by, endpoint_epoch)
+  HW_FIELDS(coordinator::StreamsGroup, topology, configured, validated_epoch, configs, seen, shutdown_by, endpoint_epoch)
   HW_FIELDS(coordinator::StreamsMember, process, endpoint, tags, topology_epoch, assigned, revoking, target, offsets, end_offsets)
   HW_FIELDS(coordinator::Subtopology, sources, repartition_sinks, changelogs, repartition_sources, copartitions)
   HW_FIELDS(coordinator::Subtopology::Copartition, sources, repartition_sources)

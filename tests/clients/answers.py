@@ -16,6 +16,7 @@ import sys
 import time
 
 import ask_admin
+import ask_assignments
 import ask_compaction
 import ask_data
 import ask_every
@@ -34,7 +35,8 @@ RECORDED = {"4.1": RULES / "answers", "4.4": RULES / "answers-4.4"}
 NEWEST = "4.4"
 SETTINGS = ("broker.session.timeout.ms=3000", "broker.heartbeat.interval.ms=500", "group.initial.rebalance.delay.ms=0",
             "offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3", "auto.create.topics.enable=false")
-SCENARIOS = [scenario for part in (ask_data, ask_groups, ask_transactions, ask_admin, ask_compaction, ask_newest, ask_odd, ask_every, ask_streams, ask_shares) for scenario in part.SCENARIOS]
+SCENARIOS = [scenario for part in (ask_data, ask_groups, ask_transactions, ask_admin, ask_compaction, ask_newest, ask_odd, ask_every, ask_streams, ask_shares, ask_assignments)
+             for scenario in part.SCENARIOS]
 UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
 SHORT_ID = re.compile(r"(?<![\w-])(?=[\w-]*\d)(?=[\w-]*[A-Z])[\w-]{22}(?![\w-])")
 NOW = re.compile(r"\b1[78]\d{11}\b|-92\d{17}\b")

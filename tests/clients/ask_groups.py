@@ -1,6 +1,7 @@
 """Questions of answers.py about groups and their offsets. `do` is its Asker."""
 
 import struct
+import time
 
 
 def text(value):
@@ -273,6 +274,23 @@ def consumer_groups(do):
     do(node, "DeleteGroups", 2, GroupsNames=["modern"])
 
 
+def group_setting(do, group, **settings):
+    configs = [{"Name": name.replace("_", "."), "ConfigOperation": 0, "Value": str(value)} for name, value in settings.items()]
+    do.quietly(1, "IncrementalAlterConfigs", 1, Resources=[{"ResourceType": 32, "ResourceName": group, "Configs": configs}])
+
+
+def set_interval(do, node, group, kind, ms):
+    """The least time between two assignments, once the group's coordinator has it. Kafka 4.1 knows none."""
+    if do.age == "4.1":
+        return
+    key = f"{kind}.assignment.interval.ms"
+    group_setting(do, group, **{key: ms})
+    asked = [{"ResourceType": 32, "ResourceName": group, "ConfigurationKeys": [key]}]
+    do.until(f"{key} is {ms}", lambda: do.quietly(node, "DescribeConfigs", 4, Resources=asked)["Results"][0]["Configs"][0]["Value"] == str(ms))
+    time.sleep(0.5)  # Kafka tells it a moment before it acts on it, and nothing shows when
+    do.note(f"{key}={ms}")
+
+
 class Mixed:
     """A group with members of both protocols: what each says, and what it is answered."""
 
@@ -319,6 +337,7 @@ def groups_upgraded(do):
     """Members of KIP-848 come to a classic group that is at work, and the last of them leaves again."""
     topic_id = do.topic("g-m", (1, 2), (2, 1), (1, 2), (2, 1))
     mixed = Mixed(do, "mixed")
+    set_interval(do, mixed.node, "mixed", "consumer", 0)
     old, generation = mixed.enter_classic("old member")
     mixed.sync(old, generation, Assignments=[{"MemberId": old, "Assignment": assignment("g-m", 0, 1, 2, 3)}])
     commit(do, mixed.node, "mixed", (0, 5, ""), topic="g-m", member=old, generation=generation)
@@ -368,6 +387,8 @@ def groups_upgraded(do):
     mixed.describe()
     do(mixed.node, "OffsetFetch", 9, Groups=[{"GroupId": "mixed", "Topics": None}])
     mixed.leave(old)
+    forget = [{"Name": "consumer.assignment.interval.ms", "ConfigOperation": 1, "Value": None}]  # a later scenario lists groups with settings
+    do.quietly(1, "IncrementalAlterConfigs", 1, Resources=[{"ResourceType": 32, "ResourceName": "mixed", "Configs": forget}])
 
 
 def groups_not_upgraded(do):

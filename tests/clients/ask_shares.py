@@ -3,7 +3,7 @@
 import uuid
 
 from ask_every import APIS, odd_values
-from ask_groups import other
+from ask_groups import group_setting, other
 from wire import batch
 
 MEMBER, SECOND = "AAAAAAAAAAAAAAAAAAAAAA", "BBBBBBBBBBBBBBBBBBBBBB"
@@ -13,11 +13,6 @@ ACCEPT, RELEASE, REJECT, RENEW = 1, 2, 3, 4
 
 def beat(do, node, group, member, epoch, topics=None, quietly=True):
     return (do.quietly if quietly else do)(node, "ShareGroupHeartbeat", 1, GroupId=group, MemberId=member, MemberEpoch=epoch, SubscribedTopicNames=topics)
-
-
-def group_setting(do, group, **settings):
-    configs = [{"Name": name.replace("_", "."), "ConfigOperation": 0, "Value": str(value)} for name, value in settings.items()]
-    do.quietly(1, "IncrementalAlterConfigs", 1, Resources=[{"ResourceType": 32, "ResourceName": group, "Configs": configs}])
 
 
 def produce(do, node, topic, count, first=0):

@@ -8,7 +8,7 @@
 #include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/consumer_groups.h"
 #include "core/protocol/generated/logs.h"
-#include "wire_group_classic.h"
+#include "epoch_group.h"
 
 namespace hw {
 namespace rules_sides_test {
@@ -299,22 +299,29 @@ std::string joiner_that_lost_its_log(const Preset& p) {
 }
 
 std::string epochs_after_a_visit(const Preset& p) {
-  auto lab = lab_of<WireLab>(p, "cluster ids=0,1,2 seed=1");
-  const std::int32_t connection = test::connect_to_coordinator(*lab, "g", "app");
-  protocol::ConsumerGroupHeartbeatRequest beat;
-  beat.group_id = "g";
-  beat.member_id = "m";
-  beat.rebalance_timeout_ms = 30000;
-  beat.subscribed_topic_names = std::vector<std::string>{"t"};
-  beat.topic_partitions.emplace();
-  for (const int epoch : {0, -1}) {
-    beat.member_epoch = epoch;
-    (void)lab->call<protocol::ConsumerGroupHeartbeatResponse>(connection, 1, beat);
-  }
-  protocol::ConsumerGroupDescribeRequest describe;
-  describe.group_ids = {"g"};
-  const auto group = lab->call<protocol::ConsumerGroupDescribeResponse>(connection, 1, describe).groups.at(0);
-  return fmt::format("group {}, assignment {}", group.group_epoch, group.assignment_epoch);
+  test::EpochGroup g(p);
+  g.beat("m", 0, {"t"});
+  g.beat("m", -1, {"t"});
+  return g.epochs();
+}
+
+std::string epochs_when_two_come(const Preset& p) {
+  test::EpochGroup g(p);
+  for (const char* member : {"a", "b"}) g.beat(member, 0, {"t"});
+  return g.epochs();
+}
+
+std::string commit_of_the_epoch_before(const Preset& p) {
+  test::EpochGroup g(p);
+  const std::int32_t first = g.beat("m", 0, {"t"});
+  g.beat("m", first, {"t", "u"});
+  return std::string(error_name(g.commit("m", first, "t")));
+}
+
+std::string described_while_revoking(const Preset& p) {
+  test::EpochGroup g(p);
+  g.beat("m", g.beat("m", 0, {"t"}), {"u"});
+  return fmt::format("{} topics", g.described().members.at(0).assignment.topic_partitions.size());
 }
 
 /// What the refusal of a line says behind these words.
@@ -390,6 +397,9 @@ const std::map<Rule, Sides>& sides() {
       {Rule::groups_begin_at_one, {epochs_after_a_visit, "group 2, assignment 1", "group 3, assignment 2"}},
       {Rule::speaks_of_cordons, {refusal_behind("topic create t replication=2", "are registered"), ".", " or some brokers have all their log directories cordoned."}},
       {Rule::lists_in_brackets, {refusal_behind("set broker 0 num.partitions=2", "dynamically: "), "Set(num.partitions)", "[num.partitions]"}},
+      {Rule::assignments_wait, {epochs_when_two_come, "group 2, assignment 2", "group 2, assignment 1"}},
+      {Rule::late_commits_count, {commit_of_the_epoch_before, "STALE_MEMBER_EPOCH", "NONE"}},
+      {Rule::revoking_is_described, {described_while_revoking, "0 topics", "1 topics"}},
       {Rule::empty_groups_are_assigned, {epochs_after_a_visit, "group 2, assignment 1", "group 2, assignment 2"}},
       {Rule::names_both_bounds,
        {refusal_behind("set group g consumer.session.timeout.ms=5", "must be "), "greater than or equal to group.consumer.min.session.timeout.ms", "in the range 45000 to 60000 inclusive."}},

@@ -103,6 +103,7 @@ TEST(WireMixedGroup, AClassicGroupAtWorkTakesAMemberOfTheNewerProtocol) {
 TEST(WireMixedGroup, IsClassicAgainWhenTheLastOfTheNewerProtocolLeaves) {
   Mixed m;
   m.beat("new", 0);
+  m.lab.wait(secs(1));  // consumer.assignment.interval.ms
   const std::string second = m.join("").member_id;
   EXPECT_EQ(second.size(), 22u) << "an id as Kafka's own";
   EXPECT_EQ(m.join(second).generation_id, 3);

@@ -1,5 +1,6 @@
 // Streams groups (KIP-1071), as the members of a Kafka Streams application speak to them.
 #include "core/base/random.h"
+#include "core/cluster/model/group_record.h"
 #include "core/cluster/model/streams_state.h"
 #include "core/protocol/generated/groups.h"
 #include "core/protocol/generated/offsets.h"
@@ -369,6 +370,25 @@ TEST(WireStreamsGroup, ChangesItsKindOnlyWhileItIsEmpty) {
   lab.say("kill broker " + std::to_string(lab.coordinator_of("g").v));
   lab.wait(secs(14));
   EXPECT_EQ(lab.group("g"), nullptr) << "nothing was kept but tombstones";
+}
+
+TEST(WireStreamsGroup, DeletedItLeavesATombstoneForEachOfItsRecords) {
+  WireLab lab(kAtOnce);
+  lab.say("topic create lines partitions=2 replication=3");
+  Thread a(lab, "a");
+  a.join();
+  a.leave();
+  const std::int32_t partition = lab.group("g")->partition;
+  DeleteGroupsRequest remove;
+  remove.groups_names = {"g"};
+  ASSERT_EQ(lab.call<DeleteGroupsResponse>(a.connection(), 2, remove).results.at(0).error_code, 0);
+  std::map<GroupRecord::Kind, bool> gone;
+  const Slot slot = lab.world().meta.find("__consumer_offsets")->slots.at(static_cast<std::size_t>(partition));
+  lab.world().broker(lab.coordinator_of("g"))->replica(slot)->log.for_each_from(Offset{0}, [&](const LogEntry& entry) {
+    for (const GroupRecord& r : group_records(*entry.batch)) gone[r.kind] = r.tombstone;
+  });
+  ASSERT_TRUE(gone.contains(GroupRecord::Kind::streams_topology));
+  for (const auto& [kind, is] : gone) EXPECT_TRUE(is) << "compaction would keep a record of kind " << static_cast<int>(kind) << " for ever";
 }
 
 // Threads come and go, partitions are added, coordinators stop and die: no task is ever with two threads that go by what they were told, and

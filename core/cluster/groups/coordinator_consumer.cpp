@@ -77,6 +77,7 @@ void replace_member(Draft& draft, Member& m, const std::string& id) {
   add_tombstones(draft.group, m.id, draft.records);
   m.id = id;
   m.consumer.epoch = m.consumer.previous_epoch = 0;
+  for (auto& [tp, epoch] : m.consumer.held_since) epoch = 0;
   m.consumer.rebalance_timer = m.session_timer = 0;
   m.session_ends = kNever;
   for (Kind kind : {Kind::consumer_member, Kind::target, Kind::current}) draft.records.push_back(member_record(draft.group, m, kind));
@@ -123,7 +124,7 @@ void leave_by_heartbeat(World& world, Broker& broker, Group& group, const Consum
     Draft draft{group, {}};
     Member& m = *find_member(draft.group, beat.member);
     m.consumer.epoch = kLeaveStaticEpoch;
-    m.consumer.revoking.clear();
+    for (const TopicPartition tp : std::exchange(m.consumer.revoking, {})) m.consumer.held_since.erase(tp);
     m.consumer.rebalance_timer = 0;
     draft.records.push_back(member_record(draft.group, m, Kind::current));
     keep(world, broker, group.id, std::move(draft), answer_with(asker, std::move(out)));
@@ -243,6 +244,8 @@ void raise_epoch(Draft& draft, std::string because, EventSeq cause) {
 }
 
 void renew_target(World& world, const Broker& broker, Draft& draft) {
+  if (draft.group.generation <= draft.group.assignment_epoch || assigned_just_now(world, broker, draft.group)) return;
+  if (world.preset.has(Rule::assignments_wait)) draft.group.assigned_ms = wall_ms(world);
   std::vector<std::set<TopicPartition>> before;
   for (const Member& m : draft.group.members) before.push_back(m.consumer.target);
   make_target(world, draft.group);
@@ -273,8 +276,8 @@ void share_out(World& world, const Broker& broker, Draft& draft, Member& m, cons
   const bool other_counts = count_topics(world, broker, draft.group);
   if (because.empty() && other_counts) because = fmt::format(HW_WORDS("{}: topics or partitions came or went"), beat.client);
   if (!because.empty()) raise_epoch(draft, std::move(because), cause);
-  if (draft.group.generation > draft.group.assignment_epoch) renew_target(world, broker, draft);
-  if (reconcile(draft.group, m, beat.owned)) draft.records.push_back(member_record(draft.group, m, Kind::current));
+  renew_target(world, broker, draft);
+  if (reconcile(world, draft.group, m, beat.owned)) draft.records.push_back(member_record(draft.group, m, Kind::current));
 }
 
 ErrorCode keep(World& world, Broker& broker, const std::string& id, Draft draft, PendingWrite write) {
@@ -311,6 +314,7 @@ void fence(World& world, Broker& broker, Group& group, const std::vector<std::st
   if (draft.group.members.empty()) report_generation(world, broker, draft.group);
   if (draft.group.members.empty() && world.preset.has(Rule::empty_groups_are_assigned)) {
     draft.group.assignment_epoch = draft.group.generation;
+    draft.group.assigned_ms = 0;
     draft.records.push_back(target_epoch_record(draft.group));
   }
   keep(world, broker, id, std::move(draft), std::move(write));

@@ -66,7 +66,7 @@ Refusal check_instance(const Member* known, const std::string& instance, const s
 Refusal unreleased_instance(const Member& owner, const std::string& instance, const std::string& member);
 /// The group shares out anew.
 void raise_epoch(Draft& draft, std::string because, EventSeq cause);
-/// Whom what is to belong in that epoch.
+/// Whom what is to belong in that epoch, unless that is known or has to wait.
 void renew_target(World& world, const Broker& broker, Draft& draft);
 /// Puts the draft in the group's place and writes it; taken back if the log refuses at once. Nothing to write: `write` is dropped.
 ErrorCode keep(World& world, Broker& broker, const std::string& id, Draft draft, PendingWrite write);
@@ -102,12 +102,16 @@ std::int32_t partitions_seen(const World& world, const Broker& broker, const Top
 std::optional<std::string> regex_fault(const std::string& regex);
 /// Looks at which topics the members use and how many partitions these have. Returns whether that is not as it was.
 bool count_topics(const World& world, const Broker& broker, Group& group);
+/// Whether its next assignment has to wait (consumer., share. or streams.assignment.interval.ms; KIP-1263).
+bool assigned_just_now(const World& world, const Broker& broker, const Group& group);
+/// Its target, less the topics that it has given up since that was made.
+std::set<TopicPartition> target_wanted(const World& world, const Member& member);
 /// Shares all partitions out for the group's epoch.
 void make_target(const World& world, Group& group);
 /// Whether others still have partitions that it is to get.
 bool waits_for_others(const Group& group, const Member& member);
 /// Brings a member as near to its target as others and it itself allow. Returns whether it changed.
-bool reconcile(const Group& group, Member& member, const std::optional<std::vector<TopicPartition>>& owned);
+bool reconcile(const World& world, const Group& group, Member& member, const std::optional<std::vector<TopicPartition>>& owned);
 std::vector<TopicPartition> all_partitions(const World& world, const Group& group);
 
 // --- coordinator_consumer_store.cpp ---------------------------------------------------------------------------------------

@@ -17,6 +17,7 @@ GroupRecord number_record(const Group& group, Kind kind, std::int32_t number) {
   r.of_share = group.type == GroupType::share;
   r.group = group.id;
   r.generation = number;
+  r.assigned_ms = group.assigned_ms;
   return r;
 }
 
@@ -57,6 +58,7 @@ void apply_current(Member& m, const ConsumerMemberRecord& in) {
   m.consumer.previous_epoch = in.previous_epoch;
   m.consumer.step = static_cast<MemberStep>(in.step);
   m.assignment = in.assigned;
+  m.consumer.held_since = in.held_since;
   m.consumer.revoking = {in.revoking.begin(), in.revoking.end()};
 }
 
@@ -89,6 +91,7 @@ GroupRecord member_record(const Group& group, const Member& m, Kind kind) {
     out->previous_epoch = m.consumer.previous_epoch;
     out->step = static_cast<std::int8_t>(m.consumer.step);
     out->assigned = m.assignment;
+    out->held_since = m.consumer.held_since;
     out->revoking.assign(m.consumer.revoking.begin(), m.consumer.revoking.end());
   }
   GroupRecord r = number_record(group, kind, 0);
@@ -121,7 +124,9 @@ void apply_consumer_record(Group& group, const GroupRecord& r) {
   } else if (r.kind == Kind::consumer_epoch) {
     group.generation = r.generation;
   } else if (r.kind == Kind::target_epoch) {
-    if (!r.tombstone) group.assignment_epoch = r.generation;
+    if (r.tombstone) return;
+    group.assignment_epoch = r.generation;
+    group.assigned_ms = r.assigned_ms;
   } else if (r.kind == Kind::consumer_member) {
     if (r.tombstone)
       std::erase_if(group.members, [&](const Member& m) { return m.id == r.consumer->id; });
@@ -158,7 +163,7 @@ void restore_consumer_group(World& world, Broker& broker, Group& group) {
   // What the target covers is what was counted when it was made.
   std::size_t covered = 0;
   for (const Member& m : group.members) covered += m.consumer.target.size();
-  if (covered != all_partitions(world, group).size()) group.counted.clear();
+  if (group.generation == group.assignment_epoch && covered != all_partitions(world, group).size()) group.counted.clear();
   for (Member& m : group.members) {
     if (!m.consumer.classic) m.session_timeout = session_of(world, broker, group.id);
     keep_alive(world, broker, group, m, m.session_timeout);

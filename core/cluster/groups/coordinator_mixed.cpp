@@ -75,6 +75,11 @@ void await_join(World& world, Broker& broker, const Group& group, Member& m) {
     m.consumer.join_timer = start_timer(world, broker, {PendingTimer::Kind::classic_join, group.partition, group.id, m.id}, m.rebalance_timeout);
 }
 
+/// Where assignments wait, joining again before the next one would gain it nothing.
+bool is_behind(const World& world, const Group& group, const Member& m) {
+  return m.consumer.epoch < (world.preset.has(Rule::assignments_wait) ? group.assignment_epoch : group.generation);
+}
+
 }  // namespace
 
 Refusal upgrade_fault(const Broker& broker, const Group& group) {
@@ -114,6 +119,7 @@ Draft upgrade(World& world, const Broker& broker, Group& group) {
     m.consumer.topics = wants.topics;
     std::sort(m.consumer.topics.begin(), m.consumer.topics.end());
     m.consumer.target = {m.assignment.begin(), m.assignment.end()};
+    for (const TopicPartition tp : m.assignment) m.consumer.held_since[tp] = group.generation;
     m.is_new = m.sync_due = false;
   }
   g.type = GroupType::consumer;
@@ -147,6 +153,7 @@ bool may_downgrade(const Broker& broker, const Group& group, const std::vector<s
 void downgrade(const World& world, Draft& draft) {
   Group& g = draft.group;
   for (GroupRecord& r : consumer_tombstones(g)) draft.records.push_back(std::move(r));
+  g.assigned_ms = 0;
   g.type = GroupType::classic;
   g.protocol_type = kConsumerProtocol;
   g.assignor = select_protocol(g);
@@ -188,6 +195,11 @@ void join_mixed(World& world, Broker& broker, Group& group, const JoinRequest& r
   EventSeq cause{0};
   Member& m = admit(world, broker, draft, known == nullptr ? "" : known->id, beat, because, cause);
   if (!back || because.empty()) share_out(world, broker, draft, m, beat, because, cause);
+  // A classic group would never make the assignment that this one is waiting for.
+  if (back && because.empty() && draft.group.generation > draft.group.assignment_epoch) {
+    because = draft.group.because;
+    cause = draft.group.cause;
+  }
   PendingWrite write;
   write.kind = PendingWrite::Kind::joined;
   write.asker = asker;
@@ -236,7 +248,7 @@ void sync_mixed(World& world, Broker& broker, Group& group, const SyncRequest& r
       request.assignor.value_or(m.protocols.front().name) != m.protocols.front().name)
     return refuse(ErrorCode::INCONSISTENT_GROUP_PROTOCOL);
   // Who has to give something back first has joined again already, and is to do that.
-  if (group.generation > m.consumer.epoch && m.consumer.step != MemberStep::unrevoked) {
+  if (is_behind(world, group, m) && m.consumer.step != MemberStep::unrevoked) {
     await_join(world, broker, group, m);
     return refuse(ErrorCode::REBALANCE_IN_PROGRESS);
   }
@@ -252,7 +264,7 @@ ErrorCode heartbeat_mixed(World& world, Broker& broker, Group& group, Member& m,
   if (!m.consumer.classic) return ErrorCode::UNKNOWN_MEMBER_ID;
   if (generation != m.consumer.epoch) return ErrorCode::ILLEGAL_GENERATION;
   keep_alive(world, broker, group, m);
-  const bool joins_again = m.consumer.epoch < group.generation || m.consumer.step == MemberStep::unrevoked ||
+  const bool joins_again = is_behind(world, group, m) || m.consumer.step == MemberStep::unrevoked ||
       (m.consumer.step == MemberStep::unreleased && !waits_for_others(group, m));
   if (!joins_again) return ErrorCode::NONE;
   await_join(world, broker, group, m);

@@ -24,38 +24,31 @@ ErrorCode check_classic(Group& group, const CommitRequest& r, bool transactional
   return ErrorCode::NONE;
 }
 
-// ConsumerGroup.validateOffsetCommit
-ErrorCode check_consumer(const Group& group, const CommitRequest& r, bool transactional) {
+/// The epoch with which a member got a partition that it has, or has yet to give back.
+std::optional<std::int32_t> held_since(const World& world, const Group& group, const Member& m, TopicPartition tp) {
+  if (group.type == GroupType::consumer) {
+    const auto held = m.consumer.held_since.find(tp);
+    return held == m.consumer.held_since.end() || !world.preset.has(Rule::late_commits_count) ? std::nullopt : std::optional(held->second);
+  }
+  const std::string* part = reader_of(*group.streams->topology, world.meta.topic(tp.topic).name);
+  if (part == nullptr) return std::nullopt;
+  for (const Tasks* tasks : {&m.streams->assigned, &m.streams->revoking})
+    if (const auto task = tasks->active.find({*part, tp.partition.v}); task != tasks->active.end()) return task->second;
+  return std::nullopt;
+}
+
+// validateOffsetCommit of ConsumerGroup and StreamsGroup. An older epoch is right for what the member has had since then (KIP-1251).
+ErrorCode check_by_epoch(const World& world, const Group& group, const CommitRequest& r, bool transactional) {
   if (r.generation < 0 && group.members.empty()) return ErrorCode::NONE;
+  if (transactional && r.generation == -1 && r.member.empty() && !r.instance) return ErrorCode::NONE;
   const Member* member = find_member(group, r.member);
   if (member == nullptr) return ErrorCode::UNKNOWN_MEMBER_ID;
   const bool classic = member->consumer.classic;
   if (!transactional && !classic && r.old_version) return ErrorCode::UNSUPPORTED_VERSION;
   if (r.generation == member->consumer.epoch) return ErrorCode::NONE;
+  const auto had = [&](const auto& offset) { return held_since(world, group, *member, offset.first).value_or(INT32_MAX) <= r.generation; };
+  if (r.generation < member->consumer.epoch && std::ranges::all_of(r.offsets, had)) return ErrorCode::NONE;
   return (transactional && r.old_version) || classic ? ErrorCode::ILLEGAL_GENERATION : ErrorCode::STALE_MEMBER_EPOCH;
-}
-
-constexpr Tasks StreamsMember::* kHeld[] = {&StreamsMember::assigned, &StreamsMember::revoking};
-
-// StreamsGroup.validateOffsetCommit. An older epoch is right for what the member has had since then.
-ErrorCode check_streams(const World& world, const Group& group, const CommitRequest& r, bool transactional) {
-  if (r.generation < 0 && group.members.empty()) return ErrorCode::NONE;
-  if (transactional && r.generation == -1 && r.member.empty() && !r.instance) return ErrorCode::NONE;
-  const Member* member = find_member(group, r.member);
-  if (member == nullptr) return ErrorCode::UNKNOWN_MEMBER_ID;
-  if (!transactional && r.old_version) return ErrorCode::UNSUPPORTED_VERSION;
-  if (r.generation == member->consumer.epoch) return ErrorCode::NONE;
-  const StreamsMember& m = *member->streams;
-  const bool had = r.generation < member->consumer.epoch && std::all_of(r.offsets.begin(), r.offsets.end(), [&](const auto& offset) {
-    const TopicPartition tp = offset.first;
-    const std::string* part = reader_of(*group.streams->topology, world.meta.topic(tp.topic).name);
-    return part != nullptr && std::any_of(std::begin(kHeld), std::end(kHeld), [&](auto held) {
-      const auto task = (m.*held).active.find({*part, tp.partition.v});
-      return task != (m.*held).active.end() && r.generation >= task->second;
-    });
-  });
-  if (had) return ErrorCode::NONE;
-  return transactional ? ErrorCode::ILLEGAL_GENERATION : ErrorCode::STALE_MEMBER_EPOCH;
 }
 
 ErrorCode check_commit(World& world, Broker& broker, const CommitRequest& r, Group** group) {
@@ -66,9 +59,8 @@ ErrorCode check_commit(World& world, Broker& broker, const CommitRequest& r, Gro
     if (r.generation >= 0) return r.old_version ? ErrorCode::ILLEGAL_GENERATION : ErrorCode::GROUP_ID_NOT_FOUND;
     *group = &make_group(world, broker, r.group);
   }
-  if ((*group)->type == GroupType::streams) return check_streams(world, **group, r, transactional);
   if ((*group)->type == GroupType::share) return ErrorCode::GROUP_ID_NOT_FOUND;
-  return (*group)->type == GroupType::classic ? check_classic(**group, r, transactional) : check_consumer(**group, r, transactional);
+  return (*group)->type == GroupType::classic ? check_classic(**group, r, transactional) : check_by_epoch(world, **group, r, transactional);
 }
 
 void refuse(World& world, Broker& broker, const Asker& asker, const WriteReply& told, ErrorCode error) {
@@ -102,10 +94,10 @@ bool has_undecided(const State& s, const Group& group) {
 std::vector<GroupRecord> last_records(const World& world, const Group& group) {
   std::vector<GroupRecord> out;
   for (const auto& [tp, offset] : group.offsets) out.push_back(offset_record(world, group, tp, nullptr));
-  if (group.type != GroupType::classic)
-    for (GroupRecord& r : consumer_tombstones(group)) out.push_back(std::move(r));
-  else if (group.type == GroupType::streams)
+  if (group.type == GroupType::streams)
     for (GroupRecord& r : streams_tombstones(group)) out.push_back(std::move(r));
+  else if (group.type != GroupType::classic)
+    for (GroupRecord& r : consumer_tombstones(group)) out.push_back(std::move(r));
   else
     out.push_back(group_tombstone(group));
   return out;

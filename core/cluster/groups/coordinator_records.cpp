@@ -43,7 +43,22 @@ void put_compact_or_null(Writer& w, std::string_view text, bool null) {
 }
 void put_no_tags(Writer& w) { w.unsigned_varint(0); }
 
-void put_compact(Writer& w, const World& world, const std::vector<TopicPartition>& partitions) {
+void put_first_tag(Writer& w, const Writer& value) {
+  w.unsigned_varint(1);
+  w.unsigned_varint(0);
+  w.unsigned_varint(static_cast<std::uint32_t>(value.own().size()));
+  w.raw(value.own());
+}
+
+void put_target_epoch(Writer& w, const GroupRecord& r) {
+  w.int32(r.generation);
+  if (r.assigned_ms == 0) return put_no_tags(w);
+  Writer when;
+  when.int64(r.assigned_ms);
+  put_first_tag(w, when);
+}
+
+void put_compact(Writer& w, const World& world, const std::vector<TopicPartition>& partitions, const std::map<TopicPartition, std::int32_t>& held_since = {}) {
   std::map<TopicIndex, std::vector<std::int32_t>> by_topic;
   for (TopicPartition tp : partitions) by_topic[tp.topic].push_back(tp.partition.v);
   w.unsigned_varint(static_cast<std::uint32_t>(by_topic.size() + 1));
@@ -51,7 +66,14 @@ void put_compact(Writer& w, const World& world, const std::vector<TopicPartition
     w.uuid(protocol::Uuid::parse(world.meta.topic(topic).id).value_or(protocol::Uuid{}));
     w.unsigned_varint(static_cast<std::uint32_t>(list.size() + 1));
     for (std::int32_t p : list) w.int32(p);
-    put_no_tags(w);
+    if (held_since.empty() || !world.preset.has(Rule::late_commits_count)) {
+      put_no_tags(w);
+      continue;
+    }
+    Writer epochs;
+    epochs.unsigned_varint(static_cast<std::uint32_t>(list.size() + 1));
+    for (std::int32_t p : list) epochs.int32(held_since.at({topic, PartitionIndex{p}}));
+    put_first_tag(w, epochs);
   }
 }
 
@@ -140,11 +162,7 @@ void put_classic_metadata(Writer& w, const ConsumerMemberRecord& m) {
     put_no_tags(inside);
   }
   put_no_tags(inside);
-  const std::string bytes(inside.own());
-  w.unsigned_varint(1);
-  w.unsigned_varint(0);
-  w.unsigned_varint(static_cast<std::uint32_t>(bytes.size()));
-  w.raw(bytes);
+  put_first_tag(w, inside);
 }
 
 void put_consumer_member(Writer& w, const ConsumerMemberRecord& m) {
@@ -202,7 +220,7 @@ void put_share_value(Writer& w, const World& world, const GroupRecord& r) {
       w.int64(0);  // MetadataHash
       break;
     default:
-      w.int32(r.generation);
+      return put_target_epoch(w, r);
   }
   put_no_tags(w);
 }
@@ -221,9 +239,11 @@ void put_consumer_value(Writer& w, const World& world, const GroupRecord& r) {
       w.int32(r.consumer->epoch);
       w.int32(r.consumer->previous_epoch);
       w.int8(r.consumer->step);
-      put_compact(w, world, r.consumer->assigned);
-      put_compact(w, world, r.consumer->revoking);
+      put_compact(w, world, r.consumer->assigned, r.consumer->held_since);
+      put_compact(w, world, r.consumer->revoking, r.consumer->held_since);
       break;
+    case Kind::target_epoch:
+      return put_target_epoch(w, r);
     default:
       w.int32(r.generation);
   }

@@ -69,11 +69,12 @@ bool has_unassigned(const World& world, const Group& group) {
 }
 
 /// A member has its target at once.
-bool reach_target(const Group& group, Member& m) {
-  if (m.consumer.epoch == group.assignment_epoch) return false;
+bool reach_target(const World& world, const Group& group, Member& m) {
+  const std::set<TopicPartition> target = target_wanted(world, m);
+  if (m.consumer.epoch == group.assignment_epoch) return std::erase_if(m.assignment, [&](TopicPartition tp) { return !target.contains(tp); }) > 0;
   m.consumer.previous_epoch = m.consumer.epoch;
   m.consumer.epoch = group.assignment_epoch;
-  m.assignment.assign(m.consumer.target.begin(), m.consumer.target.end());
+  m.assignment.assign(target.begin(), target.end());
   return true;
 }
 
@@ -137,15 +138,15 @@ void share_heartbeat(World& world, Broker& broker, const ShareBeat& beat, const 
     because = fmt::format(HW_WORDS("{}: topics or partitions came or went"), beat.client);
     anew = true;
   }
-  if (!anew && has_unassigned(world, draft.group)) {
+  if (!anew && draft.group.generation == draft.group.assignment_epoch && has_unassigned(world, draft.group)) {
     because = HW_WORDS("share coordinators know its partitions now");
     anew = true;
   }
   if (anew) raise_epoch(draft, std::move(because), cause);
-  if (draft.group.generation > draft.group.assignment_epoch) renew_target(world, broker, draft);
+  renew_target(world, broker, draft);
   Member& m = *find_member(draft.group, beat.member);
   const std::vector<TopicPartition> had = m.assignment;
-  if (reach_target(draft.group, m)) draft.records.push_back(member_record(draft.group, m, Kind::current));
+  if (reach_target(world, draft.group, m)) draft.records.push_back(member_record(draft.group, m, Kind::current));
   ConsumerBeatResult result;
   result.member = m.id;
   result.epoch = m.consumer.epoch;

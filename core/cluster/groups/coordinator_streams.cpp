@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/base/words.h"
+#include "core/cluster/world/group_settings.h"
 #include "core/cluster/world/reply.h"
 #include "core/cluster/world/views.h"
 
@@ -19,7 +20,7 @@ using wire::groups::say_streams_beat;
 constexpr std::int32_t kFirstEpoch = 1;
 
 Duration session_of_streams(const World& world, const Broker& broker, const std::string& group) {
-  return millis(streams_setting(world, group, "streams.session.timeout.ms", broker.config.streams_session.ms()));
+  return millis(group_number(world, group, "streams.session.timeout.ms", broker.config.streams_session.ms()));
 }
 
 template <class T>
@@ -234,7 +235,7 @@ void make_target(World& world, Broker& broker, Draft& draft) {
   Group& g = draft.group;
   std::vector<std::shared_ptr<const StreamsMember>> before;
   for (const Member& m : g.members) before.push_back(m.streams);
-  edit(g.streams).assigned_ms = wall_ms(world);
+  g.assigned_ms = wall_ms(world);
   make_streams_target(g);
   for (std::size_t i = 0; i < before.size(); ++i)
     if (g.members[i].streams->target != before[i]->target)
@@ -246,7 +247,7 @@ void make_target(World& world, Broker& broker, Draft& draft) {
 /// Shares out for the newest epoch, unless more members may come or the last time was just now.
 void share_out(Turn& t, bool was_empty) {
   Group& g = t.draft.group;
-  const auto delay = millis(streams_setting(t.world, g.id, "streams.initial.rebalance.delay.ms", t.broker.config.streams_initial_delay.ms()));
+  const auto delay = millis(group_number(t.world, g.id, "streams.initial.rebalance.delay.ms", t.broker.config.streams_initial_delay.ms()));
   if (was_empty && delay.us > 0 && g.join_timer == 0)
     g.join_timer = start_timer(t.world, t.broker, {PendingTimer::Kind::streams_delay, g.partition, g.id, {}}, delay);
   if (g.join_timer != 0) {
@@ -254,8 +255,7 @@ void share_out(Turn& t, bool was_empty) {
     return;
   }
   if (g.assignment_epoch >= g.generation) return;
-  const std::int64_t interval = streams_setting(t.world, g.id, "streams.assignment.interval.ms", t.broker.config.streams_assignment_interval.ms());
-  if (g.streams->assigned_ms != 0 && interval != 0 && wall_ms(t.world) < g.streams->assigned_ms + interval) {
+  if (assigned_just_now(t.world, t.broker, g)) {
     t.statuses.emplace_back(StreamsStatus::assignment_delayed, "Assignment delayed due to the configured assignment interval.");
     return;
   }
@@ -289,7 +289,7 @@ void add_statuses(const Group& g, const Member& m, std::vector<std::pair<Streams
 
 StreamsBeatResult result_of(Turn& t, const Member& m, bool changed) {
   Group& g = t.draft.group;
-  const auto setting = [&](const char* key, std::int64_t otherwise) { return streams_setting(t.world, g.id, key, otherwise); };
+  const auto setting = [&](const char* key, std::int64_t otherwise) { return group_number(t.world, g.id, key, otherwise); };
   const BrokerConfig& config = t.broker.config;
   StreamsBeatResult out;
   out.member = m.id;
@@ -348,9 +348,8 @@ void fence_streams(World& world, Broker& broker, const Group& group, const std::
   g.cause = cause;
   draft.records.push_back(streams_epoch_record(g));
   if (g.members.empty()) {
-    StreamsGroup& s = edit(g.streams);
-    s.shutdown_by.clear();
-    s.assigned_ms = 0;
+    edit(g.streams).shutdown_by.clear();
+    g.assigned_ms = 0;
     g.assignment_epoch = g.generation;
     draft.records.push_back(streams_target_epoch_record(g));
     report_generation(world, broker, g);

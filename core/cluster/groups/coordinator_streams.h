@@ -55,8 +55,6 @@ const std::string* reader_of(const Topology& topology, const std::string& topic)
 void show_partitions(const World& world, const Broker& broker, Group& group);
 
 // --- coordinator_streams_target.cpp: who is to have which tasks ---------------------------------------------------------------
-/// The number that the group's own setting says, or else the broker's.
-std::int64_t streams_setting(const World& world, const std::string& group, const char* key, std::int64_t otherwise);
 /// Settings that an assignment goes by: when they change, the group shares out anew.
 std::map<std::string, std::string> assignment_configs(const World& world, const Broker& broker, const std::string& group);
 /// Shares all tasks out for the group's epoch, so that members keep what they have.

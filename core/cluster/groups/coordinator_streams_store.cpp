@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "core/cluster/groups/coordinator_streams.h"
+#include "core/cluster/world/group_settings.h"
 #include "core/cluster/world/world.h"
 #include "core/protocol/generated/streams_log.h"
 #include "core/protocol/message.h"
@@ -17,6 +18,7 @@ GroupRecord group_part(const Group& group, Kind kind, std::int32_t number) {
   r.kind = kind;
   r.group = group.id;
   r.generation = number;
+  r.assigned_ms = group.assigned_ms;
   r.streams_group = group.streams;
   return r;
 }
@@ -166,7 +168,7 @@ std::string streams_value(const GroupRecord& r) {
   }
   protocol::StreamsGroupTargetAssignmentMetadataValue out;
   out.assignment_epoch = r.generation;
-  out.assignment_timestamp = r.streams_group->assigned_ms;
+  out.assignment_timestamp = r.assigned_ms;
   return versioned(out);
 }
 
@@ -255,7 +257,7 @@ void apply_streams_record(Group& group, const GroupRecord& r) {
     s.topology = in.topology;
   } else if (r.kind == Kind::streams_target_epoch) {
     group.assignment_epoch = r.generation;
-    s.assigned_ms = in.assigned_ms;
+    group.assigned_ms = r.assigned_ms;
   } else {
     group.generation = r.generation;
     s.validated_epoch = in.validated_epoch;
@@ -267,7 +269,7 @@ void apply_streams_record(Group& group, const GroupRecord& r) {
 void restore_streams_group(World& world, Broker& broker, Group& group) {
   show_partitions(world, broker, group);
   for (Member& m : group.members) {
-    m.session_timeout = millis(streams_setting(world, group.id, "streams.session.timeout.ms", broker.config.streams_session.ms()));
+    m.session_timeout = millis(group_number(world, group.id, "streams.session.timeout.ms", broker.config.streams_session.ms()));
     keep_alive(world, broker, group, m);
     if (m.consumer.step == MemberStep::unrevoked)
       m.consumer.rebalance_timer =

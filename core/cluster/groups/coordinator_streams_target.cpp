@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "core/cluster/groups/coordinator_streams.h"
+#include "core/cluster/world/group_settings.h"
 #include "core/cluster/world/world.h"
 
 namespace hw::coordinator {
@@ -303,15 +304,8 @@ void next_tasks(const Group& group, Member& m, std::int32_t epoch, const std::op
 
 }  // namespace
 
-std::int64_t streams_setting(const World& world, const std::string& group, const char* key, std::int64_t otherwise) {
-  const auto own = world.meta.dynamic_groups.find(group);
-  if (own == world.meta.dynamic_groups.end()) return otherwise;
-  const auto at = own->second.find(key);
-  return at == own->second.end() ? otherwise : std::stoll(at->second);
-}
-
 std::map<std::string, std::string> assignment_configs(const World& world, const Broker& broker, const std::string& group) {
-  return {{kStandbys, std::to_string(streams_setting(world, group, "streams.num.standby.replicas", broker.config.streams_standbys))}};
+  return {{kStandbys, std::to_string(group_number(world, group, "streams.num.standby.replicas", broker.config.streams_standbys))}};
 }
 
 void make_streams_target(Group& group) {

@@ -8,6 +8,7 @@
 #include "core/cluster/groups/coordinator_share.h"
 #include "core/cluster/model/assignor.h"
 #include "core/cluster/model/share_assignor.h"
+#include "core/cluster/world/group_settings.h"
 #include "core/cluster/world/views.h"
 
 namespace hw::coordinator {
@@ -74,11 +75,12 @@ bool still_owns(const std::optional<std::vector<TopicPartition>>& owned, const s
 }
 
 // CurrentAssignmentBuilder.computeNextAssignment: give back first, then take what is free.
-void next_assignment(const Group& group, Member& m, std::int32_t epoch, const std::optional<std::vector<TopicPartition>>& owned) {
+void next_assignment(const Group& group, Member& m, const std::set<TopicPartition>& target, std::int32_t epoch,
+                     const std::optional<std::vector<TopicPartition>>& owned) {
   std::set<TopicPartition> kept, revoke, take;
   bool unreleased = false;
-  for (TopicPartition tp : m.assignment) (m.consumer.target.contains(tp) ? kept : revoke).insert(tp);
-  for (TopicPartition tp : m.consumer.target) {
+  for (TopicPartition tp : m.assignment) (target.contains(tp) ? kept : revoke).insert(tp);
+  for (TopicPartition tp : target) {
     if (kept.contains(tp)) continue;
     if (is_owned(group, tp))
       unreleased = true;
@@ -97,7 +99,9 @@ void next_assignment(const Group& group, Member& m, std::int32_t epoch, const st
     move_to(unreleased ? MemberStep::unreleased : MemberStep::stable, group.assignment_epoch);
     m.consumer.revoking.clear();
     kept.insert(take.begin(), take.end());
+    for (TopicPartition tp : take) m.consumer.held_since[tp] = group.assignment_epoch;
   }
+  std::erase_if(m.consumer.held_since, [&](const auto& held) { return !kept.contains(held.first) && !m.consumer.revoking.contains(held.first); });
   m.assignment.assign(kept.begin(), kept.end());
 }
 
@@ -171,6 +175,21 @@ void make_share_target(const World& world, Group& group) {
 
 }  // namespace
 
+bool assigned_just_now(const World& world, const Broker& broker, const Group& group) {
+  const BrokerConfig& c = broker.config;
+  const Duration standard = group.type == GroupType::share     ? c.share_assignment_interval
+                            : group.type == GroupType::streams ? c.streams_assignment_interval
+                                                               : c.consumer_assignment_interval;
+  const std::int64_t interval_ms = group_number(world, group.id, (type_name(group.type) + ".assignment.interval.ms").c_str(), standard.ms());
+  return group.assigned_ms != 0 && interval_ms != 0 && wall_ms(world) < group.assigned_ms + interval_ms;
+}
+
+std::set<TopicPartition> target_wanted(const World& world, const Member& m) {
+  std::set<TopicPartition> out = m.consumer.target;
+  std::erase_if(out, [&](TopicPartition tp) { return !std::ranges::binary_search(m.consumer.wanted, world.meta.topic(tp.topic).name); });
+  return out;
+}
+
 void make_target(const World& world, Group& group) {
   group.assignment_epoch = group.generation;
   if (group.type == GroupType::share) return make_share_target(world, group);
@@ -194,14 +213,15 @@ bool waits_for_others(const Group& group, const Member& m) {
   });
 }
 
-bool reconcile(const Group& group, Member& m, const std::optional<std::vector<TopicPartition>>& owned) {
+bool reconcile(const World& world, const Group& group, Member& m, const std::optional<std::vector<TopicPartition>>& owned) {
   ConsumerMember& c = m.consumer;
-  if (c.step == MemberStep::stable && c.epoch == group.assignment_epoch) return false;
+  const std::set<TopicPartition> target = target_wanted(world, m);
+  if (c.step == MemberStep::stable && c.epoch == group.assignment_epoch && std::ranges::includes(target, m.assignment)) return false;
   if (c.step == MemberStep::unrevoked && still_owns(owned, c.revoking)) return false;
   const ConsumerMember before = c;
   const std::vector<TopicPartition> had = m.assignment;
   // Who has given back what it had to has done one epoch.
-  next_assignment(group, m, c.step == MemberStep::unrevoked ? c.epoch + 1 : c.epoch, owned);
+  next_assignment(group, m, target, c.step == MemberStep::unrevoked ? std::min(c.epoch + 1, group.assignment_epoch) : c.epoch, owned);
   const bool moved = c.epoch != before.epoch || c.step != before.step || c.revoking != before.revoking || m.assignment != had;
   if (!moved) c.previous_epoch = before.previous_epoch;
   return moved;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -37,6 +38,7 @@ struct ConsumerMemberRecord {
   std::int32_t epoch = 0, previous_epoch = -1;
   std::int8_t step = 0;                            // coordinator::MemberStep
   std::vector<TopicPartition> assigned, revoking;  // of Kind::target: assigned is what it is to have
+  std::map<TopicPartition, std::int32_t> held_since;  // of Kind::current
   bool classic = false;                            // it speaks the classic protocol, with these:
   Duration session_timeout;
   std::vector<std::pair<std::string, std::string>> protocols;  // name, metadata
@@ -72,6 +74,7 @@ struct GroupRecord {
   std::int64_t committed_ms = 0;           // since 1970
   std::int64_t expires_ms = -1;            // -1: as the group's retention says
   std::int32_t generation = 0;             // group; epoch of consumer_epoch and target_epoch
+  std::int64_t assigned_ms = 0;            // target_epoch, streams_target_epoch
   std::string protocol_type, assignor, leader;
   std::int64_t state_since_ms = -1;
   std::vector<GroupMemberRecord> members;

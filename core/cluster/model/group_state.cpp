@@ -53,6 +53,13 @@ GroupState state_of(const Group& group) {
   return all ? GroupState::stable : GroupState::reconciling;
 }
 
+std::vector<TopicPartition> assignment_told(const Member& member, bool with_revoking) {
+  if (!with_revoking) return member.assignment;
+  std::vector<TopicPartition> out;
+  std::ranges::set_union(member.assignment, member.consumer.revoking, std::back_inserter(out));
+  return out;
+}
+
 std::int32_t partition_for(const std::string& group, std::int32_t partitions) {
   if (partitions <= 0) return -1;
   std::uint32_t hash = 0;

@@ -56,6 +56,7 @@ struct ConsumerMember {
   std::vector<std::string> wanted;       // these and what its regex finds
   std::set<TopicPartition> revoking;     // it must give back; its assignment is in Member::assignment
   std::set<TopicPartition> target;       // what it is to have
+  std::map<TopicPartition, std::int32_t> held_since;  // the epoch with which it got each that it has or must give back (KIP-1251)
   std::int64_t rebalance_timer = 0;      // tag of the timer that waits for what is to be given back; 0: none
   /// It speaks the classic protocol all the same: the group was a classic one, or it came to one of KIP-848. With the tags of the timers
   /// that wait until it joins again and until it asks for its share; 0: none.
@@ -115,6 +116,7 @@ struct Group {
   EventSeq event{0};                      // of the newest generation
   // consumer group
   std::int32_t assignment_epoch = 0;      // the epoch for which the target was made
+  std::int64_t assigned_ms = 0;           // since 1970: when; 0: the next need not wait
   std::vector<std::pair<std::string, std::int32_t>> counted;  // topics that members want, and how many partitions they have
   MetadataOffset counted_at{-1};          // as of there
   std::shared_ptr<const StreamsGroup> streams;  // of a streams group (KIP-1071)
@@ -219,6 +221,8 @@ std::string type_name(GroupType type);
 std::string state_name(GroupState state);
 /// State as the tools see it: of a consumer group it follows from its members.
 GroupState state_of(const Group& group);
+/// A member's assignment as the tools see it; sorted. `with_revoking`: Rule::revoking_is_described.
+std::vector<TopicPartition> assignment_told(const Member& member, bool with_revoking);
 /// Java's String.hashCode, made positive as Kafka's Utils.abs does, modulo the partitions of __consumer_offsets.
 std::int32_t partition_for(const std::string& group, std::int32_t partitions);
 }  // namespace hw::coordinator

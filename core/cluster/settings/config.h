@@ -78,6 +78,8 @@ struct BrokerConfig {
   std::int32_t consumer_migration = 0;       // group.consumer.migration.policy: bits of MigrationPolicy
   Duration consumer_session;                 // group.consumer.session.timeout.ms
   Duration consumer_heartbeat;               // group.consumer.heartbeat.interval.ms
+  Duration consumer_assignment_interval;     // group.consumer.assignment.interval.ms
+  Duration share_assignment_interval;        // group.share.assignment.interval.ms
   std::int32_t streams_max_size = 0;         // group.streams.max.size (KIP-1071)
   Duration streams_session;                  // group.streams.session.timeout.ms
   Duration streams_heartbeat;                // group.streams.heartbeat.interval.ms

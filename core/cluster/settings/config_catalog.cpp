@@ -117,7 +117,7 @@ constexpr ConfigDef kClientMetrics[] = {
 };
 
 constexpr ConfigDef kGroup[] = {
-    came_with({4, 3}, {"consumer.assignment.interval.ms", T::int32, "1000", 0, kNoMax, nullptr, "The least time between two assignments; here each is made at once.", true,
+    came_with({4, 3}, {"consumer.assignment.interval.ms", T::int32, "1000", 0, kNoMax, nullptr, "The least time between two assignments.", true,
                        "group.consumer.assignment.interval.ms"}),
     {"consumer.heartbeat.interval.ms", T::int32, "5000", 1, kNoMax, nullptr, "How often a member of a group is to beat.", true,
      "group.consumer.heartbeat.interval.ms"},
@@ -125,7 +125,7 @@ constexpr ConfigDef kGroup[] = {
      "After how long without a heartbeat a member of a consumer group is out.", true, "group.consumer.session.timeout.ms"},
     came_with({4, 4}, {"errors.deadletterqueue.copy.record.enable", T::boolean, "false", kNoMin, kNoMax, nullptr, "Whether a dead letter has its record; only kept here.", true}),
     came_with({4, 4}, {"errors.deadletterqueue.topic.name", T::text, "", kNoMin, kNoMax, nullptr, "Where a share group puts dead letters; only kept here.", true}),
-    came_with({4, 3}, {"share.assignment.interval.ms", T::int32, "1000", 0, kNoMax, nullptr, "The least time between two assignments; here each is made at once.", true,
+    came_with({4, 3}, {"share.assignment.interval.ms", T::int32, "1000", 0, kNoMax, nullptr, "The least time between two assignments.", true,
                        "group.share.assignment.interval.ms"}),
     {"share.auto.offset.reset", T::text, "latest", kNoMin, kNoMax, nullptr,
      "Where a share group begins that nobody knows yet: earliest, latest, or by_duration:PT1H.", true},

@@ -86,9 +86,10 @@ api::GroupTable table_of(const World& world, const Home& home) {
   for (const coordinator::Member& member : group.members) {
     const auto& target = member.consumer.target;
     api::GroupTable::Member& row = out.members.emplace_back();
-    row = {member.id, member.host, member.client, share_of(world, member.assignment), {}, -1};
+    const std::vector<TopicPartition> assigned = assignment_told(member, world.preset.has(Rule::revoking_is_described));
+    row = {member.id, member.host, member.client, share_of(world, assigned), {}, -1};
     if (has_epochs) row.target = share_of(world, {target.begin(), target.end()}), row.epoch = member.consumer.epoch;
-    for (const TopicPartition tp : member.assignment) places.emplace(tp, Offset{-1});
+    for (const TopicPartition tp : assigned) places.emplace(tp, Offset{-1});
   }
   for (const auto& [tp, committed] : places)
     out.offsets.push_back({world.meta.topic(tp.topic).name, tp.partition.v, committed, log_end(world, tp).value_or(Offset{-1})});

@@ -100,7 +100,7 @@ Described::Group::Member describe_member(const World& world, const coordinator::
   out.client_host = m.host;
   out.subscribed_topic_names = m.consumer.topics;
   out.subscribed_topic_regex = m.consumer.regex;  // "" for none
-  out.assignment = describe_assignment(world, m.assignment);
+  out.assignment = describe_assignment(world, assignment_told(m, world.preset.has(Rule::revoking_is_described)));
   out.target_assignment = describe_assignment(world, m.consumer.target);
   out.member_type = m.consumer.classic ? kClassicMember : kConsumerMember;
   return out;
