@@ -15,7 +15,7 @@ RECORDS = "50000"
 LIMIT = 900
 # Kafka's tests of that client are run by its authors with short group delays too; topics come and go by the hundred.
 SETTINGS = ("group.initial.rebalance.delay.ms=0", "group.min.session.timeout.ms=100", "transaction.state.log.num.partitions=3",
-            "offsets.topic.num.partitions=3")
+            "offsets.topic.num.partitions=3", "share.coordinator.state.topic.num.partitions=3")
 
 
 def compile_tests(folder, module, package):
@@ -36,7 +36,7 @@ def compile_tests(folder, module, package):
 
 def run(suite, folder):
     program = compile_tests(folder, MODULE, "./pkg/kgo")
-    with Serve(settings=SETTINGS) as server:
+    with Serve(settings=SETTINGS, preset="4.4") as server:
         environment = dict(os.environ, KGO_SEEDS=server.bootstrap, KGO_TEST_RECORDS=RECORDS, KGO_LOG_LEVEL="none")
         run_tests(suite, program, pathlib.Path(folder) / "source/pkg/kgo", environment, LIMIT)
 

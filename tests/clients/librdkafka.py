@@ -3,24 +3,24 @@
 No package has them. LIBRDKAFKA_TESTS names the folder with their program, test-runner, where somebody has built it.
 """
 
+import concurrent.futures
+import contextlib
 import json
 import os
 import pathlib
 import re
 import subprocess
-import time
 
 from install import Unreachable
 from serve import Serve
 
-LIMIT = 2400
+LIMIT, AT_ONCE = 1200, 10  # most of them wait
 # As in the clusters that its authors test with.
 SETTINGS = ("num.partitions=4", "group.initial.rebalance.delay.ms=0", "offsets.topic.num.partitions=3",
-            "transaction.state.log.num.partitions=3")
+            "transaction.state.log.num.partitions=3", "share.coordinator.state.topic.num.partitions=3", "group.share.min.record.lock.duration.ms=1000")
 RESULTS = {"PASSED": "passed", "SKIPPED": "skipped"}  # any other: it failed, or its run ended before it did
 RIGHTS = "it needs an authorizer: fails against Apache Kafka 4.1.2 without one as well"
-APART = {"0077_compaction": "logs are not compacted here", "0081_admin": RIGHTS, "0109_auto_create_topics": RIGHTS,
-         "0115_producer_auth": RIGHTS, "0119_consumer_auth": RIGHTS}
+APART = {"0081_admin": RIGHTS, "0109_auto_create_topics": RIGHTS, "0115_producer_auth": RIGHTS, "0119_consumer_auth": RIGHTS}
 TOOLS = {"kafka-run-class": "", "kafka-topics": "org.apache.kafka.tools.TopicCommand", "kafka-acls": "org.apache.kafka.tools.AclCommand"}
 
 
@@ -34,9 +34,27 @@ def write_tools(folder, libs):
 
 
 def reasons(text):
-    """What the summary says of tests that did not pass."""
+    """What the output says of tests that did not pass."""
     plain = re.sub(r"\x1b\[[0-9;]*m", "", text)
-    return dict(re.findall(r"^\| (\S+) +\| +[A-Z]+ \| +[\d.]+s \|(.*)$", plain, re.MULTILINE))
+    return dict(re.findall(r"^\[(\w+) */.*SKIPPING TEST: (.*)", plain, re.MULTILINE) + re.findall(r'### Test "(\w+).*###\n(.*)', plain))
+
+
+def run_one(program, number, folder, server):
+    """The cases of one file of tests. Each has a process of its own: one that fails may take the whole process along."""
+    report, log = folder / f"{number}.json", folder / f"{number}.txt"
+    report.unlink(missing_ok=True)
+    environment = dict(os.environ, RDKAFKA_TEST_CONF=str(folder / "test.conf"), TEST_REPORT=str(report), TESTS=number, BROKERS=server.bootstrap,
+                       KAFKA_PATH=str(folder / "kafka"))
+    with open(log, "w", encoding="utf-8") as out, contextlib.suppress(subprocess.TimeoutExpired):
+        # Those that need no broker (-L) test the client alone; quick mode (-Q) sends less.
+        subprocess.run([program, "-V", "4.4.0", "-L", "-Q", "-p1"], cwd=program.parent, env=environment, stdout=out, stderr=subprocess.STDOUT,
+                       stdin=subprocess.DEVNULL, timeout=LIMIT, check=False)
+    text = log.read_text(encoding="utf-8", errors="replace")
+    if not report.exists():
+        return [((re.findall(rf"Running test ({number}\w+)", text) or [number])[-1], "failed", "no report: " + text[-500:])]
+    why = reasons(text)
+    return [(name, RESULTS.get(test["state"], "failed"), why.get(name, "").strip(), test["duration"])
+            for name, test in json.loads(report.read_text())["tests"].items() if name.startswith(number) and "negative test flags" not in why.get(name, "")]
 
 
 def run(suite, folder, kafka):
@@ -46,27 +64,11 @@ def run(suite, folder, kafka):
         raise Unreachable("its tests are in no package, and LIBRDKAFKA_TESTS names no folder with their test-runner")
     suite.apart = APART
     write_tools(folder / "kafka", kafka())
-    report, configuration = folder / "report.json", folder / "test.conf"
-    report.unlink(missing_ok=True)
-    # Those that need no broker (-L) test the client alone; quick mode (-Q) sends less.
-    words = [str(program), "-V", "4.1.2", "-L", "-Q", "-p3"]
-    with Serve(settings=SETTINGS) as server, open(folder / "output.txt", "w", encoding="utf-8") as out:
-        # A test that is late ends the whole run, and the machine may be busy.
-        configuration.write_text(f"bootstrap.servers={server.bootstrap}\ntest.topic.random=true\ntest.timeout.multiplier=10\n")
-        environment = dict(os.environ, RDKAFKA_TEST_CONF=str(configuration), TEST_REPORT=str(report), TESTS=suite.only,
-                           BROKERS=server.bootstrap, KAFKA_PATH=str(folder / "kafka"))
-        began = time.monotonic()
-        try:
-            subprocess.run(words, cwd=program.parent, env=environment, stdout=out, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL,
-                           timeout=LIMIT, check=False)
-        except subprocess.TimeoutExpired:
-            suite.add("the whole", "failed", f"no end within {LIMIT} s")
-        print(f"  (all in {time.monotonic() - began:.0f} s)")
-    text = (folder / "output.txt").read_text(encoding="utf-8", errors="replace")
-    if not report.exists():
-        suite.add("the whole", "failed", "no report: " + text[-1500:])
-        return
-    why = reasons(text)
-    for name, test in json.loads(report.read_text())["tests"].items():
-        if name != "<MAIN>" and not (test["state"] == "SKIPPED" and "negative test flags" in why.get(name, "")):
-            suite.add(name, RESULTS.get(test["state"], "failed"), why.get(name, "").strip(), test["duration"])
+    # Those from 1000 on are for hands.
+    numbers = sorted({file.name[:4] for file in program.parent.glob("0[0-9][0-9][0-9]-*.c*") if not suite.only or suite.only in file.name})
+    with Serve(settings=SETTINGS, preset="4.4") as server, concurrent.futures.ThreadPoolExecutor(AT_ONCE) as pool:
+        # The machine may be busy.
+        (folder / "test.conf").write_text(f"bootstrap.servers={server.bootstrap}\ntest.topic.random=true\ntest.timeout.multiplier=10\n")
+        for cases in pool.map(lambda number: run_one(program, number, folder, server), numbers):
+            for case in cases:
+                suite.add(*case)

@@ -77,7 +77,7 @@ def read(adapter, server, topic, count, seconds=40, **options):
 
 def codecs_and_acks(adapter):
     topics = [f"{codec}-{acks}:2:3" for codec in adapter.codecs for acks in ("0", "1", "all")]
-    with Serve(topics) as server:
+    with Serve(topics, preset="4.4") as server:
         for codec in adapter.codecs:
             for acks in ("0", "1", "all"):
                 topic, values = f"{codec}-{acks}", [f"value {i} ".encode() + b"x" * (i % 60) for i in range(300)]
@@ -94,7 +94,7 @@ def codecs_and_acks(adapter):
 
 
 def keys_headers_nulls(adapter):
-    with Serve(["t:1:3"]) as server:
+    with Serve(["t:1:3"], preset="4.4") as server:
         producer = adapter.producer(server, acks="all")
         headers = [("a", b"1"), ("a", b"2"), ("empty", b"")]
         for key, value in ((b"k", b"v"), (None, b"v"), (b"k", None), (b"", b"")):
@@ -106,7 +106,7 @@ def keys_headers_nulls(adapter):
 
 
 def idempotence_while_brokers_break(adapter):
-    with Serve(["t:3:3:min.insync.replicas=2"]) as server:
+    with Serve(["t:3:3:min.insync.replicas=2"], preset="4.4") as server:
         producer = adapter.producer(server, idempotent=True)
         handles, ended = [], threading.Event()
 
@@ -141,7 +141,7 @@ def idempotence_while_brokers_break(adapter):
 
 
 def group_rebalances(adapter):
-    with Serve(["t:4:3"]) as server:
+    with Serve(["t:4:3"], preset="4.4") as server:
         first = adapter.consumer(server, "t", group="g")
         try:
             assert wait_until(lambda: (first.poll(0.1), first.assignment() == {0, 1, 2, 3})[1], 40), first.assignment()
@@ -169,7 +169,7 @@ def group_rebalances(adapter):
 
 def committed_offsets(adapter):
     """Also over the stop of every broker in turn, so of the coordinator too."""
-    with Serve(["t:1:3"]) as server:
+    with Serve(["t:1:3"], preset="4.4") as server:
         producer = adapter.producer(server, acks="all")
         for i in range(40):
             producer.send("t", 0, b"%d" % i)
@@ -192,7 +192,7 @@ def committed_offsets(adapter):
 
 
 def admin_calls(adapter):
-    with Serve() as server:
+    with Serve(preset="4.4") as server:
         admin = adapter.admin(server)
         try:
             admin.create("new", 2, 3, {"min.insync.replicas": "2"})
@@ -215,7 +215,7 @@ def admin_calls(adapter):
 
 
 def transactions(adapter):
-    with Serve(["t:2:3", "in:1:3"]) as server:
+    with Serve(["t:2:3", "in:1:3"], preset="4.4") as server:
         plain = adapter.producer(server, acks="all")
         plain.result(plain.send("in", 0, b"x"))
         plain.close()
@@ -245,7 +245,7 @@ def transactions(adapter):
 
 
 def transactions_while_brokers_break(adapter):
-    with Serve(["t:2:3:min.insync.replicas=2"]) as server:
+    with Serve(["t:2:3:min.insync.replicas=2"], preset="4.4") as server:
         producer = adapter.producer(server, transactional_id="robust")
         producer.init()
         expected = []

@@ -175,7 +175,7 @@ def run_kafkajs(suite):
     modules = install.node(BUILD / "node")
     port, lock = serve.take_slot()
     with lock:
-        words = serve.command_line(None, serve.QUICK, 3, port, "4.1")
+        words = serve.command_line(None, serve.QUICK, 3, port, "4.4")
         run_script(suite, ["node", HERE / "client_kafkajs.js", *([suite.only] if suite.only else [])],
                    {"SERVE_COMMAND": json.dumps(words), "KAFKAJS": str(modules)})
 
@@ -191,7 +191,7 @@ SUITES = {
     "combined": ("Apache Kafka, brokers that are controllers", "4.1.2", "groups and slow links beside a simulation", run_combined),
     "quorum": ("Apache Kafka, three controllers", NEWER, "random acts beside a simulation", run_quorum),
     "both": ("Apache Kafka beside a simulation", "4.1.2", "the article's scenarios and what was recorded of topics, failures and min ISR", run_both),
-    "answers": ("Kafka's answers", "4.1.2", "whole answers of every API in every version, field by field", answers.run),
+    "answers": ("Kafka's answers", "4.1.2, 4.4.0", "whole answers of every API in every version, field by field", answers.run),
     "kafka-go": ("kafka-go", kafka_go.VERSION, "its own tests of package kafka",
                  lambda suite: kafka_go.run(suite, install.go(BUILD / "kafka-go", kafka_go.MODULE))),
     "librdkafka": ("librdkafka", "", "its own tests that need brokers",

@@ -79,7 +79,7 @@ def run(suite, versions, words_of, cases):
         for case in cases:
             name = f"{version}: {case}"
             if suite.wanted(name):
-                with suite.case(name), Serve() as server:
+                with suite.case(name), Serve(preset="4.4") as server:
                     run_case([*words[0], server.bootstrap, *words[1], case], server, case == "broken")
 
 
