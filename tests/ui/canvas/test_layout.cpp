@@ -311,9 +311,10 @@ class TestLayout : public QObject {
                            {{Offset{2}, Offset{6}, api::Shared::held, 2, "w1", kNever}, {Offset{7}, Offset{7}, api::Shared::acknowledged, 1, {}, kNever},
                             {Offset{8}, Offset{8}, api::Shared::archived, 5, {}, kNever}}});
     const LogScale scale{200, 900, 0, 30, 30};
-    const std::vector<SharesRow> rows = layoutShares(seen, scale, QRectF(0, 0, 900, 600), 20, 100, Fonts(QGuiApplication::font()));
+    const std::vector<SharesRow> rows = layoutShares(seen, Offset{15}, scale, QRectF(0, 0, 900, 600), 20, 100, Fonts(QGuiApplication::font()));
     QCOMPARE(rows.size(), std::size_t{1});
-    QCOMPARE(rows[0].boxes.size(), std::size_t{4});
+    QCOMPARE(rows[0].boxes.size(), std::size_t{5});
+    QCOMPARE(rows[0].boxes[4].text.text, QStringLiteral("available"));
     QCOMPARE(rows[0].boxes[0].text.text, QStringLiteral("done"));
     QCOMPARE(rows[0].boxes[1].text.text, QStringLiteral("held by w1 ×2"));
     std::vector<Box> all;

@@ -26,7 +26,8 @@ class RecordsBuilder {
     placeScale();
     y = placeReaders(y + 6);
     const double foot = placeScrollBar();
-    if (seen_ != nullptr) l_.shares = layoutShares(*seen_, l_.scale, l_.area, y, (foot - y) / 4, f_);
+    const auto leader = std::ranges::find_if(p_.replicas, &api::ReplicaView::leader);
+    if (seen_ != nullptr) l_.shares = layoutShares(*seen_, leader == p_.replicas.end() ? Offset{0} : leader->hw, l_.scale, l_.area, y, (foot - y) / 4, f_);
     if (!l_.shares.empty()) y = l_.shares.back().rect.bottom();
     plan();
     placeRows(y, foot);
@@ -164,7 +165,9 @@ class RecordsBuilder {
     for (const api::ConsumerView& c : s_.consumers)
       for (const api::AssignedPartition& a : c.assigned) {
         if (a.partition != p_.id || a.position.v < 0) continue;
-        const QString name = QString::fromStdString(c.name), reads = offsetText(a.position.v);
+        // Above the row of a share group it would be taken for one of its members.
+        const bool with_group = seen_ != nullptr && !seen_->shares.empty() && !c.group.empty();
+        const QString name = QString::fromStdString(with_group ? c.name + " (" + c.group + ")" : c.name), reads = offsetText(a.position.v);
         const bool lags = a.committed.v >= 0 && a.committed < a.position;
         // Both are told at the left one, where there is room.
         if (lags) add(c, a.committed, true, CanvasText::tr("%1 committed up to %2, reads on at %3").arg(name, offsetText(a.committed.v), reads));

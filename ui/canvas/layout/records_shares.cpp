@@ -58,7 +58,7 @@ SharedBox boxOf(const SharedWords& words, double first, double end, const LogSca
   return box;
 }
 
-SharesRow rowOfShares(const api::ShareGroupView& g, int index, const LogScale& k, const QRectF& rect, const Fonts& f) {
+SharesRow rowOfShares(const api::ShareGroupView& g, int index, Offset readable, const LogScale& k, const QRectF& rect, const Fonts& f) {
   SharesRow row;
   row.index = index;
   row.rect = rect;
@@ -80,6 +80,8 @@ SharesRow rowOfShares(const api::ShareGroupView& g, int index, const LogScale& k
     SharedBox box = boxOf(wordsOfRun(run), static_cast<double>(run.first.v), static_cast<double>(run.last.v + 1), k, row.lane, f);
     if (box.rect.left() >= k.left - 1 && box.rect.right() <= k.right + 1) row.boxes.push_back(std::move(box));
   }
+  const double first = std::max(static_cast<double>(g.next.v), k.from), end = std::min(static_cast<double>(readable.v), k.end());
+  if (end > first) row.boxes.push_back(boxOf(wordsOfRun({}), first, end, k, row.lane, f));
   return row;
 }
 
@@ -100,11 +102,11 @@ QString stateText(const api::ShareGroupView& g, const api::SharedRun& run) {
 
 }  // namespace
 
-std::vector<SharesRow> layoutShares(const api::RecordsView& seen, const LogScale& scale, const QRectF& area, double y, double room, const Fonts& f) {
+std::vector<SharesRow> layoutShares(const api::RecordsView& seen, Offset readable, const LogScale& scale, const QRectF& area, double y, double room, const Fonts& f) {
   std::vector<SharesRow> rows;
   const double h = std::max(20 * f.scale(), f.height(FontRole::small) + 4), step = h + 4;
   for (std::size_t i = 0; i < seen.shares.size() && step * static_cast<double>(i + 1) <= std::max(room, step); ++i)
-    rows.push_back(rowOfShares(seen.shares[i], static_cast<int>(i), scale, QRectF(area.left(), y + 4 + step * static_cast<double>(i), area.width(), h), f));
+    rows.push_back(rowOfShares(seen.shares[i], static_cast<int>(i), readable, scale, QRectF(area.left(), y + 4 + step * static_cast<double>(i), area.width(), h), f));
   return rows;
 }
 

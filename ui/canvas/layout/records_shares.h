@@ -30,8 +30,8 @@ struct SharesRow {
   std::vector<SharedBox> boxes;
 };
 
-/// Below `y`. Where rows would take more than `room`, the last groups have none.
-std::vector<SharesRow> layoutShares(const api::RecordsView& seen, const LogScale& scale, const QRectF& area, double y, double room, const Fonts& fonts);
+/// Below `y`. Where rows would take more than `room`, the last groups have none. `readable`: the high watermark.
+std::vector<SharesRow> layoutShares(const api::RecordsView& seen, Offset readable, const LogScale& scale, const QRectF& area, double y, double room, const Fonts& fonts);
 
 /// Its mark without words, for the legend.
 SharedBox sharedSign(api::Shared state, const QRectF& rect);
