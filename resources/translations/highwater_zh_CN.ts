@@ -481,8 +481,8 @@
         <translation>它的分区</translation>
     </message>
     <message>
-        <source>Its partitions: position of committed, lag</source>
-        <translation>它的分区：读取位置/已提交位移，滞后</translation>
+        <source>Its partitions: position of high watermark, lag</source>
+        <translation>它的分区：读取位置/高水位，滞后</translation>
     </message>
     <message>
         <source>The consumer is gone.</source>
@@ -1722,7 +1722,7 @@ Its rules are those of Apache Kafka 4.4 (KRaft) unless another preset is chosen.
     </message>
     <message>
         <source>of them lost</source>
-        <translation>未经确认而丢失</translation>
+        <translation>其中丢失</translation>
     </message>
     <message>
         <source>open since %1</source>
@@ -4487,7 +4487,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>no heartbeat for {1} ({2}) since controller {3} leads, which was {4} after its last</source>
-        <translation>自控制器 {3} 领导起（它停下后 {4}），{1} 没有心跳（{2}）</translation>
+        <translation>自控制器 {3} 领导起（该 broker 最后一次心跳后 {4}），{1} 没有心跳（{2}）</translation>
     </message>
     <message>
         <source>no heartbeat for {2} (group.consumer.session.timeout.ms)</source>
@@ -4967,7 +4967,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>the log of controller {2} does not go back to where its own ends</source>
-        <translation>控制器 {2} 的日志已不再包含它自己末端之后的部分</translation>
+        <translation>控制器 {2} 的日志起点已超过加载快照一方的日志末端</translation>
     </message>
     <message>
         <source>the log of leader {0} ends at {1}</source>
@@ -6064,7 +6064,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>Blank the window</source>
-        <translation>清空窗口</translation>
+        <translation>遮住窗口</translation>
     </message>
     <message>
         <source>Blank the window, and show it again (a remote control&apos;s &quot;black screen&quot;)</source>
@@ -8413,7 +8413,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>of them lost</source>
-        <translation>未经确认而丢失</translation>
+        <translation>其中丢失</translation>
     </message>
     <message>
         <source>offline</source>
@@ -8577,7 +8577,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>told yes</source>
-        <translation>已答应</translation>
+        <translation>已确认</translation>
     </message>
     <message>
         <source>unclean</source>

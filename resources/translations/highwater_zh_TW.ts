@@ -481,8 +481,8 @@
         <translation>它的分割槽</translation>
     </message>
     <message>
-        <source>Its partitions: position of committed, lag</source>
-        <translation>它的分割槽：讀取位置／已提交位移，落後</translation>
+        <source>Its partitions: position of high watermark, lag</source>
+        <translation>它的分割槽：讀取位置／高水位，落後</translation>
     </message>
     <message>
         <source>The consumer is gone.</source>
@@ -684,7 +684,7 @@
     </message>
     <message>
         <source>Writes that a broker&apos;s log did not take; each try counts. Those that wait do not.</source>
-        <translation>Broker 的記錄檔沒有接受的寫入；每次嘗試都算。等待中的不算。</translation>
+        <translation>Broker 的日誌沒有接受的寫入；每次嘗試都算。等待中的不算。</translation>
     </message>
 </context>
 <context>
@@ -1722,7 +1722,7 @@ Its rules are those of Apache Kafka 4.4 (KRaft) unless another preset is chosen.
     </message>
     <message>
         <source>of them lost</source>
-        <translation>未經確認而遺失</translation>
+        <translation>其中遺失</translation>
     </message>
     <message>
         <source>open since %1</source>
@@ -4487,7 +4487,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>no heartbeat for {1} ({2}) since controller {3} leads, which was {4} after its last</source>
-        <translation>自控制器 {3} 領導起（它停下後 {4}），{1} 沒有心跳（{2}）</translation>
+        <translation>自控制器 {3} 領導起（該 broker 最後一次心跳後 {4}），{1} 沒有心跳（{2}）</translation>
     </message>
     <message>
         <source>no heartbeat for {2} (group.consumer.session.timeout.ms)</source>
@@ -4967,7 +4967,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>the log of controller {2} does not go back to where its own ends</source>
-        <translation>控制器 {2} 的日誌已不再包含它自己末端之後的部分</translation>
+        <translation>控制器 {2} 的日誌起點已超過載入快照一方的日誌末端</translation>
     </message>
     <message>
         <source>the log of leader {0} ends at {1}</source>
@@ -5039,7 +5039,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>the quorum says nothing of itself</source>
-        <translation>法定人數沒有說明自己</translation>
+        <translation>控制器仲裁組沒有回報自己的狀態</translation>
     </message>
     <message>
         <source>the reassignment of {0} is complete</source>
@@ -6064,7 +6064,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>Blank the window</source>
-        <translation>清空視窗</translation>
+        <translation>遮住視窗</translation>
     </message>
     <message>
         <source>Blank the window, and show it again (a remote control&apos;s &quot;black screen&quot;)</source>
@@ -8413,7 +8413,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>of them lost</source>
-        <translation>未經確認而遺失</translation>
+        <translation>其中遺失</translation>
     </message>
     <message>
         <source>offline</source>
@@ -8577,7 +8577,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>told yes</source>
-        <translation>已說好</translation>
+        <translation>已確認</translation>
     </message>
     <message>
         <source>unclean</source>

@@ -189,7 +189,7 @@ class ConsumerPage : public InspectorPage {
  private:
   /// A member of a share group has records, and no place in a partition.
   void showShare(const api::ConsumerView& c) {
-    about_assigned_->setText(c.share ? tr("Its partitions") : tr("Its partitions: position of committed, lag"));
+    about_assigned_->setText(c.share ? tr("Its partitions") : tr("Its partitions: position of high watermark, lag"));
     form_->setOrHide(tr("holds"), c.share ? tr("%1 record(s)", nullptr, text::plural(c.held)).arg(text::number(c.held)) : QString(), Tone::text);
     const bool counted = c.share && !c.real;
     form_->setOrHide(tr("accepted"), counted ? text::number(c.accepted) : QString(), Tone::text);
