@@ -28,8 +28,9 @@ class Asked : public test::Lab {
     answer.tp = leader().tp;
     answer.error = error;
     replica::on_alter_answer(world(), *world().broker(BrokerId{1}), message, answer);
-    wait(secs(1));
     if (!leader().pending_isr) return "forgotten";
+    wait(secs(1));
+    if (!leader().pending_isr) return "settled by something else";
     return request() > first ? "asked again" : "waits";
   }
 };
