@@ -287,7 +287,7 @@ def set_interval(do, node, group, kind, ms):
     group_setting(do, group, **{key: ms})
     asked = [{"ResourceType": 32, "ResourceName": group, "ConfigurationKeys": [key]}]
     do.until(f"{key} is {ms}", lambda: do.quietly(node, "DescribeConfigs", 4, Resources=asked)["Results"][0]["Configs"][0]["Value"] == str(ms))
-    time.sleep(0.5)  # Kafka tells it a moment before it acts on it, and nothing shows when
+    time.sleep(0.5)  # Kafka may tell it a moment before it acts on it, and nothing shows when
     do.note(f"{key}={ms}")
 
 

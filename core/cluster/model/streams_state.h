@@ -92,6 +92,7 @@ struct StreamsGroup {
   std::map<std::string, std::string> configs;      // assignment's settings that the last epoch went by
   /// Topics of the topology that there were, with their partitions, when it was last looked at; a topic made anew is another.
   std::vector<std::pair<TopicIndex, std::int32_t>> seen;
+  // not kept in the log
   std::string shutdown_by;                         // the member that asked all to end; empty: nobody
   std::int32_t endpoint_epoch = 0;                 // rises when somebody's endpoint, or what is to be found there, changes
 };

@@ -125,9 +125,10 @@ void placeBottomLine(CellLayout& out, const api::PartitionView& p, const api::Re
     x = out.texts.back().rect.right() + 8;
   }
   if (out.hw_x < 0) {
+    if (out.state > ReplicaState::in_sync || r.hw.v < 0 || r.hw >= r.leo) return;
     // It stands still while the log grows, and has left the picture: just when it matters most.
     const QString text = CanvasText::tr("HW %1").arg(offsetText(r.hw.v));
-    if (out.state > ReplicaState::in_sync || r.hw.v < 0 || r.hw >= r.leo || x + 13 + f.width(FontRole::mono, text) > right) return;
+    if (x + 13 + f.width(FontRole::mono, text) > right) return;
     out.glyphs.push_back({Icon::arrow_left, QRectF(x, y + h / 2 - 3, 10, 10), Tone::high_watermark});
     out.texts.push_back(textAt(f, FontRole::mono, Tone::high_watermark, text, x + 12, y + 2, right - x - 12, h));
     return;

@@ -26,8 +26,7 @@ class RecordsBuilder {
     placeScale();
     y = placeReaders(y + 6);
     const double foot = placeScrollBar();
-    const auto leader = std::ranges::find_if(p_.replicas, &api::ReplicaView::leader);
-    if (seen_ != nullptr) l_.shares = layoutShares(*seen_, leader == p_.replicas.end() ? Offset{0} : leader->hw, l_.scale, l_.area, y, (foot - y) / 4, f_);
+    if (seen_ != nullptr) l_.shares = layoutShares(*seen_, Offset{committed_}, l_.scale, l_.area, y, (foot - y) / 4, f_);
     if (!l_.shares.empty()) y = l_.shares.back().rect.bottom();
     plan();
     placeRows(y, foot);
