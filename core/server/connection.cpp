@@ -1,5 +1,6 @@
 #include "core/server/connection.h"
 
+#include <algorithm>
 #include <utility>
 
 #include <boost/asio/buffer.hpp>
@@ -8,6 +9,9 @@
 
 #include "core/base/words.h"
 #include "core/protocol/generated/cluster.h"
+#include "core/protocol/generated/data.h"
+#include "core/protocol/reader.h"
+#include "core/protocol/weight.h"
 #include "core/server/tls.h"
 
 namespace hw::server {
@@ -22,6 +26,16 @@ constexpr std::size_t kSentAtOnce = 64 * 1024;
 // A request that is worked on takes more memory than its frame: names and numbers, each with a place of its own. Records stay in the frame,
 // and the log has them.
 constexpr std::size_t kDecoded = 4;
+constexpr std::size_t kAheadBytesMax = 4u << 20;
+constexpr std::size_t kShortAnswer = 4096;
+
+bool is_produce(const protocol::Frame& frame) { return protocol::Reader{frame.view}.int16() == static_cast<std::int16_t>(protocol::ApiKey::produce); }
+
+std::size_t bytes_taken(const wire::Request& request, bool ahead) {
+  const auto size = static_cast<std::size_t>(request.size_bytes);
+  if (request.api != protocol::ApiKey::produce) return kDecoded * size;
+  return ahead ? size + protocol::memory_of(request.as<protocol::ProduceRequest>()) : 0;
+}
 }  // namespace
 
 Connection::Connection(asio::ip::tcp::socket socket, std::int32_t id, BrokerId broker, std::shared_ptr<protocol::FrameRooms> rooms,
@@ -35,6 +49,7 @@ Connection::Connection(asio::ip::tcp::socket socket, std::int32_t id, BrokerId b
   }
   error_code error;
   socket_.set_option(asio::ip::tcp::no_delay(true), error);
+  socket_.non_blocking(true, error);
   const auto remote = socket_.remote_endpoint(error);
   peer_ = error ? "unknown:0" : fmt::format("{}:{}", remote.address().to_string(), remote.port());
 }
@@ -44,7 +59,7 @@ void Connection::start() { read(); }
 void Connection::read() {
   if (reading_ || held_ || ended_ || at_end_ || frames_.size() >= kFramesMax || frame_bytes_ >= kFrameBytesMax) return;
   // What a frame of a login may be depends on the answer to the one before it.
-  if (login_ && (asked_ || out_ || !frames_.empty())) return;
+  if (login_ && owes()) return;
   reading_ = true;
   if (secure_ && !tls_began_) return begin_tls();
   const std::span<char> room = splitter_.room();
@@ -66,14 +81,13 @@ void Connection::on_read(const error_code& error, std::size_t count) {
   if (!over) return fail(error == asio::error::connection_reset ? "" : secure_ ? why_no_tls(error, 0) : error.message());
   if (const Status end = splitter_.end(); !end) return fail(end.error().text);
   // Half closed: what was asked before is still answered.
-  if (frames_.empty() && !asked_ && !out_) fail("");
+  if (!owes()) fail("");
 }
 
 void Connection::begin_tls() {
   socket_.async_wait(asio::ip::tcp::socket::wait_read, [self = shared_from_this()](error_code error) {
     if (self->ended_) return;
     char first[4];
-    self->socket_.non_blocking(true, error);
     const std::size_t count = self->socket_.receive(asio::buffer(first), asio::ip::tcp::socket::message_peek, error);
     if (error == asio::error::would_block) return self->begin_tls();
     if (count == 0) return self->fail("");
@@ -120,26 +134,40 @@ void Connection::take_frames() {
   }
 }
 
+bool Connection::may_ask(const protocol::Frame& frame) const {
+  if (ended_ || held_ || !out_.empty()) return false;
+  return asked_.empty() || (producing_ && is_produce(frame) && asked_.size() < kFramesMax && asked_bytes_ + frame.view.size() <= kAheadBytesMax);
+}
+
 void Connection::next_request() {
-  while (!ended_ && !held_ && !asked_ && !out_ && !frames_.empty()) {
+  while (!frames_.empty() && may_ask(frames_.front())) {
+    const bool ahead = !asked_.empty();
     protocol::Frame frame = std::move(frames_.front());
     frames_.pop_front();
-    const std::size_t size = frame.view.size();
-    frame_bytes_ -= size;
-    held_since_ = Clock::now();
+    frame_bytes_ -= frame.view.size();
+    if (!ahead) held_since_ = Clock::now();
     if (login_ && log_in(frame)) return;
-    Result<wire::ReadFrame> read_now = wire::read_frame(std::move(frame), id_);
+    Result<wire::ReadFrame> read_now = wire::read_frame(frame, id_);
+    if (!read_now && ahead) {
+      // It ends the connection when its turn has come: those before it are answered.
+      producing_ = false;
+      frame_bytes_ += frame.view.size();
+      frames_.push_front(std::move(frame));
+      break;
+    }
     if (!read_now) return fail(read_now.error().text);
     if (!read_now.value().request) {
-      out_ = std::move(read_now.value().answer);
+      out_.push_back(std::move(read_now.value().answer));
       return send();
     }
-    asked_ = true;
-    asked_bytes_ = read_now.value().request->api == protocol::ApiKey::produce ? 0 : kDecoded * size;
+    // TLS writes one answer in a turn, so a broker that stops would take with it answers that it has given.
+    producing_ = !secure_ && is_produce(frame);
+    asked_.push_back(bytes_taken(*read_now.value().request, ahead));
+    asked_bytes_ += asked_.back();
     events_.request(std::move(read_now.value().request));
   }
   read();
-  if (!ended_ && at_end_ && !asked_ && !out_ && frames_.empty()) fail("");
+  if (!ended_ && at_end_ && !owes()) fail("");
 }
 
 bool Connection::log_in(const protocol::Frame& frame) {
@@ -148,31 +176,45 @@ bool Connection::log_in(const protocol::Frame& frame) {
   last_words_ = std::move(step.end);
   splitter_ = protocol::FrameSplitter(login_->limits(), rooms_);
   if (login_->done()) login_.reset();
-  out_ = std::move(step.answer);
-  if (out_) send();
+  if (step.answer) out_.push_back(std::move(*step.answer));
+  if (step.answer) send();
   else fail(*last_words_);
   return true;
 }
 
 void Connection::answer(const wire::Answer& answer) {
-  if (ended_) return;
+  if (ended_ || asked_.empty()) return;
   if (login_ && answer.body && answer.as<protocol::ApiVersionsResponse>().error_code == 0) login_->versions_told();
-  asked_ = false;
-  asked_bytes_ = 0;
-  if (!answer.body) return next_request();
-  Result<protocol::WireBytes> bytes = wire::write_frame(answer);
-  if (!bytes) return fail(bytes.error().text);
-  out_ = std::move(bytes.value());
-  send();
+  asked_bytes_ -= asked_.front();
+  asked_.pop_front();
+  if (answer.body) {
+    Result<protocol::WireBytes> bytes = wire::write_frame(answer);
+    if (!bytes) return fail(bytes.error().text);
+    if (!sent_at_once(bytes.value())) out_.push_back(std::move(bytes.value()));
+    send();
+  }
+  next_request();
   count();
 }
 
+bool Connection::sent_at_once(const protocol::WireBytes& bytes) {
+  if (secure_ || held_ || !out_.empty() || bytes.size() > kShortAnswer) return false;
+  moved_ = held_since_ = Clock::now();
+  error_code met_again_by_send;
+  const std::size_t count = socket_.write_some(asio::buffer(bytes.flat()), met_again_by_send);
+  if (count < bytes.size()) out_sent_ = count;
+  return count == bytes.size();
+}
+
 void Connection::send() {
-  if (!out_ || writing_ || held_) return;
+  if (out_.empty() || writing_ || held_) return;
   writing_ = true;
   moved_ = held_since_ = Clock::now();
   std::vector<asio::const_buffer> buffers;
-  for (const std::string_view piece : out_->pieces()) buffers.emplace_back(piece.data(), piece.size());
+  for (const std::string_view piece : out_.front().pieces()) {
+    buffers.push_back(asio::buffer(piece) + out_sent_);
+    out_sent_ -= std::min(out_sent_, piece.size());
+  }
   const auto more = [self = shared_from_this()](const error_code& error, std::size_t) -> std::size_t {
     self->moved_ = Clock::now();
     return error ? 0 : kSentAtOnce;
@@ -180,9 +222,10 @@ void Connection::send() {
   auto sent = [self = shared_from_this()](const error_code& error, std::size_t) {
     self->writing_ = false;
     if (self->ended_) return;
-    self->out_.reset();
+    self->out_.pop_front();
     if (error) return self->fail("");
     if (self->last_words_) return self->fail(*self->last_words_);
+    self->send();
     self->next_request();
     self->count();
   };
@@ -199,8 +242,9 @@ void Connection::hold(bool held) {
 }
 
 void Connection::count() {
-  std::size_t now = 0;
-  if (!ended_) now = splitter_.received_bytes() + frame_bytes_ + asked_bytes_ + (out_ ? out_->held_alone() : 0);
+  std::size_t now = splitter_.received_bytes() + frame_bytes_ + asked_bytes_;
+  for (const protocol::WireBytes& answer : out_) now += answer.held_alone();
+  if (ended_) now = 0;
   const bool grown = now > counted_;
   waiting_->bytes += now - counted_;
   counted_ = now;
@@ -208,13 +252,13 @@ void Connection::count() {
 }
 
 std::optional<Connection::Clock::time_point> Connection::idle_since() const {
-  if (ended_ || held_ || asked_) return std::nullopt;
+  if (ended_ || held_ || !asked_.empty()) return std::nullopt;
   return moved_;
 }
 
 std::string Connection::what_waits() const {
-  if (out_) return fmt::format(HW_WORDS("it does not read its answer of {} bytes"), out_->size());
-  if (asked_ || !frames_.empty()) return fmt::format(HW_WORDS("its requests hold {} bytes"), counted_);
+  if (!out_.empty()) return fmt::format(HW_WORDS("it does not read its answer of {} bytes"), out_.front().size());
+  if (owes()) return fmt::format(HW_WORDS("its requests hold {} bytes"), counted_);
   return fmt::format(HW_WORDS("of a request only {} bytes came"), splitter_.received_bytes());
 }
 

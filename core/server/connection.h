@@ -33,6 +33,8 @@ struct Guard {
 
 /// Reads frames and hands out one request at a time: the next when the answer before it has been sent, as Kafka does. What waits
 /// stays in the kernel's buffers, so a client that reads slowly costs itself alone.
+/// A few Produce requests in a row are handed out ahead. The cluster still works on one at a time, but by its own clock: else each would
+/// wait until this thread is woken again, which takes milliseconds beside a producer that fills all cores.
 class Connection : public std::enable_shared_from_this<Connection> {
  public:
   struct Events {
@@ -49,7 +51,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
              std::shared_ptr<Waiting> waiting, const Guard& guard, Events events);
 
   void start();
-  /// The answer to the request handed out last. Nothing is sent where it has no body.
+  /// The answer to the oldest request that has none. Nothing is sent where it has no body.
   void answer(const wire::Answer& answer);
   /// A hung process reads and writes nothing.
   void hold(bool held);
@@ -77,7 +79,12 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// True: the frame belonged to a login, and is dealt with.
   bool log_in(const protocol::Frame& frame);
   void take_frames();
+  bool may_ask(const protocol::Frame& frame) const;
   void next_request();
+  /// A whole request has come whose answer is not sent yet.
+  bool owes() const { return !frames_.empty() || !asked_.empty() || !out_.empty(); }
+  /// False: it, or its rest, is for send().
+  bool sent_at_once(const protocol::WireBytes& bytes);
   void send();
   void fail(const std::string& why) { end(false, why); }
   /// Brings the sum of what waits up to date.
@@ -95,12 +102,15 @@ class Connection : public std::enable_shared_from_this<Connection> {
   protocol::FrameSplitter splitter_;
   std::deque<protocol::Frame> frames_;   // whole, not worked on yet
   std::size_t frame_bytes_ = 0;
-  std::optional<protocol::WireBytes> out_;  // an answer being sent, or held back; there is never a second
+  std::deque<protocol::WireBytes> out_;  // answers being sent, or held back; no request is handed out meanwhile
+  std::size_t out_sent_ = 0;             // bytes of the first that went at once
   std::shared_ptr<Waiting> waiting_;
   std::size_t counted_ = 0;              // of this connection in `waiting_`
-  std::size_t asked_bytes_ = 0;          // taken by the request that is worked on
+  std::deque<std::size_t> asked_;        // bytes taken by each request that was handed out
+  std::size_t asked_bytes_ = 0;          // their sum
+  bool producing_ = false;               // they are Produce requests, and another may follow them
   Clock::time_point moved_ = Clock::now(), held_since_ = moved_;
-  bool reading_ = false, writing_ = false, asked_ = false, held_ = false, ended_ = false, at_end_ = false, tls_began_ = false;
+  bool reading_ = false, writing_ = false, held_ = false, ended_ = false, at_end_ = false, tls_began_ = false;
 };
 
 }  // namespace hw::server

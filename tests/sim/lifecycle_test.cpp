@@ -36,7 +36,7 @@ std::int64_t number_of(const char* variable, std::int64_t otherwise) {
 
 struct Client {
   BrokerId broker;
-  bool asked = false;  // waits for an answer
+  int asked = 0;  // answers that it waits for
   Learned learned;
 };
 
@@ -138,7 +138,7 @@ class Life {
     auto it = clients_.find(answer.request->connection);
     if (it == clients_.end()) return;
     if (answer.close) return close(it->first);
-    it->second.asked = false;
+    --it->second.asked;
     if (answer.body == nullptr) return;
     const auto frame = wire::write_frame(answer);
     HW_CHECK(frame.ok(), "every answer can be written in the version asked: " + frame.error().text);
@@ -172,7 +172,7 @@ class Life {
     if (clients_.empty()) return;
     auto& [id, client] = *any_client();
     // The ports hand out one request at a time; a broker that hangs reads nothing.
-    if (client.asked || world().broker(client.broker)->state == ProcessState::paused) return;
+    if (client.asked >= 3 || world().broker(client.broker)->state == ProcessState::paused) return;
     const auto apis = protocol::all_apis();
     const protocol::ApiInfo& api = apis[pick(apis.size())];
     if (wire::find_row(api.key) == nullptr) return;
@@ -197,7 +197,7 @@ class Life {
     Result<wire::ReadFrame> read = wire::read_frame(std::make_shared<const std::string>(written.value().flat().substr(4)), id);
     if (!read) return close(id);
     if (!read.value().request) return;
-    client.asked = true;
+    ++client.asked;
     note(fmt::format("client {} sends {} version {}", id, api.name, request.version));
     engine_->outside(external::Received{std::move(read.value().request)});
   }

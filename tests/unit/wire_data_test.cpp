@@ -321,6 +321,18 @@ TEST_F(WireData, OneRequestOfAConnectionAtATimeInOrder) {
   EXPECT_TRUE(run.take(second));
 }
 
+TEST_F(WireData, NothingIsWrittenAfterTheRequestThatEndedAConnection) {
+  make_topic();
+  const std::int32_t c = run.connect(leader);
+  run.send(c, produce_of("t", records_of({"before"}), 0), 12);
+  run.send(c, produce_of("unknown", records_of({"refused"}), 0), 12);
+  run.send(c, produce_of("t", records_of({"sent ahead"}), 0), 12);
+  run.advance(millis(50));
+  run.send(c, produce_of("t", records_of({"before its port has heard"}), 0), 12);
+  run.advance(millis(50));
+  EXPECT_EQ(values_of(run.ask<FetchResponse>(run.connect(leader), fetch_of("t", 0, 0), 12)), std::vector<std::string>{"before"});
+}
+
 TEST_F(WireData, ReadsInTheConsumersRack) {  // case 37
   WireRun racks("cluster ids=1,2,3 racks=a,b,c replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector replica.lag.time.max.ms=1000");
   racks.run("topic create t assignment=1:2:3");

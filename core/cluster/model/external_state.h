@@ -27,6 +27,9 @@ struct Endpoint {
 };
 
 struct ExternalConnection {
+  /// As `corr`: the broker has ended it. What its client sent meanwhile is not worked on.
+  static constexpr std::int64_t kEnded = -1;
+
   BrokerId broker{-1};
   std::string peer;                       // "127.0.0.1:51234"
   std::string client_id, software;        // of its requests; "librdkafka 2.0.2" from ApiVersions

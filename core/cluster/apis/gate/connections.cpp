@@ -147,7 +147,7 @@ void closed(World& world, std::int32_t connection, const std::string& why) {
   if (!why.empty() && !told_lately(world, why)) tell(world, c, "{0}: connection to broker {1} ended", "{2}", name_and_software(c), why);
   note_told(world, connection, c, Exchange::End::closed);
   wire::clients::note_gone(world, c);
-  if (c.corr != 0) {
+  if (c.corr > 0) {
     if (auto wait = world.external.waits.find(c.corr); wait != world.external.waits.end()) {
       wire::connection_lost(world, c, wait->second);
       world.external.waits.erase(wait);
@@ -205,12 +205,11 @@ void on_message(World& world, const msg::Message& m) {
     nothing->connection = m.to.id;
     out.request = std::move(nothing);
   }
-  c.corr = 0;
-  const bool close = out.close;
+  c.corr = out.close ? ExternalConnection::kEnded : 0;
   if (out.body != nullptr) note_told(world, m.to.id, c, Exchange::End::answered, protocol::first_error(static_cast<std::int16_t>(out.request->api), out.body.get()));
-  else note_told(world, m.to.id, c, close ? Exchange::End::closed : Exchange::End::no_answer);
+  else note_told(world, m.to.id, c, out.close ? Exchange::End::closed : Exchange::End::no_answer);
   world.external.outbox.push_back(std::move(out));
-  if (!close) send_next(world, m.to.id, c);
+  send_next(world, m.to.id, c);
 }
 
 namespace {
