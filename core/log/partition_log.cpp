@@ -289,6 +289,7 @@ std::size_t PartitionLog::chunk_of(Offset offset) const {
 }
 
 void PartitionLog::read(Offset from, Offset limit, std::int64_t bytes_max, std::vector<LogEntry>& out) const {
+  if (from >= limit) return;  // most partitions of most fetches
   std::int64_t bytes = 0;
   visit_from(from, [&](const LogEntry& entry) {
     if (entry.end() > limit || (!out.empty() && bytes + entry.batch->size_bytes > bytes_max)) return false;

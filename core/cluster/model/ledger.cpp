@@ -26,6 +26,7 @@ bool goes_on(const LostRun& run, const BatchFate& f) {
 
 /// The last piece that begins at or before the batch; the first one if none does.
 std::size_t BatchFates::piece_of(std::int64_t batch) const {
+  if (!pieces_.empty() && pieces_.back()->front().first <= batch) return pieces_.size() - 1;  // what is asked for is mostly new
   auto after = std::partition_point(pieces_.begin(), pieces_.end(), [batch](const auto& piece) { return piece->front().first <= batch; });
   return after == pieces_.begin() ? 0 : static_cast<std::size_t>(after - pieces_.begin()) - 1;
 }

@@ -6,8 +6,6 @@
 
 namespace hw {
 
-bool contains(const std::vector<BrokerId>& list, BrokerId broker) { return std::find(list.begin(), list.end(), broker) != list.end(); }
-
 namespace {
 
 std::string metric_name(std::string name) {
@@ -71,13 +69,6 @@ const Topic* Metadata::find_id(const std::string& id) const {
 Topic* Metadata::find(const std::string& name) {
   auto it = by_name_.find(name);
   return it == by_name_.end() ? nullptr : &topic(it->second);
-}
-
-Slot Metadata::slot_of(TopicPartition tp) const {
-  if (tp.topic.v < 0 || tp.topic.v >= static_cast<std::int32_t>(topics_.size())) return Slot{-1};
-  const Topic& t = topic(tp.topic);
-  if (tp.partition.v < 0 || tp.partition.v >= static_cast<std::int32_t>(t.slots.size())) return Slot{-1};
-  return t.slots[static_cast<std::size_t>(tp.partition.v)];
 }
 
 std::string Metadata::name_of(TopicPartition tp) const { return fmt::format("{}-{}", topic(tp.topic).name, tp.partition.v); }

@@ -26,7 +26,11 @@ struct PartitionState {
 };
 using PartitionStateRef = std::shared_ptr<const PartitionState>;
 
-bool contains(const std::vector<BrokerId>& list, BrokerId broker);
+inline bool contains(const std::vector<BrokerId>& list, BrokerId broker) {
+  for (const BrokerId one : list)  // std::find is unrolled for lists that are longer than replicas are
+    if (one == broker) return true;
+  return false;
+}
 
 /// Where the broker stands in a list of them; -1: nowhere. Ids are usually dense from 0 or 1, so its place is near its id; else it is looked for.
 template <class List>
@@ -121,7 +125,11 @@ class Metadata {
   const std::vector<Partition>& partitions() const { return partitions_; }
   const Partition& partition(Slot slot) const { return partitions_[static_cast<std::size_t>(slot.v)]; }
   /// {-1} where there is no such partition.
-  Slot slot_of(TopicPartition tp) const;
+  Slot slot_of(TopicPartition tp) const {
+    // As sizes, numbers below 0 are too large.
+    const auto topic = static_cast<std::size_t>(tp.topic.v), partition = static_cast<std::size_t>(tp.partition.v);
+    return topic < topics_.size() && partition < topics_[topic].slots.size() ? topics_[topic].slots[partition] : Slot{-1};
+  }
   Partition& partition(Slot slot) { return partitions_[static_cast<std::size_t>(slot.v)]; }
   const PartitionState& state(TopicPartition tp) const { return partition(slot_of(tp)).now(); }
   std::string name_of(TopicPartition tp) const;  // "test_repli-0"

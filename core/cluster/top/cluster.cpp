@@ -169,9 +169,12 @@ bool Cluster::step() {
   world_.cause = EventSeq{0};
   run(timer);
   if (!world_.quorum.controllers.empty()) quorum::follow_brokers(world_);
-  zookeeper::follow_brokers(world_);
-  controller::publish(world_);
-  zookeeper::publish(world_);
+  if (world_.zookeeper.exists) {
+    zookeeper::follow_brokers(world_);
+    zookeeper::publish(world_);
+  } else {
+    controller::publish(world_);
+  }
   if (checking_) check_touched();
   return true;
 }

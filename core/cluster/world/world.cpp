@@ -119,6 +119,7 @@ void each_way(const World& world, NodeId from, NodeId to, Each each) {
 }  // namespace
 
 std::optional<Time> arrival(World& world, NodeId from, NodeId to) {
+  if (world.links.faults().empty() || !controllers::may_change(world)) return world.links.arrival(from, to, world.now());
   std::optional<Time> out = world.now();
   each_way(world, from, to, [&](NodeId a, NodeId b) {
     const std::optional<Time> one = world.links.arrival(a, b, world.now());
