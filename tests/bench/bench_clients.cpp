@@ -19,6 +19,7 @@
 #include <librdkafka/rdkafka.h>
 #include <librdkafka/rdkafka_mock.h>
 #include <netinet/tcp.h>
+#include <sched.h>
 #include <signal.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -118,7 +119,7 @@ double consume(const std::string& servers, long count) {
 /// `highwater serve` as a child.
 struct Serve {
   pid_t pid = 0;
-  int in = -1;
+  int in = -1, out = -1;
   std::string servers;
   Clock::time_point began = Clock::now();
 
@@ -140,12 +141,14 @@ struct Serve {
     in = to[1];
     std::string line;
     for (char c; read(from[0], &c, 1) == 1 && c != '\n';) line += c;
+    out = from[0];
     servers = line.substr(std::min(line.size(), line.find('=') + 1));
     if (servers.empty()) std::fprintf(stderr, "%s serve did not start\n", program.c_str()), std::exit(2);
   }
   ~Serve() {
     kill(pid, SIGTERM);
     waitpid(pid, nullptr, 0);
+    close(in), close(out);
   }
   double resident_mb() const {
     std::ifstream status("/proc/" + std::to_string(pid) + "/status");
@@ -166,6 +169,8 @@ struct Mock {
   std::string servers;
   Mock() : rk(client(RD_KAFKA_PRODUCER, {{"client.id", "mock"}}, nullptr)), cluster(rd_kafka_mock_cluster_new(rk, 3)) {
     rd_kafka_mock_topic_create(cluster, "load", 6, 3);
+    // It would choose by chance, and a producer has a thread for each broker that leads.
+    for (int i = 0; i < 6; ++i) rd_kafka_mock_partition_set_leader(cluster, "load", i, 1 + i % 3);
     servers = rd_kafka_mock_cluster_bootstraps(cluster);
   }
   ~Mock() {
@@ -318,6 +323,40 @@ void tell_ratios(const Contender& ours, const Contender& c) {
               median(ours.p99) / median(c.p99));
 }
 
+/// Produce alone, on new clusters in each round, and with how much the rounds differ. `apart`: the clusters have a core, the producer the others.
+void measure_pairs(const std::string& program, long count, int rounds, bool apart) {
+  cpu_set_t all;
+  if (sched_getaffinity(0, sizeof all, &all) != 0 || (apart && CPU_COUNT(&all) < 2)) return;
+  cpu_set_t clusters = all, producer = all;
+  if (apart) {
+    const int core = sched_getcpu();
+    CPU_CLR(core, &producer);
+    CPU_XOR(&clusters, &all, &producer);
+  }
+  std::vector<double> ratios[3];
+  for (int round = 0; round < rounds; ++round) {
+    sched_setaffinity(0, sizeof all, &clusters);  // threads and children inherit it
+    const Serve serve(program);
+    const Mock mock;
+    sched_setaffinity(0, sizeof all, &producer);
+    for (int i = 0; i < 3; ++i) {
+      double rate[2];
+      for (const int who : {round % 2, 1 - round % 2}) {
+        Delivery d;
+        rate[who] = produce(who == 0 ? serve.servers : mock.servers, count, 100, kAcks[i], "5", 0, d);
+      }
+      ratios[i].push_back(rate[0] / rate[1]);
+    }
+  }
+  sched_setaffinity(0, sizeof all, &all);
+  std::printf("highwater / mock, %d pairs of new clusters, %s: produce", rounds, apart ? "on a core of their own" : "on the producer's cores");
+  for (std::vector<double>& of : ratios) {
+    std::sort(of.begin(), of.end());
+    std::printf(" %.2f (%.2f to %.2f)", median(of), of[of.size() / 4], of[of.size() * 3 / 4]);
+  }
+  std::printf("; in brackets the middle half\n");
+}
+
 void measure_start(const std::string& program) {
   const auto began = Clock::now();
   Serve serve(program);
@@ -386,6 +425,7 @@ int main(int argc, char** argv) {
     for (std::size_t i = 1; i < all.size(); ++i) tell_ratios(all[0], all[i]);
     tell_ratios(all[2], all[1]);
   }
+  for (const bool apart : {false, true}) measure_pairs(program, count, 6 * rounds, apart);
   measure_crowd(program, count);
   for (const bool keep : {false, true}) measure_bare_socket(keep);
 }

@@ -37,18 +37,22 @@ void run(Cluster& cluster, Time until, history::Timeline* timeline) {
 
 void seeks(benchmark::State& state, scenario::Session (*make)(), Duration span) {
   for (auto _ : state) {
-    scenario::Session plain = make();
-    auto begin = Clock::now();
-    run(plain.cluster(), Time{} + span, nullptr);
-    const double without = seconds_since(begin);
-
     const double before = heap_mb();
     scenario::Session session = make();
     history::Timeline timeline(*session.start());
     for (history::Entry& e : session.take_journal()) timeline.record(e.before, std::move(e.input));
-    begin = Clock::now();
-    run(session.cluster(), Time{} + span, &timeline);
-    const double with = seconds_since(begin);
+    double with = 0, without = 0;
+    {
+      // In turns: the machine's speed changes by more than recording costs.
+      constexpr int kTurns = 50;
+      scenario::Session plain = make();
+      for (int turn = 1; turn <= kTurns; ++turn)
+        for (const bool records : {false, true}) {
+          const auto begin = Clock::now();
+          run((records ? session : plain).cluster(), Time{span.us * turn / kTurns}, records ? &timeline : nullptr);
+          (records ? with : without) += seconds_since(begin);
+        }
+    }
     state.counters["recording costs %"] = 100 * (with / without - 1);
     state.counters["memory MB"] = heap_mb() - before;
     state.counters["checkpoints"] = static_cast<double>(timeline.checkpoint_count());
@@ -58,7 +62,7 @@ void seeks(benchmark::State& state, scenario::Session (*make)(), Duration span) 
     constexpr int kSeeks = 200;
     for (int i = 0; i < kSeeks; ++i) {
       const Time to{static_cast<std::int64_t>(random.below(static_cast<std::uint64_t>(span.us)))};
-      begin = Clock::now();
+      const auto begin = Clock::now();
       history::Replay replay = timeline.replay(BranchId{0}, to);
       replay.run_to(to, INT64_MAX);
       const double took = seconds_since(begin) * 1e3;

@@ -26,6 +26,14 @@ double cpu_ms() {
   return static_cast<double>(t.tv_sec) * 1e3 + static_cast<double>(t.tv_nsec) / 1e6;
 }
 
+struct Paints : QObject {
+  benchmark::IterationCount count = 0;
+  bool eventFilter(QObject*, QEvent* event) override {
+    count += event->type() == QEvent::Paint;
+    return false;
+  }
+};
+
 /// `records`: shown record by record; none: the table.
 void frames(benchmark::State& state, Cluster& cluster, QSize size, TopicPartition records = {}) {
   cluster.world().trace_packets = true;
@@ -38,6 +46,8 @@ void frames(benchmark::State& state, Cluster& cluster, QSize size, TopicPartitio
   canvas.showRecords(records);
   canvas.show();
   QApplication::processEvents();
+  Paints paints;
+  canvas.installEventFilter(&paints);
   double run = 0, build = 0, apply = 0, paint = 0;
   for (auto _ : state) {
     const double t0 = cpu_ms();
@@ -47,6 +57,7 @@ void frames(benchmark::State& state, Cluster& cluster, QSize size, TopicPartitio
     const double t2 = cpu_ms();
     canvas.apply(std::move(snapshot));
     const double t3 = cpu_ms();
+    canvas.update();  // by itself it would wait for its timer, and these frames come faster
     QApplication::processEvents();  // paints what changed, as in the window
     const double t4 = cpu_ms();
     run += t1 - t0;
@@ -54,6 +65,7 @@ void frames(benchmark::State& state, Cluster& cluster, QSize size, TopicPartitio
     apply += t3 - t2;
     paint += t4 - t3;
   }
+  if (paints.count < state.iterations()) return state.SkipWithError("not every frame was painted");
   const auto mean = [&](double sum) { return benchmark::Counter(sum, benchmark::Counter::kAvgIterations); };
   state.counters["simulate_ms"] = mean(run);
   state.counters["snapshot_ms"] = mean(build);

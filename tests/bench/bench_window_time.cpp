@@ -122,7 +122,7 @@ int main(int argc, char** argv) {
   QApplication application(argc, argv);
   applyStyle(application, {});
   Bench b;
-  b.tell("first picture", b.spin(60000, [&] { return !b.shown().topics.empty() && b.window.timeBar().isVisible(); }));
+  (void)b.spin(60000, [&] { return !b.shown().topics.empty() && b.window.timeBar().isVisible(); });
   b.core.set_speed(1);
   b.core.resume();
   b.tell("play 1x", b.spin(10000));
