@@ -42,6 +42,20 @@ class Kcat(unittest.TestCase):
     def read(self, server, topic, *words):
         return self.kcat(server, "-C", "-t", topic, "-e", "-q", *words).splitlines()
 
+    def assert_refused(self, server, *words):
+        """kcat -L is told that its login failed, and lists nothing. It is killed then: left to give up by itself it calls exit() while its
+        threads still connect, and now and then they crash in the OpenSSL that exit() frees."""
+        with subprocess.Popen([KCAT, "-b", server.bootstrap, "-L", "-m", "60", *words], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                              stderr=subprocess.PIPE, text=True) as process:
+            said = ""
+            for line in process.stderr:
+                said += line
+                if "Authentication failed" in line:
+                    break
+            process.kill()
+            self.assertEqual(process.stdout.read(), "")
+            self.assertIn("Authentication failed", said)
+
     def listed(self, server, topic):
         """{partition: (leader, replicas, isr)} from kcat -L."""
         text = self.kcat(server, "-L", "-t", topic)
@@ -116,8 +130,7 @@ class Kcat(unittest.TestCase):
                         words = (*secure, "-X", f"sasl.mechanism={mechanism}", "-X", "sasl.password=secret")
                         self.kcat(server, "-P", "-t", "t", *words, text=f"{mechanism}\n")
                         self.assertEqual(self.read(server, "t", "-o", "-1", *words), [mechanism])
-                        self.kcat(server, "-L", "-m", "2", *secure, "-X", f"sasl.mechanism={mechanism}", "-X", "sasl.password=wrong", code=1)
-                        self.assertIn("Authentication failed", self.errors)
+                        self.assert_refused(server, *secure, "-X", f"sasl.mechanism={mechanism}", "-X", "sasl.password=wrong")
 
     # --- -P and -C
 
