@@ -214,7 +214,7 @@ class Hash {
             streams_initial_delay, streams_assignment_interval, streams_task_offsets, streams_recovery_lag, offset_metadata_max,
             offsets_retention, offsets_retention_check, txn_partitions,
             txn_replication, txn_min_isr, txn_expiration, txn_expiration_check, txn_max_timeout, txn_abort_check,
-            txn_verification, message_max_bytes, log_append, cleanup_policy, before_max_ms, after_max_ms, retention_ms,
+            txn_verification, message_max_bytes, unpacked_record_max_bytes, log_append, cleanup_policy, before_max_ms, after_max_ms, retention_ms,
             retention_bytes, segment_bytes, segment_ms, retention_check, initial_task_delay, cleaner, cleaner_backoff, dirty_ratio,
             compaction_lag_min_ms, compaction_lag_max_ms, delete_retention_ms, producer_expiration_ms,
             producer_expiration_check, delete_topics, rack_aware_reads, controlled_shutdown, link_delay, client_bytes_max, startup, quorum)
@@ -280,7 +280,7 @@ class Hash {
   HW_FIELDS(Replica, tp, slot, log, hw_checkpoint, hosted, role, leader, epoch, partition_epoch, epoch_start, isr, remotes,
             pending_isr, waiting, readers, recovering, must_query_epoch, not_before, frozen, slow, fault_event, cut_event)
   HW_FIELDS(Topic, index, name, id, internal, deleted, created, removed, config, slots, event, config_event)
-  HW_FIELDS(TopicConfig, overrides, min_isr, unclean, max_message_bytes, log_append, compact, deletes, before_max_ms,
+  HW_FIELDS(TopicConfig, overrides, min_isr, unclean, max_message_bytes, unpacked_record_max_bytes, log_append, compact, deletes, before_max_ms,
             after_max_ms, retention_ms, retention_bytes, segment_bytes, segment_ms, dirty_ratio, compaction_lag_min_ms, compaction_lag_max_ms,
             delete_retention_ms)
   HW_FIELDS(TransactionRecord, id, tombstone, state, producer_id, previous_producer_id, next_producer_id, epoch, last_epoch,

@@ -209,7 +209,8 @@ class Joining {
         return own != b.settings.end() && own->second == value;
       });
       BrokerConfig scratch;
-      if (all && is_known_broker_config(key) && set_broker_config(scratch, Preset{}, key, value).ok()) out_.settings[key] = value;
+      // Cordoned brokers could not be given the replicas that they have.
+      if (all && key != setting::kCordoned && is_known_broker_config(key) && set_broker_config(scratch, Preset{}, key, value).ok()) out_.settings[key] = value;
     }
   }
 

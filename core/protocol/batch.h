@@ -112,6 +112,7 @@ struct BatchRules {
   std::int16_t produce_version = 13;               // zstd came with version 7
   std::int32_t most_bytes = 1048588;               // max.message.bytes
   std::size_t most_unpacked_bytes = kUnpackedMax;
+  std::int64_t most_unpacked_record_bytes = INT64_MAX;  // max.decompressed.message.bytes: of one record of a packed batch
   std::size_t most_faults = 100000;                // of `BatchVerdict::faults`; a batch may hold millions of faulty records
   bool keys_required = false;                      // cleanup.policy has compact
   TimestampType timestamp_type = TimestampType::create_time;

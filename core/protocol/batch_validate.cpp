@@ -1,6 +1,7 @@
 // What a broker looks at before it takes a batch from a producer.
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -87,6 +88,13 @@ struct TakeRecord {
     ++index;
   }
 };
+
+// Of records that were found sound.
+std::int64_t largest_record(std::string_view plain) {
+  std::int64_t largest = 0, size = 0;
+  for (const char *at = plain.data(), *end = at + plain.size(); (at = quick_varint(at, end, size)) != nullptr; at += size) largest = std::max(largest, size);
+  return largest;
+}
 
 }  // namespace
 
@@ -182,6 +190,12 @@ BatchVerdict validate_batch(std::string_view bytes, const BatchRules& rules) {
     const bool broken = read.error().code == ErrorCode::CORRUPT_MESSAGE && verdict.header.codec() != Codec::none;
     return refuse(std::move(verdict), broken ? ErrorCode::UNKNOWN_SERVER_ERROR : read.error().code, read.error().text);
   }
+  if (std::cmp_greater(unpacked.size(), rules.most_unpacked_record_bytes))
+    if (const std::int64_t largest = largest_record(unpacked); largest > rules.most_unpacked_record_bytes) {
+      verdict.faults.clear();
+      return refuse(std::move(verdict), ErrorCode::INVALID_RECORD,
+                    fmt::format("A record unpacks to {} bytes, more than max.decompressed.message.bytes ({})", largest, rules.most_unpacked_record_bytes));
+    }
   if (!verdict.faults.empty()) std::tie(verdict.code, verdict.text) = summary(verdict.faults);
   return verdict;
 }

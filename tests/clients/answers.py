@@ -23,6 +23,7 @@ import ask_every
 import ask_groups
 import ask_newest
 import ask_odd
+import ask_settings
 import ask_shares
 import ask_streams
 import ask_transactions
@@ -35,8 +36,10 @@ RECORDED = {"4.1": RULES / "answers", "4.4": RULES / "answers-4.4"}
 NEWEST = "4.4"
 SETTINGS = ("broker.session.timeout.ms=3000", "broker.heartbeat.interval.ms=500", "group.initial.rebalance.delay.ms=0",
             "offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3", "auto.create.topics.enable=false")
-SCENARIOS = [scenario for part in (ask_data, ask_groups, ask_transactions, ask_admin, ask_compaction, ask_newest, ask_odd, ask_every, ask_streams, ask_shares, ask_assignments)
-             for scenario in part.SCENARIOS]
+PARTS = (ask_data, ask_groups, ask_transactions, ask_admin, ask_compaction, ask_newest, ask_odd, ask_every, ask_streams, ask_shares, ask_assignments,
+         ask_settings)
+# The defaults are asked for before any other scenario changes one.
+SCENARIOS = [ask_settings.broker_settings] + [scenario for part in PARTS for scenario in part.SCENARIOS]
 UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
 SHORT_ID = re.compile(r"(?<![\w-])(?=[\w-]*\d)(?=[\w-]*[A-Z])[\w-]{22}(?![\w-])")
 NOW = re.compile(r"\b1[78]\d{11}\b|-92\d{17}\b")
@@ -51,6 +54,15 @@ KNOWN = {
     "consumer_groups": [(r"is not a valid regular expression", "another library of regular expressions words it")],
     "4.4 groups_upgraded": [(r"TargetAssignment.TopicPartitions\[|MemberAssignment=00", "which of three members gets the fourth partition goes by a hash map of random ids")],
     "streams_joined": [(r"Internal topics are missing", "in the order of a hash map")],
+    "broker_settings": [
+        (r"Name=(sasl|ssl|security|delegation|authorizer|principal|listener\.security|connection\.failed|connections\.max\.reauth)\.",
+         "logins and TLS are options of `serve`, and there are no ACLs"),
+        (r"Name=(\S*quota\.|max\.connection)", "no quotas: core/protocol/SKIPPED.md"),
+        (r"Name=(remote\.|follower\.fetch\.last\.tiered)", "no tiered storage"),
+        (r"Name=(\S+\.(policy\.class\.name|plugin\.class) |config\.providers|(kafka\.)?metrics?\.|telemetry)", "no plugins and no JMX"),
+        (r"Name=(process\.roles|controller\.listener\.names|controller\.quorum\.(voters|bootstrap\.servers)) ", "controllers have no listeners"),
+        (r"Name=(highwater\.|(offsets\.topic|transaction\.state\.log|share\.coordinator\.state\.topic)\.(replication\.factor|min\.isr))",
+         "only one of the two servers is started with them")],
     "strangers": [(rf"ApiKey=({'|'.join(NOT_SERVED)}) M", "APIs that are not served: core/protocol/SKIPPED.md")],
 }
 # Only whether there is one is told, not which.

@@ -156,4 +156,19 @@ def streams_waiting(do):
     group.describe()
 
 
-SCENARIOS = [streams_refused, streams_topics, streams_joined, streams_waiting]
+def streams_commits_late(do):
+    """A transaction commits offsets under another epoch than its member has, in the versions before and after KIP-1319."""
+    mine, foreign = do.topic("st-6", [1]), do.topic("st-7", [1])
+    group = Group(do, "streams-commits", streams_initial_rebalance_delay_ms=0, streams_assignment_interval_ms=0)
+    epoch = group.enter(ME, {"Epoch": 0, "Subtopologies": [part(0, ["st-6"])]}, quietly=True)["MemberEpoch"]
+    home = do.coordinator("tx-streams", 1)
+    who = {"TransactionalId": "tx-streams", **do.producer(home, "tx-streams")}
+    for version, names in ((5, ({"Name": "st-6"}, {"Name": "st-7"})), (6, ({"TopicId": mine}, {"TopicId": foreign}))):
+        for name, claimed in ((names[0], epoch), (names[0], epoch - 1), (names[0], epoch + 1), (names[1], epoch - 1)):
+            do(group.node, "TxnOffsetCommit", version, GroupId=group.name, MemberId=ME, GenerationId=claimed, **who,
+               Topics=[{**name, "Partitions": [{"PartitionIndex": 0, "CommittedOffset": 3}]}])
+    do.quietly(home, "EndTxn", 5, Committed=False, **who)
+    group.beat(ME, -1, quietly=True)
+
+
+SCENARIOS = [streams_refused, streams_topics, streams_joined, streams_waiting, streams_commits_late]

@@ -1,5 +1,6 @@
 """Kafka's protocol spoken by hand: any request in any version, put together from the schema, and its whole answer as a dict."""
 
+import gzip
 import pathlib
 import socket
 import struct
@@ -13,6 +14,7 @@ import schema  # noqa: E402  pylint: disable=wrong-import-position,import-error
 APIS = {api.name: api for family in schema.read_all() for api in family.apis}
 NUMBERS = {"bool": ">?", "int8": ">b", "int16": ">h", "uint16": ">H", "int32": ">i", "int64": ">q"}
 NO_ID = str(uuid.UUID(int=0))
+GZIP = 1
 # Structs that are null where nobody sets them. Others are sent with nothing filled in, as they were when answers were recorded.
 NULL = ("Topology", "UserEndpoint")
 
@@ -216,7 +218,7 @@ def crc32c(data):
 
 
 def batch(records, time_ms=None, producer=(-1, -1, -1), attributes=0):
-    """A record batch of (key, value) with bytes or None; producer: id, epoch, first sequence."""
+    """A record batch of (key, value) with bytes or None; producer: id, epoch, first sequence. Attributes GZIP packs the records."""
     time_ms = int(time.time() * 1000) if time_ms is None else time_ms
     body = b""
     for i, (key, value) in enumerate(records):
@@ -225,9 +227,40 @@ def batch(records, time_ms=None, producer=(-1, -1, -1), attributes=0):
             record += varint(-1) if part is None else varint(len(part)) + part
         record += varint(0)
         body += varint(len(record)) + record
+    if attributes == GZIP:
+        body = gzip.compress(body, mtime=0)
     checked = struct.pack(">hiqqqhii", attributes, len(records) - 1, time_ms, time_ms, *producer, len(records)) + body
     rest = struct.pack(">ibI", 0, 2, crc32c(checked)) + checked
     return struct.pack(">qi", 0, len(rest)) + rest
+
+
+def records_of(data):
+    """(key, value, headers) of each record in batches that are not packed."""
+    at = 0
+
+    def number():
+        nonlocal at
+        value = shift = 0
+        while True:
+            value, shift, at = value | (data[at] & 127) << shift, shift + 7, at + 1
+            if data[at - 1] < 128:
+                return value >> 1 ^ -(value & 1)
+
+    def field():
+        nonlocal at
+        size = number()
+        at += max(size, 0)
+        return None if size < 0 else data[at - size:at]
+
+    out = []
+    while at < len(data):
+        count, = struct.unpack(">i", data[at + 57:at + 61])
+        at += 61
+        for _ in range(count):
+            for _ in ("length", "attributes", "timestamp", "offset"):
+                number()
+            out.append((field(), field(), [(field(), field()) for _ in range(number())]))
+    return out
 
 
 def batches(data):

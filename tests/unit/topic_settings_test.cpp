@@ -19,6 +19,7 @@ const std::map<std::string, std::function<std::int64_t(const World&, const Broke
       {"cleanup.policy", log([](Of c) { return c.compact && !c.deletes; })},
       {"delete.retention.ms", log([](Of c) { return c.delete_retention_ms; })},
       {"max.compaction.lag.ms", log([](Of c) { return c.compaction_lag_max_ms; })},
+      {"max.decompressed.message.bytes", log([](Of c) { return c.unpacked_record_max_bytes; })},
       {"max.message.bytes", log([](Of c) { return c.max_message_bytes; })},
       {"message.timestamp.after.max.ms", log([](Of c) { return c.after_max_ms; })},
       {"message.timestamp.before.max.ms", log([](Of c) { return c.before_max_ms; })},
@@ -109,6 +110,24 @@ TEST(BrokerSettings, EveryOneOfTheCatalogueIsTakenAtStart) {
             "Unknown broker config name: no.such.setting");
   EXPECT_EQ(Cluster::create({.ids = {BrokerId{1}}, .settings = {{"log.cleaner.threads", "-1"}}}).error().text,
             "Invalid value -1 for configuration log.cleaner.threads: Value must be at least 0");
+}
+
+// answers-4.4/cordoned.txt, by the words of the language.
+TEST(BrokerSettings, ACordonedBrokerGetsNoNewReplicas) {
+  Lab lab("cluster ids=1,2,3");
+  lab.say("topic create old assignment=3:1");
+  lab.say("set broker 3 cordoned.log.dirs=*");
+  lab.say("topic create t partitions=6 replication=2");
+  for (const Slot slot : lab.world().meta.find("t")->slots) EXPECT_FALSE(contains(lab.world().meta.partition(slot).now().replicas, BrokerId{3}));
+  EXPECT_EQ(lab.refusal("reassign old-0 replicas=3,2"), "The manual partition assignment includes broker 3, but all its log directories are cordoned.");
+  EXPECT_EQ(lab.refusal("reassign old-0 replicas=1,2"), "");
+}
+
+TEST(BrokerSettings, ThoseOfALaterKafkaDoNothing) {
+  Lab lab("cluster ids=1,2 preset=4.1 max.decompressed.message.bytes=1");
+  lab.say("set broker 2 cordoned.log.dirs=*");
+  EXPECT_EQ(lab.refusal("topic create t replication=2"), "");
+  EXPECT_GT(lab.world().config.unpacked_record_max_bytes, 1);
 }
 
 TEST(TopicSettings, LagsOfCompactionAreComparedWithTheBrokers) {

@@ -10,6 +10,7 @@
 #include "core/cluster/model/placement.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/world/members.h"
+#include "core/cluster/world/views.h"
 
 namespace hw::controller {
 namespace {
@@ -47,7 +48,7 @@ Result<Assignment> place(World& world, std::int32_t partitions, std::int32_t rep
   }
   std::vector<UsableBroker> brokers;
   for (const BrokerRegistration& b : world.meta.brokers)
-    if (b.registered) brokers.push_back({b.id, b.rack, !b.active()});
+    if (b.registered && !is_cordoned(world, b.id)) brokers.push_back({b.id, b.rack, !b.active()});
   Result<Assignment> placed = place_striped(brokers, partitions, replication, world.random, world.preset.has(Rule::speaks_of_cordons));
   if (!placed) return placed;
   for (const auto& replicas : placed.value())
@@ -134,6 +135,8 @@ Status check_manual_assignment(const World& world, const std::vector<BrokerId>& 
     if (r == nullptr || !r->registered)
       return invalid_assignment(
           fmt::format("The manual partition assignment includes broker {}, but no such broker is registered.", sorted[i].v));
+    if (is_cordoned(world, sorted[i]))
+      return invalid_assignment(fmt::format("The manual partition assignment includes broker {}, but all its log directories are cordoned.", sorted[i].v));
     if (i > 0 && sorted[i] == sorted[i - 1])
       return invalid_assignment(fmt::format("The manual partition assignment includes the broker {} more than once.", sorted[i].v));
   }

@@ -1,5 +1,6 @@
 // Settings of topics, brokers and groups while the cluster runs (ConfigurationControlManager, DynamicBrokerConfig of Kafka 4.1).
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -10,6 +11,7 @@
 #include "core/cluster/controller/controller_parts.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/settings/config_catalog.h"
+#include "core/cluster/world/views.h"
 
 namespace hw::controller {
 
@@ -141,8 +143,18 @@ std::string java_set(const Preset& preset, const std::vector<std::string>& words
   return fmt::format(fmt::runtime(preset.has(Rule::lists_in_brackets) ? "[{}]" : "Set({})"), fmt::join(words, ", "));
 }
 
+// In Kafka's words; empty: nothing speaks against it (answers-4.4/cordoned.txt).
+std::string wrong_cordons(BrokerId broker, const std::string& value) {
+  std::vector<std::string> dirs = split_config_list(value);
+  if (std::set(dirs.begin(), dirs.end()).size() < dirs.size()) return "Configuration 'cordoned.log.dirs' values must not be duplicated.";
+  if (std::erase(dirs, "*") > 0) return dirs.empty() ? "" : "requirement failed: When cordoned.log.dirs is set to *, it must not contain other values";
+  std::erase(dirs, log_dir_of(broker));
+  if (dirs.empty()) return {};
+  return fmt::format("requirement failed: All entries in cordoned.log.dirs must be present in log.dirs or log.dir. Missing entries : {}", fmt::join(dirs, ", "));
+}
+
 // DynamicBrokerConfig.validateConfigs. Kafka calls what is refused here an invalid request, not an invalid setting (KAFKA-13609).
-Status check_broker_settings(const World& world, const cmd::Settings& settings, bool of_one) {
+Status check_broker_settings(const World& world, const cmd::Settings& settings, std::optional<BrokerId> broker) {
   auto refuse = [](std::string text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
   std::vector<std::string> fixed;
   for (const auto& [key, value] : settings) {
@@ -155,8 +167,13 @@ Status check_broker_settings(const World& world, const cmd::Settings& settings, 
     Status fine = set_broker_config(scratch, world.preset, key, value);
     if (!fine) return refuse(fine.error().text);
   }
-  if (!of_one && settings.contains("listeners"))
-    return refuse("Cannot update these configs at default cluster level, broker id must be specified: " + java_set(world.preset, {"listeners"}));
+  const bool cordons = settings.contains(setting::kCordoned) && exists_in(*find_config(broker_configs(), setting::kCordoned), world.preset);
+  std::vector<std::string> of_one;
+  if (cordons) of_one.emplace_back(setting::kCordoned);
+  if (settings.contains("listeners")) of_one.emplace_back("listeners");
+  if (!broker && !of_one.empty())
+    return refuse("Cannot update these configs at default cluster level, broker id must be specified: " + java_set(world.preset, of_one));
+  if (std::string wrong = cordons ? wrong_cordons(*broker, settings.at(setting::kCordoned)) : ""; !wrong.empty()) return refuse(std::move(wrong));
   return Done{};
 }
 
@@ -183,7 +200,7 @@ Status alter_broker(World& world, std::optional<BrokerId> broker, const SettingC
     now = own == world.meta.dynamic_brokers.end() ? cmd::Settings{} : own->second;
   }
   cmd::Settings next = with_changes(now, changes);
-  Status fine = check_broker_settings(world, next, broker.has_value());
+  Status fine = check_broker_settings(world, next, broker);
   if (fine) fine = check_min_isr_rules(world, broker.has_value(), changes);
   if (fine) fine = check_lengths(changes);
   if (!fine || check_only) return fine;
@@ -221,44 +238,72 @@ Status set_group(World& world, const cmd::SetGroup& how) {
   return alter_group(world, how.name, {{how.key, how.value}}, false);
 }
 
+namespace {
+
+Error refuse_for_group(std::string text) { return {ErrorCode::INVALID_CONFIG, std::move(text)}; }
+
+// GroupConfig.validateValues (answers-4.4/group_bounds.txt).
+Status check_group_bounds(const World& world, const cmd::Settings& own) {
+  constexpr std::pair<const char*, const char*> kBounded[] = {
+      {"consumer", "heartbeat.interval.ms"}, {"consumer", "session.timeout.ms"},      {"consumer", "assignment.interval.ms"},
+      {"share", "heartbeat.interval.ms"},    {"share", "session.timeout.ms"},         {"share", "record.lock.duration.ms"},
+      {"share", "delivery.count.limit"},     {"share", "partition.max.record.locks"}, {"share", "assignment.interval.ms"},
+      {"streams", "heartbeat.interval.ms"},  {"streams", "session.timeout.ms"},       {"streams", "assignment.interval.ms"},
+  };
+  const auto of_group = [&](const std::string& key) { return config_number(group_configs(), own, key); };
+  const auto of_brokers = [&](const std::string& key) { return config_number(broker_configs(), world.static_settings, key); };
+  const bool numbers = world.preset.has(Rule::names_both_bounds);
+  for (const auto& [type, what] : kBounded) {
+    const std::string key = fmt::format("{}.{}", type, what);
+    if (!own.contains(key)) continue;
+    const std::string least = fmt::format("group.{}.min.{}", type, what), most = fmt::format("group.{}.max.{}", type, what);
+    const std::int64_t n = of_group(key), from = of_brokers(least), to = of_brokers(most);
+    if ((n < from || n > to) && numbers) return refuse_for_group(fmt::format("{} must be in the range {} to {} inclusive.", key, from, to));
+    if (n < from) return refuse_for_group(fmt::format("{} must be greater than or equal to {}", key, least));
+    if (n > to) return refuse_for_group(fmt::format("{} must be less than or equal to {}", key, most));
+  }
+  if (const std::string most = "group.streams.max.standby.replicas"; of_group("streams.num.standby.replicas") > of_brokers(most))
+    return refuse_for_group("streams.num.standby.replicas must be less than or equal to " + (numbers ? std::to_string(of_brokers(most)) : most));
+  for (const std::string type : {"consumer", "share", "streams"})
+    if (of_group(type + ".session.timeout.ms") <= of_group(type + ".heartbeat.interval.ms"))
+      return refuse_for_group(fmt::format("{0}.session.timeout.ms must be greater than {0}.heartbeat.interval.ms", type));
+  return Done{};
+}
+
+// Those that are no numbers.
+Status check_group_names(const World& world, const cmd::Settings& own) {
+  // ShareGroupAutoOffsetResetStrategy
+  if (const auto reset = own.find("share.auto.offset.reset"); reset != own.end() && reset->second != "earliest" && reset->second != "latest" &&
+      (!reset->second.starts_with("by_duration:") || !read_iso_duration(std::string_view(reset->second).substr(12))))
+    return invalid_config_value(reset->first, reset->second,
+                                fmt::format("Invalid value `{}` for configuration share.auto.offset.reset. The value must be either 'earliest', "
+                                            "'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'.", reset->second));
+  if (const auto named = own.find("streams.assignor.name"); named != own.end()) {
+    const std::vector<std::string> known = split_config_list(broker_setting(world, kNoBroker, "group.streams.assignors"));
+    if (std::ranges::find(known, named->second) == known.end())
+      return refuse_for_group(fmt::format("streams.assignor.name '{}' is not a registered task assignor. Registered assignors are: [{}].", named->second,
+                                          fmt::join(known, ", ")));
+  }
+  if (const auto queue = own.find("errors.deadletterqueue.topic.name"); queue != own.end() && queue->second.starts_with("__"))
+    return refuse_for_group("errors.deadletterqueue.topic.name: DLQ topic name must not start with '__'");
+  return Done{};
+}
+
+}  // namespace
+
 Status alter_group(World& world, const std::string& group, const SettingChanges& changes, bool check_only) {
-  auto refuse = [](std::string text) { return Error{ErrorCode::INVALID_CONFIG, std::move(text)}; };
   if (group.empty()) return Error{ErrorCode::INVALID_REQUEST, "Default group resources are not allowed."};
   auto own = world.meta.dynamic_groups.find(group);
   cmd::Settings next = with_changes(own == world.meta.dynamic_groups.end() ? cmd::Settings{} : own->second, changes);
   for (const auto& [key, value] : next) {
     const ConfigDef* def = find_config(group_configs(), key);
-    if (def == nullptr || !exists_in(*def, world.preset)) return refuse(fmt::format("Unknown group config name: {}", key));
+    if (def == nullptr || !exists_in(*def, world.preset)) return refuse_for_group(fmt::format("Unknown group config name: {}", key));
     Status fine = check_config_value(*def, value);
     if (!fine) return fine;
   }
-  // GroupConfig.validateValues, as far as groups exist here.
-  constexpr std::pair<const char*, const char*> kBounded[] = {
-      {"consumer", "heartbeat.interval.ms"}, {"consumer", "session.timeout.ms"},      {"share", "heartbeat.interval.ms"},        {"share", "session.timeout.ms"},
-      {"share", "delivery.count.limit"},     {"share", "partition.max.record.locks"}, {"share", "record.lock.duration.ms"},
-      {"streams", "heartbeat.interval.ms"},  {"streams", "session.timeout.ms"},
-  };
-  for (const auto& [type, what] : kBounded) {
-    const std::string key = fmt::format("{}.{}", type, what);
-    const std::string least = fmt::format("group.{}.min.{}", type, what), most = fmt::format("group.{}.max.{}", type, what);
-    const std::int64_t n = config_number(group_configs(), next, key);
-    const std::int64_t from = config_number(broker_configs(), world.static_settings, least), to = config_number(broker_configs(), world.static_settings, most);
-    if ((n < from || n > to) && world.preset.has(Rule::names_both_bounds)) return refuse(fmt::format("{} must be in the range {} to {} inclusive.", key, from, to));
-    if (n < from) return refuse(fmt::format("{} must be greater than or equal to {}", key, least));
-    if (n > to) return refuse(fmt::format("{} must be less than or equal to {}", key, most));
-  }
-  const std::int64_t standbys_max = config_number(broker_configs(), world.static_settings, "group.streams.max.standby.replicas");
-  if (config_number(group_configs(), next, "streams.num.standby.replicas") > standbys_max)
-    return refuse(fmt::format("streams.num.standby.replicas must be less than or equal to {}", standbys_max));
-  for (const std::string type : {"consumer", "share", "streams"})
-    if (config_number(group_configs(), next, type + ".session.timeout.ms") <= config_number(group_configs(), next, type + ".heartbeat.interval.ms"))
-      return refuse(fmt::format("{0}.session.timeout.ms must be greater than {0}.heartbeat.interval.ms", type));
-  // ShareGroupAutoOffsetResetStrategy
-  if (const auto reset = next.find("share.auto.offset.reset"); reset != next.end() && reset->second != "earliest" && reset->second != "latest" &&
-      (!reset->second.starts_with("by_duration:") || !read_iso_duration(std::string_view(reset->second).substr(12))))
-    return invalid_config_value("share.auto.offset.reset", reset->second,
-                                "Invalid value for share.auto.offset.reset. The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS.>'.");
-  Status fine = check_lengths(changes);
+  Status fine = check_group_bounds(world, next);
+  if (fine) fine = check_group_names(world, next);
+  if (fine) fine = check_lengths(changes);
   if (!fine || check_only) return fine;
   if (next.empty())
     world.meta.dynamic_groups.erase(group);

@@ -113,6 +113,7 @@ Status reassign(World& world, const cmd::Reassign& how) {
     const BrokerRegistration* r = world.meta.broker(b);
     if (r == nullptr || !r->registered) return invalid_assignment(fmt::format("Unknown broker id {}", b.v));
   }
+  if (Status fine = check_manual_assignment(world, how.replicas, std::nullopt); !fine) return fine;
   // What a reassignment that still runs was adding is a replica by now, and may lead (PartitionReassignmentReplicas).
   for (BrokerId b : how.replicas)
     if (!contains(s.replicas, b)) change_to.adding->push_back(b);

@@ -111,7 +111,8 @@ Result<std::vector<std::vector<BrokerId>>> place_striped(std::vector<UsableBroke
                                                          std::int32_t replication, Random& random, bool cordons) {
   auto total = static_cast<std::int32_t>(brokers.size());
   Stripes stripes(brokers, random);
-  if (stripes.unfenced() == 0) return cannot(replication, "All brokers are currently fenced.");
+  if (stripes.unfenced() == 0)
+    return cannot(replication, cordons ? "All brokers are currently fenced, or have all their log directories cordoned." : "All brokers are currently fenced.");
   if (replication > total)
     return cannot(replication, fmt::format("The target replication factor of {} cannot be reached because only {} broker(s) are registered{}.",
                                            replication, total, cordons ? " or some brokers have all their log directories cordoned" : ""));

@@ -35,6 +35,7 @@ protocol::BatchRules rules_of(const World& world, const LogConfig& config, Topic
   protocol::BatchRules rules;
   rules.partition = world.meta.name_of(tp);
   rules.most_bytes = static_cast<std::int32_t>(config.max_message_bytes);
+  rules.most_unpacked_record_bytes = config.unpacked_record_max_bytes;
   rules.now_ms = wall_ms(world);
   rules.keys_required = config.compact;
   rules.timestamp_type = config.log_append ? TimestampType::log_append_time : TimestampType::create_time;

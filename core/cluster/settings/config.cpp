@@ -71,6 +71,8 @@ Status set_selector(BrokerConfig& config, const std::string& value) {
 }
 }  // namespace
 
+std::string log_dir_of(BrokerId broker) { return fmt::format("/highwater/broker-{}", broker.v); }
+
 bool is_known_broker_config(const std::string& key) { return find_config(broker_configs(), key) != nullptr; }
 
 bool is_dynamic_broker_config(const std::string& key) {
@@ -88,14 +90,15 @@ Status set_broker_config(BrokerConfig& config, const Preset& preset, const std::
                              "replica.lag.time.max.ms",
                              preset.name)};
   Status fine = check_config_value(*def, value);
-  if (fine && def->write != nullptr) def->write(config, config_number_of(*def, value));
+  // A broker keeps a setting of a later Kafka, and does not know what it means.
+  if (fine && def->write != nullptr && exists_in(*def, preset)) def->write(config, config_number_of(*def, value));
   return fine;
 }
 
 std::vector<std::pair<std::string, std::string>> broker_config_values(const BrokerConfig& config, const Preset& preset) {
   std::vector<std::pair<std::string, std::string>> out;
   for (const ConfigDef& def : broker_configs()) {
-    if (def.read == nullptr || (def.name == "replica.lag.max.messages" && !preset.has(Rule::lag_by_messages))) continue;
+    if (def.read == nullptr || !exists_in(def, preset) || (def.name == "replica.lag.max.messages" && !preset.has(Rule::lag_by_messages))) continue;
     const std::int64_t n = def.read(config);
     if (def.type == ConfigType::text || def.type == ConfigType::list)
       out.emplace_back(def.name, words_of(def, n));
@@ -116,6 +119,7 @@ LogConfig log_config(const BrokerConfig& broker, const TopicConfig& topic) {
   c.segment_bytes = topic.segment_bytes.value_or(broker.segment_bytes);
   c.segment_ms = topic.segment_ms.value_or(broker.segment_ms);
   c.max_message_bytes = topic.max_message_bytes.value_or(broker.message_max_bytes);
+  c.unpacked_record_max_bytes = topic.unpacked_record_max_bytes.value_or(broker.unpacked_record_max_bytes);
   c.log_append = topic.log_append.value_or(broker.log_append);
   c.before_max_ms = topic.before_max_ms.value_or(broker.before_max_ms);
   c.after_max_ms = topic.after_max_ms.value_or(broker.after_max_ms);

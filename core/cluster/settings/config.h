@@ -18,6 +18,7 @@ struct TopicConfig {
   std::optional<std::int32_t> min_isr;
   std::optional<bool> unclean;
   std::optional<std::int64_t> max_message_bytes;
+  std::optional<std::int64_t> unpacked_record_max_bytes;        // max.decompressed.message.bytes
   std::optional<bool> log_append;               // message.timestamp.type=LogAppendTime: the broker's clock stamps batches
   std::optional<bool> compact, deletes;         // cleanup.policy: an empty one keeps everything
   std::optional<std::int64_t> before_max_ms, after_max_ms;      // message.timestamp.before/after.max.ms
@@ -109,6 +110,7 @@ struct BrokerConfig {
   std::int32_t share_replication = 0;        // share.coordinator.state.topic.replication.factor
   std::int32_t share_min_isr = 0;            // share.coordinator.state.topic.min.isr
   std::int64_t message_max_bytes = 0;        // message.max.bytes
+  std::int64_t unpacked_record_max_bytes = 0;  // max.decompressed.message.bytes
   bool log_append = false;                   // log.message.timestamp.type=LogAppendTime
   std::int32_t cleanup_policy = 0;           // log.cleanup.policy: bits of CleanupPolicy
   std::int64_t before_max_ms = 0;            // log.message.timestamp.before.max.ms
@@ -141,7 +143,7 @@ struct LogConfig {
   bool compact = false, deletes = true;
   std::int64_t retention_ms = -1, retention_bytes = -1;  // -1: no limit
   std::int64_t segment_bytes = 0, segment_ms = 0;
-  std::int64_t max_message_bytes = 0;
+  std::int64_t max_message_bytes = 0, unpacked_record_max_bytes = 0;
   bool log_append = false;
   std::int64_t before_max_ms = 0, after_max_ms = 0;
   std::int64_t dirty_ratio = 0;  // in millionths
@@ -154,6 +156,8 @@ BrokerConfig defaults_of(const Preset& preset);
 
 /// Reads one broker setting into `config`. Errors: unknown name, or a value Kafka refuses, with Kafka's words.
 Status set_broker_config(BrokerConfig& config, const Preset& preset, const std::string& key, const std::string& value);
+/// Where a broker says its logs are.
+std::string log_dir_of(BrokerId broker);
 /// Whether Kafka takes the broker setting at run time; else "Cannot update these configs dynamically: Set(key)".
 bool is_dynamic_broker_config(const std::string& key);
 bool is_known_broker_config(const std::string& key);

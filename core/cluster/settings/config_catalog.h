@@ -40,10 +40,11 @@ struct ConfigDef {
   const char* about = nullptr;     // one sentence, in our words
   bool dynamic = false;            // brokers: may be changed while they run
   const char* of_broker = nullptr; // topics, groups: the broker's setting that stands in
-  bool hidden = false;             // none of Kafka 4.1's public ones: DescribeConfigs tells it only where it was set
+  bool hidden = false;             // none of Kafka's public ones: DescribeConfigs tells it only where it was set
   DefaultBefore before[3] = {};    // in older versions of Kafka, rising; those without a version are no entries
   const char* other = nullptr;     // a value worth comparing a run with
   KafkaVersion since{};            // of those that came after 4.1 (recorded-rules/from-4.1-to-4.4.txt)
+  KafkaVersion list_since{};       // of a text that Kafka calls a list from that version on
 
   // Where it is read into; all null: it does nothing, or another name tells it. Of brokers and topics a text comes as the place of its word
   // among the choices, a list as bits of them, a real number in millionths.
@@ -63,6 +64,13 @@ struct ConfigDef {
 constexpr ConfigDef came_with(KafkaVersion version, ConfigDef def) {
   def.since = version;
   return def;
+}
+constexpr ConfigDef list_from(KafkaVersion version, ConfigDef def) {
+  def.list_since = version;
+  return def;
+}
+inline ConfigType type_in(const ConfigDef& def, const Preset& preset) {
+  return def.list_since != KafkaVersion{} && def.list_since <= preset.version ? ConfigType::list : def.type;
 }
 inline bool exists_in(const ConfigDef& def, const Preset& preset) { return def.since <= preset.version; }
 

@@ -24,7 +24,7 @@ std::vector<SettingView> settings_of(SettingOf whose, const std::string& preset)
   std::vector<SettingView> out;
   const auto text = [](const char* value) { return std::string(value == nullptr ? "" : value); };
   for (const ConfigDef& def : rows_of(whose)) {
-    if (whose == SettingOf::broker && def.read == nullptr) continue;
+    if ((whose == SettingOf::broker && def.read == nullptr) || !exists_in(def, age)) continue;
     if (def.name == "replica.lag.max.messages" && !age.has(Rule::lag_by_messages)) continue;
     out.push_back({std::string(def.name), text(default_of(def, age)), text(def.other), text(def.about)});
   }

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "core/api/settings.h"
+#include "core/cluster/settings/config_catalog.h"
+
 namespace hw {
 
 const PartitionState* seen(const World& world, const Broker& broker, TopicPartition tp) {
@@ -28,6 +31,21 @@ TopicPartition find_partition(const World& world, const Broker& broker, const st
 TopicPartition find_partition(const World& world, const Broker& broker, const Topic& topic, std::int32_t partition) {
   const TopicPartition tp{topic.index, PartitionIndex{partition}};
   return seen(world, broker, tp) == nullptr ? TopicPartition{} : tp;
+}
+
+std::string broker_setting(const World& world, BrokerId broker, const std::string& key) {
+  const ConfigDef& def = *find_config(broker_configs(), key);
+  const auto own = world.meta.dynamic_brokers.find(broker);
+  for (const cmd::Settings* given : {own == world.meta.dynamic_brokers.end() ? nullptr : &own->second, &world.meta.dynamic_defaults, &world.static_settings})
+    if (given != nullptr && given->contains(key) && exists_in(def, world.preset)) return shown_config_value(def, given->at(key));
+  return default_of(def, world.preset);
+}
+
+bool is_cordoned(const World& world, BrokerId broker) {
+  // Asked for each replica of an import.
+  static const std::string kKey = setting::kCordoned;
+  if (!world.meta.dynamic_brokers.contains(broker) && !world.static_settings.contains(kKey)) return false;
+  return std::ranges::any_of(split_config_list(broker_setting(world, broker, kKey)), [&](const std::string& dir) { return dir == "*" || dir == log_dir_of(broker); });
 }
 
 std::int64_t wall_ms(const World& world) { return wall_ms(world, world.now()); }

@@ -17,6 +17,11 @@ TopicPartition find_partition(const World& world, const Broker& broker, const To
 /// The topic of that name or id by the broker's view; null if it knows none.
 const Topic* find_topic(const World& world, const Broker& broker, const std::string& name);
 const Topic* find_topic(const World& world, const Broker& broker, const protocol::Uuid& id);
+/// What a broker goes by, for settings that are asked for too seldom to have a field in BrokerConfig: its own, that of all brokers, the one
+/// that it was started with, or the default. `key` has a row with a default; one of a later Kafka than the cluster's always has that.
+std::string broker_setting(const World& world, BrokerId broker, const std::string& key);
+/// Whether the broker's one log directory is to get no new replicas (KIP-1066).
+bool is_cordoned(const World& world, BrokerId broker);
 /// Milliseconds since 1970 that virtual time stands for now (records' timestamps, commit times).
 std::int64_t wall_ms(const World& world);
 /// The same for another moment.

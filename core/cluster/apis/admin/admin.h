@@ -54,8 +54,6 @@ std::vector<BrokerId> broker_ids(const std::vector<std::int32_t>& ids);
 std::vector<std::int32_t> plain_ids(const std::vector<BrokerId>& ids);
 /// The controller's node id, which no broker has: 100, or the next free one.
 std::int32_t controller_id(const World& world);
-/// Where a broker says its logs are.
-std::string log_dir_of(BrokerId broker);
 /// The change of voters that this request asked for is in force: it is told so.
 void on_voters_changed(World& world, const msg::Message& request);
 /// Loggers of a broker with their levels.

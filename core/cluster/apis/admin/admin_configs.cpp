@@ -130,7 +130,7 @@ ShownConfig shown_broker_config(const World& world, const Broker& broker, const 
     if (s.name == name && !c.value) c.value = s.value;
   if (!c.synonyms.empty()) c.source = c.synonyms.front().source;
   if (const ConfigDef* def = find_config(broker_configs(), name)) {
-    c.type = static_cast<std::int8_t>(def->type);
+    c.type = static_cast<std::int8_t>(type_in(*def, world.preset));
     c.about = def->about;
     c.read_only = !def->dynamic;
   } else {

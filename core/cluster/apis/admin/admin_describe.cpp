@@ -48,8 +48,6 @@ std::vector<std::int32_t> plain_ids(const std::vector<BrokerId>& ids) {
   return out;
 }
 
-std::string log_dir_of(BrokerId broker) { return fmt::format("/highwater/broker-{}", broker.v); }
-
 std::int32_t controller_id(const World& world) {
   std::int32_t id = 100;
   while (world.meta.broker(BrokerId{id}) != nullptr) ++id;
@@ -250,6 +248,7 @@ static void describe_log_dirs(World& world, Broker& broker, const Caller& caller
     }
     if (!row.partitions.empty()) dir.topics.push_back(std::move(row));
   }
+  dir.is_cordoned = is_cordoned(world, broker.id);
   dir.total_bytes = kDiskBytes;
   dir.usable_bytes = std::max<std::int64_t>(kDiskBytes - used, 0);
   out.results.push_back(std::move(dir));
