@@ -1,113 +1,17 @@
 #include "core/history/state_hash.h"
 
-#include <array>
-#include <bit>
-#include <deque>
-#include <map>
-#include <memory>
-#include <optional>
-#include <set>
-#include <string>
-#include <type_traits>
-#include <variant>
-#include <vector>
-
 #include "core/base/overloaded.h"
 #include "core/cluster/model/streams_state.h"
 #include "core/cluster/replica/idle.h"
+#include "core/history/value_hash.h"
 
 namespace hw::history {
 namespace {
 
 // Every struct is taken apart by a structured binding: a new field that is not named here is an error of the compiler.
-class Hash {
- public:
-  std::uint64_t value() const { return h_; }
+class Hash : public ValueHash<Hash> {
+  friend ValueHash;
 
-  void number(std::uint64_t n) {
-    h_ = (h_ ^ n) * 0x9e3779b97f4a7c15ULL;
-    h_ ^= h_ >> 29;
-  }
-  void bytes(std::string_view text) {
-    number(text.size());
-    std::uint64_t word = 0;
-    std::size_t n = 0;
-    for (const char c : text) {
-      word = word << 8 | static_cast<std::uint8_t>(c);
-      if (++n % 8 == 0) number(std::exchange(word, 0));
-    }
-    number(word);
-  }
-
-  template <class T>
-  void add(const T& x) {
-    using U = std::remove_cvref_t<T>;
-    if constexpr (std::is_floating_point_v<U>)
-      number(std::bit_cast<std::uint64_t>(static_cast<double>(x)));
-    else if constexpr (std::is_enum_v<U> || std::is_integral_v<U>)
-      number(static_cast<std::uint64_t>(x));
-    else if constexpr (std::is_convertible_v<const U&, std::string_view>)
-      bytes(x);
-    else if constexpr (requires { x.v; } && sizeof(U) <= 8)   // ids, epochs, offsets
-      add(x.v);
-    else if constexpr (requires { x.us; } && sizeof(U) == 8)  // times and spans
-      add(x.us);
-    else
-      struct_(x);
-  }
-  template <class T>
-  void add(const std::vector<T>& list) {
-    number(list.size());
-    for (const auto& x : list) add(static_cast<const T&>(x));
-  }
-  template <class T>
-  void add(const std::deque<T>& list) {
-    number(list.size());
-    for (const T& x : list) add(x);
-  }
-  template <class T, std::size_t N>
-  void add(const std::array<T, N>& list) {
-    for (const T& x : list) add(x);
-  }
-  template <class K, class V>
-  void add(const std::map<K, V>& map) {
-    number(map.size());
-    for (const auto& [k, v] : map) add(k), add(v);
-  }
-  template <class K>
-  void add(const std::set<K>& set) {
-    number(set.size());
-    for (const K& k : set) add(k);
-  }
-  template <class A, class B>
-  void add(const std::pair<A, B>& p) {
-    add(p.first), add(p.second);
-  }
-  template <class T>
-  void add(const std::optional<T>& x) {
-    number(x.has_value());
-    if (x) add(*x);
-  }
-  template <class T>
-  void add(const std::shared_ptr<T>& x) {
-    number(x != nullptr);
-    // The struct of an answer (wire::Answer) follows from the request and from the state that is hashed with it.
-    if constexpr (!std::is_void_v<std::remove_const_t<T>>)
-      if (x) add(*x);
-  }
-  template <class List>
-  void add(const Choice<List>& v) {
-    number(v.index());
-    visit([this](const auto& x) { this->add(x); }, v);
-  }
-  /// Where messages lie in their table comes of what else was sent; struct_(State) adds the messages themselves.
-  void add(const std::vector<MessagePlace>& places) { number(places.size()); }
-  template <class... T>
-  void all(const T&... x) {
-    (add(x), ...);
-  }
-
- private:
   // --- classes with private parts, and those of which not all counts ------------------------------------------------------
   /// Messages and timers as they will run: neither where they lie nor how they are numbered counts.
   void struct_(const State& s) {
@@ -485,8 +389,6 @@ class Hash {
   void struct_(const txn::LookForTimeouts&) {}
   void struct_(const txn::Nothing&) {}
 #undef HW_FIELDS
-
-  std::uint64_t h_ = 0x243f6a8885a308d3ULL;
 };
 
 }  // namespace
