@@ -82,6 +82,7 @@ enum class Shared : std::uint8_t {
   available,     // it waits for a member
   held,          // a member works on it
   acknowledged,  // done
+  archiving,     // given up, and its dead letter is yet to be written
   archived       // given up: rejected, or delivered too often
 };
 /// Neighbouring records in sight of which the same is so.
@@ -99,6 +100,7 @@ struct ShareGroupView {
   Offset start, next;                // all below `start` is done; nothing from `next` on was given to anybody yet
   std::int32_t deliveries_max = 0;   // after so many a record is archived
   std::vector<SharedRun> runs;       // rising; only those in sight
+  std::string letters_topic;         // of its dead letters; empty: it has none
   bool operator==(const ShareGroupView&) const = default;
 };
 

@@ -137,7 +137,7 @@ class Picture {
     if (leader == nullptr) return;
     for (const auto& [key, p] : leader->shares.partitions) {
       if (key.second != partition_.tp || p.step != share::Partition::Step::active) continue;
-      ShareGroupView v{key.first, p.start, p.next, share::limits_of(world_, *leader, key.first).deliveries, {}};
+      ShareGroupView v{key.first, p.start, p.next, share::limits_of(world_, *leader, key.first).deliveries, {}, share::letters_topic(world_, key.first)};
       const Offset first = std::max(p.start, out_->from), end = std::min(p.next, until());
       for (Offset o = first; o < end;) {
         auto it = p.runs.upper_bound(o);
@@ -172,6 +172,7 @@ class Picture {
       case share::RecordState::available: break;
       case share::RecordState::acquired: out.state = Shared::held; break;
       case share::RecordState::acknowledged: out.state = Shared::acknowledged; break;
+      case share::RecordState::archiving: out.state = Shared::archiving; break;
       case share::RecordState::archived: out.state = Shared::archived; break;
     }
     if (out.state != Shared::held) return out;

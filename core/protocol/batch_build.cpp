@@ -20,24 +20,26 @@ void write_nullable(Writer& out, const std::optional<std::string_view>& bytes) {
   if (bytes) out.raw(*bytes);
 }
 
+void write_record(Writer& out, const NewRecord& record, std::int32_t index, std::int64_t first_ms) {
+  Writer one;
+  one.int8(0);
+  one.varlong(record.timestamp_ms - first_ms);
+  one.varint(index);
+  write_nullable(one, record.key);
+  write_nullable(one, record.value);
+  one.varint(static_cast<std::int32_t>(record.headers.size()));
+  for (const RecordHeader& header : record.headers) {
+    write_nullable(one, header.key);
+    write_nullable(one, header.value);
+  }
+  out.varint(static_cast<std::int32_t>(one.size()));
+  out.raw(one.own());
+}
+
 std::string packed_records(Codec codec, std::span<const NewRecord> records) {
   Writer all;
   std::int32_t index = 0;
-  for (const NewRecord& record : records) {
-    Writer one;
-    one.int8(0);
-    one.varlong(record.timestamp_ms - records.front().timestamp_ms);
-    one.varint(index++);
-    write_nullable(one, record.key);
-    write_nullable(one, record.value);
-    one.varint(static_cast<std::int32_t>(record.headers.size()));
-    for (const RecordHeader& header : record.headers) {
-      write_nullable(one, header.key);
-      write_nullable(one, header.value);
-    }
-    all.varint(static_cast<std::int32_t>(one.size()));
-    all.raw(one.own());
-  }
+  for (const NewRecord& record : records) write_record(all, record, index++, records.front().timestamp_ms);
   return compress(codec, all.own());
 }
 
@@ -77,6 +79,12 @@ std::string build(const NewBatch& batch, std::int16_t attributes, std::span<cons
 }
 
 }  // namespace
+
+std::size_t record_bytes(const NewRecord& record, std::int32_t index) {
+  Writer out;
+  write_record(out, record, index, record.timestamp_ms);
+  return out.size();
+}
 
 std::string build_batch(const NewBatch& batch, std::span<const NewRecord> records) {
   return build(batch, batch.transactional ? kTransactionalBit : std::int16_t{0}, records);

@@ -31,6 +31,8 @@ struct NewBatch {
   bool control = false;  // of an empty one
 };
 
+/// What the record takes in a batch that is not packed, at that place and with the time of the first.
+std::size_t record_bytes(const NewRecord& record, std::int32_t index);
 /// One batch with these records, at least one, in order.
 std::string build_batch(const NewBatch& batch, std::span<const NewRecord> records);
 /// What compaction leaves where no record is left: so many offsets, which nobody has any more. `batch` names no codec.

@@ -257,6 +257,10 @@
         <translation>全部恢复(&amp;B)</translation>
     </message>
     <message>
+        <source>0 as far as the controller knows</source>
+        <translation>就控制器所知是 0</translation>
+    </message>
+    <message>
         <source>Click a broker, a replica, a record, a client, a link or a packet to see it here.</source>
         <translation>单击 broker、副本、消息、客户端、链路或数据包，就在这里看它。</translation>
     </message>
@@ -2866,6 +2870,10 @@ Type its name to go on: %1</source>
         <translation>组 {0}：第 {1} 世代，{2} 个成员</translation>
     </message>
     <message>
+        <source>Group {0}: no dead letter for {1} record(s) of {2}</source>
+        <translation>组 {0}：{2} 的 {1} 条消息没有留下死信</translation>
+    </message>
+    <message>
         <source>Group {0}: the lock of {1} record(s) of {2} is over</source>
         <translation>组 {0}：{2} 的 {1} 条消息锁定到期</translation>
     </message>
@@ -2888,6 +2896,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Group {0}: {1} left for a while, and keeps its partitions</source>
         <translation>组 {0}：{1} 暂时离开，分区替它留着</translation>
+    </message>
+    <message>
+        <source>Group {0}: {1} record(s) of {2} went to the dead letters in {3}</source>
+        <translation>组 {0}：{2} 的 {1} 条消息的死信已写入 {3}</translation>
     </message>
     <message>
         <source>Group {0}: {1} was removed</source>
@@ -4050,6 +4062,10 @@ Type its name to go on: %1</source>
         <translation>交出了 {3} 次都没有被接受（share.delivery.count.limit）</translation>
     </message>
     <message>
+        <source>delivered {4} times without being accepted</source>
+        <translation>它们交出了 {4} 次，都没有被接受</translation>
+    </message>
+    <message>
         <source>down= and combined= do not go together: stop the broker afterwards</source>
         <translation>down= 和 combined= 不能并用：请之后再停止 broker</translation>
     </message>
@@ -4124,6 +4140,10 @@ Type its name to go on: %1</source>
     <message>
         <source>in the log of leader {3}, epoch {4} ends at offset {5}: it goes on there</source>
         <translation>在领导者 {3} 的日志中，纪元 {4} 止于位移 {5}：它从那里继续</translation>
+    </message>
+    <message>
+        <source>in {4} tries no leader of {3} was reached</source>
+        <translation>试了 {4} 次，{3} 都没有领导者收下</translation>
     </message>
     <message>
         <source>it cannot be read</source>
@@ -4726,6 +4746,10 @@ Type its name to go on: %1</source>
         <translation>被拒绝：{0}</translation>
     </message>
     <message>
+        <source>rejected by a member</source>
+        <translation>有成员拒绝了它们</translation>
+    </message>
+    <message>
         <source>remove branch</source>
         <translation>移除分支</translation>
     </message>
@@ -4950,12 +4974,20 @@ Type its name to go on: %1</source>
         <translation>用这些设置，第一个会不同的命令就被拒绝了</translation>
     </message>
     <message>
+        <source>the group names no topic for dead letters any more</source>
+        <translation>组已不再指定死信的主题</translation>
+    </message>
+    <message>
         <source>the high watermark has passed it: consumers may read it</source>
         <translation>高水位越过了它：消费者可以读到</translation>
     </message>
     <message>
         <source>the leader before answered its producer all the same: it had not heard that it leads no more, or the answer was on its way</source>
         <translation>前一个领导者仍响应了生产者：它还不知道自己已不是领导者，或者响应已在路上</translation>
+    </message>
+    <message>
+        <source>the leader of {3} answered {4}, and there is no second try</source>
+        <translation>{3} 的领导者响应 {4}，死信不会重发</translation>
     </message>
     <message>
         <source>the leader&apos;s log has no such offset any more; auto.offset.reset={3} says where it goes on</source>
@@ -4996,6 +5028,10 @@ Type its name to go on: %1</source>
     <message>
         <source>the name &apos;{0}&apos; is taken by a real client</source>
         <translation>名称“{0}”已被真实客户端使用</translation>
+    </message>
+    <message>
+        <source>the name {3} does not begin with {4} (errors.deadletterqueue.topic.name.prefix)</source>
+        <translation>名称 {3} 不是以 {4} 开头（errors.deadletterqueue.topic.name.prefix）</translation>
     </message>
     <message>
         <source>the new leader, broker {2}, has them</source>
@@ -5182,6 +5218,10 @@ Type its name to go on: %1</source>
         <translation>没有这个分支</translation>
     </message>
     <message>
+        <source>there is no topic {3}, and it is not made (errors.deadletterqueue.auto.create.topics.enable)</source>
+        <translation>没有主题 {3}，也不会自动创建（errors.deadletterqueue.auto.create.topics.enable）</translation>
+    </message>
+    <message>
         <source>there is no user {0}</source>
         <translation>没有用户 {0}</translation>
     </message>
@@ -5292,6 +5332,10 @@ Type its name to go on: %1</source>
     <message>
         <source>topic {0} has partitions 0 to {1}, not {2}</source>
         <translation>主题 {0} 的分区是 0 到 {1}，没有 {2}</translation>
+    </message>
+    <message>
+        <source>topic {3} takes none (errors.deadletterqueue.group.enable)</source>
+        <translation>主题 {3} 不收死信（errors.deadletterqueue.group.enable）</translation>
     </message>
     <message>
         <source>topicctl has no strategy &apos;{0}&apos; (there are any, balanced-leaders, in-rack, cross-rack, static and static-in-rack)</source>
@@ -7736,6 +7780,10 @@ Type its name to go on: %1</source>
         <translation>共享组已处理完。它仍留在日志里，供其他组读取。</translation>
     </message>
     <message>
+        <source>The share group has given it up. Its start offset waits here until the leader has written a dead letter, or has failed to.</source>
+        <translation>共享组已放弃它。起始 offset 停在这里，直到领导者写好死信，或写入失败为止。</translation>
+    </message>
+    <message>
         <source>There is a newer record of its key. In a compacted topic only that one stays; offsets do not change.</source>
         <translation>同一个键有更新的记录。在压缩的主题里只留下最新的那一条；位移不变。</translation>
     </message>
@@ -7910,6 +7958,10 @@ Type its name to go on: %1</source>
         <translation>已归档：不再交出</translation>
     </message>
     <message>
+        <source>archiving</source>
+        <translation>归档中</translation>
+    </message>
+    <message>
         <source>asks for no answer</source>
         <translation>不要求响应</translation>
     </message>
@@ -8076,6 +8128,10 @@ Type its name to go on: %1</source>
     <message>
         <source>frozen</source>
         <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>given up: waits until its dead letter is in %1</source>
+        <translation>已放弃：等它的死信写入 %1</translation>
     </message>
     <message>
         <source>gone</source>
@@ -8610,6 +8666,10 @@ Type its name to go on: %1</source>
     <message>
         <source>votes, epoch %1</source>
         <translation>投票中，纪元 %1</translation>
+    </message>
+    <message>
+        <source>waits for its dead letter</source>
+        <translation>等死信写好</translation>
     </message>
     <message>
         <source>was offset %1</source>
@@ -10988,6 +11048,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>leader</source>
         <translation>领导者</translation>
+    </message>
+    <message>
+        <source>leader gives no answer</source>
+        <translation>领导者没有响应</translation>
     </message>
     <message>
         <source>offline</source>

@@ -257,6 +257,10 @@
         <translation>全部恢復(&amp;B)</translation>
     </message>
     <message>
+        <source>0 as far as the controller knows</source>
+        <translation>就控制器所知是 0</translation>
+    </message>
+    <message>
         <source>Click a broker, a replica, a record, a client, a link or a packet to see it here.</source>
         <translation>點一下 broker、副本、訊息、用戶端、鏈路或封包，就在這裡看它。</translation>
     </message>
@@ -2866,6 +2870,10 @@ Type its name to go on: %1</source>
         <translation>群組 {0}：第 {1} 世代，{2} 個成員</translation>
     </message>
     <message>
+        <source>Group {0}: no dead letter for {1} record(s) of {2}</source>
+        <translation>群組 {0}：{2} 的 {1} 則訊息沒有留下死信</translation>
+    </message>
+    <message>
         <source>Group {0}: the lock of {1} record(s) of {2} is over</source>
         <translation>群組 {0}：{2} 的 {1} 則訊息鎖定到期</translation>
     </message>
@@ -2888,6 +2896,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Group {0}: {1} left for a while, and keeps its partitions</source>
         <translation>群組 {0}：{1} 暫時離開，分割槽替它留著</translation>
+    </message>
+    <message>
+        <source>Group {0}: {1} record(s) of {2} went to the dead letters in {3}</source>
+        <translation>群組 {0}：{2} 的 {1} 則訊息的死信已寫入 {3}</translation>
     </message>
     <message>
         <source>Group {0}: {1} was removed</source>
@@ -4050,6 +4062,10 @@ Type its name to go on: %1</source>
         <translation>交出了 {3} 次都沒有被接受（share.delivery.count.limit）</translation>
     </message>
     <message>
+        <source>delivered {4} times without being accepted</source>
+        <translation>它們交出了 {4} 次，都沒有被接受</translation>
+    </message>
+    <message>
         <source>down= and combined= do not go together: stop the broker afterwards</source>
         <translation>down= 和 combined= 不能並用：請之後再停止 broker</translation>
     </message>
@@ -4124,6 +4140,10 @@ Type its name to go on: %1</source>
     <message>
         <source>in the log of leader {3}, epoch {4} ends at offset {5}: it goes on there</source>
         <translation>在首領 {3} 的日誌中，紀元 {4} 止於位移 {5}：它從那裡繼續</translation>
+    </message>
+    <message>
+        <source>in {4} tries no leader of {3} was reached</source>
+        <translation>試了 {4} 次，{3} 都沒有首領收下</translation>
     </message>
     <message>
         <source>it cannot be read</source>
@@ -4726,6 +4746,10 @@ Type its name to go on: %1</source>
         <translation>被拒絕：{0}</translation>
     </message>
     <message>
+        <source>rejected by a member</source>
+        <translation>有成員拒絕了它們</translation>
+    </message>
+    <message>
         <source>remove branch</source>
         <translation>移除分支</translation>
     </message>
@@ -4950,12 +4974,20 @@ Type its name to go on: %1</source>
         <translation>用這些設定，第一個會不同的命令就被拒絕了</translation>
     </message>
     <message>
+        <source>the group names no topic for dead letters any more</source>
+        <translation>群組已不再指定死信的主題</translation>
+    </message>
+    <message>
         <source>the high watermark has passed it: consumers may read it</source>
         <translation>高水位越過了它：消費者可以讀到</translation>
     </message>
     <message>
         <source>the leader before answered its producer all the same: it had not heard that it leads no more, or the answer was on its way</source>
         <translation>前一個首領仍回應了生產者：它還不知道自己已不是首領，或者回應已在路上</translation>
+    </message>
+    <message>
+        <source>the leader of {3} answered {4}, and there is no second try</source>
+        <translation>{3} 的首領回應 {4}，死信不會重送</translation>
     </message>
     <message>
         <source>the leader&apos;s log has no such offset any more; auto.offset.reset={3} says where it goes on</source>
@@ -4996,6 +5028,10 @@ Type its name to go on: %1</source>
     <message>
         <source>the name &apos;{0}&apos; is taken by a real client</source>
         <translation>名稱「{0}」已由真實用戶端使用</translation>
+    </message>
+    <message>
+        <source>the name {3} does not begin with {4} (errors.deadletterqueue.topic.name.prefix)</source>
+        <translation>名稱 {3} 不是以 {4} 開頭（errors.deadletterqueue.topic.name.prefix）</translation>
     </message>
     <message>
         <source>the new leader, broker {2}, has them</source>
@@ -5182,6 +5218,10 @@ Type its name to go on: %1</source>
         <translation>沒有這個分支</translation>
     </message>
     <message>
+        <source>there is no topic {3}, and it is not made (errors.deadletterqueue.auto.create.topics.enable)</source>
+        <translation>沒有主題 {3}，也不會自動建立（errors.deadletterqueue.auto.create.topics.enable）</translation>
+    </message>
+    <message>
         <source>there is no user {0}</source>
         <translation>沒有使用者 {0}</translation>
     </message>
@@ -5292,6 +5332,10 @@ Type its name to go on: %1</source>
     <message>
         <source>topic {0} has partitions 0 to {1}, not {2}</source>
         <translation>主題 {0} 的分割槽是 0 到 {1}，沒有 {2}</translation>
+    </message>
+    <message>
+        <source>topic {3} takes none (errors.deadletterqueue.group.enable)</source>
+        <translation>主題 {3} 不收死信（errors.deadletterqueue.group.enable）</translation>
     </message>
     <message>
         <source>topicctl has no strategy &apos;{0}&apos; (there are any, balanced-leaders, in-rack, cross-rack, static and static-in-rack)</source>
@@ -7736,6 +7780,10 @@ Type its name to go on: %1</source>
         <translation>共享群組已處理完。它仍留在日誌裡，供其他群組讀取。</translation>
     </message>
     <message>
+        <source>The share group has given it up. Its start offset waits here until the leader has written a dead letter, or has failed to.</source>
+        <translation>共享群組已放棄它。起始 offset 停在這裡，直到首領寫好死信，或寫入失敗為止。</translation>
+    </message>
+    <message>
         <source>There is a newer record of its key. In a compacted topic only that one stays; offsets do not change.</source>
         <translation>同一個鍵有更新的紀錄。在壓縮的主題裡只留下最新的那一筆；位移不變。</translation>
     </message>
@@ -7910,6 +7958,10 @@ Type its name to go on: %1</source>
         <translation>已封存：不再交出</translation>
     </message>
     <message>
+        <source>archiving</source>
+        <translation>封存中</translation>
+    </message>
+    <message>
         <source>asks for no answer</source>
         <translation>不要求回應</translation>
     </message>
@@ -8076,6 +8128,10 @@ Type its name to go on: %1</source>
     <message>
         <source>frozen</source>
         <translation>已停住</translation>
+    </message>
+    <message>
+        <source>given up: waits until its dead letter is in %1</source>
+        <translation>已放棄：等它的死信寫入 %1</translation>
     </message>
     <message>
         <source>gone</source>
@@ -8610,6 +8666,10 @@ Type its name to go on: %1</source>
     <message>
         <source>votes, epoch %1</source>
         <translation>投票中，紀元 %1</translation>
+    </message>
+    <message>
+        <source>waits for its dead letter</source>
+        <translation>等死信寫好</translation>
     </message>
     <message>
         <source>was offset %1</source>
@@ -10988,6 +11048,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>leader</source>
         <translation>首領</translation>
+    </message>
+    <message>
+        <source>leader gives no answer</source>
+        <translation>首領沒有回應</translation>
     </message>
     <message>
         <source>offline</source>

@@ -19,6 +19,7 @@ import ask_admin
 import ask_assignments
 import ask_compaction
 import ask_data
+import ask_dead_letters
 import ask_every
 import ask_groups
 import ask_newest
@@ -37,7 +38,7 @@ NEWEST = "4.4"
 SETTINGS = ("broker.session.timeout.ms=3000", "broker.heartbeat.interval.ms=500", "group.initial.rebalance.delay.ms=0",
             "offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3", "auto.create.topics.enable=false")
 PARTS = (ask_data, ask_groups, ask_transactions, ask_admin, ask_compaction, ask_newest, ask_odd, ask_every, ask_streams, ask_shares, ask_assignments,
-         ask_settings)
+         ask_dead_letters, ask_settings)
 # The defaults are asked for before any other scenario changes one.
 SCENARIOS = [ask_settings.broker_settings] + [scenario for part in PARTS for scenario in part.SCENARIOS]
 UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")

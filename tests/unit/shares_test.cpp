@@ -1,6 +1,7 @@
 // Share groups in a whole cluster: simulated members, locks, a leader's death, and how it is shown.
 #include "clients_run.h"
 #include "core/cluster/model/share_partition.h"
+#include "core/cluster/world/batch_bytes.h"
 #include "core/picture/records_picture.h"
 
 namespace hw {
@@ -103,6 +104,108 @@ TEST(Shares, ThePictureSaysWhoHoldsWhat) {
   EXPECT_EQ(g.runs.front().state, api::Shared::held);
   EXPECT_EQ(g.runs.front().member, "w1");
   EXPECT_EQ(g.runs.front().deliveries, 1);
+}
+
+// --- Dead letters under faults: recorded-rules/dead-letters.txt. What a letter says is compared by tests/clients/ask_dead_letters.py.
+
+/// A member that rejects all, and the topic `dlq.jobs` unless `topic` is empty.
+void reject_into(Lab& lab, const std::string& topic) {
+  prepare(lab);
+  if (!topic.empty()) lab.say("topic create dlq.jobs errors.deadletterqueue.group.enable=true " + topic);
+  lab.say("set group work errors.deadletterqueue.topic.name=dlq.jobs");
+  lab.say("consumer start w1 group=work topic=jobs share=true acknowledge=reject");
+  lab.wait(secs(10));
+}
+
+std::int64_t letters(Lab& lab) { return lab.leader_log("dlq.jobs", 0).end().v; }
+
+TEST(DeadLetters, TheirTopicIsMadeOnlyWhereBrokersAreToldTo) {
+  Lab lab;
+  reject_into(lab, "");
+  lab.say("produce jobs-0 count=1 acks=all");
+  lab.wait(secs(5));
+  EXPECT_EQ(lab.world().meta.find("dlq.jobs"), nullptr) << "auto.create.topics.enable is on, and has no say";
+  EXPECT_EQ(lab.events(EventKind::share_delivery, "there is no topic dlq.jobs"), 1);
+  lab.say("set broker default errors.deadletterqueue.auto.create.topics.enable=true");
+  lab.say("produce jobs-0 count=1 acks=all");
+  lab.wait(secs(5));
+  ASSERT_NE(lab.world().meta.find("dlq.jobs"), nullptr);
+  EXPECT_EQ(letters(lab), 1);
+  EXPECT_EQ(led(lab)->start, Offset{2});
+}
+
+TEST(DeadLetters, TheLastLockThatEndsGetsOne) {
+  Lab lab;
+  reject_into(lab, "assignment=1:2");
+  lab.say("consumer stop w1");
+  lab.say("set group work share.delivery.count.limit=2");
+  lab.say("set group work errors.deadletterqueue.copy.record.enable=true");
+  for (const char* name : {"slow", "slower"}) lab.say(std::string("consumer start ") + name + " group=work topic=jobs share=true work.ms=600000");
+  lab.wait(secs(10));
+  lab.say("produce jobs-0 count=1 acks=all");
+  lab.wait(secs(59));
+  EXPECT_EQ(letters(lab), 0);
+  lab.wait(secs(2));
+  ASSERT_EQ(letters(lab), 1);
+  const RecordBatch& letter = *lab.leader_log("dlq.jobs", 0).find(Offset{0})->batch;
+  EXPECT_THAT(wire::shown_headers(letter).at(0), ContainsRegex("count=2, __dlq.errors.message=Offset delivery count exceeded"));
+  const RecordBatch& record = *lab.leader_log("jobs", 0).find(Offset{0})->batch;
+  EXPECT_EQ(wire::shown_records(letter).at(0).second, record.recipe->value_shown(record.numbers.at(0)));
+}
+
+TEST(DeadLetters, BelowMinIsrTheyAreLostAtOnce) {
+  Lab lab;
+  reject_into(lab, "assignment=1:2 min.insync.replicas=2");
+  lab.say("stop broker 2");
+  lab.wait(secs(10));
+  lab.say("produce jobs-0 count=1 acks=all");
+  lab.wait(secs(1));
+  EXPECT_EQ(led(lab)->start, Offset{1});
+  EXPECT_EQ(lab.events(EventKind::share_delivery, "answered NOT_ENOUGH_REPLICAS"), 1);
+  lab.say("start broker 2");
+  lab.wait(secs(60));
+  EXPECT_EQ(letters(lab), 0);
+}
+
+TEST(DeadLetters, WithoutALeaderTheStartOffsetWaitsHalfAMinute) {
+  Lab lab;
+  reject_into(lab, "assignment=2");
+  lab.say("stop broker 2");
+  lab.wait(secs(10));
+  lab.say("produce jobs-0 count=1 acks=all");
+  lab.wait(secs(29));
+  EXPECT_EQ(led(lab)->start, Offset{0});
+  const api::ShareGroupView seen = api::records_picture(lab.world(), {kJobs, Offset{0}, 20})->shares.at(0);
+  EXPECT_EQ(seen.runs.at(0).state, api::Shared::archiving);
+  EXPECT_EQ(seen.letters_topic, "dlq.jobs");
+  lab.wait(secs(2));
+  EXPECT_EQ(led(lab)->start, Offset{1});
+  EXPECT_EQ(lab.events(EventKind::share_delivery, "no leader of dlq.jobs was reached"), 1);
+}
+
+TEST(DeadLetters, TheNextLeaderWritesThoseThatWereDue) {
+  Lab lab("cluster ids=0,1,2,3 seed=1");
+  reject_into(lab, "assignment=3");
+  lab.say("stop broker 3");
+  lab.wait(secs(10));
+  lab.say("produce jobs-0 count=1 acks=all");
+  lab.wait(secs(1));
+  lab.say("kill broker 0");
+  lab.say("start broker 3");
+  lab.wait(secs(60));
+  EXPECT_EQ(letters(lab), 1);
+  EXPECT_EQ(lab.consumer("w1").reading.rejected, 1) << "it is not given out again";
+  EXPECT_EQ(led(lab)->start, Offset{1});
+}
+
+TEST(DeadLetters, OneThatAHungBrokerHoldsIsSentAgain) {
+  Lab lab("cluster ids=0,1,2,3,4 seed=1 share.coordinator.state.topic.num.partitions=1");
+  reject_into(lab, "assignment=3:4");
+  lab.say("pause broker 3");
+  lab.say("produce jobs-0 count=1 acks=all");
+  lab.wait(secs(90));
+  EXPECT_EQ(letters(lab), 1);
+  EXPECT_EQ(led(lab)->start, Offset{1});
 }
 
 }  // namespace shares_test

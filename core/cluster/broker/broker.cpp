@@ -374,7 +374,8 @@ void dispatch(World& world, Broker& b, const msg::Message& m) {
   if (holds_alternative<msg::WriteMarkers>(m.body) || holds_alternative<msg::MarkersAnswer>(m.body) ||
       holds_alternative<msg::AddToTransaction>(m.body) || holds_alternative<msg::AddedToTransaction>(m.body))
     return txn::on_message(world, b, m);
-  if (holds_alternative<msg::ShareFetch>(m.body) || holds_alternative<share::Ask>(m.body) || holds_alternative<share::Told>(m.body))
+  if (holds_alternative<msg::ShareFetch>(m.body) || holds_alternative<share::Ask>(m.body) || holds_alternative<share::Told>(m.body) ||
+      holds_alternative<msg::ProduceAnswer>(m.body))
     return share::on_message(world, b, m);
   requests::on_client_request(world, b, m);
 }

@@ -13,8 +13,8 @@
 namespace hw::share {
 
 /// RecordState of Kafka; the numbers stand in requests and in __share_group_state. Only the leader knows who holds what: `acquired` is never
-/// written down.
-enum class RecordState : std::int8_t { available = 0, acquired = 1, acknowledged = 2, archived = 4 };
+/// written down. `archiving`: given up, and its dead letter is yet to be written (KIP-1191).
+enum class RecordState : std::int8_t { available = 0, acquired = 1, acknowledged = 2, archiving = 3, archived = 4 };
 /// AcknowledgeType of Kafka; a gap is an offset without a record for the application.
 enum class Answer : std::int8_t { gap = 0, accept = 1, release = 2, reject = 3, renew = 4 };
 

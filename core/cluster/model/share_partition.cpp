@@ -13,8 +13,9 @@
 namespace hw::share {
 namespace {
 
+RecordState given_up(const Limits& limits) { return limits.letters ? RecordState::archiving : RecordState::archived; }
 /// Who was given it too often gets it no more.
-RecordState released(const Run& r, const Limits& limits) { return r.deliveries >= limits.deliveries ? RecordState::archived : RecordState::available; }
+RecordState released(const Run& r, const Limits& limits) { return r.deliveries >= limits.deliveries ? given_up(limits) : RecordState::available; }
 
 Refused not_found(const Partition& p, const Answers& a) {
   const auto within = [&] { return a.first < p.start && a.last >= p.start; };
@@ -39,6 +40,7 @@ Refused not_its_own(const Run& r, const std::string& member, bool whole) {
 
 RecordState becomes(const Run& r, const Limits& limits, Answer answer) {
   if (answer == Answer::accept) return RecordState::acknowledged;
+  if (answer == Answer::reject) return given_up(limits);
   return answer == Answer::release ? released(r, limits) : RecordState::archived;
 }
 
@@ -85,6 +87,7 @@ class Answering {
       }
       r.writing = write_;
       r.becomes = becomes(r, limits_, answer);
+      r.rejected = answer == Answer::reject && limits_.letters;
       to_write_.push_back({from, r.last, r.becomes, r.deliveries});
     });
     return out;
@@ -155,8 +158,9 @@ void settle(Partition& p, const Limits& limits, std::int64_t write, bool written
   for (auto& [first, run] : p.runs) {
     if (run.writing != write) continue;
     run.writing = 0;
+    run.rejected = run.rejected && written;
     if (written) let_go(run, run.becomes);
-    else if (run.until <= now) let_go(run, released(run, limits));
+    else if (run.until <= now) let_go(run, released(run, {.deliveries = limits.deliveries}));  // Kafka forgets the letter here
     else run.becomes = run.state;
   }
   join_neighbours(p.runs);
@@ -172,6 +176,30 @@ std::vector<StateBatch> end_locks(Partition& p, const Limits& limits, Time now) 
   }
   join_neighbours(p.runs);
   move_start(p);
+  return out;
+}
+
+std::vector<DeadRun> dead_among(const Partition& p, const Limits& limits, const std::vector<StateBatch>& batches) {
+  std::vector<DeadRun> out;
+  for (const StateBatch& b : batches) {
+    const auto after = p.runs.upper_bound(b.last);
+    if (b.state != RecordState::archiving || after == p.runs.begin()) continue;
+    const Run& r = std::prev(after)->second;
+    if (r.last < b.last || r.state != RecordState::archiving) continue;
+    // A new leader is not told why, and guesses.
+    out.push_back({b.first, b.last, b.deliveries, r.rejected || b.deliveries < limits.deliveries, b.first != r.batch_first || b.last != r.batch_last});
+  }
+  return out;
+}
+
+std::vector<StateBatch> archive(Partition& p, const DeadRun& dead, std::int64_t write) {
+  std::vector<StateBatch> out;
+  each_within(p.runs, dead.first, dead.last, [&](Offset first, Run& r) {
+    if (r.state != RecordState::archiving) return;
+    let_go(r, RecordState::archived);
+    r.writing = write;
+    out.push_back({first, r.last, r.state, r.deliveries});
+  });
   return out;
 }
 

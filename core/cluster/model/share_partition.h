@@ -17,6 +17,7 @@ struct Limits {
   std::int32_t deliveries = 5;  // share.delivery.count.limit: after so many a record is archived
   std::int32_t locks = 2000;    // share.partition.max.record.locks: so many offsets may be under way
   Duration lock = secs(30);     // share.record.lock.duration.ms
+  bool letters = false;         // errors.deadletterqueue.topic.name is set: what is given up is archiving first
 };
 
 /// Takes over what the share coordinator kept.
@@ -51,6 +52,10 @@ std::vector<StateBatch> release(Partition& p, const Limits& limits, const std::s
 void settle(Partition& p, const Limits& limits, std::int64_t write, bool written, Time now);
 /// Records whose lock is over go to others, or to nobody any more.
 std::vector<StateBatch> end_locks(Partition& p, const Limits& limits, Time now);
+/// Those of what was written, or read, that wait for their dead letters.
+std::vector<DeadRun> dead_among(const Partition& p, const Limits& limits, const std::vector<StateBatch>& batches);
+/// They wait no more; the start moves past them when that write has ended, however. Empty: none of them is known to wait.
+std::vector<StateBatch> archive(Partition& p, const DeadRun& dead, std::int64_t write);
 /// When the next lock ends; kNever: none is held.
 Time next_lock_end(const Partition& p);
 /// The log begins there now: what was below is gone.

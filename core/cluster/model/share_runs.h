@@ -16,7 +16,7 @@ inline bool is_free(const Run& r) { return r.writing == 0 && r.state == RecordSt
 inline bool is_held(const Run& r) { return r.writing == 0 && r.state == RecordState::acquired; }
 inline bool is_alike(const Run& a, const Run& b) {
   return a.batch_first == b.batch_first && a.batch_last == b.batch_last && a.state == b.state && a.deliveries == b.deliveries && a.member == b.member &&
-      a.until == b.until && a.writing == b.writing && a.becomes == b.becomes;
+      a.until == b.until && a.writing == b.writing && a.becomes == b.becomes && a.rejected == b.rejected;
 }
 
 /// The run that holds the offset; the end where none does.

@@ -32,6 +32,15 @@ struct Run {
   Time until = kNever;             // so long
   std::int64_t writing = 0;        // the write that is to change them (State::writes); 0: none
   RecordState becomes = RecordState::acquired;
+  bool rejected = false;           // that is why they are, or become, archiving
+};
+
+/// Records that are to get dead letters.
+struct DeadRun {
+  Offset first, last;
+  std::int16_t deliveries = 0;
+  bool rejected = false;           // else delivered too often
+  bool singly = false;             // part of what was acquired together: a letter that fails takes no later ones with it
 };
 
 /// A partition for a group at its leader (SharePartition).
@@ -80,6 +89,19 @@ struct Write {
   std::size_t place = 0;           // of the partition in its answer
   bool lock_over = false;          // changed already: a lock ended
 };
+/// Dead letters on their way, a batch at a time.
+struct Posting {
+  Key key;
+  LeaderEpoch epoch;               // of the partition that waits for them
+  DeadRun of;
+  std::string topic;
+  Offset next, last_sent;          // the batch that is due, or under way
+  BrokerId to{-1};
+  std::int64_t corr = 0;           // 0: no other broker owes an answer
+  std::int64_t timer = 0;          // tag of the one that counts
+  std::int32_t tries = 0;
+  EventSeq cause{0};
+};
 /// Questions about several partitions that belong together.
 struct Gather {
   enum class For : std::uint8_t {
@@ -120,7 +142,7 @@ struct Session {
 
 /// What a timer is for.
 struct PendingTimer {
-  enum class Kind : std::uint8_t { load, lock, wait, retry, silence } kind = Kind::lock;
+  enum class Kind : std::uint8_t { load, lock, wait, retry, silence, post } kind = Kind::lock;
   std::int32_t partition = -1;     // of __share_group_state
   Key key;
   std::int64_t tag = 0;            // of what waits
@@ -133,6 +155,7 @@ struct State {
   std::map<std::int64_t, Write> writes;      // by tag
   std::map<std::int64_t, Asking> asking;     // by tag
   std::map<std::int64_t, Gather> gathers;    // by tag
+  std::map<std::int64_t, Posting> postings;  // by tag
   std::map<Key, Session> sessions;           // by group and member; the partition is none
   std::map<std::int32_t, Home> homes;
   std::map<std::int64_t, Store> stores;      // by the tag given to produce_locally

@@ -45,7 +45,8 @@ void truncate(World& world, Broker& broker, Replica& r, Offset to, const char* b
 
 namespace hw {
 /// Appends as leader with acks=all and later, or before it returns, calls the on_committed(world, broker, tag, error) of the
-/// coordinator whose topic it is; for markers txn::on_marker_committed.
+/// coordinator whose topic it is; for markers txn::on_marker_committed. Any other batch for a topic of people is one of dead letters: it is checked as a
+/// client's, and share::on_posted is called.
 void produce_locally(World& world, Broker& broker, TopicPartition tp, BatchRef batch, std::int64_t tag,
                      Duration timeout = secs(5) /* offsets.commit.timeout.ms */);
 /// What a coordinator's client is told of such a write that failed, where that says: find the coordinator (again). Nothing for

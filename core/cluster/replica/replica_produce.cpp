@@ -267,7 +267,8 @@ void produce_locally(World& world, Broker& broker, TopicPartition tp, BatchRef b
   PendingProduce::Part part;
   bool grew = false;
   validator::Effort effort;
-  part.answer = replica::append(world, broker, tp, batch, -1, true, replica::Writer::coordinator, effort, grew);
+  const replica::Writer writer = batch->control || world.meta.topic(tp.topic).internal ? replica::Writer::coordinator : replica::Writer::client;
+  part.answer = replica::append(world, broker, tp, batch, -1, true, writer, effort, grew);
   if (part.answer.error != ErrorCode::NONE) {
     ports::written(world, broker, tp, *batch, tag, part.answer.error);
     return;

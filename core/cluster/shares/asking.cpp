@@ -1,6 +1,4 @@
 // From whoever needs it to the share coordinator and back (PersisterStateManager).
-#include <algorithm>
-
 #include "core/api/settings.h"
 #include "core/cluster/model/group_state.h"
 #include "core/cluster/shares/parts.h"
@@ -11,9 +9,6 @@ namespace hw::share {
 namespace {
 
 constexpr Duration kAskTopicAgain = secs(1);
-constexpr Duration kBackoff = secs(1), kBackoffMax = secs(30);  // REQUEST_BACKOFF_MS
-constexpr std::int32_t kTriesMax = 5;                           // MAX_FIND_COORD_ATTEMPTS
-constexpr Duration kRequestTimeout = secs(30);
 
 const Topic* state_topic(const World& world, const Broker& broker) {
   const Topic* topic = world.meta.find(kStateTopic);
@@ -104,8 +99,7 @@ void on_told(World& world, Broker& broker, std::int64_t tag, const Told* told) {
   if (it == broker.shares.asking.end()) return;
   it->second.corr = 0;
   if (may_help_later(told) && ++it->second.tries < kTriesMax) {
-    const Duration after = std::min(kBackoff * (std::int64_t{1} << (it->second.tries - 1)), kBackoffMax);
-    start_timer(world, broker, {PendingTimer::Kind::retry, -1, {}, tag}, after);
+    start_timer(world, broker, {PendingTimer::Kind::retry, -1, {}, tag}, backoff(it->second.tries));
     return;
   }
   const Asking asked = std::move(it->second);
@@ -143,9 +137,12 @@ void on_silence(World& world, Broker& broker, std::int64_t tag) {
 
 std::vector<std::pair<NodeId, std::int64_t>> outstanding(const World& world, BrokerId broker) {
   std::vector<std::pair<NodeId, std::int64_t>> out;
-  for (const Broker& b : world.brokers)
+  for (const Broker& b : world.brokers) {
     for (const auto& [tag, asking] : b.shares.asking)
       if (asking.to == broker && asking.corr != 0 && b.id != broker) out.emplace_back(node(b.id), asking.corr);
+    for (const auto& [tag, posting] : b.shares.postings)
+      if (posting.to == broker && posting.corr != 0) out.emplace_back(node(b.id), posting.corr);
+  }
   return out;
 }
 

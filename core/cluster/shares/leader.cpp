@@ -22,12 +22,6 @@ bool reads_committed(const World& world, const std::string& group) {
   return level != nullptr && *level == "read_committed";
 }
 
-Replica* led(World& world, Broker& broker, TopicPartition tp) {
-  const Slot slot = world.meta.slot_of(tp);
-  Replica* r = slot.v < 0 ? nullptr : broker.replica(slot);
-  return r == nullptr || r->role != Replica::Role::leader ? nullptr : r;
-}
-
 Offset first_offset(const World& world, const std::string& group, const PartitionLog& log) {
   const std::string* how = own_group_setting(world, group, "share.auto.offset.reset");
   if (how == nullptr || *how == "latest") return log.high_watermark();
@@ -43,33 +37,11 @@ Offset first_offset(const World& world, const std::string& group, const Partitio
   return out;
 }
 
-/// What led to it that the group reads here: for what a silence brings about.
-EventSeq event_of(const World& world, const Key& key, const Partition& p) {
-  return p.event.v > 0 ? p.event : world.meta.partition(world.meta.slot_of(key.second)).leader_event;
-}
-
-/// `cause`: where nothing is being done now that led to it.
-EventSeq tell_delivery(World& world, const Broker& broker, const Key& key, EventTone tone, const char* title, const char* because,
-                       std::vector<std::string> args, std::int64_t records, EventSeq cause) {
-  Event e;
-  e.kind = EventKind::share_delivery;
-  e.tone = tone;
-  e.broker = broker.id;
-  e.partition = key.second;
-  e.count = records;
-  e.title = title;
-  e.because = because;
-  e.args = {key.first, std::to_string(records), world.meta.name_of(key.second)};
-  e.args.insert(e.args.end(), std::make_move_iterator(args.begin()), std::make_move_iterator(args.end()));
-  if (world.cause.v == 0) e.cause = cause;
-  return report(world, std::move(e));
-}
-
 /// Of what is written for a reason that the members' answers do not tell.
 void tell_archived(World& world, const Broker& broker, const Key& key, const Limits& limits, const std::vector<StateBatch>& batches, EventSeq cause) {
   std::int64_t over = 0;
   for (const StateBatch& b : batches)
-    if (b.state == RecordState::archived && b.deliveries >= limits.deliveries) over += b.last - b.first + 1;
+    if ((b.state == RecordState::archived || b.state == RecordState::archiving) && b.deliveries >= limits.deliveries) over += b.last - b.first + 1;
   if (over > 0)
     tell_delivery(world, broker, key, EventTone::trouble, "Group {0} gives up {1} record(s) of {2}",
                   "delivered {3} times without being accepted (share.delivery.count.limit)", {std::to_string(limits.deliveries)}, over, cause);
@@ -80,12 +52,6 @@ void look_at_locks(World& world, Broker& broker, const Key& key, Partition& p) {
   if (next == kNever || (p.lock_timer != 0 && p.lock_due <= next)) return;
   p.lock_due = next;
   p.lock_timer = start_timer(world, broker, {PendingTimer::Kind::lock, -1, key, 0}, next - world.now());
-}
-
-void begin_write(World& world, Broker& broker, const Key& key, const Partition& p, std::vector<StateBatch> batches, std::int64_t tag, Write write) {
-  broker.shares.writes[tag] = std::move(write);
-  Ask what{Ask::What::write, key.first, key.second, {p.state_epoch, p.epoch.v, p.start, completed(p), std::move(batches)}};
-  ask(world, broker, std::move(what), {After::What::written, key, tag});
 }
 
 /// Begins to take a partition over; null where it cannot be used yet.
@@ -263,17 +229,50 @@ void close_idle(Broker& broker, const std::string& group) {
   if (broker.shares.members.contains(group)) return;
   std::erase_if(broker.shares.partitions, [&](const auto& entry) {
     const auto& runs = entry.second.runs;
-    return entry.first.first == group && std::none_of(runs.begin(), runs.end(), [](const auto& run) { return run.second.writing != 0; });
+    const auto busy = [](const auto& run) { return run.second.writing != 0 || run.second.state == RecordState::archiving; };
+    return entry.first.first == group && std::none_of(runs.begin(), runs.end(), busy);
   });
 }
 
 }  // namespace
 
+Replica* led(World& world, Broker& broker, TopicPartition tp) {
+  const Slot slot = world.meta.slot_of(tp);
+  Replica* r = slot.v < 0 ? nullptr : broker.replica(slot);
+  return r == nullptr || r->role != Replica::Role::leader ? nullptr : r;
+}
+
+EventSeq event_of(const World& world, const Key& key, const Partition& p) {
+  return p.event.v > 0 ? p.event : world.meta.partition(world.meta.slot_of(key.second)).leader_event;
+}
+
+EventSeq tell_delivery(World& world, const Broker& broker, const Key& key, EventTone tone, const char* title, const char* because,
+                       std::vector<std::string> args, std::int64_t records, EventSeq cause) {
+  Event e;
+  e.kind = EventKind::share_delivery;
+  e.tone = tone;
+  e.broker = broker.id;
+  e.partition = key.second;
+  e.count = records;
+  e.title = title;
+  e.because = because;
+  e.args = {key.first, std::to_string(records), world.meta.name_of(key.second)};
+  e.args.insert(e.args.end(), std::make_move_iterator(args.begin()), std::make_move_iterator(args.end()));
+  if (world.cause.v == 0) e.cause = cause;
+  return report(world, std::move(e));
+}
+
+void begin_write(World& world, Broker& broker, const Key& key, const Partition& p, std::vector<StateBatch> batches, std::int64_t tag, Write write) {
+  broker.shares.writes[tag] = std::move(write);
+  Ask what{Ask::What::write, key.first, key.second, {p.state_epoch, p.epoch.v, p.start, completed(p), std::move(batches)}};
+  ask(world, broker, std::move(what), {After::What::written, key, tag});
+}
+
 Limits limits_of(const World& world, const Broker& broker, const std::string& group) {
   const BrokerConfig& c = broker.config;
   return {static_cast<std::int32_t>(group_number(world, group, "share.delivery.count.limit", c.share_deliveries)),
           static_cast<std::int32_t>(group_number(world, group, "share.partition.max.record.locks", c.share_locks)),
-          millis(group_number(world, group, "share.record.lock.duration.ms", c.share_lock.ms()))};
+          millis(group_number(world, group, "share.record.lock.duration.ms", c.share_lock.ms())), !letters_topic(world, group).empty()};
 }
 
 void fetch(World& world, Broker& broker, NodeId from, std::int64_t corr, const msg::ShareFetch& request) {
@@ -338,6 +337,7 @@ void on_opened(World& world, Broker& broker, const Asking& asked, const Told& to
     if (kept.start.v < 0) kept.start = first_offset(world, key.first, r->log);
     open(it->second, kept);
     follow_log_start(it->second, r->log.start());
+    post_letters(world, broker, key, kept.batches);
     touch(world, key.second);
     return look_again(world, broker, key);
   }
@@ -368,6 +368,7 @@ void on_written(World& world, Broker& broker, const Asking& asked, const Told& t
   const bool there = p != broker.shares.partitions.end() && p->second.epoch.v == asked.ask.kept.leader_epoch;
   if (there) {
     settle(p->second, limits_of(world, broker, write.key.first), asked.after.tag, written, world.now());
+    post_letters(world, broker, write.key, asked.ask.kept.batches);
     touch(world, write.key.second);
   }
   if (const auto w = broker.shares.waiting.find(write.waiting); write.waiting != 0 && w != broker.shares.waiting.end()) {
@@ -462,6 +463,7 @@ void on_timer(World& world, Broker& broker, std::int64_t tag) {
     case PendingTimer::Kind::wait: return on_wait_over(world, broker, timer.tag);
     case PendingTimer::Kind::retry: return try_again(world, broker, timer.tag);
     case PendingTimer::Kind::silence: return on_silence(world, broker, timer.tag);
+    case PendingTimer::Kind::post: return on_post_timer(world, broker, timer.tag, tag);
   }
 }
 
@@ -469,7 +471,11 @@ void on_message(World& world, Broker& broker, const msg::Message& m) {
   if (const auto* q = get_if<msg::ShareFetch>(&m.body)) return fetch(world, broker, m.from, m.corr, *q);
   if (const auto* q = get_if<Ask>(&m.body)) return serve(world, broker, *q, m.from, m.corr);
   if (const auto* a = get_if<Told>(&m.body)) return on_told_from(world, broker, m.corr, a);
-  if (m.from.kind != NodeKind::consumer) return on_told_from(world, broker, m.corr, nullptr);
+  if (const auto* a = get_if<msg::ProduceAnswer>(&m.body)) return on_posted_from(world, broker, m.corr, a->parts.at(0).error);
+  if (m.from.kind != NodeKind::consumer) {
+    on_posted_from(world, broker, m.corr, ErrorCode::NETWORK_EXCEPTION);
+    return on_told_from(world, broker, m.corr, nullptr);
+  }
   // A simulated member was killed.
   const Consumer& member = world.consumers[static_cast<std::size_t>(m.from.id)];
   forget(world, broker, m.from);

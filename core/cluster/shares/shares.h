@@ -19,7 +19,7 @@ struct Broker;
 
 namespace hw::share {
 
-/// ShareFetch, Ask and Told; Disconnected in place of an answer, or of a member.
+/// ShareFetch, Ask, Told, and the ProduceAnswer to dead letters; Disconnected in place of an answer, or of a member.
 void on_message(World& world, Broker& broker, const msg::Message& message);
 void on_timer(World& world, Broker& broker, std::int64_t tag);
 /// The broker leads that partition under a new epoch, or leads it no more.
@@ -28,6 +28,8 @@ void on_resign(World& world, Broker& broker, TopicPartition tp);
 void on_process_end(World& world, Broker& broker);
 /// A write to __share_group_state is committed, or failed.
 void on_committed(World& world, Broker& broker, std::int64_t tag, ErrorCode error);
+/// The same of dead letters that the broker wrote into a partition of its own.
+void on_posted(World& world, Broker& broker, std::int64_t tag, ErrorCode error);
 /// There may be records for who waits.
 void on_readable(World& world, Broker& broker, TopicPartition tp);
 /// Questions on their way to that broker: (who asked, corr).
@@ -46,6 +48,8 @@ ErrorCode find_coordinator(World& world, Broker& broker, const Key& key, BrokerI
 void ask(World& world, Broker& broker, Ask what, After after);
 /// Asks all of them; ports::share_gathered is called when all have answered.
 void ask_all(World& world, Broker& broker, Gather gather, std::vector<Ask> asks);
+/// Where the group wants dead letters; empty: it wants none.
+std::string letters_topic(const World& world, const std::string& group);
 /// As a group is set, or else the broker.
 Limits limits_of(const World& world, const Broker& broker, const std::string& group);
 

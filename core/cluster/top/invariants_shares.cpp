@@ -1,4 +1,6 @@
 // What must hold for share groups, at the leader of the partition.
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "core/cluster/model/share_partition.h"
@@ -22,13 +24,17 @@ bool may_forget(const World& world, TopicPartition tp) {
   return false;
 }
 
-std::optional<std::string> check_runs(const World& world, const share::Key& key, const share::Partition& p) {
+std::optional<std::string> check_runs(const World& world, const share::State& leader, const share::Key& key, const share::Partition& p) {
   Offset end = p.start;
   for (const auto& [first, run] : p.runs) {
     if (first < end) return bad_share(world, key, fmt::format("offset {} is known twice, or is below the start offset {}", first.v, p.start.v));
     if (run.last < first || run.last >= p.next) return bad_share(world, key, fmt::format("offsets {} to {} are known, and nothing from {} on was given out", first.v, run.last.v, p.next.v));
     if ((run.state == RecordState::acquired) == run.member.empty())
       return bad_share(world, key, fmt::format("offset {} is {} by '{}'", first.v, run.state == RecordState::acquired ? "held" : "not held", run.member));
+    const auto posts = [&, &at = first](const auto& entry) { return entry.second.key == key && entry.second.of.first <= at && at <= entry.second.of.last; };
+    const auto writes = [&](const auto& entry) { return entry.second.key == key && entry.second.lock_over; };
+    if (run.state == RecordState::archiving && std::ranges::none_of(leader.postings, posts) && std::ranges::none_of(leader.writes, writes))
+      return bad_share(world, key, fmt::format("offset {} waits for a dead letter that nobody writes", first.v));
     end = run.last + 1;
   }
   return std::nullopt;
@@ -67,7 +73,7 @@ std::optional<std::string> check_shares(const World& world, TopicPartition tp, M
   for (const auto& [key, p] : leader->shares.partitions) {
     // One that leads under an older epoch may not know yet what is written since.
     if (key.second != tp || p.step != share::Partition::Step::active || p.epoch != s.leader_epoch) continue;
-    if (auto bad = check_runs(world, key, p)) return bad;
+    if (auto bad = check_runs(world, leader->shares, key, p)) return bad;
     Memory::Shared& before = memory.shares[key];
     if (before.state_epoch == p.state_epoch && before.epoch <= p.epoch && !may_forget(world, tp))
       if (auto bad = check_since(world, key, p, before)) return bad;

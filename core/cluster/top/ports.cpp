@@ -51,7 +51,8 @@ void written(World& world, Broker& broker, TopicPartition tp, const RecordBatch&
   if (batch.control) return txn::on_marker_committed(world, broker, tp, tag, error);
   if (is_of(world, tp, txn::kStateTopic)) return txn::on_committed(world, broker, tag, error);
   if (is_of(world, tp, share::kStateTopic)) return share::on_committed(world, broker, tag, error);
-  coordinator::on_committed(world, broker, tag, error);
+  if (is_of(world, tp, coordinator::kOffsetsTopic)) return coordinator::on_committed(world, broker, tag, error);
+  share::on_posted(world, broker, tag, error);
 }
 
 void readable(World& world, Broker& broker, TopicPartition tp) { share::on_readable(world, broker, tp); }

@@ -14,7 +14,7 @@ void coordinate(World& world, Broker& broker, TopicPartition tp);
 void resign(World& world, Broker& broker, TopicPartition tp);
 /// The process ends, and with it what its coordinators had in mind.
 void coordinators_gone(World& world, Broker& broker);
-/// A batch that a coordinator of this broker wrote under `tag` is committed, or failed.
+/// A batch that this broker wrote under `tag`, as a coordinator or of dead letters, is committed, or failed.
 void written(World& world, Broker& broker, TopicPartition tp, const RecordBatch& batch, std::int64_t tag, ErrorCode error);
 /// Whether a produce must wait for the coordinator of its transaction; replica::produce_verified is called when it has answered.
 bool hold_produce(World& world, Broker& broker, NodeId from, std::int64_t corr, const msg::Produce& request);

@@ -271,10 +271,10 @@ class Body {
     return fmt::format("{}", fmt::join(words, ","));
   }
   static std::string kept_text(const share::Kept& kept) {
+    constexpr const char* kStates[] = {"available", "acquired", "acknowledged", "archiving", "archived"};
     std::string out = kept.start.v < 0 ? std::string() : fmt::format(", start offset {}", kept.start.v);
     for (const share::StateBatch& b : kept.batches)
-      out += fmt::format("\n  offsets {}-{}: {}, delivered {} time(s)", b.first.v, b.last.v,
-                         b.state == share::RecordState::available ? "available" : b.state == share::RecordState::archived ? "archived" : "acknowledged", b.deliveries);
+      out += fmt::format("\n  offsets {}-{}: {}, delivered {} time(s)", b.first.v, b.last.v, kStates[static_cast<std::size_t>(b.state)], b.deliveries);
     return out;
   }
   std::string name(TopicPartition tp) const { return partition_name(world_, tp); }

@@ -119,6 +119,12 @@ class Run {
     if (!shares_) return;
     tell(cluster, cmd::SetGroup{"s", "share.auto.offset.reset", "earliest"});
     tell(cluster, cmd::SetGroup{"s", "share.record.lock.duration.ms", pick<std::string>(others_, {"15000", "30000"})});
+    // By the seed and not by chance, so that the other choices of a run stay what they were. Its topic has one replica, and so often no leader.
+    if (how_.seed % 2 == 1) {
+      tell(cluster, cmd::SetBroker{std::nullopt, "errors.deadletterqueue.auto.create.topics.enable", "true"});
+      tell(cluster, cmd::SetGroup{"s", "errors.deadletterqueue.copy.record.enable", "true"});
+      tell(cluster, cmd::SetGroup{"s", "errors.deadletterqueue.topic.name", "dlq.s"});
+    }
     for (int n = 0; n < 3; ++n) tell(cluster, new_member(fmt::format("s{}", n)));
   }
 

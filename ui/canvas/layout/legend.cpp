@@ -27,6 +27,7 @@ QString termText(Term term) {
     case Term::shared_available: return CanvasText::tr("available");
     case Term::shared_held: return CanvasText::tr("held by a member");
     case Term::shared_done: return CanvasText::tr("done");
+    case Term::shared_archiving: return CanvasText::tr("archiving");
     case Term::shared_archived: return CanvasText::tr("archived");
     case Term::isr: return QStringLiteral("ISR");
     case Term::min_isr: return CanvasText::tr("min ISR");
@@ -62,6 +63,7 @@ QString termMeaning(Term term) {
     case Term::shared_available: return CanvasText::tr("The next member of the share group that asks may get it.");
     case Term::shared_held: return CanvasText::tr("One member of the share group works on it. No other gets it until that one answers or its lock is over.");
     case Term::shared_done: return CanvasText::tr("The share group has finished with it. It stays in the log, for other groups.");
+    case Term::shared_archiving: return CanvasText::tr("The share group has given it up. Its start offset waits here until the leader has written a dead letter, or has failed to.");
     case Term::shared_archived: return CanvasText::tr("It was rejected, or given out too often: the share group never gets it again.");
     case Term::isr:
       return CanvasText::tr("In-sync replicas: the leader and those that keep up with it. Whoever has not caught up for replica.lag.time.max.ms leaves.");
@@ -76,7 +78,7 @@ QString termMeaning(Term term) {
 std::vector<Term> termsToLearn() {
   return {Term::leader, Term::in_sync, Term::out_of_sync, Term::offline, Term::isr, Term::min_isr, Term::elr, Term::log_end,
           Term::high_watermark, Term::uncommitted, Term::epoch, Term::divergent, Term::record_alone, Term::record_compacted, Term::request, Term::answer, Term::ack,
-          Term::error, Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archived};
+          Term::error, Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archiving, Term::shared_archived};
 }
 
 std::optional<api::Shared> sharedOf(Term term) {
@@ -84,6 +86,7 @@ std::optional<api::Shared> sharedOf(Term term) {
     case Term::shared_available: return api::Shared::available;
     case Term::shared_held: return api::Shared::held;
     case Term::shared_done: return api::Shared::acknowledged;
+    case Term::shared_archiving: return api::Shared::archiving;
     case Term::shared_archived: return api::Shared::archived;
     default: return std::nullopt;
   }
@@ -148,6 +151,8 @@ std::vector<LegendEntry> recordsLegend(const QRectF& room, const Fonts& f, const
   }
   if (s.records && !s.records->shares.empty())
     for (const Term t : {Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archived}) line.add(t, 16, termText(t));
+  if (s.records && std::any_of(s.records->shares.begin(), s.records->shares.end(), [](const api::ShareGroupView& g) { return !g.letters_topic.empty(); }))
+    line.add(Term::shared_archiving, 16, termText(Term::shared_archiving));
   if (p.compacted > 0) line.add(Term::record_compacted, 14, termText(Term::record_compacted));
   for (const Term t : {Term::record_committed, Term::record_uncommitted, Term::record_alone}) line.add(t, 14, termText(t));
   return line.fromLeft();

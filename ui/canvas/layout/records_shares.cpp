@@ -29,6 +29,7 @@ SharedWords wordsOfRun(const api::SharedRun& run) {
       return {Icon::hourglass, Tone::packet_consume, true, CanvasText::tr("held by %1").arg(member) + times, member + times};
     }
     case Shared::acknowledged: return {Icon::tick, Tone::good, false, CanvasText::tr("acknowledged"), CanvasText::tr("done")};
+    case Shared::archiving: return {Icon::swap, Tone::trouble, false, CanvasText::tr("waits for its dead letter"), CanvasText::tr("archiving")};
     case Shared::archived: return {Icon::cross, Tone::loss, false, CanvasText::tr("archived"), CanvasText::tr("archived")};
     case Shared::available: break;
   }
@@ -94,6 +95,7 @@ QString stateText(const api::ShareGroupView& g, const api::SharedRun& run) {
   switch (run.state) {
     case Shared::held: return CanvasText::tr("held by %1, %2").arg(memberOf(run), times);
     case Shared::acknowledged: return CanvasText::tr("acknowledged");
+    case Shared::archiving: return CanvasText::tr("given up: waits until its dead letter is in %1").arg(QString::fromStdString(g.letters_topic));
     case Shared::archived: return CanvasText::tr("archived: never given out again");
     case Shared::available: break;
   }
