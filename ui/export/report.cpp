@@ -14,6 +14,7 @@
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui {
 
@@ -110,12 +111,13 @@ Html Report::tiles() const {
     lost += p.ledger.acked_then_lost;
     failed += p.ledger.failed;
   }
-  int offline = 0, under_min = 0, under = 0, all = 0, down = 0;
+  int offline = 0, no_answer = 0, under_min = 0, under = 0, all = 0, down = 0;
   for (const auto& t : s_->topics)
     for (const auto& p : t->partitions) {
       if (t->internal) continue;
       ++all;
       if (p->leader == kNoBroker) ++offline;
+      if (canvas::rowTrouble(*p) == canvas::RowTrouble::no_answer) ++no_answer;
       if (p->under_min_isr) ++under_min;
       if (p->under_replicated) ++under;
     }
@@ -131,6 +133,7 @@ Html Report::tiles() const {
   tile(tr("sent"), sent, Tone::text);
   tile(tr("partitions"), all, Tone::text);
   tile(tr("offline"), offline, Tone::loss);
+  if (no_answer > 0) tile(tr("leader gives no answer"), no_answer, Tone::loss);
   tile(tr("under min ISR"), under_min, Tone::trouble);
   tile(tr("under-replicated"), under, Tone::notice);
   tile(tr("brokers not running"), down, Tone::trouble);
