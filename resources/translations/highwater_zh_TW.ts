@@ -257,8 +257,8 @@
         <translation>全部恢復(&amp;B)</translation>
     </message>
     <message>
-        <source>0 as far as the controller knows</source>
-        <translation>就控制器所知是 0</translation>
+        <source>0 known</source>
+        <translation>已知 0</translation>
     </message>
     <message>
         <source>Click a broker, a replica, a record, a client, a link or a packet to see it here.</source>

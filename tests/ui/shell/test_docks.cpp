@@ -328,6 +328,21 @@ class TestDocks : public QObject {
     QVERIFY(greyed > 8);
   }
 
+  void aDeadLeaderThatNobodyNoticedIsNoPlainZero() {
+    const auto offlineAfter = [](const char* line) {
+      scenario::Session session = test::calm();
+      tests::run(session, line);
+      tests::CoreByHand core(std::move(session), {.paused = true});
+      HostBridge bridge(core);
+      InspectorPanel inspector(bridge);
+      inspector.show();
+      inspector.apply(bridge.current());
+      return inspector.page()->findChild<KeyValueForm*>()->value(QStringLiteral("offline"));
+    };
+    QCOMPARE(offlineAfter("advance 1s"), QStringLiteral("0"));
+    QCOMPARE(offlineAfter("kill broker 2"), QStringLiteral("0 known"));
+  }
+
   void inspectorSendsCommands() {
     tests::CoreByHand core(test::trouble(), {.paused = true});
     HostBridge bridge(core);

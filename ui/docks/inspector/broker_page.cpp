@@ -58,7 +58,7 @@ class ClusterPage : public InspectorPage {
     count(tr("under-replicated"), under, Tone::notice);
     count(tr("under min ISR"), below, Tone::trouble);
     // A quiet 0 would read as "all is well" where nobody is left to notice a dead leader.
-    if (offline == 0 && no_answer > 0) form_->set(tr("offline"), tr("0 as far as the controller knows"), Tone::trouble);
+    if (offline == 0 && no_answer > 0) form_->set(tr("offline"), tr("0 known"), Tone::trouble);
     else count(tr("offline"), offline, Tone::loss);
     form_->setOrHide(tr("leader gives no answer"), no_answer > 0 ? text::number(no_answer) : QString(), Tone::loss);
     const auto simulated = [&](const QString& key, const QString& value) { form_->setOrHide(key, s.source ? QString() : value); };
