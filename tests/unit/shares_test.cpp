@@ -153,6 +153,31 @@ TEST(DeadLetters, TheLastLockThatEndsGetsOne) {
   EXPECT_EQ(wire::shown_records(letter).at(0).second, record.recipe->value_shown(record.numbers.at(0)));
 }
 
+TEST(DeadLetters, ThoseOfSeveralBatchesHaveEachTheirRecord) {
+  Lab lab;
+  reject_into(lab, "assignment=0");
+  lab.say("consumer stop w1");
+  lab.say("set group work errors.deadletterqueue.copy.record.enable=true");
+  lab.wait(secs(2));
+  lab.say("produce jobs count=3 acks=all batch.size=1");
+  lab.wait(secs(1));
+  lab.say("consumer start w2 group=work topic=jobs share=true acknowledge=reject");
+  lab.wait(secs(10));
+  ASSERT_EQ(lab.leader_log("jobs", 0).entry_count(), 3u);
+  const std::vector<std::pair<std::string, std::string>> copies{{"k0", "v0"}, {"k1", "v1"}, {"k2", "v2"}};
+  EXPECT_EQ(wire::shown_records(*lab.leader_log("dlq.jobs", 0).find(Offset{0})->batch), copies);
+}
+
+TEST(DeadLetters, ManySmallBatchesToItselfLetTimePass) {
+  Lab lab;
+  reject_into(lab, "assignment=0 max.message.bytes=300");
+  lab.say("produce jobs-0 count=50 acks=all");
+  lab.wait(secs(2));
+  const PartitionLog& log = lab.leader_log("dlq.jobs", 0);
+  ASSERT_EQ(log.entry_count(), 50u);
+  EXPECT_GT(log.find(Offset{49})->appended, log.find(Offset{48})->appended);
+}
+
 TEST(DeadLetters, BelowMinIsrTheyAreLostAtOnce) {
   Lab lab;
   reject_into(lab, "assignment=1:2 min.insync.replicas=2");

@@ -41,7 +41,8 @@ void go_past(World& world, Broker& broker, std::int64_t tag, Offset last) {
   posting.next = last + 1;
   posting.tries = 0;
   if (posting.next > posting.of.last) return close_posting(world, broker, tag);
-  look_after(world, broker, tag, Duration{});
+  // Time passes even where the broker answers itself: a long run of small batches must not keep all else waiting.
+  look_after(world, broker, tag, world.config.link_delay);
 }
 
 /// Kafka tells nobody but its own log. {3} is the topic, {4} the detail.
@@ -72,33 +73,30 @@ class Originals {
     const LogEntry* entry = log_ == nullptr ? nullptr : log_->find(at);
     if (entry == nullptr) return;
     if (entry != entry_) read(*entry);
-    const auto& records = batches_.back().list.records;
+    const auto& records = list_.records;
     const auto found = std::ranges::lower_bound(records, at.v, {}, &protocol::RecordView::offset);
     if (found == records.end() || found->offset != at.v) return;
     const protocol::NewRecord copy{0, found->key, found->value, {}};
     if (std::cmp_greater(protocol::record_bytes(copy, found->offset_delta) + found->header_bytes.size(), most_bytes_)) return;
-    letter.key = copy.key;
-    letter.value = copy.value;
+    if (copy.key) letter.key = copied_.emplace_back(*copy.key);
+    if (copy.value) letter.value = copied_.emplace_back(*copy.value);
   }
 
  private:
-  struct Read {
-    std::string bytes;
-    protocol::RecordList list;
-  };
   void read(const LogEntry& entry) {
     entry_ = &entry;
-    Read& batch = batches_.emplace_back();
-    batch.bytes = wire::batch_bytes(world_, entry);
-    const Result<protocol::BatchHeader> header = protocol::read_batch_header(batch.bytes);
-    if (!header || !protocol::read_records({header.value(), batch.bytes}, static_cast<std::size_t>(most_bytes_), batch.list)) batch.list.records.clear();
+    bytes_ = wire::batch_bytes(world_, entry);
+    const Result<protocol::BatchHeader> header = protocol::read_batch_header(bytes_);
+    if (!header || !protocol::read_records({header.value(), bytes_}, static_cast<std::size_t>(most_bytes_), list_)) list_.records.clear();
   }
 
   const World& world_;
   const PartitionLog* log_;
   const std::int64_t most_bytes_;
-  const LogEntry* entry_ = nullptr;
-  std::deque<Read> batches_;  // letters point into them
+  const LogEntry* entry_ = nullptr;  // one at a time: each may unpack to much
+  std::string bytes_;
+  protocol::RecordList list_;
+  std::deque<std::string> copied_;   // letters point into them
 };
 
 /// As many letters as the topic takes in one batch, and at least one.
@@ -163,7 +161,8 @@ void send_letters(World& world, Broker& broker, std::int64_t tag) {
   const TopicPartition tp{topic->index, PartitionIndex{posting.key.second.partition.v % static_cast<std::int32_t>(topic->slots.size())}};
   const PartitionState* s = seen(world, broker, tp);
   if (s == nullptr || s->leader.v < 0 || !world.meta.alive_seen(s->leader, broker.applied)) return post_later(world, broker, tag);
-  BatchRef batch = next_letters(world, broker, posting, log_config(broker.config, topic->config).max_message_bytes);
+  const std::int64_t most_bytes = std::min<std::int64_t>(log_config(broker.config, topic->config).max_message_bytes, protocol::kUnpackedMax);
+  BatchRef batch = next_letters(world, broker, posting, most_bytes);
   retention::after_write(world, batch->size_bytes);
   posting.to = s->leader;
   posting.last_sent = posting.next + (batch->count - 1);
