@@ -212,7 +212,7 @@ void on_posted(World& world, Broker& broker, std::int64_t tag, ErrorCode error) 
     return lose_letters(world, broker, tag, posting.of.singly ? posting.last_sent : posting.of.last, "the leader of {3} answered {4}, and there is no second try",
                         std::string(error_name(error)));
   CauseScope scope(world, posting.cause);
-  tell_delivery(world, broker, posting.key, EventTone::notice, "Group {0}: {1} record(s) of {2} went to the dead letters in {3}",
+  tell_delivery(world, broker, posting.key, EventTone::quiet, "Group {0}: {1} record(s) of {2} went to the dead letters in {3}",
                 posting.of.rejected ? "rejected by a member" : "delivered {4} times without being accepted",
                 {posting.topic, std::to_string(posting.of.deliveries)}, posting.last_sent - posting.next + 1, posting.cause);
   go_past(world, broker, tag, posting.last_sent);
