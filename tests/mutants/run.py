@@ -4,6 +4,7 @@ The copy is built once, without optimising; the files that patches touch are com
 and a link. The tests have to pass there before anything is broken. The last line counts: passed are the faults that were caught. Ends
 with 1 where one was not, or its patch does not apply."""
 
+import os
 import pathlib
 import re
 import shutil
@@ -101,6 +102,8 @@ def prepare(faults):
     # A run that was ended in the middle of a fault has left objects that have it.
     broken = [file for file in SOURCES.rglob("*") if file.is_file() and (ROOT / file.relative_to(SOURCES)).is_file()
               and file.read_bytes() != (ROOT / file.relative_to(SOURCES)).read_bytes()]
+    # So has one that ended well, of its last fault: the file that was put back has to stay newer than they are.
+    times = {file: file.stat().st_mtime_ns for file in SOURCES.rglob("*") if file.is_file()}
     for name in ("CMakeLists.txt", "app", "core", "tests", "resources", "docs", "CHANGELOG.md"):
         # Times of files that are as they were stay, so that a second run builds little.
         if (ROOT / name).is_dir():
@@ -108,6 +111,9 @@ def prepare(faults):
             shutil.copytree(ROOT / name, SOURCES / name, copy_function=shutil.copy2)
         else:
             shutil.copy2(ROOT / name, SOURCES / name)
+    for file, time in times.items():
+        if file.is_file() and file.stat().st_mtime_ns < time:
+            os.utime(file, ns=(time, time))
     for file in broken:
         file.touch()
     alone = sorted({SOURCES / file for fault in faults for file in fault.files if file.endswith(".cpp")})
