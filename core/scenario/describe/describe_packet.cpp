@@ -270,11 +270,20 @@ class Body {
     for (const std::int8_t type : a.types) words.emplace_back(type >= 0 && type <= 4 ? kWords[type] : "?");
     return fmt::format("{}", fmt::join(words, ","));
   }
+  static const char* state_word(share::RecordState state) {
+    switch (state) {
+      case share::RecordState::available: return "available";
+      case share::RecordState::acquired: return "acquired";
+      case share::RecordState::acknowledged: return "acknowledged";
+      case share::RecordState::archiving: return "archiving";
+      case share::RecordState::archived: return "archived";
+    }
+    return "?";  // a client's WriteShareGroupState may have any number
+  }
   static std::string kept_text(const share::Kept& kept) {
-    constexpr const char* kStates[] = {"available", "acquired", "acknowledged", "archiving", "archived"};
     std::string out = kept.start.v < 0 ? std::string() : fmt::format(", start offset {}", kept.start.v);
     for (const share::StateBatch& b : kept.batches)
-      out += fmt::format("\n  offsets {}-{}: {}, delivered {} time(s)", b.first.v, b.last.v, kStates[static_cast<std::size_t>(b.state)], b.deliveries);
+      out += fmt::format("\n  offsets {}-{}: {}, delivered {} time(s)", b.first.v, b.last.v, state_word(b.state), b.deliveries);
     return out;
   }
   std::string name(TopicPartition tp) const { return partition_name(world_, tp); }
