@@ -4,6 +4,7 @@
 #   ui/*/CMakeLists.txt    tests of the window
 #   rdkafka/ kcat/ clients/   real clients against `highwater serve`, each by its own CMakeLists.txt
 #   program/               the command line, and the commands that the docs show
+#   released/              what released versions offer and have stored
 #   bench/                 bench_*.cpp, Google Benchmark; target `benches`
 #   lint/                  rules about the sources
 set(HW_UNITY ${CMAKE_UNITY_BUILD})
@@ -83,7 +84,7 @@ if(HIGHWATER_UI)
   endforeach()
 endif()
 
-foreach(folder rdkafka kcat clients program)
+foreach(folder rdkafka kcat clients program released)
   if(TARGET highwater AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

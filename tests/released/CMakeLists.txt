@@ -1,0 +1,13 @@
+# What released versions offer and have stored. See README.md.
+add_executable(print_session print_session.cpp)
+target_link_libraries(print_session PRIVATE tests_common)
+set(parts frozen scenarios control helpers)
+if(HIGHWATER_UI)
+  add_executable(print_settings print_settings.cpp)
+  target_link_libraries(print_settings PRIVATE highwater_ui)
+  list(APPEND parts commands data)
+endif()
+foreach(part ${parts})
+  add_test(NAME released.${part} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${part}.py)
+  set_tests_properties(released.${part} PROPERTIES LABELS released TIMEOUT 300 ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>")
+endforeach()

@@ -1,0 +1,90 @@
+"""The released subcommands, flags, exit statuses and JSON outputs, as a user's script calls them."""
+
+import json
+import re
+import socket
+import time
+import unittest
+
+from released import TIMEOUT_S, ReleasedTest, json_of, lines_of, shape
+
+
+def options_in(manual):
+    """One line for each subcommand, option, choice and default of a manual page."""
+    text = re.sub(r"\\f[BIR]|\\&", "", manual).replace("\\-", "-")
+    found = []
+    for section in re.split(r"^\.SS ", "-\n" + text, flags=re.MULTILINE):
+        command = section.split("\n", 1)[0]
+        found.append(command)
+        for name, value, about in re.findall(r"^\.TP\n(--\S+) ?(.*)\n(.*)", section, re.MULTILINE):
+            found.append(f"{command} {name} {'takes a value' if value else 'is a flag'}")
+            found += [f"{command} {name} accepts {choice}" for choice in value.split("|") if "|" in value]
+            found += [f"{command} {name} defaults to {default}" for default in re.findall(r"\(default: (.*)\)$", about)]
+    return found
+
+
+class Commands(ReleasedTest):
+    def shell(self, line):
+        return self.call("sh", "-c", line)
+
+    def json_shape(self, line):
+        """The paths and types in all JSON values that the command prints."""
+        text, found = self.shell(line).stdout.strip(), set()
+        while text:
+            value, end = json.JSONDecoder().raw_decode(text)
+            found |= shape(value)
+            text = text[end:].lstrip()
+        return found
+
+    def test_options_with_their_choices_and_defaults(self):
+        self.assert_still_offered(lines_of("options.txt"), options_in(self.output("highwater", "manual", "man")))
+
+    def test_options_of_the_program_without_a_window(self):
+        frozen = [
+            line for line in lines_of("options.txt") if not re.match(r"shot|report|compare --html|- --(?!help|version)", line)
+        ]
+        self.assert_still_offered(frozen, options_in(self.output("highwater-cli", "manual", "man")))
+
+    def test_exit_statuses(self):
+        for case in lines_of("commands.txt"):
+            status, line = case.split(maxsplit=1)
+            with self.subTest(line):
+                done = self.shell(line)
+                self.assertEqual(done.returncode, int(status), done.stdout + done.stderr)
+
+    def test_each_option_is_used_by_a_frozen_command(self):
+        cases = lines_of("commands.txt") + [f"highwater - {line} " for line in lines_of("window.txt")]
+        for command, option in (line.split()[:2] for line in lines_of("options.txt") if " " in line):
+            used = re.compile(rf"highwater {command} (.* )?{option}\b(?!-)")
+            self.assertTrue(option in ("--help", "--version") or any(map(used.search, cases)), f"{command} {option}")
+
+    def test_json_keys_and_types(self):
+        for line, frozen in json_of("json.json").items():
+            with self.subTest(line):
+                self.assert_still_offered(frozen, self.json_shape(line))
+
+    def test_the_window_starts_with_its_options(self):
+        for line in lines_of("window.txt"):
+            with self.subTest(line), socket.socket() as probe:
+                probe.bind(("127.0.0.1", 0))
+                port = probe.getsockname()[1]
+                probe.close()
+                words = line.replace("PORT", str(port)).split()
+                if "--no-ports" in words:
+                    # Nothing shows from outside that this window is open. The file is read after the options were accepted.
+                    self.assertIn("missing.hw", self.call("highwater", *words).stderr)
+                    continue
+                self.wait_for_port(self.start("highwater", *words), port)
+
+    def wait_for_port(self, process, port):
+        deadline = time.monotonic() + TIMEOUT_S
+        while process.poll() is None and time.monotonic() < deadline:
+            with socket.socket() as client:
+                if client.connect_ex(("127.0.0.1", port)) == 0:
+                    return
+            time.sleep(0.05)
+        self.fail(f"port {port} did not open; exit status {process.poll()}")
+
+
+if __name__ == "__main__":
+    unittest.main()

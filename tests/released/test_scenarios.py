@@ -1,0 +1,20 @@
+"""Users keep scenario files and lessons as their own tests, so the released ones pass unedited."""
+
+import unittest
+
+from released import FROZEN, ReleasedTest
+
+
+class Scenarios(ReleasedTest):
+    def test_each_file_plays_as_it_was_recorded(self):
+        for folder in ("scenarios", "lessons", "accidents", "examples"):
+            files = sorted((FROZEN / folder).glob("*.hw"))
+            self.assertTrue(files, folder)
+            for file in files:
+                with self.subTest(f"{folder}/{file.name}"):
+                    self.assertIn("\n----\n", file.read_text(encoding="utf-8"), "the file expects nothing")
+                    self.output("highwater", "play", file)
+
+
+if __name__ == "__main__":
+    unittest.main()
