@@ -93,10 +93,10 @@ class Choice {
   Choice& operator=(const Choice& other) { return *this = Choice(other); }
   Choice& operator=(Choice&& other) noexcept {
     if (this == &other) return *this;
-    end();
-    place_ = other.place_;
-    take(other);
-    return *this;
+    if (acts().destroy == nullptr) return replace_by(other);
+    // The current value may own `other`, so `other` is read before that value is destroyed.
+    Choice next(std::move(other));
+    return replace_by(next);
   }
   ~Choice() { end(); }
 
@@ -112,6 +112,12 @@ class Choice {
       acts().move(room_, other.room_);
     else
       std::memcpy(room_, other.room_, acts().size);
+  }
+  Choice& replace_by(Choice& other) noexcept {
+    end();
+    place_ = other.place_;
+    take(other);
+    return *this;
   }
   void end() noexcept {
     if (acts().destroy != nullptr) acts().destroy(room_);
