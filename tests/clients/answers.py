@@ -25,6 +25,7 @@ import ask_groups
 import ask_newest
 import ask_odd
 import ask_settings
+import ask_share_states
 import ask_shares
 import ask_streams
 import ask_transactions
@@ -38,7 +39,7 @@ NEWEST = "4.4"
 SETTINGS = ("broker.session.timeout.ms=3000", "broker.heartbeat.interval.ms=500", "group.initial.rebalance.delay.ms=0",
             "offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3", "auto.create.topics.enable=false")
 PARTS = (ask_data, ask_groups, ask_transactions, ask_admin, ask_compaction, ask_newest, ask_odd, ask_every, ask_streams, ask_shares, ask_assignments,
-         ask_dead_letters, ask_settings)
+         ask_dead_letters, ask_share_states, ask_settings)
 # The defaults are asked for before any other scenario changes one.
 SCENARIOS = [ask_settings.broker_settings] + [scenario for part in PARTS for scenario in part.SCENARIOS]
 UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
@@ -54,6 +55,7 @@ KNOWN = {
     "settings_described": [(r"ErrorMessage=(Topic name is invalid: the empty|The given topic name '')", NAMELESS)],
     "consumer_groups": [(r"is not a valid regular expression", "another library of regular expressions words it")],
     "4.4 groups_upgraded": [(r"TargetAssignment.TopicPartitions\[|MemberAssignment=00", "which of three members gets the fourth partition goes by a hash map of random ids")],
+    "reversed_share_batch": [(r"ErrorCode=-1 ErrorMessage=Unable to write share group state", "Kafka's message is that of a NullPointerException")],
     "streams_joined": [(r"Internal topics are missing", "in the order of a hash map")],
     "broker_settings": [
         (r"Name=(sasl|ssl|security|delegation|authorizer|principal|listener\.security|connection\.failed|connections\.max\.reauth)\.",

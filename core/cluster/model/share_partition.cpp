@@ -13,6 +13,8 @@
 namespace hw::share {
 namespace {
 
+constexpr const char* kNoMember = "(none)";
+
 RecordState given_up(const Limits& limits) { return limits.letters ? RecordState::archiving : RecordState::archived; }
 /// Who was given it too often gets it no more.
 RecordState released(const Run& r, const Limits& limits) { return r.deliveries >= limits.deliveries ? given_up(limits) : RecordState::available; }
@@ -112,6 +114,8 @@ void open(Partition& p, const Kept& kept) {
     Run r{b.last, b.first, b.last};
     r.deliveries = b.deliveries;
     let_go(r, b.state);
+    // Only a client's own WriteShareGroupState stores this state. The records have no lock that could expire, so no member gets them.
+    if (b.state == RecordState::acquired) r.member = kNoMember;
     p.runs.emplace(b.first, std::move(r));
     p.next = std::max(p.next, b.last + 1);
   }

@@ -332,7 +332,10 @@ void on_opened(World& world, Broker& broker, const Asking& asked, const Told& to
   const auto it = broker.shares.partitions.find(key);
   const Replica* r = led(world, broker, key.second);
   if (it == broker.shares.partitions.end() || r == nullptr || it->second.epoch.v != asked.ask.kept.leader_epoch) return;
-  if (told.error == ErrorCode::NONE) {
+  // The share coordinator stores any number as a delivery state. As in Kafka, it is the leader that fails to load it.
+  const auto undefined = [](const StateBatch& b) { return b.state < RecordState::available || b.state > RecordState::archived; };
+  const ErrorCode error = std::ranges::any_of(told.kept.batches, undefined) ? ErrorCode::UNKNOWN_SERVER_ERROR : told.error;
+  if (error == ErrorCode::NONE) {
     Kept kept = told.kept;
     if (kept.start.v < 0) kept.start = first_offset(world, key.first, r->log);
     open(it->second, kept);
@@ -347,7 +350,7 @@ void on_opened(World& world, Broker& broker, const Asking& asked, const Told& to
     if (waiting.read || waiting.request.group != key.first) continue;
     for (msg::ShareFetchAnswer::Part& part : waiting.answer.parts)
       if (part.tp == key.second) {
-        part.error = told_to_members(told.error);
+        part.error = told_to_members(error);
         part.text = told.text;
         waiting.read = true;
       }

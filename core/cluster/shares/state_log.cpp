@@ -107,6 +107,10 @@ Told check(const Ask& ask, const Kept* known) {
   const auto refuse = [](ErrorCode error, std::string text = {}) {
     return Told{error, text.empty() ? std::string(error_text(error)) : std::move(text), {}};
   };
+  if ((ask.what == What::write || ask.what == What::read) && ask.kept.leader_epoch < 0)
+    return refuse(ErrorCode::INVALID_REQUEST, "The leader epoch cannot be a negative number.");
+  if ((ask.what == What::write || ask.what == What::initialize) && ask.kept.state_epoch < 0)
+    return refuse(ErrorCode::INVALID_REQUEST, "The state epoch cannot be a negative number.");
   if (ask.what == What::initialize)
     return known != nullptr && known->state_epoch > ask.kept.state_epoch ? refuse(ErrorCode::FENCED_STATE_EPOCH) : Told{};
   if (ask.what == What::remove) return {};
@@ -115,7 +119,10 @@ Told check(const Ask& ask, const Kept* known) {
            : ask.what == What::read ? refuse(ErrorCode::INVALID_REQUEST, "Read operation on uninitialized share partition not allowed.")
                                     : Told{};
   if (ask.what != What::summary && known->leader_epoch > ask.kept.leader_epoch) return refuse(ErrorCode::FENCED_LEADER_EPOCH);
-  if (ask.what == What::write && ask.kept.state_epoch >= 0 && known->state_epoch > ask.kept.state_epoch) return refuse(ErrorCode::FENCED_STATE_EPOCH);
+  if (ask.what == What::write && known->state_epoch > ask.kept.state_epoch) return refuse(ErrorCode::FENCED_STATE_EPOCH);
+  // Kafka fails with an internal exception when it merges such a batch, and keeps the state that it had.
+  if (std::ranges::any_of(ask.kept.batches, [](const StateBatch& b) { return b.last < b.first || b.last.v == INT64_MAX; }))
+    return refuse(ErrorCode::UNKNOWN_SERVER_ERROR, "Unable to write share group state: a state batch has an invalid offset range.");
   return {};
 }
 
