@@ -103,13 +103,24 @@ TEST(Broken, ChangedBytesAreRefusedOrReadAsWhatTheySay) {
 TEST(Broken, NoiseIsRefused) {
   Random random{6};
   Guarded guarded{4096};
+  int refused = 0, accepted = 0;
   samples::each_version([&]<class M>(std::int16_t version) {
     for (int i = 0; i < 40; ++i) {
       std::string noise(random.below(200), '\0');
       for (char& c : noise) c = static_cast<char>(random.chance(0.5) ? 0xff : random.next());
-      (void)decode<M>(guarded.put(noise), version).ok();
+      const Result<M> read = decode<M>(guarded.put(noise), version);
+      (read.ok() ? accepted : refused)++;
+      if (read.ok()) {
+        // A few bytes can be a short message by chance, but then none of them may be left unread.
+        ASSERT_FALSE(decode<M>(noise + '\0', version).ok()) << M::kMessage.name << " v" << version;
+      } else {
+        ASSERT_EQ(read.error().code, ErrorCode::INVALID_REQUEST);
+        ASSERT_NE(read.error().text.find(" at byte "), std::string::npos) << read.error().text;
+      }
     }
   });
+  EXPECT_GT(refused, 10000);
+  EXPECT_LT(accepted, refused / 100);
 }
 
 TEST(Broken, UnknownVersionsAreNamed) {

@@ -264,14 +264,18 @@ class Life {
   }
 
   void keep_and_open() {
+    const auto save = [&] {
+      engine_->save_session(++last_id_, path_);
+      const std::string said = wait_for(last_id_);
+      HW_CHECK(said.empty() || said.find("cannot be saved whole") != std::string::npos, "a session can be saved: " + said);
+      return said.empty();
+    };
     note("save session");
-    engine_->save_session(++last_id_, path_);
-    if (!wait_for(last_id_).empty() || pick(2) == 0) return;
+    if (!save() || pick(2) == 0) return;
     while (!clients_.empty()) close(clients_.begin()->first);
     engine_->set_precise(false);
     note("save and open session");
-    engine_->save_session(++last_id_, path_);
-    if (!wait_for(last_id_).empty()) return;
+    if (!save()) return;
     engine_->open_session(++last_id_, path_);
     const std::string said = wait_for(last_id_);
     HW_CHECK(said.empty(), "a session opens as it was saved: " + said);
@@ -346,6 +350,7 @@ TEST(Lifecycle, ConnectionsMayEndAtAnyEvent) {
     connections += life.connections();
   }
   for (int signal : kDeadly) std::signal(signal, SIG_DFL);
+  EXPECT_GT(requests, 0);
   std::cout << fmt::format("{} runs from seed {} on: {} events, {} connections, {} requests, {} faults\n", seed - first, first, done, connections,
                            requests, failed);
 }

@@ -123,6 +123,16 @@ TEST(Cleaner, ItWaitsForTheYoungTheOpenAndTheUncommitted) {
   const std::int64_t before = log_on(lab, 0).compacted();
   lab.say("advance 5s");
   EXPECT_EQ(log_on(lab, 0).compacted(), before);
+
+  Lab open(kQuick);
+  open.say(kTopic);
+  open.say("producer start p topic=t rate=10/s keys=2 batch.size=1 transactional.id=x commit.every.ms=0");
+  open.say("advance 10s");
+  ASSERT_GT(log_on(open, 0).high_watermark(), Offset{30});
+  EXPECT_EQ(log_on(open, 0).compacted(), 0) << "the transaction is open";
+  open.say("producer commit p");
+  open.say("advance 5s");
+  EXPECT_GT(log_on(open, 0).compacted(), 0);
 }
 
 }  // namespace cleaner_test

@@ -80,6 +80,8 @@ TEST(Compare, SeedsGiveMeanAndWorst) {
     EXPECT_GT(row.mean.p99_ms, 0);
     EXPECT_GE(row.worst.p99_ms, row.mean.p99_ms);
   }
+  ASSERT_EQ(table.rows.size(), 2u);
+  EXPECT_GT(table.rows[1].worst.p99_ms, table.rows[1].mean.p99_ms) << "with jitter, the latency of acks=all depends on the seed";
 }
 
 TEST(Compare, WhatCannotBeComparedIsSaid) {

@@ -53,12 +53,52 @@ TEST(CoordinatorTopics, AGroupIsReadWhileItsTopicGoes) {
   EXPECT_FALSE(run.world().consumers.at(0).running);
 }
 
+AddPartitionsToTxnRequest add_both_partitions(const char* id, const InitProducerIdResponse& producer) {
+  AddPartitionsToTxnRequest add;
+  add.v3_and_below_transactional_id = id;
+  add.v3_and_below_producer_id = producer.producer_id;
+  add.v3_and_below_producer_epoch = producer.producer_epoch;
+  add.v3_and_below_topics.push_back({"t", {0, 1}, {}});
+  return add;
+}
+
+EndTxnRequest commit(const char* id, const InitProducerIdResponse& producer) {
+  EndTxnRequest end;
+  end.transactional_id = id;
+  end.producer_id = producer.producer_id;
+  end.producer_epoch = producer.producer_epoch;
+  end.committed = true;
+  return end;
+}
+
+/// Runs a new transaction of this id on the only coordinator that accepts it, and returns its state at the end.
+std::string commit_new_transaction(WireRun& run, const char* id) {
+  std::string states;
+  for (std::int32_t broker = 1; broker <= 3; ++broker) {
+    const std::int32_t c = run.connect(broker);
+    InitProducerIdRequest init;
+    init.transactional_id = id;
+    init.transaction_timeout_ms = 60000;
+    const auto producer = run.ask<InitProducerIdResponse>(c, init, 4);
+    if (producer.error_code != 0) continue;
+    run.send(c, add_both_partitions(id, producer), 3);
+    run.advance(secs(1));
+    EXPECT_EQ(run.ask<EndTxnResponse>(c, commit(id, producer), 3).error_code, 0);
+    run.advance(secs(1));
+    DescribeTransactionsRequest describe;
+    describe.transactional_ids = {id};
+    states += run.ask<DescribeTransactionsResponse>(c, describe).transaction_states.at(0).transaction_state;
+  }
+  return states;
+}
+
 TEST(CoordinatorTopics, TransactionsSurviveTheirTopic) {
   for (int moment = 0; moment < 40; ++moment) {
     WireRun run(kCluster + " transaction.abort.timed.out.transaction.cleanup.interval.ms=1000");
     run.run("topic create t partitions=2 replication=3");
     run.run("topic create __transaction_state partitions=4 replication=3");
     run.advance(secs(1));
+    int begun = 0;
     for (std::int32_t broker = 1; broker <= 3; ++broker)
       for (const char* id : {"x", "y", "z"}) {
         const std::int32_t c = run.connect(broker);
@@ -67,23 +107,16 @@ TEST(CoordinatorTopics, TransactionsSurviveTheirTopic) {
         init.transaction_timeout_ms = 2000;
         const auto producer = run.ask<InitProducerIdResponse>(c, init, 4);
         if (producer.error_code != 0) continue;
-        AddPartitionsToTxnRequest add;
-        add.v3_and_below_transactional_id = id;
-        add.v3_and_below_producer_id = producer.producer_id;
-        add.v3_and_below_producer_epoch = producer.producer_epoch;
-        add.v3_and_below_topics.push_back({"t", {0, 1}, {}});
-        run.send(c, add, 3);
+        ++begun;
+        run.send(c, add_both_partitions(id, producer), 3);
         run.advance(micros(moment * 300));
-        EndTxnRequest end;
-        end.transactional_id = id;
-        end.producer_id = producer.producer_id;
-        end.producer_epoch = producer.producer_epoch;
-        end.committed = true;
-        run.send(c, end, 3);
+        run.send(c, commit(id, producer), 3);
       }
+    ASSERT_EQ(begun, 3) << "each id has one coordinator";
     run.advance(micros(moment * 300));
     delete_and_make_smaller(run, "__transaction_state", moment % 2 == 1);
     run.advance(secs(90));
+    for (const char* id : {"x", "y", "z"}) EXPECT_EQ(commit_new_transaction(run, id), "CompleteCommit") << id << " at moment " << moment;
   }
 }
 

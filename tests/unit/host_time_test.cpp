@@ -232,21 +232,21 @@ TEST(HostTime, StepsBackAndForth) {
   Desk desk;
   desk.run("advance 3s");
   const auto end = desk.at(Time{3000000});
-  std::vector<std::string> back{text_of(*end)};
+  std::vector<std::int64_t> stops{end->steps};
   for (int i = 0; i < 6; ++i) {
     const std::int64_t steps = desk.core().latest()->steps;
     desk.core().step_back();
-    back.push_back(text_of(*desk.until([steps](const api::Snapshot& s) { return s.steps < steps && !s.time.seeking; })));
+    stops.push_back(desk.until([steps](const api::Snapshot& s) { return s.steps < steps && !s.time.seeking; })->steps);
   }
   // Forward the same way: each step runs the event that the step back went before.
-  for (int i = 5; i > 0; --i) {
+  for (std::size_t i = 5; i > 0; --i) {
     const std::int64_t steps = desk.core().latest()->steps;
     desk.core().step();
-    desk.until([steps](const api::Snapshot& s) { return s.steps > steps; });
+    EXPECT_LE(desk.until([steps](const api::Snapshot& s) { return s.steps > steps; })->steps, stops[i]) << "no event is skipped";
   }
   EXPECT_LE(desk.core().latest()->steps, end->steps);
   desk.core().go_live();
-  EXPECT_EQ(text_of(*desk.until([](const api::Snapshot& s) { return s.time.live; })), back.front());
+  EXPECT_EQ(text_of(*desk.until([](const api::Snapshot& s) { return s.time.live; })), text_of(*end));
 }
 
 TEST(HostTime, WhoIsFasterThanTheSeekIsAnsweredAboutItsEnd) {

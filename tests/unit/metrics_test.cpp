@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include <boost/asio.hpp>
+#include <fmt/format.h>
 
 #include "core/server/address.h"
 #include "core/server/listeners.h"
@@ -30,6 +31,11 @@ TEST(Metrics, HaveKafkasNamesAndTheClustersNumbers) {
   std::int64_t refusing = 0;
   for (const auto& p : core.latest()->topics[0]->partitions) refusing += p->under_min_isr;
   EXPECT_GT(refusing, 0);
+  for (const int id : {0, 2}) {
+    int led = 0;
+    for (const auto& p : core.latest()->topics[0]->partitions) led += p->under_min_isr && p->leader.v == id;
+    EXPECT_THAT(text, HasSubstr(fmt::format("underminisrpartitioncount{{broker=\"{}\"}} {}\n", id, led)));
+  }
   EXPECT_GT(counts.of(EventKind::isr_shrunk), 0);
 }
 

@@ -76,7 +76,7 @@ TEST(ServeLines, AFaultNamesItsOption) {
   options.settings = {"no value"};
   const auto no_setting = serve_lines(options);
   ASSERT_FALSE(no_setting.ok());
-  EXPECT_THAT(no_setting.error().text, HasSubstr("no"));
+  EXPECT_THAT(no_setting.error().text, HasSubstr("no value"));
 }
 
 /// Serves, does `what` when clients may connect, and is given these lines.

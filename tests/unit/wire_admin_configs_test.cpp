@@ -261,6 +261,7 @@ TEST(WireListConfigResources, ByKind) {
 TEST(WireAlterConfigs, AnUnknownSettingOfABrokerIsKeptAsASecret) {
   ConfigLab lab;
   EXPECT_EQ(lab.alter(kBroker, "1", {{"foo.bar", kSet, "1", {}}}).error_code, 0);
+  ASSERT_NE(lab.line(lab.describe(kBroker, "1"), "foo.bar"), "no foo.bar");
   for (const auto& c : lab.describe(kBroker, "1").configs) {
     if (c.name != "foo.bar") continue;
     EXPECT_TRUE(c.is_sensitive);

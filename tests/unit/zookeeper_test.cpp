@@ -134,7 +134,8 @@ TEST(Zookeeper, WithoutItWhatIsThereGoesOnAndNothingIsDecided) {
 TEST(Zookeeper, ABrokerThatIsCutFromItLosesItsSessionAndLeadsOnUntilItHears) {
   scenario::Session session = three();
   run(session, "cut 2<->zookeeper");
-  until(session, [](const World& w) { return !is_led_by(w, 1, 2); });
+  ASSERT_LT(until(session, [](const World& w) { return !is_led_by(w, 1, 2); }), 20) << "its session ends";
+  EXPECT_EQ(world(session).broker(BrokerId{2})->replica(Slot{1})->role, Replica::Role::leader) << "it has not heard yet";
   run(session, "heal");
   run(session, "advance 20s");
   EXPECT_EQ(partition(session, 1).isr.size(), 3u);

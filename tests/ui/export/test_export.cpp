@@ -385,7 +385,7 @@ class TestExport : public QObject {
     QVERIFY(steps > 0);
     QVERIFY(html.lastIndexOf(QStringLiteral("steady: 105 records of d1-0 from offset 57 on"), steps) > 0);
     const QString told = html.mid(steps, html.indexOf(QStringLiteral("</ol>"), steps) - steps);
-    QVERIFY2(told.contains(QStringLiteral(">rule</span>")) || told.contains(QStringLiteral(">copy</span>")), qPrintable(told));
+    QVERIFY2(told.contains(QStringLiteral(">rule</span>")), qPrintable(told));
     QVERIFY2(told.contains(QStringLiteral(">instead</span>")), qPrintable(told));
     QVERIFY2(!QRegularExpression(QStringLiteral("\\{\\d\\}")).match(told).hasMatch(), "all places are filled");
   }

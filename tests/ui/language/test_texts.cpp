@@ -3,6 +3,7 @@
 #include "tests/ui/hand_window.h"
 
 #include <QDir>
+#include <QLabel>
 #include <QLineEdit>
 #include <QTabWidget>
 
@@ -81,6 +82,17 @@ class TestTexts : public QObject, private HandWindow {
 
  private slots:
   void initTestCase() { applyStyle(*qApp, {}); }
+  // Every other test here passes when no fault is found, so this one shows that a fault can be found.
+  void aCutTextIsFound() {
+    QWidget window;
+    window.resize(400, 100);
+    auto* label = new QLabel(QStringLiteral("far too long for forty pixels"), &window);
+    label->setGeometry(10, 10, 380, 30);
+    window.show();
+    QCOMPARE(textFaults(window), QStringList());
+    label->resize(40, 30);
+    QVERIFY(!textFaults(window).isEmpty());
+  }
   void cleanup() {
     closeAll();
     Language::instance().choose(QStringLiteral("en"));

@@ -9,6 +9,7 @@ class TestLessons : public LessonWindow {
   void cleanup() { closeAll(); }
 
   void theListOpensByKeyAndALessonByMouse() {
+    const auto before = now()->cluster;
     QVERIFY2(!panel().isVisible(), "lessons are out of the way until asked for");
     press(Qt::Key_F2);
     QTRY_VERIFY(panel().isVisible());
@@ -22,7 +23,7 @@ class TestLessons : public LessonWindow {
     QVERIFY(panel().active());
     QTRY_VERIFY(page().isVisible());
     QVERIFY(page().position()->text().contains(QLatin1String("1 of 3")));
-    QVERIFY2(now()->cluster >= 1, "it makes a cluster of its own");
+    QVERIFY2(until([&] { return now()->cluster > before; }), "it makes a cluster of its own");
     QTRY_COMPARE_WITH_TIMEOUT(now()->topics.empty() ? std::size_t{0} : now()->topics.front()->partitions.size(), std::size_t{3}, 10000);
   }
 

@@ -6,6 +6,7 @@
 #include "core/lab/tool.h"
 
 #include <QLabel>
+#include <QSignalSpy>
 
 #include <sstream>
 
@@ -70,8 +71,10 @@ class TestLab : public QObject {
 
   void aLessonOfAnOlderKafkaIsRefusedWithItsReason() {
     const quint64 before = now().cluster;
+    const QSignalSpy reasons(&window_->lessons(), &LessonsPanel::complained);
     begin("14-leader-epochs.hw");
     QTRY_VERIFY_WITH_TIMEOUT(!window_->lessons().active(), kPatienceMs);
+    QVERIFY(!reasons.isEmpty() && !reasons.first().first().toString().isEmpty());
     QCOMPARE(now().cluster, before);
     QVERIFY(!now().brokers.empty());
   }

@@ -5,6 +5,7 @@
 #include <QLineEdit>
 #include <QStatusBar>
 #include <QTableView>
+#include <QToolButton>
 
 #include <set>
 #include <string>
@@ -15,6 +16,7 @@
 #include "ui/docks/events_panel.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/top_bar.h"
+#include "ui/timebar/time_bar.h"
 
 using namespace hw;
 using namespace hw::ui;
@@ -165,12 +167,14 @@ class TestKeys : public QObject, private HandWindow {
   void undoIsGreyedEverywhere() {
     const auto* entry = window_->findChild<QAction*>(QStringLiteral("time.redo"));
     QVERIFY(entry && !entry->isEnabled() && !entry->toolTip().isEmpty());
+    QVERIFY(!window_->timeBar().redoButton()->isEnabled());
     run("kill broker 1");
     auto* undo = window_->findChild<QAction*>(QStringLiteral("time.undo"));
     QVERIFY(undo->isEnabled());
     undo->trigger();
     settle();
     QVERIFY(entry->isEnabled());
+    QVERIFY(window_->timeBar().redoButton()->isEnabled());
   }
 
   // Menus, keys and the list of keys are made of one table.

@@ -4,6 +4,7 @@
 #include <QApplication>
 #include <QDir>
 #include <QImage>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 
 #include "runs.h"
@@ -91,8 +92,9 @@ class TestShot : public QObject, private HandWindow {
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QString text = QString::fromUtf8(file.readAll());
     QVERIFY(text.contains(QLatin1String("<svg")));
-    QVERIFY2(!text.contains(QLatin1String("width=\"1028\"")) || !text.contains(QLatin1String("<image x=\"0\" y=\"0\" width=\"1028\"")),
-             "the canvas is an image");
+    // Icons may be bitmaps. Anything as wide as half of the window would be the canvas.
+    for (const QRegularExpressionMatch& image : QRegularExpression(QStringLiteral("<image [^>]*?width=\"(\\d+)")).globalMatch(text))
+      QVERIFY2(image.captured(1).toInt() < 640, qPrintable(image.captured()));
     // Texts stay texts, of the bar and of the docks.
     for (const char* word : {"Highwater", "Events", "Bring back", "Controller fenced broker 2", "Partition 0"})
       QVERIFY2(text.contains(QLatin1String(word)), word);

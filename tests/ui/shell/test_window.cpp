@@ -377,8 +377,7 @@ class TestWindow : public QObject, private HandWindow {
       window_->select(thing);
       settle();
       const QString where = QStringLiteral("kind %1: %2, was %3").arg(static_cast<int>(thing.kind)).arg(window_->canvas().width()).arg(canvas.width());
-      if (qEnvironmentVariableIsSet("Q")) qWarning() << where;
-      else QVERIFY2(window_->canvas().geometry() == canvas && window_->canvas().controlRect(QStringLiteral("broker/2/power")) == button, qPrintable(where));
+      QVERIFY2(window_->canvas().geometry() == canvas && window_->canvas().controlRect(QStringLiteral("broker/2/power")) == button, qPrintable(where));
     }
   }
 
