@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(Highwater VERSION 0.1.0 LANGUAGES CXX)
+project(Highwater VERSION 0.2.0 LANGUAGES CXX)
 # The day of this version: every time that a package holds, so that two builds give the same bytes.
 if(NOT DEFINED ENV{SOURCE_DATE_EPOCH})
   set(ENV{SOURCE_DATE_EPOCH} 1798156800)
