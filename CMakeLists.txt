@@ -50,20 +50,25 @@ if(HIGHWATER_UI)
   find_package(GIF 5 REQUIRED)
 endif()
 
-# Where many files are compiled in one go, those of a folder are: a new file, or a change, then costs its folder alone.
-function(hw_compile_by_folder target)
+# hw_unity_groups(TARGET REGEX...): in a unity build, each source joins the group of the first regular expression that its path matches.
+# Most of the compiler's time goes into templates, which each unit instantiates and optimizes again. So folders that use the same
+# libraries share a unit. The dev preset compiles file by file.
+function(hw_unity_groups target)
   if(NOT CMAKE_UNITY_BUILD)
     return()
   endif()
   set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
   get_target_property(sources ${target} SOURCES)
+  list(FILTER sources INCLUDE REGEX "^/.*\\.cpp$")
   foreach(source ${sources})
-    if(source MATCHES "^/.*\\.cpp$")
-      cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${CMAKE_SOURCE_DIR} OUTPUT_VARIABLE name)
-      cmake_path(GET name PARENT_PATH folder)
-      string(MAKE_C_IDENTIFIER ${folder} group)
-      set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
-    endif()
+    cmake_path(RELATIVE_PATH source OUTPUT_VARIABLE name)
+    foreach(pattern ${ARGN})
+      if(name MATCHES "^(${pattern})")
+        string(MAKE_C_IDENTIFIER ${pattern} group)
+        set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
+        break()
+      endif()
+    endforeach()
   endforeach()
 endfunction()
 

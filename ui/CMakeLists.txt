@@ -4,7 +4,7 @@
 
 file(GLOB_RECURSE HW_UI_SOURCES CONFIGURE_DEPENDS
      ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-# The canvas last: it uses its namespace openly, which in one compilation of many files would reach those after it.
+# The canvas is a unity group of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
 set(HW_CANVAS_SOURCES ${HW_UI_SOURCES})
 list(FILTER HW_CANVAS_SOURCES INCLUDE REGEX "/ui/canvas/")
 set(HW_BELOW_CANVAS ${HW_UI_SOURCES})
@@ -18,7 +18,7 @@ function(hw_ui_library name)
   set_target_properties(${name} PROPERTIES AUTOMOC ON LINKER_LANGUAGE CXX)
   target_include_directories(${name} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(${name} PUBLIC highwater_core Qt6::Widgets Qt6::Svg)
-  hw_compile_by_folder(${name})
+  hw_unity_groups(${name} "canvas" "export|map|timebar" ".")
 endfunction()
 
 hw_ui_library(highwater_canvas ${HW_BELOW_CANVAS} ${HW_CANVAS_SOURCES})

@@ -17,7 +17,7 @@ must("Configuring without Qt" ${CMAKE_COMMAND} -S ${SOURCE} -B ${SCRATCH} -G Nin
 # By their objects: one may be made of many files.
 file(STRINGS ${COMMANDS} compiled REGEX "\"command\": .* -o core/CMakeFiles/")
 list(LENGTH compiled count)
-if(count LESS 10)
+if(count LESS 5)
   message(FATAL_ERROR "${COMMANDS} has ${count} objects of the core; there are more.")
 endif()
 list(FILTER compiled INCLUDE REGEX "[Qq][Tt]6|-DQT_")

@@ -261,16 +261,16 @@ Commands reassign(const std::vector<Word>& words) {
   const std::string action = options.action({"execute", "cancel", "list", "verify"},
                                             "Command must include exactly one action: --execute, --cancel, --list or --verify");
   if (action == "list" || action == "verify") return {cmd::ReassignList{}};
-  std::optional<std::string> json = options.value("reassignment-json");
+  std::optional<std::string> plan_text = options.value("reassignment-json");
   if (const auto file = options.value("reassignment-json-file")) {
     if (!file->starts_with('{'))
       throw ParseFault{"no file can be read here: give the plan itself with --reassignment-json '{...}'"};
-    json = file;
+    plan_text = file;
   }
-  if (!json) options.required("reassignment-json");
+  if (!plan_text) options.required("reassignment-json");
   const std::optional<std::int64_t> throttle = options.integer("throttle");
   Commands out;
-  std::vector<cmd::Reassign> plan = read_plan(*json);
+  std::vector<cmd::Reassign> plan = read_plan(*plan_text);
   std::set<BrokerId> brokers;
   for (const cmd::Reassign& reassign : plan) brokers.insert(reassign.replicas.begin(), reassign.replicas.end());
   for (cmd::Reassign& reassign : plan) {
