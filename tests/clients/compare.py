@@ -245,6 +245,7 @@ def main(wanted, libs, folder):
         wanted_lines = record(scenario, LAB, libs, folder / "kafka")
         found_lines = record(scenario, ours, libs, folder / "highwater")
         difference = list(difflib.unified_diff(wanted_lines, found_lines, "Apache Kafka", "Highwater", lineterm="", n=2))
+        difference += [f"aborted on Apache Kafka: {line}" for line in wanted_lines if line.startswith("# ended by ")]
         equal.append(not difference)
         print(f"{'equal    ' if not difference else 'DIFFERENT'} {name}: {len(wanted_lines)} lines", flush=True)
         print(*("  " + line for line in difference), sep="\n" if difference else "", end="\n" if difference else "", flush=True)

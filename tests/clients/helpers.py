@@ -112,7 +112,7 @@ def python_tools(build):
             raise install.Unreachable("Python's venv is not installed (Debian: python3-venv)") from None
         download = [str(folder / "venv/bin/pip"), "download", "-q", "--disable-pip-version-check", "-d", str(folder / "wheels"), "pytest"]
         install.quick([*download, "--no-deps", "--retries", "0"], "the Python package index")
-        install.command([*download, "-r", lists[0], "-r", lists[1]], folder)
+        install.fetch([*download, "-r", lists[0], "-r", lists[1]], folder)
         pip_install(folder / "venv/bin/python", folder, "-r", lists[0])
 
     with MAKING_TOOLS:

@@ -7,9 +7,10 @@ import subprocess
 import sys
 
 POM = pathlib.Path(__file__).parent / "pom.xml"
-PYTHON = ("kafka-python", "aiokafka", "confluent-kafka")
+# The versions are fixed, so that a new release of a client cannot fail CI by itself.
+PYTHON = ("kafka-python==3.0.13", "aiokafka==0.15.0", "confluent-kafka==2.16.2")
 PYTHON_CODECS = ("python-snappy", "lz4", "zstandard", "cramjam")
-NODE = ("kafkajs", "kafkajs-snappy", "lz4js", "@bokuweb/zstd-wasm")
+NODE = ("kafkajs@2.2.4", "kafkajs-snappy", "lz4js", "@bokuweb/zstd-wasm")
 
 
 class Unreachable(Exception):
@@ -35,6 +36,14 @@ def command(words, folder, seconds=600):
         raise RuntimeError(f"{' '.join(map(str, words))}: exit code {result.returncode}\n{result.stdout[-2000:]}")
 
 
+def fetch(words, folder):
+    """Runs a command that only downloads. If it fails, the suite is skipped, because nothing is known about Highwater yet."""
+    try:
+        command(words, folder)
+    except (RuntimeError, subprocess.TimeoutExpired) as error:
+        raise Unreachable(f"its download failed ({' '.join(str(error).split())[:300]})") from None
+
+
 def once(folder, make):
     """Runs make() unless it was done before; a half-made folder is made anew."""
     mark = folder / ".complete"
@@ -51,7 +60,7 @@ def kafka(folder, version="4.1.2"):
         quick(["mvn", "-q", "-B", "dependency:get", f"-Dartifact=org.apache.kafka:kafka-clients:{version}:pom", "-Dtransitive=false"],
               "the Maven repository", 90)
         shutil.copy(POM, folder / "pom.xml")
-        command(["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=libs", f"-Dkafka.version={version}"], folder)
+        fetch(["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=libs", f"-Dkafka.version={version}"], folder)
         subprocess.run(["java", "-XX:ArchiveClassesAtExit=tools.jsa", "-XX:+UseSerialGC", "-cp", f"{folder}/libs/*",
                         "org.apache.kafka.tools.TopicCommand", "--bootstrap-server", "127.0.0.1:1", "--command-config", "/dev/null", "--version"],
                        cwd=folder, capture_output=True, stdin=subprocess.DEVNULL, timeout=120, check=False)
@@ -68,7 +77,7 @@ def streams(folder, programs=()):
         quick(["mvn", "-q", "-B", "dependency:get", "-Dartifact=org.apache.kafka:kafka-streams:4.4.0:pom", "-Dtransitive=false"],
               "the Maven repository", 90)
         shutil.copy(POM.with_name("pom-streams.xml"), folder / "pom.xml")
-        command(["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=libs"], folder)
+        fetch(["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=libs"], folder)
 
     if not shutil.which("javac"):
         raise Unreachable("javac is not installed")
@@ -87,7 +96,7 @@ def python(folder):
             command([sys.executable, "-m", "venv", folder / "venv"], folder)
         except RuntimeError:
             raise Unreachable("Python's venv is not installed (Debian: python3-venv)") from None
-        command([folder / "venv/bin/pip", "install", "-q", "--disable-pip-version-check", *PYTHON, *PYTHON_CODECS], folder)
+        fetch([folder / "venv/bin/pip", "install", "-q", "--disable-pip-version-check", *PYTHON, *PYTHON_CODECS], folder)
 
     once(folder, make)
     return folder / "venv/bin/python"
@@ -98,7 +107,7 @@ def node(folder):
     def make():
         quick(["npm", "view", "kafkajs", "version", "--fetch-retries=0", "--fetch-timeout=20000"], "the npm registry")
         (folder / "package.json").write_text(json.dumps({"name": "clients", "private": True}))
-        command(["npm", "install", "--silent", "--ignore-scripts", "--no-audit", "--no-fund", *NODE], folder)
+        fetch(["npm", "install", "--silent", "--ignore-scripts", "--no-audit", "--no-fund", *NODE], folder)
 
     if not shutil.which("node"):
         raise Unreachable("node is not installed")

@@ -70,6 +70,13 @@ def table(suites):
     return [line(rows[0]), "|" + "|".join("-" * (width + 2) for width in widths) + "|"] + [line(row) for row in rows[1:]]
 
 
+def conclude(suites):
+    """Prints the counts and returns the exit status: 1 after a failure, 77 if every case was skipped."""
+    passed, failed, skipped = (sum(suite.count(word) for suite in suites) for word in ("passed", "failed", "skipped"))
+    print(f"{passed} passed, {failed} failed, {skipped} skipped")
+    return 1 if failed else 0 if passed else 77
+
+
 def write(folder, suites):
     """results.json and results.xml."""
     folder.mkdir(parents=True, exist_ok=True)

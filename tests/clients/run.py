@@ -7,7 +7,7 @@ run.py compare [NAME ...]   the same scenarios on Apache Kafka and on Highwater,
 run.py ages VERSION ...     the same steps on several versions of Apache Kafka, and what differs (ages.py)
 
 HIGHWATER_SERVE: another server to test (tests/clients/kafka_serve.py is Apache Kafka itself). Results: build/clients/results.json, .xml.
-A suite whose client cannot be had here is left out, with one line that says why; that is no failure.
+A suite whose client cannot be fetched is left out, with one line that says why, and counts as skipped. The exit status is 77 if no case ran.
 """
 
 import json
@@ -94,6 +94,7 @@ def run_lab(suite):
     for how, name in names:
         suite.add(re.sub(r"(?<=[a-z])(?=[A-Z])", " ", name), "passed" if how == "OK" else "failed", "" if how == "OK" else result.stdout[-2000:])
     assert names, result.stdout[-2000:]
+    assert result.returncode == 0 or suite.count("failed"), f"exit status {result.returncode}\n{result.stdout[-2000:]}"
     window = program.with_name("test_lab")
     if window.exists():
         with suite.case("a lesson runs on real brokers, in the window"):
@@ -161,6 +162,8 @@ def run_script(suite, words, environment):
         began = now
     if not suite.cases:
         suite.add("the whole", "failed", f"nothing ran (exit code {process.returncode}) after {time.monotonic() - began:.0f} s\n{text[-1500:]}")
+    elif process.returncode != 0 and not suite.count("failed"):
+        suite.add("the whole", "failed", f"exit status {process.returncode} after {len(suite.cases)} cases\n{text[-1500:]}")
 
 
 def run_python(script):
@@ -235,17 +238,16 @@ def main():
             run(suite)
         except install.Unreachable as reason:
             left_out.append(f"{client} was left out: {reason}.")
-            print(left_out[-1], flush=True)
-            continue
+            suite.add("the whole", "skipped", left_out[-1])
         except Exception as error:  # pylint: disable=broad-except
             suite.add("the whole", "failed", f"{type(error).__name__}: {error}")
+        if not suite.cases:
+            suite.add("the whole", "failed", f"no case matches {name}")
         done.append(suite)
     report.write(BUILD, done)
     print()
     print(*report.table(done), *left_out, sep="\n")
-    counts = [sum(suite.count(word) for suite in done) for word in ("passed", "failed", "skipped")]
-    print("{} passed, {} failed, {} skipped".format(*counts))
-    return 1 if counts[1] else 0
+    return report.conclude(done)
 
 
 if __name__ == "__main__":

@@ -24,7 +24,7 @@ def java_words(folder, version):
         install.quick(["mvn", "-q", "-B", "dependency:get", f"-Dartifact=org.apache.kafka:kafka-clients:{version}:pom", "-Dtransitive=false"],
                       "the Maven repository", 90)
         shutil.copy(HERE / "pom-clients.xml", here / "pom.xml")
-        install.command(["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=libs", f"-Dclients.version={version}"], here)
+        install.fetch(["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=libs", f"-Dclients.version={version}"], here)
 
     if not shutil.which("javac"):
         raise install.Unreachable("javac is not installed")
@@ -38,7 +38,7 @@ def sarama_program(folder):
         module = f"github.com/IBM/sarama@{SARAMA}"
         install.quick(["go", "list", "-m", module], "the Go module proxy", 60)
         install.command(["go", "mod", "init", "highwater/sarama"], folder)
-        install.command(["go", "get", module], folder)
+        install.fetch(["go", "get", module], folder)
 
     install.once(folder, make)
     shutil.copy(HERE / "sarama/main.go", folder / "main.go")

@@ -25,7 +25,7 @@ def run_part(name, deep):
     if name in ("histories", "tshark") and not importlib.util.find_spec("confluent_kafka"):
         missing.append("python3-confluent-kafka")
     if missing:
-        suite.add("its tools are there", "failed", f"install {', '.join(missing)}")
+        suite.add("its tools are there", "skipped", f"install {', '.join(missing)}")
     else:
         importlib.import_module(name).run(suite, deep)
     return suite
@@ -44,9 +44,7 @@ def main():
     WORK.mkdir(parents=True, exist_ok=True)
     suites = [run_part(name, options.deep) for name in options.parts or PARTS]
     report.write(WORK, suites)
-    passed, failed = (sum(suite.count(result) for suite in suites) for result in ("passed", "failed"))
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0
+    return report.conclude(suites)
 
 
 if __name__ == "__main__":
