@@ -18,7 +18,7 @@ function(hw_ui_library name)
   set_target_properties(${name} PROPERTIES AUTOMOC ON LINKER_LANGUAGE CXX)
   target_include_directories(${name} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(${name} PUBLIC highwater_core Qt6::Widgets Qt6::Svg)
-  hw_unity_groups(${name} "canvas" "export|map|timebar" ".")
+  hw_unity_groups(${name} "canvas" "docks|models|dialogs" "export|map|timebar" ".")
 endfunction()
 
 hw_ui_library(highwater_canvas ${HW_BELOW_CANVAS} ${HW_CANVAS_SOURCES})
