@@ -39,7 +39,7 @@ librdkafka-dev                 librdkafka
 kcat                           kcat
 xvfb                           Xvfb
 xauth                          xauth
-python3                        Python 3.9 or newer
+python3                        Python 3.10 or newer
 patch                          patch
 zsh                            zsh, whose completion is tried
 fish                           fish, the same
@@ -66,6 +66,13 @@ imagemagick                    ImageMagick
 fuzz_packages='
 clang                          Clang
 libclang-rt-14-dev|clang       the runtime of its fuzzer and sanitizers
+'
+
+lint_packages='
+clang-format-16|clang-format   clang-format 16
+clang-tidy-16|clang-tidy       clang-tidy 16
+shellcheck                     ShellCheck
+python3-venv                   the venv module of Python, for ruff and mypy
 '
 
 # Without this ccache gives up on every file that uses a precompiled header.
@@ -187,7 +194,7 @@ check_tools() {
 }
 
 # build PRESET [TARGET...]: configures when needed and builds into build/PRESET. Quiet unless it fails: a progress line on a
-# terminal, two lines elsewhere, nothing when all is up to date. The whole output is kept in build/PRESET/build.log.
+# terminal, a line every 30 s elsewhere, nothing when all is up to date. The whole output is kept in build/PRESET/build.log.
 build() {
   preset=$1
   shift
@@ -198,10 +205,13 @@ build() {
   configure || return 1
   rm -f "$dir/.status"
   [ $# -gt 0 ] || set -- all
+  report_periodically &
+  reporter=$!
   {
     cmake --build "$dir" --target "$@" 2>&1
     echo $? >"$dir/.status"
   } | show_progress
+  kill "$reporter" 2>/dev/null
   [ "$(cat "$dir/.status")" = 0 ] && return 0
   # From the first failed command on; what ninja says before it is only progress.
   awk '/^FAILED:|CMake Error|^ninja: error/ { on = 1 } on { print; if (++n == 80) { print "..."; exit } }' "$log" >&2
@@ -246,6 +256,19 @@ time_left() {
   [ "$1" -ge 5 ] && [ "$spent" -ge 5 ] && [ "$1" -lt "$2" ] || return 0
   left=$((spent * ($2 - $1) / $1))
   if [ $left -ge 90 ]; then printf ', about %s min left' $(((left + 30) / 60)); else printf ', about %s s left' $left; fi
+}
+
+# Prints the progress every 30 s when stderr is not a terminal. It keeps its own time, because one step can take longer than that.
+report_periodically() {
+  [ ! -t 2 ] || return 0
+  began=$(date +%s)
+  due=$((began + 30))
+  while sleep 1 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
+    [ "$(date +%s)" -ge $due ] || continue
+    steps=$(sed -n 's|^\[\([0-9]*\)/\([0-9]*\)\] [BLG].*|\1 of \2|p' "$log" | tail -n 1)
+    say "Building Highwater (build/$preset): ${steps:-0} steps done after $((due - began)) s"
+    due=$((due + 30))
+  done
 }
 
 # Reads ninja's output, keeps it in the log, and shows how far it is.
