@@ -5,6 +5,7 @@
 #   rdkafka/ kcat/ clients/   real clients against `highwater serve`, each by its own CMakeLists.txt
 #   program/               the command line, and the commands that the docs show
 #   released/              what released versions offer and have stored
+#   ci/                    the scripts in .ci
 #   bench/                 bench_*.cpp, Google Benchmark; target `benches`
 #   lint/                  rules about the sources
 set(HW_UNITY ${CMAKE_UNITY_BUILD})
@@ -84,7 +85,7 @@ if(HIGHWATER_UI)
   endforeach()
 endif()
 
-foreach(folder rdkafka kcat clients program released)
+foreach(folder rdkafka kcat clients program released ci)
   if(TARGET highwater AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

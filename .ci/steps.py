@@ -1,0 +1,186 @@
+"""Runs the steps of a CI plan in order and reports the result of each one.
+
+The plan comes on standard input, one step per line: KIND MINUTES COMMAND. MINUTES is the time that the step needs. A step is not
+started with less time left, and it is stopped at the deadline.
+
+    required   always runs to its end, and must pass
+    check      must not fail, but may be skipped
+    external   like check, but runs a second time if it fails: its tests are third-party code
+
+A command that cannot fetch its tools exits with status 77 and counts as skipped.
+"""
+
+import argparse
+import contextlib
+import enum
+import math
+import os
+import re
+import signal
+import subprocess
+import sys
+import threading
+import time
+from dataclasses import dataclass
+
+NOT_FETCHED = 77
+KINDS = ("required", "check", "external")
+COUNTS = re.compile(r"(\d+) passed, (\d+) failed(?:, (\d+) skipped)?")
+# A step that is stopped prints no counts, so its failures are recognized in the lines that it has printed by then.
+FINDING = re.compile(r"\*\*\*(Failed|Exception|Timeout)|^  failed  |^(FAILED|MISSED|DIFFERENT) ")
+
+
+class Verdict(enum.Enum):
+    PASSED = "passed"
+    FAILED = "FAILED"
+    SKIPPED = "skipped"
+
+
+@dataclass(frozen=True)
+class Step:
+    kind: str
+    minutes: float
+    command: str
+
+
+@dataclass(frozen=True)
+class Counts:
+    passed: int = 0
+    failed: int = 0
+    skipped: int = 0
+
+    def __add__(self, other: "Counts") -> "Counts":
+        return Counts(self.passed + other.passed, self.failed + other.failed, self.skipped + other.skipped)
+
+    def __str__(self) -> str:
+        return f"{self.passed} passed, {self.failed} failed, {self.skipped} skipped"
+
+
+@dataclass
+class Execution:
+    """What one run of a command printed, and how it ended."""
+
+    # The exit status. None means that the command was stopped at the deadline.
+    status: int | None = None
+    # The last line of counts. None means that the command printed none.
+    counts: Counts | None = None
+    # The number of lines that report a failed test.
+    findings: int = 0
+
+
+@dataclass(frozen=True)
+class Result:
+    verdict: Verdict
+    counts: Counts
+    remark: str = ""
+
+
+def read_plan(text: str) -> list[Step]:
+    steps = []
+    for number, line in enumerate(text.splitlines(), 1):
+        if not line.strip() or line.lstrip().startswith("#"):
+            continue
+        match = re.fullmatch(rf"\s*({'|'.join(KINDS)})\s+(\d+(?:\.\d+)?)\s+(.+)", line)
+        if not match:
+            sys.exit(f"Line {number} of the plan is not KIND MINUTES COMMAND, with KIND one of {', '.join(KINDS)}: {line}")
+        steps.append(Step(match[1], float(match[2]), match[3]))
+    if not steps:
+        sys.exit("The plan has no steps.")
+    return steps
+
+
+def relay_output(process: subprocess.Popen[str], execution: Execution) -> None:
+    assert process.stdout is not None
+    for line in process.stdout:
+        print(line, end="", flush=True)
+        if match := COUNTS.fullmatch(line.strip()):
+            execution.counts = Counts(*(int(number) for number in match.groups("0")))
+        elif FINDING.search(line):
+            execution.findings += 1
+
+
+def end_process_group(process: subprocess.Popen[str]) -> None:
+    """Ends the command and whatever it left running, which would otherwise slow down the next step."""
+    for how in (signal.SIGTERM, signal.SIGKILL):
+        with contextlib.suppress(ProcessLookupError, subprocess.TimeoutExpired):
+            os.killpg(process.pid, how)
+            process.wait(10)
+
+
+def execute(command: str, deadline: float) -> Execution:
+    execution = Execution()
+    process = subprocess.Popen(
+        command,
+        shell=True,
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        errors="replace",
+        start_new_session=True,
+    )
+    relay = threading.Thread(target=relay_output, args=(process, execution), daemon=True)
+    relay.start()
+    try:
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            execution.status = process.wait(None if math.isinf(deadline) else deadline - time.monotonic())
+    finally:
+        end_process_group(process)
+    relay.join(10)
+    return execution
+
+
+def judge(execution: Execution) -> Result:
+    counts = execution.counts
+    if execution.status is None:
+        if failed := max(execution.findings, counts.failed if counts else 0):
+            return Result(Verdict.FAILED, Counts(failed=failed), "stopped at the deadline, after a failure")
+        return Result(Verdict.SKIPPED, Counts(skipped=1), "stopped at the deadline")
+    if counts and counts.failed:
+        return Result(Verdict.FAILED, counts)
+    if execution.status == NOT_FETCHED:
+        return Result(Verdict.SKIPPED, Counts(skipped=1), "its tools could not be fetched")
+    if execution.status != 0:
+        return Result(Verdict.FAILED, (counts or Counts()) + Counts(failed=1), f"exit status {execution.status}")
+    if counts and not counts.passed:
+        return Result(Verdict.FAILED, counts + Counts(failed=1), "no test ran")
+    return Result(Verdict.PASSED, counts or Counts(passed=1))
+
+
+def run_step(step: Step, deadline: float) -> Result:
+    if step.kind == "required":
+        result = judge(execute(step.command, math.inf))
+        return Result(Verdict.FAILED, Counts(failed=1), result.remark) if result.verdict is Verdict.SKIPPED else result
+    if time.monotonic() + 60 * step.minutes > deadline:
+        return Result(Verdict.SKIPPED, Counts(skipped=1), f"needs {step.minutes:g} min, more than was left")
+    first = judge(execute(step.command, deadline))
+    if step.kind != "external" or first.verdict is not Verdict.FAILED:
+        return first
+    print(f"\n=== Second and last attempt: {step.command}", flush=True)
+    second = judge(execute(step.command, deadline))
+    # An attempt that did not finish does not clear the failure of the first.
+    return first if second.verdict is Verdict.SKIPPED else Result(second.verdict, second.counts, "second attempt")
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--minutes", type=float, default=math.inf, help="the deadline, counted from now")
+    deadline = time.monotonic() + 60 * parser.parse_args().minutes
+    # The steps have process groups of their own, so a signal to this process has to unwind it to reach them.
+    signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
+    summary = []
+    total = Counts()
+    for step in read_plan(sys.stdin.read()):
+        print(f"\n=== {step.command}", flush=True)
+        began = time.monotonic()
+        result = run_step(step, deadline)
+        total += result.counts
+        remark = f"; {result.remark}" if result.remark else ""
+        summary.append(f"{result.verdict.value:8}{time.monotonic() - began:5.0f} s  {step.command} ({result.counts}{remark})")
+        print(summary[-1], flush=True)
+    print("\n=== Summary", *summary, total, sep="\n")
+    return 1 if total.failed or not total.passed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
