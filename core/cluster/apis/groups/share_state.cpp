@@ -34,6 +34,7 @@ template <class Part>
 void fill_told(Part& out, const share::Told& told) {
   out.error_code = code(told.error);
   out.error_message = told.error == ErrorCode::NONE ? std::nullopt : std::optional(told.text);
+  if (told.error != ErrorCode::NONE) return;  // Kafka leaves the other fields at their defaults.
   if constexpr (requires { out.state_epoch; }) out.state_epoch = told.kept.state_epoch;
   if constexpr (requires { out.leader_epoch; }) out.leader_epoch = told.kept.leader_epoch;
   if constexpr (requires { out.start_offset; }) out.start_offset = told.kept.start.v;
