@@ -20,12 +20,13 @@ using history::Timeline;
 using Hashes = std::vector<std::pair<Place, std::uint64_t>>;
 
 constexpr BranchId kRoot{0};
-// Hashing a state is a walk over everything in it: long runs are looked at less often.
-constexpr std::size_t kLooks = 4000;
+// Hashing a state is a walk over everything in it: long runs and large clusters are looked at less often.
+constexpr std::int64_t kLooks = 4000;
+constexpr std::int64_t kReplicasHashed = 10'000'000;
 
 /// `marks`: leaves checkpoints, as they would have been made on the way.
-Hashes go_through(Timeline& timeline, std::int64_t steps, bool marks) {
-  const std::int64_t every = 1 + steps / static_cast<std::int64_t>(kLooks);
+Hashes go_through(Timeline& timeline, const World& end, bool marks) {
+  const std::int64_t every = 1 + end.steps / std::min(kLooks, 1 + kReplicasHashed / (1 + end.meta.replicas()));
   Hashes out;
   Replay replay = timeline.replay(kRoot, Time{});
   for (std::int64_t n = 0; replay.next_moment(); ++n) {
@@ -62,10 +63,10 @@ void expect_repeatable(scenario::Session& session, const std::string& name, Rand
   }
   plain.moved(end);
   dense.moved(end);
-  const Hashes first = go_through(plain, end.world().steps, false);
+  const Hashes first = go_through(plain, end.world(), false);
   ASSERT_EQ(first.back().first, history::place_of(end.world())) << name;
   ASSERT_EQ(first.back().second, history::state_hash(end.world())) << name << ": gone through again it ends in another state";
-  ASSERT_TRUE(first == go_through(dense, end.world().steps, true)) << name << ": twice gone through, and not twice the same";
+  ASSERT_TRUE(first == go_through(dense, end.world(), true)) << name << ": twice gone through, and not twice the same";
   expect_the_same_played(plain, first, name);
   if (testing::Test::HasFatalFailure()) return;
   for (int i = 0; i < 25; ++i) {

@@ -60,8 +60,8 @@ class TestTexts : public QObject, private HandWindow {
   /// `part`: all that is new in this state, and all of it that is kept.
   void look(const QString& what, const std::vector<QSize>& sizes = kSizes, QWidget* part = nullptr) {
     QStringList faults;
-    for (const QSize& size : sizes)
-      for (const QString& language : kLanguages) {
+    for (const QString& language : kLanguages)
+      for (const QSize& size : sizes) {
         Language::instance().choose(language);
         window_->resize(size);
         settle();
