@@ -40,6 +40,16 @@ add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-restrict> $<$<CXX_COMPILER_ID:
                     $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
+# The tests are about 70 programs that each link most of the product. mold links one in a fraction of the default linker's time.
+find_program(HW_MOLD mold)
+if(HW_MOLD AND HIGHWATER_TESTS AND NOT HIGHWATER_BENCH AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  add_link_options(-fuse-ld=mold)
+endif()
+# The test build checks every format string at compile time, so a build without tests does not pay for that again.
+if(NOT HIGHWATER_TESTS OR HIGHWATER_BENCH)
+  add_compile_definitions(FMT_CONSTEVAL=)
+endif()
+
 find_package(fmt REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(Threads REQUIRED)
@@ -64,7 +74,8 @@ function(hw_unity_groups target)
     cmake_path(RELATIVE_PATH source OUTPUT_VARIABLE name)
     foreach(pattern ${ARGN})
       if(name MATCHES "^(${pattern})")
-        string(MAKE_C_IDENTIFIER ${pattern} group)
+        string(REGEX REPLACE "^\\.$" rest group ${pattern})
+        string(MAKE_C_IDENTIFIER ${group} group)
         set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
         break()
       endif()

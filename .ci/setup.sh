@@ -32,6 +32,7 @@ libgif-dev                     giflib
 fonts-dejavu-core              DejaVu fonts, or any other
 '
 test_packages='
+mold                           mold, a faster linker (optional)
 libgtest-dev                   GoogleTest
 libgmock-dev                   GoogleMock
 libbenchmark-dev               Google Benchmark

@@ -28,4 +28,7 @@ hw_unity_groups(highwater_below ".")
 hw_unity_groups(highwater_core "cluster/apis" "cluster" "scenario|importer" "remote|attach|lab|server" ".")
 target_compile_definitions(highwater_core PRIVATE HIGHWATER_VERSION="${PROJECT_VERSION}")
 set(HW_PCH <algorithm> <cstdint> <map> <memory> <optional> <string> <string_view> <variant> <vector> <fmt/format.h>)
+if(NOT CMAKE_UNITY_BUILD)  # A single unit gains nothing from a precompiled header.
+  target_precompile_headers(highwater_below PRIVATE ${HW_PCH})
+endif()
 target_precompile_headers(highwater_core PRIVATE ${HW_PCH} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/world/world.h)

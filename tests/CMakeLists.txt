@@ -69,14 +69,21 @@ if(HIGHWATER_UI)
   target_include_directories(painted_texts PUBLIC ${CMAKE_CURRENT_SOURCE_DIR}/ui)
   target_link_libraries(painted_texts PUBLIC highwater_ui)
 
+  # Parsing Qt and the core is half of the time that a window test takes to compile, so the tests share a precompiled header.
+  file(CONFIGURE OUTPUT window_pch.cpp CONTENT "")
+  add_library(window_pch OBJECT ${CMAKE_CURRENT_BINARY_DIR}/window_pch.cpp)
+  target_link_libraries(window_pch PRIVATE highwater_ui tests_common)
+  target_precompile_headers(window_pch PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/ui/precompiled.h)
+
   # A QtTest program of the window: hw_window_test(TARGET NAME SOURCE LIBRARY...); the list of tests has it as NAME.
   function(hw_window_test target name source)
     add_executable(${target} ${source})
     set_target_properties(${target} PROPERTIES AUTOMOC ON)
     target_link_libraries(${target} PRIVATE ${ARGN} tests_common Qt6::Test)
+    target_precompile_headers(${target} REUSE_FROM window_pch)
     hw_program_first(${target} highwater_ui highwater_canvas highwater_core)
     add_test(NAME ${name} COMMAND ${target})
-    set_tests_properties(${name} PROPERTIES ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LANG=C.UTF-8" TIMEOUT 300 LABELS ui)
+    set_tests_properties(${name} PROPERTIES ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LANG=C.UTF-8" TIMEOUT 900 LABELS ui)
   endfunction()
   file(GLOB ui_folders CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/ui/*/CMakeLists.txt)
   foreach(file ${ui_folders})

@@ -11,7 +11,8 @@ set(HW_BELOW_CANVAS ${HW_UI_SOURCES})
 list(FILTER HW_BELOW_CANVAS INCLUDE REGEX "/ui/(language|shared|theme)/")
 list(FILTER HW_UI_SOURCES EXCLUDE REGEX "/ui/(canvas|language|shared|theme)/")
 
-set(HW_UI_PCH <algorithm> <cstdint> <functional> <memory> <optional> <string> <vector> <QtWidgets/QtWidgets>)
+set(HW_UI_PCH <algorithm> <cstdint> <functional> <memory> <optional> <string> <vector>
+              ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot.h <QtWidgets/QtWidgets>)
 
 function(hw_ui_library name)
   add_library(${name} STATIC ${ARGN})
@@ -19,6 +20,7 @@ function(hw_ui_library name)
   target_include_directories(${name} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(${name} PUBLIC highwater_core Qt6::Widgets Qt6::Svg)
   hw_unity_groups(${name} "canvas" "docks|models|dialogs" "export|map|timebar" ".")
+  set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${name}_autogen/mocs_compilation.cpp PROPERTIES UNITY_GROUP rest)
 endfunction()
 
 hw_ui_library(highwater_canvas ${HW_BELOW_CANVAS} ${HW_CANVAS_SOURCES})
