@@ -189,6 +189,7 @@ struct CoreThread::Impl {
     }
     if (listeners.follow(*world)) engine.outside(external::Ports{listeners.endpoints(), world->external.epoch_ms});
     engine.set_precise(listeners.has_connections());
+    engine.set_paced(listeners.has_connections() || (listened && listened->expects_clients));
     if (auto pictures = listeners.new_pictures()) engine.set_listeners(std::move(*pictures));
   }
 
@@ -232,7 +233,7 @@ struct CoreThread::Impl {
     rested.reset();
     listened_cluster = engine.cluster_number();
     listened_course = engine.course_number();
-    engine.set_paced(true);
+    engine.set_paced(options.expects_clients);
     std::string bootstrap;
     for (const auto& [id, endpoint] : listeners.endpoints()) {
       if (!bootstrap.empty()) bootstrap += ',';

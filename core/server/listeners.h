@@ -35,6 +35,8 @@ struct ListenOptions {
   std::chrono::milliseconds idle_max{600000};
   /// Most that requests begun and answers not read may hold, of all clients together; whoever holds most for longest is closed then.
   std::size_t waiting_bytes_max = std::size_t{1} << 30;
+  /// Whether `advance` follows the wall clock even while no client is connected. A script that opens ports waits for its clients that way.
+  bool expects_clients = true;
   std::shared_ptr<const PortTls> tls;    // null: plain text (core/server/tls.h)
   std::shared_ptr<const Logins> logins;  // null: nobody has to log in (core/server/login.h)
 };

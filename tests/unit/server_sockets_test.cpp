@@ -182,6 +182,16 @@ class Ports : public testing::Test {
   std::vector<int> ports_;
 };
 
+TEST_F(Ports, OpenPortsWithoutAClientDoNotTieAScriptToTheWallClock) {
+  ListenOptions how;
+  how.expects_clients = false;
+  open(how);
+  // At the pace of the wall clock this would take ten minutes, and run() would give up.
+  run("advance 600s");
+  for (int i = 0; i < kPatienceMs && core_.latest()->now < Time{} + secs(600); ++i) std::this_thread::sleep_for(1ms);
+  EXPECT_GE(core_.latest()->now, Time{} + secs(600));
+}
+
 TEST_F(Ports, ForeignBytesEndTheirConnectionWithASentence) {
   open();
   const std::map<std::string, std::string> foreign = {{"\x16\x03\x01\x02\x00\x01\x00"s, "the start of a TLS handshake"},
