@@ -79,7 +79,8 @@ history::Remedy told(const std::string& line, const RemedySearch::Fared& alone, 
     add(out.costs, then.lost - lost_by_now, {HW_WORDS("1 record is lost all the same"), HW_WORDS("{0} records are lost all the same")});
   compare(alone.failed, then.failed, {HW_WORDS("1 record fails no more"), HW_WORDS("{0} records fail no more")},
           {HW_WORDS("1 record more fails"), HW_WORDS("{0} records more fail")});
-  if (!out.saves.empty()) return out;
+  // A faster recovery is not offered as a fix when it still loses records.
+  if (!out.saves.empty() || then.lost > lost_by_now) return out;
   if (then.short_of_replicas < alone.short_of_replicas)
     add(out.saves, alone.short_of_replicas - then.short_of_replicas,
         {HW_WORDS("1 partition has all replicas in sync again"), HW_WORDS("{0} partitions have all replicas in sync again")});
