@@ -197,12 +197,28 @@ void show_settings(const ProducerSettings& s, ProducerView& v) {
 
 bool is_clean(const LedgerView& l) { return l.acked_then_lost == 0 && l.unconfirmed_lost == 0 && l.kept_unacked == 0 && l.duplicated == 0 && l.out_of_order == 0; }
 
+/// The producers of the last few `produce` commands since any other action. They stay on the canvas, so that their result can be read.
+static std::vector<ProducerIndex> recent_one_shots(const World& world) {
+  constexpr std::size_t kProducersKept = 3, kEventsSearched = 200;
+  std::vector<ProducerIndex> out;
+  std::size_t searched = 0;
+  for (auto it = world.events.rbegin(); it != world.events.rend() && searched < kEventsSearched && out.size() < kProducersKept; ++it, ++searched) {
+    const Event* e = it->get();
+    if (!e->outside || e->kind == EventKind::connection) continue;
+    const auto index = static_cast<std::size_t>(e->client.producer.v);
+    if (index >= world.producers.size() || !world.producers[index].one_shot) break;
+    out.push_back(e->client.producer);
+  }
+  return out;
+}
+
 std::vector<ProducerView> producer_pictures(const World& world) {
+  const std::vector<ProducerIndex> recent = recent_one_shots(world);
   std::vector<ProducerView> out;
   out.reserve(world.producers.size());
   for (const Producer& p : world.producers) {
     // Its ledger decides for most; the rest of a one-shot producer is not worth the copy.
-    if (!worth_showing(world, p, ledger_picture(world.ledger.sums(p.index)))) continue;
+    if (std::find(recent.begin(), recent.end(), p.index) == recent.end() && !worth_showing(world, p, ledger_picture(world.ledger.sums(p.index)))) continue;
     out.push_back(producer_picture(world, p));
   }
   fill_lost(world, out);
