@@ -40,6 +40,13 @@ librdkafka-dev                 librdkafka
 kcat                           kcat
 xvfb                           Xvfb
 xauth                          xauth
+openbox                        a window manager, for the end-to-end test
+xdotool                        xdotool, which clicks in it
+python3-pyatspi                AT-SPI for Python, which reads the window
+at-spi2-core                   the AT-SPI bus
+dbus-daemon                    dbus-run-session
+fonts-noto-core                Noto Sans
+fonts-noto-cjk                 Noto Sans CJK
 python3                        Python 3.10 or newer
 patch                          patch
 zsh                            zsh, whose completion is tried

@@ -61,6 +61,7 @@ hw::ui::WindowOptions options_of(const WindowArguments& arguments, bool theme_gi
   options.large_text = arguments.large_text;
   options.keep_settings = !arguments.fresh;
   options.scenario = arguments.file;
+  options.make_sandbox = [] { return std::make_unique<hw::server::CoreThread>(Session{}, hw::server::CoreThread::Options{.paused = true}); };
   options.version = HIGHWATER_VERSION;
   return options;
 }
@@ -82,6 +83,7 @@ int run_window(const WindowArguments& arguments, bool theme_given, int& argc, ch
   if (!arguments.no_ports) {
     hw::server::ListenOptions listen;
     listen.port = arguments.port;
+    listen.expects_clients = false;
     if (const hw::Result<std::string> opened = host.listen(listen); !opened)
       std::cerr << "highwater: real clients cannot connect: " << opened.error().text << '\n';
   }

@@ -19,7 +19,7 @@ function(hw_ui_library name)
   set_target_properties(${name} PROPERTIES AUTOMOC ON LINKER_LANGUAGE CXX)
   target_include_directories(${name} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(${name} PUBLIC highwater_core Qt6::Widgets Qt6::Svg)
-  hw_unity_groups(${name} "canvas" "docks|models|dialogs" "export|map|timebar" ".")
+  hw_unity_groups(${name} "canvas" "docks|models|dialogs" "export|map|timebar|caption|demos" ".")
   set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${name}_autogen/mocs_compilation.cpp PROPERTIES UNITY_GROUP rest)
 endfunction()
 

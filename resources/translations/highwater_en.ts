@@ -39,12 +39,144 @@
     </message>
 </context>
 <context>
+    <name>DemoScripts</name>
+    <message numerus="yes">
+        <source>%n leader(s) moved.</source>
+        <translation>
+            <numerusform>%n leader moved.</numerusform>
+            <numerusform>%n leaders moved.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Choice 1, stay offline: %n write(s) waiting, acked records lost: %1.</source>
+        <translation>
+            <numerusform>Choice 1, stay offline: %n write waiting, acked records lost: %1.</numerusform>
+            <numerusform>Choice 1, stay offline: %n writes waiting, acked records lost: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: %n leader(s) moved. Writes waited %1. Acked records lost: %2.</source>
+        <translation>
+            <numerusform>Result: %n leader moved. Writes waited %1. Acked records lost: %2.</numerusform>
+            <numerusform>Result: %n leaders moved. Writes waited %1. Acked records lost: %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: %n record(s) lost: %1 with acks=0, %2 with acks=1, %3 with acks=all.</source>
+        <translation>
+            <numerusform>Result: %n record lost: %1 with acks=0, %2 with acks=1, %3 with acks=all.</numerusform>
+            <numerusform>Result: %n records lost: %1 with acks=0, %2 with acks=1, %3 with acks=all.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: staying offline lost %1. The unclean election lost %n acked record(s).</source>
+        <translation>
+            <numerusform>Result: staying offline lost %1. The unclean election lost %n acked record.</numerusform>
+            <numerusform>Result: staying offline lost %1. The unclean election lost %n acked records.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: waiting for broker 0 lost %n acked record(s).</source>
+        <translation>
+            <numerusform>Result: waiting for broker 0 lost %n acked record.</numerusform>
+            <numerusform>Result: waiting for broker 0 lost %n acked records.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>GroupPage</name>
     <message numerus="yes">
         <source>%1 record(s)</source>
         <translation>
             <numerusform>%1 record</numerusform>
             <numerusform>%1 records</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Narrator</name>
+    <message numerus="yes">
+        <source>%1 joined the ISR of %n partition(s).</source>
+        <translation>
+            <numerusform>%1 joined the ISR of %n partition.</numerusform>
+            <numerusform>%1 joined the ISR of %n partitions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 left the ISR of %n partition(s).</source>
+        <translation>
+            <numerusform>%1 left the ISR of %n partition.</numerusform>
+            <numerusform>%1 left the ISR of %n partitions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+            <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader(s) elected.</source>
+        <translation>
+            <numerusform>%n leader elected.</numerusform>
+            <numerusform>%n leaders elected.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader(s) unreachable.</source>
+        <translation>
+            <numerusform>%n leader unreachable.</numerusform>
+            <numerusform>%n leaders unreachable.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new leader(s): %1.</source>
+        <translation>
+            <numerusform>%n new leader: %1.</numerusform>
+            <numerusform>%n new leaders: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n partition</numerusform>
+            <numerusform>%n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) offline.</source>
+        <translation>
+            <numerusform>%n partition offline.</numerusform>
+            <numerusform>%n partitions offline.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) under min ISR.</source>
+        <translation>
+            <numerusform>%n partition under min ISR.</numerusform>
+            <numerusform>%n partitions under min ISR.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) under-replicated.</source>
+        <translation>
+            <numerusform>%n partition under-replicated.</numerusform>
+            <numerusform>%n partitions under-replicated.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost.</source>
+        <translation>
+            <numerusform>%n record lost.</numerusform>
+            <numerusform>%n records lost.</numerusform>
         </translation>
     </message>
 </context>
@@ -132,10 +264,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n leader(s) give no answer</source>
+        <source>%n leader(s) unreachable</source>
         <translation>
-            <numerusform>%n leader gives no answer</numerusform>
-            <numerusform>%n leaders give no answer</numerusform>
+            <numerusform>%n leader unreachable</numerusform>
+            <numerusform>%n leaders unreachable</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -205,45 +337,10 @@
 <context>
     <name>hw::ui::CausesPanel</name>
     <message numerus="yes">
-        <source>%n more being found out.</source>
-        <translation>
-            <numerusform>%n more being found out.</numerusform>
-            <numerusform>%n more being found out.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n partition(s) miss a copy</source>
-        <translation>
-            <numerusform>%n partition misses a copy</numerusform>
-            <numerusform>%n partitions miss a copy</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n partition(s) offline</source>
         <translation>
             <numerusform>%n partition offline</numerusform>
             <numerusform>%n partitions offline</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n partition(s) refuse writes</source>
-        <translation>
-            <numerusform>%n partition refuses writes</numerusform>
-            <numerusform>%n partitions refuse writes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n with %1</source>
-        <translation>
-            <numerusform>%n with %1</numerusform>
-            <numerusform>%n with %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n work(s) again with broker %1 alone</source>
-        <translation>
-            <numerusform>%n works again with broker %1 alone</numerusform>
-            <numerusform>%n work again with broker %1 alone</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -261,17 +358,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>For all it takes %n, such as %1.</source>
+        <source>Broker %1 alone recovers %n</source>
         <translation>
-            <numerusform>For all it takes %n, such as %1.</numerusform>
-            <numerusform>For all it takes %n, such as %1.</numerusform>
+            <numerusform>Broker %1 alone recovers %n</numerusform>
+            <numerusform>Broker %1 alone recovers %n</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>No return of a broker helps %n.</source>
+        <source>No restart recovers %n of them.</source>
         <translation>
-            <numerusform>No return of a broker helps %n.</numerusform>
-            <numerusform>No return of a broker helps %n.</numerusform>
+            <numerusform>No restart recovers %n of them.</numerusform>
+            <numerusform>No restart recovers %n of them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>broker %1 recovers %n</source>
+        <translation>
+            <numerusform>broker %1 recovers %n</numerusform>
+            <numerusform>broker %1 recovers %n</numerusform>
         </translation>
     </message>
 </context>

@@ -489,6 +489,22 @@
         <translation>它的分区：读取位置/高水位，滞后</translation>
     </message>
     <message>
+        <source>None: the consumer is not running. Its group shows the lag.</source>
+        <translation>无：消费者未运行。延迟量请看它的组。</translation>
+    </message>
+    <message>
+        <source>None: the group has more consumers than partitions.</source>
+        <translation>无：组中的消费者比分区多。</translation>
+    </message>
+    <message>
+        <source>None: the group has no coordinator.</source>
+        <translation>无：组没有协调者。</translation>
+    </message>
+    <message>
+        <source>None: the group is rebalancing.</source>
+        <translation>无：组正在再平衡。</translation>
+    </message>
+    <message>
         <source>The consumer is gone.</source>
         <translation>这个消费者已经不在了。</translation>
     </message>
@@ -511,10 +527,6 @@
     <message>
         <source>last error</source>
         <translation>最近的错误</translation>
-    </message>
-    <message>
-        <source>none: there are more consumers than partitions, or the group is rebalancing</source>
-        <translation>无：消费者比分区多，或组正在再均衡</translation>
     </message>
     <message>
         <source>records read</source>
@@ -692,6 +704,365 @@
     </message>
 </context>
 <context>
+    <name>DemoScripts</name>
+    <message numerus="yes">
+        <source>%n leader(s) moved.</source>
+        <translation>
+            <numerusform>%n 个 Leader 已转移。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A controlled shutdown moves the leaders first, so producers do not wait for a timeout.</source>
+        <translation>受控关闭会先转移 Leader，因此生产者不必等到超时。</translation>
+    </message>
+    <message>
+        <source>A producer retries only records that were not acknowledged.</source>
+        <translation>生产者只会重试尚未确认的消息。</translation>
+    </message>
+    <message>
+        <source>A slow follower delays acks=all until it is removed from the ISR.</source>
+        <translation>缓慢的 Follower 会拖慢 acks=all，直到它被移出 ISR。</translation>
+    </message>
+    <message>
+        <source>An in-sync replica replaces a dead leader, but only after the session timeout.</source>
+        <translation>同步副本会取代失效的 Leader，但要等会话超时之后。</translation>
+    </message>
+    <message>
+        <source>Any record that only broker 0 has will be missing from the new leader&apos;s log.</source>
+        <translation>只有 broker 0 才有的消息，都不会出现在新 Leader 的日志中。</translation>
+    </message>
+    <message>
+        <source>Both followers stop.</source>
+        <translation>两个 Follower 都停止了。</translation>
+    </message>
+    <message>
+        <source>Broker 0 is killed, and broker 1 starts.</source>
+        <translation>Broker 0 被强制终止，broker 1 启动。</translation>
+    </message>
+    <message>
+        <source>Broker 0 is the whole ISR, so it acknowledges records that no other broker has.</source>
+        <translation>ISR 只剩 broker 0，因此它确认的消息在其他 broker 上都没有。</translation>
+    </message>
+    <message>
+        <source>Broker 0 returns.</source>
+        <translation>Broker 0 回来了。</translation>
+    </message>
+    <message>
+        <source>Broker 1 is out of sync: it does not have the latest records.</source>
+        <translation>Broker 1 未同步：它没有最新的消息。</translation>
+    </message>
+    <message>
+        <source>Broker 1 is stopping.</source>
+        <translation>Broker 1 正在停止。</translation>
+    </message>
+    <message>
+        <source>Broker 2 begins a controlled shutdown.</source>
+        <translation>Broker 2 开始受控关闭。</translation>
+    </message>
+    <message>
+        <source>Broker 2 falls behind, but it is still in the ISR.</source>
+        <translation>Broker 2 滞后了，但仍在 ISR 中。</translation>
+    </message>
+    <message>
+        <source>Broker 2 joins the ISR when it has caught up with the leader.</source>
+        <translation>Broker 2 追上 Leader 后会加入 ISR。</translation>
+    </message>
+    <message>
+        <source>Broker 2 killed (SIGKILL). Its leaders are unreachable.</source>
+        <translation>Broker 2 被强制终止（SIGKILL）。它的 Leader 无法连接。</translation>
+    </message>
+    <message>
+        <source>Broker 2 left the ISR.</source>
+        <translation>Broker 2 已离开 ISR。</translation>
+    </message>
+    <message>
+        <source>Broker 2 stopped. Two replicas are in sync.</source>
+        <translation>Broker 2 已停止。两个副本保持同步。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Choice 1, stay offline: %n write(s) waiting, acked records lost: %1.</source>
+        <translation>
+            <numerusform>选择一，保持离线：%n 次写入等待中，已确认消息丢失 %1 条。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choice 2 is an unclean election. This time, continue to wait for broker 0 instead.</source>
+        <translation>选择二是 Unclean 选举。这一次请继续，改为等待 broker 0。</translation>
+    </message>
+    <message>
+        <source>Choice 2 is an unclean election: broker 1 leads without the latest records. Continue to see it.</source>
+        <translation>选择二是 Unclean 选举：broker 1 在缺少最新消息的情况下成为 Leader。请继续观看。</translation>
+    </message>
+    <message>
+        <source>Choice 2: broker 1 is elected.</source>
+        <translation>选择二：broker 1 当选。</translation>
+    </message>
+    <message>
+        <source>Controlled shutdown</source>
+        <translation>受控关闭</translation>
+    </message>
+    <message>
+        <source>Demo cluster: 3 brokers, min.insync.replicas=1, one producer with acks=all. Your cluster is kept.</source>
+        <translation>演示集群：3 个 broker，min.insync.replicas=1，一个 acks=all 的生产者。你的集群会保留。</translation>
+    </message>
+    <message>
+        <source>Demo cluster: 3 brokers, producers with acks=all (no retries) and acks=1. Your cluster is kept.</source>
+        <translation>演示集群：3 个 broker，生产者分别使用 acks=all（不重试）和 acks=1。你的集群会保留。</translation>
+    </message>
+    <message>
+        <source>Demo cluster: 3 brokers, replica.lag.time.max.ms=%1, producers with acks=all and acks=1. Your cluster is kept.</source>
+        <translation>演示集群：3 个 broker，replica.lag.time.max.ms=%1，生产者分别使用 acks=all 和 acks=1。你的集群会保留。</translation>
+    </message>
+    <message>
+        <source>Demo cluster: 3 brokers, replication factor 3, one producer with acks=all. Your cluster is kept.</source>
+        <translation>演示集群：3 个 broker，副本因子 3，一个 acks=all 的生产者。你的集群会保留。</translation>
+    </message>
+    <message>
+        <source>Demo cluster: 3 brokers, replication factor 3. Broker 0 is the leader. Your cluster is kept.</source>
+        <translation>演示集群：3 个 broker，副本因子 3。Broker 0 是 Leader。你的集群会保留。</translation>
+    </message>
+    <message>
+        <source>Demo: a broker dies, and its leaders move</source>
+        <translation>演示：broker 失效，它的 Leader 转移</translation>
+    </message>
+    <message>
+        <source>Demo: a slow follower leaves the ISR and joins it again</source>
+        <translation>演示：缓慢的 Follower 离开 ISR 后再加入</translation>
+    </message>
+    <message>
+        <source>Demo: acks=all is rejected while acks=1 is accepted</source>
+        <translation>演示：acks=all 被拒绝，acks=1 被接受</translation>
+    </message>
+    <message>
+        <source>Demo: stay offline, or lose records</source>
+        <translation>演示：保持离线，或丢失消息</translation>
+    </message>
+    <message>
+        <source>Demo: which producers lose records when the leader dies</source>
+        <translation>演示：Leader 失效时，哪些生产者会丢失消息</translation>
+    </message>
+    <message>
+        <source>Every record is replicated within milliseconds.</source>
+        <translation>每条消息都在几毫秒内完成复制。</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>故障转移</translation>
+    </message>
+    <message>
+        <source>Follower lag</source>
+        <translation>Follower 滞后</translation>
+    </message>
+    <message>
+        <source>Follower lag: broker 2 follows both partitions.</source>
+        <translation>Follower 滞后：broker 2 是两个分区的 Follower。</translation>
+    </message>
+    <message>
+        <source>Followers that keep up</source>
+        <translation>跟得上的 Follower</translation>
+    </message>
+    <message>
+        <source>Followers that lag</source>
+        <translation>滞后的 Follower</translation>
+    </message>
+    <message>
+        <source>It asks the controller to move its leaders before it stops.</source>
+        <translation>它在停止前请控制器转移它的 Leader。</translation>
+    </message>
+    <message>
+        <source>It elects the first in-sync replica in each replica list. Watch the crowns.</source>
+        <translation>它会选出每个副本列表中的第一个同步副本。请看皇冠。</translation>
+    </message>
+    <message>
+        <source>It has every acknowledged record, and leads again.</source>
+        <translation>它有每一条已确认的消息，再次成为 Leader。</translation>
+    </message>
+    <message>
+        <source>It has lagged for more than %1 s (replica.lag.time.max.ms).</source>
+        <translation>它已滞后超过 %1 秒（replica.lag.time.max.ms）。</translation>
+    </message>
+    <message>
+        <source>Kill (SIGKILL)</source>
+        <translation>强制终止（SIGKILL）</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>滞后</translation>
+    </message>
+    <message>
+        <source>Leader failover</source>
+        <translation>Leader 故障转移</translation>
+    </message>
+    <message>
+        <source>Leader failover: each broker leads two partitions.</source>
+        <translation>Leader 故障转移：每个 broker 是两个分区的 Leader。</translation>
+    </message>
+    <message>
+        <source>Min ISR</source>
+        <translation>最小 ISR</translation>
+    </message>
+    <message>
+        <source>Min ISR: three replicas are in sync, and min.insync.replicas=%1.</source>
+        <translation>最小 ISR：三个副本保持同步，min.insync.replicas=%1。</translation>
+    </message>
+    <message>
+        <source>New records exist only on the leader. acks=1 is acknowledged, and acks=all waits.</source>
+        <translation>新消息只存在于 Leader 上。acks=1 得到确认，acks=all 则在等待。</translation>
+    </message>
+    <message>
+        <source>Only acks=all waits until the followers have a record, so only acks=all survives the loss of the leader.</source>
+        <translation>只有 acks=all 会等到 Follower 也有这条消息，所以只有 acks=all 经得起 Leader 失效。</translation>
+    </message>
+    <message>
+        <source>Only the leader is in sync.</source>
+        <translation>只有 Leader 是同步的。</translation>
+    </message>
+    <message>
+        <source>Only the leader will be in sync, and min.insync.replicas=%1. Watch the two producers.</source>
+        <translation>将只剩 Leader 是同步的，而 min.insync.replicas=%1。请看两个生产者。</translation>
+    </message>
+    <message>
+        <source>Paused: a follower is about to become the leader.</source>
+        <translation>已暂停：一个 Follower 即将成为 Leader。</translation>
+    </message>
+    <message>
+        <source>Paused: broker 1 is about to leave the ISR.</source>
+        <translation>已暂停：broker 1 即将离开 ISR。</translation>
+    </message>
+    <message>
+        <source>Paused: broker 2 is about to leave the ISR.</source>
+        <translation>已暂停：broker 2 即将离开 ISR。</translation>
+    </message>
+    <message>
+        <source>Paused: the controller is about to replace broker 2&apos;s leaders.</source>
+        <translation>已暂停：控制器即将更换 broker 2 上的 Leader。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: %n leader(s) moved. Writes waited %1. Acked records lost: %2.</source>
+        <translation>
+            <numerusform>结果：%n 个 Leader 已转移。写入等待了 %1。已确认消息丢失 %2 条。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: %n record(s) lost: %1 with acks=0, %2 with acks=1, %3 with acks=all.</source>
+        <translation>
+            <numerusform>结果：丢失 %n 条消息：acks=0 有 %1 条，acks=1 有 %2 条，acks=all 有 %3 条。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Result: acks=all had %1 writes rejected and %2 accepted. acks=1 had %3 accepted.</source>
+        <translation>结果：acks=all 有 %1 次写入被拒绝、%2 次被接受。acks=1 有 %3 次被接受。</translation>
+    </message>
+    <message>
+        <source>Result: acks=all writes waited %1 for broker 2. Acked records lost: %2.</source>
+        <translation>结果：acks=all 的写入为 broker 2 等待了 %1。已确认消息丢失 %2 条。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: staying offline lost %1. The unclean election lost %n acked record(s).</source>
+        <translation>
+            <numerusform>结果：保持离线丢失 %1 条。Unclean 选举丢失 %n 条已确认的消息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: waiting for broker 0 lost %n acked record(s).</source>
+        <translation>
+            <numerusform>结果：等待 broker 0，丢失 %n 条已确认的消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>That is enough for both producers.</source>
+        <translation>这对两个生产者都足够。</translation>
+    </message>
+    <message>
+        <source>The controller notices only when the session times out (broker.session.timeout.ms). Writes wait.</source>
+        <translation>控制器要等到会话超时（broker.session.timeout.ms）才会察觉。写入只能等待。</translation>
+    </message>
+    <message>
+        <source>The controller waits for its session to time out.</source>
+        <translation>控制器正在等待它的会话超时。</translation>
+    </message>
+    <message>
+        <source>The followers keep up.</source>
+        <translation>Follower 跟得上。</translation>
+    </message>
+    <message>
+        <source>The followers stop fetching.</source>
+        <translation>Follower 停止拉取。</translation>
+    </message>
+    <message>
+        <source>The lag is removed.</source>
+        <translation>滞后已解除。</translation>
+    </message>
+    <message>
+        <source>The leader checks min.insync.replicas for acks=all only.</source>
+        <translation>Leader 只对 acks=all 检查 min.insync.replicas。</translation>
+    </message>
+    <message>
+        <source>The leader is killed.</source>
+        <translation>Leader 被强制终止。</translation>
+    </message>
+    <message>
+        <source>The new leader takes over.</source>
+        <translation>新 Leader 接手。</translation>
+    </message>
+    <message>
+        <source>The partition is offline.</source>
+        <translation>分区已离线。</translation>
+    </message>
+    <message>
+        <source>The producer refreshes its metadata and sends to the new leaders.</source>
+        <translation>生产者更新元数据，改送到新的 Leader。</translation>
+    </message>
+    <message>
+        <source>Unclean</source>
+        <translation>Unclean</translation>
+    </message>
+    <message>
+        <source>Unclean election</source>
+        <translation>Unclean 选举</translation>
+    </message>
+    <message>
+        <source>Unclean election: three replicas are in sync.</source>
+        <translation>Unclean 选举：三个副本保持同步。</translation>
+    </message>
+    <message>
+        <source>Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS, while acks=1 keeps writing to a single replica.</source>
+        <translation>低于最小 ISR 时，acks=all 会收到 NOT_ENOUGH_REPLICAS，acks=1 则继续写入单一副本。</translation>
+    </message>
+    <message>
+        <source>Waiting for the last in-sync replica</source>
+        <translation>等待最后一个同步副本</translation>
+    </message>
+    <message>
+        <source>When no in-sync replica is left, you choose between an outage and data loss.</source>
+        <translation>没有任何同步副本时，只能在服务中断与数据丢失之间二选一。</translation>
+    </message>
+    <message>
+        <source>With min.insync.replicas=1, acks=all can be acknowledged by a single replica.</source>
+        <translation>min.insync.replicas=1 时，acks=all 可能只由单一副本确认。</translation>
+    </message>
+    <message>
+        <source>Writes resume, on a log without the records that only broker 0 has.</source>
+        <translation>写入恢复了，但日志中没有只存在于 broker 0 的消息。</translation>
+    </message>
+    <message>
+        <source>acks 0 / 1 / all: three producers write to one partition.</source>
+        <translation>acks 0 / 1 / all：三个生产者写入同一个分区。</translation>
+    </message>
+    <message>
+        <source>acks=0 and acks=1 lose nothing only if the followers happen to be caught up.</source>
+        <translation>只有在 Follower 刚好已追上时，acks=0 和 acks=1 才不会丢失消息。</translation>
+    </message>
+    <message>
+        <source>acks=all no longer waits for it, and the stalled writes are acknowledged.</source>
+        <translation>acks=all 不再等它，停滞的写入得到确认。</translation>
+    </message>
+    <message>
+        <source>acks=all waits for every in-sync replica, so those writes stall. acks=1 does not wait.</source>
+        <translation>acks=all 要等每个同步副本，所以这些写入停滞了。acks=1 不必等。</translation>
+    </message>
+</context>
+<context>
     <name>Direction</name>
     <message>
         <source>Cut</source>
@@ -785,6 +1156,10 @@
         <translation>成员</translation>
     </message>
     <message>
+        <source>No coordinator</source>
+        <translation>没有协调者</translation>
+    </message>
+    <message>
         <source>Records that members of a share group have and have not answered for</source>
         <translation>共享组的成员们拿着、还没有回复结果的消息</translation>
     </message>
@@ -836,6 +1211,10 @@
     <message>
         <source>Members and what they own</source>
         <translation>成员与它们拥有的分区</translation>
+    </message>
+    <message>
+        <source>No coordinator</source>
+        <translation>没有协调者</translation>
     </message>
     <message>
         <source>No coordinator is available.</source>
@@ -908,6 +1287,10 @@
     <message>
         <source>type</source>
         <translation>类型</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
     <message>
         <source>waits for %1</source>
@@ -1256,6 +1639,189 @@ Its rules are those of Apache Kafka 4.4 (KRaft) unless another preset is chosen.
     <message>
         <source>none: idle</source>
         <translation>无：空闲</translation>
+    </message>
+</context>
+<context>
+    <name>Narrator</name>
+    <message numerus="yes">
+        <source>%1 joined the ISR of %n partition(s).</source>
+        <translation>
+            <numerusform>%1 已加入 %n 个分区的 ISR。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 killed (SIGKILL).</source>
+        <translation>%1 被强制终止（SIGKILL）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 left the ISR of %n partition(s).</source>
+        <translation>
+            <numerusform>%1 已离开 %n 个分区的 ISR。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 on broker %2</source>
+        <translation>%1 在 broker %2</translation>
+    </message>
+    <message>
+        <source>%1 paused (SIGSTOP).</source>
+        <translation>%1 已暂停（SIGSTOP）。</translation>
+    </message>
+    <message>
+        <source>%1 running.</source>
+        <translation>%1 运行中。</translation>
+    </message>
+    <message>
+        <source>%1 starting.</source>
+        <translation>%1 正在启动。</translation>
+    </message>
+    <message>
+        <source>%1 stopped.</source>
+        <translation>%1 已停止。</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n 个 broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader(s) elected.</source>
+        <translation>
+            <numerusform>已选出 %n 个 Leader。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader(s) unreachable.</source>
+        <translation>
+            <numerusform>%n 个 Leader 无法连接。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>另外 %n 个</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new leader(s): %1.</source>
+        <translation>
+            <numerusform>%n 个新 Leader：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n 个分区</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) offline.</source>
+        <translation>
+            <numerusform>%n 个分区离线。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) under min ISR.</source>
+        <translation>
+            <numerusform>%n 个分区低于最小 ISR。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) under-replicated.</source>
+        <translation>
+            <numerusform>%n 个分区副本不足。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost.</source>
+        <translation>
+            <numerusform>丢失 %n 条消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A follower joins the ISR when it has caught up with the leader.</source>
+        <translation>Follower 追上 Leader 后会加入 ISR。</translation>
+    </message>
+    <message>
+        <source>About to happen: %1</source>
+        <translation>即将发生：%1</translation>
+    </message>
+    <message>
+        <source>All replicas are in sync.</source>
+        <translation>所有副本都已同步。</translation>
+    </message>
+    <message>
+        <source>Broker %1</source>
+        <translation>Broker %1</translation>
+    </message>
+    <message>
+        <source>Brokers %1</source>
+        <translation>Broker %1</translation>
+    </message>
+    <message>
+        <source>Cause: %1.</source>
+        <translation>原因：%1。</translation>
+    </message>
+    <message>
+        <source>Its session timed out after %1.</source>
+        <translation>它的会话在 %1后超时。</translation>
+    </message>
+    <message>
+        <source>No brokers are known yet.</source>
+        <translation>尚未得知任何 broker。</translation>
+    </message>
+    <message>
+        <source>No leader is elected until the broker&apos;s session times out.</source>
+        <translation>在 broker 的会话超时之前，不会选出 Leader。</translation>
+    </message>
+    <message>
+        <source>No replica that has every committed record is running.</source>
+        <translation>拥有所有已提交消息的副本都没有在运行。</translation>
+    </message>
+    <message>
+        <source>Preferred election: the first replica in the replica list leads again.</source>
+        <translation>优先副本选举：副本列表中的第一个副本再次成为 Leader。</translation>
+    </message>
+    <message>
+        <source>Producers with acks=all get NOT_ENOUGH_REPLICAS.</source>
+        <translation>使用 acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS。</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2: %3</source>
+        <translation>第 %1 步，共 %2 步：%3</translation>
+    </message>
+    <message>
+        <source>The ISR and the ELR were empty, so the last known leader was elected.</source>
+        <translation>ISR 和 ELR 都是空的，因此选出最后已知的 Leader。</translation>
+    </message>
+    <message>
+        <source>The ISR was empty, so an eligible leader replica (ELR) was elected.</source>
+        <translation>ISR 是空的，因此选出合格的 Leader 副本（ELR）。</translation>
+    </message>
+    <message>
+        <source>The first in-sync replica in each replica list was elected.</source>
+        <translation>每个副本列表中的第一个同步副本当选。</translation>
+    </message>
+    <message>
+        <source>The reassignment removed the old leader, so the first in-sync replica of the new list was elected.</source>
+        <translation>重新分配移除了旧 Leader，因此新列表中的第一个同步副本当选。</translation>
+    </message>
+    <message>
+        <source>There are no topics.</source>
+        <translation>没有任何主题。</translation>
+    </message>
+    <message>
+        <source>Unclean election: no in-sync replica was running, so an out-of-sync replica was elected.</source>
+        <translation>Unclean 选举：没有同步副本在运行，因此选出未同步的副本。</translation>
     </message>
 </context>
 <context>
@@ -2631,11 +3197,11 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>Broker {0} was chosen: no member of the ISR ({2}) or the ELR ({3}) was alive, and it was the first of Replicas {1} that was</source>
-        <translation>选了 broker {0}：ISR（{2}）与 ELR（{3}）的成员都不在运作，而它是 Replicas {1} 中第一个在运作的</translation>
+        <translation>选了 broker {0}：ISR（{2}）与 ELR（{3}）的成员都不在运行，而它是 Replicas {1} 中第一个在运行的</translation>
     </message>
     <message>
         <source>Broker {0} was chosen: of Replicas {1} the first that was alive and in the ISR {2}</source>
-        <translation>选了 broker {0}：Replicas {1} 中第一个在运作且在 ISR {2} 中的</translation>
+        <translation>选了 broker {0}：Replicas {1} 中第一个在运行且在 ISR {2} 中的</translation>
     </message>
     <message>
         <source>Broker {0} was killed</source>
@@ -5859,7 +6425,7 @@ Type its name to go on: %1</source>
     </message>
     <message>
         <source>{1} has no leader: no member of its ISR ({2}) or ELR is alive</source>
-        <translation>{1} 没有领导者：其 ISR（{2}）与 ELR 的成员都不在运作</translation>
+        <translation>{1} 没有领导者：其 ISR（{2}）与 ELR 的成员都不在运行</translation>
     </message>
     <message>
         <source>{1} is out of group {0}</source>
@@ -6067,8 +6633,8 @@ Type its name to go on: %1</source>
         <translation>主题外观(&amp;T)</translation>
     </message>
     <message>
-        <source>&amp;Time</source>
-        <translation>时间(&amp;T)</translation>
+        <source>&amp;Timeline</source>
+        <translation>时间轴(&amp;T)</translation>
     </message>
     <message>
         <source>&amp;Undo</source>
@@ -6095,6 +6661,10 @@ Type its name to go on: %1</source>
         <translation>在独立窗口中查看运行中的集群：它不会有任何改变</translation>
     </message>
     <message>
+        <source>A&amp;dd a broker</source>
+        <translation>添加 broker(&amp;D)</translation>
+    </message>
+    <message>
         <source>All brokers and partitions as two large tables, and back</source>
         <translation>所有 Broker 与分区的两个大表格，再按返回</translation>
     </message>
@@ -6105,6 +6675,10 @@ Type its name to go on: %1</source>
     <message>
         <source>B  or  .</source>
         <translation>B 或 .</translation>
+    </message>
+    <message>
+        <source>Back to my cluster</source>
+        <translation>回到我的集群</translation>
     </message>
     <message>
         <source>Blank the window</source>
@@ -6139,12 +6713,24 @@ Type its name to go on: %1</source>
         <translation>深色(&amp;A)</translation>
     </message>
     <message>
+        <source>De&amp;mos</source>
+        <translation>演示(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Det&amp;ails</source>
+        <translation>详细信息(&amp;A)</translation>
+    </message>
+    <message>
         <source>Drop below min &amp;ISR</source>
         <translation>降到最小 &amp;ISR 以下</translation>
     </message>
     <message>
         <source>Drop below min ISR</source>
         <translation>降到最小 ISR 以下</translation>
+    </message>
+    <message>
+        <source>E&amp;xport canvas as PNG or SVG…</source>
+        <translation>将画布导出为 PNG 或 SVG(&amp;X)…</translation>
     </message>
     <message>
         <source>Everything that can be done, by its name</source>
@@ -6157,6 +6743,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Export &amp;report…</source>
         <translation>导出报告(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>F&amp;ailure scenarios on this cluster</source>
+        <translation>在这个集群上执行故障场景(&amp;A)</translation>
     </message>
     <message>
         <source>Faster</source>
@@ -6195,6 +6785,10 @@ Type its name to go on: %1</source>
         <translation>返回，或取消选择</translation>
     </message>
     <message>
+        <source>Hide all panels</source>
+        <translation>隐藏所有面板</translation>
+    </message>
+    <message>
         <source>In a lesson: answer the question that is open</source>
         <translation>课程中：回答正在问的问题</translation>
     </message>
@@ -6231,8 +6825,8 @@ Type its name to go on: %1</source>
         <translation>语言（Lan&amp;guage）</translation>
     </message>
     <message>
-        <source>Large te&amp;xt for the stage</source>
-        <translation>舞台用的大字(&amp;X)</translation>
+        <source>Large te&amp;xt</source>
+        <translation>大字(&amp;X)</translation>
     </message>
     <message>
         <source>Left, Page Up</source>
@@ -6267,6 +6861,10 @@ Type its name to go on: %1</source>
         <translation>下一个问题(&amp;X)</translation>
     </message>
     <message>
+        <source>No demo is running.</source>
+        <translation>目前没有演示在运行。</translation>
+    </message>
+    <message>
         <source>None yet: a run that you did something in is kept here when another takes its place</source>
         <translation>还没有：你做过事的运行，在别的运行取代它时会保留在这里</translation>
     </message>
@@ -6277,18 +6875,6 @@ Type its name to go on: %1</source>
     <message>
         <source>Nothing is kept in this window.</source>
         <translation>这个窗口不保存任何设置。</translation>
-    </message>
-    <message>
-        <source>On a sta&amp;ge</source>
-        <translation>上台模式(&amp;G)</translation>
-    </message>
-    <message>
-        <source>On a stage: the picture alone, in large type (a remote control&apos;s &quot;start&quot;); once more, and all is as before</source>
-        <translation>上台模式：只有大字的画面（遥控器的“开始”）；再按一次就恢复原状</translation>
-    </message>
-    <message>
-        <source>One &amp;accident, three producers</source>
-        <translation>一场事故，三个生产者(&amp;A)</translation>
     </message>
     <message>
         <source>One partition, record by record, and back (also a double click on it)</source>
@@ -6321,6 +6907,14 @@ Type its name to go on: %1</source>
     <message>
         <source>Play back&amp;wards</source>
         <translation>倒放(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Pr&amp;esentation mode</source>
+        <translation>放映模式(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Presentation mode on or off: full screen, large text, no panels</source>
+        <translation>开启或关闭放映模式：全屏、大字、没有面板</translation>
     </message>
     <message>
         <source>Record&amp;s of one partition</source>
@@ -6383,6 +6977,14 @@ Type its name to go on: %1</source>
         <translation>让空白的窗口重新显示、从一个分区的消息返回、退出全屏，或取消选择</translation>
     </message>
     <message>
+        <source>Show all panels</source>
+        <translation>显示所有面板</translation>
+    </message>
+    <message>
+        <source>Show offsets, epochs and zero counters</source>
+        <translation>显示偏移量、epoch 和为零的计数</translation>
+    </message>
+    <message>
         <source>Slower</source>
         <translation>更慢</translation>
     </message>
@@ -6421,10 +7023,6 @@ Type its name to go on: %1</source>
     <message>
         <source>Stop at what matters: time stands still just before an election, a refusal or a loss, and long waits are skipped</source>
         <translation>停在关键时刻：在选举、拒绝或丢失之前，时间停住；漫长的等待会跳过</translation>
-    </message>
-    <message>
-        <source>Stops broker %1: then %2 has %3 in sync, and needs %4</source>
-        <translation>停止 Broker %1：之后 %2 只有 %3 个同步，而需要 %4 个</translation>
     </message>
     <message>
         <source>The map of all brokers, or the matrix of partitions and brokers</source>
@@ -6720,6 +7318,14 @@ Type its name to go on: %1</source>
         <translation>再丢 %1 条已确认</translation>
     </message>
     <message>
+        <source>%1 more offline</source>
+        <translation>另有 %1 个离线</translation>
+    </message>
+    <message>
+        <source>%1 more under min ISR</source>
+        <translation>另有 %1 个低于最小 ISR</translation>
+    </message>
+    <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
     </message>
@@ -6782,6 +7388,10 @@ Type its name to go on: %1</source>
     <message>
         <source>%1 under-replicated</source>
         <translation>%1 个副本不足</translation>
+    </message>
+    <message>
+        <source>%1 unread</source>
+        <translation>%1 条未读</translation>
     </message>
     <message>
         <source>%1 waiting</source>
@@ -6852,6 +7462,14 @@ Type its name to go on: %1</source>
         <translation>%1：从 broker %2 到 %3</translation>
     </message>
     <message>
+        <source>%1: min.insync.replicas=%2</source>
+        <translation>%1：min.insync.replicas=%2</translation>
+    </message>
+    <message>
+        <source>%1: unclean leader election</source>
+        <translation>%1：Unclean 选举</translation>
+    </message>
+    <message>
         <source>%1; %2</source>
         <translation>%1；%2</translation>
     </message>
@@ -6868,9 +7486,9 @@ Type its name to go on: %1</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n leader(s) give no answer</source>
+        <source>%n leader(s) unreachable</source>
         <translation>
-            <numerusform>%n 个领导者没有响应</numerusform>
+            <numerusform>%n 个 Leader 无法连接</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -6932,6 +7550,42 @@ Type its name to go on: %1</source>
     <message>
         <source>Abort its transaction</source>
         <translation>中止它的事务</translation>
+    </message>
+    <message>
+        <source>Acked</source>
+        <translation>已确认</translation>
+    </message>
+    <message>
+        <source>Acked but lost</source>
+        <translation>已确认但丢失</translation>
+    </message>
+    <message>
+        <source>Acked by ISR</source>
+        <translation>ISR 已确认</translation>
+    </message>
+    <message>
+        <source>Acked by all in-sync replicas</source>
+        <translation>所有同步副本已确认</translation>
+    </message>
+    <message>
+        <source>Acked by leader</source>
+        <translation>Leader 已确认</translation>
+    </message>
+    <message>
+        <source>Acked by the ISR</source>
+        <translation>ISR 已确认</translation>
+    </message>
+    <message>
+        <source>Acked by the leader</source>
+        <translation>Leader 已确认</translation>
+    </message>
+    <message>
+        <source>Acked, not committed</source>
+        <translation>已确认，未提交</translation>
+    </message>
+    <message>
+        <source>Add a broker</source>
+        <translation>添加 broker</translation>
     </message>
     <message>
         <source>Add a partition</source>
@@ -7110,6 +7764,10 @@ Type its name to go on: %1</source>
         <translation>丢弃这个数据包（它的连接会断开）</translation>
     </message>
     <message>
+        <source>Duplicated</source>
+        <translation>重复</translation>
+    </message>
+    <message>
         <source>ELR</source>
         <translation>ELR</translation>
     </message>
@@ -7144,6 +7802,14 @@ Type its name to go on: %1</source>
     <message>
         <source>Every in-sync replica has it. Consumers may read it.</source>
         <translation>每个同步副本都有它。消费者可以读取。</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Failed but written</source>
+        <translation>失败但已写入</translation>
     </message>
     <message>
         <source>Fenced</source>
@@ -7186,6 +7852,10 @@ Type its name to go on: %1</source>
         <translation>组 %1</translation>
     </message>
     <message>
+        <source>Group lag %1</source>
+        <translation>组滞后 %1</translation>
+    </message>
+    <message>
         <source>Group request</source>
         <translation>组请求</translation>
     </message>
@@ -7222,10 +7892,6 @@ Type its name to go on: %1</source>
         <translation>ISR</translation>
     </message>
     <message>
-        <source>ISR has them</source>
-        <translation>ISR 都有了</translation>
-    </message>
-    <message>
         <source>ISR none</source>
         <translation>ISR 空</translation>
     </message>
@@ -7242,6 +7908,10 @@ Type its name to go on: %1</source>
         <translation>如果 broker %1 现在挂掉</translation>
     </message>
     <message>
+        <source>If no in-sync replica is running, an out-of-sync replica may be elected. That loses records.</source>
+        <translation>没有同步副本在运行时，可以选出未同步的副本。这会丢失消息。</translation>
+    </message>
+    <message>
         <source>If one more fails, nothing is decided any more</source>
         <translation>再失去一个，就什么都决定不了</translation>
     </message>
@@ -7256,12 +7926,20 @@ Type its name to go on: %1</source>
         </translation>
     </message>
     <message>
+        <source>In sync</source>
+        <translation>同步</translation>
+    </message>
+    <message>
         <source>In the ISR: it keeps up with the leader. It may lead next, and acks=all waits for it.</source>
         <translation>在 ISR 中：它跟得上领导者。它可以接任领导者，acks=all 会等它。</translation>
     </message>
     <message>
         <source>In-sync replicas: the leader and those that keep up with it. Whoever has not caught up for replica.lag.time.max.ms leaves.</source>
         <translation>同步副本集合：领导者和跟得上它的副本。在 replica.lag.time.max.ms 内一直没有赶上的就会离开。</translation>
+    </message>
+    <message>
+        <source>It applies to no broker in this rack.</source>
+        <translation>不适用于这个机架中的任何 broker。</translation>
     </message>
     <message>
         <source>It does not vote. Stopped, it can leave the cluster.</source>
@@ -7348,8 +8026,16 @@ Type its name to go on: %1</source>
         <translation>抖动，最多 100 ms</translation>
     </message>
     <message>
+        <source>Joined the ISR</source>
+        <translation>已加入 ISR</translation>
+    </message>
+    <message>
         <source>Key</source>
         <translation>键</translation>
+    </message>
+    <message>
+        <source>Kill</source>
+        <translation>强制终止</translation>
     </message>
     <message>
         <source>Kill (as kill -9)</source>
@@ -7372,6 +8058,10 @@ Type its name to go on: %1</source>
         <translation>立即强制终止领导者</translation>
     </message>
     <message>
+        <source>Kill the rack</source>
+        <translation>强制终止整个机架</translation>
+    </message>
+    <message>
         <source>Killed</source>
         <translation>已强制终止</translation>
     </message>
@@ -7386,6 +8076,34 @@ Type its name to go on: %1</source>
     <message>
         <source>LSO %1</source>
         <translation>LSO %1</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>滞后</translation>
+    </message>
+    <message>
+        <source>Lagging</source>
+        <translation>滞后中</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Leader again</source>
+        <translation>再次成为 Leader</translation>
+    </message>
+    <message>
+        <source>Leader unreachable</source>
+        <translation>Leader 无法连接</translation>
+    </message>
+    <message>
+        <source>Leader, unreachable</source>
+        <translation>Leader，无法连接</translation>
+    </message>
+    <message>
+        <source>Left the ISR</source>
+        <translation>已离开 ISR</translation>
     </message>
     <message>
         <source>Let it vote</source>
@@ -7404,6 +8122,10 @@ Type its name to go on: %1</source>
         <translation>丢包</translation>
     </message>
     <message>
+        <source>Lost (acks=0)</source>
+        <translation>丢失（acks=0）</translation>
+    </message>
+    <message>
         <source>Lost connection</source>
         <translation>连接中断</translation>
     </message>
@@ -7420,6 +8142,34 @@ Type its name to go on: %1</source>
         <translation>把这个副本移到</translation>
     </message>
     <message>
+        <source>New leader</source>
+        <translation>新 Leader</translation>
+    </message>
+    <message>
+        <source>New leader, from %1</source>
+        <translation>新 Leader，来自 %1</translation>
+    </message>
+    <message>
+        <source>New leader, from broker %1</source>
+        <translation>新 Leader，来自 broker %1</translation>
+    </message>
+    <message>
+        <source>No ack for %1 s</source>
+        <translation>%1 秒未获确认</translation>
+    </message>
+    <message>
+        <source>No ack yet</source>
+        <translation>尚未确认</translation>
+    </message>
+    <message>
+        <source>No acks</source>
+        <translation>不确认</translation>
+    </message>
+    <message>
+        <source>No acks requested</source>
+        <translation>不要求确认</translation>
+    </message>
+    <message>
         <source>No broker is the controller: until another has won, nobody elects leaders</source>
         <translation>没有 broker 是控制器：在另一个当上以前，没有谁选领导者</translation>
     </message>
@@ -7430,6 +8180,10 @@ Type its name to go on: %1</source>
     <message>
         <source>No controller leads that could decide it.</source>
         <translation>没有领导中的控制器能决定这件事。</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>没有 Leader</translation>
     </message>
     <message>
         <source>No link has a fault.</source>
@@ -7468,8 +8222,16 @@ Type its name to go on: %1</source>
         <translation>现在一个都不能少</translation>
     </message>
     <message>
+        <source>Not committed</source>
+        <translation>未提交</translation>
+    </message>
+    <message>
         <source>Not in the ISR: it still copies, but is behind, and acks=all does not wait for it.</source>
         <translation>不在 ISR 中：它仍在复制，但落后了，acks=all 不会等它。</translation>
+    </message>
+    <message>
+        <source>Not sent yet</source>
+        <translation>尚未发送</translation>
     </message>
     <message>
         <source>Not slowed</source>
@@ -7484,12 +8246,12 @@ Type its name to go on: %1</source>
         <translation>什么都不会决定</translation>
     </message>
     <message>
-        <source>Now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
         <source>Of a share group: each record goes to one member, which holds it until it is done.</source>
         <translation>属于共享组：每条消息交给一个成员，由它持有到处理完。</translation>
+    </message>
+    <message>
+        <source>Offline</source>
+        <translation>离线</translation>
     </message>
     <message>
         <source>One member of the share group works on it. No other gets it until that one answers or its lock is over.</source>
@@ -7502,6 +8264,14 @@ Type its name to go on: %1</source>
     <message>
         <source>One of the controllers leads and decides who leads partitions, who is in an ISR and which topics there are. What it decides holds once a majority of them has written it down.</source>
         <translation>控制器中有一个领导，决定谁是分区的领导者、谁在 ISR 里、有哪些主题。过半数的控制器写下后，决定才算数。</translation>
+    </message>
+    <message>
+        <source>Out of order</source>
+        <translation>顺序错乱</translation>
+    </message>
+    <message>
+        <source>Out of sync</source>
+        <translation>未同步</translation>
     </message>
     <message>
         <source>Packet %1</source>
@@ -7528,10 +8298,6 @@ Type its name to go on: %1</source>
         <translation>已挂起</translation>
     </message>
     <message>
-        <source>Paused: about to happen</source>
-        <translation>暂停：即将发生</translation>
-    </message>
-    <message>
         <source>Power loss: kill and lose the last 3 unflushed records of each log</source>
         <translation>断电：强制终止，并丢失每份日志最后 3 条未刷盘的消息</translation>
     </message>
@@ -7552,12 +8318,24 @@ Type its name to go on: %1</source>
         <translation>生产者</translation>
     </message>
     <message>
+        <source>Rack %1</source>
+        <translation>机架 %1</translation>
+    </message>
+    <message>
         <source>Rate</source>
         <translation>速率</translation>
     </message>
     <message>
+        <source>Reassign its replicas first.</source>
+        <translation>请先重新分配它的副本。</translation>
+    </message>
+    <message>
         <source>Records that the leader&apos;s log does not have. They are cut off when this replica follows it again.</source>
         <translation>领导者的日志里没有的消息。这个副本再次跟随领导者时，它们会被截掉。</translation>
+    </message>
+    <message>
+        <source>Remove this broker</source>
+        <translation>移除这个 broker</translation>
     </message>
     <message>
         <source>Replicas %1</source>
@@ -7570,6 +8348,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Replication lag of broker %1</source>
         <translation>broker %1 的复制延迟</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>继续</translation>
     </message>
     <message>
         <source>Resume broker %1</source>
@@ -7600,6 +8382,14 @@ Type its name to go on: %1</source>
         <translation>发送一条消息，看它怎么走</translation>
     </message>
     <message>
+        <source>Sent</source>
+        <translation>已发送</translation>
+    </message>
+    <message>
+        <source>Sent with acks=0</source>
+        <translation>以 acks=0 发送</translation>
+    </message>
+    <message>
         <source>Share group %1: start offset %2</source>
         <translation>共享组 %1：起始 offset %2</translation>
     </message>
@@ -7618,10 +8408,6 @@ Type its name to go on: %1</source>
     <message>
         <source>Slow its fetcher</source>
         <translation>减慢它的拉取</translation>
-    </message>
-    <message>
-        <source>Space: let it happen</source>
-        <translation>空格键：让它发生</translation>
     </message>
     <message>
         <source>Start</source>
@@ -7656,12 +8442,16 @@ Type its name to go on: %1</source>
         <translation>重新启动生产者</translation>
     </message>
     <message>
+        <source>Start the rack</source>
+        <translation>启动整个机架</translation>
+    </message>
+    <message>
         <source>Starting</source>
         <translation>启动中</translation>
     </message>
     <message>
-        <source>Step %1 of %2</source>
-        <translation>第 %1 步，共 %2 步</translation>
+        <source>Stop</source>
+        <translation>停止</translation>
     </message>
     <message>
         <source>Stop (controlled shutdown)</source>
@@ -7684,8 +8474,16 @@ Type its name to go on: %1</source>
         <translation>停止 broker %1（受控关闭）</translation>
     </message>
     <message>
+        <source>Stop it first.</source>
+        <translation>请先停止它。</translation>
+    </message>
+    <message>
         <source>Stop the producer</source>
         <translation>停止生产者</translation>
+    </message>
+    <message>
+        <source>Stop the rack</source>
+        <translation>停止整个机架</translation>
     </message>
     <message>
         <source>Stopped</source>
@@ -7734,6 +8532,10 @@ Type its name to go on: %1</source>
     <message>
         <source>The controller&apos;s process is not running.</source>
         <translation>控制器的进程没有运行。</translation>
+    </message>
+    <message>
+        <source>The follower is still in the ISR, but its fetches are slow. acks=all waits for it.</source>
+        <translation>这个 Follower 仍在 ISR 中，但拉取很慢。acks=all 会等它。</translation>
     </message>
     <message>
         <source>The next member of the share group that asks may get it.</source>
@@ -7812,6 +8614,10 @@ Type its name to go on: %1</source>
         <translation>这是真实的集群：只有模拟做得到。可以弄坏它的一份副本（文件 &gt; 弄坏一份副本）。</translation>
     </message>
     <message>
+        <source>This replica was elected since your last action.</source>
+        <translation>这个副本是在你上一个操作之后当选的。</translation>
+    </message>
+    <message>
         <source>Topic %1</source>
         <translation>主题 %1</translation>
     </message>
@@ -7820,12 +8626,24 @@ Type its name to go on: %1</source>
         <translation>两次运行并排显示，这里两边不一样。</translation>
     </message>
     <message>
+        <source>Unclean</source>
+        <translation>Unclean</translation>
+    </message>
+    <message>
+        <source>Unclean election</source>
+        <translation>Unclean 选举</translation>
+    </message>
+    <message>
         <source>Unclean leader election off</source>
         <translation>关闭不洁选举</translation>
     </message>
     <message>
         <source>Unclean leader election on</source>
         <translation>开启不洁选举</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>无法连接</translation>
     </message>
     <message>
         <source>Up</source>
@@ -7850,6 +8668,14 @@ Type its name to go on: %1</source>
     <message>
         <source>Why were its records lost?</source>
         <translation>它的消息为何丢失？</translation>
+    </message>
+    <message>
+        <source>With acks=0</source>
+        <translation>以 acks=0</translation>
+    </message>
+    <message>
+        <source>With fewer in-sync replicas, acks=all writes are rejected.</source>
+        <translation>同步副本少于这个数量时，acks=all 的写入会被拒绝。</translation>
     </message>
     <message>
         <source>With min.insync.replicas=1 only the leader&apos;s death goes below it; kill the leader.</source>
@@ -7946,10 +8772,6 @@ Type its name to go on: %1</source>
         <translation>还有 %1 个相同</translation>
     </message>
     <message>
-        <source>answer</source>
-        <translation>响应</translation>
-    </message>
-    <message>
         <source>archived</source>
         <translation>已归档</translation>
     </message>
@@ -7960,10 +8782,6 @@ Type its name to go on: %1</source>
     <message>
         <source>archiving</source>
         <translation>归档中</translation>
-    </message>
-    <message>
-        <source>asks for no answer</source>
-        <translation>不要求响应</translation>
     </message>
     <message>
         <source>at min ISR</source>
@@ -8030,10 +8848,6 @@ Type its name to go on: %1</source>
         <translation>客户端</translation>
     </message>
     <message>
-        <source>colour: leader epoch</source>
-        <translation>颜色：领导者纪元</translation>
-    </message>
-    <message>
         <source>committed</source>
         <translation>已提交</translation>
     </message>
@@ -8086,10 +8900,6 @@ Type its name to go on: %1</source>
         <translation>放到另一个 broker 上</translation>
     </message>
     <message>
-        <source>duplicated</source>
-        <translation>重复</translation>
-    </message>
-    <message>
         <source>ends at %1</source>
         <translation>末端 %1</translation>
     </message>
@@ -8104,14 +8914,6 @@ Type its name to go on: %1</source>
     <message>
         <source>error %1</source>
         <translation>错误 %1</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>失败</translation>
-    </message>
-    <message>
-        <source>failed, yet kept</source>
-        <translation>未确认却留存</translation>
     </message>
     <message>
         <source>fenced in %1</source>
@@ -8244,12 +9046,8 @@ Type its name to go on: %1</source>
         <translation>被强制终止</translation>
     </message>
     <message>
-        <source>lag</source>
-        <translation>延迟</translation>
-    </message>
-    <message>
-        <source>lag %1</source>
-        <translation>滞后 %1</translation>
+        <source>lagging</source>
+        <translation>滞后中</translation>
     </message>
     <message>
         <source>last error: %1</source>
@@ -8280,24 +9078,16 @@ Type its name to go on: %1</source>
         <translation>领导者纪元 %1，写入于 %2</translation>
     </message>
     <message>
-        <source>leader has them</source>
-        <translation>领导者有了</translation>
-    </message>
-    <message>
-        <source>leader: no answer</source>
-        <translation>领导者：没有响应</translation>
-    </message>
-    <message>
-        <source>leads %1</source>
-        <translation>领导者 %1</translation>
-    </message>
-    <message>
-        <source>leads %1 of %2</source>
-        <translation>领导者 %1/%2</translation>
-    </message>
-    <message>
         <source>leads, epoch %1</source>
         <translation>领导，纪元 %1</translation>
+    </message>
+    <message>
+        <source>leaves the ISR in %1</source>
+        <translation>%1后离开 ISR</translation>
+    </message>
+    <message>
+        <source>left the ISR</source>
+        <translation>已离开 ISR</translation>
     </message>
     <message>
         <source>loads a snapshot</source>
@@ -8368,24 +9158,8 @@ Type its name to go on: %1</source>
         <translation>min.insync.replicas：ISR 中的副本少于此数时，acks=all 的写入会被拒绝。</translation>
     </message>
     <message>
-        <source>never acknowledged</source>
-        <translation>从未确认</translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation>没有响应</translation>
-    </message>
-    <message>
-        <source>no answer asked</source>
-        <translation>不要求响应</translation>
-    </message>
-    <message>
-        <source>no answer for %1 s</source>
-        <translation>%1 秒没有响应</translation>
-    </message>
-    <message>
-        <source>no answer yet</source>
-        <translation>还没有响应</translation>
+        <source>new leader</source>
+        <translation>新 Leader</translation>
     </message>
     <message>
         <source>no coordinator</source>
@@ -8424,10 +9198,6 @@ Type its name to go on: %1</source>
         <translation>不在领导者的高水位之下：没有消费者看得到</translation>
     </message>
     <message>
-        <source>not committed</source>
-        <translation>还没提交</translation>
-    </message>
-    <message>
         <source>not given out yet</source>
         <translation>还没交出</translation>
     </message>
@@ -8456,20 +9226,12 @@ Type its name to go on: %1</source>
         <translation>集群不会告知</translation>
     </message>
     <message>
-        <source>not yet committed</source>
-        <translation>尚未提交</translation>
-    </message>
-    <message>
         <source>noticed by the controller: out of the ISR</source>
         <translation>控制器已发现：不在 ISR 里</translation>
     </message>
     <message>
         <source>observes</source>
         <translation>观察</translation>
-    </message>
-    <message>
-        <source>of them lost</source>
-        <translation>其中丢失</translation>
     </message>
     <message>
         <source>offline</source>
@@ -8496,20 +9258,12 @@ Type its name to go on: %1</source>
         <translation>%1后离开</translation>
     </message>
     <message>
-        <source>out of order</source>
-        <translation>次序错乱</translation>
-    </message>
-    <message>
         <source>out of order: %1</source>
         <translation>次序错乱：%1</translation>
     </message>
     <message>
         <source>out of sync</source>
         <translation>未同步</translation>
-    </message>
-    <message>
-        <source>out of the ISR in %1</source>
-        <translation>%1后离开 ISR</translation>
     </message>
     <message>
         <source>partition %1</source>
@@ -8536,16 +9290,16 @@ Type its name to go on: %1</source>
         <translation>机架 %1</translation>
     </message>
     <message>
-        <source>reads ≤ HW</source>
-        <translation>读到 HW 为止</translation>
-    </message>
-    <message>
         <source>reads ≤ LSO</source>
         <translation>读到 LSO 为止</translation>
     </message>
     <message>
         <source>real client</source>
         <translation>真实客户端</translation>
+    </message>
+    <message>
+        <source>records, by leader epoch</source>
+        <translation>消息（按 Leader epoch）</translation>
     </message>
     <message>
         <source>removing</source>
@@ -8560,12 +9314,12 @@ Type its name to go on: %1</source>
         <translation>请求</translation>
     </message>
     <message>
-        <source>returns when it has caught up</source>
-        <translation>追上后回到 ISR</translation>
+        <source>response</source>
+        <translation>响应</translation>
     </message>
     <message>
-        <source>sent</source>
-        <translation>已发送</translation>
+        <source>returns when it has caught up</source>
+        <translation>追上后回到 ISR</translation>
     </message>
     <message>
         <source>sent %1, in flight %2, acknowledged %3, failed %4</source>
@@ -8632,10 +9386,6 @@ Type its name to go on: %1</source>
         <translation>Replicas 中第一个同步的</translation>
     </message>
     <message>
-        <source>told yes</source>
-        <translation>已确认</translation>
-    </message>
-    <message>
         <source>unclean</source>
         <translation>不洁</translation>
     </message>
@@ -8648,8 +9398,8 @@ Type its name to go on: %1</source>
         <translation>不洁选举：开</translation>
     </message>
     <message>
-        <source>unconfirmed</source>
-        <translation>未确认</translation>
+        <source>uncommitted</source>
+        <translation>未提交</translation>
     </message>
     <message>
         <source>under min ISR</source>
@@ -8658,6 +9408,10 @@ Type its name to go on: %1</source>
     <message>
         <source>under-replicated</source>
         <translation>副本不足</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>无法连接</translation>
     </message>
     <message>
         <source>value %1</source>
@@ -8672,6 +9426,10 @@ Type its name to go on: %1</source>
         <translation>等死信写好</translation>
     </message>
     <message>
+        <source>was leader</source>
+        <translation>原 Leader</translation>
+    </message>
+    <message>
         <source>was offset %1</source>
         <translation>原来的位移 %1</translation>
     </message>
@@ -8683,79 +9441,64 @@ Type its name to go on: %1</source>
         <source>without %1</source>
         <translation>缺 %1</translation>
     </message>
+</context>
+<context>
+    <name>hw::ui::CaptionStrip</name>
     <message>
-        <source>yes, but not committed</source>
-        <translation>是，但还没提交</translation>
+        <source>Back to my cluster</source>
+        <translation>回到我的集群</translation>
     </message>
     <message>
-        <source>yes: ISR has them</source>
-        <translation>是：ISR 有了</translation>
+        <source>Caption</source>
+        <translation>说明栏</translation>
     </message>
     <message>
-        <source>yes: leader has them</source>
-        <translation>是：领导者有了</translation>
+        <source>Continue</source>
+        <translation>继续</translation>
     </message>
     <message>
-        <source>yes: the ISR has them</source>
-        <translation>是：ISR 都有了</translation>
+        <source>Continue (Space)</source>
+        <translation>继续（空格键）</translation>
     </message>
     <message>
-        <source>yes: the leader has them</source>
-        <translation>是：领导者有了</translation>
+        <source>Exit presentation</source>
+        <translation>结束放映</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>重播</translation>
+    </message>
+    <message>
+        <source>Try another setting</source>
+        <translation>换个设置试试</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
     </message>
 </context>
 <context>
     <name>hw::ui::CausesPanel</name>
     <message>
-        <source>%1 alone does not help: it has not everything.</source>
-        <translation>只有 %1 没有用：它的消息不齐。</translation>
-    </message>
-    <message>
-        <source>%1 are enough for all; fewer may be.</source>
-        <translation>%1 就足以救回全部；也许更少也行。</translation>
-    </message>
-    <message>
         <source>%1 is offline</source>
         <translation>%1 离线</translation>
     </message>
     <message>
-        <source>%1 more offline, %2 more refuse writes</source>
-        <translation>再有 %1 个离线，再有 %2 个拒绝写入</translation>
+        <source>%1 more offline, %2 more under min ISR</source>
+        <translation>再有 %1 个离线，%2 个低于最小 ISR</translation>
     </message>
-    <message numerus="yes">
-        <source>%n more being found out.</source>
-        <translation>
-            <numerusform>还有 %n 个正在查。</numerusform>
-        </translation>
+    <message>
+        <source>%1 under min ISR</source>
+        <translation>%1 个低于最小 ISR</translation>
     </message>
-    <message numerus="yes">
-        <source>%n partition(s) miss a copy</source>
-        <translation>
-            <numerusform>%n 个分区少一份副本</numerusform>
-        </translation>
+    <message>
+        <source>%1 under-replicated</source>
+        <translation>%1 个副本不足</translation>
     </message>
     <message numerus="yes">
         <source>%n partition(s) offline</source>
         <translation>
             <numerusform>%n 个分区离线</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n partition(s) refuse writes</source>
-        <translation>
-            <numerusform>%n 个分区拒绝写入</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n with %1</source>
-        <translation>
-            <numerusform>靠 %1 有 %n 个</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n work(s) again with broker %1 alone</source>
-        <translation>
-            <numerusform>单靠 broker %1 就有 %n 个恢复</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -8765,12 +9508,8 @@ Type its name to go on: %1</source>
         </translation>
     </message>
     <message>
-        <source>All of them need all of these.</source>
-        <translation>要救回全部，缺一不可。</translation>
-    </message>
-    <message>
-        <source>All their brokers work: a replica is behind, or cannot reach its leader.</source>
-        <translation>它们的 broker 都在运行：是某个副本滞后，或连不到领导者。</translation>
+        <source>After one more failure</source>
+        <translation>若再有一次故障</translation>
     </message>
     <message>
         <source>Bring back %1</source>
@@ -8786,61 +9525,75 @@ Type its name to go on: %1</source>
         <source>Bring back broker %1</source>
         <translation>恢复 broker %1</translation>
     </message>
-    <message>
-        <source>Broker %1 works, but has not everything.</source>
-        <translation>broker %1 在运行，但消息不齐。</translation>
-    </message>
-    <message>
-        <source>Each has a replica on a broker that does not work: %1.</source>
-        <translation>每个都有一份副本在没有运行的 broker 上：%1。</translation>
-    </message>
     <message numerus="yes">
-        <source>For all it takes %n, such as %1.</source>
+        <source>Broker %1 alone recovers %n</source>
         <translation>
-            <numerusform>要救回全部，需要 %n 个，例如 %1。</numerusform>
+            <numerusform>仅重启 broker %1 可恢复 %n 个</numerusform>
         </translation>
     </message>
     <message>
-        <source>If one more dies</source>
-        <translation>如果再挂一个</translation>
+        <source>Broker %1 cannot lead: it was not in the ISR.</source>
+        <translation>Broker %1 不在 ISR 中，无法成为 Leader。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is up, but out of sync.</source>
+        <translation>Broker %1 运行中，但未同步。</translation>
+    </message>
+    <message>
+        <source>Broker %1 recovers it without loss.</source>
+        <translation>重启 broker %1 即可恢复，不会丢失消息。</translation>
+    </message>
+    <message>
+        <source>Broker %1 recovers it, but records may be lost.</source>
+        <translation>重启 broker %1 即可恢复，但可能丢失消息。</translation>
+    </message>
+    <message>
+        <source>Brokers %1 recover all.</source>
+        <translation>重启 broker %1 可全部恢复。</translation>
+    </message>
+    <message>
+        <source>Brokers %1 recover all. Fewer may be enough.</source>
+        <translation>重启 broker %1 可全部恢复，也可能不需要这么多。</translation>
+    </message>
+    <message>
+        <source>Brokers down: %1.</source>
+        <translation>已停机的 broker：%1。</translation>
+    </message>
+    <message>
+        <source>No in-sync replica is up.</source>
+        <translation>没有运行中的同步副本。</translation>
     </message>
     <message numerus="yes">
-        <source>No return of a broker helps %n.</source>
+        <source>No restart recovers %n of them.</source>
         <translation>
-            <numerusform>有 %n 个，哪个 broker 回来都没用。</numerusform>
+            <numerusform>其中 %n 个无法靠重启恢复。</numerusform>
         </translation>
     </message>
     <message>
-        <source>Nobody who has all its records works.</source>
-        <translation>有完整消息的 broker 都没在运行。</translation>
+        <source>Not simulated yet: %1.</source>
+        <translation>尚未模拟：%1 项。</translation>
     </message>
     <message>
-        <source>Not working: %1.</source>
-        <translation>没在运行：%1。</translation>
+        <source>Restart them all to recover all.</source>
+        <translation>全部重启才能全部恢复。</translation>
     </message>
     <message>
-        <source>They work.</source>
-        <translation>它们还能用。</translation>
+        <source>Their brokers are up. A replica lags, or cannot reach its leader.</source>
+        <translation>其 broker 都在运行。有副本滞后，或连不上 Leader。</translation>
     </message>
     <message>
-        <source>Too few replicas are in sync.</source>
-        <translation>同步的副本太少。</translation>
+        <source>Worst is broker %1: %2.</source>
+        <translation>影响最大的是 broker %1：%2。</translation>
     </message>
     <message>
-        <source>With %1 it is back, and nothing is lost.</source>
-        <translation>有 %1 就能恢复，什么都不会丢失。</translation>
+        <source>Worst is rack %1: %2.</source>
+        <translation>影响最大的是机架 %1：%2。</translation>
     </message>
-    <message>
-        <source>With %1 it is back, but records may be lost.</source>
-        <translation>有 %1 就能恢复，但可能丢失消息。</translation>
-    </message>
-    <message>
-        <source>Worst broker: %1. %2.</source>
-        <translation>最糟的 broker：%1。%2。</translation>
-    </message>
-    <message>
-        <source>Worst rack: %1. %2.</source>
-        <translation>最糟的机架：%1。%2。</translation>
+    <message numerus="yes">
+        <source>broker %1 recovers %n</source>
+        <translation>
+            <numerusform>broker %1 可恢复 %n 个</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8888,8 +9641,12 @@ Type its name to go on: %1</source>
         <translation>%1 个被强制终止</translation>
     </message>
     <message>
-        <source>%1 miss a copy</source>
-        <translation>%1 个少一份副本</translation>
+        <source>%1 more under min ISR</source>
+        <translation>另有 %1 个低于最小 ISR</translation>
+    </message>
+    <message>
+        <source>%1 more under-replicated</source>
+        <translation>另有 %1 个副本不足</translation>
     </message>
     <message>
         <source>%1 not preferred</source>
@@ -8904,10 +9661,6 @@ Type its name to go on: %1</source>
         <translation>%1 个挂起</translation>
     </message>
     <message>
-        <source>%1 refuse writes</source>
-        <translation>%1 个拒绝写入</translation>
-    </message>
-    <message>
         <source>%1 shutting down</source>
         <translation>%1 个正在关闭</translation>
     </message>
@@ -8918,6 +9671,14 @@ Type its name to go on: %1</source>
     <message>
         <source>%1 unclean</source>
         <translation>%1 个不洁</translation>
+    </message>
+    <message>
+        <source>%1 under min ISR</source>
+        <translation>%1 个低于最小 ISR</translation>
+    </message>
+    <message>
+        <source>%1 under-replicated</source>
+        <translation>%1 个副本不足</translation>
     </message>
     <message numerus="yes">
         <source>%n group(s) stuck</source>
@@ -8966,8 +9727,8 @@ Type its name to go on: %1</source>
         <translation>不论它们还有什么问题都算进来。</translation>
     </message>
     <message>
-        <source>Each partition counts once among offline, refusing writes and missing a copy: where it is worst.</source>
-        <translation>离线、拒绝写入、少副本，每个分区只算一次：算在最严重的那项。</translation>
+        <source>Each partition is counted once, in its worst state. Kafka&apos;s metrics count it in every state that applies.</source>
+        <translation>每个分区只按最严重的状态计算一次。Kafka 的指标则在每个符合的状态都会计算。</translation>
     </message>
     <message>
         <source>Fewer replicas are in sync than min.insync.replicas asks for.</source>
@@ -9235,6 +9996,17 @@ Type its name to go on: %1</source>
     <message>
         <source>key=value, one a line</source>
         <translation>key=value，一行一个</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::DemoPlayer</name>
+    <message>
+        <source>The demo stopped: %1</source>
+        <translation>演示已停止：%1</translation>
+    </message>
+    <message>
+        <source>the expected event is not in the forecast</source>
+        <translation>预测中没有预期的事件</translation>
     </message>
 </context>
 <context>
@@ -9964,13 +10736,6 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     </message>
 </context>
 <context>
-    <name>hw::ui::LastLine</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-</context>
-<context>
     <name>hw::ui::LedgerPanel</name>
     <message>
         <source>Acknowledged, then lost: click one to see which election lost it</source>
@@ -10271,28 +11036,32 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
 <context>
     <name>hw::ui::MapLegend</name>
     <message>
-        <source>a copy is missing</source>
-        <translation>少一份副本</translation>
+        <source>broker down</source>
+        <translation>broker 已停机</translation>
     </message>
     <message>
-        <source>follows, in sync</source>
-        <translation>追随者，同步</translation>
+        <source>in sync</source>
+        <translation>同步</translation>
     </message>
     <message>
-        <source>leads</source>
-        <translation>领导者</translation>
+        <source>leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>new leader</source>
+        <translation>新 Leader</translation>
     </message>
     <message>
         <source>offline</source>
         <translation>离线</translation>
     </message>
     <message>
-        <source>on a broker that does not work</source>
-        <translation>在没有运行的 broker 上</translation>
+        <source>under min ISR</source>
+        <translation>低于最小 ISR</translation>
     </message>
     <message>
-        <source>refuses writes</source>
-        <translation>拒绝写入</translation>
+        <source>under-replicated</source>
+        <translation>副本不足</translation>
     </message>
 </context>
 <context>
@@ -10350,8 +11119,16 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>重新开始</translation>
     </message>
     <message>
+        <source>Broker co&amp;unt</source>
+        <translation>Broker 数量(&amp;U)</translation>
+    </message>
+    <message>
         <source>Broker ids are whole numbers from 0, separated by commas: 0,1,2.</source>
         <translation>broker 编号是从 0 起的整数，用逗号分隔：0,1,2。</translation>
+    </message>
+    <message>
+        <source>Brokers are assigned to the racks in turn</source>
+        <translation>Broker 会轮流分配到各机架</translation>
     </message>
     <message>
         <source>Brokers: %1, racks: %2. There is a broker for each rack at least.</source>
@@ -10360,6 +11137,14 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>New cluster</source>
         <translation>新建集群</translation>
+    </message>
+    <message>
+        <source>Numbers the brokers from 0</source>
+        <translation>Broker 从 0 开始编号</translation>
+    </message>
+    <message>
+        <source>R&amp;ack count</source>
+        <translation>机架数量(&amp;A)</translation>
     </message>
     <message>
         <source>S&amp;ettings</source>
@@ -10405,24 +11190,24 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
 <context>
     <name>hw::ui::NextLine</name>
     <message>
-        <source>If nobody acts, in %1: %2</source>
-        <translation>没有人动手的话，%1后：%2</translation>
+        <source>Next, in %1: %2</source>
+        <translation>接下来，%1后：%2</translation>
     </message>
     <message>
-        <source>If nobody acts, it stays like this</source>
-        <translation>没有人动手的话，就一直这样</translation>
+        <source>No changes expected</source>
+        <translation>预期不会有变化</translation>
     </message>
     <message>
-        <source>If nobody acts, it stays like this for %1 s</source>
-        <translation>没有人动手的话，%1 秒内就一直这样</translation>
-    </message>
-    <message>
-        <source>In %1: %2</source>
-        <translation>%1后：%2</translation>
+        <source>No changes expected for %1 s</source>
+        <translation>预期 %1 秒内不会有变化</translation>
     </message>
     <message>
         <source>What comes next</source>
         <translation>接下来会发生什么</translation>
+    </message>
+    <message>
+        <source>Without further actions, in %1: %2</source>
+        <translation>若没有其他操作，%1后：%2</translation>
     </message>
 </context>
 <context>
@@ -10532,6 +11317,17 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     </message>
 </context>
 <context>
+    <name>hw::ui::PanelBar</name>
+    <message>
+        <source>All panels</source>
+        <translation>所有面板</translation>
+    </message>
+    <message>
+        <source>Show or hide the %1 panel</source>
+        <translation>显示或隐藏“%1”面板</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::Panels</name>
     <message>
         <source>Brokers</source>
@@ -10572,6 +11368,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Partitions</source>
         <translation>分区</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>消息</translation>
     </message>
     <message>
         <source>Topics</source>
@@ -10643,8 +11443,8 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>已遮住：按任意键再显示窗口</translation>
     </message>
     <message>
-        <source>Click the power button of broker %1 and watch its leaders move</source>
-        <translation>点一下 broker %1 的电源按钮，看它的领导者搬走</translation>
+        <source>Click Stop on broker %1 and watch its leaders move</source>
+        <translation>点击 broker %1 的“停止”，看它的 Leader 转移</translation>
     </message>
 </context>
 <context>
@@ -10777,14 +11577,80 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     </message>
 </context>
 <context>
+    <name>hw::ui::RecordTableModel</name>
+    <message>
+        <source>Headers</source>
+        <translation>消息头</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>偏移量</translation>
+    </message>
+    <message>
+        <source>Timestamp</source>
+        <translation>时间戳</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>When the leader appended the record (LogAppendTime)</source>
+        <translation>Leader 追加这条消息的时间（LogAppendTime）</translation>
+    </message>
+    <message>
+        <source>null (tombstone)</source>
+        <translation>null（墓碑）</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::RecordsPanel</name>
+    <message>
+        <source>Filter records</source>
+        <translation>筛选消息</translation>
+    </message>
+    <message>
+        <source>Newer</source>
+        <translation>较新</translation>
+    </message>
+    <message>
+        <source>No records</source>
+        <translation>没有消息</translation>
+    </message>
+    <message>
+        <source>Offsets %1 to %2</source>
+        <translation>偏移量 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>Older</source>
+        <translation>较旧</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>主题</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::RemedyList</name>
     <message>
         <source>Nothing that was tried helps.</source>
         <translation>试过的都没有用。</translation>
     </message>
     <message>
-        <source>What would help: tried on a copy</source>
-        <translation>怎样有帮助：在副本集群上试过</translation>
+        <source>Suggested fixes (simulated)</source>
+        <translation>建议的修正（模拟结果）</translation>
     </message>
     <message>
         <source>tried: %1</source>
@@ -11379,6 +12245,14 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>不再并列显示(&amp;B)</translation>
     </message>
     <message>
+        <source>History (read-only while real clients are connected)</source>
+        <translation>历史（有真实客户端连接时为只读）</translation>
+    </message>
+    <message>
+        <source>History: an action here starts a new branch</source>
+        <translation>历史：在这里操作会创建新分支</translation>
+    </message>
+    <message>
         <source>Live</source>
         <translation>实时</translation>
     </message>
@@ -11443,6 +12317,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>并列显示(&amp;B)</translation>
     </message>
     <message>
+        <source>Start of the recording.</source>
+        <translation>记录的起点。</translation>
+    </message>
+    <message>
         <source>Step back</source>
         <translation>后退一步</translation>
     </message>
@@ -11455,14 +12333,6 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>这个分支的最新状态（End）</translation>
     </message>
     <message>
-        <source>The past. Real clients go on with the newest state: here it can be looked at, not changed.</source>
-        <translation>这是过去。真实客户端在最新状态中继续；这里只能看，不能改。</translation>
-    </message>
-    <message>
-        <source>The past. What you do here begins a branch; what came later stays.</source>
-        <translation>这是过去。在这里做的事会开始一个新分支；之后发生过的事仍会保留。</translation>
-    </message>
-    <message>
         <source>There is no command after this moment</source>
         <translation>这个时刻之后没有命令</translation>
     </message>
@@ -11473,10 +12343,6 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>This branch is the one shown.</source>
         <translation>目前显示的就是这个分支。</translation>
-    </message>
-    <message>
-        <source>This is the beginning: nothing is recorded before it.</source>
-        <translation>这里是开头：在此之前没有任何记录。</translation>
     </message>
     <message>
         <source>Time</source>
@@ -11553,56 +12419,32 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
 <context>
     <name>hw::ui::TopBar</name>
     <message>
-        <source>Accident</source>
-        <translation>事故</translation>
+        <source>Bootstrap server: %1</source>
+        <translation>Bootstrap 服务器：%1</translation>
     </message>
     <message>
-        <source>Below min ISR</source>
-        <translation>低于最小 ISR</translation>
-    </message>
-    <message>
-        <source>Bring all back</source>
-        <translation>全部恢复</translation>
-    </message>
-    <message>
-        <source>Bring back</source>
-        <translation>恢复</translation>
+        <source>Bootstrap servers: %1–%2</source>
+        <translation>Bootstrap 服务器：%1–%2</translation>
     </message>
     <message>
         <source>Copy the bootstrap servers</source>
         <translation>复制 bootstrap servers</translation>
     </message>
     <message>
-        <source>Drop below min ISR</source>
-        <translation>降到最小 ISR 以下</translation>
+        <source>Demos</source>
+        <translation>演示</translation>
     </message>
     <message>
-        <source>Highwater</source>
-        <translation>Highwater</translation>
+        <source>Kafka %1</source>
+        <translation>Kafka %1</translation>
     </message>
     <message>
-        <source>Kill leader</source>
-        <translation>终止领导者</translation>
-    </message>
-    <message>
-        <source>Kill the leader now</source>
-        <translation>立即强制终止领导者</translation>
-    </message>
-    <message>
-        <source>Kills the broker that leads %1</source>
-        <translation>强制终止 %1 的领导者所在的 broker</translation>
+        <source>Lessons</source>
+        <translation>课程</translation>
     </message>
     <message>
         <source>Menu</source>
         <translation>菜单</translation>
-    </message>
-    <message>
-        <source>Menu (F10)</source>
-        <translation>菜单（F10）</translation>
-    </message>
-    <message>
-        <source>One accident for three producers, with acks=0, 1 and all; a table remains</source>
-        <translation>同一场事故给三个生产者，acks=0、1 和 all；最后留下一张表</translation>
     </message>
     <message>
         <source>Pause</source>
@@ -11621,32 +12463,28 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>播放（空格键）</translation>
     </message>
     <message>
+        <source>Present</source>
+        <translation>放映</translation>
+    </message>
+    <message>
+        <source>Presentation mode: full screen with large text (F5)</source>
+        <translation>放映模式：全屏、大字（F5）</translation>
+    </message>
+    <message>
         <source>Preset</source>
         <translation>版本预设</translation>
     </message>
     <message>
-        <source>Preset %1</source>
-        <translation>版本 %1</translation>
+        <source>Show or hide the lessons (F2)</source>
+        <translation>显示或隐藏课程（F2）</translation>
     </message>
     <message>
         <source>Speed</source>
         <translation>速度</translation>
     </message>
     <message>
-        <source>Starts and resumes all brokers, heals all links, thaws all replicas, lag to 0</source>
-        <translation>启动并恢复所有 broker，修复所有链路，解冻所有副本，延迟归零</translation>
-    </message>
-    <message>
         <source>Step</source>
         <translation>单步</translation>
-    </message>
-    <message>
-        <source>Stop at what matters</source>
-        <translation>停在关键时刻</translation>
-    </message>
-    <message>
-        <source>Stop at what matters (S): time stands still just before an election, a refusal or a loss, and long waits are skipped</source>
-        <translation>停在关键时刻（S）：在选举、拒绝或丢失之前，时间停住；漫长的等待会跳过</translation>
     </message>
     <message>
         <source>The clock&apos;s time</source>
@@ -11679,14 +12517,6 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Virtual time since the cluster began</source>
         <translation>集群开始以来的虚拟时间</translation>
-    </message>
-    <message>
-        <source>clients: %1</source>
-        <translation>客户端：%1</translation>
-    </message>
-    <message>
-        <source>clients: %1–%2</source>
-        <translation>客户端：%1–%2</translation>
     </message>
 </context>
 <context>

@@ -489,6 +489,22 @@
         <translation>它的分割槽：讀取位置／高水位，落後</translation>
     </message>
     <message>
+        <source>None: the consumer is not running. Its group shows the lag.</source>
+        <translation>無：消費者未執行。延遲量請看它的群組。</translation>
+    </message>
+    <message>
+        <source>None: the group has more consumers than partitions.</source>
+        <translation>無：群組中的消費者比分割區多。</translation>
+    </message>
+    <message>
+        <source>None: the group has no coordinator.</source>
+        <translation>無：群組沒有協調者。</translation>
+    </message>
+    <message>
+        <source>None: the group is rebalancing.</source>
+        <translation>無：群組正在重新平衡。</translation>
+    </message>
+    <message>
         <source>The consumer is gone.</source>
         <translation>這個消費者已經不在了。</translation>
     </message>
@@ -511,10 +527,6 @@
     <message>
         <source>last error</source>
         <translation>最近的錯誤</translation>
-    </message>
-    <message>
-        <source>none: there are more consumers than partitions, or the group is rebalancing</source>
-        <translation>無：消費者比分割槽多，或群組正在重新平衡</translation>
     </message>
     <message>
         <source>records read</source>
@@ -692,6 +704,365 @@
     </message>
 </context>
 <context>
+    <name>DemoScripts</name>
+    <message numerus="yes">
+        <source>%n leader(s) moved.</source>
+        <translation>
+            <numerusform>%n 個 Leader 已轉移。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A controlled shutdown moves the leaders first, so producers do not wait for a timeout.</source>
+        <translation>受控關閉會先轉移 Leader，因此生產者不必等到逾時。</translation>
+    </message>
+    <message>
+        <source>A producer retries only records that were not acknowledged.</source>
+        <translation>生產者只會重試尚未確認的訊息。</translation>
+    </message>
+    <message>
+        <source>A slow follower delays acks=all until it is removed from the ISR.</source>
+        <translation>緩慢的 Follower 會拖慢 acks=all，直到它被移出 ISR。</translation>
+    </message>
+    <message>
+        <source>An in-sync replica replaces a dead leader, but only after the session timeout.</source>
+        <translation>同步副本會取代失效的 Leader，但要等工作階段逾時之後。</translation>
+    </message>
+    <message>
+        <source>Any record that only broker 0 has will be missing from the new leader&apos;s log.</source>
+        <translation>只有 broker 0 才有的訊息，都不會出現在新 Leader 的日誌中。</translation>
+    </message>
+    <message>
+        <source>Both followers stop.</source>
+        <translation>兩個 Follower 都停止了。</translation>
+    </message>
+    <message>
+        <source>Broker 0 is killed, and broker 1 starts.</source>
+        <translation>Broker 0 被強制終止，broker 1 啟動。</translation>
+    </message>
+    <message>
+        <source>Broker 0 is the whole ISR, so it acknowledges records that no other broker has.</source>
+        <translation>ISR 只剩 broker 0，因此它確認的訊息在其他 broker 上都沒有。</translation>
+    </message>
+    <message>
+        <source>Broker 0 returns.</source>
+        <translation>Broker 0 回來了。</translation>
+    </message>
+    <message>
+        <source>Broker 1 is out of sync: it does not have the latest records.</source>
+        <translation>Broker 1 未同步：它沒有最新的訊息。</translation>
+    </message>
+    <message>
+        <source>Broker 1 is stopping.</source>
+        <translation>Broker 1 正在停止。</translation>
+    </message>
+    <message>
+        <source>Broker 2 begins a controlled shutdown.</source>
+        <translation>Broker 2 開始受控關閉。</translation>
+    </message>
+    <message>
+        <source>Broker 2 falls behind, but it is still in the ISR.</source>
+        <translation>Broker 2 落後了，但仍在 ISR 中。</translation>
+    </message>
+    <message>
+        <source>Broker 2 joins the ISR when it has caught up with the leader.</source>
+        <translation>Broker 2 追上 Leader 後會加入 ISR。</translation>
+    </message>
+    <message>
+        <source>Broker 2 killed (SIGKILL). Its leaders are unreachable.</source>
+        <translation>Broker 2 被強制終止（SIGKILL）。它的 Leader 無法連線。</translation>
+    </message>
+    <message>
+        <source>Broker 2 left the ISR.</source>
+        <translation>Broker 2 已離開 ISR。</translation>
+    </message>
+    <message>
+        <source>Broker 2 stopped. Two replicas are in sync.</source>
+        <translation>Broker 2 已停止。兩個副本保持同步。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Choice 1, stay offline: %n write(s) waiting, acked records lost: %1.</source>
+        <translation>
+            <numerusform>選擇一，保持離線：%n 筆寫入等待中，已確認訊息遺失 %1 則。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choice 2 is an unclean election. This time, continue to wait for broker 0 instead.</source>
+        <translation>選擇二是 Unclean 選舉。這一次請繼續，改為等待 broker 0。</translation>
+    </message>
+    <message>
+        <source>Choice 2 is an unclean election: broker 1 leads without the latest records. Continue to see it.</source>
+        <translation>選擇二是 Unclean 選舉：broker 1 在缺少最新訊息的情況下成為 Leader。請繼續觀看。</translation>
+    </message>
+    <message>
+        <source>Choice 2: broker 1 is elected.</source>
+        <translation>選擇二：broker 1 當選。</translation>
+    </message>
+    <message>
+        <source>Controlled shutdown</source>
+        <translation>受控關閉</translation>
+    </message>
+    <message>
+        <source>Demo cluster: 3 brokers, min.insync.replicas=1, one producer with acks=all. Your cluster is kept.</source>
+        <translation>示範叢集：3 個 broker，min.insync.replicas=1，一個 acks=all 的生產者。你的叢集會保留。</translation>
+    </message>
+    <message>
+        <source>Demo cluster: 3 brokers, producers with acks=all (no retries) and acks=1. Your cluster is kept.</source>
+        <translation>示範叢集：3 個 broker，生產者分別使用 acks=all（不重試）和 acks=1。你的叢集會保留。</translation>
+    </message>
+    <message>
+        <source>Demo cluster: 3 brokers, replica.lag.time.max.ms=%1, producers with acks=all and acks=1. Your cluster is kept.</source>
+        <translation>示範叢集：3 個 broker，replica.lag.time.max.ms=%1，生產者分別使用 acks=all 和 acks=1。你的叢集會保留。</translation>
+    </message>
+    <message>
+        <source>Demo cluster: 3 brokers, replication factor 3, one producer with acks=all. Your cluster is kept.</source>
+        <translation>示範叢集：3 個 broker，副本因子 3，一個 acks=all 的生產者。你的叢集會保留。</translation>
+    </message>
+    <message>
+        <source>Demo cluster: 3 brokers, replication factor 3. Broker 0 is the leader. Your cluster is kept.</source>
+        <translation>示範叢集：3 個 broker，副本因子 3。Broker 0 是 Leader。你的叢集會保留。</translation>
+    </message>
+    <message>
+        <source>Demo: a broker dies, and its leaders move</source>
+        <translation>示範：broker 失效，它的 Leader 轉移</translation>
+    </message>
+    <message>
+        <source>Demo: a slow follower leaves the ISR and joins it again</source>
+        <translation>示範：緩慢的 Follower 離開 ISR 後再加入</translation>
+    </message>
+    <message>
+        <source>Demo: acks=all is rejected while acks=1 is accepted</source>
+        <translation>示範：acks=all 被拒絕，acks=1 被接受</translation>
+    </message>
+    <message>
+        <source>Demo: stay offline, or lose records</source>
+        <translation>示範：保持離線，或遺失訊息</translation>
+    </message>
+    <message>
+        <source>Demo: which producers lose records when the leader dies</source>
+        <translation>示範：Leader 失效時，哪些生產者會遺失訊息</translation>
+    </message>
+    <message>
+        <source>Every record is replicated within milliseconds.</source>
+        <translation>每則訊息都在幾毫秒內完成複寫。</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>容錯移轉</translation>
+    </message>
+    <message>
+        <source>Follower lag</source>
+        <translation>Follower 落後</translation>
+    </message>
+    <message>
+        <source>Follower lag: broker 2 follows both partitions.</source>
+        <translation>Follower 落後：broker 2 是兩個分割區的 Follower。</translation>
+    </message>
+    <message>
+        <source>Followers that keep up</source>
+        <translation>跟得上的 Follower</translation>
+    </message>
+    <message>
+        <source>Followers that lag</source>
+        <translation>落後的 Follower</translation>
+    </message>
+    <message>
+        <source>It asks the controller to move its leaders before it stops.</source>
+        <translation>它在停止前請控制器轉移它的 Leader。</translation>
+    </message>
+    <message>
+        <source>It elects the first in-sync replica in each replica list. Watch the crowns.</source>
+        <translation>它會選出每個副本清單中的第一個同步副本。請看皇冠。</translation>
+    </message>
+    <message>
+        <source>It has every acknowledged record, and leads again.</source>
+        <translation>它有每一則已確認的訊息，再次成為 Leader。</translation>
+    </message>
+    <message>
+        <source>It has lagged for more than %1 s (replica.lag.time.max.ms).</source>
+        <translation>它已落後超過 %1 秒（replica.lag.time.max.ms）。</translation>
+    </message>
+    <message>
+        <source>Kill (SIGKILL)</source>
+        <translation>強制終止（SIGKILL）</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>落後</translation>
+    </message>
+    <message>
+        <source>Leader failover</source>
+        <translation>Leader 容錯移轉</translation>
+    </message>
+    <message>
+        <source>Leader failover: each broker leads two partitions.</source>
+        <translation>Leader 容錯移轉：每個 broker 是兩個分割區的 Leader。</translation>
+    </message>
+    <message>
+        <source>Min ISR</source>
+        <translation>最小 ISR</translation>
+    </message>
+    <message>
+        <source>Min ISR: three replicas are in sync, and min.insync.replicas=%1.</source>
+        <translation>最小 ISR：三個副本保持同步，min.insync.replicas=%1。</translation>
+    </message>
+    <message>
+        <source>New records exist only on the leader. acks=1 is acknowledged, and acks=all waits.</source>
+        <translation>新訊息只存在於 Leader 上。acks=1 得到確認，acks=all 則在等待。</translation>
+    </message>
+    <message>
+        <source>Only acks=all waits until the followers have a record, so only acks=all survives the loss of the leader.</source>
+        <translation>只有 acks=all 會等到 Follower 也有這則訊息，所以只有 acks=all 經得起 Leader 失效。</translation>
+    </message>
+    <message>
+        <source>Only the leader is in sync.</source>
+        <translation>只有 Leader 是同步的。</translation>
+    </message>
+    <message>
+        <source>Only the leader will be in sync, and min.insync.replicas=%1. Watch the two producers.</source>
+        <translation>將只剩 Leader 是同步的，而 min.insync.replicas=%1。請看兩個生產者。</translation>
+    </message>
+    <message>
+        <source>Paused: a follower is about to become the leader.</source>
+        <translation>已暫停：一個 Follower 即將成為 Leader。</translation>
+    </message>
+    <message>
+        <source>Paused: broker 1 is about to leave the ISR.</source>
+        <translation>已暫停：broker 1 即將離開 ISR。</translation>
+    </message>
+    <message>
+        <source>Paused: broker 2 is about to leave the ISR.</source>
+        <translation>已暫停：broker 2 即將離開 ISR。</translation>
+    </message>
+    <message>
+        <source>Paused: the controller is about to replace broker 2&apos;s leaders.</source>
+        <translation>已暫停：控制器即將更換 broker 2 上的 Leader。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: %n leader(s) moved. Writes waited %1. Acked records lost: %2.</source>
+        <translation>
+            <numerusform>結果：%n 個 Leader 已轉移。寫入等待了 %1。已確認訊息遺失 %2 則。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: %n record(s) lost: %1 with acks=0, %2 with acks=1, %3 with acks=all.</source>
+        <translation>
+            <numerusform>結果：遺失 %n 則訊息：acks=0 有 %1 則，acks=1 有 %2 則，acks=all 有 %3 則。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Result: acks=all had %1 writes rejected and %2 accepted. acks=1 had %3 accepted.</source>
+        <translation>結果：acks=all 有 %1 筆寫入被拒絕、%2 筆被接受。acks=1 有 %3 筆被接受。</translation>
+    </message>
+    <message>
+        <source>Result: acks=all writes waited %1 for broker 2. Acked records lost: %2.</source>
+        <translation>結果：acks=all 的寫入為 broker 2 等待了 %1。已確認訊息遺失 %2 則。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: staying offline lost %1. The unclean election lost %n acked record(s).</source>
+        <translation>
+            <numerusform>結果：保持離線遺失 %1 則。Unclean 選舉遺失 %n 則已確認的訊息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Result: waiting for broker 0 lost %n acked record(s).</source>
+        <translation>
+            <numerusform>結果：等待 broker 0，遺失 %n 則已確認的訊息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>That is enough for both producers.</source>
+        <translation>這對兩個生產者都足夠。</translation>
+    </message>
+    <message>
+        <source>The controller notices only when the session times out (broker.session.timeout.ms). Writes wait.</source>
+        <translation>控制器要等到工作階段逾時（broker.session.timeout.ms）才會察覺。寫入只能等待。</translation>
+    </message>
+    <message>
+        <source>The controller waits for its session to time out.</source>
+        <translation>控制器正在等待它的工作階段逾時。</translation>
+    </message>
+    <message>
+        <source>The followers keep up.</source>
+        <translation>Follower 跟得上。</translation>
+    </message>
+    <message>
+        <source>The followers stop fetching.</source>
+        <translation>Follower 停止擷取。</translation>
+    </message>
+    <message>
+        <source>The lag is removed.</source>
+        <translation>落後已解除。</translation>
+    </message>
+    <message>
+        <source>The leader checks min.insync.replicas for acks=all only.</source>
+        <translation>Leader 只對 acks=all 檢查 min.insync.replicas。</translation>
+    </message>
+    <message>
+        <source>The leader is killed.</source>
+        <translation>Leader 被強制終止。</translation>
+    </message>
+    <message>
+        <source>The new leader takes over.</source>
+        <translation>新 Leader 接手。</translation>
+    </message>
+    <message>
+        <source>The partition is offline.</source>
+        <translation>分割區已離線。</translation>
+    </message>
+    <message>
+        <source>The producer refreshes its metadata and sends to the new leaders.</source>
+        <translation>生產者更新中繼資料，改送到新的 Leader。</translation>
+    </message>
+    <message>
+        <source>Unclean</source>
+        <translation>Unclean</translation>
+    </message>
+    <message>
+        <source>Unclean election</source>
+        <translation>Unclean 選舉</translation>
+    </message>
+    <message>
+        <source>Unclean election: three replicas are in sync.</source>
+        <translation>Unclean 選舉：三個副本保持同步。</translation>
+    </message>
+    <message>
+        <source>Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS, while acks=1 keeps writing to a single replica.</source>
+        <translation>低於最小 ISR 時，acks=all 會收到 NOT_ENOUGH_REPLICAS，acks=1 則繼續寫入單一副本。</translation>
+    </message>
+    <message>
+        <source>Waiting for the last in-sync replica</source>
+        <translation>等待最後一個同步副本</translation>
+    </message>
+    <message>
+        <source>When no in-sync replica is left, you choose between an outage and data loss.</source>
+        <translation>沒有任何同步副本時，只能在服務中斷與資料遺失之間二選一。</translation>
+    </message>
+    <message>
+        <source>With min.insync.replicas=1, acks=all can be acknowledged by a single replica.</source>
+        <translation>min.insync.replicas=1 時，acks=all 可能只由單一副本確認。</translation>
+    </message>
+    <message>
+        <source>Writes resume, on a log without the records that only broker 0 has.</source>
+        <translation>寫入恢復了，但日誌中沒有只存在於 broker 0 的訊息。</translation>
+    </message>
+    <message>
+        <source>acks 0 / 1 / all: three producers write to one partition.</source>
+        <translation>acks 0 / 1 / all：三個生產者寫入同一個分割區。</translation>
+    </message>
+    <message>
+        <source>acks=0 and acks=1 lose nothing only if the followers happen to be caught up.</source>
+        <translation>只有在 Follower 剛好已追上時，acks=0 和 acks=1 才不會遺失訊息。</translation>
+    </message>
+    <message>
+        <source>acks=all no longer waits for it, and the stalled writes are acknowledged.</source>
+        <translation>acks=all 不再等它，停滯的寫入得到確認。</translation>
+    </message>
+    <message>
+        <source>acks=all waits for every in-sync replica, so those writes stall. acks=1 does not wait.</source>
+        <translation>acks=all 要等每個同步副本，所以這些寫入停滯了。acks=1 不必等。</translation>
+    </message>
+</context>
+<context>
     <name>Direction</name>
     <message>
         <source>Cut</source>
@@ -785,6 +1156,10 @@
         <translation>成員</translation>
     </message>
     <message>
+        <source>No coordinator</source>
+        <translation>沒有協調者</translation>
+    </message>
+    <message>
         <source>Records that members of a share group have and have not answered for</source>
         <translation>共享群組的成員們拿著、還沒有回覆結果的訊息</translation>
     </message>
@@ -836,6 +1211,10 @@
     <message>
         <source>Members and what they own</source>
         <translation>成員與它們擁有的分割槽</translation>
+    </message>
+    <message>
+        <source>No coordinator</source>
+        <translation>沒有協調者</translation>
     </message>
     <message>
         <source>No coordinator is available.</source>
@@ -908,6 +1287,10 @@
     <message>
         <source>type</source>
         <translation>類型</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
     <message>
         <source>waits for %1</source>
@@ -1256,6 +1639,189 @@ Its rules are those of Apache Kafka 4.4 (KRaft) unless another preset is chosen.
     <message>
         <source>none: idle</source>
         <translation>無：閒置</translation>
+    </message>
+</context>
+<context>
+    <name>Narrator</name>
+    <message numerus="yes">
+        <source>%1 joined the ISR of %n partition(s).</source>
+        <translation>
+            <numerusform>%1 已加入 %n 個分割區的 ISR。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 killed (SIGKILL).</source>
+        <translation>%1 被強制終止（SIGKILL）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 left the ISR of %n partition(s).</source>
+        <translation>
+            <numerusform>%1 已離開 %n 個分割區的 ISR。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 on broker %2</source>
+        <translation>%1 在 broker %2</translation>
+    </message>
+    <message>
+        <source>%1 paused (SIGSTOP).</source>
+        <translation>%1 已暫停（SIGSTOP）。</translation>
+    </message>
+    <message>
+        <source>%1 running.</source>
+        <translation>%1 執行中。</translation>
+    </message>
+    <message>
+        <source>%1 starting.</source>
+        <translation>%1 正在啟動。</translation>
+    </message>
+    <message>
+        <source>%1 stopped.</source>
+        <translation>%1 已停止。</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n 個 broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader(s) elected.</source>
+        <translation>
+            <numerusform>已選出 %n 個 Leader。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader(s) unreachable.</source>
+        <translation>
+            <numerusform>%n 個 Leader 無法連線。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>另外 %n 個</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new leader(s): %1.</source>
+        <translation>
+            <numerusform>%n 個新 Leader：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n 個分割區</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) offline.</source>
+        <translation>
+            <numerusform>%n 個分割區離線。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) under min ISR.</source>
+        <translation>
+            <numerusform>%n 個分割區低於最小 ISR。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) under-replicated.</source>
+        <translation>
+            <numerusform>%n 個分割區副本不足。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost.</source>
+        <translation>
+            <numerusform>遺失 %n 則訊息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A follower joins the ISR when it has caught up with the leader.</source>
+        <translation>Follower 追上 Leader 後會加入 ISR。</translation>
+    </message>
+    <message>
+        <source>About to happen: %1</source>
+        <translation>即將發生：%1</translation>
+    </message>
+    <message>
+        <source>All replicas are in sync.</source>
+        <translation>所有副本都已同步。</translation>
+    </message>
+    <message>
+        <source>Broker %1</source>
+        <translation>Broker %1</translation>
+    </message>
+    <message>
+        <source>Brokers %1</source>
+        <translation>Broker %1</translation>
+    </message>
+    <message>
+        <source>Cause: %1.</source>
+        <translation>原因：%1。</translation>
+    </message>
+    <message>
+        <source>Its session timed out after %1.</source>
+        <translation>它的工作階段在 %1後逾時。</translation>
+    </message>
+    <message>
+        <source>No brokers are known yet.</source>
+        <translation>尚未得知任何 broker。</translation>
+    </message>
+    <message>
+        <source>No leader is elected until the broker&apos;s session times out.</source>
+        <translation>在 broker 的工作階段逾時之前，不會選出 Leader。</translation>
+    </message>
+    <message>
+        <source>No replica that has every committed record is running.</source>
+        <translation>擁有所有已提交訊息的副本都沒有在執行。</translation>
+    </message>
+    <message>
+        <source>Preferred election: the first replica in the replica list leads again.</source>
+        <translation>優先副本選舉：副本清單中的第一個副本再次成為 Leader。</translation>
+    </message>
+    <message>
+        <source>Producers with acks=all get NOT_ENOUGH_REPLICAS.</source>
+        <translation>使用 acks=all 的生產者會收到 NOT_ENOUGH_REPLICAS。</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2: %3</source>
+        <translation>第 %1 步，共 %2 步：%3</translation>
+    </message>
+    <message>
+        <source>The ISR and the ELR were empty, so the last known leader was elected.</source>
+        <translation>ISR 和 ELR 都是空的，因此選出最後已知的 Leader。</translation>
+    </message>
+    <message>
+        <source>The ISR was empty, so an eligible leader replica (ELR) was elected.</source>
+        <translation>ISR 是空的，因此選出合格的 Leader 副本（ELR）。</translation>
+    </message>
+    <message>
+        <source>The first in-sync replica in each replica list was elected.</source>
+        <translation>每個副本清單中的第一個同步副本當選。</translation>
+    </message>
+    <message>
+        <source>The reassignment removed the old leader, so the first in-sync replica of the new list was elected.</source>
+        <translation>重新分配移除了舊 Leader，因此新清單中的第一個同步副本當選。</translation>
+    </message>
+    <message>
+        <source>There are no topics.</source>
+        <translation>沒有任何主題。</translation>
+    </message>
+    <message>
+        <source>Unclean election: no in-sync replica was running, so an out-of-sync replica was elected.</source>
+        <translation>Unclean 選舉：沒有同步副本在執行，因此選出未同步的副本。</translation>
     </message>
 </context>
 <context>
@@ -6067,8 +6633,8 @@ Type its name to go on: %1</source>
         <translation>佈景主題(&amp;T)</translation>
     </message>
     <message>
-        <source>&amp;Time</source>
-        <translation>時間(&amp;T)</translation>
+        <source>&amp;Timeline</source>
+        <translation>時間軸(&amp;T)</translation>
     </message>
     <message>
         <source>&amp;Undo</source>
@@ -6095,6 +6661,10 @@ Type its name to go on: %1</source>
         <translation>在獨立視窗中查看執行中的叢集：它不會有任何改變</translation>
     </message>
     <message>
+        <source>A&amp;dd a broker</source>
+        <translation>新增 broker(&amp;D)</translation>
+    </message>
+    <message>
         <source>All brokers and partitions as two large tables, and back</source>
         <translation>所有 Broker 與分割槽的兩個大表格，再按返回</translation>
     </message>
@@ -6105,6 +6675,10 @@ Type its name to go on: %1</source>
     <message>
         <source>B  or  .</source>
         <translation>B 或 .</translation>
+    </message>
+    <message>
+        <source>Back to my cluster</source>
+        <translation>回到我的叢集</translation>
     </message>
     <message>
         <source>Blank the window</source>
@@ -6139,12 +6713,24 @@ Type its name to go on: %1</source>
         <translation>深色(&amp;A)</translation>
     </message>
     <message>
+        <source>De&amp;mos</source>
+        <translation>示範(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Det&amp;ails</source>
+        <translation>詳細資料(&amp;A)</translation>
+    </message>
+    <message>
         <source>Drop below min &amp;ISR</source>
         <translation>降到最小 &amp;ISR 之下</translation>
     </message>
     <message>
         <source>Drop below min ISR</source>
         <translation>降到最小 ISR 之下</translation>
+    </message>
+    <message>
+        <source>E&amp;xport canvas as PNG or SVG…</source>
+        <translation>將畫布匯出為 PNG 或 SVG(&amp;X)…</translation>
     </message>
     <message>
         <source>Everything that can be done, by its name</source>
@@ -6157,6 +6743,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Export &amp;report…</source>
         <translation>匯出報告(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>F&amp;ailure scenarios on this cluster</source>
+        <translation>在這個叢集上執行故障情境(&amp;A)</translation>
     </message>
     <message>
         <source>Faster</source>
@@ -6195,6 +6785,10 @@ Type its name to go on: %1</source>
         <translation>返回，或取消選取</translation>
     </message>
     <message>
+        <source>Hide all panels</source>
+        <translation>隱藏所有面板</translation>
+    </message>
+    <message>
         <source>In a lesson: answer the question that is open</source>
         <translation>課程中：回答正在問的問題</translation>
     </message>
@@ -6231,8 +6825,8 @@ Type its name to go on: %1</source>
         <translation>語言（Lan&amp;guage）</translation>
     </message>
     <message>
-        <source>Large te&amp;xt for the stage</source>
-        <translation>上台用的大字(&amp;X)</translation>
+        <source>Large te&amp;xt</source>
+        <translation>大字(&amp;X)</translation>
     </message>
     <message>
         <source>Left, Page Up</source>
@@ -6267,6 +6861,10 @@ Type its name to go on: %1</source>
         <translation>下一個問題(&amp;X)</translation>
     </message>
     <message>
+        <source>No demo is running.</source>
+        <translation>目前沒有示範在執行。</translation>
+    </message>
+    <message>
         <source>None yet: a run that you did something in is kept here when another takes its place</source>
         <translation>還沒有：你做過事的執行，在別的執行取代它時會保留在這裡</translation>
     </message>
@@ -6277,18 +6875,6 @@ Type its name to go on: %1</source>
     <message>
         <source>Nothing is kept in this window.</source>
         <translation>這個視窗不保存任何設定。</translation>
-    </message>
-    <message>
-        <source>On a sta&amp;ge</source>
-        <translation>上台模式(&amp;G)</translation>
-    </message>
-    <message>
-        <source>On a stage: the picture alone, in large type (a remote control&apos;s &quot;start&quot;); once more, and all is as before</source>
-        <translation>上台模式：只有大字的畫面（遙控器的「開始」）；再按一次就恢復原狀</translation>
-    </message>
-    <message>
-        <source>One &amp;accident, three producers</source>
-        <translation>一場事故，三個生產者(&amp;A)</translation>
     </message>
     <message>
         <source>One partition, record by record, and back (also a double click on it)</source>
@@ -6321,6 +6907,14 @@ Type its name to go on: %1</source>
     <message>
         <source>Play back&amp;wards</source>
         <translation>倒轉播放(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Pr&amp;esentation mode</source>
+        <translation>簡報模式(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Presentation mode on or off: full screen, large text, no panels</source>
+        <translation>開啟或關閉簡報模式：全螢幕、大字、沒有面板</translation>
     </message>
     <message>
         <source>Record&amp;s of one partition</source>
@@ -6383,6 +6977,14 @@ Type its name to go on: %1</source>
         <translation>讓空白的視窗再度顯示、從一個分割槽的訊息返回、離開全螢幕，或取消選取</translation>
     </message>
     <message>
+        <source>Show all panels</source>
+        <translation>顯示所有面板</translation>
+    </message>
+    <message>
+        <source>Show offsets, epochs and zero counters</source>
+        <translation>顯示位移、epoch 和為零的計數</translation>
+    </message>
+    <message>
         <source>Slower</source>
         <translation>更慢</translation>
     </message>
@@ -6421,10 +7023,6 @@ Type its name to go on: %1</source>
     <message>
         <source>Stop at what matters: time stands still just before an election, a refusal or a loss, and long waits are skipped</source>
         <translation>停在關鍵時刻：在選舉、拒絕或丟失之前，時間停住；漫長的等待會跳過</translation>
-    </message>
-    <message>
-        <source>Stops broker %1: then %2 has %3 in sync, and needs %4</source>
-        <translation>停止 Broker %1：之後 %2 只有 %3 個同步，而需要 %4 個</translation>
     </message>
     <message>
         <source>The map of all brokers, or the matrix of partitions and brokers</source>
@@ -6720,6 +7318,14 @@ Type its name to go on: %1</source>
         <translation>再丟 %1 則已確認</translation>
     </message>
     <message>
+        <source>%1 more offline</source>
+        <translation>另有 %1 個離線</translation>
+    </message>
+    <message>
+        <source>%1 more under min ISR</source>
+        <translation>另有 %1 個低於最小 ISR</translation>
+    </message>
+    <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
     </message>
@@ -6782,6 +7388,10 @@ Type its name to go on: %1</source>
     <message>
         <source>%1 under-replicated</source>
         <translation>%1 個副本不足</translation>
+    </message>
+    <message>
+        <source>%1 unread</source>
+        <translation>%1 筆未讀</translation>
     </message>
     <message>
         <source>%1 waiting</source>
@@ -6852,6 +7462,14 @@ Type its name to go on: %1</source>
         <translation>%1：從 broker %2 到 %3</translation>
     </message>
     <message>
+        <source>%1: min.insync.replicas=%2</source>
+        <translation>%1：min.insync.replicas=%2</translation>
+    </message>
+    <message>
+        <source>%1: unclean leader election</source>
+        <translation>%1：Unclean 選舉</translation>
+    </message>
+    <message>
         <source>%1; %2</source>
         <translation>%1；%2</translation>
     </message>
@@ -6868,9 +7486,9 @@ Type its name to go on: %1</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n leader(s) give no answer</source>
+        <source>%n leader(s) unreachable</source>
         <translation>
-            <numerusform>%n 個首領沒有回應</numerusform>
+            <numerusform>%n 個 Leader 無法連線</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -6932,6 +7550,42 @@ Type its name to go on: %1</source>
     <message>
         <source>Abort its transaction</source>
         <translation>中止它的交易</translation>
+    </message>
+    <message>
+        <source>Acked</source>
+        <translation>已確認</translation>
+    </message>
+    <message>
+        <source>Acked but lost</source>
+        <translation>已確認但遺失</translation>
+    </message>
+    <message>
+        <source>Acked by ISR</source>
+        <translation>ISR 已確認</translation>
+    </message>
+    <message>
+        <source>Acked by all in-sync replicas</source>
+        <translation>所有同步副本已確認</translation>
+    </message>
+    <message>
+        <source>Acked by leader</source>
+        <translation>Leader 已確認</translation>
+    </message>
+    <message>
+        <source>Acked by the ISR</source>
+        <translation>ISR 已確認</translation>
+    </message>
+    <message>
+        <source>Acked by the leader</source>
+        <translation>Leader 已確認</translation>
+    </message>
+    <message>
+        <source>Acked, not committed</source>
+        <translation>已確認，未提交</translation>
+    </message>
+    <message>
+        <source>Add a broker</source>
+        <translation>新增 broker</translation>
     </message>
     <message>
         <source>Add a partition</source>
@@ -7110,6 +7764,10 @@ Type its name to go on: %1</source>
         <translation>丟棄這個封包（它的連線會中斷）</translation>
     </message>
     <message>
+        <source>Duplicated</source>
+        <translation>重複</translation>
+    </message>
+    <message>
         <source>ELR</source>
         <translation>ELR</translation>
     </message>
@@ -7144,6 +7802,14 @@ Type its name to go on: %1</source>
     <message>
         <source>Every in-sync replica has it. Consumers may read it.</source>
         <translation>每個同步副本都有它。消費者可以讀取。</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失敗</translation>
+    </message>
+    <message>
+        <source>Failed but written</source>
+        <translation>失敗但已寫入</translation>
     </message>
     <message>
         <source>Fenced</source>
@@ -7186,6 +7852,10 @@ Type its name to go on: %1</source>
         <translation>群組 %1</translation>
     </message>
     <message>
+        <source>Group lag %1</source>
+        <translation>群組落後 %1</translation>
+    </message>
+    <message>
         <source>Group request</source>
         <translation>群組請求</translation>
     </message>
@@ -7222,10 +7892,6 @@ Type its name to go on: %1</source>
         <translation>ISR</translation>
     </message>
     <message>
-        <source>ISR has them</source>
-        <translation>ISR 都有了</translation>
-    </message>
-    <message>
         <source>ISR none</source>
         <translation>ISR 空</translation>
     </message>
@@ -7242,6 +7908,10 @@ Type its name to go on: %1</source>
         <translation>如果 broker %1 現在掛掉</translation>
     </message>
     <message>
+        <source>If no in-sync replica is running, an out-of-sync replica may be elected. That loses records.</source>
+        <translation>沒有同步副本在執行時，可以選出未同步的副本。這會遺失訊息。</translation>
+    </message>
+    <message>
         <source>If one more fails, nothing is decided any more</source>
         <translation>再失去一個，就什麼都決定不了</translation>
     </message>
@@ -7256,12 +7926,20 @@ Type its name to go on: %1</source>
         </translation>
     </message>
     <message>
+        <source>In sync</source>
+        <translation>同步</translation>
+    </message>
+    <message>
         <source>In the ISR: it keeps up with the leader. It may lead next, and acks=all waits for it.</source>
         <translation>在 ISR 中：它跟得上首領。它可以接任首領，acks=all 會等它。</translation>
     </message>
     <message>
         <source>In-sync replicas: the leader and those that keep up with it. Whoever has not caught up for replica.lag.time.max.ms leaves.</source>
         <translation>同步副本集：首領和跟得上它的副本。在 replica.lag.time.max.ms 內一直沒有趕上的就會離開。</translation>
+    </message>
+    <message>
+        <source>It applies to no broker in this rack.</source>
+        <translation>不適用於這個機架中的任何 broker。</translation>
     </message>
     <message>
         <source>It does not vote. Stopped, it can leave the cluster.</source>
@@ -7348,8 +8026,16 @@ Type its name to go on: %1</source>
         <translation>抖動，最多 100 ms</translation>
     </message>
     <message>
+        <source>Joined the ISR</source>
+        <translation>已加入 ISR</translation>
+    </message>
+    <message>
         <source>Key</source>
         <translation>鍵</translation>
+    </message>
+    <message>
+        <source>Kill</source>
+        <translation>強制終止</translation>
     </message>
     <message>
         <source>Kill (as kill -9)</source>
@@ -7372,6 +8058,10 @@ Type its name to go on: %1</source>
         <translation>立即強制終止首領</translation>
     </message>
     <message>
+        <source>Kill the rack</source>
+        <translation>強制終止整個機架</translation>
+    </message>
+    <message>
         <source>Killed</source>
         <translation>已強制終止</translation>
     </message>
@@ -7386,6 +8076,34 @@ Type its name to go on: %1</source>
     <message>
         <source>LSO %1</source>
         <translation>LSO %1</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>落後</translation>
+    </message>
+    <message>
+        <source>Lagging</source>
+        <translation>落後中</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Leader again</source>
+        <translation>再次成為 Leader</translation>
+    </message>
+    <message>
+        <source>Leader unreachable</source>
+        <translation>Leader 無法連線</translation>
+    </message>
+    <message>
+        <source>Leader, unreachable</source>
+        <translation>Leader，無法連線</translation>
+    </message>
+    <message>
+        <source>Left the ISR</source>
+        <translation>已離開 ISR</translation>
     </message>
     <message>
         <source>Let it vote</source>
@@ -7404,6 +8122,10 @@ Type its name to go on: %1</source>
         <translation>丟包</translation>
     </message>
     <message>
+        <source>Lost (acks=0)</source>
+        <translation>遺失（acks=0）</translation>
+    </message>
+    <message>
         <source>Lost connection</source>
         <translation>連線中斷</translation>
     </message>
@@ -7420,6 +8142,34 @@ Type its name to go on: %1</source>
         <translation>把這個副本搬到</translation>
     </message>
     <message>
+        <source>New leader</source>
+        <translation>新 Leader</translation>
+    </message>
+    <message>
+        <source>New leader, from %1</source>
+        <translation>新 Leader，來自 %1</translation>
+    </message>
+    <message>
+        <source>New leader, from broker %1</source>
+        <translation>新 Leader，來自 broker %1</translation>
+    </message>
+    <message>
+        <source>No ack for %1 s</source>
+        <translation>%1 秒未獲確認</translation>
+    </message>
+    <message>
+        <source>No ack yet</source>
+        <translation>尚未確認</translation>
+    </message>
+    <message>
+        <source>No acks</source>
+        <translation>不確認</translation>
+    </message>
+    <message>
+        <source>No acks requested</source>
+        <translation>不要求確認</translation>
+    </message>
+    <message>
         <source>No broker is the controller: until another has won, nobody elects leaders</source>
         <translation>沒有 broker 是控制器：在另一個當上以前，沒有誰選首領</translation>
     </message>
@@ -7430,6 +8180,10 @@ Type its name to go on: %1</source>
     <message>
         <source>No controller leads that could decide it.</source>
         <translation>沒有領導中的控制器能決定這件事。</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>沒有 Leader</translation>
     </message>
     <message>
         <source>No link has a fault.</source>
@@ -7468,8 +8222,16 @@ Type its name to go on: %1</source>
         <translation>現在一個都不能少</translation>
     </message>
     <message>
+        <source>Not committed</source>
+        <translation>未提交</translation>
+    </message>
+    <message>
         <source>Not in the ISR: it still copies, but is behind, and acks=all does not wait for it.</source>
         <translation>不在 ISR 中：它仍在複寫，但落後了，acks=all 不會等它。</translation>
+    </message>
+    <message>
+        <source>Not sent yet</source>
+        <translation>尚未送出</translation>
     </message>
     <message>
         <source>Not slowed</source>
@@ -7484,12 +8246,12 @@ Type its name to go on: %1</source>
         <translation>什麼都不會決定</translation>
     </message>
     <message>
-        <source>Now</source>
-        <translation>現在</translation>
-    </message>
-    <message>
         <source>Of a share group: each record goes to one member, which holds it until it is done.</source>
         <translation>屬於共享群組：每則訊息交給一個成員，由它持有到處理完。</translation>
+    </message>
+    <message>
+        <source>Offline</source>
+        <translation>離線</translation>
     </message>
     <message>
         <source>One member of the share group works on it. No other gets it until that one answers or its lock is over.</source>
@@ -7502,6 +8264,14 @@ Type its name to go on: %1</source>
     <message>
         <source>One of the controllers leads and decides who leads partitions, who is in an ISR and which topics there are. What it decides holds once a majority of them has written it down.</source>
         <translation>控制器中有一個領導，決定誰是分割區的首領、誰在 ISR 裡、有哪些主題。過半數的控制器寫下後，決定才算數。</translation>
+    </message>
+    <message>
+        <source>Out of order</source>
+        <translation>順序錯亂</translation>
+    </message>
+    <message>
+        <source>Out of sync</source>
+        <translation>未同步</translation>
     </message>
     <message>
         <source>Packet %1</source>
@@ -7528,10 +8298,6 @@ Type its name to go on: %1</source>
         <translation>已凍住</translation>
     </message>
     <message>
-        <source>Paused: about to happen</source>
-        <translation>暫停：即將發生</translation>
-    </message>
-    <message>
         <source>Power loss: kill and lose the last 3 unflushed records of each log</source>
         <translation>斷電：強制終止，並遺失每份日誌最後 3 則未刷入磁碟的訊息</translation>
     </message>
@@ -7552,12 +8318,24 @@ Type its name to go on: %1</source>
         <translation>生產者</translation>
     </message>
     <message>
+        <source>Rack %1</source>
+        <translation>機架 %1</translation>
+    </message>
+    <message>
         <source>Rate</source>
         <translation>速率</translation>
     </message>
     <message>
+        <source>Reassign its replicas first.</source>
+        <translation>請先重新分配它的副本。</translation>
+    </message>
+    <message>
         <source>Records that the leader&apos;s log does not have. They are cut off when this replica follows it again.</source>
         <translation>首領的日誌裡沒有的訊息。這個副本再次跟隨首領時，它們會被截掉。</translation>
+    </message>
+    <message>
+        <source>Remove this broker</source>
+        <translation>移除這個 broker</translation>
     </message>
     <message>
         <source>Replicas %1</source>
@@ -7570,6 +8348,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Replication lag of broker %1</source>
         <translation>broker %1 的複寫延遲</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>繼續</translation>
     </message>
     <message>
         <source>Resume broker %1</source>
@@ -7600,6 +8382,14 @@ Type its name to go on: %1</source>
         <translation>送出一則訊息，看它怎麼走</translation>
     </message>
     <message>
+        <source>Sent</source>
+        <translation>已送出</translation>
+    </message>
+    <message>
+        <source>Sent with acks=0</source>
+        <translation>以 acks=0 送出</translation>
+    </message>
+    <message>
         <source>Share group %1: start offset %2</source>
         <translation>共享群組 %1：起始 offset %2</translation>
     </message>
@@ -7618,10 +8408,6 @@ Type its name to go on: %1</source>
     <message>
         <source>Slow its fetcher</source>
         <translation>放慢它的抓取</translation>
-    </message>
-    <message>
-        <source>Space: let it happen</source>
-        <translation>空白鍵：讓它發生</translation>
     </message>
     <message>
         <source>Start</source>
@@ -7656,12 +8442,16 @@ Type its name to go on: %1</source>
         <translation>重新啟動生產者</translation>
     </message>
     <message>
+        <source>Start the rack</source>
+        <translation>啟動整個機架</translation>
+    </message>
+    <message>
         <source>Starting</source>
         <translation>啟動中</translation>
     </message>
     <message>
-        <source>Step %1 of %2</source>
-        <translation>第 %1 步，共 %2 步</translation>
+        <source>Stop</source>
+        <translation>停止</translation>
     </message>
     <message>
         <source>Stop (controlled shutdown)</source>
@@ -7684,8 +8474,16 @@ Type its name to go on: %1</source>
         <translation>停止 broker %1（受控關閉）</translation>
     </message>
     <message>
+        <source>Stop it first.</source>
+        <translation>請先停止它。</translation>
+    </message>
+    <message>
         <source>Stop the producer</source>
         <translation>停止生產者</translation>
+    </message>
+    <message>
+        <source>Stop the rack</source>
+        <translation>停止整個機架</translation>
     </message>
     <message>
         <source>Stopped</source>
@@ -7734,6 +8532,10 @@ Type its name to go on: %1</source>
     <message>
         <source>The controller&apos;s process is not running.</source>
         <translation>控制器的行程沒有執行。</translation>
+    </message>
+    <message>
+        <source>The follower is still in the ISR, but its fetches are slow. acks=all waits for it.</source>
+        <translation>這個 Follower 仍在 ISR 中，但擷取很慢。acks=all 會等它。</translation>
     </message>
     <message>
         <source>The next member of the share group that asks may get it.</source>
@@ -7812,6 +8614,10 @@ Type its name to go on: %1</source>
         <translation>這是真實的叢集：只有模擬做得到。可以弄壞它的一份複本（檔案 &gt; 弄壞一份複本）。</translation>
     </message>
     <message>
+        <source>This replica was elected since your last action.</source>
+        <translation>這個副本是在你上一個動作之後當選的。</translation>
+    </message>
+    <message>
         <source>Topic %1</source>
         <translation>主題 %1</translation>
     </message>
@@ -7820,12 +8626,24 @@ Type its name to go on: %1</source>
         <translation>兩次執行並排顯示，這裡兩邊不一樣。</translation>
     </message>
     <message>
+        <source>Unclean</source>
+        <translation>Unclean</translation>
+    </message>
+    <message>
+        <source>Unclean election</source>
+        <translation>Unclean 選舉</translation>
+    </message>
+    <message>
         <source>Unclean leader election off</source>
         <translation>關閉不潔選舉</translation>
     </message>
     <message>
         <source>Unclean leader election on</source>
         <translation>開啟不潔選舉</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>無法連線</translation>
     </message>
     <message>
         <source>Up</source>
@@ -7850,6 +8668,14 @@ Type its name to go on: %1</source>
     <message>
         <source>Why were its records lost?</source>
         <translation>它的訊息為何遺失？</translation>
+    </message>
+    <message>
+        <source>With acks=0</source>
+        <translation>以 acks=0</translation>
+    </message>
+    <message>
+        <source>With fewer in-sync replicas, acks=all writes are rejected.</source>
+        <translation>同步副本少於這個數量時，acks=all 的寫入會被拒絕。</translation>
     </message>
     <message>
         <source>With min.insync.replicas=1 only the leader&apos;s death goes below it; kill the leader.</source>
@@ -7946,10 +8772,6 @@ Type its name to go on: %1</source>
         <translation>還有 %1 個相同</translation>
     </message>
     <message>
-        <source>answer</source>
-        <translation>回應</translation>
-    </message>
-    <message>
         <source>archived</source>
         <translation>已封存</translation>
     </message>
@@ -7960,10 +8782,6 @@ Type its name to go on: %1</source>
     <message>
         <source>archiving</source>
         <translation>封存中</translation>
-    </message>
-    <message>
-        <source>asks for no answer</source>
-        <translation>不要求回應</translation>
     </message>
     <message>
         <source>at min ISR</source>
@@ -8030,10 +8848,6 @@ Type its name to go on: %1</source>
         <translation>用戶端</translation>
     </message>
     <message>
-        <source>colour: leader epoch</source>
-        <translation>顏色：首領紀元</translation>
-    </message>
-    <message>
         <source>committed</source>
         <translation>已提交</translation>
     </message>
@@ -8086,10 +8900,6 @@ Type its name to go on: %1</source>
         <translation>放到另一個 broker 上</translation>
     </message>
     <message>
-        <source>duplicated</source>
-        <translation>重複</translation>
-    </message>
-    <message>
         <source>ends at %1</source>
         <translation>末端 %1</translation>
     </message>
@@ -8104,14 +8914,6 @@ Type its name to go on: %1</source>
     <message>
         <source>error %1</source>
         <translation>錯誤 %1</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>失敗</translation>
-    </message>
-    <message>
-        <source>failed, yet kept</source>
-        <translation>未確認卻留存</translation>
     </message>
     <message>
         <source>fenced in %1</source>
@@ -8244,12 +9046,8 @@ Type its name to go on: %1</source>
         <translation>被強制終止</translation>
     </message>
     <message>
-        <source>lag</source>
-        <translation>延遲</translation>
-    </message>
-    <message>
-        <source>lag %1</source>
-        <translation>落後 %1</translation>
+        <source>lagging</source>
+        <translation>落後中</translation>
     </message>
     <message>
         <source>last error: %1</source>
@@ -8280,24 +9078,16 @@ Type its name to go on: %1</source>
         <translation>首領紀元 %1，寫入於 %2</translation>
     </message>
     <message>
-        <source>leader has them</source>
-        <translation>首領有了</translation>
-    </message>
-    <message>
-        <source>leader: no answer</source>
-        <translation>首領：沒有回應</translation>
-    </message>
-    <message>
-        <source>leads %1</source>
-        <translation>首領 %1</translation>
-    </message>
-    <message>
-        <source>leads %1 of %2</source>
-        <translation>首領 %1／%2</translation>
-    </message>
-    <message>
         <source>leads, epoch %1</source>
         <translation>領導，紀元 %1</translation>
+    </message>
+    <message>
+        <source>leaves the ISR in %1</source>
+        <translation>%1後離開 ISR</translation>
+    </message>
+    <message>
+        <source>left the ISR</source>
+        <translation>已離開 ISR</translation>
     </message>
     <message>
         <source>loads a snapshot</source>
@@ -8368,24 +9158,8 @@ Type its name to go on: %1</source>
         <translation>min.insync.replicas：ISR 中的副本少於此數時，acks=all 的寫入會被拒絕。</translation>
     </message>
     <message>
-        <source>never acknowledged</source>
-        <translation>從未確認</translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation>沒有回應</translation>
-    </message>
-    <message>
-        <source>no answer asked</source>
-        <translation>不要求回應</translation>
-    </message>
-    <message>
-        <source>no answer for %1 s</source>
-        <translation>%1 秒沒有回應</translation>
-    </message>
-    <message>
-        <source>no answer yet</source>
-        <translation>還沒有回應</translation>
+        <source>new leader</source>
+        <translation>新 Leader</translation>
     </message>
     <message>
         <source>no coordinator</source>
@@ -8424,10 +9198,6 @@ Type its name to go on: %1</source>
         <translation>不在首領的高水位之下：沒有消費者看得到</translation>
     </message>
     <message>
-        <source>not committed</source>
-        <translation>還沒提交</translation>
-    </message>
-    <message>
         <source>not given out yet</source>
         <translation>還沒交出</translation>
     </message>
@@ -8456,20 +9226,12 @@ Type its name to go on: %1</source>
         <translation>叢集不會告知</translation>
     </message>
     <message>
-        <source>not yet committed</source>
-        <translation>尚未提交</translation>
-    </message>
-    <message>
         <source>noticed by the controller: out of the ISR</source>
         <translation>控制器已發現：不在 ISR 裡</translation>
     </message>
     <message>
         <source>observes</source>
         <translation>觀察</translation>
-    </message>
-    <message>
-        <source>of them lost</source>
-        <translation>其中遺失</translation>
     </message>
     <message>
         <source>offline</source>
@@ -8496,20 +9258,12 @@ Type its name to go on: %1</source>
         <translation>%1後離開</translation>
     </message>
     <message>
-        <source>out of order</source>
-        <translation>次序錯亂</translation>
-    </message>
-    <message>
         <source>out of order: %1</source>
         <translation>次序錯亂：%1</translation>
     </message>
     <message>
         <source>out of sync</source>
         <translation>未同步</translation>
-    </message>
-    <message>
-        <source>out of the ISR in %1</source>
-        <translation>%1後離開 ISR</translation>
     </message>
     <message>
         <source>partition %1</source>
@@ -8536,16 +9290,16 @@ Type its name to go on: %1</source>
         <translation>機架 %1</translation>
     </message>
     <message>
-        <source>reads ≤ HW</source>
-        <translation>讀到 HW 為止</translation>
-    </message>
-    <message>
         <source>reads ≤ LSO</source>
         <translation>讀到 LSO 為止</translation>
     </message>
     <message>
         <source>real client</source>
         <translation>真實用戶端</translation>
+    </message>
+    <message>
+        <source>records, by leader epoch</source>
+        <translation>訊息（依 Leader epoch）</translation>
     </message>
     <message>
         <source>removing</source>
@@ -8560,12 +9314,12 @@ Type its name to go on: %1</source>
         <translation>請求</translation>
     </message>
     <message>
-        <source>returns when it has caught up</source>
-        <translation>追上後回到 ISR</translation>
+        <source>response</source>
+        <translation>回應</translation>
     </message>
     <message>
-        <source>sent</source>
-        <translation>已送出</translation>
+        <source>returns when it has caught up</source>
+        <translation>追上後回到 ISR</translation>
     </message>
     <message>
         <source>sent %1, in flight %2, acknowledged %3, failed %4</source>
@@ -8632,10 +9386,6 @@ Type its name to go on: %1</source>
         <translation>Replicas 中第一個同步的</translation>
     </message>
     <message>
-        <source>told yes</source>
-        <translation>已確認</translation>
-    </message>
-    <message>
         <source>unclean</source>
         <translation>不潔</translation>
     </message>
@@ -8648,8 +9398,8 @@ Type its name to go on: %1</source>
         <translation>不潔選舉：開</translation>
     </message>
     <message>
-        <source>unconfirmed</source>
-        <translation>未確認</translation>
+        <source>uncommitted</source>
+        <translation>未提交</translation>
     </message>
     <message>
         <source>under min ISR</source>
@@ -8658,6 +9408,10 @@ Type its name to go on: %1</source>
     <message>
         <source>under-replicated</source>
         <translation>副本不足</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>無法連線</translation>
     </message>
     <message>
         <source>value %1</source>
@@ -8672,6 +9426,10 @@ Type its name to go on: %1</source>
         <translation>等死信寫好</translation>
     </message>
     <message>
+        <source>was leader</source>
+        <translation>原 Leader</translation>
+    </message>
+    <message>
         <source>was offset %1</source>
         <translation>原本的位移 %1</translation>
     </message>
@@ -8683,79 +9441,64 @@ Type its name to go on: %1</source>
         <source>without %1</source>
         <translation>缺 %1</translation>
     </message>
+</context>
+<context>
+    <name>hw::ui::CaptionStrip</name>
     <message>
-        <source>yes, but not committed</source>
-        <translation>是，但還沒提交</translation>
+        <source>Back to my cluster</source>
+        <translation>回到我的叢集</translation>
     </message>
     <message>
-        <source>yes: ISR has them</source>
-        <translation>是：ISR 有了</translation>
+        <source>Caption</source>
+        <translation>說明列</translation>
     </message>
     <message>
-        <source>yes: leader has them</source>
-        <translation>是：首領有了</translation>
+        <source>Continue</source>
+        <translation>繼續</translation>
     </message>
     <message>
-        <source>yes: the ISR has them</source>
-        <translation>是：ISR 都有了</translation>
+        <source>Continue (Space)</source>
+        <translation>繼續（空白鍵）</translation>
     </message>
     <message>
-        <source>yes: the leader has them</source>
-        <translation>是：首領有了</translation>
+        <source>Exit presentation</source>
+        <translation>結束簡報</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>重播</translation>
+    </message>
+    <message>
+        <source>Try another setting</source>
+        <translation>換個設定試試</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>為什麼？</translation>
     </message>
 </context>
 <context>
     <name>hw::ui::CausesPanel</name>
     <message>
-        <source>%1 alone does not help: it has not everything.</source>
-        <translation>只有 %1 沒有用：它的訊息不齊。</translation>
-    </message>
-    <message>
-        <source>%1 are enough for all; fewer may be.</source>
-        <translation>%1 就足以救回全部；也許更少也行。</translation>
-    </message>
-    <message>
         <source>%1 is offline</source>
         <translation>%1 離線</translation>
     </message>
     <message>
-        <source>%1 more offline, %2 more refuse writes</source>
-        <translation>再有 %1 個離線，再有 %2 個拒絕寫入</translation>
+        <source>%1 more offline, %2 more under min ISR</source>
+        <translation>再有 %1 個離線，%2 個低於最小 ISR</translation>
     </message>
-    <message numerus="yes">
-        <source>%n more being found out.</source>
-        <translation>
-            <numerusform>還有 %n 個正在查。</numerusform>
-        </translation>
+    <message>
+        <source>%1 under min ISR</source>
+        <translation>%1 個低於最小 ISR</translation>
     </message>
-    <message numerus="yes">
-        <source>%n partition(s) miss a copy</source>
-        <translation>
-            <numerusform>%n 個分割槽少一份副本</numerusform>
-        </translation>
+    <message>
+        <source>%1 under-replicated</source>
+        <translation>%1 個副本不足</translation>
     </message>
     <message numerus="yes">
         <source>%n partition(s) offline</source>
         <translation>
             <numerusform>%n 個分割槽離線</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n partition(s) refuse writes</source>
-        <translation>
-            <numerusform>%n 個分割槽拒絕寫入</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n with %1</source>
-        <translation>
-            <numerusform>靠 %1 有 %n 個</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n work(s) again with broker %1 alone</source>
-        <translation>
-            <numerusform>單靠 broker %1 就有 %n 個恢復</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -8765,12 +9508,8 @@ Type its name to go on: %1</source>
         </translation>
     </message>
     <message>
-        <source>All of them need all of these.</source>
-        <translation>要救回全部，缺一不可。</translation>
-    </message>
-    <message>
-        <source>All their brokers work: a replica is behind, or cannot reach its leader.</source>
-        <translation>它們的 broker 都在運作：是某個副本落後，或連不到首領。</translation>
+        <source>After one more failure</source>
+        <translation>若再有一次故障</translation>
     </message>
     <message>
         <source>Bring back %1</source>
@@ -8786,61 +9525,75 @@ Type its name to go on: %1</source>
         <source>Bring back broker %1</source>
         <translation>恢復 broker %1</translation>
     </message>
-    <message>
-        <source>Broker %1 works, but has not everything.</source>
-        <translation>broker %1 在運作，但訊息不齊。</translation>
-    </message>
-    <message>
-        <source>Each has a replica on a broker that does not work: %1.</source>
-        <translation>每個都有一份副本在沒有運作的 broker 上：%1。</translation>
-    </message>
     <message numerus="yes">
-        <source>For all it takes %n, such as %1.</source>
+        <source>Broker %1 alone recovers %n</source>
         <translation>
-            <numerusform>要救回全部，需要 %n 個，例如 %1。</numerusform>
+            <numerusform>僅重啟 broker %1 可恢復 %n 個</numerusform>
         </translation>
     </message>
     <message>
-        <source>If one more dies</source>
-        <translation>如果再掛一個</translation>
+        <source>Broker %1 cannot lead: it was not in the ISR.</source>
+        <translation>Broker %1 不在 ISR 中，無法成為 Leader。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is up, but out of sync.</source>
+        <translation>Broker %1 運作中，但未同步。</translation>
+    </message>
+    <message>
+        <source>Broker %1 recovers it without loss.</source>
+        <translation>重啟 broker %1 即可恢復，不會遺失訊息。</translation>
+    </message>
+    <message>
+        <source>Broker %1 recovers it, but records may be lost.</source>
+        <translation>重啟 broker %1 即可恢復，但可能遺失訊息。</translation>
+    </message>
+    <message>
+        <source>Brokers %1 recover all.</source>
+        <translation>重啟 broker %1 可全部恢復。</translation>
+    </message>
+    <message>
+        <source>Brokers %1 recover all. Fewer may be enough.</source>
+        <translation>重啟 broker %1 可全部恢復，也可能不需要這麼多。</translation>
+    </message>
+    <message>
+        <source>Brokers down: %1.</source>
+        <translation>已停機的 broker：%1。</translation>
+    </message>
+    <message>
+        <source>No in-sync replica is up.</source>
+        <translation>沒有運作中的同步副本。</translation>
     </message>
     <message numerus="yes">
-        <source>No return of a broker helps %n.</source>
+        <source>No restart recovers %n of them.</source>
         <translation>
-            <numerusform>有 %n 個，哪個 broker 回來都沒用。</numerusform>
+            <numerusform>其中 %n 個無法靠重啟恢復。</numerusform>
         </translation>
     </message>
     <message>
-        <source>Nobody who has all its records works.</source>
-        <translation>有完整訊息的 broker 都沒在運作。</translation>
+        <source>Not simulated yet: %1.</source>
+        <translation>尚未模擬：%1 項。</translation>
     </message>
     <message>
-        <source>Not working: %1.</source>
-        <translation>沒在運作：%1。</translation>
+        <source>Restart them all to recover all.</source>
+        <translation>全部重啟才能全部恢復。</translation>
     </message>
     <message>
-        <source>They work.</source>
-        <translation>它們還能用。</translation>
+        <source>Their brokers are up. A replica lags, or cannot reach its leader.</source>
+        <translation>其 broker 都在運作。有副本落後，或連不上 Leader。</translation>
     </message>
     <message>
-        <source>Too few replicas are in sync.</source>
-        <translation>同步的副本太少。</translation>
+        <source>Worst is broker %1: %2.</source>
+        <translation>影響最大的是 broker %1：%2。</translation>
     </message>
     <message>
-        <source>With %1 it is back, and nothing is lost.</source>
-        <translation>有 %1 就能恢復，什麼都不會遺失。</translation>
+        <source>Worst is rack %1: %2.</source>
+        <translation>影響最大的是機架 %1：%2。</translation>
     </message>
-    <message>
-        <source>With %1 it is back, but records may be lost.</source>
-        <translation>有 %1 就能恢復，但可能遺失訊息。</translation>
-    </message>
-    <message>
-        <source>Worst broker: %1. %2.</source>
-        <translation>最糟的 broker：%1。%2。</translation>
-    </message>
-    <message>
-        <source>Worst rack: %1. %2.</source>
-        <translation>最糟的機架：%1。%2。</translation>
+    <message numerus="yes">
+        <source>broker %1 recovers %n</source>
+        <translation>
+            <numerusform>broker %1 可恢復 %n 個</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8888,8 +9641,12 @@ Type its name to go on: %1</source>
         <translation>%1 個被強制終止</translation>
     </message>
     <message>
-        <source>%1 miss a copy</source>
-        <translation>%1 個少一份副本</translation>
+        <source>%1 more under min ISR</source>
+        <translation>另有 %1 個低於最小 ISR</translation>
+    </message>
+    <message>
+        <source>%1 more under-replicated</source>
+        <translation>另有 %1 個副本不足</translation>
     </message>
     <message>
         <source>%1 not preferred</source>
@@ -8904,10 +9661,6 @@ Type its name to go on: %1</source>
         <translation>%1 個凍住</translation>
     </message>
     <message>
-        <source>%1 refuse writes</source>
-        <translation>%1 個拒絕寫入</translation>
-    </message>
-    <message>
         <source>%1 shutting down</source>
         <translation>%1 個正在關閉</translation>
     </message>
@@ -8918,6 +9671,14 @@ Type its name to go on: %1</source>
     <message>
         <source>%1 unclean</source>
         <translation>%1 個不潔</translation>
+    </message>
+    <message>
+        <source>%1 under min ISR</source>
+        <translation>%1 個低於最小 ISR</translation>
+    </message>
+    <message>
+        <source>%1 under-replicated</source>
+        <translation>%1 個副本不足</translation>
     </message>
     <message numerus="yes">
         <source>%n group(s) stuck</source>
@@ -8966,8 +9727,8 @@ Type its name to go on: %1</source>
         <translation>不論它們還有什麼問題都算進來。</translation>
     </message>
     <message>
-        <source>Each partition counts once among offline, refusing writes and missing a copy: where it is worst.</source>
-        <translation>離線、拒絕寫入、少副本，每個分割槽只算一次：算在最嚴重的那項。</translation>
+        <source>Each partition is counted once, in its worst state. Kafka&apos;s metrics count it in every state that applies.</source>
+        <translation>每個分割區只依最嚴重的狀態計算一次。Kafka 的指標則在每個符合的狀態都會計算。</translation>
     </message>
     <message>
         <source>Fewer replicas are in sync than min.insync.replicas asks for.</source>
@@ -9235,6 +9996,17 @@ Type its name to go on: %1</source>
     <message>
         <source>key=value, one a line</source>
         <translation>key=value，一行一個</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::DemoPlayer</name>
+    <message>
+        <source>The demo stopped: %1</source>
+        <translation>示範已停止：%1</translation>
+    </message>
+    <message>
+        <source>the expected event is not in the forecast</source>
+        <translation>預測中沒有預期的事件</translation>
     </message>
 </context>
 <context>
@@ -9964,13 +10736,6 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     </message>
 </context>
 <context>
-    <name>hw::ui::LastLine</name>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-</context>
-<context>
     <name>hw::ui::LedgerPanel</name>
     <message>
         <source>Acknowledged, then lost: click one to see which election lost it</source>
@@ -10271,28 +11036,32 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
 <context>
     <name>hw::ui::MapLegend</name>
     <message>
-        <source>a copy is missing</source>
-        <translation>少一份副本</translation>
+        <source>broker down</source>
+        <translation>broker 已停機</translation>
     </message>
     <message>
-        <source>follows, in sync</source>
-        <translation>跟隨者，同步</translation>
+        <source>in sync</source>
+        <translation>同步</translation>
     </message>
     <message>
-        <source>leads</source>
-        <translation>首領</translation>
+        <source>leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>new leader</source>
+        <translation>新 Leader</translation>
     </message>
     <message>
         <source>offline</source>
         <translation>離線</translation>
     </message>
     <message>
-        <source>on a broker that does not work</source>
-        <translation>在沒有運作的 broker 上</translation>
+        <source>under min ISR</source>
+        <translation>低於最小 ISR</translation>
     </message>
     <message>
-        <source>refuses writes</source>
-        <translation>拒絕寫入</translation>
+        <source>under-replicated</source>
+        <translation>副本不足</translation>
     </message>
 </context>
 <context>
@@ -10350,8 +11119,16 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>重新開始</translation>
     </message>
     <message>
+        <source>Broker co&amp;unt</source>
+        <translation>Broker 數量(&amp;U)</translation>
+    </message>
+    <message>
         <source>Broker ids are whole numbers from 0, separated by commas: 0,1,2.</source>
         <translation>broker 編號是從 0 起的整數，以逗號分隔：0,1,2。</translation>
+    </message>
+    <message>
+        <source>Brokers are assigned to the racks in turn</source>
+        <translation>Broker 會輪流分配到各機架</translation>
     </message>
     <message>
         <source>Brokers: %1, racks: %2. There is a broker for each rack at least.</source>
@@ -10360,6 +11137,14 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>New cluster</source>
         <translation>新增叢集</translation>
+    </message>
+    <message>
+        <source>Numbers the brokers from 0</source>
+        <translation>Broker 從 0 開始編號</translation>
+    </message>
+    <message>
+        <source>R&amp;ack count</source>
+        <translation>機架數量(&amp;A)</translation>
     </message>
     <message>
         <source>S&amp;ettings</source>
@@ -10405,24 +11190,24 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
 <context>
     <name>hw::ui::NextLine</name>
     <message>
-        <source>If nobody acts, in %1: %2</source>
-        <translation>沒有人動手的話，%1後：%2</translation>
+        <source>Next, in %1: %2</source>
+        <translation>接下來，%1後：%2</translation>
     </message>
     <message>
-        <source>If nobody acts, it stays like this</source>
-        <translation>沒有人動手的話，就一直這樣</translation>
+        <source>No changes expected</source>
+        <translation>預期不會有變化</translation>
     </message>
     <message>
-        <source>If nobody acts, it stays like this for %1 s</source>
-        <translation>沒有人動手的話，%1 秒內就一直這樣</translation>
-    </message>
-    <message>
-        <source>In %1: %2</source>
-        <translation>%1後：%2</translation>
+        <source>No changes expected for %1 s</source>
+        <translation>預期 %1 秒內不會有變化</translation>
     </message>
     <message>
         <source>What comes next</source>
         <translation>接下來會發生什麼</translation>
+    </message>
+    <message>
+        <source>Without further actions, in %1: %2</source>
+        <translation>若沒有其他動作，%1後：%2</translation>
     </message>
 </context>
 <context>
@@ -10532,6 +11317,17 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     </message>
 </context>
 <context>
+    <name>hw::ui::PanelBar</name>
+    <message>
+        <source>All panels</source>
+        <translation>所有面板</translation>
+    </message>
+    <message>
+        <source>Show or hide the %1 panel</source>
+        <translation>顯示或隱藏「%1」面板</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::Panels</name>
     <message>
         <source>Brokers</source>
@@ -10572,6 +11368,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Partitions</source>
         <translation>分割槽</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>訊息</translation>
     </message>
     <message>
         <source>Topics</source>
@@ -10643,8 +11443,8 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>已遮住：按任意鍵再顯示視窗</translation>
     </message>
     <message>
-        <source>Click the power button of broker %1 and watch its leaders move</source>
-        <translation>點一下 broker %1 的電源鈕，看它的首領搬走</translation>
+        <source>Click Stop on broker %1 and watch its leaders move</source>
+        <translation>按下 broker %1 的「停止」，看它的 Leader 轉移</translation>
     </message>
 </context>
 <context>
@@ -10777,14 +11577,80 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     </message>
 </context>
 <context>
+    <name>hw::ui::RecordTableModel</name>
+    <message>
+        <source>Headers</source>
+        <translation>標頭</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>鍵</translation>
+    </message>
+    <message>
+        <source>Offset</source>
+        <translation>位移</translation>
+    </message>
+    <message>
+        <source>Timestamp</source>
+        <translation>時間戳記</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>When the leader appended the record (LogAppendTime)</source>
+        <translation>Leader 附加這則訊息的時間（LogAppendTime）</translation>
+    </message>
+    <message>
+        <source>null (tombstone)</source>
+        <translation>null（墓碑）</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::RecordsPanel</name>
+    <message>
+        <source>Filter records</source>
+        <translation>篩選訊息</translation>
+    </message>
+    <message>
+        <source>Newer</source>
+        <translation>較新</translation>
+    </message>
+    <message>
+        <source>No records</source>
+        <translation>沒有訊息</translation>
+    </message>
+    <message>
+        <source>Offsets %1 to %2</source>
+        <translation>位移 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>Older</source>
+        <translation>較舊</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分割區</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>訊息</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>主題</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::RemedyList</name>
     <message>
         <source>Nothing that was tried helps.</source>
         <translation>試過的都沒有用。</translation>
     </message>
     <message>
-        <source>What would help: tried on a copy</source>
-        <translation>怎樣有幫助：在複本上試過</translation>
+        <source>Suggested fixes (simulated)</source>
+        <translation>建議的修正（模擬結果）</translation>
     </message>
     <message>
         <source>tried: %1</source>
@@ -11379,6 +12245,14 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>不再並列顯示(&amp;B)</translation>
     </message>
     <message>
+        <source>History (read-only while real clients are connected)</source>
+        <translation>歷史（有真實用戶端連線時為唯讀）</translation>
+    </message>
+    <message>
+        <source>History: an action here starts a new branch</source>
+        <translation>歷史：在這裡操作會建立新分支</translation>
+    </message>
+    <message>
         <source>Live</source>
         <translation>即時</translation>
     </message>
@@ -11443,6 +12317,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>並列顯示(&amp;B)</translation>
     </message>
     <message>
+        <source>Start of the recording.</source>
+        <translation>記錄的起點。</translation>
+    </message>
+    <message>
         <source>Step back</source>
         <translation>後退一步</translation>
     </message>
@@ -11455,14 +12333,6 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>這個分支的最新狀態（End）</translation>
     </message>
     <message>
-        <source>The past. Real clients go on with the newest state: here it can be looked at, not changed.</source>
-        <translation>這是過去。真實的用戶端在最新狀態中繼續；這裡只能看，不能改。</translation>
-    </message>
-    <message>
-        <source>The past. What you do here begins a branch; what came later stays.</source>
-        <translation>這是過去。在這裡做的事會開始一個新分支；之後發生過的事仍會保留。</translation>
-    </message>
-    <message>
         <source>There is no command after this moment</source>
         <translation>這個時刻之後沒有命令</translation>
     </message>
@@ -11473,10 +12343,6 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>This branch is the one shown.</source>
         <translation>目前顯示的就是這個分支。</translation>
-    </message>
-    <message>
-        <source>This is the beginning: nothing is recorded before it.</source>
-        <translation>這裡是開頭：在此之前沒有任何紀錄。</translation>
     </message>
     <message>
         <source>Time</source>
@@ -11553,56 +12419,32 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
 <context>
     <name>hw::ui::TopBar</name>
     <message>
-        <source>Accident</source>
-        <translation>事故</translation>
+        <source>Bootstrap server: %1</source>
+        <translation>Bootstrap 伺服器：%1</translation>
     </message>
     <message>
-        <source>Below min ISR</source>
-        <translation>低於最小 ISR</translation>
-    </message>
-    <message>
-        <source>Bring all back</source>
-        <translation>全部恢復</translation>
-    </message>
-    <message>
-        <source>Bring back</source>
-        <translation>恢復</translation>
+        <source>Bootstrap servers: %1–%2</source>
+        <translation>Bootstrap 伺服器：%1–%2</translation>
     </message>
     <message>
         <source>Copy the bootstrap servers</source>
         <translation>複製 bootstrap servers</translation>
     </message>
     <message>
-        <source>Drop below min ISR</source>
-        <translation>降到最小 ISR 之下</translation>
+        <source>Demos</source>
+        <translation>示範</translation>
     </message>
     <message>
-        <source>Highwater</source>
-        <translation>Highwater</translation>
+        <source>Kafka %1</source>
+        <translation>Kafka %1</translation>
     </message>
     <message>
-        <source>Kill leader</source>
-        <translation>終止首領</translation>
-    </message>
-    <message>
-        <source>Kill the leader now</source>
-        <translation>立即強制終止首領</translation>
-    </message>
-    <message>
-        <source>Kills the broker that leads %1</source>
-        <translation>強制終止 %1 的首領所在的 broker</translation>
+        <source>Lessons</source>
+        <translation>課程</translation>
     </message>
     <message>
         <source>Menu</source>
         <translation>選單</translation>
-    </message>
-    <message>
-        <source>Menu (F10)</source>
-        <translation>選單（F10）</translation>
-    </message>
-    <message>
-        <source>One accident for three producers, with acks=0, 1 and all; a table remains</source>
-        <translation>同一場事故給三個生產者，acks=0、1 和 all；最後留下一張表</translation>
     </message>
     <message>
         <source>Pause</source>
@@ -11621,32 +12463,28 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>播放（空白鍵）</translation>
     </message>
     <message>
+        <source>Present</source>
+        <translation>簡報</translation>
+    </message>
+    <message>
+        <source>Presentation mode: full screen with large text (F5)</source>
+        <translation>簡報模式：全螢幕、大字（F5）</translation>
+    </message>
+    <message>
         <source>Preset</source>
         <translation>版本預設組</translation>
     </message>
     <message>
-        <source>Preset %1</source>
-        <translation>版本 %1</translation>
+        <source>Show or hide the lessons (F2)</source>
+        <translation>顯示或隱藏課程（F2）</translation>
     </message>
     <message>
         <source>Speed</source>
         <translation>速度</translation>
     </message>
     <message>
-        <source>Starts and resumes all brokers, heals all links, thaws all replicas, lag to 0</source>
-        <translation>啟動並解凍所有 broker，修復所有鏈路，放行所有副本，延遲歸零</translation>
-    </message>
-    <message>
         <source>Step</source>
         <translation>單步</translation>
-    </message>
-    <message>
-        <source>Stop at what matters</source>
-        <translation>停在關鍵時刻</translation>
-    </message>
-    <message>
-        <source>Stop at what matters (S): time stands still just before an election, a refusal or a loss, and long waits are skipped</source>
-        <translation>停在關鍵時刻（S）：在選舉、拒絕或丟失之前，時間停住；漫長的等待會跳過</translation>
     </message>
     <message>
         <source>The clock&apos;s time</source>
@@ -11679,14 +12517,6 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Virtual time since the cluster began</source>
         <translation>叢集開始以來的虛擬時間</translation>
-    </message>
-    <message>
-        <source>clients: %1</source>
-        <translation>用戶端：%1</translation>
-    </message>
-    <message>
-        <source>clients: %1–%2</source>
-        <translation>用戶端：%1–%2</translation>
     </message>
 </context>
 <context>

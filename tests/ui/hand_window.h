@@ -7,6 +7,8 @@
 
 #include <QtTest/QtTest>
 
+#include <QAction>
+#include <QMenuBar>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -30,6 +32,8 @@ class HandWindow {
   std::unique_ptr<QObject> loop_;  // outlives the core: what-if posts to it
   std::unique_ptr<tests::CoreByHand> core_;
   std::unique_ptr<MainWindow> window_;
+  /// Most tests are about a panel, so all are open. Tests of the first screen turn this off.
+  bool with_panels_ = true;
 
   struct How {
     bool paused = false;
@@ -48,6 +52,7 @@ class HandWindow {
     window_ = std::make_unique<MainWindow>(*core_, settings);
     window_->resize(size);
     window_->show();
+    if (with_panels_ && !settings) window_->panels().showAll();
     QVERIFY(QTest::qWaitForWindowExposed(window_.get()));
     settle();
   }
@@ -93,6 +98,8 @@ class HandWindow {
   bool becomes(const std::function<bool(const api::Snapshot&)>& holds, int limit_ms = 60000) {
     return until([&] { return holds(shown()); }, limit_ms);
   }
+  /// The menu entry with this action id.
+  QAction* action(const char* id) { return window_->findChildren<QAction*>(QLatin1String(id)).last(); }
   /// Executes a line as the console does; the window then shows what came of it.
   void run(const std::string& line) {
     std::optional<api::CommandResult> answer;

@@ -10,16 +10,69 @@ constexpr std::size_t kEventsPerFrame = 1000;
 }  // namespace
 
 HostBridge::HostBridge(api::Host& host, QObject* parent, int frame_ms)
-    : QObject(parent), host_(host), frame_ms_(frame_ms) {
+    : QObject(parent), own_host_(host), frame_ms_(frame_ms) {
   frame_.setSingleShot(true);
   frame_.setTimerType(Qt::PreciseTimer);
   connect(&frame_, &QTimer::timeout, this, &HostBridge::apply);
   since_.start();
-  host_.set_wakeup([this] { QMetaObject::invokeMethod(this, [this] { wake(); }, Qt::QueuedConnection); });
-  current_ = latest_ = host_.latest();
+  listenTo(host);
+  current_ = latest_ = host.latest();
 }
 
-HostBridge::~HostBridge() { host_.set_wakeup({}); }
+HostBridge::~HostBridge() {
+  own_host_.set_wakeup({});
+  if (sandbox_) sandbox_->set_wakeup({});
+}
+
+void HostBridge::listenTo(api::Host& source) {
+  source.set_wakeup([this] { QMetaObject::invokeMethod(this, [this] { wake(); }, Qt::QueuedConnection); });
+}
+
+void HostBridge::enterSandbox(std::unique_ptr<api::Host> sandbox) {
+  const bool first = !sandbox_;
+  if (first) {
+    const auto own = own_host_.latest();
+    resume_own_ = !own->paused && !own->time.real_clients && !own->source;
+    if (resume_own_) own_host_.pause();
+    own_snapshot_ = current_;
+    own_waiting_ = waiting_;
+  } else {
+    sandbox_->set_wakeup({});
+  }
+  waiting_.clear();
+  sandbox_ = std::move(sandbox);
+  ++host_switches_;
+  listenTo(*sandbox_);
+  if (first) emit sandboxEntered();
+}
+
+void HostBridge::leaveSandbox() {
+  if (!sandbox_) return;
+  sandbox_->set_wakeup({});
+  sandbox_.reset();
+  ++host_switches_;
+  waiting_ = std::exchange(own_waiting_, {});
+  if (resume_own_) own_host_.resume();
+  latest_.reset();
+  if (takeSnapshot()) emit snapshot(current_);
+  emit sandboxLeft();
+  apply();
+}
+
+bool HostBridge::takeSnapshot() {
+  auto next = host().latest();
+  // A new sandbox has no cluster for a moment; the canvas should not flash empty.
+  if (!next || next == latest_ || (sandbox_ && next->brokers.empty())) return false;
+  current_ = latest_ = std::move(next);
+  const bool hide_future = future_hidden_ && current_->future && !sandbox_;
+  if (!hide_future && !sandbox_) return true;
+  auto changed = std::make_shared<api::Snapshot>(*current_);
+  if (hide_future) changed->future = nullptr;
+  // Every host numbers its clusters from 1, and the views reset when this number changes.
+  if (sandbox_) changed->cluster += host_switches_ << 32;
+  current_ = std::move(changed);
+  return true;
+}
 
 void HostBridge::wake() {
   if (frame_.isActive()) return;
@@ -34,7 +87,7 @@ QString HostBridge::toolLine(const Command& command) const {
   std::string bootstrap;
   for (const auto& listener : current_->listeners)
     if (bootstrap.empty() && listener.listening) bootstrap = listener.address;
-  return QString::fromStdString(host_.tool_line(command, bootstrap));
+  return QString::fromStdString(host().tool_line(command, bootstrap));
 }
 
 void HostBridge::poll() { apply(); }
@@ -47,25 +100,19 @@ void HostBridge::hideFuture(bool hidden) {
 
 void HostBridge::apply() {
   since_.restart();
-  auto next = host_.latest();
+  const bool changed = takeSnapshot();
+  const std::uint64_t switches = host_switches_;
   std::int64_t dropped = 0;
-  const auto news = host_.take_events(kEventsPerFrame, &dropped);
-  const auto answers = host_.take_results();
-  const bool changed = next && next != latest_;
-  if (changed) {
-    current_ = latest_ = std::move(next);
-    if (future_hidden_ && current_->future) {
-      auto silent = std::make_shared<api::Snapshot>(*current_);
-      silent->future = nullptr;
-      current_ = std::move(silent);
-    }
-  }
+  const auto news = host().take_events(kEventsPerFrame, &dropped);
+  const auto answers = host().take_results();
   // The picture first: an event's subject is found in it.
   if (changed) emit snapshot(current_);
   if (dropped > 0) emit eventsDropped(dropped);
   if (!news.empty()) emit events(news);
-  for (const auto& answer : answers) deliver(answer);
-  if (const auto failure = failed_ ? std::nullopt : host_.failure()) {
+  // Command ids belong to one host, and a callback may switch to another.
+  for (const auto& answer : answers)
+    if (switches == host_switches_) deliver(answer);
+  if (const auto failure = failed_ ? std::nullopt : host().failure()) {
     failed_ = true;
     emit failed(*failure);
   }
@@ -95,7 +142,7 @@ api::CommandId HostBridge::submit(const Command& command, QObject* context, Answ
   if (gate_ && current_->source && sort_of(command) == cmd::Sort::act && !gate_(command)) {
     api::CommandResult refused;
     refused.ok = false;
-    refused.command = host_.text_of(command);
+    refused.command = host().text_of(command);
     refused.error = HW_WORDS("nothing was changed");
     // Later, as answers come.
     QMetaObject::invokeMethod(this, [this, refused, answer = std::move(answer), here = QPointer<QObject>(context), bound = context != nullptr] {
@@ -104,63 +151,63 @@ api::CommandId HostBridge::submit(const Command& command, QObject* context, Answ
     }, Qt::QueuedConnection);
     return 0;
   }
-  const auto id = host_.submit(command);
+  const auto id = host().submit(command);
   remember(id, context, std::move(answer));
   emit submitted(command, id);
   return id;
 }
 
 api::CommandId HostBridge::submitLine(const QString& line, QObject* context, Answer answer) {
-  const auto id = host_.submit_line(line.toStdString());
+  const auto id = host().submit_line(line.toStdString());
   remember(id, context, std::move(answer));
   return id;
 }
 
 api::CommandId HostBridge::run(std::vector<Command> line, bool watched, QObject* context, Answer answer) {
-  const auto id = host_.run(std::move(line), watched);
+  const auto id = host().run(std::move(line), watched);
   remember(id, context, std::move(answer));
   return id;
 }
 
 api::CommandId HostBridge::ask(const Command& command, QObject* context, Answer answer) {
-  const auto id = host_.submit(command);
+  const auto id = host().submit(command);
   remember(id, context, std::move(answer));
   return id;
 }
 
 void HostBridge::replayWith(const QString& key, const QString& value, QObject* context, Answer answer) {
-  remember(host_.replay_with({{key.toStdString(), value.toStdString()}}, {}), context, std::move(answer));
+  remember(host().replay_with({{key.toStdString(), value.toStdString()}}, {}), context, std::move(answer));
 }
 
 void HostBridge::saveSession(const QString& path, QObject* context, Answer answer) {
-  remember(host_.save_session(path.toStdString()), context, std::move(answer));
+  remember(host().save_session(path.toStdString()), context, std::move(answer));
 }
 
 void HostBridge::openSession(const QString& path, QObject* context, Answer answer) {
-  remember(host_.open_session(path.toStdString()), context, std::move(answer));
+  remember(host().open_session(path.toStdString()), context, std::move(answer));
 }
 
 void HostBridge::import(api::ImportWanted wanted, QObject* context, Answer answer) {
-  remember(host_.import(std::move(wanted)), context, std::move(answer));
+  remember(host().import(std::move(wanted)), context, std::move(answer));
 }
 
 void HostBridge::saveScenario(const QString& path, QObject* context, Answer answer) {
-  remember(host_.save_scenario(path.toStdString()), context, std::move(answer));
+  remember(host().save_scenario(path.toStdString()), context, std::move(answer));
 }
 
 void HostBridge::setPaused(bool paused) {
-  if (paused) return host_.pause();
+  if (paused) return host().pause();
   // Play is forward, also after a look backwards.
-  if (current_->speed < 0) host_.set_speed(-current_->speed);
-  host_.resume();
+  if (current_->speed < 0) host().set_speed(-current_->speed);
+  host().resume();
 }
 
 void HostBridge::togglePaused() { setPaused(!current_->paused); }
 
-void HostBridge::step() { host_.step(); }
+void HostBridge::step() { host().step(); }
 
-void HostBridge::setSpeed(double factor) { host_.set_speed(factor); }
+void HostBridge::setSpeed(double factor) { host().set_speed(factor); }
 
-void HostBridge::lookFirst(BrokerId broker, const QString& rack) { host_.look_first(broker, rack.toStdString()); }
+void HostBridge::lookFirst(BrokerId broker, const QString& rack) { host().look_first(broker, rack.toStdString()); }
 
 }  // namespace hw::ui

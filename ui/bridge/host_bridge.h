@@ -27,8 +27,21 @@ class HostBridge : public QObject {
   explicit HostBridge(api::Host& host, QObject* parent = nullptr, int frame_ms = kFrameMs);
   ~HostBridge() override;
 
-  api::Host& host() { return host_; }
-  const api::Host& host() const { return host_; }
+  /// The host that is shown: the user's, or the sandbox.
+  api::Host& host() { return sandbox_ ? *sandbox_ : own_host_; }
+  const api::Host& host() const { return sandbox_ ? *sandbox_ : own_host_; }
+  /// The user's host and its last snapshot, also while a sandbox is shown.
+  api::Host& ownHost() { return own_host_; }
+  const api::Snapshot& ownSnapshot() const { return sandbox_ ? *own_snapshot_ : *current_; }
+
+  /// Shows another host in place of the user's, which keeps its events and responses until leaveSandbox(). The user's cluster is paused
+  /// meanwhile, unless it is real or has real clients.
+  void enterSandbox(std::unique_ptr<api::Host> sandbox);
+  /// Shows the user's cluster again, before it returns. Does nothing outside a sandbox.
+  void leaveSandbox();
+  bool inSandbox() const { return sandbox_ != nullptr; }
+  /// Whether current() is a snapshot of this sandbox. It is not until the sandbox has a cluster.
+  bool showsSandbox() const { return sandbox_ && current_->cluster >> 32 == host_switches_; }
   /// The newest applied snapshot; never null.
   std::shared_ptr<const api::Snapshot> current() const { return current_; }
 
@@ -85,6 +98,10 @@ class HostBridge : public QObject {
   void failed(const hw::api::Failure& failure);
   /// A person's command was handed over.
   void submitted(const hw::Command& command, quint64 id);
+  /// Emitted before the first snapshot of a sandbox.
+  void sandboxEntered();
+  /// Emitted after the user's snapshot and before the events that waited.
+  void sandboxLeft();
 
  private:
   struct Waiting {
@@ -92,12 +109,20 @@ class HostBridge : public QObject {
     bool bound = false;
     Answer answer;
   };
+  void listenTo(api::Host& source);
+  /// Returns whether the snapshot changed.
+  bool takeSnapshot();
   void wake();
   void apply();
   void remember(api::CommandId id, QObject* context, Answer answer);
   void deliver(const api::CommandResult& result);
 
-  api::Host& host_;
+  api::Host& own_host_;
+  std::unique_ptr<api::Host> sandbox_;
+  std::uint64_t host_switches_ = 0;
+  std::shared_ptr<const api::Snapshot> own_snapshot_;
+  QHash<quint64, Waiting> own_waiting_;
+  bool resume_own_ = false;
   std::shared_ptr<const api::Snapshot> latest_, current_;  // as the host gave it, and as it is shown
   bool future_hidden_ = false;
   QTimer frame_;

@@ -19,6 +19,9 @@ namespace hw::ui {
 
 namespace {
 
+constexpr int kMaxBrokers = 1000;
+constexpr int kMaxRacks = 26;  // They are named a to z.
+
 QSpinBox* spin(int min, int max, int value, QWidget* parent) {
   auto* s = new QSpinBox(parent);
   s->setRange(min, max);
@@ -44,6 +47,12 @@ QString freeName(const QString& base, const QStringList& taken) {
 // --- a new cluster ----------------------------------------------------------------------------------------------------
 
 NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDialog(tr("New cluster"), tr("Begin anew"), b, parent) {
+  broker_count_ = spin(1, kMaxBrokers, 3, this);
+  broker_count_->setButtonSymbols(QAbstractSpinBox::PlusMinus);
+  addField(tr("Broker co&unt"), broker_count_, tr("Numbers the brokers from 0"));
+  rack_count_ = spin(0, kMaxRacks, 0, this);
+  rack_count_->setButtonSymbols(QAbstractSpinBox::PlusMinus);
+  addField(tr("R&ack count"), rack_count_, tr("Brokers are assigned to the racks in turn"));
   ids_ = new QLineEdit(QStringLiteral("0,1,2"), this);
   addField(tr("&Broker ids"), ids_, tr("Separated by commas"));
   racks_ = new QLineEdit(this);
@@ -73,6 +82,16 @@ NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDial
   key_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);  // its long lines would squeeze the names of the fields
   key_->setMinimumContentsLength(24);
   addField(tr("&Keys of its records"), key_, tr("A record's key decides its partition"));
+  connect(broker_count_, &QSpinBox::valueChanged, this, [this](int count) {
+    QStringList ids;
+    for (int id = 0; id < count; ++id) ids << QString::number(id);
+    ids_->setText(ids.join(QLatin1Char(',')));
+  });
+  connect(rack_count_, &QSpinBox::valueChanged, this, [this](int count) {
+    QStringList racks;
+    for (int rack = 0; rack < count; ++rack) racks << QChar(u'a' + rack);
+    racks_->setText(racks.join(QLatin1Char(',')));
+  });
   connect(article_, &QCheckBox::toggled, key_, &QWidget::setEnabled);
   connect(key_, &QComboBox::currentIndexChanged, this, &NewClusterDialog::preview);
   connect(preset_, &QComboBox::currentIndexChanged, settings, [this, settings] { settings->setPreset(preset_->currentData().toString().toStdString()); });

@@ -69,6 +69,7 @@ class NewClusterDialog : public CommandDialog {
   QString problem() const override;
 
  private:
+  QSpinBox *broker_count_, *rack_count_;
   QLineEdit *ids_, *racks_;
   QComboBox *preset_, *key_;
   QSpinBox* seed_;

@@ -1,7 +1,6 @@
 #include "ui/dialogs/transcript_dialog.h"
 
 #include <QDialogButtonBox>
-#include <QFileDialog>
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -9,6 +8,7 @@
 #include <QScrollBar>
 #include <QVBoxLayout>
 
+#include "ui/shared/save_path.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/theme/theme.h"
@@ -53,7 +53,7 @@ QString TranscriptDialog::save(const QString& path) const {
 }
 
 void TranscriptDialog::askWhere() {
-  const QString path = QFileDialog::getSaveFileName(this, tr("Save the transcript"), text::qs(client_) + QStringLiteral(".txt"), tr("Text (*.txt)"));
+  const QString path = askSavePath(this, tr("Save the transcript"), text::qs(client_) + QStringLiteral(".txt"), tr("Text (*.txt)"));
   if (path.isEmpty()) return;
   if (const QString why = save(path); !why.isEmpty()) QMessageBox::warning(this, windowTitle(), why);
 }

@@ -98,7 +98,8 @@ EventsPanel::EventsPanel(EventModel* model, QWidget* parent) : QWidget(parent), 
   table_->setContextMenuPolicy(Qt::CustomContextMenu);
   connect(table_, &QTableView::customContextMenuRequested, this, &EventsPanel::openMenu);
   connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
-    if (table_->hasFocus() && !(QApplication::mouseButtons() & Qt::LeftButton)) pick(now);
+    // Qt makes the first row current, without selecting it, when the table gets the focus. That is not a choice of the user.
+    if (table_->hasFocus() && table_->selectionModel()->isSelected(now) && !(QApplication::mouseButtons() & Qt::LeftButton)) pick(now);
   });
   auto* bar = table_->verticalScrollBar();
   connect(bar, &QScrollBar::actionTriggered, this, [this, bar] { following_ = bar->sliderPosition() >= bar->maximum(); });

@@ -4,7 +4,6 @@
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QDoubleSpinBox>
-#include <QFileDialog>
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -17,6 +16,7 @@
 #include <cmath>
 
 #include "ui/language/language.h"
+#include "ui/shared/save_path.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/controls.h"
@@ -202,7 +202,7 @@ void AnimationDialog::tell() {
 }
 
 QString AnimationDialog::askPath() {
-  QString path = QFileDialog::getSaveFileName(this, windowTitle(), QStringLiteral("highwater.gif"), tr("GIF animation (*.gif)"));
+  QString path = askSavePath(this, windowTitle(), QStringLiteral("highwater.gif"), tr("GIF animation (*.gif)"));
   if (!path.isEmpty() && !path.endsWith(QLatin1String(".gif"), Qt::CaseInsensitive)) path += QLatin1String(".gif");
   return path;
 }
@@ -248,7 +248,7 @@ ReportDialog::ReportDialog(HostBridge& bridge, const EventModel& events, QWidget
 ReportOptions ReportDialog::options() const { return {title_->text(), note_->toPlainText(), every_->isChecked()}; }
 
 QString ReportDialog::askPath() {
-  QString path = QFileDialog::getSaveFileName(this, windowTitle(), QStringLiteral("highwater.html"), tr("HTML file (*.html)"));
+  QString path = askSavePath(this, windowTitle(), QStringLiteral("highwater.html"), tr("HTML file (*.html)"));
   if (!path.isEmpty() && !path.endsWith(QLatin1String(".html"), Qt::CaseInsensitive) && !path.endsWith(QLatin1String(".htm"), Qt::CaseInsensitive))
     path += QLatin1String(".html");
   return path;

@@ -376,11 +376,11 @@ void LessonPage::refreshWait() {
   wait_bar_->setVisible(length.us > 0);
   wait_label_->setVisible(length.us > 0 || player_.exploring());
   if (player_.exploring()) wait_label_->setText(tr("Time runs and the cluster is yours. The lesson waits for you."));
-  if (length.us <= 0) return;
   if (halted_ != player_.halted()) {
     halted_ = player_.halted();
     sayWays();
   }
+  if (length.us <= 0) return;
   wait_bar_->setRange(0, 1000);
   wait_bar_->setValue(static_cast<int>(player_.waited().us * 1000 / length.us));
   if (player_.exploring()) return;

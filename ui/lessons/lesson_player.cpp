@@ -153,9 +153,13 @@ void LessonPlayer::followTurn(const api::Snapshot& s) {
   std::string wanted;
   for (const Command& command : lesson_->commands[current().reveal].commands) wanted += (wanted.empty() ? "" : ", ") + bridge_.host().text_of(command);
   if (turn_.done(s, acted_, wanted)) {
+    // A snapshot can arrive before the result of the action that it shows. acted_ then still names an earlier, wrong action.
+    const bool stale = acted_ != wanted && (s.time.moment.branch != acted_at_.branch || s.time.moment.inputs > acted_at_.inputs);
+    if (stale && s.time.moment.branch != acted_at_.branch) return;
     const std::size_t own = current().reveal;
     const auto inputs = static_cast<std::int64_t>(lesson_->commands[own].commands.size());
-    const bool alone = acted_at_.cluster == here_.cluster && acted_at_.branch == here_.branch && (real() || acted_at_.at == here_.at) && acted_at_.inputs == here_.inputs + inputs;
+    // After a wrong action and an undo, the right action is on a new branch, and the lesson continues there.
+    const bool alone = !stale && acted_at_.cluster == here_.cluster && (real() || acted_at_.at == here_.at) && acted_at_.inputs == here_.inputs + inputs;
     if (!alone) return reveal();
     forgetFrom(own);
     ran_[own] = Ran{here_, acted_at_, std::nullopt};
@@ -269,7 +273,7 @@ void LessonPlayer::stopAll() {
   busy_ = false;
   wait_ = Wait::none;
   watched_ = true;
-  rerunning_ = behind_ = false;
+  rerunning_ = behind_ = producing_ = false;
   still_ = {};
 }
 

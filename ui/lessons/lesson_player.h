@@ -173,6 +173,7 @@ class LessonPlayer : public QObject {
   bool watched_ = true;
   bool rerunning_ = false;     // the command was run before: what is recorded is shown
   bool behind_ = false;        // the cluster is shown at an earlier moment than here_
+  bool producing_ = false;     // A watched `produce` command has not responded yet.
   bool moving_ = false;        // the wait was seen to run
   quint64 watch_ = 0;          // the answer that ends it
   Time from_, until_;

@@ -109,7 +109,11 @@ void LessonPlayer::ended(api::Moment after, std::size_t inputs) {
 /// Records take time until they are answered; how much, the cluster knows.
 void LessonPlayer::runProduce(bool watched) {
   if (watched && watch_s_ > 0) bridge_.setSpeed(current().speed.value_or(1));
-  submit(watched && watch_s_ > 0, [this](const api::CommandResult& result) { ended(result.moment, result.ok ? 1 : 0); });
+  producing_ = watched && watch_s_ > 0;
+  submit(producing_, [this](const api::CommandResult& result) {
+    producing_ = false;
+    ended(result.moment, result.ok ? 1 : 0);
+  });
 }
 
 // --- waits ----------------------------------------------------------------------------------------------------------------
@@ -164,6 +168,11 @@ void LessonPlayer::skip() {
   if (real()) return;
   for (Item& item : queue_) item.watched = false;
   watched_ = false;
+  if (producing_) {
+    // The command ends when its records do, so the rest of it runs at full speed.
+    bridge_.setSpeed(kSpeedMax);
+    return bridge_.setPaused(false);
+  }
   if (wait_ != Wait::running) return;
   wait_ = Wait::closing;
   endWatch();
@@ -204,7 +213,7 @@ void LessonPlayer::onSnapshot(const api::Snapshot& s) {
     return;
   }
   if (phase_ == Phase::turn && !running()) return followTurn(s);
-  if (wait_ != Wait::running) return;
+  if (wait_ != Wait::running && !producing_) return;
   moving_ = moving_ || !s.paused;
   emit progressed();
 }
@@ -216,7 +225,7 @@ Duration LessonPlayer::waited() const {
 
 bool LessonPlayer::halted() const {
   const api::Snapshot& s = *bridge_.current();
-  return wait_ == Wait::running && s.paused && s.caption && s.caption->waits;
+  return (wait_ == Wait::running || producing_) && s.paused && s.caption && s.caption->waits;
 }
 
 bool LessonPlayer::held() const { return wait_ == Wait::running && moving_ && bridge_.current()->paused; }

@@ -267,6 +267,7 @@ void LessonsPanel::sayFarewell() {
 }
 
 void LessonsPanel::open(api::LessonFile lesson) {
+  bridge_.leaveSandbox();
   if (!active()) {
     keepBefore();
     ports_->setVisible(!bridge_.current()->listeners.empty() && !player_->real());

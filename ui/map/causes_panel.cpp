@@ -33,37 +33,36 @@ QStringList wordsOfOne(const api::PartitionView& part, const Cause& cause) {
   std::vector<BrokerId> away;
   for (const api::ReplicaView& r : part.replicas)
     if (!r.online) away.push_back(r.broker);
-    else words << CausesPanel::tr("Broker %1 works, but has not everything.").arg(r.broker.v);
-  words << CausesPanel::tr("Not working: %1.").arg(list(away));
+    else words << CausesPanel::tr("Broker %1 is up, but out of sync.").arg(r.broker.v);
   for (const map::Return& one : cause.alone) {
     const auto r = findReplica(part, one.broker);
     const bool whole = r && (r->in_isr || r->in_elr);
-    words << (whole ? CausesPanel::tr("With %1 it is back, and nothing is lost.") : CausesPanel::tr("With %1 it is back, but records may be lost.")).arg(one.broker.v);
+    words << (whole ? CausesPanel::tr("Broker %1 recovers it without loss.") : CausesPanel::tr("Broker %1 recovers it, but records may be lost.")).arg(one.broker.v);
   }
   for (const BrokerId id : away)
     if (std::none_of(cause.alone.begin(), cause.alone.end(), [&](const map::Return& one) { return one.broker == id; }))
-      words << CausesPanel::tr("%1 alone does not help: it has not everything.").arg(id.v);
+      words << CausesPanel::tr("Broker %1 cannot lead: it was not in the ISR.").arg(id.v);
   return words;
 }
 
 /// Of many: whose return helps, and how many of them.
 QStringList wordsOfHelp(const Cause& cause) {
-  if (cause.alone.empty()) return {CausesPanel::tr("All their brokers work: a replica is behind, or cannot reach its leader.")};
+  if (cause.alone.empty()) return {CausesPanel::tr("Their brokers are up. A replica lags, or cannot reach its leader.")};
   if (cause.trouble == RowTrouble::under_replicated) {
     std::vector<BrokerId> ids;
     for (const map::Return& one : cause.alone) ids.push_back(one.broker);
     std::sort(ids.begin(), ids.end(), [](BrokerId a, BrokerId b) { return a.v < b.v; });
-    return {CausesPanel::tr("Each has a replica on a broker that does not work: %1.").arg(list(ids))};
+    return {CausesPanel::tr("Brokers down: %1.").arg(list(ids))};
   }
   QStringList alone;
   for (std::size_t i = 0; i < std::min<std::size_t>(4, cause.alone.size()); ++i)
-    alone << (i == 0 ? CausesPanel::tr("%n work(s) again with broker %1 alone", nullptr, cause.alone[i].partitions) : CausesPanel::tr("%n with %1", nullptr, cause.alone[i].partitions))
+    alone << (i == 0 ? CausesPanel::tr("Broker %1 alone recovers %n", nullptr, cause.alone[i].partitions) : CausesPanel::tr("broker %1 recovers %n", nullptr, cause.alone[i].partitions))
                  .arg(cause.alone[i].broker.v);
   QStringList words{alone.join(QStringLiteral(", ")) + QLatin1Char('.')};
   const std::size_t needed = cause.together.size();
-  if (needed > 1 && needed == cause.alone.size()) words << CausesPanel::tr("All of them need all of these.");
+  if (needed > 1 && needed == cause.alone.size()) words << CausesPanel::tr("Restart them all to recover all.");
   else if (needed > 1)
-    words << (cause.fewest ? CausesPanel::tr("For all it takes %n, such as %1.", nullptr, static_cast<int>(needed)) : CausesPanel::tr("%1 are enough for all; fewer may be."))
+    words << (cause.fewest ? CausesPanel::tr("Brokers %1 recover all.") : CausesPanel::tr("Brokers %1 recover all. Fewer may be enough."))
                  .arg(list(cause.together));
   return words;
 }
@@ -118,19 +117,17 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
   switch (cause.trouble) {
     case RowTrouble::offline:
       title = n == 1 && part ? tr("%1 is offline").arg(text::qs(part->name)) : tr("%n partition(s) offline", nullptr, n);
-      words << tr("Nobody who has all its records works.");
+      words << tr("No in-sync replica is up.");
       break;
     case RowTrouble::under_min_isr:
-      title = tr("%n partition(s) refuse writes", nullptr, n);
-      words << tr("Too few replicas are in sync.");
+      title = tr("%1 under min ISR").arg(n);
       break;
     default:
-      title = tr("%n partition(s) miss a copy", nullptr, n);
-      words << tr("They work.");
+      title = tr("%1 under-replicated").arg(n);
   }
   if (cause.trouble == RowTrouble::offline && n == 1 && part && !cause.together.empty()) words = wordsOfOne(*part, cause);
   else words << wordsOfHelp(cause);
-  if (cause.hopeless > 0 && !cause.alone.empty()) words << tr("No return of a broker helps %n.", nullptr, cause.hopeless);
+  if (cause.hopeless > 0 && !cause.alone.empty()) words << tr("No restart recovers %n of them.", nullptr, cause.hopeless);
   c.title->setText(title);
   c.words->setText(words.join(QLatin1Char(' ')));
   c.first = Selection::ofPartition(cause.first);
@@ -162,15 +159,15 @@ bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
   }
   if (!broker) return false;
   const auto cost = [](const api::IfDiedRow& r) {
-    QString out = tr("%1 more offline, %2 more refuse writes").arg(r.as_set.partitions_offline).arg(r.as_set.partitions_under_min_isr);
+    QString out = tr("%1 more offline, %2 more under min ISR").arg(r.as_set.partitions_offline).arg(r.as_set.partitions_under_min_isr);
     if (r.as_set.acked_records_lost > 0)
       out += tr(", %1 acknowledged record(s) lost", nullptr, canvas::pluralOf(r.as_set.acked_records_lost)).arg(canvas::countText(r.as_set.acked_records_lost));
     return out;
   };
-  QStringList words{tr("Worst broker: %1. %2.").arg(broker->broker.v).arg(cost(*broker))};
-  if (rack) words << tr("Worst rack: %1. %2.").arg(text::qs(rack->rack), cost(*rack));
-  if (waiting > 0) words << tr("%n more being found out.", nullptr, waiting);
-  c.title->setText(tr("If one more dies"));
+  QStringList words{tr("Worst is broker %1: %2.").arg(broker->broker.v).arg(cost(*broker))};
+  if (rack) words << tr("Worst is rack %1: %2.").arg(text::qs(rack->rack), cost(*rack));
+  if (waiting > 0) words << tr("Not simulated yet: %1.").arg(waiting);
+  c.title->setText(tr("After one more failure"));
   c.words->setText(words.join(QLatin1Char(' ')));
   c.first = Selection::ofBroker(broker->broker);
   c.does.clear();

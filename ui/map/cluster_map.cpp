@@ -179,12 +179,12 @@ void ClusterMap::share(Selected& selected) {
 
 void ClusterMap::showCounts(const map::Census& c) {
   const int out = c.of(RowTrouble::offline) + c.of(RowTrouble::no_answer), refuse = c.of(RowTrouble::under_min_isr), missing = c.of(RowTrouble::under_replicated);
-  const QString once = tr("Each partition counts once among offline, refusing writes and missing a copy: where it is worst.");
+  const QString once = tr("Each partition is counted once, in its worst state. Kafka's metrics count it in every state that applies.");
   const QString also = tr("Counted whatever else is wrong with them.");
   const QString pick = tr("A click picks the first.");
   setCount(offline, out, tr("%1 offline").arg(out), tr("No client reaches a leader.") + QLatin1Char(' ') + once);
-  setCount(refusing, refuse, tr("%1 refuse writes").arg(refuse), tr("Fewer replicas are in sync than min.insync.replicas asks for.") + QLatin1Char(' ') + once);
-  setCount(under_replicated, missing, tr("%1 miss a copy").arg(missing), tr("Under-replicated; they take writes.") + QLatin1Char(' ') + once);
+  setCount(refusing, refuse, (out > 0 ? tr("%1 more under min ISR") : tr("%1 under min ISR")).arg(refuse), tr("Fewer replicas are in sync than min.insync.replicas asks for.") + QLatin1Char(' ') + once);
+  setCount(under_replicated, missing, (out + refuse > 0 ? tr("%1 more under-replicated") : tr("%1 under-replicated")).arg(missing), tr("Under-replicated; they take writes.") + QLatin1Char(' ') + once);
   setCount(at_floor, c.at_floor, tr("%1 at min ISR").arg(c.at_floor), tr("One loss more, and they refuse writes.") + QLatin1Char(' ') + also);
   setCount(unclean, c.of(RowTrouble::unclean), tr("%1 unclean").arg(c.of(RowTrouble::unclean)), tr("Their leader was elected without being known to have everything."));
   setCount(not_preferred, c.not_preferred, tr("%1 not preferred").arg(c.not_preferred), tr("Another broker than the first of Replicas leads them.") + QLatin1Char(' ') + also);

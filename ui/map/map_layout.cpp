@@ -46,6 +46,9 @@ void fillTile(TileBox& t, std::size_t marks, const canvas::Fonts& f) {
   const double line = f.height(FontRole::small), n = static_cast<double>(std::max<std::size_t>(1, marks));
   if (t.rect.height() >= 2.2 * line && t.rect.width() >= f.width(FontRole::small_bold, QStringLiteral("000")))
     t.head = QRectF(t.rect.left(), t.rect.top(), t.rect.width(), line + 4);
+  // A narrow tile has no room for its leader count beside its id.
+  if (!t.head.isEmpty() && t.rect.height() >= 4 * line && t.rect.width() < f.width(FontRole::small_bold, QStringLiteral("000 000")) + line)
+    t.head.setHeight(t.head.height() + f.height(FontRole::mono_tiny));
   t.body = t.rect.adjusted(2, t.head.height() + 1, -2, -2);
   const double cell_w = 150 * f.scale(), cell_h = line + 48 * f.scale();
   if (const int across = static_cast<int>(t.body.width() / cell_w); across >= 1 && std::ceil(n / across) * cell_h <= t.body.height()) {

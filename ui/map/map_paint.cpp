@@ -8,6 +8,7 @@
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/paint/icons.h"
+#include "ui/canvas/paint/leader_motion.h"
 #include "ui/canvas/paint/paint.h"
 #include "ui/map/map_picture.h"
 
@@ -60,7 +61,7 @@ void MapPicture::paintHead(QPainter& p, const TileBox& t) {
   const bool up = canvas::brokerIsUp(b);
   QString name = CanvasText::tr("Broker %1").arg(b.id.v);
   const double room = t.head.width() - 8;
-  const QString leads = CanvasText::tr("leads %1").arg(b.leads), state = canvas::brokerStateWord(b);
+  const QString leads = CanvasText::tr("%n leader(s)", nullptr, b.leads), state = canvas::brokerStateWord(b);
   const double extra = up ? fonts_.width(FontRole::small, leads) : line + fonts_.width(FontRole::small_bold, state);
   if (fonts_.width(FontRole::small_bold, name) + extra + 10 > room) name = QString::number(b.id.v);
   p.setPen(toneColor(up ? Tone::text : Tone::offline));
@@ -69,6 +70,12 @@ void MapPicture::paintHead(QPainter& p, const TileBox& t) {
   const double begin = t.head.left() + 10 + fonts_.width(FontRole::small_bold, name);
   if (up) {
     const QString number = QString::number(b.leads);
+    if (const double small = fonts_.height(FontRole::mono_tiny); t.head.height() > line + small) {
+      const double side = std::min(small - 4, room - fonts_.width(FontRole::mono_tiny, number) + 3), left = t.head.left() + 3;
+      if (side >= 6) canvas::drawIcon(p, Icon::crown, QRectF(left, y + line + (small - side) / 2, side, side), toneColor(Tone::leader));
+      p.setPen(toneColor(Tone::leader));
+      return fonts_.draw(p, FontRole::mono_tiny, {left + (side >= 6 ? side + 1 : 0), y + line}, number);
+    }
     const bool words = fonts_.width(FontRole::small, leads) <= end - begin;
     const QString text = words ? leads : number;
     const FontRole role = words ? FontRole::small : FontRole::mono_tiny;  // in narrow tiles who leads most needs the most room
@@ -162,6 +169,9 @@ void MapPicture::paintMarks(QPainter& p, const TileBox& t) {
     else if (t.look == MarkLook::chips) paintChip(p, rect, marks[i], b.id);
     else map::paintSquare(p, rect, marks[i].trouble, colourOf(marks[i], down), toneColor(down ? Tone::offline_fill : Tone::panel));
   }
+  if (!changes_ || changes_->leaders.empty()) return;
+  for (std::size_t i = 0; i < marks.size(); ++i)
+    if (marks[i].leads && changes_->leaders.contains(map::partitionOf(*snapshot_, marks[i].at).id)) canvas::paintNewLeaderRing(p, t.markRect(i).adjusted(1, 1, -1, -1));
 }
 
 void MapPicture::paintTile(QPainter& p, const TileBox& t) {

@@ -9,6 +9,7 @@
 
 #include "ui/map/census.h"
 #include "ui/map/map_layout.h"
+#include "ui/shared/recent_changes.h"
 #include "ui/shared/selection.h"
 
 namespace hw::ui {
@@ -24,6 +25,11 @@ class MapPicture : public QWidget {
   explicit MapPicture(QWidget* parent = nullptr);
   /// `census` is of this snapshot.
   void show(std::shared_ptr<const api::Snapshot> snapshot, map::Census census);
+  /// The marks of new leaders get a ring.
+  void setRecentChanges(std::shared_ptr<const RecentChanges> changes) {
+    changes_ = std::move(changes);
+    stale();
+  }
   void select(const Selection& selection);
   const Selection& selection() const { return selection_; }
   /// All others become faint.
@@ -86,6 +92,7 @@ class MapPicture : public QWidget {
   bool isMeant(const map::Mark& mark) const;
 
   std::shared_ptr<const api::Snapshot> snapshot_;
+  std::shared_ptr<const RecentChanges> changes_;
   map::Census census_;
   map::MapView view_;
   canvas::Fonts fonts_;

@@ -51,7 +51,7 @@ QVariant GroupModel::cell(int at, int column, int role) const {
     case type: return plain(role, g.type);
     case state:
       if (role == Qt::ToolTipRole) return coreSaid(g.stuck);
-      if (role == Qt::DisplayRole && !g.stuck.empty()) return tr("%1, stuck").arg(qs(g.state));
+      if (role == Qt::DisplayRole && !g.stuck.empty()) return g.state.empty() ? tr("No coordinator") : tr("%1, stuck").arg(qs(g.state));
       if (role == ToneRole && !g.stuck.empty()) return tone(Tone::trouble);
       if (role == ToneRole) return tone(g.standing == api::GroupState::stable ? Tone::good : g.standing == api::GroupState::empty ? Tone::text_dim : Tone::notice);
       return plain(role, g.state);

@@ -88,6 +88,13 @@ QStatusBar::item { border: none; }
 QWidget[role="timebar"] { background: @panel; border-top: 1px solid @panel_border; }
 QLabel[role="notice"] { color: @notice; }
 QWidget[role="topbar"] { background: @panel; border-bottom: 1px solid @panel_border; }
+QWidget[role="caption"] { background: @panel; border-bottom: 1px solid @panel_border; border-left: #5# solid @panel_border; }
+QWidget[role="caption"][mood="notice"] { background: @accent_soft; border-left-color: @accent; }
+QWidget[role="caption"][mood="alarm"] { background: @loss_fill; border-left-color: @loss; }
+QLabel[role="headline"] { font-size: #17#; font-weight: 700; }
+QMenuBar { background: transparent; color: @text; }
+QMenuBar::item { background: transparent; padding: #3# #8#; border-radius: #4#; }
+QMenuBar::item:selected { background: @accent_soft; }
 QWidget[role="panel"] { background: @panel; }
 QWidget[role="ground"], QScrollArea[role="ground"], QScrollArea[role="ground"] > QWidget > QWidget { background: @window; border: none; }
 QWidget[role="card"] { background: @panel; border: 1px solid @panel_border; border-radius: #6#; }
@@ -168,6 +175,9 @@ QPushButton:checked { background: @accent; color: @text_on_accent; border-color:
 QPushButton:disabled { background: @panel; color: @text_dim; border: 1px dashed @panel_border; }
 QPushButton[role="primary"]:enabled { background: @accent; color: @text_on_accent; border-color: @accent; }
 QPushButton[role="primary"]:focus { border: 2px solid @focus; }
+QPushButton[role="demo"]:enabled:!checked { background: @accent_soft; border-color: @accent_soft; }
+QPushButton[role="demo"]:enabled:hover, QPushButton[role="demo"]:enabled:focus { border-color: @accent; }
+QToolButton[role="panel"] { padding: #1# #8#; }
 QPushButton[role="choice"] { text-align: left; }
 QPushButton[role="choice"]:disabled { background: @panel; color: @text; border: 1px solid @panel_border; }
 QPushButton[role="choice"][verdict="chosen"]:disabled { border: 2px solid @accent; }
@@ -177,7 +187,7 @@ QPushButton[role="count"] { background: @panel; border-radius: #11#; padding: #2
 QPushButton[role="count"]:checked { background: @accent_soft; color: @text; border-color: @accent; }
 QPushButton[role="danger"]:hover:enabled { border-color: @trouble; color: @trouble; }
 QPushButton[role="link"] { background: transparent; border: 1px solid transparent; text-align: left; padding: 0 #3#; min-height: #16#; color: @text; }
-QPushButton[role="next"] { background: transparent; border: 1px solid transparent; text-align: right; padding: 0 #4#; min-height: #16#; color: @text; font-size: #16#; font-weight: 700; }
+QPushButton[role="next"] { background: transparent; border: 1px solid transparent; text-align: left; padding: 0; min-height: #14#; color: @text; font-weight: 700; }
 QPushButton[role="next"]:hover { color: @accent; }
 QPushButton[role="next"]:focus { border-color: @focus; }
 QPushButton[role="next"]:disabled { color: @text_dim; font-weight: 400; }
@@ -197,6 +207,9 @@ QLineEdit:disabled, QSpinBox:disabled, QDoubleSpinBox:disabled, QComboBox:disabl
 QLineEdit[role="filter"] { background: @window; border-color: transparent; }
 QLineEdit[role="filter"]:focus { border-color: @focus; }
 QLineEdit[bad="true"] { border-color: @trouble; }
+QSpinBox::up-button, QSpinBox::down-button { border: none; width: #20#; }
+QSpinBox::up-arrow { image: url(@img_up); width: #9#; height: #9#; }
+QSpinBox::down-arrow { image: url(@img_down); width: #9#; height: #9#; }
 QComboBox::drop-down { border: none; width: #20#; }
 QComboBox::down-arrow { image: url(@img_down); width: #9#; height: #9#; }
 QComboBox QAbstractItemView { background: @raised; border: 1px solid @panel_border; selection-background-color: @accent_soft;

@@ -140,7 +140,7 @@ QString rowTroubleWord(RowTrouble t) {
     case RowTrouble::unclean: return CanvasText::tr("unclean");
     case RowTrouble::under_replicated: return CanvasText::tr("under-replicated");
     case RowTrouble::under_min_isr: return CanvasText::tr("under min ISR");
-    case RowTrouble::no_answer: return CanvasText::tr("leader: no answer");
+    case RowTrouble::no_answer: return CanvasText::tr("unreachable");
     case RowTrouble::offline: return CanvasText::tr("offline");
   }
   return {};

@@ -3,12 +3,16 @@
 #include <QLocale>
 #include <QMainWindow>
 #include <QMenu>
+#include <QMenuBar>
 #include <QSettings>
+#include <QStackedWidget>
 #include <QTimer>
 #include <QToolButton>
 
 #include "ui/bridge/host_bridge.h"
+#include "ui/canvas/layout/broker_menu.h"
 #include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/demos/demo_player.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/dialogs/keys_dialog.h"
 #include "ui/docks/console_panel.h"
@@ -55,9 +59,9 @@ void Actions::makeRows() {
 void Actions::addTime() {
   const auto menu = InMenu::time;
   add({.id = "time.pause", .menu = menu, .text = tr("Pause or &play"), .plain = {Qt::Key_Space},
-       .does = [this] { parts_.bridge.togglePaused(); },
+       .does = [this] { if (!parts_.demos.togglePause()) parts_.bridge.togglePaused(); },
        .help_keys = tr("Space"), .help = tr("Pause or play")});
-  add({.id = "time.step", .menu = menu, .text = tr("&Step"), .plain = {Qt::Key_Right}, .does = [this] { parts_.bridge.step(); },
+  add({.id = "time.step", .menu = menu, .text = tr("&Step"), .plain = {Qt::Key_Right}, .does = [this] { if (!parts_.demos.proceed()) parts_.bridge.step(); },
        .help_keys = tr("Right, Page Down"), .help = tr("Step: to the next event a person would notice (a remote control's \"next\")")});
   add({.id = "time.stops", .menu = menu, .text = tr("Stop at what &matters"), .plain = {Qt::Key_S},
        .does = [this] { parts_.bridge.host().set_stops(!parts_.bridge.current()->stops); }, .simulated = true, .on = [this] { return parts_.bridge.current()->stops; },
@@ -83,7 +87,7 @@ void Actions::addTime() {
 void Actions::addSpeaker() {
   // A speaker's clicker sends these two keys: in a lesson they turn its pages.
   add({.id = "speaker.on", .plain = {Qt::Key_PageDown},
-       .does = [this] { parts_.panels.lessons().active() ? parts_.panels.lessons().forward() : parts_.bridge.step(); },
+       .does = [this] { parts_.panels.lessons().active() ? parts_.panels.lessons().forward() : run("time.step"); },
        .help_keys = QStringLiteral("Page Down, Page Up"), .help = tr("In a lesson: on, and back")});
   add({.id = "speaker.back", .plain = {Qt::Key_PageUp},
        .does = [this] { parts_.panels.lessons().active() ? parts_.panels.lessons().back() : parts_.time.stepBack(); }});
@@ -108,21 +112,21 @@ void Actions::addSpeaker() {
   add({.id = "speed.normal", .text = tr("Normal speed"), .plain = {Qt::Key_Backslash}, .does = [this] { parts_.top.normalSpeed(); }, .simulated = true});
   add({.id = "console.line", .keys = QKeySequence(Qt::CTRL | Qt::Key_K), .does = [this] { parts_.panels.goTo(parts_.panels.console()); },
        .help = tr("To the console line")});
-  add({.id = "menu", .keys = QKeySequence(Qt::Key_F10), .does = [this] { parts_.top.menuButton()->showMenu(); }, .help = tr("Menu")});
+  add({.id = "menu", .keys = QKeySequence(Qt::Key_F10), .does = [this] { menu_->setActiveAction(menu_->actions().value(0)); }, .help = tr("Menu")});
 }
 
 void Actions::addView() {
   const auto menu = InMenu::view;
   addThemes();
   addLanguages();
-  add({.id = "view.large_text", .menu = menu, .text = tr("Large te&xt for the stage"), .keys = QKeySequence(Qt::CTRL | Qt::Key_L),
+  add({.id = "view.large_text", .menu = menu, .text = tr("Large te&xt"), .keys = QKeySequence(Qt::CTRL | Qt::Key_L),
        .does = [this] { parts_.presenter.setLargeText(!parts_.presenter.largeText()); },
        .on = [this] { return parts_.presenter.largeText(); }});
   add({.id = "view.full_screen", .menu = menu, .text = tr("&Full screen"), .keys = QKeySequence(Qt::Key_F11),
        .does = [this] { parts_.presenter.toggleFullScreen(); }, .help = tr("Full screen on or off")});
-  add({.id = "view.stage", .menu = menu, .text = tr("On a sta&ge"), .plain = {Qt::Key_F5}, .does = [this] { parts_.stage.toggle(); },
+  add({.id = "view.stage", .menu = menu, .text = tr("Pr&esentation mode"), .plain = {Qt::Key_F5}, .does = [this] { parts_.stage.toggle(); },
        .on = [this] { return parts_.stage.on(); }, .help_keys = QStringLiteral("F5"),
-       .help = tr("On a stage: the picture alone, in large type (a remote control's \"start\"); once more, and all is as before")});
+       .help = tr("Presentation mode on or off: full screen, large text, no panels")});
   add({.id = "view.find", .menu = menu, .text = tr("Fi&nd…"), .keys = QKeySequence(QKeySequence::Find), .does = [this] { openFind(); }, .line_before = true,
        .help = tr("Find a broker, a topic, a client, a record, an event, and go there")});
   add({.id = "view.zoom_in", .menu = menu, .text = tr("Zoom &in"), .keys = QKeySequence::ZoomIn, .plain = {Qt::Key_Plus, Qt::Key_Equal},
@@ -146,9 +150,15 @@ void Actions::addView() {
   add({.id = "view.records", .menu = menu, .text = tr("Record&s of one partition"), .plain = {Qt::Key_R}, .does = [this] { toggleRecords(); },
        .on = [this] { return parts_.canvas.recordsShown().topic.v >= 0; }, .line_before = true, .help_keys = QStringLiteral("R"),
        .help = tr("One partition, record by record, and back (also a double click on it)")});
+  add({.id = "view.details", .menu = menu, .text = tr("Det&ails"), .plain = {Qt::Key_O},
+       .does = [this] {
+         parts_.canvas.setShowDetails(!parts_.canvas.showDetails());
+         if (parts_.settings) parts_.settings->setValue(QStringLiteral("window/details"), parts_.canvas.showDetails());
+       },
+       .on = [this] { return parts_.canvas.showDetails(); }, .line_before = true, .help = tr("Show offsets, epochs and zero counters")});
   add({.id = "view.controller_traffic", .menu = menu, .text = tr("&Controller traffic"),
        .does = [this] { parts_.canvas.setShowControl(!parts_.canvas.showControl()); },
-       .on = [this] { return parts_.canvas.showControl(); }, .line_before = true});
+       .on = [this] { return parts_.canvas.showControl(); }});
   add({.id = "view.internal_topics", .menu = menu, .text = tr("Internal &topics"),
        .does = [this] {
          parts_.canvas.setShowInternal(!parts_.canvas.showInternal());
@@ -217,6 +227,8 @@ void Actions::addPanels() {
     }
     add(std::move(row));
   }
+  add({.id = "panels.show_all", .menu = InMenu::panels, .text = tr("Show all panels"), .does = [this] { parts_.panels.showAll(); }, .line_before = true});
+  add({.id = "panels.hide_all", .menu = InMenu::panels, .text = tr("Hide all panels"), .does = [this] { parts_.panels.hideAll(); }});
 }
 
 void Actions::addHelp() {
@@ -245,6 +257,8 @@ void Actions::addCluster() {
        .does = [this] { (new StartProducerDialog(parts_.bridge, &parts_.window))->open(); }, .why_not = [this] { return whyNot(Command{cmd::ProducerStart{}}); }});
   add({.id = "cluster.start_consumer", .menu = menu, .text = tr("Start &consumer…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_G),
        .does = [this] { (new StartConsumerDialog(parts_.bridge, &parts_.window))->open(); }, .why_not = [this] { return whyNot(Command{cmd::ConsumerStart{}}); }});
+  add({.id = "cluster.add_broker", .menu = menu, .text = tr("A&dd a broker"), .does = [this] { parts_.bridge.submit(canvas::newBroker(*parts_.bridge.current())); },
+       .why_not = [this] { return whyNot(Command{cmd::BrokerAdd{}}); }});
   const auto reason = [this](api::WhyNot api::PartitionView::*why) {
     const auto partition = findPartition(*parts_.bridge.current(), parts_.focus.targetPartition());
     return partition ? text::reason((*partition).*why) : tr("There is no topic yet.");
@@ -265,6 +279,7 @@ void Actions::addCluster() {
          return why.isEmpty() ? text::reason(parts_.bridge.current()->can_bring_back) : why;
        }, .says_why = true,
        .help = tr("Bring all back")});
+  addDemos();
   addAccidents();
   addBroker();
   add({.id = "cluster.elect_preferred", .menu = menu, .text = tr("&Elect preferred leaders everywhere"),
@@ -272,6 +287,16 @@ void Actions::addCluster() {
        .why_not = [this] { return whyNot(Command{cmd::Elect{}}); }});
   add({.id = "cluster.heal", .menu = menu, .text = tr("&Heal every link"), .does = [this] { parts_.bridge.submit(cmd::Heal{}); },
        .why_not = [this] { return whyNot(Command{cmd::Heal{}}); }});
+}
+
+void Actions::addDemos() {
+  for (const Demo demo : kDemos)
+    add({.id = demoId(demo), .menu = InMenu::demos, .text = demoTitle(demo), .does = [this, demo] {
+           parts_.panels.closeLessons();
+           parts_.demos.start(demo);
+         }});
+  add({.id = "demo.leave", .menu = InMenu::demos, .text = tr("Back to my cluster"), .does = [this] { parts_.bridge.leaveSandbox(); },
+       .why_not = [this] { return parts_.bridge.inSandbox() ? QString() : tr("No demo is running."); }, .line_before = true});
 }
 
 void Actions::addAccidents() {
@@ -327,6 +352,7 @@ void Actions::addFiles() {
   add({.id = "file.save_scenario", .menu = menu, .text = tr("Save as s&cenario…"), .does = [this] { parts_.files.saveAsScenario(); }});
   add({.id = "file.save_picture", .menu = menu, .text = tr("Save &picture…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_E),
        .does = [this] { parts_.files.savePicture(); }});
+  add({.id = "file.export_canvas", .menu = menu, .text = tr("E&xport canvas as PNG or SVG…"), .does = [this] { parts_.files.savePictureOf(parts_.views.widget()); }});
   add({.id = "file.export_animation", .menu = menu, .text = tr("Export &animation…"),
        .does = [this] { parts_.files.exportAnimation(parts_.time, parts_.canvas); }, .simulated = true});
   add({.id = "file.export_report", .menu = menu, .text = tr("Export &report…"), .does = [this] { parts_.files.exportReport(); }, .simulated = true});

@@ -6,6 +6,7 @@
 #include <QKeyEvent>
 #include <QMainWindow>
 #include <QMenu>
+#include <QMenuBar>
 #include <QPainter>
 #include <QSettings>
 #include <algorithm>
@@ -16,12 +17,14 @@
 #include "ui/canvas/layout/legend.h"
 #include "ui/canvas/paint/paint.h"
 #include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/demos/demo_player.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/dialogs/keys_dialog.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/shared/text.h"
 #include "ui/shell/focus.h"
 #include "ui/shell/locator.h"
+#include "ui/shell/panel_bar.h"
 #include "ui/shell/panels.h"
 #include "ui/shell/things.h"
 #include "ui/shell/top_bar.h"
@@ -44,19 +47,19 @@ QString nameOf(const Action& row) { return row.text.isEmpty() ? row.help : witho
 
 }  // namespace
 
-Actions::Actions(QMenu* menu, const Parts& parts) : QObject(&parts.window), parts_(parts), locator_(new Locator(&parts.window)), menu_(menu) {
+Actions::Actions(QMenuBar* menu, const Parts& parts) : QObject(&parts.window), parts_(parts), locator_(new Locator(&parts.window)), menu_(menu) {
   rebuild();
-  connect(&parts_.top, &TopBar::pointed, this, &Actions::preview);
   bindButtons();
 }
 
 /// A button does what its row does, as the menu, the palette and the keys do.
 void Actions::bindButtons() {
   const std::pair<QAbstractButton*, const char*> all[] = {
-      {parts_.top.playButton(), "time.pause"},        {parts_.top.stepButton(), "time.step"},          {parts_.top.stopsButton(), "time.stops"},
-      {parts_.top.dropButton(), "cluster.below_min_isr"}, {parts_.top.killButton(), "cluster.kill_leader"}, {parts_.top.bringButton(), "cluster.bring_back"},
+      {parts_.top.playButton(), "time.pause"},        {parts_.top.stepButton(), "time.step"},
+      {parts_.top.lessonsButton(), "help.lessons"},   {parts_.top.presentButton(), "view.stage"},
       {parts_.time.undoButton(), "time.undo"},        {parts_.time.redoButton(), "time.redo"},         {parts_.time.liveButton(), "time.live"}};
   for (const auto& [button, id] : all) connect(button, &QAbstractButton::clicked, this, [this, id = id] { run(std::string_view(id)); });
+  for (const Demo demo : kDemos) connect(parts_.top.demoButton(demo), &QAbstractButton::clicked, this, [this, demo] { run(std::string_view(demoId(demo))); });
 }
 
 void Actions::add(Action row) {
@@ -88,7 +91,11 @@ void Actions::rebuild() {
   makeRows();
   for (const auto top : {InMenu::file, InMenu::cluster, InMenu::time, InMenu::view, InMenu::help}) menuOf(top);
   for (const Action& row : rows_) entries_.push_back(makeEntry(row));
-  parts_.top.accidentButton()->setMenu(menuOf(InMenu::accident));
+  parts_.panel_bar.moreButton()->setMenu(menuOf(InMenu::panels));
+  connect(menuOf(InMenu::cluster), &QMenu::hovered, this, [this](const QAction* entry) {
+    preview(entry->objectName() == QLatin1String("cluster.below_min_isr"), entry->objectName() == QLatin1String("cluster.kill_leader"));
+  });
+  connect(menuOf(InMenu::cluster), &QMenu::aboutToHide, this, [this] { preview(false, false); });
   connect(menuOf(InMenu::recent), &QMenu::aboutToShow, this, &Actions::fillRecent);
 }
 
@@ -98,9 +105,10 @@ QString Actions::titleOf(InMenu menu) const {
     case InMenu::file: return tr("&File");
     case InMenu::recent: return tr("&Recent runs");
     case InMenu::cluster: return tr("&Cluster");
-    case InMenu::accident: return tr("One &accident, three producers");
+    case InMenu::demos: return tr("De&mos");
+    case InMenu::accident: return tr("F&ailure scenarios on this cluster");
     case InMenu::broker: return tr("Selected &broker");
-    case InMenu::time: return tr("&Time");
+    case InMenu::time: return tr("&Timeline");
     case InMenu::view: return tr("&View");
     case InMenu::theme: return tr("&Theme");
     case InMenu::language: return tr("Lan&guage");
@@ -114,12 +122,12 @@ QString Actions::titleOf(InMenu menu) const {
 /// A menu inside another stands where its first row does.
 QMenu* Actions::menuOf(InMenu menu) {
   if (const auto found = menus_.find(menu); found != menus_.end()) return found->second;
-  QMenu* in = menu_;
+  QMenu* in = nullptr;
   if (menu == InMenu::recent) in = menuOf(InMenu::file);
-  if (menu == InMenu::broker || menu == InMenu::accident) in = menuOf(InMenu::cluster);
+  if (menu == InMenu::broker || menu == InMenu::accident || menu == InMenu::demos) in = menuOf(InMenu::cluster);
   if (menu == InMenu::theme || menu == InMenu::language || menu == InMenu::frames || menu == InMenu::panels) in = menuOf(InMenu::view);
   if (menu == InMenu::broker || menu == InMenu::panels) in->addSeparator();
-  auto* made = in->addMenu(titleOf(menu));
+  auto* made = in ? in->addMenu(titleOf(menu)) : menu_->addMenu(titleOf(menu));
   made->setToolTipsVisible(true);
   menus_.emplace(menu, made);
   if (menu == InMenu::theme || menu == InMenu::language || menu == InMenu::frames) new QActionGroup(made);  // one of them holds
@@ -142,7 +150,7 @@ QAction* Actions::makeEntry(const Action& row) {
     menu->addAction(entry);
     if (auto* group = menu->findChild<QActionGroup*>({}, Qt::FindDirectChildrenOnly)) group->addAction(entry);
   }
-  // The menus hang on a button; their keys must be heard all the same.
+  // Shortcuts must work in presentation mode too, where the menu bar is hidden.
   parts_.window.addAction(entry);
   return entry;
 }
@@ -162,16 +170,7 @@ void Actions::update() {
   const Selection& selected = parts_.selected.thing();
   const auto broker = selected.kind == Selection::Kind::broker ? findBroker(s, selected.broker) : nullptr;
   menuOf(InMenu::broker)->setTitle(broker ? tr("&Broker %1").arg(broker->id.v) : titleOf(InMenu::broker));
-  const auto partition = findPartition(s, parts_.focus.targetPartition());
-  if (partition) {
-    const std::vector<BrokerId> stopped = toStop();
-    parts_.top.sayDrop(tr("Stops broker %1: then %2 has %3 in sync, and needs %4")
-                           .arg(canvas::brokerList(stopped), text::qs(partition->name))
-                           .arg(std::max<std::size_t>(1, partition->isr.size() - std::min(partition->isr.size(), stopped.size())))
-                           .arg(partition->min_isr));
-  }
-  parts_.top.setActions(partition ? text::qs(partition->name) : QString(), whyNot("cluster.below_min_isr"), whyNot("cluster.kill_leader"),
-                        whyNot("cluster.bring_back"));
+  parts_.top.showDemo(parts_.demos.state() == DemoPlayer::State::off ? std::nullopt : std::optional(parts_.demos.demo()));
 }
 
 // --- doing them -----------------------------------------------------------------------------------------------------------

@@ -17,17 +17,20 @@ class QAction;
 class QKeyEvent;
 class QMainWindow;
 class QMenu;
+class QMenuBar;
 class QSettings;
 
 namespace hw::ui {
 
 class ClusterCanvas;
+class DemoPlayer;
 class Demonstration;
 class Files;
 class Focus;
 class Frames;
 class HostBridge;
 class Locator;
+class PanelBar;
 class Panels;
 class Plots;
 class Presenter;
@@ -41,7 +44,7 @@ struct KeyLine;
 struct KeyRow;
 struct WordLine;
 
-enum class InMenu { none, file, recent, cluster, accident, broker, time, view, theme, language, frames, panels, help };
+enum class InMenu { none, file, recent, cluster, demos, accident, broker, time, view, theme, language, frames, panels, help };
 
 /// To add one, add its row in action_rows.cpp.
 struct Action {
@@ -79,11 +82,13 @@ class Actions : public QObject {
     Presenter& presenter;
     Frames& frames;
     Demonstration& demonstration;
+    DemoPlayer& demos;
+    PanelBar& panel_bar;
     Stage& stage;
     Views& views;
     QSettings* settings;  // where a person's own keys are kept; null: nowhere
   };
-  Actions(QMenu* menu, const Parts& parts);
+  Actions(QMenuBar* menu, const Parts& parts);
 
   const std::vector<Action>& rows() const { return rows_; }
   /// Says everything anew, in another language.
@@ -115,6 +120,7 @@ class Actions : public QObject {
   void addPanels();
   void addHelp();
   void addCluster();
+  void addDemos();
   void addAccidents();
   void addBroker();
   void addFiles();
@@ -143,7 +149,7 @@ class Actions : public QObject {
   Locator* locator_;
   bool previewed_ = false;
   std::vector<Selection> before_preview_;
-  QMenu* menu_;
+  QMenuBar* menu_;
   std::vector<Action> rows_;
   std::vector<QAction*> entries_;  // one a row; null: it has neither menu nor keys
   std::map<InMenu, QMenu*> menus_;

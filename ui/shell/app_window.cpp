@@ -14,6 +14,8 @@
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/demos/demo_player.h"
+#include "ui/docks/inspector/inspector_panel.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/session_keeper.h"
 #include "ui/shell/views.h"
@@ -96,6 +98,7 @@ int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& opti
   Language::instance().choose(language);
   applyStyle(app, {});
   MainWindow window(host, options.keep_settings ? &settings : nullptr);
+  window.demos().setSandboxFactory(options.make_sandbox);
   if (large) window.presenter().setLargeText(true);
   if (options.full_screen)
     window.showFullScreen();
@@ -129,7 +132,10 @@ int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options,
   window.resize(options.width, options.height);
   window.show();
   window.canvas().setReducedMotion(true);
-  if (!options.select.empty()) window.select(selectionOf(options.select, *window.bridge().current()));
+  if (!options.select.empty()) {
+    window.select(selectionOf(options.select, *window.bridge().current()));
+    window.panels().raise(window.panels().inspector());
+  }
   for (const auto& [name, view] : {std::pair("map", Views::View::map), std::pair("matrix", Views::View::matrix), std::pair("tables", Views::View::tables)})
     if (options.view == name) window.views().choose(view);
   if (options.curves) window.plots().setOn(true);

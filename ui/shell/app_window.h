@@ -1,6 +1,8 @@
 // What app/ needs of the window: run it, or paint it. Call from the main thread.
 #pragma once
 
+#include <functional>
+#include <memory>
 #include <string>
 
 #include "core/api/host.h"
@@ -18,6 +20,8 @@ struct WindowOptions {
   std::string language;       // one of Language::all(); empty: the one chosen last, else the desktop's
   std::string scenario;       // a .hw file to run once the window is open; empty: none
   std::string version;
+  /// Makes a paused host without a cluster. Each demo runs on one.
+  std::function<std::unique_ptr<api::Host>()> make_sandbox;
 };
 
 /// Opens the window and runs until it is closed; the exit code. `host` must already run and must outlive the call.

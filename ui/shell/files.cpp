@@ -23,6 +23,7 @@
 #include "ui/language/core_text.h"
 #include "ui/lessons/lesson_library.h"
 #include "ui/lessons/lessons_panel.h"
+#include "ui/shared/save_path.h"
 #include "ui/shared/text.h"
 #include "ui/shell/panels.h"
 #include "ui/shell/session_keeper.h"
@@ -191,17 +192,19 @@ void Files::tellFailure(const api::Failure& failure) {
 }
 
 void Files::saveAsScenario() {
-  const QString path = QFileDialog::getSaveFileName(&window_, tr("Save as scenario"), QStringLiteral("highwater.hw"), tr("Scenarios (*.hw)"));
+  const QString path = askSavePath(&window_, tr("Save as scenario"), QStringLiteral("highwater.hw"), tr("Scenarios (*.hw)"));
   if (path.isEmpty()) return;
   bridge_.saveScenario(path, this, [this, path](const api::CommandResult& r) { emit messageRequested(r.ok ? tr("Saved %1").arg(path) : coreSaid(r.error)); });
 }
 
-void Files::savePicture() {
-  const QString path = QFileDialog::getSaveFileName(&window_, tr("Save picture"), QStringLiteral("highwater.png"),
+void Files::savePicture() { savePictureOf(window_); }
+
+void Files::savePictureOf(QWidget& widget) {
+  const QString path = askSavePath(&window_, tr("Save picture"), QStringLiteral("highwater.png"),
                                                     tr("PNG picture (*.png);;SVG drawing (*.svg)"));
   if (path.isEmpty()) return;
   QString error;
-  if (saveShot(window_, path, window_.size(), &error))
+  if (saveShot(widget, path, widget.size(), &error))
     emit messageRequested(tr("Saved %1").arg(path));
   else
     emit messageRequested(error);
@@ -224,7 +227,7 @@ void Files::exportReport() { openExport(new ReportDialog(bridge_, panels_.eventM
 void Files::saveComparison() {
   const auto table = bridge_.current()->compared;
   if (!table) return;
-  const QString path = QFileDialog::getSaveFileName(&window_, tr("Save comparison"), QStringLiteral("compared.html"), tr("Pages (*.html)"));
+  const QString path = askSavePath(&window_, tr("Save comparison"), QStringLiteral("compared.html"), tr("Pages (*.html)"));
   QString error;
   if (!path.isEmpty()) emit messageRequested(writeComparePage(*table, path, &error) ? tr("Saved %1").arg(path) : error);
 }

@@ -59,6 +59,8 @@ class Files : public QObject {
   void setStarter(Starter starter) { starter_ = std::move(starter); }
   void saveAsScenario();
   void savePicture();
+  /// Asks for a path, and saves one part of the window as PNG or SVG.
+  void savePictureOf(QWidget& widget);
   /// Of what the time bar shows, looking as the canvas does.
   void exportAnimation(const TimeBar& time, const ClusterCanvas& canvas);
   void exportReport();

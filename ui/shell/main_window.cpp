@@ -6,7 +6,6 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMenu>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QPlainTextEdit>
@@ -19,11 +18,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "ui/demos/demo_player.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/compare_panel.h"
 #include "ui/docks/console_panel.h"
 #include "ui/docks/describe_panel.h"
 #include "ui/docks/inspector/inspector_panel.h"
+#include "ui/docks/records_panel.h"
 #include "ui/docks/table_panel.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
@@ -34,9 +35,11 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shell/actions.h"
+#include "ui/shell/captions.h"
 #include "ui/shell/demonstration.h"
 #include "ui/shell/frames.h"
 #include "ui/shell/outcome_table.h"
+#include "ui/shell/panel_bar.h"
 #include "ui/shell/source_bar.h"
 #include "ui/shell/stage.h"
 #include "ui/shell/top_bar.h"
@@ -69,6 +72,7 @@ MainWindow::MainWindow(api::Host& host, QSettings* settings, QWidget* parent) : 
   build();
   connectAll();
   connectPanels();
+  connectCaptions();
   inEveryLanguage(this, [this] {
     last_command_->setAccessibleName(tr("Last command"));
   });
@@ -76,6 +80,11 @@ MainWindow::MainWindow(api::Host& host, QSettings* settings, QWidget* parent) : 
   onSnapshot(bridge_.current());
   // Events of before the window was there.
   QTimer::singleShot(0, &bridge_, &HostBridge::poll);
+}
+
+MainWindow::~MainWindow() {
+  // The panel is hidden when the window is destroyed, and by then the bridge is gone.
+  disconnect(&panels_->records(), nullptr, this, nullptr);
 }
 
 void MainWindow::build() {
@@ -97,9 +106,16 @@ void MainWindow::build() {
   column->addWidget(plots_);
   column->addWidget(time_);
   setCentralWidget(centre);
-  menu_ = new QMenu(this);
-  top_ = new TopBar(menu_, this);
-  setMenuWidget(top_);
+  // Both span the whole window, whatever panels are open.
+  auto* head = new QWidget(this);
+  auto* head_rows = new QVBoxLayout(head);
+  head_rows->setContentsMargins(0, 0, 0, 0);
+  head_rows->setSpacing(0);
+  top_ = new TopBar(head);
+  strip_ = new CaptionStrip(time_->outlook(), head);
+  head_rows->addWidget(top_);
+  head_rows->addWidget(strip_);
+  setMenuWidget(head);
   last_command_ = roleLabel({}, "dim", this);
   last_command_->setContentsMargins(0, 0, scaled(8), 0);
   statusBar()->addPermanentWidget(last_command_);
@@ -116,13 +132,16 @@ void MainWindow::build() {
   files_ = new Files(*this, bridge_, *panels_, *work_);
   presenter_ = new Presenter(*this, *canvas_);
   frames_ = new Frames(*this, bridge_, settings_);
-  last_line_ = new LastLine(panels_->eventModel(), centre);
-  column->insertWidget(0, last_line_);
+  auto* panel_bar = new PanelBar(*panels_, this);
+  statusBar()->addPermanentWidget(panel_bar);
+  demos_ = new DemoPlayer(bridge_, this);
+  captions_ = new Captions(*strip_, bridge_, panels_->eventModel(), *demos_, this);
+  canvas_->setShowDetails(settings_ && settings_->value(QStringLiteral("window/details")).toBool());
   source_ = new SourceBar(centre);
   column->insertWidget(0, source_);
-  stage_ = new Stage(*this, bridge_, *canvas_, *presenter_, *last_line_);
+  stage_ = new Stage(*this, bridge_, *canvas_, *presenter_, *top_, panels_->lessons());
   demonstration_ = new Demonstration(bridge_, *canvas_, *outcome_, this);
-  actions_ = new Actions(menu_, {*this, bridge_, *canvas_, *top_, *time_, *plots_, *panels_, *focus_, *selected_, *files_, *work_, *presenter_, *frames_, *demonstration_, *stage_, *views_, settings_});
+  actions_ = new Actions(menu(), {*this, bridge_, *canvas_, *top_, *time_, *plots_, *panels_, *focus_, *selected_, *files_, *work_, *presenter_, *frames_, *demonstration_, *demos_, *panel_bar, *stage_, *views_, settings_});
   presenter_->setKeys([this](const QKeyEvent& key) { return actions_->press(key); });
 }
 
@@ -144,8 +163,11 @@ void MainWindow::connectAll() {
   connect(canvas_, &ClusterCanvas::commandRequested, this, &MainWindow::run);
   connect(views_, &Views::detailWanted, this,
           [this](std::vector<TopicPartition> partitions) { bridge_.host().set_detail(std::move(partitions)); });
-  connect(canvas_, &ClusterCanvas::recordsWanted, this, [this](const api::RecordsWanted& wanted) { bridge_.host().look_at_records(wanted); });
-  connect(canvas_, &ClusterCanvas::goOnRequested, this, [this] { bridge_.setPaused(false); });
+  connect(canvas_, &ClusterCanvas::recordsWanted, this, [this](const api::RecordsWanted& wanted) {
+    canvas_records_ = wanted;
+    requestRecords();
+  });
+  connect(&panels_->records(), &RecordsPanel::wantedChanged, this, &MainWindow::requestRecords);
   connect(canvas_, &ClusterCanvas::wordsRequested, this, [this] { actions_->run("help.words"); });
   connect(map_, &ClusterMap::commandRequested, this, &MainWindow::run);
   connect(map_, &ClusterMap::moveWanted, this, [this](TopicPartition partition, BrokerId from, BrokerId to) {
@@ -175,7 +197,6 @@ void MainWindow::connectAll() {
   connect(&Theme::instance(), &Theme::changed, this, &MainWindow::restyle);
 
   connect(canvas_, &ClusterCanvas::messageRequested, this, &MainWindow::showMessage);
-  connect(top_, &TopBar::reasonAsked, this, &MainWindow::showMessage);
   connect(time_, &TimeBar::messageRequested, this, &MainWindow::showMessage);
   connect(plots_, &Plots::messageRequested, this, &MainWindow::showMessage);
   connect(plots_, &Plots::seekRequested, this, [this](Time when) { bridge_.host().seek(when); });
@@ -187,7 +208,6 @@ void MainWindow::connectAll() {
   connect(actions_, &Actions::messageRequested, this, &MainWindow::showMessage);
   connect(demonstration_, &Demonstration::messageRequested, this, &MainWindow::showMessage);
   connect(demonstration_, &Demonstration::ran, panels_, &Panels::echo);
-  connect(stage_, &Stage::left, panels_, &Panels::makeRoom);
   const auto makeRoom = [this] { panels_->setLookedAt(outcome_->isVisibleTo(this) || beside_->bothShown() || plots_->isOn()); };
   connect(outcome_, &OutcomeTable::opened, panels_, makeRoom);
   connect(outcome_, &OutcomeTable::closed, panels_, makeRoom);
@@ -215,6 +235,33 @@ void MainWindow::connectPanels() {
   connect(lessons, &LessonsPanel::complained, this, &MainWindow::showMessage);
 }
 
+void MainWindow::connectCaptions() {
+  connect(captions_, &Captions::recentChangesChanged, canvas_, &ClusterCanvas::setRecentChanges);
+  connect(captions_, &Captions::recentChangesChanged, &map_->picture(), &MapPicture::setRecentChanges);
+  connect(captions_, &Captions::whyRequested, focus_, &Focus::pickEvent);
+  connect(strip_->button(CaptionStrip::Button::exit_presentation), &QPushButton::clicked, stage_, &Stage::leave);
+  const auto present = [this](bool on) {
+    panels_->setPresenting(on);
+    captions_->setPresenting(on);
+    panels_->makeRoom();
+  };
+  connect(stage_, &Stage::entered, this, [present] { present(true); });
+  connect(stage_, &Stage::left, this, [present] { present(false); });
+  connect(demos_, &DemoPlayer::ready, views_, &Views::showRecords);
+  connect(demos_, &DemoPlayer::failed, this, &MainWindow::showMessage);
+  connect(demos_, &DemoPlayer::changed, actions_, &Actions::update);
+  connect(&bridge_, &HostBridge::sandboxEntered, presenter_, &Presenter::dropHint);
+  connect(&bridge_, &HostBridge::sandboxEntered, last_command_, &QLabel::clear);
+}
+
+QMenuBar* MainWindow::menu() { return top_->menuBar(); }
+
+void MainWindow::requestRecords() {
+  const bool canvas_chooses = canvas_records_.partition.topic.v >= 0;
+  panels_->records().setFollowsCanvas(canvas_chooses);
+  bridge_.host().look_at_records(canvas_chooses ? canvas_records_ : panels_->records().wanted());
+}
+
 bool MainWindow::mayChange(const Command& command) {
   const auto source = bridge_.current()->source;
   // What cannot be done is refused with its reason; there is nothing to ask. Nor where brokers were started to be broken.
@@ -235,7 +282,8 @@ void MainWindow::showFirstHint() {
 }
 
 void MainWindow::onSnapshot(const std::shared_ptr<const api::Snapshot>& s) {
-  if (s->cluster != shown_cluster_) {
+  const bool other_cluster = s->cluster != shown_cluster_;
+  if (other_cluster) {
     panels_->beginCluster(shown_cluster_ == 0);
     selected_->choose({});
     if (shown_cluster_ != 0) statusBar()->clearMessage();
@@ -245,6 +293,7 @@ void MainWindow::onSnapshot(const std::shared_ptr<const api::Snapshot>& s) {
   canvas_->apply(s);
   beside_->apply(s);
   views_->apply(s);
+  if (other_cluster) requestRecords();  // It may be another host, which was not asked yet.
   if (!isMoreOfTheSame(*s)) return showAll();
   if (!tells_.isActive()) tells_.start();
 }
@@ -263,10 +312,10 @@ void MainWindow::showAll() {
   source_->apply(*s);
   top_->apply(*s);
   outcome_->apply(*s);
-  last_line_->apply(s);
   time_->apply(s);
   plots_->apply(s);
   panels_->apply(s);
+  captions_->refresh();
   work_->apply(*s);
   actions_->update();
 }
@@ -308,6 +357,7 @@ void MainWindow::showMessage(const QString& text) { statusBar()->showMessage(tex
 void MainWindow::restyle() {
   applyStyle(*qApp, {presenter_->scale()});
   top_->restyle();
+  strip_->restyle();
   time_->restyle();
   outcome_->restyle();
   panels_->lessons().restyle();
@@ -343,6 +393,7 @@ void MainWindow::showEvent(QShowEvent* event) {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
+  bridge_.leaveSandbox();
   if (!settled_ && work_->changed()) {
     event->ignore();
     return work_->leave([this] {

@@ -1,4 +1,4 @@
-// The window: top bar, canvas, time bar, panels, status bar. It puts them together; what they do is in the other files here. GUI thread.
+// The window: top bar, caption strip, canvas, time bar, panels, status bar. It puts them together; what they do is in the other files here. GUI thread.
 #pragma once
 
 #include <QMainWindow>
@@ -13,16 +13,18 @@
 #include "ui/shell/presenter.h"
 
 class QLabel;
-class QMenu;
+class QMenuBar;
 class QSettings;
 
 namespace hw::ui {
 
 class Actions;
+class Captions;
+class CaptionStrip;
 class ClusterMap;
+class DemoPlayer;
 class Demonstration;
 class Frames;
-class LastLine;
 class OutcomeTable;
 class Plots;
 class Selected;
@@ -39,6 +41,7 @@ class MainWindow : public QMainWindow {
  public:
   /// `host` must outlive the window. `settings`: where the layout is kept; null keeps nothing (tests, pictures).
   explicit MainWindow(api::Host& host, QSettings* settings = nullptr, QWidget* parent = nullptr);
+  ~MainWindow() override;
 
   HostBridge& bridge() { return bridge_; }
   ClusterCanvas& canvas() { return *canvas_; }
@@ -46,7 +49,9 @@ class MainWindow : public QMainWindow {
   TimeBar& timeBar() { return *time_; }
   Plots& plots() { return *plots_; }
   SideBySide& sideBySide() { return *beside_; }
-  QMenu* menu() { return menu_; }
+  QMenuBar* menu();
+  CaptionStrip& captionStrip() { return *strip_; }
+  DemoPlayer& demos() { return *demos_; }
   Panels& panels() { return *panels_; }
   Focus& focus() { return *focus_; }
   Files& files() { return *files_; }
@@ -85,6 +90,9 @@ class MainWindow : public QMainWindow {
   void build();
   void connectAll();
   void connectPanels();
+  void connectCaptions();
+  /// The host provides the records of one partition: the canvas's if it shows any, or else the Records panel's.
+  void requestRecords();
   void onSnapshot(const std::shared_ptr<const api::Snapshot>& snapshot);
   bool isMoreOfTheSame(const api::Snapshot& snapshot) const;
   void onAnswer(const api::CommandResult& result);
@@ -99,7 +107,6 @@ class MainWindow : public QMainWindow {
 
   HostBridge bridge_;
   QSettings* settings_;
-  QMenu* menu_;
   ClusterCanvas* canvas_;
   SideBySide* beside_;
   ClusterMap* map_;
@@ -116,7 +123,10 @@ class MainWindow : public QMainWindow {
   Frames* frames_;
   OutcomeTable* outcome_;
   Demonstration* demonstration_;
-  LastLine* last_line_;
+  DemoPlayer* demos_;
+  CaptionStrip* strip_;
+  Captions* captions_;
+  api::RecordsWanted canvas_records_;
   SourceBar* source_;
   Stage* stage_;
   Actions* actions_;

@@ -1,6 +1,7 @@
 #include "ui/shell/panels.h"
 
 #include <QAction>
+#include <QGuiApplication>
 #include <QMainWindow>
 #include <QScreen>
 #include <QSet>
@@ -17,6 +18,7 @@
 #include "ui/docks/dock.h"
 #include "ui/docks/events_panel.h"
 #include "ui/docks/inspector/inspector_panel.h"
+#include "ui/docks/records_panel.h"
 #include "ui/docks/table_panel.h"
 #include "ui/docks/what_if_panel.h"
 #include "ui/docks/why_panel.h"
@@ -32,6 +34,8 @@ constexpr int kEventsKept = 20000;
 constexpr int kRoomForBoth = 1500;   // narrower windows show lessons or the inspector
 constexpr int kRoomForTabs = 1380;   // in narrower ones lessons leave no room for the tabs under the picture
 constexpr int kRoomForTables = 820;  // lower ones a lesson or the tables
+
+int lessonsWidth(const QWidget& window) { return std::clamp(window.width() * 25 / 100, scaled(310), scaled(460)); }
 }  // namespace
 
 Panels::Panels(QMainWindow& window, HostBridge& bridge, Selected& selected, QSettings* settings)
@@ -47,6 +51,7 @@ Dock* Panels::add(const QString& name, const Words& title, QWidget* panel, Qt::D
   if (area == Qt::BottomDockWidgetArea) panel->setMinimumHeight(scaled(118));
   window_.addDockWidget(area, dock);
   docks_.push_back(dock);
+  dock->installEventFilter(this);
   if (auto* live = qobject_cast<LivePanel*>(panel)) {
     live_.push_back(live);
     live->share(selected_);
@@ -67,6 +72,7 @@ void Panels::build(HostBridge& bridge) {
   why_ = new WhyPanel(&window_);
   what_if_ = new WhatIfPanel(&window_);
   compare_ = new ComparePanel(bridge, &window_);
+  records_ = new RecordsPanel(&window_);
   inspector_ = new InspectorPanel(bridge, &window_);
   inspector_->setEvents(event_model_);
   lessons_ = new LessonsPanel(bridge, &window_, settings_);
@@ -86,11 +92,13 @@ void Panels::build(HostBridge& bridge) {
   among(events, QStringLiteral("what_if"), [] { return tr("What if"); }, what_if_);
   among(events, QStringLiteral("compare"), [] { return tr("Compare"); }, compare_);
   among(events, QStringLiteral("console"), [] { return tr("Console"); }, console_);
+  among(events, QStringLiteral("records"), [] { return tr("Records"); }, records_);
   among(describe, QStringLiteral("why"), [] { return tr("Why"); }, why_);
   add(QStringLiteral("inspector"), [] { return tr("Inspector"); }, inspector_, Qt::RightDockWidgetArea);
   add(QStringLiteral("lessons"), [] { return tr("Lessons"); }, lessons_, Qt::LeftDockWidgetArea)->hide();
   events->raise();
   describe->raise();
+  hideAll();
   default_layout_ = window_.saveState(kLayoutVersion);
   readLayout();
 }
@@ -99,6 +107,7 @@ void Panels::connectAll(HostBridge& bridge) {
   connect(&bridge, &HostBridge::events, event_model_, &EventModel::append);
   connect(&bridge, &HostBridge::eventsDropped, events_, &EventsPanel::addDropped);
   connect(&bridge, &HostBridge::result, console_, [this](const api::CommandResult& r) { console_->answer(r); });
+  connect(dockOf(*records_), &QDockWidget::visibilityChanged, records_, &RecordsPanel::setInFront);
   connect(what_if_, &WhatIfPanel::firstWanted, &bridge, &HostBridge::lookFirst);
   connect(inspector_, &InspectorPanel::titleChanged, dockOf(*inspector_), &Dock::setTitle);
   connect(inspector_, &InspectorPanel::consoleRequested, this, [this](const QString& line) {
@@ -114,6 +123,13 @@ void Panels::connectAll(HostBridge& bridge) {
   });
   connect(dockOf(*lessons_)->toggleViewAction(), &QAction::triggered, this, [this](bool on) {
     if (on) showLessons();
+  });
+  connect(&bridge, &HostBridge::sandboxEntered, this, [this] {
+    for (int row = 0; row < event_model_->rowCount(); ++row) own_events_.push_back(event_model_->event(row));
+  });
+  connect(&bridge, &HostBridge::sandboxLeft, this, [this] {
+    event_model_->clear();
+    event_model_->append(std::exchange(own_events_, {}));
   });
   window_.installEventFilter(this);
 }
@@ -164,11 +180,48 @@ Dock* Panels::dockOf(const QWidget& panel) const {
 
 void Panels::raise(const QWidget& panel) {
   Dock* dock = dockOf(panel);
+  const Qt::DockWidgetArea area = window_.dockWidgetArea(dock);
+  const bool opens_area = !dock->isFloating() && !anyShownIn(area);
+  const bool opens = !dock->isFloating() && dock->isHidden();
   dock->show();
   dock->raise();
+  // Events and the console are read line by line, and leave more room to the canvas than the tables do.
+  const bool lines = &panel == events_ || &panel == console_;
+  const int usual_height = lines ? std::max(scaled(150), window_.height() * 22 / 100) : std::max(scaled(240), window_.height() * 30 / 100);
+  if (opens && area == Qt::BottomDockWidgetArea && (opens_area || (bottom_height_ == 0 && dock->height() < usual_height)))
+    window_.resizeDocks({dock}, {bottom_height_ > 0 ? bottom_height_ : usual_height}, Qt::Vertical);
+  if (!opens_area && opens && area == Qt::BottomDockWidgetArea && window_.tabifiedDockWidgets(dock).isEmpty())
+    window_.resizeDocks({dock}, {window_.width() / 2}, Qt::Horizontal);
+  if (opens_area && area == Qt::RightDockWidgetArea) window_.resizeDocks({dock}, {right_width_ > 0 ? right_width_ : scaled(280)}, Qt::Horizontal);
+  keepTabsWhole();
   if (&panel != lessons_ || lessons_open_) return;
   lessons_open_ = true;
   makeRoom();
+}
+
+bool Panels::anyShownIn(Qt::DockWidgetArea area) const {
+  return std::any_of(docks_.begin(), docks_.end(), [&](Dock* dock) { return !dock->isHidden() && !dock->isFloating() && window_.dockWidgetArea(dock) == area; });
+}
+
+void Panels::rememberSize(const Dock& dock) {
+  if (dock.isFloating()) return;
+  if (dock.widget() == inspector_) right_width_ = dock.width();
+  else if (dock.widget() != lessons_) bottom_height_ = dock.height();
+}
+
+void Panels::showAll() {
+  for (auto* dock : docks_)
+    if (dock->widget() != lessons_) dock->show();
+  dockOf(*events_)->raise();
+  dockOf(*describe_)->raise();
+  keepTabsWhole();
+  defaultSizes();
+}
+
+void Panels::hideAll() {
+  away_.clear();
+  for (auto* dock : docks_)
+    if (dock->widget() != lessons_) dock->close();
 }
 
 void Panels::goTo(const QWidget& panel) {
@@ -189,16 +242,15 @@ void Panels::defaultSizes() {
   window_.resizeDocks({dockOf(*events_), dockOf(*describe_)}, {width * 56 / 100, width * 44 / 100}, Qt::Horizontal);
   window_.resizeDocks({dockOf(*events_)}, {bottom}, Qt::Vertical);
   window_.resizeDocks({dockOf(*inspector_)}, {right}, Qt::Horizontal);
-  window_.resizeDocks({dockOf(*lessons_)}, {std::clamp(width * 25 / 100, scaled(310), scaled(460))}, Qt::Horizontal);
+  window_.resizeDocks({dockOf(*lessons_)}, {lessonsWidth(window_)}, Qt::Horizontal);
 }
 
 void Panels::resetLayout() {
   away_.clear();
   for (auto* dock : docks_) dock->setFloating(false);
   window_.restoreState(default_layout_, kLayoutVersion);
-  for (auto* dock : docks_) dock->setVisible(dock->widget() != lessons_ || lessons_->active());
-  dockOf(*events_)->raise();
-  dockOf(*describe_)->raise();
+  for (auto* dock : docks_) dock->setVisible(dock->widget() == lessons_ && lessons_->active());
+  bottom_height_ = right_width_ = 0;
   lessons_open_ = lessons_->active();
   makeRoom();
   defaultSizes();
@@ -209,8 +261,15 @@ void Panels::resetLayout() {
 
 void Panels::readLayout() {
   const QRect screen = window_.screen()->availableGeometry();
-  window_.resize(QSize(1440, 900).boundedTo(screen.size().expandedTo(window_.minimumSize())));
+  // The size of the window's frame is not known before it is shown, so a screen that the window nearly fills is filled by maximizing.
+  const QSize usual(1440, 900), frame(16, 48);
+  window_.resize(usual.boundedTo(screen.size().expandedTo(window_.minimumSize())));
+  const bool first_start = settings_ && !settings_->contains(QStringLiteral("window/geometry"));
+  if (first_start && (usual + frame).boundedTo(screen.size()) != usual + frame && QGuiApplication::platformName() != QLatin1String("offscreen"))
+    window_.setWindowState(Qt::WindowMaximized);
   if (!settings_) return;
+  bottom_height_ = settings_->value(QStringLiteral("window/panel_height")).toInt();
+  right_width_ = settings_->value(QStringLiteral("window/inspector_width")).toInt();
   const bool sized = window_.restoreGeometry(settings_->value(QStringLiteral("window/geometry")).toByteArray());
   sizes_kept_ = window_.restoreState(settings_->value(QStringLiteral("window/layout")).toByteArray(), kLayoutVersion) && sized;
 }
@@ -218,6 +277,8 @@ void Panels::readLayout() {
 void Panels::keepLayout() {
   for (const auto area : {Qt::RightDockWidgetArea, Qt::BottomDockWidgetArea}) bringBack(area);
   if (!settings_) return;
+  settings_->setValue(QStringLiteral("window/panel_height"), bottom_height_);
+  settings_->setValue(QStringLiteral("window/inspector_width"), right_width_);
   settings_->setValue(QStringLiteral("window/geometry"), window_.saveGeometry());
   settings_->setValue(QStringLiteral("window/layout"), window_.saveState(kLayoutVersion));
 }
@@ -245,8 +306,13 @@ void Panels::showLessons() {
   const bool hidden = dockOf(*lessons_)->isHidden();
   raise(*lessons_);
   makeRoom();
-  if (hidden) defaultSizes();
+  if (hidden) window_.resizeDocks({dockOf(*lessons_)}, {lessonsWidth(window_)}, Qt::Horizontal);
   if (!lessons_->focusTarget()->hasFocus()) lessons_->focusTarget()->setFocus(Qt::ShortcutFocusReason);
+}
+
+void Panels::closeLessons() {
+  lessons_->leave();
+  dockOf(*lessons_)->close();
 }
 
 void Panels::toggleLessons() {
@@ -265,7 +331,7 @@ Panels::Tight Panels::tight() const {
 }
 
 void Panels::makeRoom() {
-  if (window_.menuWidget() && window_.menuWidget()->isHidden()) return;  // before an audience the picture stands alone
+  if (presenting_) return;  // before an audience the picture stands alone
   tight_ = tight();
   const auto take = [this](Qt::DockWidgetArea area, bool needed) { needed ? putAway(area) : bringBack(area); };
   take(Qt::RightDockWidgetArea, lessons_open_ && tight_.beside);
@@ -275,6 +341,7 @@ void Panels::makeRoom() {
 /// A window that was made smaller or larger has other needs. What a person opened since stays until then.
 bool Panels::eventFilter(QObject* object, QEvent* event) {
   if (event->type() == QEvent::Resize && object == &window_ && sizes_kept_ && tight() != tight_) makeRoom();
+  if (const auto* dock = qobject_cast<Dock*>(object); dock && event->type() == QEvent::Close && dock->isVisible()) rememberSize(*dock);
   return false;
 }
 

@@ -30,6 +30,7 @@ class LedgerPanel;
 class LessonsPanel;
 class LivePanel;
 class PartitionsPanel;
+class RecordsPanel;
 class TopicsPanel;
 class WhatIfPanel;
 class WhyPanel;
@@ -50,6 +51,7 @@ class Panels : public QObject {
   WhyPanel& why() const { return *why_; }
   WhatIfPanel& whatIf() const { return *what_if_; }
   ComparePanel& compare() const { return *compare_; }
+  RecordsPanel& records() const { return *records_; }
   InspectorPanel& inspector() const { return *inspector_; }
   LessonsPanel& lessons() const { return *lessons_; }
   const std::vector<Dock*>& docks() const { return docks_; }
@@ -64,7 +66,14 @@ class Panels : public QObject {
   void raise(const QWidget& panel);
   /// And gives it the keyboard.
   void goTo(const QWidget& panel);
+  /// All panels but the lessons. At first start, all are hidden.
+  void showAll();
+  void hideAll();
+  /// In presentation mode no panel comes back by itself.
+  void setPresenting(bool presenting) { presenting_ = presenting; }
   void showLessons();
+  /// Ends the lesson, if one is running, and hides the list.
+  void closeLessons();
   /// Shows them, or puts them away where they are in front.
   void toggleLessons();
   /// A line that something else than the console has run. Without an id it has no answer.
@@ -93,6 +102,8 @@ class Panels : public QObject {
   void bringBack(Qt::DockWidgetArea area);
   bool eventFilter(QObject* object, QEvent* event) override;
   void defaultSizes();
+  bool anyShownIn(Qt::DockWidgetArea area) const;
+  void rememberSize(const Dock& dock);
   void keepTabsWhole();
   void readLayout();
   void hideInternalEvents(const api::Snapshot& snapshot);
@@ -112,6 +123,7 @@ class Panels : public QObject {
   WhyPanel* why_ = nullptr;
   WhatIfPanel* what_if_ = nullptr;
   ComparePanel* compare_ = nullptr;
+  RecordsPanel* records_ = nullptr;
   InspectorPanel* inspector_ = nullptr;
   LessonsPanel* lessons_ = nullptr;
   std::vector<LivePanel*> live_;
@@ -127,7 +139,9 @@ class Panels : public QObject {
   };
   std::vector<Away> away_;
   Tight tight_;             // as it was when room was made last
-  bool looked_at_ = false, lessons_open_ = false;
+  bool looked_at_ = false, lessons_open_ = false, presenting_ = false;
+  int bottom_height_ = 0, right_width_ = 0;  // The sizes at which panels open; 0 until one was shown.
+  std::vector<Event> own_events_;            // The event log of the user's cluster, while a demo is shown.
 };
 
 }  // namespace hw::ui

@@ -40,6 +40,7 @@ SessionKeeper::SessionKeeper(HostBridge& bridge, const QString& folder, QObject*
   bridge_.host().save_at_failure(path_.toStdString());
   bridge_.host().save_when_left(left_path_.toStdString());
   connect(&bridge_, &HostBridge::snapshot, this, [this](const std::shared_ptr<const api::Snapshot>& s) {
+    if (bridge_.inSandbox()) return;
     follow(*s);
     seen_ = s;
   });
@@ -48,9 +49,9 @@ SessionKeeper::SessionKeeper(HostBridge& bridge, const QString& folder, QObject*
 }
 
 SessionKeeper::~SessionKeeper() {
-  bridge_.host().save_when_left({});
+  bridge_.ownHost().save_when_left({});
   // What the core saved when it failed is offered at the next start.
-  if (!abandoned_ && !bridge_.host().failure()) QFile::remove(path_);
+  if (!abandoned_ && !bridge_.ownHost().failure()) QFile::remove(path_);
 }
 
 void SessionKeeper::abandon() {
@@ -81,7 +82,7 @@ void SessionKeeper::forget(const QString& path) {
 void SessionKeeper::saveIfMoved() {
   const api::Snapshot& s = *bridge_.current();
   // Only what a person did is worth keeping; a cluster that runs by itself is made again by its seed.
-  if (passes_ || !s.time.recorded || s.time.real_clients || (s.time.undo.empty() && s.time.branches.size() < 2)) return;
+  if (passes_ || bridge_.inSandbox() || !s.time.recorded || s.time.real_clients || (s.time.undo.empty() && s.time.branches.size() < 2)) return;
   if (s.steps == saved_steps_ && s.cluster == saved_cluster_ && s.time.branch.v == saved_branch_) return;
   saveNow();
 }

@@ -1,6 +1,5 @@
 #include "ui/shell/work.h"
 
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QMainWindow>
 #include <QMessageBox>
@@ -11,6 +10,7 @@
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/lessons/lessons_panel.h"
+#include "ui/shared/save_path.h"
 #include "ui/shell/session_keeper.h"
 
 namespace hw::ui {
@@ -42,7 +42,7 @@ bool Work::changed() const { return !lessons_.away() && (carried_ || acts_ != sa
 
 void Work::apply(const api::Snapshot& s) {
   // What a lesson does is not its reader's work; pictures of before a run was opened may still be on their way.
-  if (!lessons_.away() && s.cluster >= cluster_) {
+  if (!lessons_.away() && !bridge_.inSandbox() && s.cluster >= cluster_) {
     if (s.cluster > cluster_) {
       path_.clear();
       carried_ = false;
@@ -65,6 +65,7 @@ void Work::opened(const QString& path, quint64 cluster) {
 // --- before it goes -------------------------------------------------------------------------------------------------------
 
 void Work::leave(std::function<void()> then) {
+  bridge_.leaveSandbox();
   if (!changed()) return then();
   auto* box = new QMessageBox(QMessageBox::Question, tr("Highwater"), tr("Save what you did to this cluster?"), QMessageBox::NoButton, &window_);
   box->setObjectName(QStringLiteral("leave"));
@@ -89,12 +90,14 @@ void Work::end(std::function<void()> then) {
 // --- files ----------------------------------------------------------------------------------------------------------------
 
 void Work::save(std::function<void()> then) {
+  bridge_.leaveSandbox();
   if (path_.isEmpty()) return saveAs(std::move(then));
   writeTo(path_, std::move(then));
 }
 
 void Work::saveAs(std::function<void()> then) {
-  const QString path = QFileDialog::getSaveFileName(&window_, tr("Save session"), path_.isEmpty() ? QStringLiteral("highwater.hwsession") : path_,
+  bridge_.leaveSandbox();
+  const QString path = askSavePath(&window_, tr("Save session"), path_.isEmpty() ? QStringLiteral("highwater.hwsession") : path_,
                                                     tr("Sessions (*.hwsession)"));
   if (!path.isEmpty()) writeTo(path, std::move(then));
 }

@@ -30,6 +30,7 @@ Pair pairOf(Tone tone) {
     case Tone::selection: return {"#4840d6", "#9aa0ff"};
     case Tone::focus: return {"#1d4ed8", "#7db4ff"};
     case Tone::leader: return {"#0b6b63", "#35d0bd"};
+    case Tone::new_leader: return {"#c76a00", "#ffc247"};
     case Tone::in_sync: return {"#1b756c", "#74b8ae"};
     case Tone::out_of_sync: return {"#a34a05", "#f7ab5e"};
     case Tone::offline: return {"#545b67", "#9aa6b6"};

@@ -11,7 +11,7 @@ namespace hw::ui {
 /// What a colour means. Roles, not hues: light and dark give each its own.
 enum class Tone {
   window, panel, panel_border, raised, text, text_dim, text_on_accent, accent, accent_soft, selection, focus,
-  leader, in_sync, out_of_sync, offline, offline_fill, divergent, adding,
+  leader, new_leader, in_sync, out_of_sync, offline, offline_fill, divergent, adding,
   good, notice, trouble, loss, loss_fill, quiet,
   link, packet_produce, packet_fetch, packet_consume, packet_control, packet_error,
   high_watermark, grid, differs

@@ -24,8 +24,8 @@ NextLine::NextLine(QWidget* parent) : QPushButton(parent) {
   });
 }
 
-QSize NextLine::sizeHint() const { return {scaled(300), scaled(25)}; }
-QSize NextLine::minimumSizeHint() const { return {scaled(80), scaled(25)}; }
+QSize NextLine::sizeHint() const { return {scaled(300), scaled(19)}; }
+QSize NextLine::minimumSizeHint() const { return {scaled(80), scaled(19)}; }
 
 void NextLine::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   snapshot_ = snapshot;
@@ -36,11 +36,11 @@ void NextLine::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
     words = coreFilled(s.future->unknown, {});
   } else if (!ahead.empty()) {
     const QString left = coming::left(ahead.front()->at - s.now), what = coming::sentence(*ahead.front());
-    words = (s.time.live ? tr("In %1: %2") : tr("If nobody acts, in %1: %2")).arg(left, what);
+    words = (s.time.live ? tr("Next, in %1: %2") : tr("Without further actions, in %1: %2")).arg(left, what);
     tip = coming::all(s);
   } else if (s.future && s.future->until > s.now) {
     const Duration known = s.future->until - s.now;  // of a large cluster not far
-    words = known >= kFar ? tr("If nobody acts, it stays like this") : tr("If nobody acts, it stays like this for %1 s").arg(known.us / 1000000);
+    words = known >= kFar ? tr("No changes expected") : tr("No changes expected for %1 s").arg(known.us / 1000000);
   }
   setEnabled(!ahead.empty());
   if (tip != toolTip()) setToolTip(tip);

@@ -5,7 +5,6 @@
 #include <QClipboard>
 #include <QContextMenuEvent>
 #include <QFile>
-#include <QFileDialog>
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMenu>
@@ -18,6 +17,7 @@
 #include <cmath>
 
 #include "ui/language/language.h"
+#include "ui/shared/save_path.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -291,7 +291,7 @@ void Plots::openMenu(QPoint global) {
 }
 
 void Plots::saveCsv() {
-  const QString path = QFileDialog::getSaveFileName(this, tr("Save all as CSV"), QStringLiteral("metrics.csv"), QStringLiteral("CSV (*.csv)"));
+  const QString path = askSavePath(this, tr("Save all as CSV"), QStringLiteral("metrics.csv"), QStringLiteral("CSV (*.csv)"));
   if (path.isEmpty()) return;
   QFile file(path);
   const bool saved = file.open(QIODevice::WriteOnly) && file.write(csv().toUtf8()) >= 0 && file.flush();

@@ -35,14 +35,14 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
   rows->setContentsMargins(scaled(8), scaled(2), scaled(8), scaled(2));
   rows->setSpacing(0);
   sentence_ = roleLabel({}, "notice", this);
-  sentence_->setWordWrap(true);
   sentence_->hide();
   next_ = new NextLine(this);
-  auto* said = new QHBoxLayout;
+  outlook_ = new QWidget(this);
+  auto* said = new QHBoxLayout(outlook_);
+  said->setContentsMargins(0, 0, 0, 0);
   said->setSpacing(scaled(12));
-  said->addWidget(sentence_, 1);
   said->addWidget(next_, 1);
-  rows->addLayout(said);
+  said->addWidget(sentence_);
   auto* row = new QHBoxLayout;
   row->setSpacing(scaled(4));
   rows->addLayout(row);
@@ -57,15 +57,20 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
   for (auto* b : {reverse_, back_, undo_, redo_}) row->addWidget(b, 0, Qt::AlignTop);
   row->addWidget(track_, 1);
   row->addWidget(live_, 0, Qt::AlignTop);
-  auto& host = bridge_.host();
+  // These two appear only in the history. They keep their space, so that the track does not move.
+  for (QWidget* button : std::initializer_list<QWidget*>{redo_, live_}) {
+    QSizePolicy policy = button->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    button->setSizePolicy(policy);
+  }
   connect(back_, &QToolButton::clicked, this, &TimeBar::stepBack);
   connect(reverse_, &QToolButton::clicked, this, &TimeBar::playBackwards);
-  connect(track_, &TimeTrack::seekRequested, this, [&host](Time when) { host.seek(when); });
+  connect(track_, &TimeTrack::seekRequested, this, [this](Time when) { bridge_.host().seek(when); });
   connect(track_, &TimeTrack::stepBackRequested, this, &TimeBar::stepBack);
-  connect(track_, &TimeTrack::stepRequested, this, [&host] { host.step(); });
-  connect(track_, &TimeTrack::liveRequested, this, [&host] { host.go_live(); });
-  connect(track_, &TimeTrack::goToBeforeRequested, this, [&host](Time when) { host.go_to_before(when); });
-  connect(next_, &NextLine::goToBeforeRequested, this, [&host](Time when) { host.go_to_before(when); });
+  connect(track_, &TimeTrack::stepRequested, this, [this] { bridge_.host().step(); });
+  connect(track_, &TimeTrack::liveRequested, this, [this] { bridge_.host().go_live(); });
+  connect(track_, &TimeTrack::goToBeforeRequested, this, [this](Time when) { bridge_.host().go_to_before(when); });
+  connect(next_, &NextLine::goToBeforeRequested, this, [this](Time when) { bridge_.host().go_to_before(when); });
   connect(track_, &TimeTrack::branchRequested, this, &TimeBar::goTo);
   connect(track_, &TimeTrack::menuRequested, this, [this](BranchId branch, QPoint at) {
     QMenu* menu = makeBranchMenu(branch);
@@ -98,6 +103,7 @@ void TimeBar::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   snapshot_ = snapshot;
   const api::TimeView& time = snapshot->time;
   setVisible(time.recorded);
+  next_->setVisible(time.recorded);
   if (!time.recorded) return;
   track_->apply(snapshot);
   next_->apply(snapshot);
@@ -107,6 +113,8 @@ void TimeBar::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   undo_->setEnabled(!time.undo.empty());
   redo_->setEnabled(!time.redo.empty());
   live_->setEnabled(!time.live);
+  redo_->setVisible(redo_->isEnabled());
+  live_->setVisible(live_->isEnabled());
   name(undo_, tr("Undo"), time.undo.empty() ? tr("There is no command before this moment") : tr("To just before: %1").arg(text::qs(time.undo)));
   name(redo_, tr("Redo"), time.redo.empty() ? tr("There is no command after this moment") : tr("To just after: %1").arg(text::qs(time.redo)));
   say();
@@ -116,11 +124,11 @@ void TimeBar::say() {
   const api::TimeView& time = snapshot_->time;
   QString words;
   if (!time.live && time.real_clients)
-    words = tr("The past. Real clients go on with the newest state: here it can be looked at, not changed.");
+    words = tr("History (read-only while real clients are connected)");
   else if (!time.live)
-    words = tr("The past. What you do here begins a branch; what came later stays.");
+    words = tr("History: an action here starts a new branch");
   if (!time.live && !time.seeking && snapshot_->now <= time.begin)
-    words = tr("This is the beginning: nothing is recorded before it.") + QLatin1Char(' ') + words;
+    words = tr("Start of the recording.") + QLatin1Char(' ') + words;
   if (words != sentence_->text()) sentence_->setText(words);
   sentence_->setVisible(!words.isEmpty());
 }

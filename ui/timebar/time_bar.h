@@ -29,6 +29,8 @@ class TimeBar : public QWidget {
   QPushButton* liveButton() const { return live_; }
   QLabel* sentence() const { return sentence_; }
   NextLine* nextLine() const { return next_; }
+  /// Holds nextLine() and sentence(). The window places it in the caption strip.
+  QWidget* outlook() const { return outlook_; }
   /// What can be done with a branch; the caller owns it.
   QMenu* makeBranchMenu(BranchId branch);
 
@@ -56,6 +58,7 @@ class TimeBar : public QWidget {
   QPushButton* live_;
   QLabel* sentence_;
   NextLine* next_;
+  QWidget* outlook_;
 };
 
 }  // namespace hw::ui

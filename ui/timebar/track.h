@@ -83,6 +83,7 @@ class TimeTrack : public QWidget {
   void followLanes();
   void paintScale(QPainter& painter) const;
   void paintLane(QPainter& painter, const api::BranchView& branch) const;
+  void paintBranchName(QPainter& painter, const api::BranchView& branch) const;
   void paintMarks(QPainter& painter, const api::BranchView& branch, double y) const;
   void paintNow(QPainter& painter) const;
   void paintHidden(QPainter& painter) const;

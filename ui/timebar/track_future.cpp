@@ -72,7 +72,8 @@ void TimeTrack::paintFuture(QPainter& painter) const {
     const QString left = coming::left(c.at - snapshot_->now);
     if (metrics.horizontalAdvance(left) > end - x) continue;
     const QString words = coming::line(c, snapshot_->now);
-    const QString shown = metrics.horizontalAdvance(words) <= end - x ? words : left;
+    // The caption strip already describes the first one.
+    const QString shown = i > 0 && metrics.horizontalAdvance(words) <= end - x ? words : left;
     const QRectF box(x, y - laneHeight() * 0.5, metrics.horizontalAdvance(shown) + 2, laneHeight());
     painter.fillRect(box.adjusted(-2, 1, 2, -1), toned(Tone::panel));
     painter.setPen(toned(Tone::text));

@@ -20,6 +20,9 @@ void TimeTrack::paintEvent(QPaintEvent*) {
   for (const api::BranchView& b : time().branches)
     if (laneY(b.id) > 0) paintLane(painter, b);
   paintFuture(painter);
+  // Last, so that no line runs through a name.
+  for (const api::BranchView& b : time().branches)
+    if (laneY(b.id) > 0 && time().branches.size() > 1) paintBranchName(painter, b);
   paintNow(painter);
   paintHidden(painter);
   if (hasFocus()) {
@@ -72,7 +75,12 @@ void TimeTrack::paintLane(QPainter& painter, const api::BranchView& b) const {
     painter.drawLine(QPointF(from, y), QPointF(to, y));
   }
   paintMarks(painter, b, y);
-  if (time().branches.size() < 2) return;
+}
+
+void TimeTrack::paintBranchName(QPainter& painter, const api::BranchView& b) const {
+  const double y = laneY(b.id);
+  const bool shown = b.id == time().branch, beside = b.id == time().beside;
+  const double from = xOf(b.parent.v < 0 ? b.begin : b.fork), to = xOf(b.end);
   QFont font = this->font();
   font.setPixelSize(scaled(11));
   font.setBold(shown);
@@ -87,7 +95,7 @@ void TimeTrack::paintLane(QPainter& painter, const api::BranchView& b) const {
   const bool taken = shown && !coming().empty();
   const double x = right && !taken ? room : before >= 4 ? before : this->width() - width - 12;
   const QRectF where(x, y - laneHeight() * 0.5, width + 8, laneHeight());
-  if (!right && before < 4) painter.fillRect(where, toned(Tone::panel, 0.85));
+  painter.fillRect(where, toned(Tone::panel));
   painter.setPen(toned(shown ? Tone::text : Tone::text_dim));
   painter.drawText(where, Qt::AlignLeft | Qt::AlignVCenter, name);
 }

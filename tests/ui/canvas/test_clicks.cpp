@@ -63,13 +63,11 @@ class TestClicks : public QObject {
     QVERIFY(a);
     QCOMPARE(a->verb, cmd::BrokerVerb::start);
   }
-  void killAndPause() {
+  void killSendsKill() {
     Rig rig(fake::article());
     rig.click("broker/0/kill");
     QCOMPARE(rig.last<cmd::BrokerAction>()->verb, cmd::BrokerVerb::kill);
-    rig.click("broker/1/pause");
-    QCOMPARE(rig.last<cmd::BrokerAction>()->verb, cmd::BrokerVerb::pause);
-    QCOMPARE(rig.last<cmd::BrokerAction>()->broker->v, 1);
+    QCOMPARE(rig.last<cmd::BrokerAction>()->broker->v, 0);
   }
   void pausedBrokerResumes() {
     auto s = fake::article();
@@ -82,9 +80,7 @@ class TestClicks : public QObject {
     Rig rig(s);
     rig.click("broker/1/pause");
     QCOMPARE(rig.last<cmd::BrokerAction>()->verb, cmd::BrokerVerb::resume);
-    rig.click("broker/1/power");
-    QCOMPARE(rig.commands.size(), std::size_t{1});
-    QCOMPARE(rig.messages, QStringList{whyNotText(api::WhyNot::paused_process)});
+    QVERIFY(rig.canvas.controlRect("broker/1/power").isEmpty());
   }
   void aMarkInTheLegendSaysWhatItMeans() {
     Rig rig(fake::article());
@@ -95,7 +91,7 @@ class TestClicks : public QObject {
       return QToolTip::text();
     };
     QVERIFY(said(0).contains(canvas::termMeaning(canvas::Term::leader).toHtmlEscaped()));
-    QVERIFY(said(4).contains(canvas::termMeaning(canvas::Term::high_watermark).toHtmlEscaped()));
+    QVERIFY(said(7).contains(canvas::termMeaning(canvas::Term::high_watermark).toHtmlEscaped()));
     QSignalSpy asked(&rig.canvas, &ClusterCanvas::wordsRequested);
     rig.click("legend/1");
     QCOMPARE(asked.size(), 1);

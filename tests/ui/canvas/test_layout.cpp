@@ -47,7 +47,7 @@ std::vector<Box> headerBoxes(const HeaderLayout& h, int column) {
   std::vector<Box> out;
   const QString name = QStringLiteral("header %1").arg(column);
   add(out, name, h.texts);
-  for (const QRectF& r : {h.power, h.kill, h.pause, h.lag, h.state_glyph})
+  for (const QRectF& r : {h.buttons.power, h.buttons.kill, h.lag, h.state_glyph})
     if (!r.isEmpty()) out.push_back({name + QStringLiteral(" control"), r});
   return out;
 }
@@ -107,15 +107,15 @@ class TestLayout : public QObject {
     s.now = Time{} + secs(100);
     api::ProducerView p;
     const auto said = [&] { return verdictOf(s, p).words.value(0); };
-    QCOMPARE(said(), QStringLiteral("no answer yet"));
+    QCOMPARE(said(), QStringLiteral("No ack yet"));
     p.ledger.acked = 10;
-    QCOMPARE(said(), QStringLiteral("yes: the ISR has them"));
+    QCOMPARE(said(), QStringLiteral("Acked by all in-sync replicas"));
     p.acks = api::Acks::leader;
-    QCOMPARE(said(), QStringLiteral("yes: the leader has them"));
+    QCOMPARE(said(), QStringLiteral("Acked by the leader"));
     p.waits_since = s.now - millis(600);
-    QCOMPARE(said(), QStringLiteral("yes: the leader has them"));
+    QCOMPARE(said(), QStringLiteral("Acked by the leader"));
     p.waits_since = s.now - millis(3400);
-    QCOMPARE(said(), QStringLiteral("no answer for 3 s"));
+    QCOMPARE(said(), QStringLiteral("No ack for 3 s"));
     p.unanswered = 68;
     QCOMPARE(said(), QStringLiteral("68 waiting for 3 s"));
     p.last_error = "NOT_ENOUGH_REPLICAS";
@@ -124,9 +124,9 @@ class TestLayout : public QObject {
     QCOMPARE(verdictOf(s, p).tone, Tone::loss);
     p.last_error_at = s.now - secs(10);
     p.waits_since.reset();
-    QCOMPARE(said(), QStringLiteral("yes: the leader has them"));
+    QCOMPARE(said(), QStringLiteral("Acked by the leader"));
     p.acks = api::Acks::none;
-    QCOMPARE(said(), QStringLiteral("asks for no answer"));
+    QCOMPARE(said(), QStringLiteral("No acks requested"));
     p.running = false;
     QCOMPARE(said(), QStringLiteral("not enough replicas"));
     QVERIFY(!verdictOf(s, p).loud());

@@ -71,7 +71,7 @@ scenario::Session busy() {
               "cut 1->2", "lag broker 2 800ms", "advance 3s"});
 }
 
-void listMenu(const QMenu& menu, QStringList* out) {
+void listMenu(const QWidget& menu, QStringList* out) {
   for (const auto* a : menu.actions()) {
     *out << QStringLiteral("menu ") + a->text() << QStringLiteral("tip ") + a->toolTip();
     if (a->menu()) listMenu(*a->menu(), out);
@@ -207,7 +207,7 @@ class TestLanguage : public QObject, private HandWindow {
     choose(QStringLiteral("zh_TW"));
     QVERIFY(menuTexts().contains(QStringLiteral("menu 結束(&Q)")));
     QCOMPARE(dock("events")->windowTitle(), QStringLiteral("事件"));
-    QCOMPARE(window_->topBar().killButton()->accessibleName(), QStringLiteral("立即強制終止首領"));
+    QCOMPARE(window_->topBar().demoButton(Demo::min_isr)->accessibleName(), QStringLiteral("最小 ISR"));
     QCOMPARE(window_->canvas().controlName(QStringLiteral("broker/1/kill")), QStringLiteral("強制終止 broker 1"));
     QVERIFY(logHas(QStringLiteral("Broker 0 被強制終止")));
     QVERIFY2(window_->canvas().grab().toImage() != before, "the picture kept its words");

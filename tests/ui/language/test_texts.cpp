@@ -190,7 +190,8 @@ class TestTexts : public QObject, private HandWindow {
 
   void ofWhatWouldBeDone() {
     open(kCalm);
-    emit window_->topBar().pointed(true, false);
+    QAction* entry = action("cluster.below_min_isr");
+    emit qobject_cast<QMenu*>(entry->parent())->hovered(entry);
     QVERIFY(!window_->canvas().marked().empty());
     look(QStringLiteral("drop below min ISR pointed at"), {{1280, 720}, {1920, 1080}});
   }

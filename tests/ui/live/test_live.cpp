@@ -185,12 +185,12 @@ class TestLive : public QObject, private HandWindow {
   void oneClickActions() {
     open({"cluster brokers=3", "topic create test_repli assignment=0:1:2,1:2:0 min.insync.replicas=2",
           "producer start orders topic=test_repli rate=20/s key=sequence acks=all"});
-    button("Drop below min ISR");
+    action("cluster.below_min_isr")->trigger();
     QVERIFY(becomes([](const Snapshot& s) { return topic_of(s).partitions[0]->under_min_isr; }));
-    button("Bring all back");
+    action("cluster.bring_back")->trigger();
     QVERIFY(becomes([](const Snapshot& s) { return all(s, [](const auto& p) { return p.isr.size() == 3; }); }));
     const BrokerId leader = topic_of(*now()).partitions[0]->leader;
-    button("Kill the leader now");
+    action("cluster.kill_leader")->trigger();
     QVERIFY(becomes([&](const Snapshot& s) { return broker_of(s, leader.v).state == api::BrokerState::killed; }));
     QVERIFY(becomes([&](const Snapshot& s) { return topic_of(s).partitions[0]->leader != leader && topic_of(s).partitions[0]->leader.v >= 0; }));
     QCOMPARE(orders_of(*now()).ledger.acked_then_lost, std::int64_t{0});

@@ -140,11 +140,10 @@ class TestRecords : public QObject, private HandWindow {
         view.size = QSizeF(1000, height);
         view.records = partition().id;
         const Scene scene = makeScene(snapshot, view, f, {}, {});
-        const QRectF gone = scene.records->gone, caption = layoutCaption(scene, f).rect;
+        const QRectF gone = scene.records->gone;
         for (const RecordsRow& row : scene.records->rows) {
           const QString where = QStringLiteral("broker %1 at height %2").arg(row.broker.v).arg(height);
           QVERIFY2(!gone.intersects(row.rect), qPrintable(where));
-          QVERIFY2(height < 240 || !caption.intersects(row.rect), qPrintable(where));
         }
         (scene.records->gone_boxes.empty() ? brief : whole) = true;
       }

@@ -96,7 +96,7 @@ class TestShot : public QObject, private HandWindow {
     for (const QRegularExpressionMatch& image : QRegularExpression(QStringLiteral("<image [^>]*?width=\"(\\d+)")).globalMatch(text))
       QVERIFY2(image.captured(1).toInt() < 640, qPrintable(image.captured()));
     // Texts stay texts, of the bar and of the docks.
-    for (const char* word : {"Highwater", "Events", "Bring back", "Controller fenced broker 2", "Partition 0"})
+    for (const char* word : {"Highwater", "Events", "Leader failover", "Controller fenced broker 2", "Broker 0"})
       QVERIFY2(text.contains(QLatin1String(word)), word);
   }
 

@@ -145,7 +145,7 @@ class TestWindow : public QObject, private HandWindow {
     QVERIFY(!window_->topBar().listeners()->isVisible());
     openPorts();
     QVERIFY(window_->topBar().listeners()->isVisible());
-    QCOMPARE(window_->topBar().listeners()->findChild<QLabel*>()->text(), QString("clients: 127.0.0.1:9092–9094"));
+    QCOMPARE(window_->topBar().listeners()->findChild<QLabel*>()->text(), QString("Bootstrap servers: 127.0.0.1:9092–9094"));
   }
 
   void clockSpeedAndPreset() {
@@ -165,24 +165,19 @@ class TestWindow : public QObject, private HandWindow {
 
   void oneClickActions() {
     open(test::calm());
-    auto& bar = window_->topBar();
-    QVERIFY(bar.killButton()->isEnabled());
-    QVERIFY(!bar.bringButton()->isEnabled());
-    QVERIFY(!bar.bringButton()->toolTip().isEmpty());
-    // A greyed action tells its reason when the pointer comes.
-    QEnterEvent enter(QPointF(2, 2), QPointF(2, 2), QPointF(2, 2));
-    QCoreApplication::sendEvent(bar.bringButton(), &enter);
-    QCOMPARE(window_->statusBar()->currentMessage(), bar.bringButton()->toolTip());
-    QTest::mouseClick(bar.killButton(), Qt::LeftButton);
+    // An action that would do nothing says why.
+    action("cluster.bring_back")->trigger();
+    QVERIFY(core_->all<cmd::BringBack>().empty());
+    QVERIFY(!window_->statusBar()->currentMessage().isEmpty());
+    action("cluster.kill_leader")->trigger();
     QCOMPARE(core_->all<cmd::KillLeader>().at(0).partition, (cmd::PartitionName{"test_repli", 0}));
     settle();
     QCOMPARE(shown().brokers[0]->state, api::BrokerState::killed);
     window_->select(Selection::ofReplica({TopicIndex{0}, PartitionIndex{4}}, BrokerId{0}));
-    QTest::mouseClick(bar.dropButton(), Qt::LeftButton);
+    action("cluster.below_min_isr")->trigger();
     QCOMPARE(core_->all<cmd::DropBelowMinIsr>().at(0).partition, (cmd::PartitionName{"test_repli", 4}));
     settle();
-    QVERIFY(bar.bringButton()->isEnabled());
-    QTest::mouseClick(bar.bringButton(), Qt::LeftButton);
+    action("cluster.bring_back")->trigger();
     QCOMPARE(core_->all<cmd::BringBack>().size(), std::size_t{1});
     run("advance 10s");
     run("bring-back");  // what was still shutting down
@@ -345,7 +340,7 @@ class TestWindow : public QObject, private HandWindow {
   void menusHoldEverything() {
     open(test::calm());
     QStringList words;
-    std::function<void(QMenu*)> walk = [&](QMenu* menu) {
+    std::function<void(QWidget*)> walk = [&](QWidget* menu) {
       for (auto* a : menu->actions()) {
         QString text = a->text();
         words << text.remove('&');
@@ -355,7 +350,7 @@ class TestWindow : public QObject, private HandWindow {
     walk(window_->menu());
     for (const char* word : {"New cluster…", "Open scenario…", "Save picture…", "Quit", "Create topic…", "Start producer…", "Start consumer…",
                              "Light", "Dark", "Like the desktop", "Zoom in", "Controller traffic", "Internal topics",
-                             "Fold identical partitions", "Large text for the stage", "Full screen", "Keys", "About Highwater", "Reset layout"})
+                             "Fold identical partitions", "Large text", "Full screen", "Keys", "About Highwater", "Reset layout"})
       QVERIFY2(words.contains(QString::fromUtf8(word)), word);
     QSet<QString> keys;
     for (auto* a : window_->findChildren<QAction*>())
@@ -387,16 +382,16 @@ class TestWindow : public QObject, private HandWindow {
     startCore(test::calm(), {.paused = true});
     openWindow(QSize(1280, 720), &settings);
     auto* dock = window_->findChild<QDockWidget*>("inspector");
-    QVERIFY(dock->isVisible());
-    dock->close();
+    QVERIFY(!dock->isVisible());
+    window_->panels().raise(window_->panels().inspector());
     window_->close();
     startCore(test::calm(), {.paused = true});
     openWindow(QSize(1280, 720), &settings);
     dock = window_->findChild<QDockWidget*>("inspector");
-    QVERIFY(!dock->isVisible());
+    QVERIFY(dock->isVisible());
     window_->panels().resetLayout();
     settle();
-    QVERIFY(dock->isVisible());
+    QVERIFY(!dock->isVisible());
   }
 };
 

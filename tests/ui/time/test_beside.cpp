@@ -283,12 +283,12 @@ class TestBeside : public QObject, private TimeWindow {
       QVERIFY(becomes([](const Snapshot& s) { return s.speed < -900 || s.now == s.time.begin; }));
     }
     QVERIFY(becomes([](const Snapshot& s) { return s.now == s.time.begin && s.paused && !s.time.seeking; }));
-    QTRY_VERIFY2(bar().sentence()->text().contains(QStringLiteral("This is the beginning")), qPrintable(bar().sentence()->text()));
+    QTRY_VERIFY2(bar().sentence()->text().contains(QStringLiteral("Start of the recording")), qPrintable(bar().sentence()->text()));
     QVERIFY(!bar().reverseButton()->isEnabled());
     // Play is forward.
     window_->bridge().togglePaused();
     QVERIFY(becomes([](const Snapshot& s) { return s.now > s.time.begin; }));
-    QVERIFY(!bar().sentence()->text().contains(QStringLiteral("beginning:")));
+    QVERIFY(!bar().sentence()->text().contains(QStringLiteral("Start of the recording")));
   }
 };
 

@@ -15,6 +15,9 @@
 #include <QHelpEvent>
 #include <QToolTip>
 #include <QMenu>
+#include <QPushButton>
+
+#include "ui/caption/caption_strip.h"
 
 using namespace hw;
 using namespace hw::ui;
@@ -23,20 +26,12 @@ using api::Snapshot;
 class TestDemonstration : public QObject, private TimeWindow {
   Q_OBJECT
   bool waits() { return shown().caption && shown().caption->waits; }
-  QString said() { return window_->canvas().controlName(QStringLiteral("caption")); }
+  QString said() { return window_->captionStrip().text().headline.value(0); }
   void clickCaption() {
     settle();
-    const QRectF at = window_->canvas().controlRect(QStringLiteral("caption"));
-    QVERIFY(!at.isEmpty());
-    QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, at.center().toPoint());
-  }
-  /// Keeps the picture of this moment, in the folder that HIGHWATER_PICTURES names, for the README.
-  void keep(const char* name) {
-    const QString folder = qEnvironmentVariable("HIGHWATER_PICTURES");
-    if (folder.isEmpty()) return;
-    settle();
-    QString error;
-    QVERIFY2(saveShot(*window_, QStringLiteral("%1/%2.png").arg(folder, QLatin1String(name)), QSize(1280, 720), &error), qPrintable(error));
+    QPushButton* button = window_->captionStrip().button(CaptionStrip::Button::proceed);
+    QVERIFY(button->isVisible());
+    QTest::mouseClick(button, Qt::LeftButton);
   }
   /// The column of that heading in the row of that producer.
   QString cell(const QString& row, const QString& column) {
@@ -54,18 +49,13 @@ class TestDemonstration : public QObject, private TimeWindow {
   void threeClicksToATableThatDiffers() {
     open(true);
     core_->resume();
-    QMenu* menu = window_->topBar().accidentButton()->menu();  // the first click
-    QVERIFY(menu && menu->actions().size() >= 3);
-    menu->actions().front()->trigger();                        // the second
+    action("accident.slow_followers")->trigger();
     QVERIFY(until([&] { return waits(); }));
     QVERIFY2(said().contains(QStringLiteral("is fenced")) && said().contains(QStringLiteral("lost")), qPrintable(said()));
     window_->resize(1280, 720);
     settle();
-    for (const int broker : {0, 1, 2})  // the sentence hides none of them
-      QVERIFY(!window_->canvas().controlRect(QStringLiteral("records/%1").arg(broker)).intersects(window_->canvas().controlRect(QStringLiteral("caption"))));
     QCOMPARE(cell(QStringLiteral("acks=all"), QStringLiteral("waiting")), QStringLiteral("5"));
-    keep("moment");
-    clickCaption();                                            // the third
+    clickCaption();
     QVERIFY(until([&] { return !window_->demonstration().running(); }));
     settle();
     QCOMPARE(cell(QStringLiteral("acks=0"), QStringLiteral("never acknowledged, lost")), QStringLiteral("5"));
@@ -75,7 +65,6 @@ class TestDemonstration : public QObject, private TimeWindow {
     QVERIFY(window_->outcome().lesson().contains(QStringLiteral("only acks=all")));
     // What is lost can still be pointed at.
     QVERIFY(!window_->canvas().controlRect(QStringLiteral("records/gone")).isEmpty());
-    keep("demo-acks");
     QVERIFY2(!shown().stops, "the switch is as it was");
     QVERIFY(!window_->outcome().isHidden());
     run("cluster brokers=3");
@@ -88,10 +77,9 @@ class TestDemonstration : public QObject, private TimeWindow {
     run("advance 3s");
     core_->resume();
     const Time clicked = shown().now;
-    QTest::mouseClick(window_->topBar().dropButton(), Qt::LeftButton);
-    QVERIFY(until([&] { return said().contains(QStringLiteral("refused: 1 in sync, 2 required")); }));
+    action("cluster.below_min_isr")->trigger();
+    QVERIFY(until([&] { return said().contains(QStringLiteral("under min ISR")); }));
     QVERIFY2(shown().now - clicked < secs(2), qPrintable(QString::number((shown().now - clicked).us)));
-    keep("demo-min-isr");
     QVERIFY(!shown().paused);
   }
 
@@ -114,7 +102,6 @@ class TestDemonstration : public QObject, private TimeWindow {
     clickCaption();
     QVERIFY(until([&] { return in_isr() == 2; }));
     QVERIFY(shown().now - out.at < millis(40));
-    keep("demo-isr");
     run("thaw replica test_repli-1 1");
     settle();
     const auto& then = shown().future->coming;
@@ -149,7 +136,6 @@ class TestDemonstration : public QObject, private TimeWindow {
     QVERIFY(until([&] { return shown().records && shown().records->left_out; }));
     QVERIFY(shown().records->left_out->records > 10);
     settle();
-    keep("demo-unclean");
     const QRectF gone = window_->canvas().controlRect(QStringLiteral("records/gone"));
     QVERIFY(!gone.isEmpty());
     QString said;
@@ -168,7 +154,7 @@ class TestDemonstration : public QObject, private TimeWindow {
     window_->run(cmd::ProducerSend{"orders", {}});
     QStringList steps;
     QVERIFY(until([&] {
-      const QString now = said();
+      const QString now = said().startsWith(QLatin1String("Step ")) ? said() : QString();
       if (!now.isEmpty() && (steps.isEmpty() || steps.last() != now)) steps << now;
       return !steps.isEmpty() && now.isEmpty();
     }));

@@ -34,7 +34,7 @@ class TestFuture : public QObject, private TimeWindow {
   void whatComesIsWrittenOutAndAClickGoesToJustBeforeIt() {
     open(true);
     run("advance 10s");
-    QCOMPARE(bar().nextLine()->words(), QStringLiteral("If nobody acts, it stays like this"));
+    QCOMPARE(bar().nextLine()->words(), QStringLiteral("No changes expected"));
     QVERIFY(!bar().nextLine()->isEnabled());
     const QRect before = track().geometry();
     const int height = bar().height();
@@ -71,7 +71,7 @@ class TestFuture : public QObject, private TimeWindow {
     run("advance 20s");
     core_->undo();
     QVERIFY(becomes([](const Snapshot& s) { return !s.time.live && s.now == Time{1000000}; }));
-    QVERIFY2(bar().nextLine()->words().startsWith(QStringLiteral("If nobody acts, in ")), qPrintable(bar().nextLine()->words()));
+    QVERIFY2(bar().nextLine()->words().startsWith(QStringLiteral("Without further actions, in ")), qPrintable(bar().nextLine()->words()));
     const Time fenced = firstComes();
     QTest::mouseClick(bar().nextLine(), Qt::LeftButton);
     QVERIFY(becomes([&](const Snapshot& s) { return s.time.live && s.now == fenced - micros(1); }));

@@ -45,7 +45,7 @@ class TestTime : public QObject, private TimeWindow {
     QVERIFY(shown().paused);
     QCOMPARE(shown().brokers[2]->state, api::BrokerState::running);
     QVERIFY(bar().sentence()->isVisible());
-    QVERIFY2(bar().sentence()->text().contains(QStringLiteral("begins a branch")), qPrintable(bar().sentence()->text()));
+    QVERIFY2(bar().sentence()->text().contains(QStringLiteral("starts a new branch")), qPrintable(bar().sentence()->text()));
     QTest::mouseClick(bar().liveButton(), Qt::LeftButton);
     QVERIFY(becomes([](const Snapshot& s) { return s.time.live && s.now == Time{20000000}; }));
     QVERIFY(!bar().sentence()->isVisible());

@@ -22,21 +22,18 @@ Icon stateIcon(ReplicaState s) {
   return Icon::circle;
 }
 
+/// A low cell has no room for the line below its log.
+bool hasBottomLine(const QRectF& cell, const Fonts& f) { return cell.height() >= 2 * f.height(FontRole::small) + 22; }
+
+Tone stateTone(const CellLayout& c, const api::ReplicaView& r) {
+  if (givesNoAnswer(r)) return Tone::loss;
+  return c.state == ReplicaState::leader ? Tone::text_on_accent : c.lagging ? Tone::trouble : replicaTone(c.state);
+}
+
 /// A leader keeps its crown until another is elected, dead or not.
 void placeStateSign(CellLayout& out, const api::ReplicaView& r, const QRectF& where) {
   const bool no_answer = givesNoAnswer(r);
-  out.glyphs.push_back({no_answer ? Icon::crown : stateIcon(out.state), where, no_answer ? Tone::loss : replicaTone(out.state)});
-}
-
-QStringList stateTexts(const api::ReplicaView& r, ReplicaState s) {
-  const QString word = replicaStateWord(s);
-  if (s == ReplicaState::out_of_sync) {
-    if (r.behind < 0) return {word};  // without a leader nobody knows how far
-    const QString behind = CanvasText::tr("%1 behind").arg(countText(r.behind));
-    return {word + QStringLiteral(" · ") + behind, behind, word};
-  }
-  if (givesNoAnswer(r)) return {CanvasText::tr("leader: no answer"), CanvasText::tr("no answer")};
-  return {word};
+  out.glyphs.push_back({no_answer ? Icon::crown : out.lagging ? Icon::hourglass : stateIcon(out.state), where, stateTone(out, r)});
 }
 
 QStringList endTexts(const api::ReplicaView& r) {
@@ -48,20 +45,22 @@ QStringList endTexts(const api::ReplicaView& r) {
 }
 
 // The longest pair of texts that fits in one line wins; the state comes before the log end.
-void placeTopLine(CellLayout& out, const api::ReplicaView& r, const Fonts& f, double x, double right, double y, double h) {
+void placeTopLine(CellLayout& out, const api::ReplicaView& r, const Fonts& f, double x, double right, double y, double h, const CellNote& note) {
   const FontRole role = out.state == ReplicaState::leader ? FontRole::small_bold : FontRole::small;
-  const QStringList states = stateTexts(r, out.state), ends = endTexts(r);
-  const Tone tone = givesNoAnswer(r) ? Tone::loss : replicaTone(out.state);
+  const QStringList states = cellStateTexts(r, note), ends = note.details ? endTexts(r) : QStringList();
+  const Tone tone = stateTone(out, r);
   for (const QString& s : states) {
     for (const QString& e : ends) {
       if (f.width(role, s) + 10 + f.width(FontRole::mono, e) > right - x) continue;
       out.texts.push_back(textAt(f, role, tone, s, x, y, right - x, h));
-      out.texts.push_back(textEndingAt(f, FontRole::mono, Tone::text_dim, e, right, y, right - x, h));
+      out.texts.push_back(textEndingAt(f, FontRole::mono, out.band.isEmpty() ? Tone::text_dim : tone, e, right, y, right - x, h));
       return;
     }
+    // Where not even the shortest form has room, the glyph says it; half a word would say nothing.
+    if (f.width(role, s) > right - x) continue;
+    out.texts.push_back(textAt(f, role, tone, s, x, y, right - x, h));
+    return;
   }
-  // Where not even the word has room, the glyph says it; half a word would say nothing.
-  if (f.width(role, states.back()) <= right - x) out.texts.push_back(textAt(f, role, tone, states.back(), x, y, right - x, h));
 }
 
 struct Badge {
@@ -101,7 +100,7 @@ double placeDifference(CellLayout& out, std::uint8_t differs, const Fonts& f, do
 // Left: badges. Right: divergent. Between, as near to its line as there is room: the high watermark.
 void placeBottomLine(CellLayout& out, const api::PartitionView& p, const api::ReplicaView& r, const Fonts& f, double x,
     double right,
-                     double y, double h, std::uint8_t differs) {
+                     double y, double h, std::uint8_t differs, bool details) {
   if (r.divergent_from.v >= 0 && r.leo.v > r.divergent_from.v) {
     const QString n = countText(r.leo.v - r.divergent_from.v);
     TextBox box = textEndingAt(f, FontRole::small_bold, Tone::divergent, CanvasText::tr("%1 divergent").arg(n), right, y,
@@ -124,6 +123,9 @@ void placeBottomLine(CellLayout& out, const api::PartitionView& p, const api::Re
     out.texts.push_back(textAt(f, FontRole::small, b.tone, b.text, x + h + 2, y, right - x, h));
     x = out.texts.back().rect.right() + 8;
   }
+  // The line is always drawn. Its number matters when it is held back.
+  constexpr std::int64_t kHeldBack = 3;
+  if (!details && (!r.leader || r.leo.v - r.hw.v < kHeldBack)) return;
   if (out.hw_x < 0) {
     if (out.state > ReplicaState::in_sync || r.hw.v < 0 || r.hw >= r.leo) return;
     // It stands still while the log grows, and has left the picture: just when it matters most.
@@ -155,14 +157,15 @@ void placeFarEnd(CellLayout& out, const api::ReplicaView& r, const OffsetScale& 
                                out.bar.width() - 24, h));
 }
 
-void layoutCompact(CellLayout& out, const api::ReplicaView& r, const Fonts& f) {
+void layoutCompact(CellLayout& out, const api::ReplicaView& r, const Fonts& f, bool details) {
   const QRectF c = out.rect;
   const double side = std::min(13.0 * f.scale(), c.height() - 4);
   const QRectF sign(c.left() + 5, c.center().y() - side / 2, side, side);
+  if (out.state == ReplicaState::leader) out.band = QRectF(c.left(), c.top(), side + 8, c.height());
   placeStateSign(out, r, sign);
   const QString leo = offsetText(r.leo.v);
   const double w = f.width(FontRole::mono_tiny, leo);
-  if (c.width() > 150 && w < f.width(FontRole::mono_tiny, QStringLiteral("00,000,000"))
+  if (details && c.width() > 150 && w < f.width(FontRole::mono_tiny, QStringLiteral("00,000,000"))
       && c.height() >= f.height(FontRole::mono_tiny))
     out.texts.push_back(textEndingAt(f, FontRole::mono_tiny, Tone::text_dim, leo, c.right() - 6, c.top(), w + 2, c.height()));
 }
@@ -195,9 +198,9 @@ QRectF barRect(const QRectF& c, Level level, const Fonts& f) {
     const double right = c.width() > 150 ? f.width(FontRole::mono_tiny, QStringLiteral("0,000,000")) + 12 : 6;
     return {c.left() + side + 10, c.top() + c.height() * 0.28, std::max(0.0, c.width() - side - 10 - right), c.height() * 0.44};
   }
-  const double top = f.height(FontRole::small) + 7, bottom = f.height(FontRole::small) + 5;
+  const double top = f.height(FontRole::small) + (hasBottomLine(c, f) ? 9 : 6), bottom = hasBottomLine(c, f) ? f.height(FontRole::small) + 5 : 4;
   const double pad = padOf(c);
-  return {c.left() + pad, c.top() + top, c.width() - 2 * pad, std::max(6.0, c.height() - top - bottom)};
+  return {c.left() + pad, c.top() + top, c.width() - 2 * pad, std::max(5.0, c.height() - top - bottom)};
 }
 
 OffsetScale offsetScale(const api::PartitionView& p, double bar_width, Level level, const Fonts& f) {
@@ -215,26 +218,28 @@ OffsetScale offsetScale(const api::PartitionView& p, double bar_width, Level lev
 }
 
 CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, const QRectF& cell, Level level,
-                      const OffsetScale& scale, const Fonts& f, std::uint8_t differs) {
+                      const OffsetScale& scale, const Fonts& f, std::uint8_t differs, const CellNote& note) {
   CellLayout out;
+  out.lagging = note.lagging;
   out.rect = cell;
   out.state = replicaState(r);
   out.bar = barRect(cell, level, f);
   const double hw = (static_cast<double>(r.hw.v) - scale.start) * scale.slot;
   if (hw >= 0 && hw <= out.bar.width() + 0.5 && out.state != ReplicaState::offline) out.hw_x = out.bar.left() + hw;
   if (level == Level::compact) {
-    layoutCompact(out, r, f);
+    layoutCompact(out, r, f, note.details);
     return out;
   }
   const double line = f.height(FontRole::small);
-  const double y = cell.top() + 4;
+  const double y = cell.top() + (hasBottomLine(cell, f) ? 3 : 2);
+  if (out.state == ReplicaState::leader) out.band = QRectF(cell.topLeft(), QPointF(cell.right(), 2 * y + line - cell.top()));
   const double pad = padOf(cell);
   double x = cell.left() + pad;
   const double side = line - 2;
   placeStateSign(out, r, QRectF(x, y + 1, side, side));
   x += side + (cell.width() < 90 ? 3 : 5);
-  placeTopLine(out, r, f, x, cell.right() - pad, y, line);
-  placeBottomLine(out, p, r, f, cell.left() + pad, cell.right() - pad, cell.bottom() - line - 3, line, differs);
+  placeTopLine(out, r, f, x, cell.right() - pad, y, line, note);
+  if (hasBottomLine(cell, f)) placeBottomLine(out, p, r, f, cell.left() + pad, cell.right() - pad, cell.bottom() - line - 3, line, differs, note.details);
   placeFarEnd(out, r, scale, f);
   out.with_offsets = level == Level::close && out.bar.height() >= f.height(FontRole::mono_tiny) + 8;
   out.with_keys = out.with_offsets && out.bar.height() >= 2 * f.height(FontRole::mono_tiny) + 9;

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "ui/canvas/layout/cell_note.h"
 #include "ui/canvas/layout/icon_names.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/words.h"
@@ -24,6 +25,8 @@ struct Glyph {
 
 struct CellLayout {
   QRectF rect, bar;
+  QRectF band;             // The filled part of a leader's cell. It is empty for a follower.
+  bool lagging = false;
   ReplicaState state = ReplicaState::in_sync;
   std::vector<TextBox> texts;
   std::vector<Glyph> glyphs;
@@ -37,7 +40,7 @@ QRectF barRect(const QRectF& cell, Level level, const Fonts& fonts);
 OffsetScale offsetScale(const api::PartitionView& p, double bar_width, Level level, const Fonts& fonts);
 /// `differs`: in what the replica is another one on the other side (differences.h).
 CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, const QRectF& cell, Level level,
-                      const OffsetScale& scale, const Fonts& fonts, std::uint8_t differs = 0);
+                      const OffsetScale& scale, const Fonts& fonts, std::uint8_t differs = 0, const CellNote& note = {});
 
 /// Index in tail of the record at this offset, or -1.
 int tailIndex(const api::ReplicaView& r, std::int64_t offset);

@@ -17,8 +17,8 @@ namespace {
 QString replicaSentence(const api::PartitionView& p, const api::ReplicaView& r) {
   const ReplicaState state = replicaState(r);
   QString out = QString::fromStdString(p.name) + QStringLiteral(", ") + CanvasText::tr("broker %1").arg(r.broker.v)
-      + QStringLiteral(": ") + (givesNoAnswer(r) ? CanvasText::tr("leader: no answer") : replicaStateWord(state));
-  if (state == ReplicaState::out_of_sync && r.behind >= 0) out += QStringLiteral(", ") + CanvasText::tr("%1 behind").arg(r.behind);
+      + QStringLiteral(": ") + (givesNoAnswer(r) ? CanvasText::tr("Leader, unreachable") : replicaStateWord(state));
+  if (state == ReplicaState::out_of_sync && r.behind > 0) out += QStringLiteral(", ") + CanvasText::tr("%1 behind").arg(r.behind);
   if (r.divergent_from.v >= 0 && r.leo.v > r.divergent_from.v) out += QStringLiteral(", ")
     + CanvasText::tr("%1 divergent").arg(r.leo.v - r.divergent_from.v);
   return out;
@@ -128,6 +128,9 @@ QString controlName(const api::Snapshot& s, const Control& c) {
       return CanvasText::tr("acks %1 for producer %2").arg(c.value < 0 ? QStringLiteral("all") : QString::number(c.value),
           nodeWord(node(c.target.client.producer), s));
     case ControlKind::died: return CanvasText::tr("If broker %1 died now").arg(b);
+    case ControlKind::add_broker: return CanvasText::tr("Add a broker");
+    case ControlKind::min_isr: return CanvasText::tr("%1: min.insync.replicas=%2").arg(selectionTitle(s, c.target)).arg(c.value);
+    case ControlKind::unclean: return CanvasText::tr("%1: unclean leader election").arg(selectionTitle(s, c.target));
     case ControlKind::add_producer: return CanvasText::tr("Start another producer");
     case ControlKind::add_consumer: return CanvasText::tr("Start another consumer");
     case ControlKind::controller: return selectionTitle(s, c.target);
@@ -184,6 +187,9 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       return out + lineBreak() + CanvasText::tr("It never reads past the high watermark.");
     }
     case ControlKind::acks: return acksTip(c.value);
+    case ControlKind::min_isr: return name + lineBreak() + CanvasText::tr("With fewer in-sync replicas, acks=all writes are rejected.");
+    case ControlKind::unclean:
+      return name + lineBreak() + CanvasText::tr("If no in-sync replica is running, an out-of-sync replica may be elected. That loses records.");
     case ControlKind::controller:
       if (s.zookeeper)
         return name + lineBreak() + CanvasText::tr("Brokers have sessions here, and one of them is the controller: the first to write /controller when there is none. If it dies, its session has to end "

@@ -10,14 +10,20 @@ namespace hw::ui::canvas {
 namespace {
 
 /// Beside the word for its state, where the log's end stands otherwise.
-void placeCountdown(std::vector<Countdown>& out, const api::PartitionView& p, const api::ReplicaView& r, const QRectF& rect,
+void placeCountdown(std::vector<Countdown>& out, const api::Snapshot& s, const api::PartitionView& p, const api::ReplicaView& r, const QRectF& rect,
                     const QString& left, const Layout& l, const Fonts& f) {
   const OffsetScale scale = offsetScale(p, barRect(rect, l.level, f).width(), l.level, f);
-  const CellLayout cell = layoutCell(p, r, rect, l.level, scale, f);
+  const CellLayout cell = layoutCell(p, r, rect, l.level, scale, f, 0, cellNoteOf(s, l.view, p, r));
   if (cell.texts.empty()) return;
-  const QRectF state = cell.texts[0].rect;
-  const double right = cell.bar.right() - 2, room = right - state.right() - 12;
-  for (const QString& words : {CanvasText::tr("out of the ISR in %1").arg(left), CanvasText::tr("out in %1").arg(left), left}) {
+  QRectF state = cell.texts[0].rect;
+  const double right = cell.bar.right() - 2;
+  double room = right - state.right() - 12;
+  if (room < f.width(FontRole::small_bold, CanvasText::tr("out in %1").arg(QStringLiteral("00.0 s")))) {
+    // Beside a long state it goes over the end of the log, which is empty for a follower that is behind.
+    state.moveTop(std::max(state.bottom() + 1, cell.bar.center().y() - state.height() / 2));
+    room = cell.bar.width() - 12;
+  }
+  for (const QString& words : {CanvasText::tr("leaves the ISR in %1").arg(left), CanvasText::tr("out in %1").arg(left), left}) {
     if (f.width(FontRole::small_bold, words) > room) continue;
     Countdown one;
     one.text = textEndingAt(f, FontRole::small_bold, Tone::trouble, words, right, state.top(), room, state.height());
@@ -47,7 +53,7 @@ std::vector<Countdown> layoutCountdowns(const api::Snapshot& s, const Layout& l,
       const QRectF rect = l.cellRect(row, column);
       const api::PartitionView* p = findPartition(s, tp);
       const api::ReplicaView* r = p != nullptr ? findReplica(*p, c->broker) : nullptr;
-      if (r != nullptr && rect.intersects(l.rows_area)) placeCountdown(out, *p, *r, rect, left, l, f);
+      if (r != nullptr && rect.intersects(l.rows_area)) placeCountdown(out, s, *p, *r, rect, left, l, f);
     }
   }
   return out;

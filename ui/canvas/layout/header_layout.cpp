@@ -37,18 +37,15 @@ void crownAfterName(HeaderLayout& h, double end) {
 void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> fenced_in) {
   const double pad = 12, button = 24 * f.scale();
   const double left = h.rect.left() + pad, right = h.rect.right() - pad;
-  double y = h.rect.top() + 10;
+  double y = h.rect.top() + 6;
   const double row = 26 * f.scale();
-  if (breakable(b)) {
-    h.power = QRectF(right - button, y + (row - button) / 2, button, button);
-    h.kill = h.power.translated(-(button + 6), 0);
-    h.pause = h.kill.translated(-(button + 6), 0);
-  }
-  const double end = breakable(b) ? h.pause.left() - 8 : right;
   // The name must never be cut short: in a narrow column it is set smaller.
   const QString name = CanvasText::tr("Broker %1").arg(b.id.v);
+  const double name_end = left + f.width(FontRole::body_bold, name) + 6 + (h.crown.isNull() ? 0 : h.crown.width() + 4);
+  if (breakable(b)) h.buttons = placeBrokerButtons(b, QRectF(name_end, y + (row - button) / 2, right + 3 - name_end, button), f);
+  const double end = breakable(b) ? h.buttons.power.left() - 5 : right;
   const double name_room = end - left;
-  const FontRole name_font = f.width(FontRole::title, name) <= name_room ? FontRole::title : FontRole::body_bold;
+  const FontRole name_font = f.width(FontRole::title, name) + h.crown.width() <= name_room ? FontRole::title : FontRole::body_bold;
   h.texts.push_back(textAt(f, name_font, h.down ? Tone::offline : Tone::text, name, left, y, name_room, row));
   crownAfterName(h, end);
   const double after = std::max(h.texts.back().rect.right(), h.crown.right()) + 8;
@@ -58,21 +55,20 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
   y += row + 2;
   const double line = f.height(FontRole::small);
   h.state_glyph = QRectF(left, y + 1.5, line - 3, line - 3);
-  const QString leads = CanvasText::tr("leads %1 of %2").arg(b.leads).arg(b.replicas);
+  const QString leads = CanvasText::tr("%n leader(s)", nullptr, b.leads);
   const double x = h.state_glyph.right() + 5, beside = right - x - f.width(FontRole::small, leads) - 8;
   // A countdown has the line to itself where there is no room for both.
   const QString state = stateText(b, fenced_in, f, fenced_in ? right - x : beside);
-  const bool both = !fenced_in || f.width(FontRole::small_bold, state) <= beside;
+  const bool both = f.width(FontRole::small_bold, state) <= beside;
   if (both) h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, (right - left) / 2, line));
   h.texts.push_back(textAt(f, FontRole::small_bold, brokerStateTone(b), state, x, y, both ? beside : right - x, line));
   if (!breakable(b)) return;
   y += line + 3;
   const double slider = 22 * f.scale();
-  const QString label = CanvasText::tr("lag");
+  const QString label = CanvasText::tr("Lag");
   h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, label, left, y, 60, slider));
   const double value_w = f.width(FontRole::mono, QStringLiteral("+0000 ms")) ;
-  h.texts.push_back(textEndingAt(f, FontRole::mono, lag.us > 0 ? Tone::trouble : Tone::text_dim,
-                                 QStringLiteral("+") + durationText(lag), right, y, value_w, slider));
+  if (lag.us > 0) h.texts.push_back(textEndingAt(f, FontRole::mono, Tone::trouble, QStringLiteral("+") + durationText(lag), right, y, value_w, slider));
   const double x0 = left + f.width(FontRole::small, label) + 6;
   h.lag = QRectF(x0, y, right - value_w - 4 - x0, slider);
 }
@@ -98,18 +94,16 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
   const QString state = stateText(b, fenced_in, f, right - x);
   const FontRole role = f.width(FontRole::small_bold, state) <= right - x ? FontRole::small_bold : FontRole::small;
   if (f.width(role, state) <= right - x) h.texts.push_back(textAt(f, role, brokerStateTone(b), state, x, y, right - x, small));
-  const QString leads = CanvasText::tr("leads %1").arg(b.leads);
+  const QString leads = CanvasText::tr("%n leader(s)", nullptr, b.leads);
   const double end = std::max(x, h.texts.back().rect.right() + 8);
   if (f.width(FontRole::small, leads) < right - end)
     h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, right - end, small));
   if (!breakable(b)) return;
   y += small + 3;
-  const double button = std::min(22 * f.scale(), (room - 8) / 3);
-  h.pause = QRectF(left, y, button, button);
-  h.kill = h.pause.translated(button + 4, 0);
-  h.power = h.kill.translated(button + 4, 0);
+  const double button = std::min(22 * f.scale(), (room - 4) / 2);
+  h.buttons = placeBrokerButtons(b, QRectF(left, y, brokerButtonsWidth(b, f) <= room ? brokerButtonsWidth(b, f) + 0.01 : 2 * button + 4, button), f);
   const QString value = QStringLiteral("+") + durationText(lag);
-  if (lag.us > 0 && room - 3 * button - 16 > f.width(FontRole::mono_tiny, value))
+  if (lag.us > 0 && right - h.buttons.kill.right() - 4 > f.width(FontRole::mono_tiny, value))
     h.texts.push_back(textEndingAt(f, FontRole::mono_tiny, Tone::trouble, value, right, y, room, button));
   y += 24 * f.scale();
   h.lag = QRectF(left, y, room, 20 * f.scale());

@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "ui/canvas/layout/broker_buttons.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/words.h"
 
@@ -15,7 +16,7 @@ struct HeaderLayout {
   QRectF state_glyph;
   QRectF crown;               // it is the controller, or (crown_tone: trouble) believes so; empty: neither
   Tone crown_tone = Tone::leader;
-  QRectF power, kill, pause;  // empty: not drawn (tiny header)
+  BrokerButtons buttons;      // empty: not drawn (tiny header)
   QRectF lag;                 // the slider's place to grab; the track runs in its middle
   bool up = false, down = false;
 };

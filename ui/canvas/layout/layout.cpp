@@ -1,4 +1,5 @@
 #include "ui/canvas/layout/layout.h"
+#include "ui/shared/words.h"
 
 #include <algorithm>
 #include <cmath>
@@ -17,9 +18,10 @@ void placeSides(Layout& l, const Fonts& f) {
   const double foot = l.view.legend && h > 360 ? 28 * f.scale() : 0;
   // Out of sight they lie beyond the edges: what clients send still comes from there.
   const double away = l.view.sides ? 0 : side + kMargin;
-  l.left = QRectF(kMargin - away, kMargin, side, h - 2 * kMargin);
-  l.right = QRectF(w - kMargin - side + away, kMargin, side, h - 2 * kMargin);
-  l.legend = foot > 0 ? QRectF(l.left.right() + 12, h - foot - 2, l.right.left() - l.left.right() - 24, foot) : QRectF();
+  const double side_h = h - kMargin - std::max(kMargin, foot + 6);
+  l.left = QRectF(kMargin - away, kMargin, side, side_h);
+  l.right = QRectF(w - kMargin - side + away, kMargin, side, side_h);
+  l.legend = foot > 0 ? QRectF(kMargin, h - foot - 2, w - 2 * kMargin, foot) : QRectF();
   l.left_lane = std::clamp(w * 0.03, 22.0, 52.0);
   l.right_lane = l.left_lane;
 }
@@ -27,7 +29,7 @@ void placeSides(Layout& l, const Fonts& f) {
 void placeColumns(Layout& l, const Fonts& f, double x0, double x1) {
   const int n = std::max(1, l.columns());
   const double room = x1 - x0;
-  const double full = 186 * f.scale(), small = 66 * f.scale();
+  const double full = std::max(186 * f.scale(), f.width(FontRole::body_bold, QStringLiteral("Broker 0  Stop  Kill")) + 62), small = 66 * f.scale();
   double gap = std::clamp(room / n * 0.08, 10.0, 30.0);
   double w = (room - gap * (n - 1)) / n;
   if (w < small) {
@@ -54,7 +56,7 @@ void placeColumns(Layout& l, const Fonts& f, double x0, double x1) {
 
 double headerHeight(const Layout& l, const Fonts& f) {
   switch (l.header_mode) {
-    case HeaderMode::full: return 12 + 26 * f.scale() + f.height(FontRole::small) + 24 * f.scale() + 12;
+    case HeaderMode::full: return 12 + 26 * f.scale() + f.height(FontRole::small) + 24 * f.scale() + 2;
     case HeaderMode::compact: return 8 + f.height(FontRole::body_bold) + f.height(FontRole::small) + 24 * f.scale()
         + 22 * f.scale() + 8;
     case HeaderMode::tiny: return 26 * f.scale();
@@ -70,8 +72,6 @@ double fitRow(double room, int rows, const Fonts& f) {
   const double tall = 70 * f.scale(), line = 30 * f.scale();
   if (each >= tall) return std::min(each, kRowMost * f.scale());
   // Lower, so that a usual topic is seen whole: with its marks, or at least with what each replica is.
-  const double with_marks = std::max(61 * f.scale(), 3.8 * f.height(FontRole::small));
-  if (rows <= 12) return each >= with_marks || each < 1.15 * line ? std::max(each, with_marks) : each;
   if (each >= line) return each;
   if (rows <= 60) return line;
   return std::max(each, rows <= 400 ? 10.0 : 5.0);
@@ -109,7 +109,7 @@ void placeRows(Layout& l, const Fonts& f) {
   const double fit = fitRow(l.rows_area.height() - headings * heading_tall - 6, cells, f);
   // Whole pixels, so that a row can be painted again without its neighbours.
   l.row_h = std::floor(std::clamp(fit * l.view.zoom, 3.0, (kRowMost + 8) * f.scale()));
-  l.row_gap = l.row_h >= 56 ? 2 * std::floor(std::clamp(l.row_h * 0.12, 8.0, 12.0)) : l.row_h >= 24 ? 8 : l.row_h >= 8 ? 2 : 1;
+  l.row_gap = l.row_h >= 66 ? 2 * std::floor(std::clamp(l.row_h * 0.1, 7.0, 12.0)) : l.row_h >= 50 ? 10 : l.row_h >= 24 ? 8 : l.row_h >= 8 ? 2 : 1;
   const double cell_h = l.row_h - l.row_gap;
   const double heading = cell_h >= 16 ? heading_tall : std::ceil(std::max(14.0 * f.scale(), 14.0));
   double y = 0;
@@ -123,7 +123,7 @@ void placeRows(Layout& l, const Fonts& f) {
   l.view.scroll_y = std::floor(std::clamp(l.view.scroll_y, 0.0, l.max_scroll_y));
   const double w = l.column_w;
   l.level = w >= 250 && cell_h >= 84 * f.scale() && l.view.zoom > 1.01 ? Level::close
-            : w >= 70 && cell_h >= 44 * f.scale()                    ? Level::middle
+            : w >= 70 && cell_h >= f.height(FontRole::small) + 15     ? Level::middle
             : w >= 40 && cell_h >= 14                                ? Level::compact
                                                                      : Level::far;
 }
@@ -151,7 +151,8 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   placeSides(l, f);
   // The gutter holds "Partition 12" and a word of trouble; crowded tables have only a number there.
   const bool crowded = l.rows.size() > 70;
-  const double gutter = (crowded ? 56 : 96) * f.scale();
+  const double name_with_sign = f.width(FontRole::small_bold, CanvasText::tr("Partition %1").arg(0)) + f.height(FontRole::small) + 18;
+  const double gutter = crowded ? 56 * f.scale() : std::ceil(std::max(96 * f.scale(), name_with_sign));
   double x0 = l.left.right() + l.left_lane + gutter;
   double x1 = l.right.left() - l.right_lane - 12;
   placeColumns(l, f, x0, x1);

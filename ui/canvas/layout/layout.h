@@ -2,11 +2,13 @@
 #pragma once
 
 #include <QRectF>
+#include <memory>
 #include <unordered_map>
 #include <vector>
 
 #include "core/api/snapshot.h"
 #include "ui/canvas/layout/fonts.h"
+#include "ui/shared/recent_changes.h"
 
 namespace hw::ui::canvas {
 
@@ -17,6 +19,8 @@ struct ViewState {
   double scroll_x = 0, scroll_y = 0;
   double left_scroll = 0, right_scroll = 0;
   bool show_control = false, show_internal = false, fold = false, legend = true, sides = true;
+  bool details = false;           // Offsets, epochs and zero counters are shown even while nothing is wrong.
+  std::shared_ptr<const RecentChanges> changes;  // May be null.
   TopicPartition records;         // shown record by record in the place of the table; {-1,-1}: the table is
   std::int64_t records_from = -1; // first offset in sight; -1: the newest records, and on with them
   double records_zoom = 1;        // 1: a record is as wide as its number; smaller ones end as bars

@@ -12,13 +12,15 @@ QString termText(Term term) {
     case Term::offline: return CanvasText::tr("offline");
     case Term::high_watermark: return CanvasText::tr("high watermark (HW)");
     case Term::uncommitted:
-    case Term::record_uncommitted: return CanvasText::tr("not yet committed");
+    case Term::record_uncommitted: return CanvasText::tr("uncommitted");
     case Term::divergent: return CanvasText::tr("divergent");
-    case Term::epoch: return CanvasText::tr("colour: leader epoch");
+    case Term::epoch: return CanvasText::tr("records, by leader epoch");
     case Term::request: return CanvasText::tr("request");
-    case Term::answer: return CanvasText::tr("answer");
+    case Term::answer: return CanvasText::tr("response");
     case Term::ack: return CanvasText::tr("acknowledged");
     case Term::error: return CanvasText::tr("error");
+    case Term::new_leader: return CanvasText::tr("new leader");
+    case Term::lagging: return CanvasText::tr("lagging");
     case Term::differs: return CanvasText::tr("not the same on the other side");
     case Term::producer: return CanvasText::tr("producer");
     case Term::record_committed: return CanvasText::tr("committed");
@@ -55,6 +57,8 @@ QString termMeaning(Term term) {
     case Term::answer: return CanvasText::tr("What a broker sends back.");
     case Term::ack: return CanvasText::tr("The answer to a producer: its records are written, as far as its acks asked for.");
     case Term::error: return CanvasText::tr("An answer that says no. Point at it to see which error it is.");
+    case Term::new_leader: return CanvasText::tr("This replica was elected since your last action.");
+    case Term::lagging: return CanvasText::tr("The follower is still in the ISR, but its fetches are slow. acks=all waits for it.");
     case Term::differs: return CanvasText::tr("Two runs are shown beside each other, and here they are not alike.");
     case Term::producer: return CanvasText::tr("Its records have this colour. acks says what it waits for before it takes a record as written.");
     case Term::record_committed: return CanvasText::tr("Every in-sync replica has it. Consumers may read it.");
@@ -76,7 +80,7 @@ QString termMeaning(Term term) {
 }
 
 std::vector<Term> termsToLearn() {
-  return {Term::leader, Term::in_sync, Term::out_of_sync, Term::offline, Term::isr, Term::min_isr, Term::elr, Term::log_end,
+  return {Term::leader, Term::new_leader, Term::in_sync, Term::lagging, Term::out_of_sync, Term::offline, Term::isr, Term::min_isr, Term::elr, Term::log_end,
           Term::high_watermark, Term::uncommitted, Term::epoch, Term::divergent, Term::record_alone, Term::record_compacted, Term::request, Term::answer, Term::ack,
           Term::error, Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archiving, Term::shared_archived};
 }
@@ -133,9 +137,9 @@ std::vector<LegendEntry> tableLegend(const QRectF& room, const Fonts& f, Level l
   if (compared) terms.push_back(Term::differs);
   terms.insert(terms.end(), {Term::leader, Term::in_sync, Term::out_of_sync, Term::offline});
   if (level != Level::far)
-    terms.insert(terms.end(), {Term::high_watermark, Term::uncommitted, Term::epoch, Term::request, Term::answer, Term::ack, Term::error,
-                               Term::divergent});
-  Line line(room, f, 16);
+    terms.insert(terms.end(), {Term::new_leader, Term::lagging, Term::epoch, Term::high_watermark, Term::uncommitted, Term::request, Term::answer, Term::ack,
+                               Term::error, Term::divergent});
+  Line line(room, f, 12);
   for (const Term t : terms)
     if (!line.add(t, 18, termText(t))) break;
   return line.centred();

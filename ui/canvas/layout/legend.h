@@ -13,7 +13,7 @@ namespace hw::ui::canvas {
 
 /// The first four are those of ReplicaState.
 enum class Term : std::uint8_t {
-  leader, in_sync, out_of_sync, offline, high_watermark, uncommitted, divergent, epoch, request, answer, ack, error, differs,
+  leader, in_sync, out_of_sync, offline, high_watermark, uncommitted, divergent, epoch, request, answer, ack, error, new_leader, lagging, differs,
   producer, record_committed, record_uncommitted, record_alone, record_compacted,  // where records are shown one by one
   shared_available, shared_held, shared_done, shared_archiving, shared_archived,   // in the row of a share group
   isr, min_isr, elr, log_end                                     // words without a mark

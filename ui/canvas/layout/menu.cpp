@@ -4,6 +4,7 @@
 
 #include "core/api/settings.h"
 #include "core/api/source.h"
+#include "ui/canvas/layout/broker_menu.h"
 #include "ui/canvas/layout/controllers_layout.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/why_not.h"
@@ -61,6 +62,10 @@ Entries brokerMenu(const api::Snapshot& s, const api::BrokerView& b) {
   }
   e.push_back(submenu(CanvasText::tr("Cut one way"), std::move(cuts)));
   e.push_back(separator());
+  if (!b.rack.empty()) e.push_back(rackMenu(s, b.rack));
+  e.push_back(entry(CanvasText::tr("Add a broker"), newBroker(s)));
+  e.push_back(entryUnless(CanvasText::tr("Remove this broker"), cmd::BrokerRemove{b.id}, b.replicas > 0 || !brokerIsDown(b),
+      b.replicas > 0 ? CanvasText::tr("Reassign its replicas first.") : CanvasText::tr("Stop it first.")));
   e.push_back(entry(CanvasText::tr("Bring everything back"), cmd::BringBack{}, s.can_bring_back));
   return e;
 }

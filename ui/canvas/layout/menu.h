@@ -17,6 +17,7 @@ struct MenuEntry {
   QString why_not;                 // not empty: greyed out, and this says why
   bool checked = false;
   std::vector<MenuEntry> children;  // not empty: a submenu
+  std::vector<Command> further;     // These are sent after `command`.
 };
 
 /// A word for the thing itself, as the menu's title: "broker 2", "test_repli-0 on broker 2".

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/canvas/layout/caption_layout.h"
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/records_words.h"
 
@@ -30,13 +29,6 @@ class RecordsBuilder {
     if (!l_.shares.empty()) y = l_.shares.back().rect.bottom();
     plan();
     placeRows(y, foot);
-    // What time stands still for hides no record: the rows say less then.
-    const double caption = captionHeight(s_, f_, l_.area.width());
-    if (caption > 0 && l_.end_of_rows() + kCaptionGap + caption > foot) {
-      l_.rows.clear(), l_.gone_texts.clear(), l_.gone_boxes.clear();
-      l_.gone = QRectF();
-      placeRows(y, foot - caption - kCaptionGap);
-    }
     return std::move(l_);
   }
 
@@ -109,7 +101,7 @@ class RecordsBuilder {
     l_.start = start_;
     l_.end = end_;
     LogScale& k = l_.scale;
-    gutter_ = std::clamp(l_.area.width() * 0.25, 186 * f_.scale(), 232 * f_.scale());
+    gutter_ = std::clamp(l_.area.width() * 0.25, 186 * f_.scale(), 232 * f_.scale()) * std::max(1.0, f_.height(FontRole::body) / f_.scale() / 18);
     k.left = std::floor(l_.area.left() + gutter_ + kInset);
     k.right = l_.area.right() - kInset;
     const double room = std::max(40.0, k.right - k.left);
@@ -279,11 +271,12 @@ class RecordsBuilder {
     const double text_h = plan.flat ? h : h + line_ * static_cast<double>(1 + plan.why.size());
     double y = row.rect.top() + (row.rect.height() - text_h) / 2;
     const double button = std::min(20 * f_.scale(), row.rect.height() - 2);
-    row.power = QRectF(right - button, y + (h - button) / 2, button, button);
-    row.kill = row.power.translated(-(button + 4), 0);
-    if (!plan.flat) row.pause = row.kill.translated(-(button + 4), 0);
-    const double room = (plan.flat ? row.kill : row.pause).left() - 6 - left, side = line_ - 2;
+    const double side = line_ - 2;
     const QString name = CanvasText::tr("Broker %1").arg(row.broker.v);
+    const double name_end = left + (plan.flat ? side + 5 : 0) + f_.width(FontRole::body_bold, name) + 7;
+    if (const api::BrokerView* broker = findBroker(s_, row.broker))
+      row.buttons = placeBrokerButtons(*broker, QRectF(name_end, y + (h - button) / 2, right - name_end, button), f_);
+    const double room = (row.buttons.power.isEmpty() ? right : row.buttons.power.left() - 6) - left;
     if (plan.flat) {
       row.glyph = QRectF(left, y + (h - side) / 2, side, side);
       row.texts.push_back(textAt(f_, FontRole::body_bold, Tone::text, name, row.glyph.right() + 5, y, room - side - 5, h));

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/api/records.h"
+#include "ui/canvas/layout/broker_buttons.h"
 #include "ui/canvas/layout/icon_names.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/records_shares.h"
@@ -45,7 +46,8 @@ struct RecordsBar {
 struct RecordsRow {
   BrokerId broker;
   QRectF rect, lane;           // lane: where its boxes stand
-  QRectF glyph, power, kill, pause;
+  QRectF glyph;
+  BrokerButtons buttons;
   Icon icon = Icon::tick;
   Tone tone = Tone::in_sync;
   bool leader = false, offline = false;
@@ -85,8 +87,6 @@ struct RecordsLayout {
   api::RecordsWanted wanted;   // what the core is to tell
 
   const RecordsRow* row(BrokerId broker) const;
-  /// Below its rows, and what is gone.
-  double end_of_rows() const { return !gone.isEmpty() ? gone.bottom() : rows.empty() ? area.top() : rows.back().rect.bottom(); }
   /// The box there, of a row or of what is gone; null: none.
   const RecordBox* boxAt(QPointF at, BrokerId* broker = nullptr) const;
 };

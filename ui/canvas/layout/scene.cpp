@@ -18,10 +18,8 @@ void addHeaderControls(Scene& s, int column) {
   const QString base = QStringLiteral("broker/%1").arg(b.id.v);
   const Selection target = Selection::ofBroker(b.id);
   s.controls.push_back({base, ControlKind::broker, h.rect, target});
-  if (h.power.isEmpty()) return;
-  s.controls.push_back(brokerButton(b, ControlKind::pause, h.pause));
-  s.controls.push_back(brokerButton(b, ControlKind::kill, h.kill));
-  s.controls.push_back(brokerButton(b, ControlKind::power, h.power));
+  if (h.buttons.power.isEmpty()) return;
+  for (Control& button : brokerButtonControls(b, h.buttons)) s.controls.push_back(std::move(button));
   s.controls.push_back({base + "/lag", ControlKind::lag, h.lag, target});
 }
 
@@ -74,7 +72,7 @@ QStringList troubleSummary(const api::TopicView& t, Tone& tone) {
   }
   QStringList parts;  // the worst first
   if (offline) parts << CanvasText::tr("%1 offline").arg(offline);
-  if (no_answer) parts << CanvasText::tr("%n leader(s) give no answer", nullptr, no_answer);
+  if (no_answer) parts << CanvasText::tr("%n leader(s) unreachable", nullptr, no_answer);
   if (under_min) parts << CanvasText::tr("%1 under min ISR").arg(under_min);
   if (under) parts << CanvasText::tr("%1 under-replicated").arg(under);
   if (at_min) parts << CanvasText::tr("%1 at min ISR").arg(at_min);
@@ -113,7 +111,7 @@ std::vector<LabelLine> labelLines(const api::PartitionView& p, const Row& r, Row
   const QString number = QString::number(p.id.partition.v);
   QString name = wide ? CanvasText::tr("Partition %1").arg(number) : number;
   // Cut short, every row would have the same name: the number alone tells them apart.
-  if (f.width(FontRole::small_bold, name) > room) name = number;
+  if (f.width(FontRole::small_bold, name) > room - (quiet ? 0 : sign - 4)) name = number;
   if (r.count > 1) name = wide && fit < 4 ? CanvasText::tr("%1 alike").arg(r.count) : wide ? name : name + QStringLiteral(" ×%1").arg(r.count);
   std::vector<LabelLine> out{{name, FontRole::small_bold, Tone::text, false}};
   if (!wide) {
@@ -161,25 +159,28 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
   h.rect = QRectF(l.gutter.left(), l.rowY(row) + inset, l.rows_area.right() - l.gutter.left(), r.h - 2 * inset);
   const FontRole strong = r.h > 24 ? FontRole::heading : FontRole::small_bold;
   double x = h.rect.left() + 10;
-  const double right = h.rect.right() - 10;
+  double right = h.rect.right() - 10;
   h.texts.push_back(textAt(f, strong, Tone::text, QString::fromStdString(t.name), x, h.rect.top(), (right - x) * 0.6,
       h.rect.height()));
   x = h.texts.back().rect.right() + 14;
+  h.settings = layoutTopicControls(s, t, QRectF(x, h.rect.top(), right - x, h.rect.height()), f);
+  right = h.settings.left;
   Tone tone{};
   QStringList troubles = troubleSummary(t, tone);
   const auto together = [&] { return troubles.join(QStringLiteral(" · ")); };
   while (troubles.size() > 1 && f.width(FontRole::small_bold, together()) > right - x) troubles.removeLast();
   const QString trouble = together();
   double room_end = right;
-  if (!trouble.isEmpty() && right - x > 60) {
+  if (!trouble.isEmpty() && right - x >= f.width(FontRole::small_bold, trouble)) {
     h.texts.push_back(textEndingAt(f, FontRole::small_bold, tone, trouble, right, h.rect.top(), right - x, h.rect.height()));
     room_end = h.texts.back().rect.left() - 14;
   }
   QStringList facts{CanvasText::tr("%n partition(s)", nullptr, static_cast<int>(t.partitions.size())),
       CanvasText::tr("replication factor %1").arg(t.replication_factor)};
   const int min_isr = t.partitions.empty() ? 1 : t.partitions.front()->min_isr;
-  facts << CanvasText::tr("min ISR %1").arg(min_isr)
-        << (t.unclean_enabled ? CanvasText::tr("unclean election on") : CanvasText::tr("unclean election off"));
+  if (h.settings.controls.empty())
+    facts << CanvasText::tr("min ISR %1").arg(min_isr)
+          << (t.unclean_enabled ? CanvasText::tr("unclean election on") : CanvasText::tr("unclean election off"));
   while (!facts.isEmpty()) {
     const QString text = facts.join(QStringLiteral("  ·  "));
     if (f.width(FontRole::small, text) <= room_end - x) {
@@ -225,6 +226,11 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
     s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, coming::untilFenced(snap, b.id), crownOf(snap, b)));
     addHeaderControls(s, c);
   }
+  const double add_side = 22 * f.scale(), add_left = l.columnX(l.columns()) - l.column_gap + 6;
+  if (!snap.source && l.columns() > 0 && l.header_mode != HeaderMode::tiny && add_left + add_side < l.right.left()) {
+    s.add_broker = QRectF(add_left, l.headers.top() + 8, add_side, add_side);
+    s.controls.push_back({QStringLiteral("add/broker"), ControlKind::add_broker, s.add_broker, {}});
+  }
   s.controllers = layoutControllers(snap, l.strip, f);
   for (const ControllerBox& box : s.controllers.boxes)
     s.controls.push_back({QStringLiteral("controller/%1").arg(box.id), ControlKind::controller, box.rect, snap.zookeeper ? Selection::ofZookeeper() : Selection::ofController(box.id)});
@@ -240,6 +246,7 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
       const api::TopicView& t = *snap.topics[static_cast<std::size_t>(r.topic)];
       s.controls.push_back({QStringLiteral("topic/") + QString::fromStdString(t.name), ControlKind::topic, s.topics.back().rect,
                             Selection::ofTopic(t.index)});
+      s.controls.insert(s.controls.end(), s.topics.back().settings.controls.begin(), s.topics.back().settings.controls.end());
     } else if (l.level != Level::far) {
       s.labels.push_back(layoutRowLabel(snap, l, row, f));
       addRowControls(s, row);
@@ -285,6 +292,8 @@ QRectF Scene::visibleRect(const Control& c) const {
     case ControlKind::lag: return c.rect.intersected(layout.headers);
     case ControlKind::cell: return c.rect.intersected(layout.rows_area);
     case ControlKind::topic:
+    case ControlKind::min_isr:
+    case ControlKind::unclean:
     case ControlKind::partition: return c.rect.intersected(layout.rows_area.united(layout.gutter));
     case ControlKind::producer:
     case ControlKind::acks: return c.rect.intersected(sides.left_clip);

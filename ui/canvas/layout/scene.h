@@ -14,6 +14,7 @@
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/legend.h"
 #include "ui/canvas/layout/side_layout.h"
+#include "ui/canvas/layout/topic_controls.h"
 
 namespace hw::ui::canvas {
 
@@ -26,6 +27,7 @@ struct Held {
 struct TopicHeading {
   int row = -1;
   QRectF rect;
+  TopicControls settings;
   std::vector<TextBox> texts;
 };
 
@@ -42,6 +44,7 @@ struct Scene {
   std::shared_ptr<const api::Snapshot> snapshot;
   Layout layout;
   std::vector<HeaderLayout> headers;  // one a column
+  QRectF add_broker;                  // empty: not shown
   ControllersLayout controllers;
   SideLayout sides;
   std::vector<TopicHeading> topics;   // those in sight

@@ -24,9 +24,7 @@ void addRecordsControls(Scene& s, const api::PartitionView& p) {
     own.push_back({QStringLiteral("records/%1").arg(row.broker.v), ControlKind::records_row, row.rect, Selection::ofReplica(p.id, row.broker)});
     const api::BrokerView* b = findBroker(*s.snapshot, row.broker);
     if (!b) continue;
-    if (!row.pause.isEmpty()) own.push_back(brokerButton(*b, ControlKind::pause, row.pause));
-    own.push_back(brokerButton(*b, ControlKind::kill, row.kill));
-    own.push_back(brokerButton(*b, ControlKind::power, row.power));
+    for (Control& button : brokerButtonControls(*b, row.buttons)) own.push_back(std::move(button));
   }
   if (!r.gone.isEmpty()) own.push_back({QStringLiteral("records/gone"), ControlKind::records_gone, r.gone, Selection::ofPartition(p.id)});
   std::erase_if(s.controls, [](const Control& c) { return !isOfProducers(c); });

@@ -25,17 +25,21 @@ struct LedgerLine {
   bool always;
 };
 
-std::vector<LedgerLine> ledgerLines(const api::LedgerView& l, bool full) {
+std::vector<LedgerLine> ledgerLines(const api::ProducerView& p, bool full) {
+  const api::LedgerView& l = p.ledger;
+  // Records that wait for a leader are not sent yet. A few are always about to be sent, and are not worth a line.
+  const std::int64_t queued = p.unanswered - l.in_flight > 2 ? p.unanswered - l.in_flight : 0;
   std::vector<LedgerLine> all{
-      {{CanvasText::tr("sent")}, l.sent, Tone::text, true},
-      {{CanvasText::tr("acknowledged"), CanvasText::tr("told yes")}, l.acked, Tone::text, true},
-      {{CanvasText::tr("of them lost")}, l.acked_then_lost, l.acked_then_lost > 0 ? Tone::loss : Tone::text, l.acked > 0 || l.unconfirmed == 0},
-      {{CanvasText::tr("failed")}, l.failed, l.failed > 0 ? Tone::trouble : Tone::text, full},
-      {{CanvasText::tr("failed, yet kept")}, l.kept_unacked, l.kept_unacked > 0 ? Tone::notice : Tone::text, full},
-      {{CanvasText::tr("duplicated")}, l.duplicated, l.duplicated > 0 ? Tone::notice : Tone::text, full},
-      {{CanvasText::tr("out of order")}, l.out_of_order, Tone::notice, false},
-      {{CanvasText::tr("never acknowledged"), CanvasText::tr("unconfirmed")}, l.unconfirmed, Tone::text, false},
-      {{CanvasText::tr("of them lost")}, l.unconfirmed_lost, Tone::loss, false}};
+      {{CanvasText::tr("Sent")}, l.sent, Tone::text, true},
+      {{CanvasText::tr("Acked")}, l.acked, Tone::text, p.acks != api::Acks::none},
+      {{CanvasText::tr("Acked but lost")}, l.acked_then_lost, l.acked_then_lost > 0 ? Tone::loss : Tone::text, full},
+      {{CanvasText::tr("Not sent yet")}, queued, Tone::notice, false},
+      {{CanvasText::tr("Failed")}, l.failed, l.failed > 0 ? Tone::trouble : Tone::text, full},
+      {{CanvasText::tr("Failed but written")}, l.kept_unacked, l.kept_unacked > 0 ? Tone::notice : Tone::text, full},
+      {{CanvasText::tr("Duplicated")}, l.duplicated, l.duplicated > 0 ? Tone::notice : Tone::text, full},
+      {{CanvasText::tr("Out of order")}, l.out_of_order, Tone::notice, false},
+      {{CanvasText::tr("Sent with acks=0"), CanvasText::tr("With acks=0")}, p.acks == api::Acks::none && l.unconfirmed == l.sent ? 0 : l.unconfirmed, Tone::text, false},
+      {{CanvasText::tr("Lost (acks=0)")}, l.unconfirmed_lost, Tone::loss, false}};
   std::erase_if(all, [](const LedgerLine& x) { return !x.always && x.value == 0; });
   return all;
 }
@@ -91,7 +95,7 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   const double seg_x = c.texts.back().rect.right() + 9, seg_w = (right - seg_x) / 3;
   for (int i = 0; i < 3; ++i) c.acks[static_cast<std::size_t>(i)] = QRectF(seg_x + i * seg_w, y, seg_w, seg_h);
   y = layoutVerdict(c, verdictOf(s, p), left, right, y + seg_h + 5, f);
-  for (const LedgerLine& l : ledgerLines(p.ledger, full)) {
+  for (const LedgerLine& l : ledgerLines(p, full)) {
     const bool loud = l.tone == Tone::loss && l.value > 0;
     const double h = loud ? line + 4 : line;
     if (loud) c.loud = QRectF(left - 5, y, right - left + 10, h);
@@ -121,9 +125,9 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
     }
     return y - 10 + scroll - out.left_clip.top();
   };
-  double need = place(true, 0);
-  const bool full = need <= out.left_clip.height();
-  if (!full) need = place(false, 0);
+  double need = place(l.view.details, 0);
+  const bool full = l.view.details && need <= out.left_clip.height();
+  if (l.view.details && !full) need = place(false, 0);
   out.max_left_scroll = std::max(0.0, need - out.left_clip.height() + 4);
   place(full, std::min(l.view.left_scroll, out.max_left_scroll));
   if (s.producers.empty())
@@ -163,14 +167,14 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
     const QString holds = CanvasText::tr("holds %n record(s)", nullptr, pluralOf(v.held));
     c.texts.push_back(textAt(f, FontRole::small_bold, v.held > 0 ? Tone::packet_consume : Tone::text_dim, holds, left, y, right - left, line));
     y += line;
-  } else if (!v.assigned.empty()) {
+  } else if (!v.assigned.empty() && v.running) {  // A consumer that is not running does not know its lag; its group does.
     const TextBox lag = textAt(f, FontRole::small_bold, v.lag > 100 ? Tone::notice : Tone::text_dim,
-                               CanvasText::tr("lag %1").arg(countText(v.lag)), left, y, right - left, line);
+                               CanvasText::tr("%1 unread").arg(countText(v.lag)), left, y, right - left, line);
     c.texts.push_back(lag);
     // An open transaction holds it back before the high watermark.
     const bool held = std::any_of(v.assigned.begin(), v.assigned.end(), [](const api::AssignedPartition& a) { return a.last_stable.v >= 0; });
-    const QString reads = held ? CanvasText::tr("reads ≤ LSO") : CanvasText::tr("reads ≤ HW");
-    if (f.width(FontRole::small, reads) < right - lag.rect.right() - 8)
+    const QString reads = CanvasText::tr("reads ≤ LSO");
+    if (held && f.width(FontRole::small, reads) < right - lag.rect.right() - 8)
       c.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, reads, right, y, right - left, line));
     y += line;
   }
@@ -196,11 +200,14 @@ GroupHeading layoutGroup(const api::GroupView& g, double x, double y, double w, 
     h.texts.push_back(textAt(f, FontRole::small_bold, Tone::loss, CanvasText::tr("no coordinator"), x + 2, y, w - 4, line));
   else if (!second.isEmpty())
     h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, second, x + 2, y, w - 4, line));
-  h.rect = QRectF(x, y - head, w, head + line);
+  // Offsets are committed every few seconds, so this is the lag that kafka-consumer-groups reports.
+  const bool knows_lag = g.coordinator.v >= 0;
+  if (knows_lag) h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, CanvasText::tr("Group lag %1").arg(countText(g.lag)), x + 2, y + line, w - 4, line));
+  h.rect = QRectF(x, y - head, w, head + (knows_lag ? 2 : 1) * line);
   return h;
 }
 
-DiedCard layoutDied(const api::Snapshot& s, const Selection& selection, double x, double bottom, double w, const Fonts& f) {
+DiedCard layoutDied(const api::Snapshot& s, const Selection& selection, bool details, double x, double bottom, double w, const Fonts& f) {
   DiedCard c;
   c.broker = worstToLose(s);
   if ((selection.kind == Selection::Kind::broker || selection.kind == Selection::Kind::replica ||
@@ -220,6 +227,11 @@ DiedCard layoutDied(const api::Snapshot& s, const Selection& selection, double x
   c.bad = d.partitions_offline > 0 || d.partitions_under_min_isr > 0 || d.acked_records_lost > 0;
   c.known = d.settled || c.bad;
   if (!c.known && !s.what_if) return {};  // nobody finds it out
+  // "Nothing more would happen" is no news in a healthy cluster, and no comfort in a broken one.
+  if (!c.bad && !details && selection.broker != c.broker) return {};
+  for (const auto& topic : s.topics)
+    for (const auto& partition : topic->partitions)
+      c.already_bad = c.already_bad || (!topic->internal && rowTrouble(*partition) >= RowTrouble::under_min_isr);
   const double line = f.height(FontRole::small) + 2, head = f.height(FontRole::body_bold) + 3;
   const double left = x + kPad, room = w - 2 * kPad;
   const double height = 9 + head + (s.source ? 2 : 3) * line + 8;
@@ -241,8 +253,8 @@ DiedCard layoutDied(const api::Snapshot& s, const Selection& selection, double x
     put(CanvasText::tr("being found out"), false);
     return c;
   }
-  put(CanvasText::tr("%n partition(s) offline", nullptr, d.partitions_offline), d.partitions_offline > 0);
-  put(CanvasText::tr("%1 under min ISR").arg(d.partitions_under_min_isr), d.partitions_under_min_isr > 0);
+  put(c.already_bad ? CanvasText::tr("%1 more offline").arg(d.partitions_offline) : CanvasText::tr("%n partition(s) offline", nullptr, d.partitions_offline), d.partitions_offline > 0);
+  put((c.already_bad ? CanvasText::tr("%1 more under min ISR") : CanvasText::tr("%1 under min ISR")).arg(d.partitions_under_min_isr), d.partitions_under_min_isr > 0);
   if (s.source) return c;  // a real cluster does not tell who was told what
   const QString n = countText(d.acked_records_lost);
   QStringList lost{CanvasText::tr("%1 acknowledged record(s) lost", nullptr, pluralOf(d.acked_records_lost)).arg(n)};
@@ -259,7 +271,7 @@ void layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, const
   out.titles.push_back(textAt(f, FontRole::heading, Tone::text_dim, CanvasText::tr("Consumers"), x + 2, l.right.top(),
       w - button - 8,
                               button));
-  out.died = layoutDied(s, selection, x, l.right.bottom(), w, f);
+  out.died = layoutDied(s, selection, l.view.details, x, l.right.bottom(), w, f);
   const double bottom = out.died.rect.isEmpty() ? l.right.bottom() : out.died.rect.top() - 12;
   out.right_clip = QRectF(x - 4, l.right.top() + head + 4, w + 8, std::max(20.0, bottom - l.right.top() - head - 4));
   const auto place = [&](double scroll) {

@@ -38,6 +38,7 @@ struct GroupHeading {
 struct DiedCard {
   BrokerId broker{-1};
   bool bad = false;
+  bool already_bad = false;  // Partitions are unavailable now, so the card must not look reassuring.
   bool known = true;  // false: the core has not found it out yet
   QRectF rect, glyph;
   std::vector<TextBox> texts;

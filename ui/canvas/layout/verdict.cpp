@@ -13,6 +13,17 @@ constexpr Duration kLongTransaction = secs(3);  // others come and go too fast f
 /// NOT_ENOUGH_REPLICAS as words: that fits a card, and can be broken.
 QString errorWords(const std::string& error) { return QString::fromStdString(error).toLower().replace(QLatin1Char('_'), QLatin1Char(' ')); }
 
+
+/// Whether a partition that the producer writes to has no running leader.
+bool lacksLeader(const api::Snapshot& s, const api::ProducerView& p) {
+  for (const auto& topic : s.topics) {
+    if (topic->name != p.topic) continue;
+    for (const auto& partition : topic->partitions)
+      if ((p.partition < 0 || p.partition == partition->id.partition.v) && rowTrouble(*partition) >= RowTrouble::no_answer) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
@@ -21,18 +32,19 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   const bool news = open && s.now - p.last_error_at < kRefusalIsNews;
   if (news || (!p.running && open)) return {{errorWords(p.last_error)}, Icon::cross, news ? Tone::loss : Tone::text_dim};
   if (!p.running) return {};
-  if (p.acks == api::Acks::none) return {{CanvasText::tr("asks for no answer"), CanvasText::tr("no answer asked"), CanvasText::tr("no answer")}, Icon::ring, Tone::text_dim};
+  if (p.acks == api::Acks::none) return {{CanvasText::tr("No acks requested"), CanvasText::tr("No acks")}, Icon::ring, Tone::text_dim};
   if (p.waits_since && s.now - *p.waits_since > kUsualWait + millis(p.linger_ms)) {
     const QString seconds = QString::number((s.now - *p.waits_since).us / 1000000), count = countText(p.unanswered);
-    if (p.unanswered == 0) return {{CanvasText::tr("no answer for %1 s").arg(seconds), CanvasText::tr("no answer yet")}, Icon::hourglass, Tone::notice};
-    return {{CanvasText::tr("%1 waiting for %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("no answer yet")}, Icon::hourglass, Tone::notice};
+    if (p.unanswered == 0) return {{CanvasText::tr("No ack for %1 s").arg(seconds), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
+    return {{CanvasText::tr("%1 waiting for %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
   }
-  if (p.ledger.acked == 0) return {{CanvasText::tr("no answer yet")}, Icon::ring, Tone::text_dim};
+  if (lacksLeader(s, p)) return {{CanvasText::tr("Leader unreachable"), CanvasText::tr("No leader")}, Icon::warning, Tone::trouble};
+  if (p.ledger.acked == 0) return {{CanvasText::tr("No ack yet")}, Icon::ring, Tone::text_dim};
   // Written, and worth nothing yet to who reads committed records.
   if (p.transaction_since && s.now - *p.transaction_since > kLongTransaction)
-    return {{CanvasText::tr("yes, but not committed"), CanvasText::tr("not committed")}, Icon::hourglass, Tone::notice};
-  if (p.acks == api::Acks::leader) return {{CanvasText::tr("yes: the leader has them"), CanvasText::tr("yes: leader has them"), CanvasText::tr("leader has them")}, Icon::tick, Tone::good};
-  return {{CanvasText::tr("yes: the ISR has them"), CanvasText::tr("yes: ISR has them"), CanvasText::tr("ISR has them")}, Icon::tick, Tone::good};
+    return {{CanvasText::tr("Acked, not committed"), CanvasText::tr("Not committed")}, Icon::hourglass, Tone::notice};
+  if (p.acks == api::Acks::leader) return {{CanvasText::tr("Acked by the leader"), CanvasText::tr("Acked by leader")}, Icon::tick, Tone::good};
+  return {{CanvasText::tr("Acked by all in-sync replicas"), CanvasText::tr("Acked by the ISR"), CanvasText::tr("Acked by ISR")}, Icon::tick, Tone::good};
 }
 
 }  // namespace hw::ui::canvas

@@ -26,8 +26,8 @@ struct Touch {
 void paintColumnPanel(QPainter& p, const api::BrokerView& b, const QRectF& rect, HeaderMode mode, bool selected);
 void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const HeaderLayout& h, HeaderMode mode, Duration lag,
                  Duration lag_time_max, const Control* hovered, const Control* pressed);
-/// Pause, kill or power.
-void paintBrokerButton(QPainter& p, const Control& button, const Control* hovered, const Control* pressed);
+/// Stop, Start, Kill or Resume.
+void paintBrokerButton(QPainter& p, const Fonts& f, const Control& button, const Control* hovered, const Control* pressed);
 void paintCell(QPainter& p, const Fonts& f, const api::PartitionView& part, const api::ReplicaView& r, const CellLayout& c,
                Level level, const OffsetScale& scale);
 /// One replica as a mark; also in the legend.
@@ -36,6 +36,7 @@ void paintMark(QPainter& p, const QRectF& mark, ReplicaState state, bool diverge
 void paintFarRow(QPainter& p, const api::PartitionView& part, const Layout& l, int row);
 void paintFarGutter(QPainter& p, const Fonts& f, const api::Snapshot& s, const Layout& l);
 void paintTopicHeading(QPainter& p, const Fonts& f, const TopicHeading& h, bool selected);
+void paintTopicControls(QPainter& painter, const Fonts& fonts, const TopicControls& topic, const QString& hovered);
 void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& label, bool selected);
 void paintCountdowns(QPainter& p, const Fonts& f, const std::vector<Countdown>& all);
 void paintProducer(QPainter& p, const Fonts& f, const api::ProducerView& v, const ProducerCard& c, bool selected,
@@ -61,7 +62,7 @@ void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* ho
 void paintFocus(QPainter& p, const QRectF& rect, bool round);
 /// caption_layout.h
 struct CaptionBox;
-void paintCaption(QPainter& p, const Fonts& f, const CaptionBox& box);
+void paintCaption(QPainter& p, const CaptionBox& box);
 constexpr double kHintMargin = 11;
 /// With a cross: a click closes it.
 void paintHint(QPainter& p, const Fonts& f, const QString& text, const QRectF& bubble);

@@ -15,7 +15,7 @@ void paintFrame(QPainter& p, const CellLayout& c, const api::ReplicaView& r, Lev
   QColor fill = toneColor(Tone::panel);
   switch (c.state) {
     case ReplicaState::leader: pen.setWidthF(level == Level::compact ? 2 : 2.6); break;
-    case ReplicaState::in_sync: pen.setColor(mix(toneColor(Tone::in_sync), toneColor(Tone::panel), 0.35)); break;
+    case ReplicaState::in_sync: pen.setColor(c.lagging ? toneColor(Tone::trouble) : mix(toneColor(Tone::in_sync), toneColor(Tone::panel), 0.55)); break;
     case ReplicaState::out_of_sync: {
       pen.setWidthF(1.5);
       pen.setDashPattern({4, 2.5});
@@ -38,6 +38,12 @@ void paintFrame(QPainter& p, const CellLayout& c, const api::ReplicaView& r, Lev
   p.setPen(pen);
   p.setBrush(fill);
   p.drawRoundedRect(c.rect.adjusted(in, in, -in, -in), radius, radius);
+  if (c.band.isEmpty()) return;
+  p.save();
+  p.setClipRect(c.band, Qt::IntersectClip);
+  p.setBrush(toneColor(Tone::leader));
+  p.drawRoundedRect(c.rect.adjusted(in, in, -in, -in), radius, radius);
+  p.restore();
 }
 
 struct RecordInk {

@@ -24,29 +24,6 @@ void paintStateGlyph(QPainter& p, const api::BrokerView& b, const QRectF& r) {
   drawIcon(p, icon, r, c);
 }
 
-void paintButton(QPainter& p, const QRectF& r, Icon icon, const Control& c, const Control* hovered, const Control* pressed,
-    bool filled,
-                 Tone tone) {
-  const bool hot = hovered && hovered->id == c.id && c.enabled(), down = pressed && pressed->id == c.id && c.enabled();
-  p.setRenderHint(QPainter::Antialiasing);
-  QColor ink = toneColor(tone);
-  if (!c.enabled()) {
-    p.setPen(QPen(toneColor(Tone::panel_border), 1, Qt::DashLine));
-    p.setBrush(Qt::NoBrush);
-    ink = toneColor(Tone::quiet);
-  } else if (filled) {
-    p.setPen(Qt::NoPen);
-    p.setBrush(down ? mix(ink, toneColor(Tone::text), 0.3) : hot ? mix(ink, toneColor(Tone::text), 0.15) : ink);
-    ink = toneColor(Tone::text_on_accent);
-  } else {
-    p.setPen(QPen(hot ? ink : toneColor(Tone::panel_border), 1.2));
-    p.setBrush(hot ? mix(toneColor(Tone::panel), ink, down ? 0.25 : 0.12) : toneColor(Tone::panel));
-  }
-  p.drawEllipse(r.adjusted(0.6, 0.6, -0.6, -0.6));
-  const double in = r.width() * 0.27;
-  drawIcon(p, icon, r.adjusted(in, in, -in, -in), ink);
-}
-
 void paintLag(QPainter& p, const QRectF& s, Duration lag, Duration lag_time_max, bool hot) {
   const double y = std::round(s.center().y()), x0 = lagX(s, {}), x1 = lagX(s, secs(60)), x = lagX(s, lag);
   const bool over = lag > lag_time_max && lag_time_max.us > 0;
@@ -110,12 +87,32 @@ void paintColumnPanel(QPainter& p, const api::BrokerView& b, const QRectF& rect,
   p.drawRoundedRect(rect.adjusted(0.6, 0.6, -0.6, -0.6), 12, 12);
 }
 
-void paintBrokerButton(QPainter& p, const Control& c, const Control* hovered, const Control* pressed) {
-  switch (c.kind) {
-    case ControlKind::pause: return paintButton(p, c.rect, c.on ? Icon::play : Icon::pause, c, hovered, pressed, false, c.on ? Tone::accent : Tone::text_dim);
-    case ControlKind::kill: return paintButton(p, c.rect, Icon::kill, c, hovered, pressed, false, Tone::loss);
-    default: paintButton(p, c.rect, Icon::power, c, hovered, pressed, c.on, c.on ? Tone::good : Tone::accent);
+void paintBrokerButton(QPainter& p, const Fonts& f, const Control& c, const Control* hovered, const Control* pressed) {
+  const bool hot = hovered && hovered->id == c.id && c.enabled(), down = pressed && pressed->id == c.id && c.enabled();
+  // Start and Resume are filled: they are the way back.
+  const bool filled = c.enabled() && (c.kind == ControlKind::pause || (c.kind == ControlKind::power && !c.on));
+  Tone tone = !c.enabled() ? Tone::quiet : filled ? Tone::accent : c.kind == ControlKind::kill ? Tone::loss : Tone::text;
+  const QColor ink = toneColor(tone);
+  p.setRenderHint(QPainter::Antialiasing);
+  if (!c.enabled()) {
+    p.setPen(QPen(toneColor(Tone::panel_border), 1, Qt::DashLine));
+    p.setBrush(Qt::NoBrush);
+  } else if (filled) {
+    p.setPen(Qt::NoPen);
+    p.setBrush(mix(ink, toneColor(Tone::text), down ? 0.3 : hot ? 0.15 : 0));
+    tone = Tone::text_on_accent;
+  } else {
+    p.setPen(QPen(hot ? ink : toneColor(Tone::quiet), 1));
+    p.setBrush(mix(toneColor(Tone::panel), ink, down ? 0.25 : hot ? 0.12 : 0));
   }
+  const QRectF shape = c.rect.adjusted(0.5, 0.5, -0.5, -0.5);
+  if (c.rect.width() > c.rect.height() + 1) {
+    p.drawRoundedRect(shape, 6, 6);
+    return paintText(p, f, {c.rect, brokerButtonWord(c), FontRole::small_bold, tone, Qt::AlignCenter});
+  }
+  p.drawEllipse(shape);
+  const double in = c.rect.width() * 0.27;
+  drawIcon(p, c.kind == ControlKind::kill ? Icon::kill : c.kind == ControlKind::pause ? Icon::play : Icon::power, c.rect.adjusted(in, in, -in, -in), toneColor(tone));
 }
 
 void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const HeaderLayout& h, HeaderMode mode, Duration lag,
@@ -127,11 +124,9 @@ void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const He
   }
   paintStateGlyph(p, b, h.state_glyph);
   if (!h.crown.isEmpty()) drawIcon(p, Icon::crown, h.crown, toneColor(h.crown_tone));
-  if (h.power.isEmpty()) return paintTexts(p, f, h.texts);
+  if (h.buttons.power.isEmpty()) return paintTexts(p, f, h.texts);
   const QString base = QStringLiteral("broker/%1").arg(b.id.v);
-  paintBrokerButton(p, brokerButton(b, ControlKind::pause, h.pause), hovered, pressed);
-  paintBrokerButton(p, brokerButton(b, ControlKind::kill, h.kill), hovered, pressed);
-  paintBrokerButton(p, brokerButton(b, ControlKind::power, h.power), hovered, pressed);
+  for (const Control& button : brokerButtonControls(b, h.buttons)) paintBrokerButton(p, f, button, hovered, pressed);
   paintLag(p, h.lag, lag, lag_time_max, (hovered && hovered->id == base + "/lag") || (pressed && pressed->id == base + "/lag"));
   paintTexts(p, f, h.texts);
 }

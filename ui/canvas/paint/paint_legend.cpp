@@ -15,9 +15,15 @@ void paintState(QPainter& p, const QRectF& box, Term term) {
   switch (term) {
     case Term::leader:
       p.setPen(QPen(toneColor(Tone::leader), 2.2));
+      p.setBrush(toneColor(Tone::leader));
       p.drawRoundedRect(r, 3, 3);
-      drawIcon(p, Icon::crown, inner, toneColor(Tone::leader));
+      drawIcon(p, Icon::crown, inner, toneColor(Tone::text_on_accent));
       break;
+    case Term::new_leader:
+      p.setPen(QPen(toneColor(Tone::new_leader), 2.6));
+      p.drawRoundedRect(r, 3, 3);
+      break;
+    case Term::lagging: drawIcon(p, Icon::hourglass, box.adjusted(3, 0, -3, 0), toneColor(Tone::trouble)); break;
     case Term::in_sync:
       p.setPen(QPen(toneColor(Tone::in_sync), 1.2));
       p.drawRoundedRect(r, 3, 3);
@@ -77,7 +83,7 @@ void paintTermSign(QPainter& p, const Fonts& f, const LegendEntry& e, Level leve
   if (e.term >= Term::isr) return;  // a word without a mark
   if (e.term == Term::differs) return paintDifferenceSign(p, e.sign, level);
   if (e.term >= Term::producer) return paintRecordTerm(p, f, e);
-  if (level != Level::far) return paintSign(p, e.sign, e.term);
+  if (level != Level::far || e.term > Term::offline) return paintSign(p, e.sign, e.term);
   p.setRenderHint(QPainter::Antialiasing, false);
   const QRectF mark(std::round(e.sign.left()) + 2, std::round(e.sign.center().y()) - 4, 14, 8);
   paintMark(p, mark, static_cast<ReplicaState>(e.term), false);

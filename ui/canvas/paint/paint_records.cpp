@@ -152,9 +152,7 @@ void paintRecordsRow(QPainter& p, const Fonts& f, const Scene& s, const RecordsR
   paintTexts(p, f, r.texts);
   const api::BrokerView* b = findBroker(*s.snapshot, r.broker);
   if (!b) return;
-  if (!r.pause.isEmpty()) paintBrokerButton(p, brokerButton(*b, ControlKind::pause, r.pause), hovered, pressed);
-  paintBrokerButton(p, brokerButton(*b, ControlKind::kill, r.kill), hovered, pressed);
-  paintBrokerButton(p, brokerButton(*b, ControlKind::power, r.power), hovered, pressed);
+  for (const Control& button : brokerButtonControls(*b, r.buttons)) paintBrokerButton(p, f, button, hovered, pressed);
 }
 
 void paintReaders(QPainter& p, const Fonts& f, const RecordsLayout& l) {

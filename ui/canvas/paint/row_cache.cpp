@@ -97,7 +97,7 @@ void paintCells(QPainter& p, const Fonts& f, const Scene& s, OffsetMotion& motio
       const int c = l.columnOf(r.broker);
       if (c < ca || c >= cb) continue;
       const ReplicaDifference* other = difference ? difference->replica(r.broker) : nullptr;
-      const CellLayout cell = layoutCell(*part, r, l.cellRect(row, c), l.level, scale, f, other ? other->what : 0);
+      const CellLayout cell = layoutCell(*part, r, l.cellRect(row, c), l.level, scale, f, other ? other->what : 0, cellNoteOf(*s.snapshot, l.view, *part, r));
       if (l.rows[static_cast<std::size_t>(row)].count > 1) {
         // A second sheet behind it: several partitions in one row.
         p.setRenderHint(QPainter::Antialiasing);
@@ -120,6 +120,9 @@ RowCache::Frame RowCache::frameOf(const Scene& s, const Selection& selection) {
     f.brokers.push_back(static_cast<int>(b->state) * 16 + static_cast<int>(b->registration) * 2 +
                         (selection.kind == Selection::Kind::broker && selection.broker == b->id ? 1 : 0));
   f.brokers.push_back(static_cast<int>(l.rows.size()));
+  // A fault changes the look of a follower before it changes its partition.
+  f.brokers.push_back(static_cast<int>(s.snapshot->links.size()));
+  for (const auto& b : s.snapshot->brokers) f.brokers.push_back(static_cast<int>((b->lag + b->disk_delay).ms()));
   return f;
 }
 

@@ -137,10 +137,13 @@ class ControlAccessible : public QAccessibleInterface,
       case ControlKind::power:
       case ControlKind::kill:
       case ControlKind::pause:
+      case ControlKind::add_broker:
       case ControlKind::add_producer:
       case ControlKind::add_consumer:
       case ControlKind::records_back: return QAccessible::Button;
+      case ControlKind::min_isr:
       case ControlKind::acks: return QAccessible::RadioButton;
+      case ControlKind::unclean: return QAccessible::CheckBox;
       case ControlKind::lag: return QAccessible::Slider;
       case ControlKind::partition: return QAccessible::RowHeader;
       case ControlKind::cell: return QAccessible::Cell;
@@ -162,8 +165,8 @@ class ControlAccessible : public QAccessibleInterface,
     s.disabled = !c->enabled();
     s.selectable = !c->isButton();
     s.selected = s.selectable && parent_->canvas().isChosen(c->target);
-    s.checkable = c->kind == ControlKind::acks;
-    s.checked = c->kind == ControlKind::acks && c->on;
+    s.checkable = c->kind == ControlKind::acks || c->kind == ControlKind::min_isr || c->kind == ControlKind::unclean;
+    s.checked = s.checkable && c->on;
     return s;
   }
   void* interface_cast(QAccessible::InterfaceType t) override {
@@ -259,12 +262,15 @@ int CanvasAccessible::indexOfChild(const QAccessibleInterface* child) const {
   return c ? static_cast<int>(canvas_.ids().indexOf(c->id())) : -1;
 }
 
-void installCanvasAccessibility() {
+void installCanvasAccessibility(QWidget* canvas) {
   static const bool once = [] {
     QAccessible::installFactory(make);
     return true;
   }();
   static_cast<void>(once);
+  // With a screen reader running, Qt has already cached the interface of a plain widget, which hides every painted control.
+  if (QAccessibleInterface* cached = QAccessible::queryAccessibleInterface(canvas); cached && !dynamic_cast<CanvasAccessible*>(cached))
+    QAccessible::deleteAccessibleInterface(QAccessible::uniqueId(cached));
 }
 
 void notifyCanvasFocus(QWidget* canvas, const QString& id) {

@@ -18,8 +18,8 @@ class ReadAloud {
   ~ReadAloud() = default;
 };
 
-/// Once; later calls do nothing.
-void installCanvasAccessibility();
+/// Call this at the end of the canvas's constructor.
+void installCanvasAccessibility(QWidget* canvas);
 void notifyCanvasFocus(QWidget* canvas, const QString& id);
 
 }  // namespace hw::ui

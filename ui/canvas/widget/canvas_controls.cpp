@@ -43,7 +43,11 @@ QRectF CanvasImpl::rectOf(const QString& id) {
     return n < scene.legend.size() ? scene.legend[n].rect : QRectF();
   }
   if (id == QLatin1String("hint")) return hintRect();
-  if (id == QLatin1String("caption")) return layoutCaption(scene, fonts).rect;
+  if (id == QLatin1String("caption")) return layoutCaption(scene).place;
+  if (id.startsWith(QLatin1String("crown/"))) {
+    const Control* row = scene.find(QStringLiteral("partition/") + id.mid(6));
+    return row ? crowns.crownRect(scene, row->target.partition, fonts) : QRectF();
+  }
   const Control* c = scene.find(id);
   return c ? scene.visibleRect(*c) : QRectF();
 }
@@ -58,7 +62,6 @@ QStringList CanvasImpl::ids() {
 
 bool CanvasImpl::press(const QString& id) {
   ensure();
-  if (id == QLatin1String("caption")) return letHappen();
   const Control* c = scene.find(id);
   if (!c) return false;
   const Control copy = *c;  // a command may bring a new scene
@@ -66,16 +69,8 @@ bool CanvasImpl::press(const QString& id) {
   return true;
 }
 
-/// A click on what time stands still for. False: it does not.
-bool CanvasImpl::letHappen() {
-  if (!snapshot->caption || !snapshot->caption->waits) return false;
-  emit q->goOnRequested();
-  return true;
-}
-
 QString CanvasImpl::nameOf(const QString& id) {
   ensure();
-  if (id == QLatin1String("caption")) return layoutCaption(scene, fonts).words;
   const Control* c = scene.find(id);
   return c ? nameOf(*c) : QString();
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QElapsedTimer>
+#include <QRegion>
 #include <QTimer>
 #include <algorithm>
 #include <functional>
@@ -12,6 +13,7 @@
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
 #include "ui/canvas/layout/scene.h"
+#include "ui/canvas/paint/leader_motion.h"
 #include "ui/canvas/paint/paint_traffic.h"
 #include "ui/canvas/paint/piece_cache.h"
 #include "ui/canvas/paint/row_cache.h"
@@ -37,6 +39,7 @@ struct CanvasImpl {
   std::vector<canvas::LinkLine> links;
   canvas::Traffic traffic;
   canvas::OffsetMotion motion;
+  canvas::LeaderMotion crowns;
   canvas::RowCache cache;
   canvas::PieceCache pieces;
   quint64 made = 0;           // grows with each scene
@@ -84,6 +87,16 @@ struct CanvasImpl {
   void invalidate(bool picture = false);
   void wake();
   void tick();
+  /// What the last frame showed, as far as takeDamage() compares it.
+  struct Painted {
+    std::shared_ptr<const api::Snapshot> snapshot;
+    QRegion packets;
+    std::uint64_t links = 0;
+    std::size_t producers = 0, consumers = 0;
+    std::vector<std::pair<std::uint64_t, double>> rows;  // the version and the first offset of each row in view
+  } painted;
+  /// The region that has changed since the last call (canvas_damage.cpp).
+  QRegion takeDamage(bool offsets_moved);
   void refont();
   void zoomAt(double zoom, QPointF anchor);
   void scrollBy(double dx, double dy);
@@ -96,7 +109,6 @@ struct CanvasImpl {
   QRectF rectOf(const QString& id);
   QStringList ids();
   bool press(const QString& id);
-  bool letHappen();
   QString nameOf(const QString& id);
   Html tipOf(const QString& id);
   void focus(const QString& id);

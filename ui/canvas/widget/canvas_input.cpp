@@ -4,6 +4,8 @@
 #include <QWheelEvent>
 #include <cmath>
 
+#include "core/api/settings.h"
+#include "ui/canvas/layout/broker_menu.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/widget/canvas_impl.h"
@@ -67,6 +69,11 @@ void CanvasImpl::activateControl(const Control& c, QPointF at) {
       if (p && !c.on) send(cmd::ProducerSet{p->name, {{"acks", c.value < 0 ? "all" : std::to_string(c.value)}}});
       break;
     }
+    case ControlKind::min_isr:
+      if (!c.on) send(cmd::SetTopic{partitionName(*snapshot, c.target.partition).topic, setting::kMinIsr, std::to_string(c.value)});
+      break;
+    case ControlKind::unclean: send(cmd::SetTopic{partitionName(*snapshot, c.target.partition).topic, setting::kUncleanElection, c.on ? "false" : "true"}); break;
+    case ControlKind::add_broker: send(newBroker(*snapshot)); break;
     case ControlKind::add_producer:
       if (auto command = newProducer(*snapshot)) send(*command);
       else emit q->messageRequested(CanvasText::tr("There is no topic to write to."));
@@ -153,14 +160,10 @@ void ClusterCanvas::mousePressEvent(QMouseEvent* e) {
   if (e->button() != Qt::LeftButton) return QWidget::mousePressEvent(e);
   if (d_->hintRect().contains(at)) return d_->closeHint();
   d_->ensure();
-  if (d_->rectOf(QStringLiteral("caption")).contains(at)) {
-    d_->letHappen();
-    return;
-  }
   // A packet under the hand is meant, also where it lies over a cell.
   const Selection thing = d_->hitThing(at);
-  if (thing.kind == Selection::Kind::packet) return d_->choose(thing);
   const Control* c = d_->hit(at);
+  if (thing.kind == Selection::Kind::packet && !(c && c->isButton())) return d_->choose(thing);
   if (!c && thing.kind == Selection::Kind::none && d_->scene.layout.legend.contains(at)) return emit wordsRequested();
   if (!c) {
     Selection s = thing;

@@ -84,7 +84,10 @@ void fill(QMenu* menu, const std::vector<MenuEntry>& entries, const std::functio
       QAction* a = menu->addAction(text);
       a->setCheckable(e.checked);
       a->setChecked(e.checked);
-      QObject::connect(a, &QAction::triggered, menu, [send, command = *e.command] { send(command); });
+      QObject::connect(a, &QAction::triggered, menu, [send, command = *e.command, further = e.further] {
+        send(command);
+        for (const Command& each : further) send(each);
+      });
     }
   }
 }
@@ -95,7 +98,7 @@ void fillCopies(QMenu* menu, const std::vector<MenuEntry>& entries, const QStrin
   for (const MenuEntry& e : entries) {
     const QString text = before + e.text;
     if (!e.children.empty()) fillCopies(menu, e.children, text + QStringLiteral(": "), line_of, copy);
-    const QString line = e.command ? line_of(*e.command) : QString();
+    const QString line = e.command && e.further.empty() ? line_of(*e.command) : QString();
     if (line.isEmpty()) continue;
     QString shown = text;
     QAction* a = menu->addAction(shown.replace(QLatin1Char('&'), QLatin1String("&&")));

@@ -49,6 +49,7 @@ void CanvasImpl::paint(QPainter& p, bool live) {
     paintFarGutter(p, fonts, *snapshot, l);
     paintFarDifferences(p, scene);
   }
+  paintNewLeaderRings(p, scene);
   paintCountdowns(p, fonts, scene.countdowns);
   if (const Control* hot = scene.find(hovered); hot && hot->kind == ControlKind::cell) paintOutline(p, hot->rect, Tone::accent, 1.2);
   const auto outline = [&](const Selection& s) {
@@ -64,11 +65,12 @@ void CanvasImpl::paint(QPainter& p, bool live) {
 
   paintHeaders(p, live);
   paintTexts(p, fonts, scene.sides.titles);
+  if (!scene.add_broker.isEmpty()) paintAddButton(p, scene.add_broker, hovered == QLatin1String("add/broker"));
   paintAddButton(p, scene.sides.add_producer, hovered == QLatin1String("add/producer"));
   paintAddButton(p, scene.sides.add_consumer, hovered == QLatin1String("add/consumer"));
   paintProducers(p, live);
   paintConsumers(p, live);
-  piece(p, live, Piece::died, 0, scene.sides.died.rect, PieceLook(scene.sides.died.texts, scene.sides.died.bad, scene.sides.died.known),
+  piece(p, live, Piece::died, 0, scene.sides.died.rect, PieceLook(scene.sides.died.texts, scene.sides.died.bad, scene.sides.died.already_bad, scene.sides.died.known),
         [&](QPainter& painter) { paintDied(painter, fonts, scene.sides.died); });
   paintScrollBarDifferences(p, scene);
 
@@ -77,6 +79,7 @@ void CanvasImpl::paint(QPainter& p, bool live) {
   paintPackets(p, scene, *router, traffic, look);
   p.restore();
   paintFaults(p, fonts, scene, *router);  // what they say can be read also while packets pass
+  if (live) crowns.paint(p, scene, fonts);
   paintOverlays(p, live);
   if (live) pieces.endFrame();
 }
@@ -101,7 +104,12 @@ void CanvasImpl::paintLabels(QPainter& p, bool live) {
   for (const TopicHeading& h : scene.topics) {
     const auto topic = snapshot->topics[static_cast<std::size_t>(l.rows[static_cast<std::size_t>(h.row)].topic)]->index;
     const bool chosen = isChosen(Selection::ofTopic(topic));
-    piece(p, live, Piece::heading, h.row, h.rect, PieceLook(h.texts, chosen), [&](QPainter& painter) { paintTopicHeading(painter, fonts, h, chosen); });
+    PieceLook look(h.texts, h.settings.labels, chosen, touchOf(Selection::ofTopic(topic)));
+    for (const Control& c : h.settings.controls) look.add(PieceLook(c.on, c.why).sum());
+    piece(p, live, Piece::heading, h.row, h.rect, look, [&](QPainter& painter) {
+      paintTopicHeading(painter, fonts, h, chosen);
+      paintTopicControls(painter, fonts, h.settings, hovered);
+    });
   }
   for (const RowLabel& r : scene.labels) {
     const auto* part = partitionOf(*snapshot, l.rows[static_cast<std::size_t>(r.row)]);
@@ -126,7 +134,7 @@ void CanvasImpl::paintHeaders(QPainter& p, bool live) {
     const Duration lag = held.broker == b.id ? held.lag : b.lag;
     const auto paint_it = [&](QPainter& painter) { paintHeader(painter, fonts, b, h, l.header_mode, lag, snapshot->lag_time_max, hot, down); };
     // A tiny one is a mark, which is as quickly painted.
-    const PieceLook look(h.texts, h.state_glyph, h.crown, h.crown_tone, h.power, h.lag, b.state, b.registration, b.can_stop, b.can_kill, b.can_pause, b.can_resume, b.can_start,
+    const PieceLook look(h.texts, h.state_glyph, h.crown, h.crown_tone, h.buttons.power, h.lag, b.state, b.registration, b.can_stop, b.can_kill, b.can_pause, b.can_resume, b.can_start,
                          lag.us, snapshot->lag_time_max.us, touchOf(Selection::ofBroker(b.id)));
     piece(p, live && l.header_mode != HeaderMode::tiny, Piece::header, c, l.headerRect(c).adjusted(0, -3, 0, 3), look, paint_it);
     if (scene.compared.all && scene.compared.all->of(b.id)) paintBrokerDifference(p, l.headerRect(c), l.header_mode);
@@ -188,25 +196,24 @@ void CanvasImpl::paintOverlays(QPainter& p, bool live) {
   if (focus_visible && q->hasFocus()) {
     if (const Control* c = scene.find(focused)) {
       const QRectF r = scene.visibleRect(*c);
-      if (!r.isEmpty()) paintFocus(p, r, c->kind == ControlKind::power || c->kind == ControlKind::kill
-          || c->kind == ControlKind::pause || c->kind == ControlKind::acks);
+      if (!r.isEmpty()) paintFocus(p, r, c->kind == ControlKind::acks || c->kind == ControlKind::min_isr || c->kind == ControlKind::unclean);
     }
   }
   if (drag.active) paintDrag(p);
-  paintCaption(p, fonts, layoutCaption(scene, fonts));
+  paintCaption(p, layoutCaption(scene));
   if (const QRectF bubble = hintRect(); !bubble.isEmpty())
     piece(p, live, Piece::hint, 0, bubble.adjusted(-5, -5, 5, 7), PieceLook(bubble, hint), [&](QPainter& painter) { paintHint(painter, fonts, hint, bubble); });
   if (const QRectF target = hintTarget(); !target.isEmpty()) {
     p.setRenderHint(QPainter::Antialiasing);
     p.setBrush(Qt::NoBrush);
     p.setPen(QPen(toneColor(Tone::accent), 3));
-    p.drawEllipse(target.adjusted(-5, -5, 5, 5));
+    p.drawRoundedRect(target.adjusted(-1.5, -1.5, 1.5, 1.5), 8, 8);
   }
 }
 
 QRectF CanvasImpl::hintTarget() const {
   if (hint.isEmpty() || scene.headers.empty() || scene.records) return {};
-  const QRectF power = scene.headers.back().power;
+  const QRectF power = scene.headers.back().buttons.power;
   return power.right() > scene.layout.headers.right() ? QRectF() : power;
 }
 

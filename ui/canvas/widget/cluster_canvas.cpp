@@ -45,6 +45,7 @@ void CanvasImpl::remake() {
 
 void CanvasImpl::invalidate(bool picture) {
   stale = true;
+  painted = {};
   if (picture) {
     cache.invalidate();
     pieces.clear();
@@ -65,8 +66,14 @@ void CanvasImpl::tick() {
   const bool packets = traffic.advance(t);
   const bool offsets = motion.advance(t - last_tick_ms);
   last_tick_ms = t;
-  if (std::exchange(fresh, false) || packets || offsets) q->update();
-  else timer.stop();
+  if (crowns.advance(t)) {
+    painted = {};
+    q->update();
+  } else if (std::exchange(fresh, false) || packets || offsets) {
+    q->update(takeDamage(offsets));
+  } else {
+    timer.stop();
+  }
 }
 
 void CanvasImpl::refont() {
@@ -134,7 +141,7 @@ ClusterCanvas::ClusterCanvas(QWidget* parent) : QWidget(parent), d_(std::make_un
     setAccessibleName(tr("Cluster"));
     setAccessibleDescription(tr("Brokers are columns, partitions are rows, a cell is one replica."));
   });
-  installCanvasAccessibility();
+  installCanvasAccessibility(this);
 }
 
 ClusterCanvas::~ClusterCanvas() = default;
@@ -162,9 +169,9 @@ void ClusterCanvas::apply(std::shared_ptr<const api::Snapshot> s) {
   d_->ensure();
   d_->tellDetail();
   // While things move the next tick paints this one too: two paintings a frame would show nothing more.
-  if (d_->timer.isActive()) d_->fresh = true;
-  else update();
+  d_->fresh = true;
   d_->wake();
+  if (!d_->timer.isActive()) d_->invalidate();
 }
 
 void ClusterCanvas::applyAt(std::shared_ptr<const api::Snapshot> s, double ms) {
@@ -223,6 +230,7 @@ void ClusterCanvas::lookAs(const ClusterCanvas& other) {
     d_->view.records_zoom = seen.records_zoom;
     d_->invalidate(true);
   }
+  if (d_->view.details != seen.details) setShowDetails(seen.details);
   const Layout& theirs = other.d_->scene.layout;
   if (d_->view.zoom != theirs.view.zoom) {
     d_->view.zoom = theirs.view.zoom;
@@ -253,6 +261,20 @@ void ClusterCanvas::zoomFit() {
   setZoom(1);
   d_->invalidate(true);
 }
+
+void ClusterCanvas::setRecentChanges(std::shared_ptr<const RecentChanges> changes) {
+  if (changes && !d_->reduced_motion) d_->crowns.start(d_->view.changes.get(), *changes, d_->now());
+  d_->view.changes = std::move(changes);
+  d_->invalidate(true);
+  d_->wake();
+}
+
+void ClusterCanvas::setShowDetails(bool on) {
+  d_->view.details = on;
+  d_->invalidate(true);
+}
+
+bool ClusterCanvas::showDetails() const { return d_->view.details; }
 
 void ClusterCanvas::setShowControl(bool on) {
   if (d_->view.show_control == on) return;
@@ -327,10 +349,10 @@ void ClusterCanvas::changeEvent(QEvent* e) {
   }
 }
 
-void ClusterCanvas::paintEvent(QPaintEvent*) {
+void ClusterCanvas::paintEvent(QPaintEvent* e) {
   QPainter p(this);
   d_->paint(p, true);
-  d_->wake();  // what moves did not while it was hidden
+  if (e->region() == rect()) d_->wake();  // what moves did not while it was hidden
 }
 
 void ClusterCanvas::paintScene(QPainter& p, QRectF target) {

@@ -15,6 +15,7 @@
 #include "ui/canvas/layout/differences.h"
 #include "ui/canvas/widget/accessible.h"
 #include "ui/shared/metatypes.h"
+#include "ui/shared/recent_changes.h"
 #include "ui/shared/selected.h"
 
 class QMenu;
@@ -51,6 +52,10 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   void setZoom(double zoom);
   double zoom() const;
 
+  /// Marks these changes until others are set. A crown travels for each leader change that is new.
+  void setRecentChanges(std::shared_ptr<const RecentChanges> changes);
+  void setShowDetails(bool on);    // offsets, epochs and zero counters; off by default
+  bool showDetails() const;
   void setShowControl(bool on);    // heartbeats, fencing and other traffic of the controller
   void setShowInternal(bool on);   // topics such as __consumer_offsets; hidden by default
   void setFoldIdentical(bool on);  // partitions that look alike become one counted row
@@ -69,7 +74,7 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   void showRecord(TopicPartition partition, Offset offset);
   /// The partition that is shown so, or {-1,-1}.
   TopicPartition recordsShown() const;
-  /// A bubble, and a ring around the power button of the last broker, of which it speaks. Goes away with the first command. Empty: none.
+  /// A bubble, and a ring around the Stop button of the last broker, of which it speaks. Goes away with the first command. Empty: none.
   void setHint(const QString& text);
 
   bool showControl() const;
@@ -81,7 +86,8 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   void paintScene(QPainter& painter, QRectF target);
 
   /// Where a control is, in widget coordinates; empty when it is not in view. For tests and screen readers. Ids:
-  /// "broker/2", "broker/2/power|pause|kill|lag", "topic/NAME", "partition/NAME-0", "cell/NAME-0/2", "producer/P",
+  /// "broker/2", "broker/2/power|kill|lag", "broker/2/pause" (while paused), "add/broker", "topic/NAME", "topic/NAME/min_isr/2",
+  /// "topic/NAME/unclean", "crown/NAME-0" (while it travels), "partition/NAME-0", "cell/NAME-0/2", "producer/P",
   /// "producer/P/acks/0|1|all", "consumer/C", "group/G", "died", "packet/123", "add/producer", "add/consumer", "hint", "caption". With one partition's
   /// records in sight: "records/2" (a broker's row), "records/back", "records/head", "records/gone".
   QRectF controlRect(const QString& id) const;
@@ -125,8 +131,6 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   void detailWanted(std::vector<hw::TopicPartition> partitions);
   /// The partition that is looked at record by record, and where (Host::look_at_records).
   void recordsWanted(const hw::api::RecordsWanted& wanted);
-  /// Time stands still for something, and a person lets it happen.
-  void goOnRequested();
   /// The line at the foot was clicked: what do the marks and words mean?
   void wordsRequested();
   /// A sentence for the person, such as why a greyed control does nothing.

@@ -142,7 +142,7 @@ class ConsumerPage : public InspectorPage {
     about_assigned_ = section({});
     assigned_ = new KeyValueForm(this);
     box()->addWidget(assigned_);
-    none_ = roleLabel(tr("none: there are more consumers than partitions, or the group is rebalancing"), "small", this);
+    none_ = roleLabel({}, "small", this);
     none_->setWordWrap(true);
     box()->addWidget(none_);
     why_error_ = why(tr("&Why its last error?"), [this] { return whyError(name_); });
@@ -161,7 +161,7 @@ class ConsumerPage : public InspectorPage {
     form_->set(tr("group"), text::qs(c->group));
     form_->set(tr("state"), coreSaid(c->state), c->standing == api::ConsumerState::stable ? Tone::good : Tone::notice);
     form_->set(tr("records read"), text::number(c->records_read));
-    form_->setOrHide(tr("lag"), c->share ? QString() : text::number(c->lag), c->lag > 0 ? Tone::text : Tone::text_dim);
+    form_->setOrHide(tr("lag"), c->share || !c->running ? QString() : text::number(c->lag), c->lag > 0 ? Tone::text : Tone::text_dim);
     showShare(*c);
     form_->setOrHide(tr("last error"), text::qs(c->last_error), Tone::trouble);
     why_error_->setVisible(!c->last_error.empty());
@@ -178,6 +178,10 @@ class ConsumerPage : public InspectorPage {
       assigned_->set(text::qs(a.name), where, a.lag > 0 && !c->share ? Tone::notice : Tone::text);
     }
     none_->setVisible(c->assigned.empty());
+    none_->setText(!c->running                                           ? tr("None: the consumer is not running. Its group shows the lag.")
+                   : c->standing == api::ConsumerState::no_coordinator ? tr("None: the group has no coordinator.")
+                   : c->standing == api::ConsumerState::idle           ? tr("None: the group has more consumers than partitions.")
+                                                                       : tr("None: the group is rebalancing."));
     form_->setOrHide(tr("software"), text::qs(c->software), Tone::text);
     for (ReasonButton* w : {stop_, kill_}) w->setVisible(!c->real);
     transcript_->setVisible(c->real);
@@ -226,7 +230,7 @@ class GroupPage : public InspectorPage {
       if (text::qs(each.id) == id_) g = &each;
     if (!present(g != nullptr, tr("There is no such group now."))) return;
     coordinator_ = g->coordinator;
-    form_->set(tr("state"), text::qs(g->state), g->standing == api::GroupState::stable ? Tone::good : Tone::notice);
+    form_->set(tr("state"), g->state.empty() ? tr("No coordinator") : text::qs(g->state), g->standing == api::GroupState::stable ? Tone::good : Tone::notice);
     form_->setOrHide(tr("stuck"), coreSaid(g->stuck), Tone::trouble);
     form_->setOrHide(tr("type"), text::qs(g->type));
     form_->set(tr("assignor"), text::qs(g->assignor));
@@ -234,7 +238,7 @@ class GroupPage : public InspectorPage {
     form_->set(tr("coordinator"), g->coordinator == kNoBroker ? tr("none available") : tr("broker %1").arg(g->coordinator.v),
                g->coordinator == kNoBroker ? Tone::trouble : Tone::text);
     form_->setOrHide(tr("offsets partition"), g->offsets_partition < 0 ? QString() : QStringLiteral("__consumer_offsets-%1").arg(g->offsets_partition));
-    form_->set(tr("lag"), text::number(g->lag));
+    form_->set(tr("lag"), g->coordinator == kNoBroker ? tr("unknown") : text::number(g->lag));
     form_->setOrHide(tr("type"), g->share ? tr("share group: its members take records of the same partitions") : QString(), Tone::text);
     form_->setOrHide(tr("held by members"), g->share ? tr("%1 record(s)", nullptr, text::plural(g->held)).arg(text::number(g->held)) : QString(), Tone::text);
     QStringList names;

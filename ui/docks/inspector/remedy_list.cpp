@@ -28,7 +28,7 @@ RemedyList::RemedyList(QWidget* parent) : QWidget(parent) {
   box_ = new QVBoxLayout(this);
   box_->setContentsMargins(0, 0, 0, 0);
   box_->setSpacing(scaled(3));
-  head_ = roleLabel(tr("What would help: tried on a copy"), "section", this);
+  head_ = roleLabel(tr("Suggested fixes (simulated)"), "section", this);
   head_->setWordWrap(true);
   none_ = roleLabel(tr("Nothing that was tried helps."), "small", this);
   none_->setWordWrap(true);

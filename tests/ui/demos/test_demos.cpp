@@ -1,0 +1,272 @@
+// The five demos, on a core whose clock the test turns. HIGHWATER_PICTURES=FOLDER keeps a screenshot of each pause and each result.
+#include "tests/ui/hand_window.h"
+
+#include <QPushButton>
+#include <random>
+
+#include "painted_texts.h"
+#include "ui/caption/caption_strip.h"
+#include "ui/demos/demo_player.h"
+#include "ui/language/language.h"
+#include "ui/lessons/lessons_panel.h"
+#include "ui/models/event_model.h"
+#include "ui/shell/stage.h"
+#include "ui/shell/top_bar.h"
+#include "ui/shell/work.h"
+
+using namespace hw;
+using namespace hw::ui;
+using Button = CaptionStrip::Button;
+using DemoState = DemoPlayer::State;
+
+namespace {
+
+/// The result of each demo, and of its other setting.
+QString expectedResult(Demo demo, bool variant) {
+  switch (demo) {
+    case Demo::leader_failover:
+      return variant ? "Result: 2 leaders moved. Writes waited 0 s. Acked records lost: 0."
+                     : "Result: 2 leaders moved. Writes waited 8.5 s. Acked records lost: 0.";
+    case Demo::follower_lag:
+      return variant ? "Result: acks=all writes waited 14 s for broker 2. Acked records lost: 0."
+                     : "Result: acks=all writes waited 39 s for broker 2. Acked records lost: 0.";
+    case Demo::acks:
+      return variant ? "Result: 0 records lost: 0 with acks=0, 0 with acks=1, 0 with acks=all."
+                     : "Result: 10 records lost: 5 with acks=0, 5 with acks=1, 0 with acks=all.";
+    case Demo::min_isr:
+      return variant ? "Result: acks=all had 0 writes rejected and 20 accepted. acks=1 had 20 accepted."
+                     : "Result: acks=all had 20 writes rejected and 0 accepted. acks=1 had 20 accepted.";
+    case Demo::unclean_election:
+      return variant ? "Result: waiting for broker 0 lost 0 acked records."
+                     : "Result: staying offline lost 0. The unclean election lost 7 acked records.";
+  }
+  return {};
+}
+
+}  // namespace
+
+class TestDemos : public QObject, private HandWindow {
+  Q_OBJECT
+
+  /// The bridge owns it.
+  tests::CoreByHand* sandbox_ = nullptr;
+
+  DemoPlayer& demos() { return window_->demos(); }
+  CaptionStrip& strip() { return window_->captionStrip(); }
+  QString headline() { return strip().text().headline.value(0); }
+
+  void open(QSize size = {1280, 720}) {
+    with_panels_ = false;
+    start(scenario::Session::article(), {}, size);
+    demos().setSandboxFactory([this] {
+      auto host =
+          std::make_unique<tests::CoreByHand>(scenario::Session{}, tests::CoreByHand::Options{.paused = true, .foresight = true});
+      sandbox_ = host.get();
+      return host;
+    });
+  }
+
+  static void click(QAbstractButton* button) {
+    QVERIFY(button->isVisible() && button->isEnabled());
+    QTest::mouseClick(button, Qt::LeftButton);
+  }
+
+  /// Turns the clocks in steps of `frame_ms`. A long step stands for a machine under load.
+  bool playsUntil(DemoState state, int frame_ms = 100) {
+    for (int passed = 0; passed < 120'000 && demos().state() == DemoState::playing; passed += frame_ms) {
+      window_->bridge().poll();
+      core_->pass(std::chrono::milliseconds{frame_ms});
+      sandbox_->pass(std::chrono::milliseconds{frame_ms});
+    }
+    return demos().state() == state;
+  }
+
+  void playToTheEnd(int frame_ms = 100) {
+    QVERIFY(playsUntil(DemoState::paused, frame_ms));
+    click(strip().button(Button::proceed));
+    QVERIFY(playsUntil(DemoState::finished, frame_ms));
+  }
+
+  /// Checks that every text is whole in each language and at both sizes.
+  void lookAt(const QString& name) {
+    const QString folder = qEnvironmentVariable("HIGHWATER_PICTURES");
+    for (const QString& language : Language::all()) {
+      Language::instance().choose(language);
+      for (const QSize size : {QSize(1920, 1080), QSize(1280, 720)}) {
+        window_->resize(size);
+        settle();
+        const QString where = QStringLiteral("%1-%2-%3").arg(name, language).arg(size.width());
+        const QStringList faults = textFaults(*window_);
+        QVERIFY2(faults.isEmpty(), qPrintable(where + ": " + faults.join("; ")));
+        if (folder.isEmpty()) continue;
+        for (const ThemeMode mode : {ThemeMode::dark, ThemeMode::light}) {
+          Theme::instance().setMode(mode);
+          settle();
+          QVERIFY(window_->grab().save(folder + "/" + where + (mode == ThemeMode::dark ? "-dark.png" : "-light.png")));
+        }
+      }
+    }
+    Language::instance().choose("en");
+  }
+
+  void actAtRandom(std::mt19937& random) {
+    const QString broker = QString::number(random() % 3);
+    const QStringList lines{"stop broker " + broker,
+                            "kill broker " + broker,
+                            "start broker " + broker,
+                            "pause broker " + broker,
+                            "lag broker " + broker + " 40s",
+                            "cut " + broker + "<->controller",
+                            "set topic test_repli min.insync.replicas=3",
+                            "topic delete test_repli",
+                            "producer set orders acks=0",
+                            "cluster brokers=12 preset=2.8",
+                            "cluster brokers=1"};
+    const std::vector<const char*> actions{"time.pause", "time.undo",    "time.stops",   "time.step_back",      "time.backwards",
+                                           "view.map",   "view.tables",  "view.records", "panel.records",       "help.lessons",
+                                           "demo.acks",  "demo.min_isr", "demo.leave",   "accident.leader_dies"};
+    switch (random() % 8) {
+      case 0:
+        window_->lessons().start(static_cast<int>(random() % 12));
+        break;
+      case 1:
+      case 2:
+      case 3:
+        action(actions.at(random() % actions.size()))->trigger();
+        break;
+      default:
+        window_->bridge().submitLine(lines.at(static_cast<qsizetype>(random() % static_cast<unsigned>(lines.size()))));
+    }
+    for (int frame = static_cast<int>(random() % 4); frame > 0; --frame) {
+      core_->pass(std::chrono::milliseconds{300});
+      if (window_->bridge().inSandbox()) sandbox_->pass(std::chrono::milliseconds{300});
+      window_->bridge().poll();
+    }
+  }
+
+  static void addDemoRows() {
+    QTest::addColumn<int>("number");
+    for (const Demo demo : kDemos) QTest::newRow(demoId(demo)) << static_cast<int>(demo);
+  }
+
+ private slots:
+  void initTestCase() {
+    Language::instance().choose("en");
+    Theme::instance().setMode(ThemeMode::light);
+    applyStyle(*qApp, {});
+  }
+  void cleanup() {
+    closeAll();
+    Language::instance().choose("en");
+  }
+
+  void pausesAndEndsWithinThirtySeconds_data() { addDemoRows(); }
+  void pausesAndEndsWithinThirtySeconds() {
+    QFETCH(int, number);
+    const auto demo = static_cast<Demo>(number);
+    open();
+    click(window_->topBar().demoButton(demo));
+    for (const bool variant : {false, true}) {
+      QVERIFY(strip().text().explanation.value(0).startsWith("Demo cluster:"));
+      QVERIFY(playsUntil(DemoState::paused, 20));
+      QVERIFY(shown().paused);
+      if (!variant) lookAt(QString(demoId(demo)) + "-pause");
+      click(strip().button(Button::proceed));
+      QVERIFY(playsUntil(DemoState::finished, 20));
+      QVERIFY2(sandbox_->turned() < std::chrono::seconds{30}, qPrintable(QString::number(sandbox_->turned().count())));
+      QCOMPARE(headline(), expectedResult(demo, variant));
+      if (!variant) lookAt(QString(demoId(demo)) + "-result");
+      click(strip().button(Button::other_setting));
+    }
+    playToTheEnd(1700);
+    QCOMPARE(headline(), expectedResult(demo, false));
+    click(strip().button(Button::replay));
+    playToTheEnd();
+    QCOMPARE(headline(), expectedResult(demo, false));
+  }
+
+  void hasTheSameResultAfterRandomActions() {
+    open();
+    for (unsigned seed = 1; seed <= 50; ++seed) {
+      std::mt19937 random(seed);
+      for (const Demo demo : kDemos) {
+        for (int i = 0; i < 6; ++i) actAtRandom(random);
+        click(window_->topBar().demoButton(demo));
+        playToTheEnd(1000);
+        QVERIFY2(headline() == expectedResult(demo, false), qPrintable(QStringLiteral("seed %1: %2").arg(seed).arg(headline())));
+        click(strip().button(Button::back));
+      }
+      run("cluster brokers=3");
+      run("topic create test_repli partitions=6 replication=3");
+      run("producer start orders topic=test_repli rate=10/s");
+    }
+  }
+
+  void theUsersRunComesBackAsItWas() {
+    open();
+    pass(1000);
+    run("stop broker 2");
+    pass(3000);
+    const auto before = window_->bridge().current();
+    const QString caption = headline();
+    const int events = window_->panels().eventModel().rowCount();
+    click(window_->topBar().demoButton(Demo::acks));
+    playToTheEnd();
+    QVERIFY(window_->work().changed());
+    click(strip().button(Button::back));
+    QCOMPARE(demos().state(), DemoState::off);
+    QCOMPARE(shown().cluster, before->cluster);
+    QVERIFY(shown().now - before->now < millis(50));
+    QVERIFY(!shown().paused);
+    QCOMPARE(shown().time.undo, std::string("stop broker 2"));
+    QCOMPARE(window_->panels().eventModel().rowCount(), events);
+    QCOMPARE(headline(), caption);
+    QVERIFY(window_->work().changed());
+  }
+
+  void aClusterWithRealClientsKeepsRunning() {
+    open();
+    core_->engine().set_precise(true);
+    pass(100);
+    QVERIFY(shown().time.real_clients);
+    click(window_->topBar().demoButton(Demo::min_isr));
+    playToTheEnd();
+    QCOMPARE(headline(), expectedResult(Demo::min_isr, false));
+    QVERIFY(core_->latest()->now > Time{} + secs(10));
+    for (const auto& broker : core_->latest()->brokers) QCOMPARE(broker->state, api::BrokerState::running);
+  }
+
+  void anActionInTheDemoClusterEndsTheScript() {
+    open();
+    click(window_->topBar().demoButton(Demo::leader_failover));
+    QVERIFY(playsUntil(DemoState::paused));
+    window_->bridge().submitLine("kill broker 0");
+    show();
+    QCOMPARE(demos().state(), DemoState::taken_over);
+    QVERIFY2(headline().contains("killed"), qPrintable(headline()));
+    QVERIFY(core_->asked.empty());
+    click(strip().button(Button::replay));
+    playToTheEnd();
+    QCOMPARE(headline(), expectedResult(Demo::leader_failover, false));
+  }
+
+  void savingDuringADemoSavesTheUsersRun() {
+    open();
+    run("stop broker 2");
+    const QTemporaryDir folder;
+    const QString path = folder.filePath("own.hwsession");
+    window_->work().opened(path, shown().cluster);
+    click(window_->topBar().demoButton(Demo::acks));
+    QVERIFY(playsUntil(DemoState::paused));
+    action("file.save_session")->trigger();
+    show();
+    QFile file(path);
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    const QByteArray saved = file.readAll();
+    QVERIFY(saved.contains("stop broker 2"));
+    QVERIFY(!saved.contains("acks-all"));
+  }
+};
+
+QTEST_MAIN(TestDemos)
+#include "test_demos.moc"

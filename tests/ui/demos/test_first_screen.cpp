@@ -1,0 +1,350 @@
+// The window as it opens, and how it shows leader changes, lag and failures.
+#include "tests/ui/hand_window.h"
+
+#include <QFileDialog>
+#include <QPushButton>
+#include <QTableView>
+
+#include "painted_texts.h"
+#include "ui/caption/caption_strip.h"
+#include "ui/dialogs/dialogs.h"
+#include "ui/docks/describe_panel.h"
+#include "ui/docks/dock.h"
+#include "ui/docks/events_panel.h"
+#include "ui/docks/records_panel.h"
+#include "ui/language/language.h"
+#include "ui/timebar/track.h"
+
+using namespace hw;
+using namespace hw::ui;
+
+class TestFirstScreen : public QObject, private HandWindow {
+  Q_OBJECT
+
+  ClusterCanvas& canvas() { return window_->canvas(); }
+  QString headline() { return window_->captionStrip().headline()->text(); }
+  QString explanation() { return window_->captionStrip().explanation()->text(); }
+
+  void open(QSize size = {1440, 900}, scenario::Session session = scenario::Session::article()) {
+    with_panels_ = false;
+    start(std::move(session), {.paused = true, .what_if = true, .foresight = true}, size);
+    run("advance 3s");
+  }
+
+  void click(const QString& id) {
+    const QRectF rect = canvas().controlRect(id);
+    QVERIFY2(!rect.isEmpty(), qPrintable(id));
+    QTest::mouseClick(&canvas(), Qt::LeftButton, {}, rect.center().toPoint());
+    settle();
+  }
+
+  /// The texts that are painted inside a control of the canvas.
+  QStringList textsIn(const QString& id) {
+    const QRectF rect = canvas().controlRect(id).translated(canvas().mapTo(window_.get(), QPoint()));
+    QStringList texts;
+    for (const PaintedText& painted : paintedTexts(*window_))
+      if (rect.contains(painted.rect.center())) texts << painted.text;
+    return texts;
+  }
+
+  void expectText(const QString& id, const QString& part) {
+    const QString all = textsIn(id).join(" | ");
+    QVERIFY2(all.contains(part), qPrintable(id + ": " + all));
+  }
+
+  static QAction* entryOf(QMenu& menu, const QString& text) {
+    for (QAction* entry : menu.findChildren<QAction*>())
+      if (entry->text().startsWith(text)) return entry;
+    return nullptr;
+  }
+
+  /// Runs a menu entry that asks for a file, and types `name` into its dialog.
+  void saveAs(const char* id, const QString& name) {
+    QTimer typist;
+    connect(&typist, &QTimer::timeout, this, [&name] {
+      auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+      if (!dialog) return;
+      dialog->findChild<QLineEdit*>("fileNameEdit")->setText(name);
+      static_cast<QDialog*>(dialog)->accept();
+    });
+    typist.start(10);
+    action(id)->trigger();
+    settle();
+  }
+
+ private slots:
+  void init() {
+    Language::instance().choose("en");
+    Theme::instance().setMode(ThemeMode::light);
+    applyStyle(*qApp, {});
+  }
+  void cleanup() { closeAll(); }
+
+  void theClusterFillsTheWindow() {
+    for (const QSize size : {QSize(1280, 720), QSize(1440, 900), QSize(1920, 1080)}) {
+      open(size);
+      const double share = 1.0 * canvas().width() * canvas().height() / size.width() / size.height();
+      qInfo("%dx%d: the canvas has %.0f %% of the window", size.width(), size.height(), share * 100);
+      QVERIFY(share >= 0.68);
+    }
+  }
+
+  void thereAreAtMostFortyControls() {
+    open();
+    QStringList controls;
+    for (const QAction* menu : window_->menu()->actions()) controls << menu->text();
+    for (const QWidget* widget : window_->findChildren<QWidget*>())
+      if (!widget->visibleRegion().isEmpty() && (widget->inherits("QAbstractButton") || widget->inherits("QAbstractSlider") ||
+                                                 widget->inherits("QTabBar") || qobject_cast<const TimeTrack*>(widget)))
+        controls << widget->metaObject()->className() + widget->accessibleName();
+    // A row of segments, such as acks 0 / 1 / all, is one control.
+    controls << canvas().controlIds().filter(QRegularExpression("/(power|kill|pause|lag|acks/0|min_isr/1|unclean)$|^add/"));
+    qInfo("%d controls", static_cast<int>(controls.size()));
+    // The button that copies the bootstrap servers is missing here, because this core has no ports.
+    QVERIFY2(controls.size() + 1 <= 40, qPrintable(controls.join(", ")));
+  }
+
+  void cellsKeepTheirWordsInEveryFont_data() {
+    QTest::addColumn<QString>("family");
+    for (const char* family : {"DejaVu Sans", "Noto Sans", "Noto Sans CJK TC"}) QTest::newRow(family) << QString(family);
+  }
+  void cellsKeepTheirWordsInEveryFont() {
+    QFETCH(QString, family);
+    QVERIFY2(QFontDatabase::hasFamily(family), "./test installs this font");
+    QFont font = QApplication::font();
+    font.setFamilies({family});
+    QApplication::setFont(font);
+    // A title bar takes 30 pixels of the screen.
+    for (const QSize size : {QSize(1280, 690), QSize(1440, 870), QSize(1920, 1050)}) {
+      open(size);
+      expectText("cell/test_repli-0/2", "Leader");
+      expectText("cell/test_repli-5/2", "In sync");
+      expectText("broker/2/power", "Stop");
+      expectText("broker/2/kill", "Kill");
+      click("broker/2/power");
+      run("advance 100ms");
+      expectText("cell/test_repli-0/0", "New leader");
+      QCOMPARE(textFaults(*window_), QStringList());
+    }
+  }
+
+  void theLayoutHoldsStill() {
+    open();
+    const auto places = [this] {
+      QList<QRectF> rects{canvas().geometry(), QRect(canvas().mapTo(window_.get(), QPoint()), QSize(1, 1))};
+      for (const char* id : {"broker/0/power", "broker/2/kill", "broker/1/lag", "cell/test_repli-5/2", "topic/test_repli/unclean"})
+        rects << canvas().controlRect(id);
+      return rects;
+    };
+    const QList<QRectF> before = places();
+    for (const char* id :
+         {"topic/test_repli/unclean", "topic/test_repli/min_isr/2", "broker/2/power", "broker/1/kill", "broker/2/power"}) {
+      click(id);
+      run("advance 11s");
+      QCOMPARE(places(), before);
+    }
+    QVERIFY(shown().topics[0]->unclean_enabled);
+    QCOMPARE(shown().topics[0]->partitions[0]->min_isr, 2);
+  }
+
+  void aStopMarksTheNewLeadersUntilTheNextAction() {
+    open();
+    click("broker/2/power");
+    run("advance 100ms");
+    QVERIFY(!canvas().controlRect("crown/test_repli-0").isEmpty());
+    QVERIFY(canvas().controlRect("crown/test_repli-1").isEmpty());
+    run("advance 60s");
+    QCOMPARE(headline(), "Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.");
+    QCOMPARE(explanation(), "The first in-sync replica in each replica list was elected. 6 partitions under-replicated.");
+    expectText("cell/test_repli-0/0", "New leader, from broker 2");
+    expectText("cell/test_repli-4/1", "New leader, from broker 2");
+    expectText("cell/test_repli-0/2", "was leader");
+    expectText("broker/2/power", "Start");
+    click("broker/2/power");
+    run("advance 10s");
+    QCOMPARE(textsIn("cell/test_repli-0/0"), QStringList{"Leader"});
+    expectText("cell/test_repli-0/2", "Joined the ISR");
+  }
+
+  void everyKindOfElectionIsMarkedAndExplained_data() {
+    QTest::addColumn<QStringList>("lines");
+    QTest::addColumn<QString>("cell");
+    QTest::addColumn<QString>("mark");
+    QTest::addColumn<QString>("reason");
+    QTest::newRow("kill") << QStringList{"kill broker 2"} << "0"
+                          << "from broker 2"
+                          << "session timed out after 9 s";
+    QTest::newRow("preferred") << QStringList{"stop broker 2", "start broker 2", "elect preferred all"} << "2"
+                               << "from broker 0"
+                               << "Preferred election";
+    QTest::newRow("unclean") << QStringList{"stop broker 0,1", "kill broker 2", "start broker 1", "elect unclean test_repli"} << "1"
+                             << "New leader"
+                             << "Unclean election";
+    QTest::newRow("reassignment") << QStringList{"reassign test_repli-0 replicas=1,0"} << "1"
+                                  << "from broker 2"
+                                  << "reassignment";
+  }
+  void everyKindOfElectionIsMarkedAndExplained() {
+    QFETCH(QStringList, lines);
+    QFETCH(QString, cell);
+    QFETCH(QString, mark);
+    QFETCH(QString, reason);
+    open();
+    canvas().setReducedMotion(true);
+    for (const QString& line : lines) {
+      run(line.toStdString());
+      run("advance 12s");
+    }
+    expectText("cell/test_repli-0/" + cell, mark);
+    QVERIFY2(explanation().contains(reason), qPrintable(headline() + " " + explanation()));
+    QVERIFY(canvas().controlRect("crown/test_repli-0").isEmpty());
+  }
+
+  void aLaggingFollowerShowsItsLagAndACountdown() {
+    open();
+    run("producer set orders acks=1");
+    run("lag broker 1 60s");
+    run("advance 10s");
+    QTRY_VERIFY((settle(), shown().future && !shown().future->coming.empty()));
+    expectText("cell/test_repli-0/1", "behind");
+    expectText("cell/test_repli-0/1", "leaves the ISR in");
+    run("advance 40s");
+    expectText("cell/test_repli-0/1", "Left the ISR");
+    QVERIFY2(headline().contains("Broker 1 left the ISR of 4 partitions."), qPrintable(headline()));
+  }
+
+  void nothingReassuresWhileLeadersAreDown() {
+    open();
+    run("producer set orders acks=1");
+    run("advance 1s");
+    run("kill broker 2");
+    run("advance 100ms");
+    expectText("producer/orders", "Leader unreachable");
+    run("advance 8s");
+    expectText("producer/orders", "Not sent yet");
+  }
+
+  void theWhatIfCardCountsOnTopOfAnOutage() {
+    open();
+    for (const char* line : {"stop broker 0,1", "advance 5s", "kill broker 2", "advance 12s", "start broker 0", "advance 5s"})
+      run(line);
+    QCOMPARE(headline(), "Broker 0 running. 6 partitions offline.");
+    window_->select(Selection::ofBroker(BrokerId{0}));
+    QTRY_VERIFY((settle(), textsIn("died").contains("0 more offline")));
+  }
+
+  void theGroupShowsTheLagOfAKilledConsumer() {
+    open();
+    run("advance 10s");
+    run("consumer kill c1");
+    run("advance 30s");
+    QVERIFY(shown().groups.front().lag >= 299);
+    expectText("group/g1", QStringLiteral("Group lag %1").arg(shown().groups.front().lag));
+    QVERIFY(!textsIn("consumer/c1").join(' ').contains("unread"));
+  }
+
+  void aPanelOpensOnDemandAndIsRemembered() {
+    const QTemporaryDir folder;
+    QSettings settings(folder.filePath("settings.ini"), QSettings::IniFormat);
+    startCore(scenario::Session::article(), {.paused = true});
+    openWindow({1280, 720}, &settings);
+    for (const Dock* dock : window_->panels().docks()) QVERIFY2(dock->isHidden(), qPrintable(dock->objectName()));
+    action("panel.describe")->trigger();
+    settle();
+    const auto* text = window_->panels().describe().findChild<QPlainTextEdit*>();
+    QTRY_VERIFY((settle(), text->toPlainText().contains("Partition: 5")));
+    QCOMPARE(text->verticalScrollBar()->maximum(), 0);
+    QVERIFY(window_->close());
+    openWindow({1280, 720}, &settings);
+    QVERIFY(window_->panels().describe().isVisible());
+    for (const bool shown : {true, false}) {
+      QTest::mouseClick(window_->findChild<QToolButton*>("open.events"), Qt::LeftButton);
+      settle();
+      QCOMPARE(window_->events().isVisible(), shown);
+      QVERIFY2(window_->events().table()->selectionModel()->selectedRows().isEmpty(), "opening the panel picks no event");
+    }
+    closeAll();
+  }
+
+  void brokersAndRacksChangeByMouse() {
+    open({1920, 1080}, tests::session({"cluster brokers=4 racks=a,b", "topic create t partitions=4 replication=2"}));
+    const auto choose = [this](int broker, const QString& text) {
+      const std::unique_ptr<QMenu> menu(canvas().makeMenu(Selection::ofBroker(BrokerId{broker})));
+      QAction* entry = entryOf(*menu, text);
+      QVERIFY2(entry && entry->isEnabled(), qPrintable(text));
+      entry->trigger();
+      run("advance 12s");
+    };
+    click("add/broker");
+    run("advance 3s");
+    QCOMPARE(shown().brokers.size(), std::size_t{5});
+    choose(4, "Stop (controlled");
+    choose(4, "Remove this broker");
+    QCOMPARE(shown().brokers.size(), std::size_t{4});
+    choose(1, "Kill the rack");
+    for (const auto& broker : shown().brokers) QCOMPARE(broker->state == api::BrokerState::killed, broker->rack == "b");
+    QVERIFY2(headline().startsWith("Brokers 1, 3 killed"), qPrintable(headline()));
+  }
+
+  void aNewClusterTakesCounts() {
+    open();
+    NewClusterDialog dialog(window_->bridge(), nullptr);
+    const auto counts = dialog.findChildren<QSpinBox*>();
+    counts.at(0)->setValue(24);
+    counts.at(1)->setValue(3);
+    const auto cluster = get<cmd::CreateCluster>(dialog.commands().front());
+    QCOMPARE(cluster.ids.size(), std::size_t{24});
+    QCOMPARE(cluster.racks, (std::vector<std::string>{"a", "b", "c"}));
+  }
+
+  void theRecordsTableSortsFiltersAndPages() {
+    open({1440, 900},
+         tests::session({"cluster brokers=3", "topic create t partitions=1 replication=3", "advance 1s", "produce t-0 count=500"}));
+    action("panel.records")->trigger();
+    RecordsPanel& panel = window_->panels().records();
+    const QAbstractItemModel& rows = *panel.table()->model();
+    QTRY_VERIFY((settle(), rows.rowCount() > 0));
+    panel.table()->sortByColumn(0, Qt::DescendingOrder);
+    QCOMPARE(rows.index(0, 0).data().toString(), "499");
+    const QString value = rows.index(0, 3).data().toString();
+    auto* filter = panel.findChild<QLineEdit*>();
+    filter->setText("499 " + value);
+    QCOMPARE(rows.rowCount(), 1);
+    filter->clear();
+    for (QPushButton* button : panel.findChildren<QPushButton*>())
+      if (button->text() == "Older") QTest::mouseClick(button, Qt::LeftButton);
+    QTRY_COMPARE((settle(), rows.index(rows.rowCount() - 1, 0).data().toString()), "0");
+  }
+
+  void aFileWithoutAnExtensionGetsOne() {
+    open();
+    const QTemporaryDir folder;
+    saveAs("file.save_session_as", folder.filePath("my"));
+    saveAs("file.save_scenario", folder.filePath("my"));
+    saveAs("file.export_canvas", folder.filePath("my"));
+    saveAs("file.export_canvas", folder.filePath("my.svg"));
+    QCOMPARE(QDir(folder.path()).entryList(QDir::Files), (QStringList{"my.hw", "my.hwsession", "my.png", "my.svg"}));
+    QCOMPARE(QImage(folder.filePath("my.png")).size(), canvas().size());
+  }
+
+  void partialRepaintsLeaveNothingStale() {
+    open();
+    core_->resume();
+    for (int frame = 0; frame < 150; ++frame) {
+      pass(20);
+      QTest::qWait(2);  // by time: the canvas moves its packets by the wall clock
+    }
+    // Only when the packets have arrived do two paintings show the same thing.
+    QTRY_VERIFY(window_->screen()
+                    ->grabWindow(window_->winId())
+                    .toImage()
+                    .convertToFormat(QImage::Format_RGB32)
+                    .copy(QRect(canvas().mapTo(window_.get(), QPoint()), canvas().size())) == paintedAgain());
+  }
+
+ private:
+  QImage paintedAgain() { return canvas().grab().toImage().convertToFormat(QImage::Format_RGB32); }
+};
+
+QTEST_MAIN(TestFirstScreen)
+#include "test_first_screen.moc"

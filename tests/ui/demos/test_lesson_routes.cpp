@@ -1,0 +1,111 @@
+// Every lesson can be finished by mouse alone, by Page Down alone, and in presentation mode, also after a wrong action and an undo.
+#include "tests/ui/lessons/lesson_window.h"
+
+#include "ui/shell/stage.h"
+
+class TestLessonRoutes : public LessonWindow {
+  Q_OBJECT
+
+  /// Lets a little time pass, as it does between two clicks.
+  void breathe() {
+    for (int frame = 0; frame < 3; ++frame) {
+      core_->pass(std::chrono::milliseconds{100});
+      window_->bridge().poll();
+    }
+  }
+
+  void startLesson(const char* name) {
+    const LessonLibrary library;
+    for (std::size_t i = 0; i < library.lessons().size(); ++i)
+      if (library.lessons()[i].name.find(name) != std::string::npos) panel().start(static_cast<int>(i));
+    QVERIFY(panel().active());
+  }
+
+  bool forwardUntil(const std::function<bool()>& holds) {
+    for (int presses = 0; presses < 100 && !holds(); ++presses) {
+      page().forward();
+      breathe();
+    }
+    return holds();
+  }
+
+ private slots:
+  void initTestCase() {
+    Theme::instance().setMode(ThemeMode::light);
+    Language::instance().choose("en");
+    applyStyle(*qApp, {});
+    with_panels_ = false;
+    start(scenario::Session::article(), {.foresight = true}, {1280, 720});
+    window_->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(window_.get()));
+  }
+  void cleanup() {
+    panel().leave();
+    breathe();
+  }
+  void cleanupTestCase() { closeAll(); }
+
+  void everyLessonCanBeFinished_data() {
+    QTest::addColumn<QString>("route");
+    for (const char* route : {"mouse", "page down", "presentation"}) QTest::newRow(route) << QString(route);
+  }
+  void everyLessonCanBeFinished() {
+    QFETCH(QString, route);
+    const LessonLibrary library;
+    for (std::size_t number = 0; number < library.lessons().size(); ++number) {
+      const char* name = library.lessons()[number].name.c_str();
+      panel().start(static_cast<int>(number));
+      if (route == "presentation") window_->stage().enter();
+      const QSignalSpy complaints(&player(), &LessonPlayer::complained);
+      int erred_in_step = -1;
+      for (int presses = 0; presses < 300 && !player().over(); ++presses) {
+        QVERIFY2(page().isVisible(), name);
+        if (player().phase() == Phase::turn && std::exchange(erred_in_step, player().step()) != player().step()) {
+          window_->bridge().submitLine("topic create wrong partitions=1 replication=1");
+          breathe();
+          if (shown().time.undo.starts_with("topic create wrong")) action("time.undo")->trigger();
+        } else if (route == "mouse") {
+          QTest::mouseClick(page().nextButton(), Qt::LeftButton);
+        } else {
+          press(Qt::Key_PageDown);
+        }
+        breathe();
+      }
+      QVERIFY2(player().over(), name);
+      QVERIFY2(complaints.isEmpty(), name);
+      for (const auto& topic : shown().topics) QVERIFY2(topic->name != "wrong", name);
+      panel().leave();
+      breathe();
+    }
+    window_->stage().leave();
+  }
+
+  void anUndoneActionIsNotReplayed() {
+    startLesson("10-min-insync");
+    QVERIFY(forwardUntil([this] { return player().phase() == Phase::turn; }));
+    window_->bridge().submitLine("stop broker 2");
+    breathe();
+    action("time.undo")->trigger();
+    breathe();
+    window_->bridge().submitLine("kill broker 2");
+    breathe();
+    QVERIFY(forwardUntil([this] {
+      if (shown().brokers[2]->state != api::BrokerState::killed) QTest::qFail("broker 2 is not killed", __FILE__, __LINE__);
+      return player().phase() == Phase::done;
+    }));
+    QCOMPARE(player().step(), 1);
+  }
+
+  void theProducersOfAStepStayUntilItsResultIsRead() {
+    startLesson("10-min-insync");
+    QVERIFY(forwardUntil([this] { return player().step() == 2 && player().phase() == Phase::done; }));
+    show();
+    QVERIFY(!window_->canvas().controlRect("producer/produce1").isEmpty());
+    QCOMPARE(shown().producers.size(), std::size_t{3});
+    QCOMPARE(shown().producers[1].ledger.failed, 10);
+    QCOMPARE(shown().producers[2].ledger.acked, 10);
+  }
+};
+
+QTEST_MAIN(TestLessonRoutes)
+#include "test_lesson_routes.moc"

@@ -1,0 +1,29 @@
+// Where a broker's Stop, Kill, Start and Resume buttons are. The matrix and the records view share this. Pure geometry.
+#pragma once
+
+#include <QRectF>
+#include <vector>
+
+#include "ui/canvas/layout/control.h"
+#include "ui/canvas/layout/fonts.h"
+
+namespace hw::ui::canvas {
+
+struct BrokerButtons {
+  /// Stop or Start. It keeps its place when Resume covers it.
+  QRectF power;
+  QRectF kill;
+  /// Resume. It is empty unless the broker is paused.
+  QRectF pause;
+};
+
+/// The width that the buttons need to show words.
+double brokerButtonsWidth(const api::BrokerView& broker, const Fonts& fonts);
+/// Aligns the buttons with the right end of `room`. They are round icons if `room` is too narrow for words.
+BrokerButtons placeBrokerButtons(const api::BrokerView& broker, const QRectF& room, const Fonts& fonts);
+/// The buttons that are shown, from left to right.
+std::vector<Control> brokerButtonControls(const api::BrokerView& broker, const BrokerButtons& buttons);
+/// The label of a button.
+QString brokerButtonWord(const Control& button);
+
+}  // namespace hw::ui::canvas

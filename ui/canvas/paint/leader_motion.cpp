@@ -1,0 +1,86 @@
+#include "ui/canvas/paint/leader_motion.h"
+
+#include <QEasingCurve>
+#include <cmath>
+#include <numbers>
+
+#include "ui/canvas/paint/icons.h"
+#include "ui/canvas/paint/paint.h"
+
+namespace hw::ui::canvas {
+
+void paintNewLeaderRing(QPainter& painter, const QRectF& cell) {
+  const bool small = cell.height() < 14;
+  const double outset = small ? 1 : 2.5;
+  painter.setRenderHint(QPainter::Antialiasing);
+  painter.setPen(QPen(toneColor(Tone::new_leader), small ? 1.5 : 3));
+  painter.setBrush(Qt::NoBrush);
+  painter.drawRoundedRect(cell.adjusted(-outset, -outset, outset, outset), small ? 2 : 9, small ? 2 : 9);
+}
+
+void paintNewLeaderRings(QPainter& painter, const Scene& scene) {
+  const Layout& layout = scene.layout;
+  if (!layout.view.changes || layout.view.changes->leaders.empty()) return;
+  const auto [first, end] = layout.visibleRows();
+  for (int row = first; row < end; ++row) {
+    const api::PartitionView* partition = partitionOf(*scene.snapshot, layout.rows[static_cast<std::size_t>(row)]);
+    if (!partition) continue;
+    const auto change = layout.view.changes->leaders.find(partition->id);
+    const int column = layout.columnOf(partition->leader);
+    if (change != layout.view.changes->leaders.end() && change->second.to == partition->leader && column >= 0)
+      paintNewLeaderRing(painter, layout.cellRect(row, column));
+  }
+}
+
+void LeaderMotion::start(const RecentChanges* before, const RecentChanges& after, double now_ms) {
+  now_ms_ = now_ms;
+  for (auto [partition, change] : after.leaders) {
+    if (before && before->leaders.contains(partition)) {
+      const LeaderChange& earlier = before->leaders.at(partition);
+      if (earlier == change) continue;
+      change.from = earlier.to;
+    }
+    if (change.from != kNoBroker && change.from != change.to) travels_[partition] = {change, now_ms};
+  }
+}
+
+bool LeaderMotion::advance(double now_ms) {
+  now_ms_ = now_ms;
+  const bool any = !travels_.empty();
+  std::erase_if(travels_, [now_ms](const auto& entry) { return now_ms - entry.second.began_ms >= kTravelMs; });
+  return any;
+}
+
+QRectF LeaderMotion::crownRect(const Scene& scene, TopicPartition partition, const Fonts& fonts) const {
+  const Layout& layout = scene.layout;
+  const auto travel = travels_.find(partition);
+  const int row = layout.rowOf(partition);
+  if (travel == travels_.end() || row < 0 || layout.level == Level::far || !layout.rowRect(row).intersects(layout.rows_area))
+    return {};
+  const int from = layout.columnOf(travel->second.change.from);
+  const int to = layout.columnOf(travel->second.change.to);
+  if (from < 0 || to < 0) return {};
+  const double line = fonts.height(FontRole::small);
+  const auto crown_of = [&](int column) { return layout.cellRect(row, column).topLeft() + QPointF(6 + line / 2, 4 + line / 2); };
+  const double progress = QEasingCurve(QEasingCurve::InOutQuad).valueForProgress((now_ms_ - travel->second.began_ms) / kTravelMs);
+  // The crown rises and grows on its way, so that the eye finds it.
+  const double lift = std::sin(progress * std::numbers::pi);
+  const QPointF center = crown_of(from) + (crown_of(to) - crown_of(from)) * progress - QPointF(0, line * lift);
+  const double side = line * (1.3 + 1.2 * lift);
+  return {center.x() - side / 2, center.y() - side / 2, side, side};
+}
+
+void LeaderMotion::paint(QPainter& painter, const Scene& scene, const Fonts& fonts) const {
+  painter.setRenderHint(QPainter::Antialiasing);
+  for (const auto& [partition, travel] : travels_) {
+    const QRectF disc = crownRect(scene, partition, fonts);
+    if (disc.isEmpty()) continue;
+    painter.setPen(QPen(toneColor(Tone::new_leader), 3));
+    painter.setBrush(toneColor(Tone::leader));
+    painter.drawEllipse(disc);
+    const double inset = disc.width() * 0.22;
+    drawIcon(painter, Icon::crown, disc.adjusted(inset, inset, -inset, -inset), toneColor(Tone::text_on_accent));
+  }
+}
+
+}  // namespace hw::ui::canvas

@@ -1,0 +1,39 @@
+// Marks new leaders, and moves a crown from each old leader to the new one. GUI thread.
+#pragma once
+
+#include <map>
+
+#include "ui/canvas/layout/scene.h"
+
+class QPainter;
+
+namespace hw::ui::canvas {
+
+/// The ring that stays around a new leader until the next action.
+void paintNewLeaderRing(QPainter& painter, const QRectF& cell);
+void paintNewLeaderRings(QPainter& painter, const Scene& scene);
+
+class LeaderMotion {
+ public:
+  /// How long a crown travels, in milliseconds of the wall clock.
+  static constexpr double kTravelMs = 900;
+
+  /// Starts a crown for each change that `before` did not have. `before` may be null.
+  void start(const RecentChanges* before, const RecentChanges& after, double now_ms);
+  /// Drops the crowns that have arrived. Returns whether the canvas must be painted again.
+  bool advance(double now_ms);
+  void paint(QPainter& painter, const Scene& scene, const Fonts& fonts) const;
+  /// Where the crown of this partition is. It is empty if none travels, or its row is out of view.
+  QRectF crownRect(const Scene& scene, TopicPartition partition, const Fonts& fonts) const;
+
+ private:
+  struct Travel {
+    LeaderChange change;
+    double began_ms = 0;
+  };
+
+  std::map<TopicPartition, Travel> travels_;
+  double now_ms_ = 0;
+};
+
+}  // namespace hw::ui::canvas

@@ -1,0 +1,77 @@
+// ClusterCanvas: which part of it a frame has to paint. In a steady cluster that is the packets, a few rows and the counters.
+#include "ui/canvas/widget/canvas_impl.h"
+#include "ui/canvas/widget/cluster_canvas.h"
+
+namespace hw::ui {
+namespace {
+
+// Covers a packet with its direction arrow and its selection ring.
+constexpr double kPacketReach = 16;
+
+/// Whether the two differ in nothing but packets, log contents and client counters.
+bool differOnlyInTraffic(const api::Snapshot& before, const api::Snapshot& after) {
+  const auto same_broker = [](const auto& a, const auto& b) {
+    return a->id == b->id && a->state == b->state && a->lag == b->lag && a->leads == b->leads;
+  };
+  const bool counts_down = after.future && !after.future->coming.empty();
+  const bool counted_down = before.future && !before.future->coming.empty();
+  return before.cluster == after.cluster && before.events == after.events && before.now <= after.now &&
+         before.paused == after.paused && before.time.branch == after.time.branch && before.caption == after.caption &&
+         !counts_down && !counted_down && !after.source && after.controllers.empty() && !after.zookeeper &&
+         before.topics.size() == after.topics.size() &&
+         std::equal(before.brokers.begin(), before.brokers.end(), after.brokers.begin(), after.brokers.end(), same_broker);
+}
+
+template <class Card>
+canvas::PieceLook lookOfCards(const std::vector<Card>& cards) {
+  canvas::PieceLook look;
+  for (const Card& card : cards) {
+    look.add(card.rect);
+    look.add(card.texts);
+  }
+  return look;
+}
+
+}  // namespace
+
+QRegion CanvasImpl::takeDamage(bool offsets_moved) {
+  ensure();
+  const canvas::Layout& layout = scene.layout;
+  QRegion packets;
+  for (const canvas::Track& track : traffic.tracks())
+    if (const auto at = canvas::packetPlace(*router, track))
+      packets += QRectF(*at - QPointF(kPacketReach, kPacketReach), *at + QPointF(kPacketReach, kPacketReach)).toAlignedRect();
+
+  Painted next{
+      snapshot,
+      packets,
+      canvas::linksKey(scene, links, selection),
+      lookOfCards(scene.sides.producers).sum(),
+      canvas::PieceLook(lookOfCards(scene.sides.consumers).sum(), lookOfCards(scene.sides.groups).sum(), scene.sides.died.texts)
+          .sum(),
+      {}};
+  const auto [first, end] = layout.visibleRows();
+  const bool plain_view = !scene.records && !reduced_motion && !compared.all && layout.level != canvas::Level::far;
+  for (int row = first; plain_view && row < end; ++row) {
+    const api::PartitionView* partition = canvas::partitionOf(*snapshot, layout.rows[static_cast<std::size_t>(row)]);
+    if (!partition) {
+      next.rows.emplace_back();
+      continue;
+    }
+    const double bar = canvas::barRect(layout.cellRect(row, 0), layout.level, fonts).width();
+    next.rows.emplace_back(partition->version, motion.scaleFor(*partition, bar, layout.level, fonts, true).start);
+  }
+  const Painted last = std::exchange(painted, next);
+  if (!plain_view || !last.snapshot || last.links != next.links || last.rows.size() != next.rows.size() ||
+      !differOnlyInTraffic(*last.snapshot, *snapshot))
+    return q->rect();
+
+  QRegion damage = packets + last.packets;
+  for (std::size_t i = 0; i < next.rows.size() && (offsets_moved || last.snapshot != snapshot); ++i)
+    if (last.rows[i] != next.rows[i]) damage += layout.rowRect(first + static_cast<int>(i)).toAlignedRect();
+  if (last.producers != next.producers) damage += layout.left.adjusted(-4, 0, 4, 0).toAlignedRect();
+  if (last.consumers != next.consumers) damage += layout.right.adjusted(-4, 0, 4, 4).toAlignedRect();
+  return damage;
+}
+
+}  // namespace hw::ui

@@ -1,0 +1,113 @@
+#include "ui/caption/caption_strip.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QLabel>
+#include <QPushButton>
+#include <QStyle>
+
+#include "ui/language/language.h"
+#include "ui/shared/style.h"
+#include "ui/widgets/controls.h"
+
+namespace hw::ui {
+namespace {
+
+constexpr int kStripHeight = 70;
+
+/// Shows the first form that fits. The tooltip has the longest form if that is not the one shown.
+void showLongestForm(QLabel& label, const QStringList& forms) {
+  const QFontMetrics metrics = label.fontMetrics();
+  const auto fits = [&](const QString& form) {
+    if (!label.wordWrap()) return metrics.horizontalAdvance(form) <= label.width();
+    return metrics.boundingRect(label.rect(), Qt::TextWordWrap, form).height() <= label.height();
+  };
+  const auto found = std::find_if(forms.begin(), forms.end(), fits);
+  const int room = label.wordWrap() ? label.width() * 7 / 4 : label.width();
+  const QString shown = found != forms.end() ? *found : metrics.elidedText(forms.value(forms.size() - 1), Qt::ElideRight, room);
+  label.setText(shown);
+  label.setToolTip(shown == forms.value(0) ? QString() : forms.value(0).toHtmlEscaped());
+}
+
+}  // namespace
+
+CaptionStrip::CaptionStrip(QWidget* outlook, QWidget* parent)
+    : QWidget(parent), headline_(roleLabel({}, "headline", this)), explanation_(new QLabel(this)), outlook_(outlook) {
+  setProperty("role", "caption");
+  setAttribute(Qt::WA_StyledBackground);
+  for (QLabel* label : {headline_, explanation_}) {
+    label->setTextFormat(Qt::PlainText);
+    label->installEventFilter(this);
+  }
+  // No text may change the size of the strip or of the window.
+  headline_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+  explanation_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+  outlook_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+
+  auto* texts = new QVBoxLayout;
+  texts->setSpacing(0);
+  texts->addWidget(explanation_, 1);
+  texts->addWidget(outlook_);
+  auto* lower = new QHBoxLayout;
+  lower->setSpacing(scaled(6));
+  lower->addLayout(texts, 1);
+  for (QPushButton*& each : buttons_) {
+    each = new QPushButton(this);
+    each->setAutoDefault(false);
+    each->setFocusPolicy(Qt::TabFocus);
+    each->hide();
+    lower->addWidget(each);
+  }
+  setRole(button(Button::proceed), "primary");
+  auto* rows = new QVBoxLayout(this);
+  rows->setContentsMargins(scaled(16), scaled(3), scaled(10), scaled(3));
+  rows->setSpacing(0);
+  rows->addWidget(headline_);
+  rows->addLayout(lower, 1);
+
+  inEveryLanguage(this, [this] {
+    setAccessibleName(tr("Caption"));
+    button(Button::proceed)->setText(tr("Continue"));
+    button(Button::proceed)->setToolTip(tr("Continue (Space)"));
+    button(Button::why)->setText(tr("Why?"));
+    button(Button::replay)->setText(tr("Replay"));
+    button(Button::other_setting)->setText(tr("Try another setting"));
+    button(Button::back)->setText(tr("Back to my cluster"));
+    button(Button::exit_presentation)->setText(tr("Exit presentation"));
+    for (QPushButton* each : buttons_) each->setAccessibleName(each->text());
+  });
+  restyle();
+}
+
+void CaptionStrip::restyle() {
+  setFixedHeight(scaled(kStripHeight));
+  fitTexts();
+}
+
+void CaptionStrip::present(const CaptionText& text, bool with_outlook, const std::set<Button>& buttons) {
+  for (std::size_t i = 0; i < buttons_.size(); ++i) buttons_.at(i)->setVisible(buttons.contains(static_cast<Button>(i)));
+  if (text == text_ && with_outlook == !outlook_->isHidden()) return;
+  if (text.mood != text_.mood) {
+    static const std::array<const char*, 3> names{"calm", "notice", "alarm"};
+    setProperty("mood", QLatin1String(names.at(static_cast<std::size_t>(text.mood))));
+    style()->unpolish(this);
+    style()->polish(this);
+    update();
+  }
+  text_ = text;
+  outlook_->setVisible(with_outlook);
+  explanation_->setWordWrap(!with_outlook);
+  fitTexts();
+}
+
+bool CaptionStrip::eventFilter(QObject* watched, QEvent* event) {
+  if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) fitTexts();
+  return QWidget::eventFilter(watched, event);
+}
+
+void CaptionStrip::fitTexts() {
+  showLongestForm(*headline_, text_.headline);
+  showLongestForm(*explanation_, text_.explanation);
+}
+
+}  // namespace hw::ui

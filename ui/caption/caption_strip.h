@@ -1,0 +1,47 @@
+// The strip above the canvas: a headline, an explanation, what comes next, and the buttons that belong to them. GUI thread.
+#pragma once
+
+#include <QWidget>
+#include <array>
+#include <set>
+
+#include "ui/caption/narration.h"
+
+class QLabel;
+class QPushButton;
+
+namespace hw::ui {
+
+class CaptionStrip : public QWidget {
+  Q_OBJECT
+
+ public:
+  enum class Button : std::uint8_t { proceed, why, replay, other_setting, back, exit_presentation };
+
+  /// `outlook` is the line that says what comes next. The strip becomes its parent.
+  CaptionStrip(QWidget* outlook, QWidget* parent);
+
+  /// Without the outlook, the explanation may take two lines.
+  void present(const CaptionText& text, bool with_outlook, const std::set<Button>& buttons);
+  /// Call it when the text size or the language changed.
+  void restyle();
+
+  const CaptionText& text() const { return text_; }
+  QLabel* headline() const { return headline_; }
+  QLabel* explanation() const { return explanation_; }
+  QPushButton* button(Button which) const { return buttons_.at(static_cast<std::size_t>(which)); }
+
+ protected:
+  bool eventFilter(QObject* watched, QEvent* event) override;
+
+ private:
+  void fitTexts();
+
+  CaptionText text_;
+  QLabel* headline_;
+  QLabel* explanation_;
+  QWidget* outlook_;
+  std::array<QPushButton*, 6> buttons_{};
+};
+
+}  // namespace hw::ui

@@ -1,0 +1,29 @@
+// Describes in words what just happened and why. GUI thread.
+#pragma once
+
+#include <QStringList>
+
+#include "ui/caption/recent_events.h"
+#include "ui/shared/recent_changes.h"
+
+namespace hw::ui {
+
+struct CaptionText {
+  enum class Mood : std::uint8_t { calm, notice, alarm };
+
+  /// Each list holds the same text in shorter and shorter forms.
+  QStringList headline;
+  QStringList explanation;
+  Mood mood = Mood::calm;
+  /// The event that *Why?* explains. It is 0 if there is none.
+  EventSeq subject{0};
+
+  bool operator==(const CaptionText&) const = default;
+};
+
+/// Describes the last action, its effects and the state of the partitions.
+CaptionText narrate(const api::Snapshot& snapshot, const RecentEvents& recent, const RecentChanges& changes);
+/// Describes the event that the cluster paused for, or the step of a record's path.
+CaptionText narrate(const api::Caption& caption);
+
+}  // namespace hw::ui

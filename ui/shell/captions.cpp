@@ -1,0 +1,71 @@
+#include "ui/shell/captions.h"
+
+#include <QPushButton>
+
+#include "ui/bridge/host_bridge.h"
+#include "ui/demos/demo_player.h"
+#include "ui/language/language.h"
+
+namespace hw::ui {
+
+Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& events, DemoPlayer& demos, QObject* parent)
+    : QObject(parent), strip_(strip), bridge_(bridge), events_(events), demos_(demos) {
+  using Button = CaptionStrip::Button;
+  const auto on_click = [this](Button button, auto action) { connect(strip_.button(button), &QPushButton::clicked, this, action); };
+  on_click(Button::proceed, [this] {
+    if (!demos_.proceed()) bridge_.setPaused(false);
+  });
+  on_click(Button::why, [this] { emit whyRequested(narration_.subject); });
+  on_click(Button::replay, [this] { demos_.replay(); });
+  on_click(Button::other_setting, [this] { demos_.tryOtherSetting(); });
+  on_click(Button::back, [this] { bridge_.leaveSandbox(); });
+  connect(&demos_, &DemoPlayer::changed, this, &Captions::refresh);
+  // The events of a snapshot arrive after it.
+  connect(&bridge_, &HostBridge::events, this, &Captions::narrateAgain);
+  connect(&bridge_, &HostBridge::sandboxLeft, this, &Captions::narrateAgain);
+  connect(&Language::instance(), &Language::changed, this, &Captions::narrateAgain);
+}
+
+void Captions::setPresenting(bool presenting) {
+  presenting_ = presenting;
+  refresh();
+}
+
+void Captions::narrateAgain() {
+  narrated_.reset();
+  refresh();
+}
+
+void Captions::refresh() {
+  using Button = CaptionStrip::Button;
+  using State = DemoPlayer::State;
+  const std::shared_ptr<const api::Snapshot> snapshot = bridge_.current();
+  if (const std::tuple now(snapshot->cluster, snapshot->time.branch, snapshot->events); std::exchange(narrated_, now) != now) {
+    const RecentEvents recent = recentEventsOf(events_, *snapshot);
+    if (RecentChanges changes = recentChangesOf(recent.all); changes != *changes_) {
+      changes_ = std::make_shared<RecentChanges>(std::move(changes));
+      emit recentChangesChanged(changes_);
+    }
+    narration_ = narrate(*snapshot, recent, *changes_);
+  }
+
+  std::set<Button> buttons;
+  if (presenting_) buttons.insert(Button::exit_presentation);
+  if (demos_.state() != State::off) buttons.insert(Button::back);
+  if (demos_.state() == State::paused) buttons.insert(Button::proceed);
+  if (demos_.state() == State::finished || demos_.state() == State::taken_over) {
+    buttons.insert({Button::replay, Button::other_setting});
+    strip_.button(Button::other_setting)->setToolTip(demoSetting(demos_.demo(), !demos_.variant()));
+  }
+  if (const std::optional<CaptionText> demo = demos_.caption()) return strip_.present(*demo, false, buttons);
+
+  const api::Caption* moment = snapshot->caption.get();
+  if (moment && moment->waits) buttons.insert(Button::proceed);
+  // After a single step the core describes that step, unless leaders moved: the narration says more about those.
+  if (moment && (moment->waits || moment->step > 0 || (snapshot->paused && changes_->leaders.empty())))
+    return strip_.present(narrate(*moment), !moment->waits, buttons);
+  if (narration_.subject.v > 0 && !presenting_) buttons.insert(Button::why);
+  strip_.present(narration_, true, buttons);
+}
+
+}  // namespace hw::ui

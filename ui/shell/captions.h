@@ -1,0 +1,42 @@
+// Decides what the caption strip says, and marks the same changes on the canvas and the map. GUI thread.
+#pragma once
+
+#include <QObject>
+#include <tuple>
+
+#include "ui/caption/caption_strip.h"
+
+namespace hw::ui {
+
+class DemoPlayer;
+class HostBridge;
+
+class Captions : public QObject {
+  Q_OBJECT
+
+ public:
+  Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& events, DemoPlayer& demos, QObject* parent);
+
+  /// Brings the strip up to date with the current snapshot.
+  void refresh();
+  void setPresenting(bool presenting);
+
+ signals:
+  void recentChangesChanged(std::shared_ptr<const hw::ui::RecentChanges> changes);
+  void whyRequested(hw::EventSeq event);
+
+ private:
+  void narrateAgain();
+
+  CaptionStrip& strip_;
+  HostBridge& bridge_;
+  const EventModel& events_;
+  DemoPlayer& demos_;
+  bool presenting_ = false;
+  CaptionText narration_;
+  std::shared_ptr<const RecentChanges> changes_ = std::make_shared<RecentChanges>();
+  /// The cluster, branch and event count that `narration_` describes. It is empty when that is out of date.
+  std::optional<std::tuple<std::uint64_t, BranchId, std::int64_t>> narrated_;
+};
+
+}  // namespace hw::ui
