@@ -1,0 +1,71 @@
+"""Drives the real window as a user does: it reads the window through AT-SPI, and clicks with X events."""
+
+import os
+import subprocess
+import time
+
+import pyatspi
+
+# This only ends a test that hangs. Every wait is for a state.
+PATIENCE_S = 120
+
+
+def wait_for(what, probe):
+    """Returns the first true result of probe()."""
+    deadline = time.monotonic() + PATIENCE_S
+    while time.monotonic() < deadline:
+        if found := probe():
+            return found
+        time.sleep(0.1)
+    raise AssertionError(f"Timed out waiting for {what}")
+
+
+def xdotool(*arguments):
+    subprocess.run(["xdotool", *map(str, arguments)], check=True)
+
+
+class Desktop:
+    """A window manager, and Highwater with default options and no settings."""
+
+    def __init__(self, program, home):
+        folders = {f"XDG_{name}_HOME": f"{home}/{name.lower()}" for name in ("CONFIG", "DATA", "CACHE")}
+        environment = {**os.environ, **folders, "QT_QPA_PLATFORM": "xcb", "QT_LINUX_ACCESSIBILITY_ALWAYS_ON": "1"}
+        self.manager = subprocess.Popen(["openbox"], env=environment, stderr=subprocess.DEVNULL)
+        probe = ["xdotool", "get_num_desktops"]
+        wait_for("the window manager", lambda: subprocess.run(probe, capture_output=True, check=False).returncode == 0)
+        registry = pyatspi.Registry.getDesktop(0)
+        self.program = subprocess.Popen([program], env=environment)
+        self.application = wait_for("the window", lambda: next((each for each in registry if each and each.childCount), None))
+        self.application.setCacheMask(pyatspi.cache.NONE)
+
+    def close(self):
+        for process in (self.program, self.manager):
+            process.kill()
+            process.wait()
+
+    def shown(self, parent=None):
+        """Everything that is on the screen, except the rows of tables."""
+        assert self.program.poll() is None, f"Highwater exited with status {self.program.returncode}"
+        for child in parent or self.application:
+            if child is None or not child.getState().contains(pyatspi.STATE_SHOWING):
+                continue
+            yield child
+            if child.getRole() != pyatspi.ROLE_TABLE:
+                yield from self.shown(child)
+
+    def find(self, text):
+        """Waits for something whose name is `text`, or else contains it."""
+
+        def probe():
+            matches = [each for each in self.shown() if text in each.name]
+            return next((each for each in matches if each.name == text), matches[0] if matches else None)
+
+        try:
+            return wait_for(repr(text), probe)
+        except AssertionError as error:
+            raise AssertionError(f"{error}. On the screen: {[each.name for each in self.shown() if each.name]}") from None
+
+    def click(self, text, across=0.5):
+        """Clicks at that fraction of the control's width."""
+        box = self.find(text).queryComponent().getExtents(pyatspi.DESKTOP_COORDS)
+        xdotool("mousemove", box.x + int(box.width * across), box.y + box.height // 2, "click", 1)

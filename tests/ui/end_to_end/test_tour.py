@@ -1,0 +1,82 @@
+"""Follows the tour of the README in order, with real mouse events, and then runs all five demos: test_tour.py PROGRAM"""
+
+import re
+import socket
+import sys
+import tempfile
+
+from desktop import Desktop, xdotool
+
+DEMO_RESULTS = {
+    "Leader failover": "Result: 2 leaders moved.",
+    "Follower lag": "Result: acks=all writes waited",
+    "acks 0 / 1 / all": "Result: 10 records lost: 5 with acks=0, 5 with acks=1, 0 with acks=all.",
+    "Min ISR": "Result: acks=all had 20 writes rejected and 0 accepted. acks=1 had 20 accepted.",
+    "Unclean election": "Result: staying offline lost 0. The unclean election lost 7 acked records.",
+}
+
+
+def run_demo(desktop, title):
+    desktop.click(title)
+    desktop.find("Demo cluster:")
+    desktop.click("Continue")
+    desktop.find(DEMO_RESULTS[title])
+
+
+def follow_tour(desktop):
+    desktop.find("All replicas are in sync.")
+
+    desktop.click("Stop broker 2")
+    desktop.find("Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.")
+    desktop.click("Start broker 2")
+    desktop.find("Broker 2 joined the ISR of 6 partitions.")
+
+    desktop.click("Kill broker 1")
+    desktop.find("3 leaders unreachable.")
+    desktop.find("Broker 1 killed (SIGKILL). 3 new leaders")
+
+    desktop.click("min.insync.replicas=3")
+    desktop.find("6 partitions under min ISR.")
+    desktop.click("Start broker 1")
+    desktop.find("All replicas are in sync.")
+
+    run_demo(desktop, "acks 0 / 1 / all")
+    desktop.click("Back to my cluster")
+    desktop.find("Broker 1 joined the ISR of 6 partitions.")
+
+    desktop.click("Undo")
+    desktop.find("6 partitions under min ISR.")
+    desktop.click("Live")
+    desktop.find("All replicas are in sync.")
+
+    desktop.click("Show or hide the Console panel")
+    desktop.find("Console line")
+    xdotool("type", "kafka-topics.sh --create --topic tour --partitions 1 --replication-factor 3")
+    xdotool("key", "Return")
+    desktop.find("Topic tour")
+    desktop.click("Show or hide the Console panel")
+
+    port = int(re.search(r"127\.0\.0\.1:(\d+)", desktop.find("Bootstrap servers:").name)[1])
+    with socket.create_connection(("127.0.0.1", port)):
+        desktop.find("real clients are connected")
+
+    desktop.click("Lessons")
+    desktop.find("Open a lesson from a file")
+
+
+def main():
+    with tempfile.TemporaryDirectory() as home:
+        desktop = Desktop(sys.argv[1], home)
+        try:
+            follow_tour(desktop)
+            for title in DEMO_RESULTS:
+                run_demo(desktop, title)
+            desktop.click("Back to my cluster")
+            desktop.find("Topic tour")
+        finally:
+            desktop.close()
+    print("The tour and the five demos work.")
+
+
+if __name__ == "__main__":
+    main()
