@@ -8182,6 +8182,10 @@ Type its name to go on: %1</source>
         <translation>没有领导中的控制器能决定这件事。</translation>
     </message>
     <message>
+        <source>No group</source>
+        <translation>无消费组</translation>
+    </message>
+    <message>
         <source>No leader</source>
         <translation>没有 Leader</translation>
     </message>
@@ -9570,6 +9574,10 @@ Type its name to go on: %1</source>
         </translation>
     </message>
     <message>
+        <source>No single broker takes more partitions offline or under min ISR.</source>
+        <translation>任何单一 broker 故障都不会使更多分区离线或低于最小 ISR。</translation>
+    </message>
+    <message>
         <source>Not simulated yet: %1.</source>
         <translation>尚未模拟：%1 项。</translation>
     </message>
@@ -10286,6 +10294,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Another window cannot be opened.</source>
         <translation>无法打开另一个窗口。</translation>
+    </message>
+    <message>
+        <source>Export canvas</source>
+        <translation>导出画布</translation>
     </message>
     <message>
         <source>Highwater</source>
@@ -12425,6 +12437,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Bootstrap servers: %1–%2</source>
         <translation>Bootstrap 服务器：%1–%2</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>已复制</translation>
     </message>
     <message>
         <source>Copy the bootstrap servers</source>

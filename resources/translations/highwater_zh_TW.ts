@@ -8182,6 +8182,10 @@ Type its name to go on: %1</source>
         <translation>沒有領導中的控制器能決定這件事。</translation>
     </message>
     <message>
+        <source>No group</source>
+        <translation>無群組</translation>
+    </message>
+    <message>
         <source>No leader</source>
         <translation>沒有 Leader</translation>
     </message>
@@ -9570,6 +9574,10 @@ Type its name to go on: %1</source>
         </translation>
     </message>
     <message>
+        <source>No single broker takes more partitions offline or under min ISR.</source>
+        <translation>任何單一 broker 故障都不會使更多分割槽離線或低於最小 ISR。</translation>
+    </message>
+    <message>
         <source>Not simulated yet: %1.</source>
         <translation>尚未模擬：%1 項。</translation>
     </message>
@@ -10286,6 +10294,10 @@ Type its name to go on: %1</source>
     <message>
         <source>Another window cannot be opened.</source>
         <translation>無法開啟另一個視窗。</translation>
+    </message>
+    <message>
+        <source>Export canvas</source>
+        <translation>匯出畫布</translation>
     </message>
     <message>
         <source>Highwater</source>
@@ -12425,6 +12437,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Bootstrap servers: %1–%2</source>
         <translation>Bootstrap 伺服器：%1–%2</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>已複製</translation>
     </message>
     <message>
         <source>Copy the bootstrap servers</source>

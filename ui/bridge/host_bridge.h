@@ -74,6 +74,7 @@ class HostBridge : public QObject {
   void setFrameMs(int ms) { frame_ms_ = ms; }
   /// Pictures say nothing of what comes: somebody is to find it out first.
   void hideFuture(bool hidden);
+  bool futureHidden() const { return future_hidden_; }
 
   /// Takes over what the host has now, without waiting for its wake-up. For tests and pictures.
   void poll();

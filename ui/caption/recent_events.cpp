@@ -42,7 +42,7 @@ RecentEvents recentEventsOf(const EventModel& model, const api::Snapshot& snapsh
     const Event& event = model.event(row);
     if (event.seq.v > snapshot.events || internal.contains(event.partition.topic)) continue;
     // The commands at time 0 create the cluster.
-    if (event.time == Time{}) break;
+    if (event.time == Time{} && (event.kind == EventKind::topic_created || event.kind == EventKind::client_started)) break;
     if (!recent.actions.empty() && recent.actions.front()->time - event.time > kOneAction) break;
     if (snapshot.source && snapshot.now - event.time > kRecentOnRealCluster) break;
     recent.all.push_back(&event);

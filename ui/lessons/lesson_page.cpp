@@ -59,6 +59,7 @@ LessonPage::LessonPage(LessonPlayer& player, QWidget* parent) : QWidget(parent),
   connect(&player_, &LessonPlayer::progressed, this, &LessonPage::refreshWait);
   connect(&Theme::instance(), &Theme::changed, this, &LessonPage::restyle);
   connect(&player_, &LessonPlayer::otherwise, this, [this](const QString& line) {
+    if (line.isEmpty()) return setNote({});
     setNote(tr("That was \"%1\". The lesson waits for what it asked for; Ctrl+Z takes yours back.").arg(line));
   });
   hint_.setSingleShot(true);

@@ -170,7 +170,10 @@ void LessonPlayer::followTurn(const api::Snapshot& s) {
     return begin(Phase::revealing);
   }
   // A picture made before it says nothing of it.
-  if (s.time.moment.inputs < acted_at_.inputs) return;
+  if (s.time.moment.inputs < acted_at_.inputs) {
+    if (!acted_new_) emit otherwise({});  // It was undone.
+    return;
+  }
   if (std::exchange(acted_new_, false)) emit otherwise(QString::fromStdString(acted_));
 }
 

@@ -165,6 +165,8 @@ bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
     return out;
   };
   QStringList words{tr("Worst is broker %1: %2.").arg(broker->broker.v).arg(cost(*broker))};
+  const auto harmless = [](const api::IfDiedRow& r) { return r.as_set.partitions_offline == 0 && r.as_set.partitions_under_min_isr == 0 && r.as_set.acked_records_lost == 0; };
+  if (waiting == 0 && harmless(*broker)) words = QStringList{tr("No single broker takes more partitions offline or under min ISR.")};
   if (rack) words << tr("Worst is rack %1: %2.").arg(text::qs(rack->rack), cost(*rack));
   if (waiting > 0) words << tr("Not simulated yet: %1.").arg(waiting);
   c.title->setText(tr("After one more failure"));

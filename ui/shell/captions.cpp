@@ -64,6 +64,8 @@ void Captions::refresh() {
   // After a single step the core describes that step, unless leaders moved: the narration says more about those.
   if (moment && (moment->waits || moment->step > 0 || (snapshot->paused && changes_->leaders.empty())))
     return strip_.present(narrate(*moment), !moment->waits, buttons);
+  // While a lesson asks what will happen, the explanation would give the answer away.
+  if (bridge_.futureHidden()) return strip_.present({narration_.headline, {}, narration_.mood}, true, buttons);
   if (narration_.subject.v > 0 && !presenting_) buttons.insert(Button::why);
   strip_.present(narration_, true, buttons);
 }

@@ -200,7 +200,7 @@ void Files::saveAsScenario() {
 void Files::savePicture() { savePictureOf(window_); }
 
 void Files::savePictureOf(QWidget& widget) {
-  const QString path = askSavePath(&window_, tr("Save picture"), QStringLiteral("highwater.png"),
+  const QString path = askSavePath(&window_, &widget == &window_ ? tr("Save picture") : tr("Export canvas"), QStringLiteral("highwater.png"),
                                                     tr("PNG picture (*.png);;SVG drawing (*.svg)"));
   if (path.isEmpty()) return;
   QString error;

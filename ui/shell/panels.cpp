@@ -187,9 +187,12 @@ void Panels::raise(const QWidget& panel) {
   dock->raise();
   // Events and the console are read line by line, and leave more room to the canvas than the tables do.
   const bool lines = &panel == events_ || &panel == console_;
-  const int usual_height = lines ? std::max(scaled(150), window_.height() * 22 / 100) : std::max(scaled(240), window_.height() * 30 / 100);
-  if (opens && area == Qt::BottomDockWidgetArea && (opens_area || (bottom_height_ == 0 && dock->height() < usual_height)))
-    window_.resizeDocks({dock}, {bottom_height_ > 0 ? bottom_height_ : usual_height}, Qt::Vertical);
+  const int usual_height = lines ? std::max(scaled(150), window_.height() * 22 / 100)
+                                 : std::max(scaled(&panel == compare_ ? 340 : 240), window_.height() * (&panel == compare_ ? 45 : 30) / 100);
+  if (opens && area == Qt::BottomDockWidgetArea && (opens_area || (bottom_height_ == 0 && given_height_ < usual_height))) {
+    given_height_ = bottom_height_ > 0 ? bottom_height_ : usual_height;
+    window_.resizeDocks({dock}, {given_height_}, Qt::Vertical);
+  }
   if (!opens_area && opens && area == Qt::BottomDockWidgetArea && window_.tabifiedDockWidgets(dock).isEmpty())
     window_.resizeDocks({dock}, {window_.width() / 2}, Qt::Horizontal);
   if (opens_area && area == Qt::RightDockWidgetArea) window_.resizeDocks({dock}, {right_width_ > 0 ? right_width_ : scaled(280)}, Qt::Horizontal);
@@ -206,7 +209,8 @@ bool Panels::anyShownIn(Qt::DockWidgetArea area) const {
 void Panels::rememberSize(const Dock& dock) {
   if (dock.isFloating()) return;
   if (dock.widget() == inspector_) right_width_ = dock.width();
-  else if (dock.widget() != lessons_) bottom_height_ = dock.height();
+  // Only a height that the user chose is kept, because each panel has its own default. A row of tabs takes up to 40 pixels.
+  else if (dock.widget() != lessons_ && std::abs(dock.height() - given_height_) > scaled(40)) bottom_height_ = dock.height();
 }
 
 void Panels::showAll() {

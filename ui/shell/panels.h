@@ -141,6 +141,7 @@ class Panels : public QObject {
   Tight tight_;             // as it was when room was made last
   bool looked_at_ = false, lessons_open_ = false, presenting_ = false;
   int bottom_height_ = 0, right_width_ = 0;  // The sizes at which panels open; 0 until one was shown.
+  int given_height_ = 0;  // The height with which the bottom panels were last opened.
   std::vector<Event> own_events_;            // The event log of the user's cluster, while a demo is shown.
 };
 

@@ -5,6 +5,7 @@
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QMenuBar>
+#include <QToolTip>
 #include <cmath>
 
 #include "ui/language/language.h"
@@ -105,7 +106,10 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
     emit speedChosen(factor);
   });
   connect(copy_, &QToolButton::clicked, this,
-          [this] { QGuiApplication::clipboard()->setText(copy_->property("servers").toString()); });
+          [this] {
+            QGuiApplication::clipboard()->setText(copy_->property("servers").toString());
+            QToolTip::showText(copy_->mapToGlobal(copy_->rect().bottomLeft()), tr("Copied"), copy_);
+          });
   inEveryLanguage(this, [this] { retranslate(); });
   restyle();
 }
@@ -197,7 +201,9 @@ void TopBar::apply(const api::Snapshot& s) {
   };
   if (s.listeners.empty()) return fit(!had);
   QStringList servers;
-  for (const auto& l : s.listeners) servers << text::qs(l.address);
+  for (const auto& l : s.listeners)
+    if (findBroker(s, l.broker)) servers << text::qs(l.address);
+  if (servers.isEmpty()) servers << text::qs(s.listeners.front().address);
   const QString first = servers.first();
   const QString last = servers.last().section(QLatin1Char(':'), -1);
   listen_text_->setText(servers.size() == 1 ? tr("Bootstrap server: %1").arg(first) : tr("Bootstrap servers: %1–%2").arg(first, last));

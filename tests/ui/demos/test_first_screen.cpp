@@ -2,8 +2,20 @@
 #include "tests/ui/hand_window.h"
 
 #include <QFileDialog>
+#include <QFontDatabase>
+#include <QHeaderView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+#include <QMenuBar>
+#include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScreen>
+#include <QScrollBar>
+#include <QSettings>
+#include <QSpinBox>
 #include <QTableView>
+#include <QToolButton>
 
 #include "painted_texts.h"
 #include "ui/caption/caption_strip.h"
@@ -241,6 +253,25 @@ class TestFirstScreen : public QObject, private HandWindow {
     QVERIFY(shown().groups.front().lag >= 299);
     expectText("group/g1", QStringLiteral("Group lag %1").arg(shown().groups.front().lag));
     QVERIFY(!textsIn("consumer/c1").join(' ').contains("unread"));
+  }
+
+  void anActionBeforeTheClockStartsIsNarrated() {
+    with_panels_ = false;
+    start(scenario::Session::article(), {.paused = true}, {1440, 900});
+    run("kill broker 2");
+    QVERIFY2(headline().startsWith("Broker 2 killed"), qPrintable(headline()));
+  }
+
+  void aTableGetsRoomAfterTheConsoleWasOpen() {
+    open({1280, 720});
+    for (int clicks = 0; clicks < 2; ++clicks) {
+      QTest::mouseClick(window_->findChild<QToolButton*>("open.console"), Qt::LeftButton);
+      settle();
+    }
+    action("panel.records")->trigger();
+    settle();
+    const QTableView& table = *window_->panels().records().table();
+    QVERIFY(table.viewport()->height() >= 5 * table.verticalHeader()->defaultSectionSize());
   }
 
   void aPanelOpensOnDemandAndIsRemembered() {

@@ -18,10 +18,13 @@ void placeCountdown(std::vector<Countdown>& out, const api::Snapshot& s, const a
   QRectF state = cell.texts[0].rect;
   const double right = cell.bar.right() - 2;
   double room = right - state.right() - 12;
+  bool covers_state = false;
   if (room < f.width(FontRole::small_bold, CanvasText::tr("out in %1").arg(QStringLiteral("00.0 s")))) {
     // Beside a long state it goes over the end of the log, which is empty for a follower that is behind.
-    state.moveTop(std::max(state.bottom() + 1, cell.bar.center().y() - state.height() / 2));
-    room = cell.bar.width() - 12;
+    // In a cell with only one line it takes the place of the state.
+    covers_state = state.bottom() + state.height() + 3 > rect.bottom();
+    if (!covers_state) state.moveTop(std::max(state.bottom() + 1, cell.bar.center().y() - state.height() / 2));
+    room = covers_state ? right - state.left() : cell.bar.width() - 12;
   }
   for (const QString& words : {CanvasText::tr("leaves the ISR in %1").arg(left), CanvasText::tr("out in %1").arg(left), left}) {
     if (f.width(FontRole::small_bold, words) > room) continue;
@@ -29,7 +32,7 @@ void placeCountdown(std::vector<Countdown>& out, const api::Snapshot& s, const a
     one.text = textEndingAt(f, FontRole::small_bold, Tone::trouble, words, right, state.top(), room, state.height());
     one.rect = one.text.rect.adjusted(-5, 0, 5, 0);
     // What it covers it covers whole.
-    for (std::size_t i = 1; i < cell.texts.size(); ++i)
+    for (std::size_t i = covers_state ? 0 : 1; i < cell.texts.size(); ++i)
       if (cell.texts[i].rect.intersects(one.rect)) one.rect = one.rect.united(cell.texts[i].rect);
     out.push_back(std::move(one));
     return;

@@ -124,7 +124,9 @@ std::vector<LabelLine> labelLines(const api::PartitionView& p, const Row& r, Row
   const auto fits = [&](FontRole role, const QString& text, bool marked) { return f.width(role, text) <= room - (marked ? sign : 0); };
   if (fit == 1) {
     const QString both = QStringLiteral("%1 · %2").arg(number, isr);
-    if (r.count == 1 && fits(FontRole::small_bold, both, !quiet)) out[0].text = both;
+    // The widest label decides, so that a row does not change its form when its ISR does.
+    const QString widest = both + QStringLiteral(",0").repeated(static_cast<qsizetype>(p.replicas.size()) - static_cast<qsizetype>(p.isr.size()));
+    if (r.count == 1 && fits(FontRole::small_bold, widest, true)) out[0].text = both;
     out[0].marked = !quiet;
     return out;
   }

@@ -170,7 +170,8 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
   } else if (!v.assigned.empty() && v.running) {  // A consumer that is not running does not know its lag; its group does.
     const TextBox lag = textAt(f, FontRole::small_bold, v.lag > 100 ? Tone::notice : Tone::text_dim,
                                CanvasText::tr("%1 unread").arg(countText(v.lag)), left, y, right - left, line);
-    c.texts.push_back(lag);
+    // A few unread records are normal, and "0 unread" would seem to contradict the lag of the group's committed offsets.
+    if (v.lag > 10) c.texts.push_back(lag);
     // An open transaction holds it back before the high watermark.
     const bool held = std::any_of(v.assigned.begin(), v.assigned.end(), [](const api::AssignedPartition& a) { return a.last_stable.v >= 0; });
     const QString reads = CanvasText::tr("reads ≤ LSO");
@@ -187,7 +188,11 @@ GroupHeading layoutGroup(const api::GroupView& g, double x, double y, double w, 
   h.id = QString::fromStdString(g.id);
   const double line = f.height(FontRole::small) + 1, head = f.height(FontRole::body_bold) + 1;
   const bool calm = g.standing == api::GroupState::stable || g.standing == api::GroupState::empty;
-  h.texts.push_back(textAt(f, FontRole::body_bold, Tone::text, CanvasText::tr("group %1").arg(h.id), x + 2, y, w - 4, head));
+  // Consumers that assign partitions themselves have no group, and need no coordinator.
+  const QString title = g.id.empty() ? CanvasText::tr("No group") : CanvasText::tr("group %1").arg(h.id);
+  h.texts.push_back(textAt(f, FontRole::body_bold, Tone::text, title, x + 2, y, w - 4, head));
+  h.rect = QRectF(x, y, w, head);
+  if (g.id.empty()) return h;
   const QString state = QString::fromStdString(g.state);
   const double after = h.texts.back().rect.right() + 8;
   QString second = g.share ? CanvasText::tr("share group") : QString::fromStdString(g.assignor);
