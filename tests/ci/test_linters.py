@@ -40,7 +40,7 @@ def lint(files, older=()):
 
 class Linters(unittest.TestCase):
     def test_each_linter_finds_its_fault(self):
-        cpp = ["clang-format", "clang-tidy core (planted)"]
+        cpp = ["clang-format", "clang-tidy planted"]
         self.assertEqual(lint(FAULTS), (1, [*cpp, "ruff check", "ruff format", "mypy tool", "gofmt", "go vet go", "shellcheck"]))
 
     def test_older_files_are_exempt(self):

@@ -10,8 +10,8 @@
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session.h"
 #include "core/server/core_thread.h"
-#include "core_by_hand.h"
-#include "lines.h"
+#include "tests/core_by_hand.h"
+#include "tests/lines.h"
 
 #include <QtWidgets/QtWidgets>
 // clang-format on
