@@ -12,6 +12,7 @@ option(HIGHWATER_TESTS "Build the tests" ON)
 option(HIGHWATER_BENCH "Build the benchmarks" OFF)
 option(HIGHWATER_COVERAGE "The core counts what of it runs (Clang)" OFF)
 set(HIGHWATER_SANITIZE "" CACHE STRING "Sanitizers for the program's own code, not for its tests: address,undefined")
+set(HIGHWATER_SANITIZE_OPTIONS "" CACHE STRING "More compiler options for the sanitized code, such as -O0")
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -88,7 +89,7 @@ get_directory_property(HW_TEST_OPTIONS COMPILE_OPTIONS)
 if(HIGHWATER_SANITIZE)
   # Each access is checked by address already; the fuzzers are built with the whole of undefined.
   add_compile_options(-fsanitize=${HIGHWATER_SANITIZE} -fno-sanitize=null,alignment,object-size,vptr -fno-sanitize-recover=all
-                      -fno-omit-frame-pointer -g1 -Wno-maybe-uninitialized)
+                      -fno-omit-frame-pointer -g1 -Wno-maybe-uninitialized ${HIGHWATER_SANITIZE_OPTIONS})
   add_link_options(-fsanitize=${HIGHWATER_SANITIZE})
 endif()
 if(HIGHWATER_COVERAGE)

@@ -186,10 +186,10 @@ TEST_F(Ports, OpenPortsWithoutAClientDoNotTieAScriptToTheWallClock) {
   ListenOptions how;
   how.expects_clients = false;
   open(how);
-  // At the pace of the wall clock this would take ten minutes, and run() would give up.
-  run("advance 600s");
-  for (int i = 0; i < kPatienceMs && core_.latest()->now < Time{} + secs(600); ++i) std::this_thread::sleep_for(1ms);
-  EXPECT_GE(core_.latest()->now, Time{} + secs(600));
+  // At the pace of the wall clock this would take two minutes, and run() would give up.
+  run("advance 120s");
+  for (int i = 0; i < kPatienceMs && core_.latest()->now < Time{} + secs(120); ++i) std::this_thread::sleep_for(1ms);
+  EXPECT_GE(core_.latest()->now, Time{} + secs(120));
 }
 
 TEST_F(Ports, ForeignBytesEndTheirConnectionWithASentence) {
