@@ -29,6 +29,7 @@ void paintTexts(QPainter& p, const Fonts& f, const std::vector<TextBox>& boxes) 
 }
 
 void paintAddButton(QPainter& p, const QRectF& r, bool hovered) {
+  if (r.isEmpty()) return;
   p.setRenderHint(QPainter::Antialiasing);
   p.setPen(QPen(toneColor(Tone::panel_border), 1));
   p.setBrush(toneColor(hovered ? Tone::accent_soft : Tone::panel));

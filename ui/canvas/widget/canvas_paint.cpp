@@ -65,7 +65,7 @@ void CanvasImpl::paint(QPainter& p, bool live) {
 
   paintHeaders(p, live);
   paintTexts(p, fonts, scene.sides.titles);
-  if (!scene.add_broker.isEmpty()) paintAddButton(p, scene.add_broker, hovered == QLatin1String("add/broker"));
+  paintAddButton(p, scene.add_broker, hovered == QLatin1String("add/broker"));
   paintAddButton(p, scene.sides.add_producer, hovered == QLatin1String("add/producer"));
   paintAddButton(p, scene.sides.add_consumer, hovered == QLatin1String("add/consumer"));
   paintProducers(p, live);
