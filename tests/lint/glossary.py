@@ -1,4 +1,4 @@
-"""One word for one thing: docs/glossary.md names words that are taken by mistake, in its table under "Not these", and no text of the window
+"""One word for one thing: docs/glossary.md names words that are taken by mistake, in its table under "Terms to avoid", and no text of the window
 has them."""
 
 import pathlib
@@ -13,7 +13,7 @@ ROW = re.compile(r"^\| ([^|]+) \| (en|zh_TW|zh_CN) \| ([^|]+) \|$", re.M)
 
 def banned(page):
     """[(word, language, what stands there instead)]"""
-    _, _, rest = page.partition("## Not these\n")
+    _, _, rest = page.partition("## Terms to avoid\n")
     return [(word.strip(), language, instead.strip()) for word, language, instead in ROW.findall(rest.partition("\n## ")[0])]
 
 
@@ -24,7 +24,7 @@ def has(text, word, language):
 def check(root):
     rows = banned(lint.read(root, PAGE))
     if not rows:
-        yield f'{PAGE}: has no table "Not these"'
+        yield f'{PAGE}: has no table "Terms to avoid"'
     for language in ("zh_TW", "zh_CN"):
         name = ts_file.name_of(language)
         if not (pathlib.Path(root) / name).is_file():
@@ -37,7 +37,7 @@ def check(root):
                     yield f'{name}: "{message.source[:60]}" has {word}; the glossary says {instead}'
 
 
-GLOSSARY = "# Glossary\n\n## Not these\n\n| word | language | instead |\n|---|---|---|\n| confirmed | en | acknowledged |\n| 分區 | zh_TW | 分割槽 |\n"
+GLOSSARY = "# Glossary\n\n## Terms to avoid\n\n| word | language | instead |\n|---|---|---|\n| confirmed | en | acknowledged |\n| 分區 | zh_TW | 分割區 |\n"
 
 
 def ts(source, translation):
