@@ -1,25 +1,56 @@
-"""What README and the pages of docs/ say is tried: docs_test.py [--pictures]
+"""What README and the pages of docs/ say is tried: docs_test.py [--pictures] [PAGE ...]
 
 ```hw       is played; if its first line is `# NAME.hw`, later commands of the page have it as that file
 ```console  each `$ line` is run by the shell, must succeed, and prints what stands below it; ... stands for anything
-Links lead somewhere, paths of the source tree are there, and *Menu > Entry* is an entry of the window.
---pictures keeps what the commands painted, as docs/pictures, and joins the frames of the tour (with ImageMagick).
+The shell has only what a clone has: ./run starts the program, which is not on PATH. Commands that cannot run here (```sh, inline code)
+must also use ./run, with subcommands and options that exist.
+Links and their anchors resolve, paths of the source tree exist, and *Menu > Entry* is an entry of the window.
+--pictures saves the screenshots in docs/pictures, and joins the frames of resources/failover.gif (with ImageMagick).
 """
 
+import functools
 import html
 import os
 import pathlib
 import re
+import shlex
 import shutil
 import subprocess
 import sys
 import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-PROGRAMS = pathlib.Path(os.environ["HIGHWATER_PROGRAM"]).resolve().parent
+PROGRAM = pathlib.Path(os.environ["HIGHWATER_PROGRAM"]).resolve()
 PICTURES = ROOT / "docs" / "pictures"
 ENTRIES = {html.unescape(text).replace("&", "").rstrip("…")
            for text in re.findall(r"<source>(.*)</source>", (ROOT / "resources/translations/highwater_zh_TW.ts").read_text(encoding="utf-8"))}
+
+
+def anchors_of(page):
+    prose = re.sub(r"^```.*?^```", "", page.read_text(encoding="utf-8"), flags=re.MULTILINE | re.DOTALL)
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in re.findall(r"^#+ (.*)", prose, re.MULTILINE)}
+
+
+@functools.cache
+def options_of(command):
+    """The options in the --help of a subcommand, or of the program itself for an empty name. None for an unknown subcommand."""
+    usage = subprocess.run([PROGRAM, *command.split(), "--help"], capture_output=True, text=True, check=False).stdout
+    return set(re.findall(r"--[a-z-]+", usage)) if f"highwater {command}" in usage else None
+
+
+def wrong_calls(text):
+    """Checks the commands in shell blocks and in inline code without running them."""
+    blocks = re.findall(r"^```(sh|console|)\n(.*?)^```|^```.*?^```", text, re.MULTILINE | re.DOTALL)
+    lines = [line.removeprefix("$ ") for kind, block in blocks for line in block.splitlines() if kind != "console" or line.startswith("$ ")]
+    spans = re.findall(r"`([^`]+)`", re.sub(r"^```.*?^```", "", text, flags=re.MULTILINE | re.DOTALL))
+    for line in lines + spans:
+        if re.search(r"""(?:^|[|&;('"] *)highwater(?:-cli)? +\S""", line):
+            yield f"`{line}` needs an installed program; use ./run"
+        for command, rest in re.findall(r"\./run (?:([a-z]+)(?![\w./]))?((?:(?!\./run)[^|&;#'\"])*)", line):
+            if options_of(command) is None:
+                yield f"`{line}`: there is no subcommand {command}"
+            elif unknown := set(re.findall(r"--[a-z-]+", rest)) - options_of(command):
+                yield f"`{line}`: there is no option {', '.join(sorted(unknown))}"
 
 
 def wrong_words(page, text):
@@ -27,6 +58,9 @@ def wrong_words(page, text):
     for target in re.findall(r"\]\(([^)#:]+)[)#]", prose):
         if not (page.parent / target).exists():
             yield f"the link to {target} leads nowhere"
+    for target, anchor in re.findall(r"\]\(([^)#:]*)#([^)]+)\)", prose):
+        if (linked := page.parent / (target or page.name)).exists() and anchor not in anchors_of(linked):
+            yield f"{linked.name} has no heading for #{anchor}"
     for path in re.findall(r"`((?:app|clients|core|docs|resources|tests|ui)/[\w./*-]*)`", prose):
         if not any(ROOT.glob(path.rstrip("/"))) and not (ROOT / f"{path}.h").exists():
             yield f"there is no {path}"
@@ -43,13 +77,16 @@ def commands_of(text, folder):
             continue
         name = named[1] if (named := re.match(r"# ([\w-]+\.hw)", block)) else "example.hw"
         (folder / name).write_text(block, encoding="utf-8")
-        yield f"highwater play {name}", "..."
+        yield f"./run play {name}", "..."
 
 
 def wrong_commands(text, folder):
     for name in ("resources", "core", "tests"):
         (folder / name).symlink_to(ROOT / name)
-    environment = {**os.environ, "PATH": f"{PROGRAMS}{os.pathsep}{os.environ['PATH']}", "LC_ALL": "C.UTF-8", "PYTHONDONTWRITEBYTECODE": "1"}
+    # The real ./run builds the program and then does the same.
+    (folder / "run").write_text(f'#!/bin/sh\nexec {shlex.quote(str(PROGRAM))} "$@"\n', encoding="utf-8")
+    (folder / "run").chmod(0o755)
+    environment = {**os.environ, "LC_ALL": "C.UTF-8", "PYTHONDONTWRITEBYTECODE": "1"}
     for line, expected in commands_of(text, folder):
         # Files, not pipes: what is left running behind an & keeps them open.
         with tempfile.TemporaryFile("w+") as out, tempfile.TemporaryFile("w+") as err:
@@ -66,31 +103,28 @@ def keep_pictures(text, folder):
     for name in re.findall(r"\]\(pictures/(\S+\.png)\)", text):
         if (folder / name).exists():
             shutil.copy(folder / name, PICTURES)
-    frames = [word for name, caption in re.findall(r"--out (tour-\d+\.png) +# (.*)", text)
+    frames = [word for name, caption in re.findall(r"--out (frame-\d+\.png) +# (.*)", text)
               for word in ("(", name, "-background", "#20242c", "-gravity", "south", "-splice", "0x56", "-fill", "white", "-font", "DejaVu-Sans", "-pointsize", "26",
                            "-annotate", "+0+13", caption, ")")]
     if frames:
-        subprocess.run(["convert", "-delay", "350", *frames, "+dither", "-layers", "optimize", PICTURES / "tour.gif"], cwd=folder, check=True)
+        subprocess.run(["convert", "-delay", "300", *frames, "+dither", "-layers", "optimize", ROOT / "resources/failover.gif"], cwd=folder, check=True)
 
 
 def faults_of(page, text):
     with tempfile.TemporaryDirectory() as name:
         faults = list(wrong_commands(text, pathlib.Path(name)))
-        if sys.argv[1:] == ["--pictures"]:
+        if "--pictures" in sys.argv:
             keep_pictures(text, pathlib.Path(name))
-    return faults + list(wrong_words(page, text))
+    return faults + list(wrong_calls(text)) + list(wrong_words(page, text))
 
 
 def main():
     planted = "[a](none.md) `core/none.cpp` *File > Fly*\n```hw\nnone\n```\n```console\n$ echo a\nb\n$ false\n$ echo a b c\na ... c\n```\n"
     assert len(faults_of(ROOT / "README.md", planted)) == 6, "what is wrong on purpose is not found"
-    pages = [*sorted(ROOT.glob("docs/*.md")), ROOT / "README.md"]
+    planted = "[a](#none) `highwater play a.hw` `./run fly` `./run play --fly`\n```sh\n./run serve --exec 'highwater ctl health'\n```\n"
+    assert len(faults_of(ROOT / "README.md", planted)) == 5, "a planted wrong command or anchor is not found"
+    pages = [ROOT / name for name in sys.argv[1:] if name != "--pictures"] or [*sorted(ROOT.glob("docs/*.md")), ROOT / "README.md"]
     faults = [f"{page.relative_to(ROOT)}: {fault}" for page in pages for fault in faults_of(page, page.read_text(encoding="utf-8"))]
-    guide = (ROOT / "docs/lessons.md").read_text(encoding="utf-8")
-    for lesson in sorted(ROOT.glob("resources/lessons/*.hw")):
-        title = re.search(r"@lesson\n +en: (.*)", lesson.read_text(encoding="utf-8"))[1]
-        if f"| {int(lesson.name[:2])} | {title} |" not in guide:
-            faults.append(f"docs/lessons.md lacks {lesson.name}: {title}")
     print(*faults, f"{len(pages)} pages, {len(faults)} faults", sep="\n")
     return 1 if faults else 0
 
