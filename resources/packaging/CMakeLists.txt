@@ -6,7 +6,7 @@ find_program(GZIP gzip)
 
 string(TIMESTAMP date "%a, %d %b %Y %H:%M:%S +0000" UTC)
 file(CONFIGURE OUTPUT changelog CONTENT "highwater (${PROJECT_VERSION}) unstable; urgency=medium\n\n  * See NEWS.gz.\n\n -- ${HIGHWATER_MAINTAINER}  ${date}\n")
-file(GLOB pictures ${CMAKE_SOURCE_DIR}/resources/*.png)
+file(GLOB pictures ${CMAKE_SOURCE_DIR}/resources/*.png ${CMAKE_SOURCE_DIR}/resources/*.gif)
 set(data ${CMAKE_INSTALL_DATADIR})
 
 function(hw_package name)
