@@ -1,7 +1,7 @@
 // Real clients against `highwater serve`, and the same load against librdkafka's own mock cluster in the same run: figures are ratios,
 // for machines are shared. All clusters run at the same time and get the load in turns, several rounds; medians are told. Not Google
 // Benchmark: what is measured is whole runs.
-//   bench_clients [RECORDS [ROUNDS]]   1,000,000 and 5 by default; other clusters: PEERS="name=host:port,... name=..." (they must have
+//   bench_clients [RECORDS [ROUNDS]]   200,000 and 3 by default; other clusters: PEERS="name=host:port,... name=..." (they must have
 //                                      a topic `load` of six partitions)
 #include <algorithm>
 #include <chrono>
@@ -397,8 +397,9 @@ void measure_crowd(const std::string& program, long count) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  const long count = argc > 1 && std::atol(argv[1]) > 0 ? std::atol(argv[1]) : 1000000;
-  const int rounds = argc > 2 && std::atoi(argv[2]) > 0 ? std::atoi(argv[2]) : 5;
+  const long count = argc > 1 && std::atol(argv[1]) > 0 ? std::atol(argv[1]) : 200000;
+  const int rounds = argc > 2 && std::atoi(argv[2]) > 0 ? std::atoi(argv[2]) : 3;
+  std::setvbuf(stdout, nullptr, _IOLBF, 0);  // A run takes minutes, so each result is shown as it comes.
   const std::string self = argv[0];
   const std::string program = self.substr(0, self.rfind('/') + 1) + "highwater";
   measure_start(program);
