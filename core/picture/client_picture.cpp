@@ -201,6 +201,7 @@ bool is_clean(const LedgerView& l) { return l.acked_then_lost == 0 && l.unconfir
 static std::vector<ProducerIndex> recent_one_shots(const World& world) {
   constexpr std::size_t kProducersKept = 3, kEventsSearched = 200;
   std::vector<ProducerIndex> out;
+  if (std::none_of(world.producers.begin(), world.producers.end(), [](const Producer& p) { return p.one_shot; })) return out;
   std::size_t searched = 0;
   for (auto it = world.events.rbegin(); it != world.events.rend() && searched < kEventsSearched && out.size() < kProducersKept; ++it, ++searched) {
     const Event* e = it->get();

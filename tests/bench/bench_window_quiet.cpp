@@ -65,6 +65,8 @@ int main(int argc, char** argv) {
                 paints.others * 1e3 / took);
     std::fflush(stdout);
   };
+  // The consumer group forms in the first three seconds, which are not the quiet state.
+  while (window.bridge().current()->now < Time{} + secs(4)) QApplication::processEvents(QEventLoop::WaitForMoreEvents);
   for (const int frames : Frames::kChoices) {
     window.frames().choose(frames);
     char name[40];

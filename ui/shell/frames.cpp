@@ -13,6 +13,8 @@ namespace hw::ui {
 namespace {
 // What runs in the window (a lesson, a scenario) goes on by answers of the core: they are still taken.
 constexpr int kUnseenMs = 250;
+// The canvas moves packets between snapshots by itself, so more snapshots than this would cost time and show nothing more.
+constexpr int kSnapshotMs = 33;
 const QString kKey = QStringLiteral("window/frames");
 }  // namespace
 
@@ -38,7 +40,7 @@ bool Frames::eventFilter(QObject* watched, QEvent* event) {
 
 void Frames::follow() {
   const int ms = 1000 / per_second_;
-  bridge_.setFrameMs(window_.isVisible() && !window_.isMinimized() ? ms : kUnseenMs);
+  bridge_.setFrameMs(window_.isVisible() && !window_.isMinimized() ? std::max(ms, kSnapshotMs) : kUnseenMs);
   for (auto* canvas : window_.findChildren<ClusterCanvas*>()) canvas->setFrameMs(ms);
 }
 

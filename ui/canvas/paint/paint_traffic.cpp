@@ -334,18 +334,22 @@ void paintPackets(QPainter& p, const Scene& s, Router& router, const Traffic& tr
         continue;
       }
       const QPointF at = r->at(t.place);
-      if (idle) {
-        p.setPen(Qt::NoPen);
-        p.setBrush(withAlpha(color, 90));
-        p.drawEllipse(at, radius, radius);
-        continue;
-      }
-      if (look.selection && look.selection->kind == Selection::Kind::packet && look.selection->packet == t.packet.id) {
+      const auto paintShape = [&](QPainter& painter, QPointF center) {
+        if (!idle) return paintPacket(painter, t.packet, center, color, radius);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(withAlpha(color, 90));
+        painter.drawEllipse(center, radius, radius);
+      };
+      if (!idle && look.selection && look.selection->kind == Selection::Kind::packet && look.selection->packet == t.packet.id) {
         p.setPen(QPen(toneColor(Tone::selection), 2));
         p.setBrush(toneColor(Tone::accent_soft));
         p.drawEllipse(at, radius + 5, radius + 5);
       }
-      paintPacket(p, t.packet, at, color, radius);
+      if (look.sprites)
+        look.sprites->draw(p, at, packetReach(t.packet), PieceLook(t.packet.kind, t.packet.error != 0, idle, radius, color.rgba(), toneColor(Tone::panel).rgba()), paintShape);
+      else
+        paintShape(p, at);
+      if (idle) continue;
       const QPointF dir = r->directionAt(t.place);
       if (t.packet.held) paintCut(p, at + dir * (radius + 4), dir);
       else if (s.snapshot->paused) paintArrow(p, at, dir, radius, color);

@@ -4,6 +4,7 @@
 #include "ui/canvas/layout/routes.h"
 #include "ui/canvas/layout/traffic.h"
 #include "ui/canvas/paint/paint.h"
+#include "ui/canvas/paint/sprite_cache.h"
 
 namespace hw::ui::canvas {
 
@@ -20,6 +21,7 @@ struct TrafficLook {
   bool reduced_motion = false;
   bool show_control = false;
   const Selection* selection = nullptr;
+  SpriteCache* sprites = nullptr;  // null: packets are painted as vector shapes
 };
 
 void paintLinks(QPainter& p, const Scene& s, Router& router, const std::vector<LinkLine>& links, const TrafficLook& look);
@@ -33,5 +35,7 @@ void paintController(QPainter& p, const Fonts& f, const Scene& s, Router& router
 /// Where a packet is drawn; null: it is not.
 std::optional<QPointF> packetPlace(Router& router, const Track& t);
 double packetRadius(const api::PacketView& p);
+/// How far the shape of a packet extends from its center, without a selection ring or an arrow.
+inline double packetReach(const api::PacketView& p) { return packetRadius(p) + 1.5; }
 
 }  // namespace hw::ui::canvas

@@ -13,6 +13,7 @@
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
 #include "ui/canvas/layout/scene.h"
+#include "ui/canvas/paint/backdrop.h"
 #include "ui/canvas/paint/leader_motion.h"
 #include "ui/canvas/paint/paint_traffic.h"
 #include "ui/canvas/paint/piece_cache.h"
@@ -40,6 +41,8 @@ struct CanvasImpl {
   canvas::Traffic traffic;
   canvas::OffsetMotion motion;
   canvas::LeaderMotion crowns;
+  canvas::Backdrop backdrop;
+  canvas::SpriteCache sprites;
   canvas::RowCache cache;
   canvas::PieceCache pieces;
   quint64 made = 0;           // grows with each scene
@@ -93,6 +96,7 @@ struct CanvasImpl {
     QRegion packets;
     std::uint64_t links = 0;
     std::size_t producers = 0, consumers = 0;
+    QRectF producers_area, consumers_area;
     std::vector<std::pair<std::uint64_t, double>> rows;  // the version and the first offset of each row in view
   } painted;
   /// The region that has changed since the last call (canvas_damage.cpp).
@@ -114,10 +118,14 @@ struct CanvasImpl {
   void focus(const QString& id);
 
   void paint(QPainter& p, bool live);
+  /// Paints `region` of the widget, with the help of the backdrop.
+  void paintFrame(QPainter& p, const QRegion& region);
   /// Paints a part of the picture; live: or draws the one that was kept.
   void piece(QPainter& p, bool live, canvas::Piece kind, int index, const QRectF& rect, const canvas::PieceLook& look, const canvas::PieceCache::Paint& paint_it);
   /// What of a thing is under the pointer, and pressed.
   QString touchOf(const Selection& thing) const;
+  void paintUnderPackets(QPainter& p, bool live);
+  void paintPacketsAndAbove(QPainter& p, bool live);
   void paintLabels(QPainter& p, bool live);
   void paintHeaders(QPainter& p, bool live);
   void paintProducers(QPainter& p, bool live);

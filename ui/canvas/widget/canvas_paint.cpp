@@ -1,4 +1,5 @@
 // ClusterCanvas: the order in which the layers are painted.
+#include <QPaintEngine>
 #include <algorithm>
 #include <cmath>
 
@@ -24,9 +25,27 @@ void paintOutline(QPainter& p, const QRectF& r, Tone tone, double w) {
 
 void CanvasImpl::paint(QPainter& p, bool live) {
   ensure();
-  const Layout& l = scene.layout;
   p.setRenderHint(QPainter::TextAntialiasing);
   if (scene.records) return paintRecordsScene(p, live);
+  paintUnderPackets(p, live);
+  paintPacketsAndAbove(p, live);
+}
+
+void CanvasImpl::paintFrame(QPainter& p, const QRegion& region) {
+  ensure();
+  // These views repaint the whole canvas in every frame, so a backdrop would only add a copy.
+  if (scene.records || scene.layout.level == Level::far || p.paintEngine()->type() != QPaintEngine::Raster) {
+    backdrop = {};
+    return paint(p, true);
+  }
+  backdrop.draw(p, region, q->size(), [this](QPainter& layers) { paintUnderPackets(layers, true); });
+  p.setRenderHint(QPainter::TextAntialiasing);
+  paintPacketsAndAbove(p, true);
+}
+
+void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
+  const Layout& l = scene.layout;
+  p.setRenderHint(QPainter::TextAntialiasing);
   const TrafficLook look{reduced_motion, view.show_control, &selection};
   const Underlay underlay{linksKey(scene, links, selection) * 2 + (scene.compared.all ? 1 : 0), [&](QPainter& painter) {
                             paintLinks(painter, scene, *router, links, look);
@@ -43,7 +62,7 @@ void CanvasImpl::paint(QPainter& p, bool live) {
 
   p.save();
   const QRectF rows_all = l.rows_area.united(l.gutter).adjusted(0, 0, 2, 0);
-  p.setClipRect(rows_all);
+  p.setClipRect(rows_all, Qt::IntersectClip);
   paintLabels(p, live);
   if (l.level == Level::far) {
     paintFarGutter(p, fonts, *snapshot, l);
@@ -73,7 +92,12 @@ void CanvasImpl::paint(QPainter& p, bool live) {
   piece(p, live, Piece::died, 0, scene.sides.died.rect, PieceLook(scene.sides.died.texts, scene.sides.died.bad, scene.sides.died.already_bad, scene.sides.died.known),
         [&](QPainter& painter) { paintDied(painter, fonts, scene.sides.died); });
   paintScrollBarDifferences(p, scene);
+  if (live) pieces.endFrame();
+}
 
+void CanvasImpl::paintPacketsAndAbove(QPainter& p, bool live) {
+  const Layout& l = scene.layout;
+  const TrafficLook look{reduced_motion, view.show_control, &selection, live ? &sprites : nullptr};
   p.save();
   p.setClipRect(QRectF(l.left.right() - 2, 0, l.right.left() - l.left.right() + 4, l.rows_area.bottom()));
   paintPackets(p, scene, *router, traffic, look);
@@ -81,7 +105,6 @@ void CanvasImpl::paint(QPainter& p, bool live) {
   paintFaults(p, fonts, scene, *router);  // what they say can be read also while packets pass
   if (live) crowns.paint(p, scene, fonts);
   paintOverlays(p, live);
-  if (live) pieces.endFrame();
 }
 
 void CanvasImpl::piece(QPainter& p, bool live, Piece kind, int index, const QRectF& rect, const PieceLook& look, const PieceCache::Paint& paint_it) {
@@ -124,7 +147,7 @@ void CanvasImpl::paintLabels(QPainter& p, bool live) {
 void CanvasImpl::paintHeaders(QPainter& p, bool live) {
   const Layout& l = scene.layout;
   p.save();
-  p.setClipRect(l.headers.adjusted(0, -4, 0, 4));
+  p.setClipRect(l.headers.adjusted(0, -4, 0, 4), Qt::IntersectClip);
   const Control* hot = scene.find(hovered);
   const Control* down = scene.find(pressed);
   const auto [ca, cb] = l.visibleColumns();
@@ -144,7 +167,7 @@ void CanvasImpl::paintHeaders(QPainter& p, bool live) {
 
 void CanvasImpl::paintProducers(QPainter& p, bool live) {
   p.save();
-  p.setClipRect(scene.sides.left_clip);
+  p.setClipRect(scene.sides.left_clip, Qt::IntersectClip);
   const Control* hot = scene.find(hovered);
   for (const ProducerCard& c : scene.sides.producers) {
     const api::ProducerView& v = snapshot->producers[static_cast<std::size_t>(c.index)];
@@ -157,7 +180,7 @@ void CanvasImpl::paintProducers(QPainter& p, bool live) {
 
 void CanvasImpl::paintConsumers(QPainter& p, bool live) {
   p.save();
-  p.setClipRect(scene.sides.right_clip);
+  p.setClipRect(scene.sides.right_clip, Qt::IntersectClip);
   for (std::size_t i = 0; i < scene.sides.groups.size(); ++i) {
     const GroupHeading& g = scene.sides.groups[i];
     piece(p, live, Piece::group, static_cast<int>(i), g.rect, PieceLook(g.texts), [&](QPainter& painter) { paintTexts(painter, fonts, g.texts); });
@@ -175,7 +198,7 @@ void CanvasImpl::paintConsumers(QPainter& p, bool live) {
 void CanvasImpl::paintMarkedBrokers(QPainter& p) {
   const Layout& l = scene.layout;
   p.save();
-  p.setClipRect(QRectF(l.headers.left(), 0, l.headers.width(), l.rows_area.bottom()));
+  p.setClipRect(QRectF(l.headers.left(), 0, l.headers.width(), l.rows_area.bottom()), Qt::IntersectClip);
   p.setRenderHint(QPainter::Antialiasing, l.header_mode != HeaderMode::tiny);
   p.setPen(QPen(toneColor(Tone::selection), 2));
   p.setBrush(Qt::NoBrush);

@@ -351,7 +351,7 @@ void ClusterCanvas::changeEvent(QEvent* e) {
 
 void ClusterCanvas::paintEvent(QPaintEvent* e) {
   QPainter p(this);
-  d_->paint(p, true);
+  d_->paintFrame(p, e->region());
   if (e->region() == rect()) d_->wake();  // what moves did not while it was hidden
 }
 
