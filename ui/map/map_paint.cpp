@@ -282,6 +282,17 @@ void MapPicture::paintSelection(QPainter& p) {
   }
 }
 
+void MapPicture::paintCrowns(QPainter& p) {
+  const auto locate = [this](TopicPartition partition, BrokerId broker) -> std::optional<QPointF> {
+    // After a reassignment the old leader has no replica, and a crowded tile has no single marks.
+    QRectF place = markOf(partition, broker);
+    if (place.isEmpty()) place = tileOf(broker);
+    return place.isEmpty() ? std::nullopt : std::optional(place.center());
+  };
+  const bool crowded = snapshot_->brokers.size() > 12;
+  crowns_.paint(p, locate, fonts_.height(FontRole::small) * (crowded ? 0.5 : 1));
+}
+
 void MapPicture::paintEvent(QPaintEvent*) {
   const double dpr = devicePixelRatioF();
   QPainter p(this);
@@ -297,6 +308,7 @@ void MapPicture::paintEvent(QPaintEvent*) {
     p.drawPixmap(0, 0, still_);
   }
   if (snapshot_) paintSelection(p);
+  if (snapshot_ && crownsTravel()) paintCrowns(p);
   if (snapshot_ && held_at_.x() >= 0) paintHeld(p);
 }
 

@@ -20,6 +20,21 @@ using namespace map;
 MapPicture::MapPicture(QWidget* parent) : QWidget(parent), fonts_(font()) {
   setFocusPolicy(Qt::StrongFocus);
   setAttribute(Qt::WA_OpaquePaintEvent);
+  clock_.start();
+  crown_timer_.setInterval(16);
+  connect(&crown_timer_, &QTimer::timeout, this, [this] {
+    if (!crowns_.advance(static_cast<double>(clock_.elapsed()))) crown_timer_.stop();
+    update();
+  });
+}
+
+void MapPicture::setRecentChanges(std::shared_ptr<const RecentChanges> changes, bool animate) {
+  if (animate && changes && !changes->leaders.empty() && isVisible()) {
+    crowns_.start(changes_.get(), *changes, static_cast<double>(clock_.elapsed()));
+    crown_timer_.start();
+  }
+  changes_ = std::move(changes);
+  stale();
 }
 
 void MapPicture::show(std::shared_ptr<const api::Snapshot> snapshot, Census census) {

@@ -1,12 +1,15 @@
 // The tiles of the map, painted; hears mouse and keys. GUI thread.
 #pragma once
 
+#include <QElapsedTimer>
 #include <QPixmap>
+#include <QTimer>
 #include <QWidget>
 #include <functional>
 #include <memory>
 #include <optional>
 
+#include "ui/canvas/paint/leader_motion.h"
 #include "ui/map/census.h"
 #include "ui/map/map_layout.h"
 #include "ui/shared/recent_changes.h"
@@ -25,11 +28,9 @@ class MapPicture : public QWidget {
   explicit MapPicture(QWidget* parent = nullptr);
   /// `census` is of this snapshot.
   void show(std::shared_ptr<const api::Snapshot> snapshot, map::Census census);
-  /// The marks of new leaders get a ring.
-  void setRecentChanges(std::shared_ptr<const RecentChanges> changes) {
-    changes_ = std::move(changes);
-    stale();
-  }
+  /// The marks of new leaders get a ring. With `animate`, a crown also travels to each from the old leader.
+  void setRecentChanges(std::shared_ptr<const RecentChanges> changes, bool animate);
+  bool crownsTravel() const { return crown_timer_.isActive(); }
   void select(const Selection& selection);
   const Selection& selection() const { return selection_; }
   /// All others become faint.
@@ -86,6 +87,7 @@ class MapPicture : public QWidget {
   void paintReplica(QPainter& painter, const QRectF& rect, const map::Mark& mark, BrokerId broker);
   void paintAlarms(QPainter& painter);
   void paintSelection(QPainter& painter);
+  void paintCrowns(QPainter& painter);
   QColor colourOf(const map::Mark& mark, bool down) const;
   void paintHeld(QPainter& painter);
   BrokerId dropBroker();
@@ -93,6 +95,9 @@ class MapPicture : public QWidget {
 
   std::shared_ptr<const api::Snapshot> snapshot_;
   std::shared_ptr<const RecentChanges> changes_;
+  canvas::LeaderMotion crowns_;
+  QElapsedTimer clock_;
+  QTimer crown_timer_;
   map::Census census_;
   map::MapView view_;
   canvas::Fonts fonts_;

@@ -230,6 +230,7 @@ void MainWindow::connectPanels() {
     presenter_->dropHint();
     showLastCommand(line, {});
   });
+  connect(lessons, &LessonsPanel::left, this, [this] { showLastCommand({}, {}); });
   connect(lessons, &LessonsPanel::markRequested, canvas_, &ClusterCanvas::mark);
   connect(lessons, &LessonsPanel::recordsRequested, canvas_, &ClusterCanvas::showRecords);
   connect(lessons, &LessonsPanel::complained, this, &MainWindow::showMessage);
@@ -237,7 +238,8 @@ void MainWindow::connectPanels() {
 
 void MainWindow::connectCaptions() {
   connect(captions_, &Captions::recentChangesChanged, canvas_, &ClusterCanvas::setRecentChanges);
-  connect(captions_, &Captions::recentChangesChanged, &map_->picture(), &MapPicture::setRecentChanges);
+  connect(captions_, &Captions::recentChangesChanged, this,
+          [this](std::shared_ptr<const RecentChanges> changes) { map_->picture().setRecentChanges(std::move(changes), !canvas_->reducedMotion()); });
   connect(captions_, &Captions::whyRequested, focus_, &Focus::pickEvent);
   connect(strip_->button(CaptionStrip::Button::exit_presentation), &QPushButton::clicked, stage_, &Stage::leave);
   const auto present = [this](bool on) {

@@ -25,6 +25,9 @@
 #include "ui/docks/events_panel.h"
 #include "ui/docks/records_panel.h"
 #include "ui/language/language.h"
+#include "ui/map/cluster_map.h"
+#include "ui/map/map_picture.h"
+#include "ui/shell/views.h"
 #include "ui/timebar/track.h"
 
 using namespace hw;
@@ -157,6 +160,21 @@ class TestFirstScreen : public QObject, private HandWindow {
     }
     QVERIFY(shown().topics[0]->unclean_enabled);
     QCOMPARE(shown().topics[0]->partitions[0]->min_isr, 2);
+  }
+
+  void crownsTravelOnTheMapUnlessMotionIsReduced() {
+    for (const bool reduced : {false, true}) {
+      open();
+      canvas().setReducedMotion(reduced);
+      window_->views().toggle();
+      run("stop broker 2");
+      run("advance 100ms");
+      MapPicture& map = window_->map().picture();
+      QCOMPARE(map.crownsTravel(), !reduced);
+      const QImage on_the_way = map.grab().toImage();
+      QTRY_VERIFY(!map.crownsTravel());
+      QCOMPARE(map.grab().toImage() != on_the_way, !reduced);
+    }
   }
 
   void aStopMarksTheNewLeadersUntilTheNextAction() {

@@ -1,6 +1,7 @@
 #include "ui/canvas/paint/leader_motion.h"
 
 #include <QEasingCurve>
+#include <algorithm>
 #include <cmath>
 #include <numbers>
 
@@ -8,6 +9,19 @@
 #include "ui/canvas/paint/paint.h"
 
 namespace hw::ui::canvas {
+namespace {
+
+LeaderMotion::Locate cellCorners(const Layout& layout, double line) {
+  return [&layout, line](TopicPartition partition, BrokerId broker) -> std::optional<QPointF> {
+    const int row = layout.rowOf(partition);
+    const int column = layout.columnOf(broker);
+    if (row < 0 || column < 0 || layout.level == Level::far || !layout.rowRect(row).intersects(layout.rows_area))
+      return std::nullopt;
+    return layout.cellRect(row, column).topLeft() + QPointF(6 + line / 2, 4 + line / 2);
+  };
+}
+
+}  // namespace
 
 void paintNewLeaderRing(QPainter& painter, const QRectF& cell) {
   const bool small = cell.height() < 14;
@@ -51,31 +65,37 @@ bool LeaderMotion::advance(double now_ms) {
   return any;
 }
 
-QRectF LeaderMotion::crownRect(const Scene& scene, TopicPartition partition, const Fonts& fonts) const {
-  const Layout& layout = scene.layout;
+QRectF LeaderMotion::crownRect(const Locate& locate, TopicPartition partition, double size) const {
   const auto travel = travels_.find(partition);
-  const int row = layout.rowOf(partition);
-  if (travel == travels_.end() || row < 0 || layout.level == Level::far || !layout.rowRect(row).intersects(layout.rows_area))
-    return {};
-  const int from = layout.columnOf(travel->second.change.from);
-  const int to = layout.columnOf(travel->second.change.to);
-  if (from < 0 || to < 0) return {};
-  const double line = fonts.height(FontRole::small);
-  const auto crown_of = [&](int column) { return layout.cellRect(row, column).topLeft() + QPointF(6 + line / 2, 4 + line / 2); };
+  if (travel == travels_.end()) return {};
+  const std::optional<QPointF> from = locate(partition, travel->second.change.from);
+  const std::optional<QPointF> to = locate(partition, travel->second.change.to);
+  if (!from || !to) return {};
   const double progress = QEasingCurve(QEasingCurve::InOutQuad).valueForProgress((now_ms_ - travel->second.began_ms) / kTravelMs);
   // The crown rises and grows on its way, so that the eye finds it.
   const double lift = std::sin(progress * std::numbers::pi);
-  const QPointF center = crown_of(from) + (crown_of(to) - crown_of(from)) * progress - QPointF(0, line * lift);
-  const double side = line * (1.3 + 1.2 * lift);
+  const QPointF center = *from + (*to - *from) * progress - QPointF(0, size * lift);
+  const double side = size * (1.3 + 1.2 * lift);
   return {center.x() - side / 2, center.y() - side / 2, side, side};
 }
 
+QRectF LeaderMotion::crownRect(const Scene& scene, TopicPartition partition, const Fonts& fonts) const {
+  const double line = fonts.height(FontRole::small);
+  return crownRect(cellCorners(scene.layout, line), partition, line);
+}
+
 void LeaderMotion::paint(QPainter& painter, const Scene& scene, const Fonts& fonts) const {
+  if (travels_.empty()) return;
+  const double line = fonts.height(FontRole::small);
+  paint(painter, cellCorners(scene.layout, line), line);
+}
+
+void LeaderMotion::paint(QPainter& painter, const Locate& locate, double size) const {
   painter.setRenderHint(QPainter::Antialiasing);
   for (const auto& [partition, travel] : travels_) {
-    const QRectF disc = crownRect(scene, partition, fonts);
+    const QRectF disc = crownRect(locate, partition, size);
     if (disc.isEmpty()) continue;
-    painter.setPen(QPen(toneColor(Tone::new_leader), 3));
+    painter.setPen(QPen(toneColor(Tone::new_leader), std::min(3.0, size / 5)));
     painter.setBrush(toneColor(Tone::leader));
     painter.drawEllipse(disc);
     const double inset = disc.width() * 0.22;

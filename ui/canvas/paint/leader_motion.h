@@ -1,7 +1,9 @@
 // Marks new leaders, and moves a crown from each old leader to the new one. GUI thread.
 #pragma once
 
+#include <functional>
 #include <map>
+#include <optional>
 
 #include "ui/canvas/layout/scene.h"
 
@@ -23,6 +25,10 @@ class LeaderMotion {
   /// Drops the crowns that have arrived. Returns whether the canvas must be painted again.
   bool advance(double now_ms);
   void paint(QPainter& painter, const Scene& scene, const Fonts& fonts) const;
+  /// Returns the point at which a crown rests on a replica, or nothing if the view does not show that replica.
+  using Locate = std::function<std::optional<QPointF>(TopicPartition, BrokerId)>;
+  /// Paints the crowns on any view of the replicas. A crown at rest is a little larger than `size`.
+  void paint(QPainter& painter, const Locate& locate, double size) const;
   /// Where the crown of this partition is. It is empty if none travels, or its row is out of view.
   QRectF crownRect(const Scene& scene, TopicPartition partition, const Fonts& fonts) const;
 
@@ -31,6 +37,8 @@ class LeaderMotion {
     LeaderChange change;
     double began_ms = 0;
   };
+
+  QRectF crownRect(const Locate& locate, TopicPartition partition, double size) const;
 
   std::map<TopicPartition, Travel> travels_;
   double now_ms_ = 0;
