@@ -9888,10 +9888,6 @@ Type its name to go on: %1</source>
         <translation>那是另一次运行：打开 resources/accidents 来看。</translation>
     </message>
     <message>
-        <source>That was another cluster&apos;s run, and is no longer here.</source>
-        <translation>那是另一个集群的运行，已经不在了。</translation>
-    </message>
-    <message>
         <source>The leader dies</source>
         <translation>领导者倒下</translation>
     </message>

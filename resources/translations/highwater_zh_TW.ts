@@ -9888,10 +9888,6 @@ Type its name to go on: %1</source>
         <translation>那是另一次執行：開啟 resources/accidents 來看。</translation>
     </message>
     <message>
-        <source>That was another cluster&apos;s run, and is no longer here.</source>
-        <translation>那是另一個叢集的執行，已經不在了。</translation>
-    </message>
-    <message>
         <source>The leader dies</source>
         <translation>首領倒下</translation>
     </message>

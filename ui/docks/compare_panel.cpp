@@ -123,7 +123,7 @@ void ComparePanel::open(int place) {
   if (row < 0) return;
   const CompareRow& r = model_->row(row);
   if (!own_) return emit messageRequested(tr("That is another run: open resources/accidents to see it."));
-  if (!snapshot() || snapshot()->cluster != cluster_) return emit messageRequested(tr("That was another cluster's run, and is no longer here."));
+  if (!snapshot() || snapshot()->cluster != cluster_) return;
   std::vector<std::pair<std::string, std::string>> settings;
   for (std::size_t i = 0; i < r.values.size(); ++i) {
     if (r.names[i] == "replication") return emit messageRequested(tr("A run with other replicas can only be compared, not shown beside this one."));
@@ -136,7 +136,10 @@ void ComparePanel::open(int place) {
 }
 
 void ComparePanel::refresh(const api::Snapshot& s) {
-  model_->show(s.compared.get());
+  // A comparison of the user's own actions says nothing about another cluster.
+  const bool outdated = own_ && cluster_ != 0 && cluster_ != s.cluster;
+  model_->show(outdated ? nullptr : s.compared.get());
+  if (outdated) say({});
   for (int i = 0; i < model_->columnCount(); ++i) table_->setColumnHidden(i, model_->isIdle(i));
   chart_->show(*model_);
   chart_->setVisible(model_->rowCount() > 0);

@@ -203,6 +203,9 @@ class TestDemonstration : public QObject, private TimeWindow {
     QCOMPARE(panel.model()->index(0, 0).data().toString(), QStringLiteral("acks=0"));
     QVERIFY(panel.model()->index(1, 0).data().toString().contains(QStringLiteral("as it is now")));
     QVERIFY(!panel.chart()->points().empty());
+    run("cluster brokers=2");
+    settle();
+    QCOMPARE(panel.model()->rowCount(), 0);
     panel.vary()->setText(QStringLiteral("nosuch=1"));
     panel.run();
     QVERIFY(until([&] { return panel.said()->text().contains(QStringLiteral("nosuch")); }));
