@@ -47,7 +47,9 @@ void TimeTrack::paintScale(QPainter& painter) const {
     painter.setPen(toned(Tone::text_dim));
     QString words = text::clock(Time{t});
     if (step.us >= 1000000) words = words.section(QLatin1Char('.'), 0, 0);
-    if (x + 3 + QFontMetricsF(font).horizontalAdvance(words) <= width()) painter.drawText(QRectF(x + 3, 0, label, scaleHeight()), Qt::AlignLeft | Qt::AlignVCenter, words);
+    const double end = x + 3 + QFontMetricsF(font).horizontalAdvance(words), marker = xOf(now());
+    const bool under_marker = marker + scaled(5) > x + 3 && marker - scaled(5) < end;
+    if (end <= width() && !under_marker) painter.drawText(QRectF(x + 3, 0, label, scaleHeight()), Qt::AlignLeft | Qt::AlignVCenter, words);
   }
 }
 

@@ -25,13 +25,17 @@ struct LedgerLine {
   bool always;
 };
 
-std::vector<LedgerLine> ledgerLines(const api::ProducerView& p, bool full) {
+/// How many counters a producer's card shows.
+enum class Counters { all, usual, fewest };
+
+std::vector<LedgerLine> ledgerLines(const api::ProducerView& p, Counters counters) {
+  const bool full = counters == Counters::all, fewest = counters == Counters::fewest;
   const api::LedgerView& l = p.ledger;
   // Records that wait for a leader are not sent yet. A few are always about to be sent, and are not worth a line.
   const std::int64_t queued = p.unanswered - l.in_flight > 2 ? p.unanswered - l.in_flight : 0;
   std::vector<LedgerLine> all{
-      {{CanvasText::tr("Sent")}, l.sent, Tone::text, true},
-      {{CanvasText::tr("Acked")}, l.acked, Tone::text, p.acks != api::Acks::none},
+      {{CanvasText::tr("Sent")}, fewest && p.acks != api::Acks::none ? 0 : l.sent, Tone::text, !fewest},
+      {{CanvasText::tr("Acked")}, l.acked, Tone::text, p.acks != api::Acks::none && !fewest},
       {{CanvasText::tr("Acked but lost")}, l.acked_then_lost, l.acked_then_lost > 0 ? Tone::loss : Tone::text, full},
       {{CanvasText::tr("Not sent yet")}, queued, Tone::notice, false},
       {{CanvasText::tr("Failed")}, l.failed, l.failed > 0 ? Tone::trouble : Tone::text, full},
@@ -70,7 +74,7 @@ double layoutVerdict(ProducerCard& c, const Verdict& v, double left, double righ
   return c.verdict.bottom() + 4;
 }
 
-ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double y, double w, bool full, const Fonts& f) {
+ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double y, double w, Counters counters, const Fonts& f) {
   const api::ProducerView& p = s.producers[static_cast<std::size_t>(index)];
   ProducerCard c;
   c.index = index;
@@ -95,7 +99,7 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   const double seg_x = c.texts.back().rect.right() + 9, seg_w = (right - seg_x) / 3;
   for (int i = 0; i < 3; ++i) c.acks[static_cast<std::size_t>(i)] = QRectF(seg_x + i * seg_w, y, seg_w, seg_h);
   y = layoutVerdict(c, verdictOf(s, p), left, right, y + seg_h + 5, f);
-  for (const LedgerLine& l : ledgerLines(p, full)) {
+  for (const LedgerLine& l : ledgerLines(p, counters)) {
     const bool loud = l.tone == Tone::loss && l.value > 0;
     const double h = loud ? line + 4 : line;
     if (loud) c.loud = QRectF(left - 5, y, right - left + 10, h);
@@ -116,20 +120,21 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
       w - button - 8,
                               button));
   out.left_clip = QRectF(x - 4, l.left.top() + head + 4, w + 8, l.left.bottom() - l.left.top() - head - 4);
-  const auto place = [&](bool full, double scroll) {
+  const auto place = [&](Counters counters, double scroll) {
     out.producers.clear();
     double y = out.left_clip.top() + 2 - scroll;
     for (int i = 0; i < static_cast<int>(s.producers.size()); ++i) {
-      out.producers.push_back(layoutProducer(s, i, x, y, w, full, f));
+      out.producers.push_back(layoutProducer(s, i, x, y, w, counters, f));
       y = out.producers.back().rect.bottom() + 10;
     }
     return y - 10 + scroll - out.left_clip.top();
   };
-  double need = place(l.view.details, 0);
-  const bool full = l.view.details && need <= out.left_clip.height();
-  if (l.view.details && !full) need = place(false, 0);
-  out.max_left_scroll = std::max(0.0, need - out.left_clip.height() + 4);
-  place(full, std::min(l.view.left_scroll, out.max_left_scroll));
+  const auto fits = [&](Counters counters) { return place(counters, 0) <= out.left_clip.height(); };
+  // Counters give way before a card is cut off. A list that must scroll anyway keeps the usual ones.
+  if (!(l.view.details && fits(Counters::all)) && !fits(Counters::usual) && !fits(Counters::fewest)) {
+    out.max_left_scroll = place(Counters::usual, 0) - out.left_clip.height() + 4;
+    place(Counters::usual, std::min(l.view.left_scroll, out.max_left_scroll));
+  }
   if (s.producers.empty())
     out.titles.push_back(textAt(f, FontRole::small, Tone::text_dim, !mayStart(s) ? CanvasText::tr("not told by clusters") : CanvasText::tr("none yet"), x + 2, out.left_clip.top(), w));
 }
