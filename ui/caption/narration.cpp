@@ -93,12 +93,8 @@ class Narrator {
     return found == recent_.all.rend() ? nullptr : *found;
   }
 
-  static QString idList(const std::set<BrokerId>& ids) {
-    return canvas::brokerList({ids.begin(), ids.end()}).replace(QLatin1Char(','), QStringLiteral(", "));
-  }
-
   static QString brokers(const std::set<BrokerId>& ids) {
-    return (ids.size() == 1 ? tr("Broker %1") : tr("Brokers %1")).arg(idList(ids));
+    return (ids.size() == 1 ? tr("Broker %1") : tr("Brokers %1")).arg(canvas::spacedBrokerList({ids.begin(), ids.end()}));
   }
 
   QString action() const {

@@ -171,10 +171,12 @@ void LessonPlayer::followTurn(const api::Snapshot& s) {
   }
   // A picture made before it says nothing of it.
   if (s.time.moment.inputs < acted_at_.inputs) {
-    if (!acted_new_) emit otherwise({});  // It was undone.
+    if (!acted_new_ && std::exchange(wrong_action_shown_, false)) emit otherwise({});  // It was undone.
     return;
   }
-  if (std::exchange(acted_new_, false)) emit otherwise(QString::fromStdString(acted_));
+  if (!std::exchange(acted_new_, false)) return;
+  wrong_action_shown_ = true;
+  emit otherwise(QString::fromStdString(acted_));
 }
 
 bool LessonPlayer::forward() {

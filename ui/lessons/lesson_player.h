@@ -183,6 +183,7 @@ class LessonPlayer : public QObject {
   std::string acted_;          // the newest command of the person, in their turn,
   api::Moment acted_at_;       // and where the cluster stood after it
   bool acted_new_ = false;     // no picture came since
+  bool wrong_action_shown_ = false;
   std::optional<LessonOutput> printed_;  // by the command that runs
   std::vector<LessonOutput> outputs_;
 };

@@ -25,8 +25,6 @@ std::optional<Command> bringBack(const api::Snapshot& s, BrokerId id) {
   return std::nullopt;
 }
 
-QString list(const std::vector<BrokerId>& ids) { return canvas::brokerList(ids).replace(QLatin1Char(','), QStringLiteral(", ")); }
-
 /// Of a single partition that is offline: each of its brokers, and whether its return brings it back.
 QStringList wordsOfOne(const api::PartitionView& part, const Cause& cause) {
   QStringList words;
@@ -52,7 +50,7 @@ QStringList wordsOfHelp(const Cause& cause) {
     std::vector<BrokerId> ids;
     for (const map::Return& one : cause.alone) ids.push_back(one.broker);
     std::sort(ids.begin(), ids.end(), [](BrokerId a, BrokerId b) { return a.v < b.v; });
-    return {CausesPanel::tr("Brokers down: %1.").arg(list(ids))};
+    return {CausesPanel::tr("Brokers down: %1.").arg(canvas::spacedBrokerList(ids))};
   }
   QStringList alone;
   for (std::size_t i = 0; i < std::min<std::size_t>(4, cause.alone.size()); ++i)
@@ -63,7 +61,7 @@ QStringList wordsOfHelp(const Cause& cause) {
   if (needed > 1 && needed == cause.alone.size()) words << CausesPanel::tr("Restart them all to recover all.");
   else if (needed > 1)
     words << (cause.fewest ? CausesPanel::tr("Brokers %1 recover all.") : CausesPanel::tr("Brokers %1 recover all. Fewer may be enough."))
-                 .arg(list(cause.together));
+                 .arg(canvas::spacedBrokerList(cause.together));
   return words;
 }
 
@@ -135,7 +133,7 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
   for (const BrokerId id : cause.together)
     if (const auto command = bringBack(s, id)) c.does.push_back(*command);
   c.act->setText(cause.together.size() == 1 ? tr("Bring back broker %1").arg(cause.together.front().v)
-                 : cause.together.size() <= 3 ? tr("Bring back %1").arg(list(cause.together)) : tr("Bring back %n broker(s)", nullptr, static_cast<int>(cause.together.size())));
+                 : cause.together.size() <= 3 ? tr("Bring back %1").arg(canvas::spacedBrokerList(cause.together)) : tr("Bring back %n broker(s)", nullptr, static_cast<int>(cause.together.size())));
   c.act->setVisible(!c.does.empty());
 }
 

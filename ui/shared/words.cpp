@@ -224,4 +224,6 @@ QString brokerList(const std::vector<BrokerId>& ids) {
   return out.join(QLatin1Char(','));
 }
 
+QString spacedBrokerList(const std::vector<BrokerId>& ids) { return brokerList(ids).replace(QLatin1Char(','), QStringLiteral(", ")); }
+
 }  // namespace hw::ui::canvas

@@ -64,5 +64,7 @@ QString nodeWord(NodeId node, const api::Snapshot& snapshot);
 /// How a setting stands for a topic: the override, else `fallback`.
 QString topicSetting(const api::TopicView& topic, const char* key, const QString& fallback);
 QString brokerList(const std::vector<BrokerId>& ids);
+/// The same with a blank after each comma, for use in a sentence.
+QString spacedBrokerList(const std::vector<BrokerId>& ids);
 
 }  // namespace hw::ui::canvas
