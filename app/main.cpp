@@ -74,8 +74,8 @@ int run_window(const WindowArguments& arguments, bool theme_given, int& argc, ch
       if (const auto scenario = hw::scenario::load_scenario(arguments.file); !scenario.ok()) return fail(scenario.error().text);
   }
   if (!hw::ui::hasDisplay())
-    return fail("there is no display to open the window on; `highwater play FILE.hw` runs a scenario without one, and "
-                "`highwater shot FILE.hw --out F.png` paints the window into a file");
+    return fail("no display is available. Use `highwater play FILE.hw` to run a scenario without a window, or `highwater shot "
+                "FILE.hw --out F.png` to save a screenshot");
   Session session = Session::article();
   session.show_topic_ids(true);
   hw::server::CoreThread host(std::move(session), {arguments.paused, arguments.speed});
@@ -107,7 +107,7 @@ hw::Result<std::optional<hw::Time>> read_moment(const std::string& text) {
   if (text.empty()) return std::optional<hw::Time>();
   const hw::Result<hw::Duration> span = hw::scenario::parse_duration(text);
   if (!span.ok()) return hw::Error{span.error().code, "--at: " + span.error().text};
-  if (span.value() > hw::secs(24 * 3600)) return hw::Error{hw::ErrorCode::INVALID_REQUEST, fmt::format("--at {}: at most 24h", text)};
+  if (span.value() > hw::secs(24 * 3600)) return hw::Error{hw::ErrorCode::INVALID_REQUEST, fmt::format("--at {}: the maximum is 24h", text)};
   return std::optional(hw::Time{} + span.value());
 }
 
@@ -147,7 +147,7 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   std::string error;
   const int code = ended(host, hw::ui::runShot(host, argc, argv, options, &error));
   if (code == hw::server::kFaultOfProgram) return code;
-  return code == 0 ? 0 : fail(error.empty() ? "the picture could not be painted" : error);
+  return code == 0 ? 0 : fail(error.empty() ? "could not render the screenshot" : error);
 }
 
 int run_report(const ReportArguments& arguments, int& argc, char** argv) {
@@ -181,45 +181,49 @@ int run_report(const ReportArguments& arguments, int& argc, char** argv) {
   return 0;
 }
 
-constexpr const char* kLanguages = "en, zh_TW or zh_CN; without it, the desktop's";
+constexpr const char* kLanguages = "en, zh_TW or zh_CN (default: the desktop's language)";
 
 /// Gives the option that chooses the theme.
 CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
   app.add_option("FILE", window.file, "A scenario (.hw), a session (.hwsession) or a link (highwater:...) to open in the window");
-  app.add_flag("--from-desktop", window.from_desktop, "FILE may be a file: URL, and what is wrong with it is said in the window");
-  app.add_option("--speed", window.speed, "Virtual seconds in a real second")->check(CLI::Range(0.01, 1000.0));
-  app.add_flag("--paused", window.paused, "Opens with time standing still");
-  app.add_flag("--full-screen", window.full_screen, "Opens on the whole screen");
-  app.add_flag("--large-text", window.large_text, "Larger text, for a room");
-  app.add_option("--port", window.port, "Port of the first broker for real clients, then the next free ones; 0: any")
+  app.add_flag("--from-desktop", window.from_desktop, "Accepts a file: URL as FILE, and shows file errors in the window");
+  app.add_option("--speed", window.speed, "Simulation speed, in virtual seconds per real second")->check(CLI::Range(0.01, 1000.0));
+  app.add_flag("--paused", window.paused, "Starts with the simulation paused");
+  app.add_flag("--full-screen", window.full_screen, "Starts in full-screen mode");
+  app.add_flag("--large-text", window.large_text, "Uses larger text, for presentations");
+  app.add_option("--port", window.port, "Port of the first broker for real clients. Other brokers use the next free ports. 0 "
+                                        "picks any free ports")
       ->check(CLI::Range(0, 65535))->capture_default_str();
-  app.add_flag("--no-ports", window.no_ports, "Opens no ports: no real client can connect");
-  app.add_flag("--fresh", window.fresh, "Forgets layout, theme and language of the last time, and keeps none");
+  app.add_flag("--no-ports", window.no_ports, "Opens no ports, so real clients cannot connect");
+  app.add_flag("--fresh", window.fresh, "Ignores the saved layout, theme and language, and does not save them");
   app.add_option("--language", window.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
   return app.add_option("--theme", window.theme, "desktop, light or dark")->check(CLI::IsMember({"desktop", "light", "dark"}));
 }
 
 void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
-  shot.add_option("FILE", arguments.file, "Scenario file (.hw); without one, the article's cluster");
-  shot.add_option("--out", arguments.out, "The picture: .png or .svg")->required();
-  shot.add_option("--at", arguments.at, "Virtual time of the picture, like 12s; without it, the file's end");
+  shot.add_option("FILE", arguments.file, "Scenario file (.hw). If omitted, the default cluster is used");
+  shot.add_option("--out", arguments.out, "Output file (.png or .svg)")->required();
+  shot.add_option("--at", arguments.at, "Virtual time of the screenshot, such as 12s (default: the end of the scenario)");
   shot.add_option("--size", arguments.size, "WIDTHxHEIGHT")->capture_default_str();
   shot.add_option("--theme", arguments.theme, "light or dark")->check(CLI::IsMember({"light", "dark"}))->capture_default_str();
   shot.add_option("--language", arguments.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
-  shot.add_option("--select", arguments.select, "What is selected, like test_repli-2 or \"broker 2\"");
-  shot.add_option("--view", arguments.view, "map: all brokers; matrix: partitions by brokers; records: one partition, record by record; tables; without it, map or matrix by the size of the cluster")
+  shot.add_option("--select", arguments.select, "Item to select, such as test_repli-2 or \"broker 2\"");
+  shot.add_option("--view", arguments.view, "View to show: map (all brokers), matrix (partitions by broker), records (the "
+                                            "records of one partition) or tables. The default is map or matrix, depending on "
+                                            "the cluster size")
       ->check(CLI::IsMember({"map", "matrix", "records", "tables"}));
-  shot.add_option("--partition", arguments.partition, "Whose records, like test_repli-2; without it, those of what is selected, or the first");
-  shot.add_flag("--curves", arguments.curves, "With Kafka's metrics as curves over the time bar");
-  shot.add_flag("--large-text", arguments.large_text, "Larger text");
+  shot.add_option("--partition", arguments.partition, "Partition for the records view, such as test_repli-2 (default: the selected "
+                                                      "partition, or the first one)");
+  shot.add_flag("--curves", arguments.curves, "Shows charts of Kafka metrics above the timeline");
+  shot.add_flag("--large-text", arguments.large_text, "Uses larger text");
 }
 
 void add_report_options(CLI::App& report, ReportArguments& arguments) {
   report.add_option("FILE", arguments.file, "A scenario file (.hw) or a session file (.hwsession)")->required();
-  report.add_option("-o,--out", arguments.out, "The HTML file; without it, FILE with .html at its end");
-  report.add_option("--at", arguments.at, "Virtual time of the report, like 12s; without it, the file's end");
-  report.add_option("--title", arguments.title, "Its title");
-  report.add_flag("--every-event", arguments.every_event, "Quiet events too");
+  report.add_option("-o,--out", arguments.out, "Output HTML file (default: FILE with the extension .html)");
+  report.add_option("--at", arguments.at, "Virtual time of the report, such as 12s (default: the end of the run)");
+  report.add_option("--title", arguments.title, "Title of the report");
+  report.add_flag("--every-event", arguments.every_event, "Includes minor events");
   report.add_option("--language", arguments.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
 }
 
@@ -229,9 +233,10 @@ class QtWindow final : public hw::app::Window {
 
   void add_options(CLI::App& app) override {
     theme_ = add_window_options(app, window_);
-    shot_command_ = app.add_subcommand("shot", "Paints the window into a file, without a display");
+    shot_command_ = app.add_subcommand("shot", "Saves a screenshot of the window to a file. Needs no display");
     add_shot_options(*shot_command_, shot_);
-    report_command_ = app.add_subcommand("report", "Writes a run as one HTML file: timeline, picture, tables, and why records were lost");
+    report_command_ = app.add_subcommand("report", "Writes an HTML report of a run, with its timeline, a screenshot, tables and the "
+                                                   "causes of lost records");
     add_report_options(*report_command_, report_);
   }
   int run() override {

@@ -27,39 +27,47 @@ constexpr std::string_view kKafka = "kafka:";
 const auto kAnEngine = [](const std::string& text) { return text.starts_with(kKafka) ? std::string() : std::string("expected kafka:DIR"); };
 
 void add_import_options(CLI::App& import, importer::ToolOptions& options) {
-  import.add_option("FILE", options.files, "Texts about one cluster: kafka-topics --describe, kcat -L, reassignment JSON, server.properties, ...; - is standard input");
-  import.add_option("--from", options.from, "Asks a running cluster instead, HOST:PORT[,...]; that changes nothing of it");
-  import.add_option("--config", options.config, "client.properties for --from, as Kafka's tools take it: TLS and logins");
-  import.add_option("--lose", options.lose, "What if it were gone: broker=3, rack=a, several by commas together; any=2: each pair of brokers, worst first; may be given several times");
-  import.add_option("--plan", options.plan, "A reassignment (JSON) that is carried out first");
-  import.add_option("--goal", options.goals, "Makes that reassignment, with as few copies as it takes: drain=3,4, racks (no two copies in one), rf=3; may be given several times");
-  import.add_option("--plan-out", options.plan_out, "Writes the reassignment, as kafka-reassign-partitions reads it");
-  import.add_option("--batch", options.batch, "With so many partitions in each file")->check(CLI::Range(1, 1000000));
-  import.add_option("--out", options.out, "Writes the cluster as a scenario file (.hw), to be opened in the window");
-  import.add_option("--as", options.as, "Prints it as it came, or as one of Kafka's tools would, after --plan and --goal; and nothing else")->check(CLI::IsMember({"original", "describe", "reassignment", "kcat"}));
-  import.add_option("--take", options.take, "Where texts differ: the one that counts, by the number that is told")->check(CLI::Range(1, 100000));
-  import.add_flag("--as-meant", options.as_meant, "Racks without a comment or blank behind them");
-  import.add_flag("--json", options.json, "For programs");
+  import.add_option("FILE", options.files, "Files that describe one cluster, such as the output of kafka-topics --describe or "
+                                           "kcat -L, reassignment JSON or server.properties. Use - for standard input");
+  import.add_option("--from", options.from, "Reads a running cluster at HOST:PORT[,...] instead of files. Does not modify the cluster");
+  import.add_option("--config", options.config, "Kafka client.properties file with the TLS and SASL settings for --from");
+  import.add_option("--lose", options.lose, "Simulates the loss of brokers or racks: broker=3, rack=a, or a comma-separated "
+                                            "list that fails together. any=1 tries each broker and any=2 each pair, and they list "
+                                            "the worst 20. Repeatable");
+  import.add_option("--plan", options.plan, "Reassignment JSON file to apply before the analysis");
+  import.add_option("--goal", options.goals, "Generates a reassignment that moves as few replicas as possible: drain=3,4, "
+                                             "racks (at most one replica of a partition per rack) or rf=3. Repeatable");
+  import.add_option("--plan-out", options.plan_out, "Writes the reassignment as JSON for kafka-reassign-partitions");
+  import.add_option("--batch", options.batch, "Splits the reassignment into files of this many partitions")->check(CLI::Range(1, 1000000));
+  import.add_option("--out", options.out, "Writes the cluster as a scenario file (.hw) that the window can open");
+  import.add_option("--as", options.as, "Prints only the cluster, after --plan and --goal, in its original format or in the "
+                                        "format of a Kafka tool")->check(CLI::IsMember({"original", "describe", "reassignment", "kcat"}));
+  import.add_option("--take", options.take, "Selects the input to use when inputs conflict, by its number in the conflict report")->check(CLI::Range(1, 100000));
+  import.add_flag("--as-meant", options.as_meant, "Strips trailing comments and whitespace from broker.rack");
+  import.add_flag("--json", options.json, "Prints the result as JSON");
 }
 
 void add_attach_options(CLI::App& attach, attach::ToolOptions& options) {
-  attach.add_option("BOOTSTRAP", options.bootstrap, "Addresses of its brokers, HOST:PORT[,...]; without them, those of --config");
-  attach.add_option("--config", options.config, "client.properties, as Kafka's tools take it: TLS and logins");
-  attach.add_option("--map", options.map, "Where brokers are to be reached, if not where they say: TOLD=REACHED[,...], like broker1:9092=localhost:19092; *=HOST for all");
-  attach.add_option("--name", options.name, "What it is called here, and what unlocking asks for; without it, its addresses");
-  attach.add_flag("--read-only", options.read_only, "Nobody can change it from here");
-  attach.add_flag("!--forget", options.keep, "Keeps nothing of what was seen");
-  attach.add_option("--pace", options.pace_ms, "Milliseconds between two looks")->check(CLI::Range(50, 3600000))->capture_default_str();
+  attach.add_option("BOOTSTRAP", options.bootstrap, "Bootstrap servers, HOST:PORT[,...] (default: bootstrap.servers from --config)");
+  attach.add_option("--config", options.config, "Kafka client.properties file with TLS and SASL settings");
+  attach.add_option("--map", options.map, "Maps advertised broker addresses to reachable ones: ADVERTISED=ACTUAL[,...], such "
+                                          "as broker1:9092=localhost:19092. *=HOST maps all brokers");
+  attach.add_option("--name", options.name, "Display name of the cluster, which `unlock` asks for (default: its addresses)");
+  attach.add_flag("--read-only", options.read_only, "Disallows all changes to the cluster");
+  attach.add_flag("!--forget", options.keep, "Does not save the observed history");
+  attach.add_option("--pace", options.pace_ms, "Poll interval in milliseconds")->check(CLI::Range(50, 3600000))->capture_default_str();
 }
 
 void add_lab_options(CLI::App& lab, lab::ToolOptions& options) {
-  lab.add_option("FILE", options.file, "A scenario file (.hw): its cluster, and then its commands, on real brokers");
-  lab.add_option("--kafka", options.kafka, "An unpacked release of Apache Kafka, or the folder of its jars")->required();
-  lab.add_option("--brokers", options.brokers, "How many brokers, with ids from 1")->check(CLI::Range(1, 20))->capture_default_str();
-  lab.add_flag("--combined", options.combined, "Each broker is a controller too; without it, one controller stands apart");
-  lab.add_option("--port", options.port, "Port of the first broker for clients, then the next free ones; 0: any")->check(CLI::Range(0, 65535))->capture_default_str();
-  lab.add_option("--login", options.login, "USER:PASSWORD; each broker gets another port, with TLS, where this user logs in by SCRAM-SHA-256");
-  lab.add_option("--folder", options.folder, "An empty folder for data and logs, which stay; without it they go with the program");
+  lab.add_option("FILE", options.file, "Scenario file (.hw) whose cluster and commands run on real brokers");
+  lab.add_option("--kafka", options.kafka, "Directory of an unpacked Apache Kafka release, or of its jar files")->required();
+  lab.add_option("--brokers", options.brokers, "Number of brokers. Broker ids start at 1")->check(CLI::Range(1, 20))->capture_default_str();
+  lab.add_flag("--combined", options.combined, "Runs each broker as a controller too (default: one dedicated controller)");
+  lab.add_option("--port", options.port, "Client port of the first broker. Other brokers use the next free ports. 0 picks any "
+                                         "free ports")->check(CLI::Range(0, 65535))->capture_default_str();
+  lab.add_option("--login", options.login, "USER:PASSWORD. Adds a TLS port to each broker, where this user authenticates with "
+                                           "SCRAM-SHA-256");
+  lab.add_option("--folder", options.folder, "Empty directory in which to keep data and logs. If omitted, they are deleted on exit");
 }
 
 struct CompareArguments {
@@ -71,13 +79,15 @@ struct CompareArguments {
 };
 
 void add_compare_options(CLI::App& compare, CompareArguments& arguments, const Window* window) {
-  compare.add_option("FILE", arguments.file, "Scenario file (.hw), with the accident in it")->required();
-  compare.add_option("--vary", arguments.vary, "A setting and its values, as acks=0,1,all; may be given several times. replication=N is that of topics")
+  compare.add_option("FILE", arguments.file, "Scenario file (.hw) that contains the failure")->required();
+  compare.add_option("--vary", arguments.vary, "A setting and the values to compare, such as acks=0,1,all. replication=N sets "
+                                               "the replication factor of topics. Repeatable")
       ->required()->take_all();
-  compare.add_option("--seeds", arguments.seeds, "Runs of each combination, with other chance; the table has mean and worst")
+  compare.add_option("--seeds", arguments.seeds, "Runs per combination, each with a different seed. The table shows the mean and "
+                                                 "the worst result")
       ->check(CLI::Range(1, 10000))->capture_default_str();
-  compare.add_flag("--json", arguments.json, "The table as JSON");
-  if (window != nullptr) compare.add_option("--html", arguments.html, "Writes the table, and a chart, as a page");
+  compare.add_flag("--json", arguments.json, "Prints the table as JSON");
+  if (window != nullptr) compare.add_option("--html", arguments.html, "Writes the table and a chart to an HTML file");
 }
 
 int run_compare(const CompareArguments& arguments, Window* window) {
@@ -97,31 +107,33 @@ int run_compare(const CompareArguments& arguments, Window* window) {
 }
 
 void add_serve_options(CLI::App& serve, server::ServeOptions& options) {
-  serve.add_option("--brokers", options.brokers, "How many brokers, with ids from 1")->check(CLI::Range(1, 100))->capture_default_str();
-  serve.add_option("--port", options.listen.port, "Port of the first broker, then the next ones; 0: any that are free")
+  serve.add_option("--brokers", options.brokers, "Number of brokers. Broker ids start at 1")->check(CLI::Range(1, 100))->capture_default_str();
+  serve.add_option("--port", options.listen.port, "Port of the first broker. Other brokers use the following ports. 0 picks any free ports")
       ->check(CLI::Range(0, 65535))->capture_default_str();
-  serve.add_option("--topic", options.topics, "NAME:PARTITIONS:RF[:key=value,...]; may be given several times");
-  serve.add_option("--preset", options.preset, "A version of Kafka, whose rules hold")->check(CLI::IsMember(preset_names()))->capture_default_str();
-  serve.add_option("--advertise", options.listen.advertise, "Host name that clients are told, where they do not run here");
-  serve.add_option("--bind", options.listen.bind, "Address to listen on; 0.0.0.0 for every one")->capture_default_str();
-  serve.add_option("--set", options.settings, "key=value of every broker; may be given several times. highwater.link.delay.us=N is the delay between brokers, one way "
-                   "(200 unless given; 1000 in the window)");
-  serve.add_option("--racks", options.racks, "A rack for each broker: a,b,c")->delimiter(',');
-  serve.add_option("--controllers", options.controllers, "So many controllers that vote and may fail; 0: one that never does")->check(CLI::Range(0, 9));
-  serve.add_option("--seed", options.seed, "Seed of the cluster")->capture_default_str();
-  serve.add_option("--metrics", options.metrics_port, "Port where Prometheus finds what Kafka's own metrics say, as /metrics; 0: any")->check(CLI::Range(0, 65535));
+  serve.add_option("--topic", options.topics, "Topic to create, as NAME:PARTITIONS:RF[:key=value,...]. Repeatable");
+  serve.add_option("--preset", options.preset, "Kafka version to simulate")->check(CLI::IsMember(preset_names()))->capture_default_str();
+  serve.add_option("--advertise", options.listen.advertise, "Host name to advertise to clients on other machines");
+  serve.add_option("--bind", options.listen.bind, "Address to listen on. 0.0.0.0 listens on all interfaces")->capture_default_str();
+  serve.add_option("--set", options.settings, "Setting for all brokers, as key=value. Repeatable. highwater.link.delay.us=N "
+                                              "sets the one-way inter-broker latency in microseconds (default: 200, or 1000 in "
+                                              "the window)");
+  serve.add_option("--racks", options.racks, "Rack of each broker, such as a,b,c")->delimiter(',');
+  serve.add_option("--controllers", options.controllers, "Number of voting controllers, which can fail. 0 uses one controller that never fails")->check(CLI::Range(0, 9));
+  serve.add_option("--seed", options.seed, "Random seed of the cluster")->capture_default_str();
+  serve.add_option("--metrics", options.metrics_port, "Port that serves Kafka metrics to Prometheus at /metrics. 0 picks any free port")->check(CLI::Range(0, 65535));
 }
 
 void add_secure_options(CLI::App& serve, server::SecureOptions& options) {
-  CLI::Option* tls = serve.add_flag("--tls", options.tls, "Ports speak TLS, with certificates made now unless files are given");
-  serve.add_option("--tls-cert", options.certificate, "Their certificate with its chain, PEM")->needs(tls);
-  serve.add_option("--tls-key", options.key, "Its key, PEM")->needs(tls);
-  serve.add_option("--tls-client-ca", options.client_ca, "Clients must show a certificate that one of these signed, PEM")->needs(tls);
-  serve.add_option("--tls-ca-out", options.ca_out, "Writes the CA that was made: what clients are to trust, PEM")->needs(tls);
-  serve.add_option("--tls-client-out", options.client_out, "Clients must show a certificate; writes one that is taken, with its key, PEM")->needs(tls);
-  CLI::Option* sasl = serve.add_option("--sasl", options.users, "USER:PASSWORD; clients must log in; may be given several times");
-  serve.add_option("--sasl-mechanism", options.mechanisms, "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; may be given several times; without it, all")->needs(sasl);
-  serve.add_option("--client-properties", options.properties_out, "Writes how clients get in, as Kafka's tools take it (--command-config)");
+  CLI::Option* tls = serve.add_flag("--tls", options.tls, "Enables TLS on the broker ports. Generates certificates unless files are given");
+  serve.add_option("--tls-cert", options.certificate, "Server certificate and its chain (PEM)")->needs(tls);
+  serve.add_option("--tls-key", options.key, "Private key of the server certificate (PEM)")->needs(tls);
+  serve.add_option("--tls-client-ca", options.client_ca, "Requires client certificates signed by a CA in this file (PEM)")->needs(tls);
+  serve.add_option("--tls-ca-out", options.ca_out, "Writes the generated CA certificate for clients to trust (PEM)")->needs(tls);
+  serve.add_option("--tls-client-out", options.client_out, "Requires client certificates, and writes a valid one with its key (PEM)")->needs(tls);
+  CLI::Option* sasl = serve.add_option("--sasl", options.users, "Requires SASL authentication and adds a user, as USER:PASSWORD. Repeatable");
+  serve.add_option("--sasl-mechanism", options.mechanisms, "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512 (default: all three). Repeatable")->needs(sasl);
+  serve.add_option("--client-properties", options.properties_out, "Writes the client connection settings as a properties file for Kafka's tools "
+                                                                  "(--command-config)");
 }
 
 /// Qt's own options begin with one dash and are not CLI11's to read.
@@ -137,25 +149,30 @@ std::vector<std::string> without_qt_options(int argc, char** argv) {
 }
 
 void add_steering_options(CLI::App& serve, server::ServeOptions& options) {
-  CLI::Option* exec = serve.add_option("--exec", options.exec, "Runs this shell command with KAFKA_BROKERS and HIGHWATER_CONTROL set, and ends with it and its exit code")
+  CLI::Option* exec = serve.add_option("--exec", options.exec, "Runs a shell command with KAFKA_BROKERS and HIGHWATER_CONTROL set, then exits "
+                                                               "with the command's status")
                           ->check([](const std::string& text) { return std::string(text.empty() ? "expected a command" : ""); });
-  serve.add_option("--ready-file", options.ready_file, "Writes where brokers and control port are once clients may connect; the file goes at the end");
-  serve.add_flag("--json", options.json, "Ports, ids and racks as one line of JSON, and each answer as another");
-  serve.add_flag("--end-with-stdin", options.end_with_stdin, "Ends when standard input does, and so with whoever started it")->excludes(exec);
-  CLI::Option* control = serve.add_option("--control", options.control_port, "Port for `ctl`, which asks for no login; 0: any. Without it, unless --tls or --sasl are given: any "
-                                          "with --exec or --ready-file, else 9089 if the first broker has 9092")->check(CLI::Range(0, 65535));
-  serve.add_option("--control-bind", options.control_bind, "Address of that port")->capture_default_str()->needs(control);
-  serve.add_flag("--no-control", options.no_control, "Opens no such port")->excludes(control);
+  serve.add_option("--ready-file", options.ready_file, "Writes the broker and control addresses to this file when clients can connect. "
+                                                       "The file is deleted on exit");
+  serve.add_flag("--json", options.json, "Prints ports, ids and racks as one line of JSON, then one line of JSON per response");
+  serve.add_flag("--end-with-stdin", options.end_with_stdin, "Exits when standard input closes, for example when the parent process exits")->excludes(exec);
+  CLI::Option* control = serve.add_option("--control", options.control_port, "Control port for `ctl`, with no authentication. 0 picks any free port. Default: "
+                                                                             "none with --tls or --sasl, any free port with --exec or --ready-file, otherwise "
+                                                                             "9089 if the first broker uses 9092")->check(CLI::Range(0, 65535));
+  serve.add_option("--control-bind", options.control_bind, "Address that the control port listens on")->capture_default_str()->needs(control);
+  serve.add_flag("--no-control", options.no_control, "Disables the control port")->excludes(control);
 }
 
 void add_ctl_options(CLI::App& ctl, server::CtlOptions& options) {
-  ctl.add_option("LINE", options.lines, "Scenario commands, each in quotes: 'kill broker 2' settle health; without any, those of standard input");
-  ctl.add_option("--control", options.control, "The control port, [HOST:]PORT")->envname(server::kControlVariable)->capture_default_str();
-  ctl.add_option("--ready-file", options.ready_file, "Takes it from the file that `serve --ready-file` writes");
-  ctl.add_option("--wait", options.wait_s, "So many seconds the cluster may take to be there")->check(CLI::Range(0.0, 86400.0))->capture_default_str();
-  ctl.add_option("--timeout", options.timeout_s, "So many seconds an answer may take")->check(CLI::Range(0.001, 86400.0))->capture_default_str();
-  ctl.add_flag("--json", options.json, "Each answer as a line of JSON");
-  ctl.footer("Ends with 1 at the first line that is refused, or at a `health` that is not good; with 2 where no cluster answers.");
+  ctl.add_option("LINE", options.lines, "Scenario commands, one per argument: 'kill broker 2' settle health. If omitted, "
+                                        "commands are read from standard input");
+  ctl.add_option("--control", options.control, "Address of the control port, [HOST:]PORT")->envname(server::kControlVariable)->capture_default_str();
+  ctl.add_option("--ready-file", options.ready_file, "Reads the control address from the file that `serve --ready-file` writes");
+  ctl.add_option("--wait", options.wait_s, "Seconds to wait for the cluster to become reachable")->check(CLI::Range(0.0, 86400.0))->capture_default_str();
+  ctl.add_option("--timeout", options.timeout_s, "Seconds to wait for each response")->check(CLI::Range(0.001, 86400.0))->capture_default_str();
+  ctl.add_flag("--json", options.json, "Prints each response as one line of JSON");
+  ctl.footer("Exits with status 1 at the first rejected command or failed `health` check, and with status 2 if the cluster is "
+             "unreachable.");
 }
 
 /// `--junit`, of the commands that test.
@@ -163,7 +180,7 @@ struct Junit {
   std::string path;
   std::vector<scenario::Verdict> verdicts;
 
-  void add_to(CLI::App& command) { command.add_option("--junit", path, "Writes what was found as JUnit XML, for CI"); }
+  void add_to(CLI::App& command) { command.add_option("--junit", path, "Writes the results as JUnit XML, for CI"); }
   std::vector<scenario::Verdict>* wanted() { return path.empty() ? nullptr : &verdicts; }
   int end(const std::string& suite, int code) const {
     const Status written = path.empty() ? Status(Done{}) : server::write_file("--junit", path, scenario::junit_xml(suite, verdicts), false);
@@ -180,14 +197,15 @@ struct PlayArguments {
 };
 
 void add_play_options(CLI::App& play, PlayArguments& arguments) {
-  play.add_option("FILE", arguments.files, "Scenario files (.hw), or links of them")->required();
-  play.add_option("--seed", arguments.options.seed, "Seed of every cluster, instead of the file's");
-  play.add_flag("--json", arguments.options.json, "One JSON object for each command");
-  play.add_flag("--record", arguments.options.record, "Writes the output back into the files instead of comparing it");
+  play.add_option("FILE", arguments.files, "Scenario files (.hw) or highwater: links")->required();
+  play.add_option("--seed", arguments.options.seed, "Random seed for every cluster. Overrides the seed in the file");
+  play.add_flag("--json", arguments.options.json, "Prints one JSON object per command");
+  play.add_flag("--record", arguments.options.record, "Records the output in the files instead of comparing it");
   arguments.junit.add_to(play);
-  play.add_option("--on", arguments.on, "kafka:DIR: on real brokers instead, of the Apache Kafka in DIR; `advance` then waits")->check(kAnEngine);
-  play.add_flag("--both", arguments.both, "With --on: on a simulation too, and tells where the answers differ")->needs("--on");
-  play.footer("Commands of a scenario file:\n" + scenario::help_text(""));
+  play.add_option("--on", arguments.on, "kafka:DIR runs the scenario on real brokers, using the Apache Kafka release in DIR. "
+                                        "`advance` then waits in real time")->check(kAnEngine);
+  play.add_flag("--both", arguments.both, "With --on, also runs a simulation and reports where the outputs differ")->needs("--on");
+  play.footer("Scenario commands:\n" + scenario::help_text(""));
 }
 
 int run_play(PlayArguments& arguments) {
@@ -208,17 +226,18 @@ struct CheckArguments {
 };
 
 void add_check_options(CLI::App& check, CheckArguments& arguments) {
-  check.add_option("--runs", arguments.options.runs, "How many runs")->required()->check(CLI::Range(1, 100000000));
+  check.add_option("--runs", arguments.options.runs, "Number of runs")->required()->check(CLI::Range(1, 100000000));
   check.add_option("--seed", arguments.options.seed, "Seed of the first run");
-  check.add_option("--preset", arguments.options.preset, "A version of Kafka, whose rules hold")->check(CLI::IsMember(preset_names()));
-  check.add_option("--seconds", arguments.options.seconds, "Virtual seconds of each run")->check(CLI::Range(1, 86400));
-  check.add_flag("--compacted", arguments.options.compacted, "All topics are compacted");
-  check.add_flag("--flaws", arguments.options.flaws, "What an old preset is known to do wrong counts as well");
-  check.add_option("--controllers", arguments.options.controllers, "With so many controllers, which fail too")->check(CLI::Range(1, 9));
+  check.add_option("--preset", arguments.options.preset, "Kafka version to simulate")->check(CLI::IsMember(preset_names()));
+  check.add_option("--seconds", arguments.options.seconds, "Duration of each run, in virtual seconds")->check(CLI::Range(1, 86400));
+  check.add_flag("--compacted", arguments.options.compacted, "Makes all topics compacted");
+  check.add_flag("--flaws", arguments.options.flaws, "Also reports the known flaws of old presets as violations");
+  check.add_option("--controllers", arguments.options.controllers, "Number of controllers, which also get faults")->check(CLI::Range(1, 9));
   check.add_flag("--verbose", arguments.options.verbose, "Prints every command of every run");
   arguments.junit.add_to(check);
-  check.add_option("--on", arguments.real.kafka, "kafka:DIR: random acts on real brokers and on a simulation at once, until the answers differ")->check(kAnEngine);
-  check.add_option("--acts", arguments.real.acts, "How many in each run, with --on")->check(CLI::Range(1, 1000))->capture_default_str()->needs("--on");
+  check.add_option("--on", arguments.real.kafka, "kafka:DIR runs random actions on both real brokers and a simulation until their "
+                                                 "outputs differ")->check(kAnEngine);
+  check.add_option("--acts", arguments.real.acts, "Number of actions per run, with --on")->check(CLI::Range(1, 1000))->capture_default_str()->needs("--on");
 }
 
 int run_checks(CheckArguments& arguments) {
@@ -244,8 +263,8 @@ int run_link(const std::string& what) {
 /// `attach` and `lab`.
 template <class Start, class AsText>
 int run_real(Window* window, bool as_text, Start start, AsText run_text) {
-  if (!as_text && window == nullptr) return fail("this program has no window; --text prints what happens");
-  if (!as_text && !window->has_display()) return fail("there is no display to open the window on; --text prints what happens");
+  if (!as_text && window == nullptr) return fail("this program has no window. Use --text to print events instead");
+  if (!as_text && !window->has_display()) return fail("no display is available. Use --text to print events instead");
   Result<attach::HostOptions> options = start();
   if (!options.ok()) return fail(options.error().text);
   if (as_text) return run_text(std::move(options.value()));
@@ -273,38 +292,44 @@ class Commands {
   Commands(CLI::App& app, Window* window) : app_(app) {
     add_play_options(add("play", "Runs scenario files without a window", [this] { return run_play(play_); }), play_);
 
-    CLI::App& serve = add("serve", "Serves Kafka's protocol to real clients without a window; takes scenario commands on standard input",
+    CLI::App& serve = add("serve", "Serves the Kafka protocol to real clients without a window, and reads scenario commands "
+                                   "from standard input",
                           [this] { return server::serve(serve_, std::cout, std::cerr); });
     add_serve_options(serve, serve_);
     add_steering_options(serve, serve_);
     add_secure_options(serve, serve_.secure);
-    add_ctl_options(add("ctl", "Gives scenario commands to a cluster that is served, and prints its answers",
+    add_ctl_options(add("ctl", "Sends scenario commands to a running `serve` and prints the responses",
                         [this] { return server::ctl(ctl_, std::cin, std::cout, std::cerr); }), ctl_);
 
-    add_import_options(add("import", "Reads what tools print of a real cluster: what would the loss of a broker or a rack do to it?",
+    add_import_options(add("import", "Imports a real cluster from the output of Kafka tools, and simulates the loss of "
+                                     "brokers or racks",
                            [this] { return importer::run_tool(import_, std::cin, std::cout, std::cerr); }), import_);
 
-    CLI::App& attach = add("attach", "Looks at a running cluster, which changes nothing of it, in a window or with --text as lines", [this, window] {
+    CLI::App& attach = add("attach", "Monitors a running cluster without modifying it, in a window or as text (--text)", [this, window] {
       return run_real(window, as_text_, [this] { return attach::host_options(attach_); },
                       [](attach::HostOptions options) { return attach::run_text(std::move(options), std::cin, std::cout, std::cerr); });
     });
     add_attach_options(attach, attach_);
-    attach.add_flag("--text", as_text_, "Prints what happens instead of opening a window; takes questions and commands on standard input");
+    attach.add_flag("--text", as_text_, "Prints events instead of opening a window, and reads queries and commands from "
+                                        "standard input");
 
-    CLI::App& lab = add("lab", "Starts real brokers of Apache Kafka here, to be broken in a window, or with --text by lines", [this, window] {
+    CLI::App& lab = add("lab", "Starts real Apache Kafka brokers on this machine for fault injection, in a window or as text "
+                               "(--text)", [this, window] {
       return run_real(window, as_text_, [this] { return lab::start(lab_, std::cerr); },
                       [](attach::HostOptions options) { return lab::run_text(std::move(options), std::cin, std::cout, std::cerr); });
     });
     add_lab_options(lab, lab_);
-    lab.add_flag("--text", as_text_, "As of `attach`");
+    lab.add_flag("--text", as_text_, "Prints events instead of opening a window, and reads queries and commands from standard "
+                                     "input");
 
-    add_compare_options(add("compare", "Runs a scenario under each combination of settings: what is acknowledged, lost, refused",
+    add_compare_options(add("compare", "Runs a scenario with each combination of settings, and compares acknowledged, lost "
+                                       "and rejected records",
                             [this, window] { return run_compare(compare_, window); }), compare_, window);
     add_check_options(add("check", "Runs random clusters with random faults and checks the invariants after every event", [this] { return run_checks(check_); }), check_);
 
-    add("link", "Makes one line of a scenario or a session, for others to paste; of such a link, prints the file", [this] { return run_link(word_); })
+    add("link", "Encodes a scenario or session as a one-line link to share, or prints the file that a link contains", [this] { return run_link(word_); })
         .add_option("FILE", word_, "A scenario (.hw), a session (.hwsession), or a link")->required();
-    add("manual", "Prints the manual page, or what lets a shell complete commands and options", [this] {
+    add("manual", "Prints the manual page or a shell completion script", [this] {
       std::cout << manual_as(word_, manual_of(app_));
       return 0;
     }).add_option("FORM", word_, "man, bash, zsh or fish")->required()->check(CLI::IsMember({"man", "bash", "zsh", "fish"}));
@@ -335,28 +360,35 @@ class Commands {
 };
 
 int parse_and_run(int argc, char** argv, Window* window) {
-  CLI::App app{window != nullptr ? "A Kafka cluster in a window: stop its brokers, hold back its followers, and see what becomes of the records."
-                                 : "A Kafka cluster for tests and questions: serve it to real clients, and break it by commands.",
+  CLI::App app{window != nullptr ? "A visual Kafka cluster simulator: stop brokers, slow down followers, and see what happens "
+                                   "to the records."
+                                 : "A simulated Kafka cluster for testing and analysis: serve real clients and inject faults "
+                                   "with commands.",
                window != nullptr ? "highwater" : "highwater-cli"};
   app.set_version_flag("--version", "highwater " HIGHWATER_VERSION);
   app.require_subcommand(0, 1);
   Commands commands(app, window);
   if (window != nullptr) window->add_options(app);
   // Last, or each command would inherit it.
-  app.footer(std::string(window != nullptr ? "Without a command the window opens on the article's cluster: three brokers, one topic, six partitions, three\nreplicas.\n" : "") +
-             "Exit codes: 0 as expected, 1 output differs or a check failed, 2 the options or a file are faulty, or a line was refused, 70 a\n"
-             "fault of the program itself. Those of `ctl` and of `serve --exec` stand with them.");
+  app.footer(std::string(window != nullptr ? "Without a command, the window opens with the default cluster: 3 brokers and 1 "
+                                             "topic with 6 partitions and\n"
+                                             "replication factor 3.\n"
+                                             "" : "") +
+             "Exit codes: 0 success, 1 unexpected output or a failed check, 2 an invalid option or file, or a rejected "
+             "command,\n"
+             "70 internal error. `ctl` and `serve --exec` describe their exit codes in their own help.");
   try {
     app.parse(without_qt_options(argc, argv));
   } catch (const CLI::Success& success) {
     return app.exit(success);
   } catch (const CLI::ParseError& error) {
     if (window == nullptr && argc > 1 && argv[1][0] != '-' && app.get_subcommands().empty())
-      return fail(fmt::format("{} is no command of highwater-cli (--help lists them); windows and pictures are those of `highwater`", argv[1]));
+      return fail(fmt::format("{} is not a highwater-cli command (--help lists them). For the window and screenshots, use "
+                              "`highwater`", argv[1]));
     return fail(fmt::format("{} (`{} --help` shows the options)", error.what(), app.get_name()));
   }
   if (const std::optional<int> code = commands.run()) return *code;
-  return window != nullptr ? window->run() : fail("this program has no window; `highwater-cli --help` lists its commands");
+  return window != nullptr ? window->run() : fail("this program has no window. Run `highwater-cli --help` to list its commands");
 }
 
 }  // namespace
@@ -372,7 +404,7 @@ int run(int argc, char** argv, Window* window) {
   try {
     return parse_and_run(argc, argv, window);
   } catch (const std::exception& error) {
-    std::cerr << "highwater: a fault of the program itself: " << error.what() << '\n';
+    std::cerr << "highwater: internal error: " << error.what() << '\n';
     return server::kFaultOfProgram;
   }
 }

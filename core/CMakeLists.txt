@@ -6,7 +6,14 @@ set(HW_BELOW_SOURCES ${HW_CORE_SOURCES})
 list(FILTER HW_BELOW_SOURCES INCLUDE REGEX "/core/(base|system|sim|log|protocol)/")
 list(FILTER HW_CORE_SOURCES EXCLUDE REGEX "/core/(base|system|sim|log|protocol)/")
 add_library(highwater_below OBJECT ${HW_BELOW_SOURCES})
-add_library(highwater_core STATIC ${HW_CORE_SOURCES} $<TARGET_OBJECTS:highwater_below>)
+# The catalogs are a unit of their own, so that rewording a message compiles nothing else.
+set(HW_MESSAGES ${CMAKE_SOURCE_DIR}/resources/messages)
+add_custom_command(OUTPUT embedded_messages.cpp
+  COMMAND ${CMAKE_COMMAND} -DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp -P ${HW_MESSAGES}/embed.cmake
+  DEPENDS ${HW_MESSAGES}/embed.cmake ${HW_MESSAGES}/en.txt ${HW_MESSAGES}/en-0.1.0.txt VERBATIM)
+add_library(highwater_messages OBJECT ${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp)
+set_target_properties(highwater_messages PROPERTIES UNITY_BUILD OFF)
+add_library(highwater_core STATIC ${HW_CORE_SOURCES} $<TARGET_OBJECTS:highwater_below> $<TARGET_OBJECTS:highwater_messages>)
 # What core/protocol needs: CRC32C, and Kafka's codecs; core/base/pattern: RE2; core/importer: yaml-cpp; core/remote and core/server: OpenSSL.
 find_package(ZLIB REQUIRED)
 find_package(OpenSSL 3 REQUIRED)

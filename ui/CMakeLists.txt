@@ -40,6 +40,8 @@ qt_add_resources(highwater_ui lessons PREFIX /lessons BASE ${CMAKE_SOURCE_DIR}/r
 file(GLOB HW_TRANSLATIONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/*.ts)
 qt_add_lrelease(highwater_canvas TS_FILES ${HW_TRANSLATIONS} QM_FILES_OUTPUT_VARIABLE HW_QM OPTIONS -silent)
 qt_add_resources(highwater_canvas translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${HW_QM} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
+file(GLOB HW_CATALOGS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/messages/zh_*.txt)
+qt_add_resources(highwater_canvas messages PREFIX /messages BASE ${CMAKE_SOURCE_DIR}/resources/messages FILES ${HW_CATALOGS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 find_package(Python3 COMPONENTS Interpreter)
 if(Python3_FOUND)
   add_custom_target(update_translations

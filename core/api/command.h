@@ -29,10 +29,7 @@ inline std::vector<BrokerId> three_brokers() {
 struct CreateCluster {
   static constexpr Sort sort = Sort::session;
   static constexpr Row rows[] = {{"cluster brokers=3 | ids=1,2,3 [preset=4.4|4.1|3.9|2.8|0.11|0.8] [seed=N] [racks=a,b,c] [down=3] [controllers=3 | combined=3] [key=value ...]",
-                                  "Begins a new cluster at time 0; down= names brokers that are known and do not run, controllers= has so many that vote and may fail, "
-                                  "combined= makes the first brokers controllers too; without either one controller decides, and never fails. Up to 2.8 there is ZooKeeper "
-                                  "instead, and one of the brokers is the controller. key=value are settings "
-                                  "of every broker."}};
+                                  "help.cluster"_msg}};
   std::vector<BrokerId> ids = three_brokers();
   std::vector<std::string> racks;  // of the brokers, in turn; none for none
   std::string preset = kNewestPreset;  // a version of Kafka
@@ -54,8 +51,7 @@ struct TopicCreate {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"topic create NAME [partitions=6] [replication=3] [if-not-exists] [key=value ...]\n"
                                   "topic create NAME assignment=1:2:3,2:3:1 [state=1/1:2,none/3] [key=value ...]",
-                                  "Creates a topic, gives it more partitions, deletes it. state= has leader and ISR of each partition (then ELR, last known "
-                                  "ELR, replicas being added, being removed) as they are in a cluster that is like this one; nothing: as new."}};
+                                  "help.topic"_msg}};
   std::string name;
   std::optional<std::int64_t> partitions;   // absent: num.partitions
   std::optional<std::int64_t> replication;  // absent: default.replication.factor
@@ -78,7 +74,7 @@ struct TopicDelete {
 };
 struct SetTopic {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"set topic NAME key=value ...", "Changes settings while the cluster runs; `key=` takes a setting away."}};
+  static constexpr Row rows[] = {{"set topic NAME key=value ...", "help.set"_msg}};
   std::string name;
   std::string key;
   std::optional<std::string> value;  // absent: taken away
@@ -103,7 +99,7 @@ struct SetGroup {
 struct DeleteRecords {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"delete-records TOPIC-N [before=OFFSET]",
-                                  "The partition's log begins at that offset from now on; without it, behind all that is committed.",
+                                  "help.delete_records"_msg,
                                   "kafka-delete-records.sh --bootstrap-server localhost:9092 --offset-json-file <{}, before offset {}>"}};
   PartitionName partition;
   std::int64_t before = -1;  // -1: the high watermark
@@ -111,7 +107,7 @@ struct DeleteRecords {
 struct ResetOffsets {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"reset-offsets GROUP topic=NAME [to=earliest]",
-                                  "Of a real cluster: a group without members reads the topic anew from its beginning, or with to=latest only what comes.",
+                                  "help.reset_offsets"_msg,
                                   "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --reset-offsets --group {} --topic {} --to-{} --execute"}};
   std::string group, topic;
   std::string to = "earliest";  // or "latest"
@@ -122,12 +118,12 @@ enum class BrokerVerb : std::uint8_t { stop, kill, pause, resume, start };
 struct BrokerAction {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {
-      {"stop broker N[,N ...]\nstop all", "Controlled shutdown: the broker hands its leaders over, then leaves."},
+      {"stop broker N[,N ...]\nstop all", "help.stop_broker"_msg},
       {"kill broker N[,N ...] [lose=RECORDS]\nkill all",
-       "Ends the process at once; the cluster notices by the session timeout. lose= takes that many unflushed records of each log."},
-      {"pause broker N[,N ...]\npause all", "The process hangs (SIGSTOP): it holds its connections and does nothing."},
-      {"resume broker N[,N ...]\nresume all", "A paused process goes on."},
-      {"start broker N[,N ...]\nstart all", "Starts a stopped or killed broker again; it keeps its logs."}};
+       "help.kill_broker"_msg},
+      {"pause broker N[,N ...]\npause all", "help.pause_broker"_msg},
+      {"resume broker N[,N ...]\nresume all", "help.resume_broker"_msg},
+      {"start broker N[,N ...]\nstart all", "help.start_broker"_msg}};
   BrokerVerb verb = BrokerVerb::stop;
   std::optional<BrokerId> broker;  // absent: all that it applies to
   std::int64_t lose_records = 0;   // power loss: the last unflushed records of each of its logs are gone when it returns
@@ -141,7 +137,7 @@ struct ControllerAction {
 /// ZooKeeper fails as a whole, or not at all.
 struct ZookeeperStop {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"stop zookeeper", " Up to preset 2.8: nobody is elected, no ISR changes and no session ends; brokers and clients go on with what there is.",
+  static constexpr Row rows[] = {{"stop zookeeper", "help.stop_zookeeper"_msg,
                                   "zookeeper-server-stop.sh"}};
 };
 struct ZookeeperStart {
@@ -151,8 +147,7 @@ struct ZookeeperStart {
 struct ControllerAdd {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"controller add N [as=voter]",
-                                  "A new controller starts, follows the metadata log, and votes once it has caught up; with as=observer it does not, until it is "
-                                  "added without. remove: a voter votes no more, and runs on as an observer; an observer that has stopped leaves for good.",
+                                  "help.controller"_msg,
                                   "kafka-metadata-quorum.sh --bootstrap-server localhost:9092 --command-config <server.properties of controller {}> add-controller"}};
   std::int32_t controller = -1;             // node.id
   std::string as = "voter";                 // or "observer"
@@ -166,8 +161,7 @@ struct ControllerRemove {
 struct BrokerAdd {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"broker add N [rack=NAME]",
-                                  "A new broker joins the cluster, and holds nothing until replicas are moved to it or topics are created. remove: one that has "
-                                  "stopped and holds no replicas leaves it for good.",
+                                  "help.broker"_msg,
                                   "kafka-server-start.sh -daemon <server.properties of broker {}>"}};
   BrokerId broker;
   std::string rack;
@@ -187,8 +181,7 @@ struct KillLeader {
 struct Drain {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"drain broker N",
-                                  "Before maintenance: hands what the broker leads to other in-sync replicas, and makes it no partition's "
-                                  "preferred leader.",
+                                  "help.drain"_msg,
                                   "kafka-reassign-partitions.sh --bootstrap-server localhost:9092 --reassignment-json-file <its partitions, "
                                   "with broker {} last> --execute; kafka-leader-election.sh --bootstrap-server localhost:9092 "
                                   "--election-type preferred --all-topic-partitions"}};
@@ -197,13 +190,12 @@ struct Drain {
 /// Lag and disk delays go to 0.
 struct BringBack {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"bring-back", "Starts, resumes, heals and thaws everything."}};
+  static constexpr Row rows[] = {{"bring-back", "help.bring_back"_msg}};
 };
 struct DropBelowMinIsr {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"drop-below-min-isr TOPIC-N [how=stop]",
-                                  "Stops as many in-sync followers as bring the partition's ISR below min.insync.replicas, at once; how=kill "
-                                  "ends their processes, which the cluster notices by the session timeout."}};
+                                  "help.drop_below_min_isr"_msg}};
   PartitionName partition;
   std::string how = "stop";  // or "kill"
 };
@@ -212,13 +204,13 @@ struct DropBelowMinIsr {
 struct LagBroker {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"lag broker N 800ms",
-                                  "Every replication fetch of the broker takes that much longer; 0 takes it away."}};
+                                  "help.lag"_msg}};
   BrokerId broker;
   Duration lag;
 };
 struct SlowDisk {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"slow-disk broker N 50ms", "Every append to a log of the broker takes that much longer; of a controller: to its metadata log, for which decisions wait."}};
+  static constexpr Row rows[] = {{"slow-disk broker N 50ms", "help.slow_disk"_msg}};
   BrokerId broker;
   Duration delay;
 };
@@ -231,37 +223,37 @@ struct SlowController {
 /// A<->B is two commands, here and below.
 struct LinkDelay {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"delay 1->2 200ms\ndelay 1<->2 200ms\ndelay controller->2 200ms", "Added to each message of the link."}};
+  static constexpr Row rows[] = {{"delay 1->2 200ms\ndelay 1<->2 200ms\ndelay controller->2 200ms", "help.delay"_msg}};
   NodeId from, to;
   Duration delay;  // 0 takes it away
 };
 struct LinkJitter {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"jitter 1->2 50ms", "Up to that much more for each message, by chance; their order is kept."}};
+  static constexpr Row rows[] = {{"jitter 1->2 50ms", "help.jitter"_msg}};
   NodeId from, to;
   Duration jitter;
 };
 /// TCP's retransmission: after 200 ms, then twice as long each time.
 struct LinkLoss {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"loss 1->2 10%", "Each packet is lost with that chance and sent again, as TCP does."}};
+  static constexpr Row rows[] = {{"loss 1->2 10%", "help.loss"_msg}};
   NodeId from, to;
   double fraction = 0;  // 0..1
 };
 struct LinkCut {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"cut 1->2\ncut 1<->2", "Nothing arrives in that direction until heal."}};
+  static constexpr Row rows[] = {{"cut 1->2\ncut 1<->2", "help.cut"_msg}};
   NodeId from, to;
 };
 struct Heal {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"heal\nheal 1->2", "Takes the faults of all links, or of one, away."}};
+  static constexpr Row rows[] = {{"heal\nheal 1->2", "help.heal"_msg}};
   std::optional<std::pair<NodeId, NodeId>> link;
 };
 struct ReplicaFreeze {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"freeze replica TOPIC-N BROKER", "The broker's fetcher leaves this replica alone."},
-                                 {"thaw replica TOPIC-N BROKER", "The frozen replica goes on."}};
+  static constexpr Row rows[] = {{"freeze replica TOPIC-N BROKER", "help.freeze"_msg},
+                                 {"thaw replica TOPIC-N BROKER", "help.thaw"_msg}};
   PartitionName partition;
   BrokerId broker;
   bool frozen = true;
@@ -269,7 +261,7 @@ struct ReplicaFreeze {
 struct ReplicaSlow {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"slow replica TOPIC-N BROKER 500ms",
-                                  "The follower waits that long before each of its fetches of the partition."}};
+                                  "help.slow_replica"_msg}};
   PartitionName partition;
   BrokerId broker;
   Duration delay;
@@ -277,13 +269,13 @@ struct ReplicaSlow {
 /// Whoever waits for an answer sees a disconnect.
 struct DropPacket {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"drop packet N", "The message and its connection are lost."}};
+  static constexpr Row rows[] = {{"drop packet N", "help.drop_packet"_msg}};
   MessageId message;
 };
 /// As a full queue does it: the connection keeps its order.
 struct HoldPacket {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"hold packet N 500ms", "The message arrives that much later, and what was sent behind it on the same way not before it."}};
+  static constexpr Row rows[] = {{"hold packet N 500ms", "help.hold_packet"_msg}};
   MessageId message;
   Duration delay;
 };
@@ -292,7 +284,7 @@ struct HoldPacket {
 struct Produce {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"produce TOPIC-N [count=10] [acks=all] [key=value ...]\nproduce TOPIC [count=10] ...",
-                                  "Sends records, waits until each is acknowledged or failed, and prints how many were."}};
+                                  "help.produce"_msg}};
   std::string topic;
   std::optional<std::int32_t> partition;  // absent: by key
   std::int64_t count = 1;
@@ -305,10 +297,7 @@ struct Produce {
 struct ProducerStart {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"producer start P topic=NAME [rate=50/s] [acks=1] [key=value ...]",
-                                  "A producer that goes on sending; its ledger tells what became of its records. `send` sends one more, as "
-                                  "that producer does, and waits until it is acknowledged or failed. With transactional.id=T it writes in transactions, and commits "
-                                  "each after commit.every.ms; commit and abort end one at once. With keys=5 its records have so many keys by turns, and with "
-                                  "tombstones=10 each tenth deletes its key."}};
+                                  "help.producer"_msg}};
   std::string name;
   std::string topic;
   Settings settings;
@@ -350,8 +339,7 @@ struct ProducerStop {
 struct ConsumerStart {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"consumer start C group=G topic=NAME[,NAME] [key=value ...]",
-                                  "A member of a group; killed, the group notices by session timeout. With share=true it is one of a share group, whose members "
-                                  "take records of the same partitions; work.ms is what it needs for each, acknowledge=release or reject what it says of them."}};
+                                  "help.consumer"_msg}};
   std::string name;
   std::string group;
   std::vector<std::string> topics;
@@ -369,7 +357,7 @@ enum class ElectionKind : std::uint8_t { preferred, unclean };
 struct Elect {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"elect preferred TOPIC[-N]\nelect unclean TOPIC[-N]\nelect preferred all",
-                                  "Asks the controller to elect leaders, as kafka-leader-election does."}};
+                                  "help.elect"_msg}};
   ElectionKind kind = ElectionKind::preferred;
   std::optional<std::string> topic;         // absent: all topics
   std::optional<std::int32_t> partition;    // absent: all of the topic's
@@ -377,8 +365,7 @@ struct Elect {
 struct Reassign {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"reassign TOPIC-N replicas=2,3 [throttle=BYTES] [alive=1,2,3]\nreassign cancel TOPIC-N",
-                                  "Moves a partition's replicas to other brokers. alive: refused if one of these is down, as "
-                                  "kafka-reassign-partitions does."}};
+                                  "help.reassign"_msg}};
   PartitionName partition;
   std::vector<BrokerId> replicas;           // empty: cancel
   std::optional<std::int64_t> throttle_bytes_per_s;
@@ -392,39 +379,39 @@ struct ReassignList {
 // --- time -----------------------------------------------------------------------------------------------------------
 struct Advance {
   static constexpr Sort sort = Sort::time;
-  static constexpr Row rows[] = {{"advance 10s", "Runs the cluster for so long."}};
+  static constexpr Row rows[] = {{"advance 10s", "help.advance"_msg}};
   Duration span;
 };
 /// Time then keeps pace with the clock.
 struct Listen {
   static constexpr Sort sort = Sort::session;
-  static constexpr Row rows[] = {{"listen [PORT]", "Opens a port for each broker, from PORT (9092) on: real clients can connect."}};
+  static constexpr Row rows[] = {{"listen [PORT]", "help.listen"_msg}};
   std::int32_t port = 9092;  // of the first broker; 0: any free ones
 };
 struct Settle {
   static constexpr Sort sort = Sort::time;
-  static constexpr Row rows[] = {{"settle [limit=60s]", "Runs until nothing but idle traffic is left."}};
+  static constexpr Row rows[] = {{"settle [limit=60s]", "help.settle"_msg}};
   Duration limit = secs(60);
 };
 struct Step {
   static constexpr Sort sort = Sort::time;
-  static constexpr Row rows[] = {{"step [N]", "Runs the next N events, and what else is due at the moment of the last one."}};
+  static constexpr Row rows[] = {{"step [N]", "help.step"_msg}};
   std::int64_t count = 1;
 };
 
 /// Clusters that run on their own are read only until then.
 struct Unlock {
   static constexpr Sort sort = Sort::session;
-  static constexpr Row rows[] = {{"unlock CLUSTER", "Lets a real cluster be changed from here; CLUSTER is its name, so that nobody means another."}};
+  static constexpr Row rows[] = {{"unlock CLUSTER", "help.unlock"_msg}};
   std::string cluster;
 };
 struct Lock {
   static constexpr Sort sort = Sort::session;
-  static constexpr Row rows[] = {{"lock", "A real cluster can only be looked at again."}};
+  static constexpr Row rows[] = {{"lock", "help.lock"_msg}};
 };
 struct Help {
   static constexpr Sort sort = Sort::session;
-  static constexpr Row rows[] = {{"help [COMMAND]", "The commands, or one of them."}};
+  static constexpr Row rows[] = {{"help [COMMAND]", "help.help"_msg}};
   std::string topic;
 };
 

@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/text.h"
+
 namespace hw::cmd {
 
 /// Who carries a command out.
@@ -22,7 +24,7 @@ struct Row {
   /// settings, [in brackets] what may be left out. The few commands that are more are read and written by hand, in core/scenario/words.
   std::string_view forms;
   /// One sentence. Empty: it stands with another command that begins with the same word.
-  std::string_view meaning;
+  TextId meaning;
   /// What does the same on a real cluster, {} for each field; where it is more than that, core/scenario/words/tool_line.cpp has it.
   std::string_view tool = {};
 };

@@ -15,46 +15,46 @@ enum class DescribeFilter : std::uint8_t { all, under_replicated, under_min_isr,
 struct Describe {
   static constexpr Sort sort = Sort::question;
   static constexpr Row rows[] = {{"describe [TOPIC] [under-replicated|under-min-isr|at-min-isr|unavailable]",
-                                  "Prints what kafka-topics --describe would."}};
+                                  "help.describe"_msg}};
   std::optional<std::string> topic;
   DescribeFilter filter = DescribeFilter::all;
 };
 struct Topics {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"topics", "The topics' names.", "kafka-topics.sh --bootstrap-server localhost:9092 --list"}};
+  static constexpr Row rows[] = {{"topics", "help.topics"_msg, "kafka-topics.sh --bootstrap-server localhost:9092 --list"}};
 };
 struct Offsets {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"offsets TOPIC", "What kafka-get-offsets would print: the high watermark of each partition.",
+  static constexpr Row rows[] = {{"offsets TOPIC", "help.offsets"_msg,
                                   "kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic {}"}};
   std::string topic;
 };
 struct Log {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"log TOPIC-N", "Each replica's log end offset, high watermark and leader epochs."}};
+  static constexpr Row rows[] = {{"log TOPIC-N", "help.log"_msg}};
   PartitionName partition;
 };
 struct Groups {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"groups\ngroups G [members|state]\ngroups * [members|state]", "What kafka-consumer-groups would print."}};
+  static constexpr Row rows[] = {{"groups\ngroups G [members|state]\ngroups * [members|state]", "help.groups"_msg}};
   std::optional<std::string> group;
   std::string view;  // "", "members" or "state"
 };
 struct Ledger {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"ledger [PRODUCER]", "What became of each producer's records."}};
+  static constexpr Row rows[] = {{"ledger [PRODUCER]", "help.ledger"_msg}};
   std::optional<std::string> producer;
 };
 struct Events {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"events [since=12s] [kind=leader_changed,isr_shrunk]", "What happened, and why."}};
+  static constexpr Row rows[] = {{"events [since=12s] [kind=leader_changed,isr_shrunk]", "help.events"_msg}};
   std::optional<Time> since;
   std::vector<std::string> kinds;
 };
 struct Why {
   static constexpr Sort sort = Sort::question;
   static constexpr Row rows[] = {{"why event N\nwhy lost TOPIC-N [OFFSET]\nwhy error CLIENT",
-                                  "What led to it, oldest first; for lost records and errors also the rule, and what would change it."}};
+                                  "help.why"_msg}};
   enum class About : std::uint8_t { event, lost, error } about = About::event;
   EventSeq event{0};
   PartitionName partition;        // lost
@@ -64,7 +64,7 @@ struct Why {
 struct WhatIf {
   static constexpr Sort sort = Sort::question;
   static constexpr Row rows[] = {{"what-if\nwhat-if broker N\nwhat-if rack NAME\nwhat-if controller N",
-                                  "What would go offline or be lost if it died now, found by letting it die in a copy of the cluster."}};
+                                  "help.what_if"_msg}};
   std::optional<BrokerId> broker;  // neither: all of them
   std::optional<std::string> rack;
   std::optional<std::int32_t> controller;
@@ -72,54 +72,53 @@ struct WhatIf {
 struct Future {
   static constexpr Sort sort = Sort::question;
   static constexpr Row rows[] = {{"future [60s]",
-                                  "What comes if nobody acts, found by letting a copy of the cluster run ahead: for 60 s or, where nothing "
-                                  "happens, for up to 5 minutes; or for the time given."}};
+                                  "help.future"_msg}};
   std::optional<Duration> span;
 };
 struct Brokers {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"brokers", "The brokers: process, registration, leaders, replicas, faults."}};
+  static constexpr Row rows[] = {{"brokers", "help.brokers"_msg}};
 };
 struct Health {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"health", "One line: whether all brokers serve, a controller decides, and every replica is in sync. If not, it counts as refused, for scripts."}};
+  static constexpr Row rows[] = {{"health", "help.health"_msg}};
 };
 struct Quorum {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"quorum", "The controllers: which one leads, how far their copies of the metadata log go, and the brokers that follow it.",
+  static constexpr Row rows[] = {{"quorum", "help.quorum"_msg,
                                   "kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --replication --human-readable"}};
 };
 struct Configs {
   static constexpr Sort sort = Sort::question;
   static constexpr Row rows[] = {{"configs topic [NAME]\nconfigs broker [N|default]",
-                                  "Settings that differ from the defaults, as kafka-configs prints them."}};
+                                  "help.configs"_msg}};
   std::string entity;  // "topic" or "broker"
   std::string name;
 };
 struct Packet {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"packet N", "The fields of a message that is on its way."}};
+  static constexpr Row rows[] = {{"packet N", "help.packet"_msg}};
   MessageId message;
 };
 struct Transcript {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"transcript CLIENT", "What a real client asked, of which broker, and what it was told."}};
+  static constexpr Row rows[] = {{"transcript CLIENT", "help.transcript"_msg}};
   std::string client;
 };
 struct Record {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"record TOPIC-N OFFSET", "One record whole: when it was written, its headers, its key and its value as text, as JSON where it is that, and byte by byte."}};
+  static constexpr Row rows[] = {{"record TOPIC-N OFFSET", "help.record"_msg}};
   PartitionName partition;
   std::int64_t offset = 0;
 };
 struct Transactions {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"transactions", "The transactional ids, their producers and what is open, as their coordinators know them.",
+  static constexpr Row rows[] = {{"transactions", "help.transactions"_msg,
                                   "kafka-transactions.sh --bootstrap-server localhost:9092 list"}};
 };
 struct Find {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"find TEXT", "The newest records that have this text in their key, value or headers, or in the time of their timestamp, like 2026-12-24 14:05."}};
+  static constexpr Row rows[] = {{"find TEXT", "help.find"_msg}};
   std::string text;
 };
 

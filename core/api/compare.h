@@ -34,29 +34,29 @@ struct Fared {
 struct FaredColumn {
   double Fared::*field;
   const char* name;             // in JSON
-  const char* title;            // for people
+  TextId title;            // for people
   bool always = false;          // shown also where it is 0 everywhere
   bool harm = false;            // more of it is worse
 };
 inline constexpr std::array kFaredColumns = std::to_array<FaredColumn>({
-    {&Fared::sent, "sent", HW_WORDS("sent"), true},
-    {&Fared::acked, "acknowledged", HW_WORDS("acknowledged"), true},
-    {&Fared::lost, "acknowledged_lost", HW_WORDS("acknowledged, lost"), true, true},
-    {&Fared::lost_unconfirmed, "never_acknowledged_lost", HW_WORDS("never acknowledged, lost"), false, true},
-    {&Fared::refused, "refused", HW_WORDS("refused"), true, true},
-    {&Fared::waiting, "waiting", HW_WORDS("still waiting"), false, true},
-    {&Fared::twice, "duplicated", HW_WORDS("duplicated"), false, true},
-    {&Fared::out_of_order, "out_of_order", HW_WORDS("out of order"), false, true},
-    {&Fared::no_writes_s, "no_writes_s", HW_WORDS("no writes, s"), true, true},
-    {&Fared::p50_ms, "latency_p50_ms", HW_WORDS("p50, ms"), true, true},
-    {&Fared::p99_ms, "latency_p99_ms", HW_WORDS("p99, ms"), true, true},
+    {&Fared::sent, "sent", "compare.column.sent"_msg, true},
+    {&Fared::acked, "acknowledged", "compare.column.acknowledged"_msg, true},
+    {&Fared::lost, "acknowledged_lost", "compare.column.acknowledged_lost"_msg, true, true},
+    {&Fared::lost_unconfirmed, "never_acknowledged_lost", "compare.column.never_acknowledged_lost"_msg, false, true},
+    {&Fared::refused, "refused", "compare.column.refused"_msg, true, true},
+    {&Fared::waiting, "waiting", "compare.column.still_waiting"_msg, false, true},
+    {&Fared::twice, "duplicated", "compare.column.duplicated"_msg, false, true},
+    {&Fared::out_of_order, "out_of_order", "compare.column.out_of_order"_msg, false, true},
+    {&Fared::no_writes_s, "no_writes_s", "compare.column.no_writes_seconds"_msg, true, true},
+    {&Fared::p50_ms, "latency_p50_ms", "compare.column.latency_p50"_msg, true, true},
+    {&Fared::p99_ms, "latency_p99_ms", "compare.column.latency_p99"_msg, true, true},
 });
 
 /// One combination.
 struct Compared {
   std::vector<std::string> values;  // in the order of the settings
   bool present = false;             // as the run has it
-  std::string refused;              // a line that was refused with these settings, and why
+  Text refused;                     // a line that was refused with these settings, and why
   Fared mean, worst;                // over the seeds
 };
 

@@ -52,7 +52,7 @@ enum class EventKind : std::uint8_t {
 struct EventKindRow {
   EventKind kind;
   std::string_view name;   // as `events kind=...` has it
-  const char* label;       // for people: the kind as a heading
+  TextId label;         // for people: the kind as a heading
   bool election = false;   // drawn as a crown
   bool worst = false;      // what a person asks "why" about first
   bool foretold = false;   // told before it comes (core/history/digest.h)
@@ -60,38 +60,38 @@ struct EventKindRow {
 };
 /// One row a kind, in the order of EventKind.
 inline constexpr std::array kEventKinds = std::to_array<EventKindRow>({
-    {EventKind::command, "command", HW_WORDS("Commands")},
-    {EventKind::broker_state, "broker_state", HW_WORDS("Broker state"), false, false, true},
-    {EventKind::broker_registered, "broker_registered", HW_WORDS("Registrations")},
-    {EventKind::broker_fenced, "broker_fenced", HW_WORDS("Fencing"), false, false, true},
-    {EventKind::broker_unfenced, "broker_unfenced", HW_WORDS("Unfencing"), false, false, true},
-    {EventKind::controller, "controller", HW_WORDS("Controllers"), false, false, true},
-    {EventKind::leader_changed, "leader_changed", HW_WORDS("Clean elections"), true, false, true, true},
-    {EventKind::leader_unclean, "leader_unclean", HW_WORDS("Unclean elections"), true, false, true, true},
-    {EventKind::leader_none, "leader_none", HW_WORDS("Partitions offline"), false, true, true, true},
-    {EventKind::isr_shrunk, "isr_shrunk", HW_WORDS("ISR shrinks"), false, false, true, true},
-    {EventKind::isr_expanded, "isr_expanded", HW_WORDS("ISR expansions"), false, false, true, true},
-    {EventKind::elr_changed, "elr_changed", HW_WORDS("ELR changes")},
-    {EventKind::truncated, "truncated", HW_WORDS("Truncations"), false, false, true, true},
-    {EventKind::records_lost, "records_lost", HW_WORDS("Lost records"), false, true, true, true},
-    {EventKind::records_back, "records_back", HW_WORDS("Records back"), false, false, true, true},
-    {EventKind::produce_error, "produce_error", HW_WORDS("Produce errors"), false, true, true, true},
-    {EventKind::topic_created, "topic_created", HW_WORDS("Topics created")},
-    {EventKind::topic_deleted, "topic_deleted", HW_WORDS("Topics deleted")},
-    {EventKind::topic_changed, "topic_changed", HW_WORDS("Topic changes")},
-    {EventKind::config_changed, "config_changed", HW_WORDS("Settings")},
-    {EventKind::reassignment, "reassignment", HW_WORDS("Reassignments"), false, false, true},
-    {EventKind::group_rebalance, "group_rebalance", HW_WORDS("Rebalances"), false, false, true},
-    {EventKind::group_member, "group_member", HW_WORDS("Group members"), false, false, true},
-    {EventKind::coordinator_moved, "coordinator_moved", HW_WORDS("Coordinators")},
-    {EventKind::network_fault, "network_fault", HW_WORDS("Network faults")},
-    {EventKind::replica_fault, "replica_fault", HW_WORDS("Replica faults")},
-    {EventKind::client_started, "client_started", HW_WORDS("Clients started")},
-    {EventKind::client_stopped, "client_stopped", HW_WORDS("Clients stopped")},
-    {EventKind::out_of_range, "out_of_range", HW_WORDS("Offsets out of range")},
-    {EventKind::share_delivery, "share_delivery", HW_WORDS("Shared records"), false, false, true},
-    {EventKind::connection, "connection", HW_WORDS("Connections")},
-    {EventKind::warning, "warning", HW_WORDS("Warnings")},
+    {EventKind::command, "command", "event.kind.command"_msg},
+    {EventKind::broker_state, "broker_state", "event.kind.broker_state"_msg, false, false, true},
+    {EventKind::broker_registered, "broker_registered", "event.kind.broker_registered"_msg},
+    {EventKind::broker_fenced, "broker_fenced", "event.kind.broker_fenced"_msg, false, false, true},
+    {EventKind::broker_unfenced, "broker_unfenced", "event.kind.broker_unfenced"_msg, false, false, true},
+    {EventKind::controller, "controller", "event.kind.controller"_msg, false, false, true},
+    {EventKind::leader_changed, "leader_changed", "event.kind.clean_election"_msg, true, false, true, true},
+    {EventKind::leader_unclean, "leader_unclean", "event.kind.unclean_election"_msg, true, false, true, true},
+    {EventKind::leader_none, "leader_none", "event.kind.partition_offline"_msg, false, true, true, true},
+    {EventKind::isr_shrunk, "isr_shrunk", "event.kind.isr_shrunk"_msg, false, false, true, true},
+    {EventKind::isr_expanded, "isr_expanded", "event.kind.isr_expanded"_msg, false, false, true, true},
+    {EventKind::elr_changed, "elr_changed", "event.kind.elr_changed"_msg},
+    {EventKind::truncated, "truncated", "event.kind.truncated"_msg, false, false, true, true},
+    {EventKind::records_lost, "records_lost", "event.kind.records_lost"_msg, false, true, true, true},
+    {EventKind::records_back, "records_back", "event.kind.records_recovered"_msg, false, false, true, true},
+    {EventKind::produce_error, "produce_error", "event.kind.produce_error"_msg, false, true, true, true},
+    {EventKind::topic_created, "topic_created", "event.kind.topic_created"_msg},
+    {EventKind::topic_deleted, "topic_deleted", "event.kind.topic_deleted"_msg},
+    {EventKind::topic_changed, "topic_changed", "event.kind.topic_changed"_msg},
+    {EventKind::config_changed, "config_changed", "event.kind.config_changed"_msg},
+    {EventKind::reassignment, "reassignment", "event.kind.reassignment"_msg, false, false, true},
+    {EventKind::group_rebalance, "group_rebalance", "event.kind.group_rebalance"_msg, false, false, true},
+    {EventKind::group_member, "group_member", "event.kind.group_member"_msg, false, false, true},
+    {EventKind::coordinator_moved, "coordinator_moved", "event.kind.coordinator_moved"_msg},
+    {EventKind::network_fault, "network_fault", "event.kind.network_fault"_msg},
+    {EventKind::replica_fault, "replica_fault", "event.kind.replica_fault"_msg},
+    {EventKind::client_started, "client_started", "event.kind.client_started"_msg},
+    {EventKind::client_stopped, "client_stopped", "event.kind.client_stopped"_msg},
+    {EventKind::out_of_range, "out_of_range", "event.kind.offset_out_of_range"_msg},
+    {EventKind::share_delivery, "share_delivery", "event.kind.share_delivery"_msg, false, false, true},
+    {EventKind::connection, "connection", "event.kind.connection"_msg},
+    {EventKind::warning, "warning", "event.kind.warning"_msg},
 });
 constexpr const EventKindRow& row_of(EventKind kind) { return kEventKinds[static_cast<std::size_t>(kind)]; }
 static_assert([] {
@@ -141,8 +141,7 @@ struct Kinds : Types<Nothing, Election, Isr, Cut, Loss, Link, Refusal> {};
 }  // namespace fact
 using Facts = Choice<fact::Kinds>;
 
-/// One line of the event log. `title` and `because` are templates with {0}, {1}... filled from `args`, so that the window can
-/// translate the template; `render` fills them in English. Both point to text that lives as long as the program.
+/// One line of the event log. The messages `title` and `because` share `args`.
 struct Event {
   EventSeq seq{0};
   Time time;
@@ -154,9 +153,9 @@ struct Event {
   TopicPartition partition;      // the partition it is about, or {-1,-1}
   ClientIndex client;            // the producer or consumer it is about, if any
   std::int64_t count = 0;        // records, members, ...: what the kind counts
-  const char* title = "";
-  const char* because = "";
-  std::vector<std::string> args;
+  TextId title;
+  TextId because;
+  Texts args;
   Facts facts;
 
   /// What it knows of that kind; null if it is about something else.
@@ -165,9 +164,5 @@ struct Event {
     return get_if<Fact>(&facts);
   }
 };
-
-/// Fills {0}, {1}... of a template. Unknown numbers stay as they are. "{0} record(s)" becomes one record or several, by the number filled in
-/// before it; "broker(s) {1}" by the list behind it.
-std::string render(std::string_view text, const std::vector<std::string>& args);
 
 }  // namespace hw

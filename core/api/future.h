@@ -12,10 +12,10 @@ namespace hw::history {
 
 /// Something that will come if nobody acts. Events of one moment and cause are one of these.
 struct Coming {
-  /// A template with {0}, {1}... filled from `args` (render() of core/api/event.h); it lives as long as the program.
+  /// A message with its arguments.
   struct Phrase {
-    const char* text = "";
-    std::vector<std::string> args;
+    TextId text;
+    Texts args;
     bool operator==(const Phrase&) const = default;
   };
 
@@ -37,7 +37,7 @@ struct Coming {
 struct Future {
   Time until;                    // nothing else comes up to and including this moment
   std::vector<Coming> coming;    // rising; what has come meanwhile may still be in it
-  const char* unknown = "";      // why nobody knows what comes, as a sentence; empty: it is known
+  TextId unknown;                // why nobody knows what comes, as a sentence; empty: it is known
   bool operator==(const Future&) const = default;
 };
 using FutureRef = std::shared_ptr<const Future>;

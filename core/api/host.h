@@ -31,18 +31,19 @@ struct CommandResult {
   bool ok = true;
   std::string command;  // its text form
   std::string output;   // may be empty
-  std::string error;    // set when not ok
+  Text error;           // set when not ok
   std::vector<WhyStep> why;  // of a `why`: what stands in output, as values
   std::vector<FoundRecord> found;  // the same of a `find`
   std::shared_ptr<const Imported> imported;  // of an import
   Moment moment;             // where what is shown stood when it was answered
+  Text remark{};             // of a command that succeeded: `output` as a message, where it is one
 };
 
 /// A fault of the program itself, after which the core does nothing more: what it would show could be wrong.
 struct Failure {
   std::string what;      // names the fault, for a report; English
   std::string saved_to;  // where the session is, up to just before it; empty: not saved
-  std::string not_saved; // why not; empty where nothing is recorded
+  Text not_saved;        // why not; empty where nothing is recorded
 };
 
 class Host {

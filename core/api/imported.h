@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/text.h"
 #include "core/base/types.h"
 
 namespace hw::api {
@@ -36,7 +37,7 @@ struct Imported {
   struct Remark {
     enum class Kind : std::uint8_t { error, differs, warning, missing, advice, plan, ignored } kind = Kind::ignored;
     std::string where;  // "file:12", "t-1"; empty: about the whole
-    std::string text;
+    Text text;
     Place about{};
   };
   struct Choice {

@@ -278,7 +278,8 @@ struct ConsumerView {
   ConsumerIndex index;
   bool real = false;                // a real client, over a connection
   std::string software;             // of a real client, as it names itself
-  std::string name, group, state;   // "joining", "stable", "idle" (no partitions), "no coordinator", "stopped"
+  std::string name, group;
+  Text state;                       // "joining", "stable", "idle" (no partitions), "no coordinator", "stopped"
   ConsumerState standing = ConsumerState::stable;
   bool running = true;
   std::int64_t records_read = 0, lag = 0;
@@ -313,7 +314,7 @@ struct GroupView {
   std::vector<StreamsMemberView> streams;  // of a streams group: `members` once more
   bool share = false;                // its members take records of the same partitions (KIP-932)
   std::int64_t held = 0;             // records that its members have not answered for yet
-  std::string stuck;                 // why it cannot go on, where that lies with its coordinator; empty: it can
+  Text stuck;                        // why it cannot go on, where that lies with its coordinator; empty: it can
 };
 
 enum class PacketKind : std::uint8_t { produce, produce_answer, fetch, fetch_answer, consume, consume_answer, metadata, group, heartbeat, control, vote, disconnect, other };

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/text.h"
 #include "core/api/command.h"
 #include "core/api/snapshot.h"
 
@@ -24,15 +25,15 @@ struct SourceView {
   std::string bootstrap;            // as it was given: "host:9092,..."
   std::string cluster_id;
   std::string software;             // "Apache Kafka 4.1"; empty: not known
-  std::string login;                // "alice by SCRAM-SHA-256 over TLS"; empty: none
+  Text login;                       // "alice by SCRAM-SHA-256 over TLS"; empty: none
   std::int64_t began_unix_ms = 0;   // the wall clock's time at Time{0}
   std::optional<Time> answered;     // the newest answer came then; nothing: none yet
-  std::string trouble;              // why there are no answers now, as a sentence; empty: there are
+  Text trouble;                     // why there are no answers now, as a sentence; empty: there are
   std::optional<Time> next_try;     // then it is asked again
   bool unlocked = false;            // it may be changed from here
   std::int32_t controller = -1;     // the node that leads the quorum, which may be no broker; -1: not known
   std::vector<std::int32_t> voters; // of the quorum
-  std::vector<std::string> untold;  // what it does not tell, each with the reason, a sentence
+  Texts untold;                     // what it does not tell, each with the reason, a sentence
   std::string other_addresses;      // where brokers whose own addresses lead nowhere may be, as --map takes it: "broker1:9092=localhost:9092"; a guess
   std::int64_t requests_per_minute = 0;  // asked of it by this window
   bool operator==(const SourceView&) const = default;

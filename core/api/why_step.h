@@ -16,8 +16,7 @@ enum class WhyRole : std::uint8_t {
   remedy   // what would have made it come out otherwise
 };
 
-/// `text` and `because` are templates with {0}, {1}... filled from `args` (render() of core/api/event.h), so that the window can
-/// translate them; both live as long as the program. `because` may be empty.
+/// The messages `text` and `because` share `args`. `because` may be empty.
 struct WhyStep {
   WhyRole role = WhyRole::event;
   EventSeq event{0};        // 0: not an event of its own
@@ -27,9 +26,9 @@ struct WhyStep {
   BrokerId broker{-1};      // what it is about, as in Event
   TopicPartition partition;
   ClientIndex client;
-  const char* text = "";
-  const char* because = "";
-  std::vector<std::string> args;
+  TextId text;
+  TextId because;
+  Texts args;
 };
 
 /// "event", "told", "rule", "copy", "remedy".

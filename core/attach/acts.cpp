@@ -115,7 +115,7 @@ awaitable<Said> act(remote::Connection& broker, cmd::Elect c, const remote::Seen
 
 awaitable<Said> act(remote::Connection& broker, cmd::Reassign c) {
   // Kafka's tool sets throttles at every broker and topic, and has to take them away again; that is not for a click.
-  if (c.throttle_bytes_per_s) co_return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("throttles are not set from here: use kafka-reassign-partitions.sh --throttle")};
+  if (c.throttle_bytes_per_s) co_return Error{ErrorCode::INVALID_REQUEST, "attach.error.throttle_unsupported"_msg};
   AlterPartitionReassignmentsRequest request;
   request.timeout_ms = kWaitMs;
   auto& topic = request.topics.emplace_back();
@@ -161,7 +161,7 @@ awaitable<Said> act(remote::Connection& coordinator, cmd::ResetOffsets c, Wanted
     auto& row = topic.partitions.emplace_back();
     row.partition_index = p;
     row.committed_offset = c.to == "earliest" ? known.start.v : known.high_watermark.v;
-    if (row.committed_offset < 0) co_return Error{ErrorCode::OFFSET_NOT_AVAILABLE, fmt::format(HW_WORDS("{}-{} does not tell its offsets"), c.topic, p)};
+    if (row.committed_offset < 0) co_return Error{ErrorCode::OFFSET_NOT_AVAILABLE, Text::of("attach.error.offsets_unavailable"_msg, c.topic, p)};
   }
   const Result<OffsetCommitResponse> answer = co_await coordinator.ask<OffsetCommitResponse>(std::move(request));
   if (!answer.ok()) co_return answer.error();
@@ -176,8 +176,8 @@ awaitable<Said> act(remote::Connection& coordinator, cmd::ResetOffsets c, Wanted
 Result<BrokerId> whom_to_ask(const Command& command, const remote::Seen& seen, const Numbers& numbers) {
   if (const auto* c = get_if<cmd::DeleteRecords>(&command)) {
     const remote::SeenPartition* p = partition_in(seen, c->partition.topic, c->partition.partition);
-    if (p == nullptr) return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format(HW_WORDS("there is no partition {}-{}"), c->partition.topic, c->partition.partition)};
-    if (p->leader.v < 0) return Error{ErrorCode::LEADER_NOT_AVAILABLE, fmt::format(HW_WORDS("{}-{} has no leader"), c->partition.topic, c->partition.partition)};
+    if (p == nullptr) return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("partition.error.not_found"_msg, c->partition.topic, c->partition.partition)};
+    if (p->leader.v < 0) return Error{ErrorCode::LEADER_NOT_AVAILABLE, Text::of("partition.error.no_leader"_msg, c->partition.topic, c->partition.partition)};
     return p->leader;
   }
   if (const auto* c = get_if<cmd::ResetOffsets>(&command)) {
@@ -212,7 +212,7 @@ awaitable<Said> carry_out(remote::Connection& broker, Command command, const rem
     for (std::size_t i = 0; i < seen.topics.at(c->topic)->partitions.size(); ++i) all[c->topic].push_back(static_cast<std::int32_t>(i));
     co_return co_await act(broker, *c, std::move(all), numbers);
   }
-  co_return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("a real cluster cannot be asked for that")};
+  co_return Error{ErrorCode::INVALID_REQUEST, "attach.error.command_unsupported"_msg};
 }
 
 }  // namespace hw::attach

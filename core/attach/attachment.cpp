@@ -40,7 +40,7 @@ scenario::Answer in_words(const Command& question, const Result<std::string>& sa
 
 }  // namespace
 
-Error simulation_only() { return {ErrorCode::INVALID_REQUEST, HW_WORDS("this is a real cluster: only a simulation can do that")}; }
+Error simulation_only() { return {ErrorCode::INVALID_REQUEST, "attach.error.simulation_only"_msg}; }
 
 Attachment::Attachment(HostOptions options, engine::Mailbox& mailbox, std::uint64_t cluster, api::CommandId beginning, std::string text)
     : options_(std::move(options)), mailbox_(mailbox), cluster_(cluster), course_(unix_ms()), unlocked_(options_.hands != nullptr), deaths_([this](history::WhatIfTableRef table) {
@@ -118,7 +118,7 @@ void Attachment::publish() {
   out->number = ++number_;
   out->source = source();
   for (const auto& [id, b] : course_.seen().brokers)
-    if (!b.told.host.empty()) out->listeners.push_back({id, remote::shown(options_.watch.map(b.told)), b.alive ? "listening" : HW_WORDS("not listed by the cluster"), b.alive});
+    if (!b.told.host.empty()) out->listeners.push_back({id, remote::shown(options_.watch.map(b.told)), b.alive ? "listening" : render("attach.listener.not_in_metadata"_msg), b.alive});
   if (!shown_ && options_.hands) options_.hands->add_to(*out);
   if (!shown_) sample(*out);
   fill_time(*out);
@@ -173,7 +173,7 @@ void Attachment::fill_time(api::Snapshot& out) const {
 
 void Attachment::answer(api::CommandId id, std::string text, const scenario::Answer& given) {
   const api::Moment moment{cluster_, BranchId{0}, shown_.value_or(watcher_->now()), inputs_};
-  mailbox_.add_result({id, given.ok, std::move(text), given.output, given.ok ? std::string() : given.error.text, given.why, given.found, given.imported, moment});
+  mailbox_.add_result({id, given.ok, std::move(text), given.output, given.ok ? Text() : given.error.text, given.why, given.found, given.imported, moment});
 }
 
 /// The one place that answers a line, whoever gave it.
@@ -221,7 +221,7 @@ awaitable<scenario::Answer> Attachment::answer_to(std::string text, std::vector<
 
 Error Attachment::refusal(const Command& command, api::WhyNot why) const {
   if (why == api::WhyNot::read_only)
-    return {ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("this is a real cluster, and only looked at: `unlock {}` lets it be changed"), options_.name)};
+    return {ErrorCode::INVALID_REQUEST, Text::of("attach.error.locked"_msg, options_.name)};
   if (options_.hands) return {ErrorCode::INVALID_REQUEST, options_.hands->refusal(command)};
   return simulation_only();
 }
@@ -254,9 +254,9 @@ bool Attachment::by_hand(const Command& command) const { return options_.hands &
 
 scenario::Answer Attachment::unlock_by(const std::string& name) {
   const Command command = cmd::Unlock{name};
-  if (options_.read_only) return scenario::refusal(command, {ErrorCode::INVALID_REQUEST, HW_WORDS("it was opened to be looked at only (--read-only)")});
+  if (options_.read_only) return scenario::refusal(command, {ErrorCode::INVALID_REQUEST, "attach.error.opened_read_only"_msg});
   if (name != options_.name && (name.empty() || name != course_.seen().cluster_id))
-    return scenario::refusal(command, {ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("this cluster is called {}"), options_.name)});
+    return scenario::refusal(command, {ErrorCode::INVALID_REQUEST, Text::of("attach.error.wrong_cluster_name"_msg, options_.name)});
   unlocked_ = true;
   painted_.reset();
   return {};
@@ -297,7 +297,7 @@ awaitable<scenario::Answer> Attachment::change(std::string text, std::vector<Com
     given.output += said.value();
   }
   // The journal: what was asked, and what came of it.
-  if (sort_of(line.front()) == cmd::Sort::act) course_.note(watcher_->now(), Asked{text, given.ok ? std::string() : given.error.text});
+  if (sort_of(line.front()) == cmd::Sort::act) course_.note(watcher_->now(), Asked{text, given.ok ? Text() : given.error.text});
   watcher_->hurry(holds_alternative<cmd::SetTopic>(line.front()));
   co_return given;
 }
@@ -332,7 +332,7 @@ void Attachment::save(api::CommandId id, std::string path) {
     file << scenario_of(shown_ ? course_.at(*shown_) : course_.seen());
     file.flush();
     scenario::Answer out;
-    if (!file) out = {false, "", {ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("{}: it cannot be written"), path)}};
+    if (!file) out = {false, "", {ErrorCode::INVALID_REQUEST, Text::of("attach.error.cannot_save"_msg, path)}};
     answer(id, "save " + path, out);
   });
 }

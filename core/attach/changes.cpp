@@ -62,10 +62,10 @@ struct Writer {
     out["controller"] = c.node;
     out["voters"] = c.voters;
   }
-  void operator()(const Reach& c) const { out["trouble"] = c.trouble; }
+  void operator()(const Reach& c) const { out["trouble"] = c.trouble.english(); }
   void operator()(const Asked& c) const {
     out["asked"] = c.command;
-    out["answer"] = c.answer;
+    out["answer"] = c.answer.english();
   }
 };
 
@@ -82,8 +82,8 @@ Change read_change(const Json& j) {
   }
   if (j.contains("forgotten")) return BrokerForgotten{BrokerId{j.at("forgotten").get<std::int32_t>()}};
   if (j.contains("controller")) return ControllerIs{j.at("controller"), j.at("voters")};
-  if (j.contains("asked")) return Asked{j.at("asked"), j.at("answer")};
-  return Reach{j.at("trouble")};
+  if (j.contains("asked")) return Asked{j.at("asked"), j.at("answer").get<std::string>()};
+  return Reach{j.at("trouble").get<std::string>()};
 }
 
 }  // namespace

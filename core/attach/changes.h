@@ -8,6 +8,7 @@
 
 #include "core/base/choice.h"
 #include "core/base/result.h"
+#include "core/base/text.h"
 #include "core/remote/seen.h"
 
 namespace hw::attach {
@@ -40,11 +41,12 @@ struct ControllerIs {
 };
 /// The cluster answers, or does not: then `trouble` says why.
 struct Reach {
-  std::string trouble;
+  Text trouble;
 };
 /// Somebody asked for a change from here. `answer`: what the cluster said; empty: it did it.
 struct Asked {
-  std::string command, answer;
+  std::string command;
+  Text answer;
 };
 struct Changes : Types<BrokerIs, BrokerForgotten, TopicIs, TopicGone, PartitionIs, ControllerIs, Reach, Asked> {};
 using Change = Choice<Changes>;

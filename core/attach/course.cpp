@@ -18,7 +18,7 @@ constexpr std::uintmax_t kLongestFile = 32 << 20;
 // A broker's end explains what its partitions do for so long.
 constexpr Duration kExplains = secs(60);
 
-std::string listed(const std::vector<BrokerId>& ids) { return ids.empty() ? HW_WORDS("none") : join(ids); }
+Text listed(const std::vector<BrokerId>& ids) { return ids.empty() ? Text("broker.list.none"_msg) : Text(join(ids)); }
 
 std::string span_text(Duration d) { return d < secs(1) ? fmt::format("{} ms", d.ms()) : d < secs(120) ? fmt::format("{:.1f} s", d.seconds()) : fmt::format("{} min", d.us / 60000000); }
 
@@ -44,7 +44,7 @@ Result<std::int64_t> Course::keep_in(const std::string& path) {
   }
   std::filesystem::create_directories(std::filesystem::path(path).parent_path(), none);
   file_.open(path, std::ios::app);
-  if (!file_) return Error{ErrorCode::UNKNOWN_SERVER_ERROR, fmt::format(HW_WORDS("{}: it cannot be written: {}"), path, std::strerror(errno))};
+  if (!file_) return Error{ErrorCode::UNKNOWN_SERVER_ERROR, Text::of("file.error.cannot_write_reason"_msg, path, std::strerror(errno))};
   return unread;
 }
 
@@ -116,7 +116,7 @@ TopicIndex Course::index_of(const std::string& topic) const {
 
 // --- events ---------------------------------------------------------------------------------------------------------------
 
-void Course::say(Event event, EventKind kind, EventTone tone, const char* title, std::vector<std::string> args, Facts facts) {
+void Course::say(Event event, EventKind kind, EventTone tone, TextId title, Texts args, Facts facts) {
   event.kind = kind;
   event.tone = tone;
   event.title = title;
@@ -132,7 +132,7 @@ void Course::tell(Time at, Duration between, const Change& change) {
   Event e;
   e.time = at;
   if (between > Duration{}) {
-    e.because = HW_WORDS("seen between two looks that were {0} apart");
+    e.because = "attach.cause.between_polls"_msg;
     e.args = {span_text(between), "", ""};
   } else {
     e.args = {"", "", ""};
@@ -148,8 +148,8 @@ void Course::tell(Time at, Duration between, const Change& change) {
     const std::string id = std::to_string(e.broker.v);
     const bool was = old != seen_.brokers.end() && old->second.alive;
     if (first || was == is->broker.alive) return;
-    if (was) say(e, EventKind::broker_fenced, EventTone::loss, HW_WORDS("Broker {3} is gone: the cluster does not list it any more"), {id});
-    else say(e, EventKind::broker_unfenced, EventTone::good, HW_WORDS("Broker {3} is there"), {id});
+    if (was) say(e, EventKind::broker_fenced, EventTone::loss, "attach.broker.down"_msg, {id});
+    else say(e, EventKind::broker_unfenced, EventTone::good, "attach.broker.up"_msg, {id});
     broker_events_[e.broker] = events_.back()->seq;
   } else if (const auto* topic = get_if<TopicIs>(&change)) {
     const auto old = seen_.topics.find(topic->name);
@@ -160,26 +160,26 @@ void Course::tell(Time at, Duration between, const Change& change) {
     }
     if (first || topic->internal) return;
     e.partition.topic = indices_[topic->name];
-    if (fresh) return say(e, EventKind::topic_created, EventTone::notice, HW_WORDS("Topic {3} is new: {4} partition(s)"), {topic->name, std::to_string(topic->partitions)});
+    if (fresh) return say(e, EventKind::topic_created, EventTone::notice, "attach.topic.created"_msg, {topic->name, std::to_string(topic->partitions)});
     // A file in which two windows wrote has the same line twice.
     if (old == seen_.topics.end()) return;
     if (static_cast<std::size_t>(topic->partitions) != old->second->partitions.size())
-      say(e, EventKind::topic_changed, EventTone::notice, HW_WORDS("Topic {3} now has {4} partition(s)"), {topic->name, std::to_string(topic->partitions)});
-    if (topic->settings != old->second->settings) say(e, EventKind::config_changed, EventTone::notice, HW_WORDS("Topic {3} has other settings"), {topic->name});
+      say(e, EventKind::topic_changed, EventTone::notice, "attach.topic.partition_count_changed"_msg, {topic->name, std::to_string(topic->partitions)});
+    if (topic->settings != old->second->settings) say(e, EventKind::config_changed, EventTone::notice, "attach.topic.config_changed"_msg, {topic->name});
   } else if (const auto* gone = get_if<TopicGone>(&change)) {
     e.partition.topic = index_of(gone->name);
-    say(e, EventKind::topic_deleted, EventTone::notice, HW_WORDS("Topic {3} is gone"), {gone->name});
+    say(e, EventKind::topic_deleted, EventTone::notice, "attach.topic.deleted"_msg, {gone->name});
     indices_.erase(gone->name);
   } else if (const auto* controller = get_if<ControllerIs>(&change)) {
     if (!first && controller->node != seen_.controller && controller->node >= 0)
-      say(e, EventKind::coordinator_moved, EventTone::notice, HW_WORDS("Node {3} leads the controllers"), {std::to_string(controller->node)});
+      say(e, EventKind::coordinator_moved, EventTone::notice, "attach.controller.changed"_msg, {std::to_string(controller->node)});
   } else if (const auto* reach = get_if<Reach>(&change)) {
-    if (reach->trouble.empty()) say(e, EventKind::connection, EventTone::good, HW_WORDS("The cluster answers"), {});
-    else say(e, EventKind::connection, EventTone::trouble, HW_WORDS("The cluster does not answer: {3}"), {reach->trouble});
+    if (reach->trouble.empty()) say(e, EventKind::connection, EventTone::good, "attach.cluster.reachable"_msg, {});
+    else say(e, EventKind::connection, EventTone::trouble, "attach.cluster.unreachable"_msg, {reach->trouble});
   } else if (const auto* asked = get_if<Asked>(&change)) {
     e.outside = true;
-    if (asked->answer.empty()) say(e, EventKind::command, EventTone::notice, "{3}", {asked->command});
-    else say(e, EventKind::command, EventTone::trouble, HW_WORDS("{3}: the cluster refused: {4}"), {asked->command, asked->answer});
+    if (asked->answer.empty()) say(e, EventKind::command, EventTone::notice, "{3}"_msg, {asked->command});
+    else say(e, EventKind::command, EventTone::trouble, "attach.command.rejected"_msg, {asked->command, asked->answer});
   }
 }
 
@@ -190,7 +190,7 @@ void Course::tell_partition(Event base, const PartitionIs& now, const remote::Se
   const bool quiet = own != seen_.topics.end() && own->second->internal && s.leader.v >= 0;
   base.partition = {index_of(now.topic), PartitionIndex{now.number}};
   base.args.push_back(fmt::format("{}-{}", now.topic, now.number));
-  const auto tell = [&](EventKind kind, EventTone tone, const char* title, std::vector<std::string> args, Facts facts = {}) {
+  const auto tell = [&](EventKind kind, EventTone tone, TextId title, Texts args, Facts facts = {}) {
     say(base, kind, quiet ? EventTone::quiet : tone, title, std::move(args), std::move(facts));
   };
   const auto blame = [&](BrokerId broker) {
@@ -201,12 +201,12 @@ void Course::tell_partition(Event base, const PartitionIs& now, const remote::Se
   if (s.leader != old.leader) {
     blame(old.leader);
     const fact::Election how{old.leader, s.leader, s.epoch, old.replicas, old.isr, old.elr, false};
-    const std::string from = old.leader.v < 0 ? HW_WORDS("none") : std::to_string(old.leader.v), to = std::to_string(s.leader.v), epoch = std::to_string(s.epoch.v);
-    if (s.leader.v < 0) tell(EventKind::leader_none, EventTone::loss, HW_WORDS("{3} is offline: leader {4} \xE2\x86\x92 none, epoch {5}"), {from, epoch}, how);
+    const Text from = old.leader.v < 0 ? Text("broker.list.none"_msg) : Text(std::to_string(old.leader.v)), to = std::to_string(s.leader.v), epoch = std::to_string(s.epoch.v);
+    if (s.leader.v < 0) tell(EventKind::leader_none, EventTone::loss, "election.partition_offline"_msg, {from, epoch}, how);
     // Between two looks it may have joined the ISR and been elected then: only where that had no time it is sure.
     else if (!contains(old.isr, s.leader) && !contains(old.elr, s.leader) && old.leader.v < 0 && s.isr.size() == 1)
-      tell(EventKind::leader_unclean, EventTone::loss, HW_WORDS("{3}: leader {4} \xE2\x86\x92 {5}, epoch {6}, by an unclean election"), {from, to, epoch}, how);
-    else tell(EventKind::leader_changed, EventTone::notice, HW_WORDS("{3}: leader {4} \xE2\x86\x92 {5}, epoch {6}"), {from, to, epoch}, how);
+      tell(EventKind::leader_unclean, EventTone::loss, "election.unclean_leader_elected"_msg, {from, to, epoch}, how);
+    else tell(EventKind::leader_changed, EventTone::notice, "election.leader_changed"_msg, {from, to, epoch}, how);
   }
   if (s.isr != old.isr) {
     const bool shrunk = s.isr.size() < old.isr.size();
@@ -215,12 +215,12 @@ void Course::tell_partition(Event base, const PartitionIs& now, const remote::Se
       if (base.cause.v == 0 && !contains(s.isr, b)) blame(b);
     for (const BrokerId b : s.isr)
       if (base.cause.v == 0 && !contains(old.isr, b)) blame(b);
-    tell(shrunk ? EventKind::isr_shrunk : EventKind::isr_expanded, shrunk ? EventTone::trouble : EventTone::good, "{3}: ISR {4} \xE2\x86\x92 {5}", {listed(old.isr), listed(s.isr)},
+    tell(shrunk ? EventKind::isr_shrunk : EventKind::isr_expanded, shrunk ? EventTone::trouble : EventTone::good, "isr.changed"_msg, {listed(old.isr), listed(s.isr)},
         fact::Isr{old.isr, s.isr});
   }
   const bool moved = !old.adding.empty() || !old.removing.empty(), moves = !s.adding.empty() || !s.removing.empty();
-  if (!moved && moves) tell(EventKind::reassignment, EventTone::notice, HW_WORDS("{3}: a reassignment began, replicas {4}"), {listed(s.replicas)});
-  else if (s.replicas != old.replicas && !moves) tell(EventKind::reassignment, EventTone::good, HW_WORDS("{3}: reassignment complete, replicas {4}"), {listed(s.replicas)});
+  if (!moved && moves) tell(EventKind::reassignment, EventTone::notice, "attach.reassignment.started"_msg, {listed(s.replicas)});
+  else if (s.replicas != old.replicas && !moves) tell(EventKind::reassignment, EventTone::good, "reassignment.completed"_msg, {listed(s.replicas)});
 }
 
 }  // namespace hw::attach

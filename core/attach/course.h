@@ -62,7 +62,7 @@ class Course {
   void tell(Time at, Duration between, const Change& change);
   void tell_partition(Event base, const PartitionIs& now, const remote::SeenPartition& old);
   /// `event` has the rest: when, of what, why. Its arguments stand before `args`.
-  void say(Event event, EventKind kind, EventTone tone, const char* title, std::vector<std::string> args, Facts facts = {});
+  void say(Event event, EventKind kind, EventTone tone, TextId title, Texts args, Facts facts = {});
 
   std::int64_t began_unix_ms_;
   remote::Seen seen_;

@@ -24,7 +24,7 @@ class Hands {
   /// What comes nearest to an act that only a simulation can do; empty: nothing does. `seen`: as things are.
   virtual std::vector<Command> instead_of(const Command& command, const remote::Seen& seen) const = 0;
   /// Why real brokers cannot be asked for what can_do() refuses.
-  virtual std::string refusal(const Command& command) const = 0;
+  virtual Text refusal(const Command& command) const = 0;
 };
 
 struct HostOptions;

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kMoment{1};
 
-Error nothing_runs() { return {ErrorCode::INVALID_REQUEST, HW_WORDS("no real brokers run now: wait until they have started, or start others with `cluster brokers=3`")}; }
+Error nothing_runs() { return {ErrorCode::INVALID_REQUEST, "attach.error.no_brokers_running"_msg}; }
 
 }  // namespace
 
@@ -56,7 +56,7 @@ struct AttachedHost::Impl {
   }
 
   /// What there is to see of a cluster that does not run: why.
-  void publish(std::string trouble) {
+  void publish(Text trouble) {
     auto out = std::make_shared<api::Snapshot>();
     out->cluster = cluster;
     out->preset = cmd::kNewestPreset;
@@ -86,7 +86,7 @@ struct AttachedHost::Impl {
       while (old.use_count() > 1) std::this_thread::sleep_for(kMoment);
       old.reset();
       mailbox.forget_events();
-      publish(HW_WORDS("real brokers are starting, which takes some seconds"));
+      publish("attach.status.brokers_starting"_msg);
       Result<HostOptions> made = make();
       std::shared_ptr<Attachment> next;
       if (made.ok()) next = std::make_shared<Attachment>(std::move(made.value()), mailbox, cluster, id, text);

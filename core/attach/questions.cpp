@@ -17,7 +17,7 @@ namespace {
 
 using scenario::Answer;
 
-Answer refused(const Command& command, std::string text) { return scenario::refusal(command, Error{ErrorCode::INVALID_REQUEST, std::move(text)}); }
+Answer refused(const Command& command, Text text) { return scenario::refusal(command, Error{ErrorCode::INVALID_REQUEST, std::move(text)}); }
 
 importer::Layout layout_of(const remote::Seen& seen) {
   importer::Found found;
@@ -43,7 +43,7 @@ Answer offsets(const cmd::Offsets& what, const remote::Seen& seen, const Numbers
 
 Answer log(const cmd::Log& what, const remote::Seen& seen, const Numbers& numbers) {
   const remote::SeenPartition* p = partition_in(seen, what.partition.topic, what.partition.partition);
-  if (p == nullptr) return refused(what, fmt::format(HW_WORDS("there is no partition {}-{}"), what.partition.topic, what.partition.partition));
+  if (p == nullptr) return refused(what, Text::of("partition.error.not_found"_msg, what.partition.topic, what.partition.partition));
   const PartitionNumbers* known = numbers_of(numbers, what.partition.topic, what.partition.partition);
   const auto is_alive = [&](BrokerId b) { return seen.brokers.contains(b) && seen.brokers.at(b).alive; };
   const auto end_of = [&](BrokerId b) { return known != nullptr && known->ends.contains(b) ? known->ends.at(b) : Offset{-1}; };
@@ -103,9 +103,9 @@ Answer events(const cmd::Events& what, const Course& course) {
 }
 
 Answer why(const cmd::Why& what, const Course& course) {
-  if (what.about != cmd::Why::About::event) return refused(what, HW_WORDS("a real cluster does not tell what became of single records"));
+  if (what.about != cmd::Why::About::event) return refused(what, "attach.error.record_tracing_unavailable"_msg);
   const Event* e = course.event(what.event);
-  if (e == nullptr) return refused(what, fmt::format(HW_WORDS("there is no event {}"), what.event.v));
+  if (e == nullptr) return refused(what, Text::of("attach.error.event_not_found"_msg, what.event.v));
   Answer out;
   std::vector<const Event*> chain{e};
   while (chain.back()->cause.v > 0 && chain.size() < 20)
@@ -149,7 +149,7 @@ Answer answer(const Command& question, const remote::Seen& seen, const Course& c
   else if (const auto* c = get_if<cmd::Configs>(&question); c != nullptr && c->entity == "topic" && !c->name.empty()) topic = c->name;
   else if (!holds_alternative<cmd::Topics>(question) && !holds_alternative<cmd::WhatIf>(question) && !holds_alternative<cmd::Brokers>(question) &&
            !holds_alternative<cmd::ReassignList>(question) && !holds_alternative<cmd::Configs>(question))
-    return refused(question, HW_WORDS("a real cluster does not tell that"));
+    return refused(question, "attach.error.information_unavailable"_msg);
   // What depends on nothing but the state is read off a copy of it, in the words of Kafka's tools.
   Result<scenario::Session> copy = copy_of(seen, topic);
   if (!copy.ok()) return refused(question, copy.error().text);

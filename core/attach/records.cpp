@@ -154,8 +154,8 @@ awaitable<void> Records::follow(Watcher& watcher, const Course& course) {
 awaitable<Result<std::string>> show_record(Watcher& watcher, const Course& course, cmd::Record what) {
   const TopicPartition tp{course.index_of(what.partition.topic), PartitionIndex{what.partition.partition}};
   const std::optional<Place> place = place_of(watcher, course, tp);
-  if (!place) co_return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format(HW_WORDS("there is no partition {}-{}"), what.partition.topic, what.partition.partition)};
-  if (place->state.leader.v < 0) co_return Error{ErrorCode::LEADER_NOT_AVAILABLE, fmt::format(HW_WORDS("{}-{} has no leader"), what.partition.topic, what.partition.partition)};
+  if (!place) co_return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("partition.error.not_found"_msg, what.partition.topic, what.partition.partition)};
+  if (place->state.leader.v < 0) co_return Error{ErrorCode::LEADER_NOT_AVAILABLE, Text::of("partition.error.no_leader"_msg, what.partition.topic, what.partition.partition)};
   const Result<std::shared_ptr<remote::Connection>> leader = co_await watcher.connection(place->state.leader);
   if (!leader.ok()) co_return leader.error();
   const Result<std::string> bytes = co_await fetch_bytes(*leader.value(), place->name, what.offset);

@@ -75,13 +75,14 @@ awaitable<Result<std::shared_ptr<remote::Connection>>> Watcher::connection(Broke
   } else if (const auto b = next_.brokers.find(id); b != next_.brokers.end()) {
     where.push_back(options_.map(b->second.told));
   }
-  std::string why = where.empty() ? fmt::format(HW_WORDS("nobody knows where broker {} is"), id.v) : std::string();
+  Text why = where.empty() ? Text::of("attach.error.broker_address_unknown"_msg, id.v) : Text();
   for (const remote::Address& address : where) {
     auto broker = std::make_shared<remote::Connection>(loop_.get_executor(), address, remote::Connection::Options{options_.timeout_ms, "highwater", options_.security});
     const Status opened = co_await broker->open();
     if (opened.ok()) co_return broker;
     ++tried_;
-    why += (why.empty() ? "" : "; ") + fmt::format("{}: {}", shown(address), opened.error().text);
+    const Text here = Text::of("{0}: {1}"_msg, shown(address), opened.error().text);
+    why = why.empty() ? here : Text::of("{0}; {1}"_msg, why, here);
     // The same login fails everywhere, and some servers lock it after a few tries.
     if (opened.error().code == ErrorCode::SASL_AUTHENTICATION_FAILED) break;
   }
@@ -100,7 +101,7 @@ awaitable<void> Watcher::watch() {
     const Status fine = co_await look();
     if (fine.ok()) {
       if (!source_.trouble.empty()) course_.note(now(), Reach{});
-      source_.trouble.clear();
+      source_.trouble = Text();
       source_.next_try.reset();
       source_.answered = now();
       pause_ms = kRetryMs;
@@ -158,18 +159,18 @@ awaitable<Status> Watcher::pulse(bool* changed) {
   if (!told.ok() && is_refusal(told.error())) {
     has_pulse_ = false;
     pulses_missed_ = 0;
-    untold(HW_WORDS("its controllers"), told.error());
+    untold("attach.unavailable.controller_quorum"_msg, told.error());
     co_return Done{};
   }
   // Once it may be the broker. After that it is the controllers, who have no majority: what the brokers know is worth most just then.
   pulses_missed_ = told.ok() ? 0 : std::min(pulses_missed_ + 1, 2);
   if (pulses_missed_ == 1) co_return told.error();
   if (!told.ok()) {
-    untold(HW_WORDS("its controllers"), told.error());
+    untold("attach.unavailable.controller_quorum"_msg, told.error());
     *changed = true;
     co_return Done{};
   }
-  untold(HW_WORDS("its controllers"), Done{});
+  untold("attach.unavailable.controller_quorum"_msg, Done{});
   const std::int64_t end = told.value().high_watermark, growth = metadata_end_ < 0 ? 2 : end - metadata_end_;
   // Without any change the log grows by one every half second; see what the metadata log of Kafka 4.1.2 does.
   *changed = growth >= 2 || (growth == 1 && growth_ == 1);
@@ -193,15 +194,15 @@ awaitable<Status> Watcher::survey() {
   if (!due(settings_at_, kSettingsMs * (names.size() > 200 ? 10 : 1))) std::erase_if(names, [&](const std::string& name) { return std::binary_search(before.begin(), before.end(), name); });
   if (!names.empty()) {
     fine = co_await see_settings(*main_, std::move(names), next_);
-    untold(HW_WORDS("the settings of all topics"), fine);
+    untold("attach.unavailable.topic_configs"_msg, fine);
   }
   if (main_->is_open()) {
     fine = co_await see_eligible(*main_, next_);
-    untold(HW_WORDS("who may lead outside the ISR"), fine);
+    untold("attach.unavailable.elr"_msg, fine);
   }
   if (main_->is_open() && pulses_missed_ == 0) {
     fine = co_await see_moving(*main_, next_);
-    untold(HW_WORDS("reassignments under way"), fine);
+    untold("attach.unavailable.reassignments"_msg, fine);
   }
   const Duration between = first ? (course_.events().empty() ? Duration{} : now() - course_.last()) : micros(std::chrono::duration_cast<std::chrono::microseconds>(asked - looked_).count());
   looked_ = asked;
@@ -227,10 +228,10 @@ void Watcher::guess_address(BrokerId id, const remote::Address& told) {
   source_.other_addresses = std::move(all);
 }
 
-void Watcher::untold(const std::string& what, const Status& asked) {
-  if (asked.ok()) untold_.erase(what);
-  else untold_[what] = fmt::format(HW_WORDS("{}: {}"), what, asked.error().text);
-  std::vector<std::string> all;
+void Watcher::untold(const Text& what, const Status& asked) {
+  if (asked.ok()) untold_.erase(what.english());
+  else untold_[what.english()] = Text::of("{0}: {1}"_msg, what, asked.error().text);
+  Texts all;
   for (const auto& [key, sentence] : untold_) all.push_back(sentence);
   if (source_.untold == all) return;
   source_.untold = std::move(all);
@@ -274,7 +275,7 @@ awaitable<void> Watcher::follow(BrokerId id) {
   const std::shared_ptr<Follower> own = followers_.at(id);
   for (;;) {
     const auto b = next_.brokers.find(id);
-    const std::string what = fmt::format(HW_WORDS("what broker {} says"), id.v);
+    const Text what = Text::of("attach.unavailable.broker_data"_msg, id.v);
     if (b == next_.brokers.end() || !b->second.alive) {
       untold(what, Done{});  // nobody expects it to say anything
       take_groups(id, {});   // another broker coordinates them now
@@ -290,7 +291,7 @@ awaitable<void> Watcher::follow(BrokerId id) {
       guess_address(id, is_elsewhere ? told : remote::Address{});
       if (found.ok()) own->broker = found.value();
       else if (is_elsewhere)
-        fine = Error{ErrorCode::NETWORK_EXCEPTION, fmt::format(HW_WORDS("{}. It calls itself {}; if that does not lead there from here, say where it is: --map {}={}:PORT"), found.error().text,
+        fine = Error{ErrorCode::NETWORK_EXCEPTION, Text::of("attach.error.advertised_address_unreachable"_msg, found.error().text,
                                                               shown(told), shown(told), options_.bootstrap.front().host)};
       else fine = found.error();
     }
@@ -358,7 +359,7 @@ awaitable<Status> Watcher::ask_once(Follower& f) {
   if (due(f.sizes, kSizesMs)) {
     const Status sizes = co_await ask_sizes(*f.broker, f.id, numbers_);
     if (!sizes.ok() && !f.broker->is_open()) co_return sizes;
-    untold(HW_WORDS("the sizes of logs"), sizes);
+    untold("attach.unavailable.log_sizes"_msg, sizes);
   }
   co_return Done{};
 }

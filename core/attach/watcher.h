@@ -69,7 +69,7 @@ class Watcher {
   void count_requests();
   Error lost(const Error& why);
   void guess_address(BrokerId id, const remote::Address& told);
-  void untold(const std::string& what, const Status& asked);
+  void untold(const Text& what, const Status& asked);
   void forget_view(BrokerId id);
   void take_groups(BrokerId from, std::vector<GroupTold> groups);
   std::vector<remote::Address> addresses() const;
@@ -94,7 +94,7 @@ class Watcher {
   int looks_left_ = 1;                 // after a change the first answers may be of before it
   Clock::time_point looked_{}, surveyed_{}, settings_at_{}, counted_{};
   std::map<BrokerId, std::string> guessed_;
-  std::map<std::string, std::string> untold_;
+  std::map<std::string, Text> untold_;
   std::map<BrokerId, std::shared_ptr<Follower>> followers_;
   std::map<BrokerId, std::vector<GroupTold>> groups_;
   std::int64_t asked_before_ = 0;      // by connections that are gone

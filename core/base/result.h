@@ -7,12 +7,13 @@
 
 #include "core/base/check.h"
 #include "core/base/error_code.h"
+#include "core/base/text.h"
 
 namespace hw {
 
 struct Error {
   ErrorCode code = ErrorCode::UNKNOWN_SERVER_ERROR;
-  std::string text;
+  Text text;
 };
 
 /// A value or an Error. Reading the wrong one is a bug and fails a check. (Not std::variant: there are hundreds of these, and each costs the
@@ -76,7 +77,7 @@ class [[nodiscard]] Result {
 
 template <class T>
 void Result<T>::misread() const {
-  check_failed("ok()", __FILE__, __LINE__, "value of a failed result: " + error_.text);
+  check_failed("ok()", __FILE__, __LINE__, "value of a failed result: " + error_.text.english());
 }
 
 struct Done {};

@@ -26,9 +26,9 @@ bool Ahead::reached(Time now) {
   return now >= again_;
 }
 
-void Ahead::forget(const char* why) {
+void Ahead::forget(TextId why) {
   history::FutureRef known;
-  if (why != nullptr) known = std::make_shared<const history::Future>(history::Future{{}, {}, why});
+  if (!why.empty()) known = std::make_shared<const history::Future>(history::Future{{}, {}, why});
   const std::lock_guard lock(mutex_);
   ++asked_;
   again_ = kNever;

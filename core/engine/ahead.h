@@ -23,7 +23,7 @@ class Ahead final : public Errand {
   /// Time has come there. True: it should be looked further.
   bool reached(Time now);
   /// Nobody can know, for this reason; or nobody looks any more (none).
-  void forget(const char* why);
+  void forget(TextId why);
   /// Null: not found out yet.
   history::FutureRef known() const;
 

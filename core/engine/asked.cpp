@@ -11,7 +11,7 @@
 namespace hw::engine {
 namespace {
 
-Error not_recorded() { return refused(HW_WORDS("nothing is recorded")); }
+Error not_recorded() { return refused("timeline.error.not_recorded"_msg); }
 
 }  // namespace
 
@@ -90,7 +90,7 @@ void Engine::replay_with(api::CommandId id, std::vector<std::pair<std::string, s
   text += named;
   if (!records()) return say(id, std::move(text), not_recorded());
   if (travel_.clients()) return say(id, std::move(text), clients_are_live());
-  if (rerun_) return say(id, std::move(text), refused(HW_WORDS("another one is being run; wait until it is there")));
+  if (rerun_) return say(id, std::move(text), refused("timeline.error.replay_in_progress"_msg));
   arrive();
   travel_.moved();
   Result<Rerun> run = rerun_with(*travel_.timeline(), travel_.timeline()->current(), session_.made_by(), travel_.shown().now(), settings);
@@ -111,10 +111,10 @@ void Engine::end_rerun(Rerunner::Ended ended) {
   follow_turn();
   publisher_.touch();
   say(id, "replay with", done,
-      refused_ones == 0 ? std::string() : fmt::format(HW_WORDS("{} commands could not be carried out on the new branch"), refused_ones));
+      refused_ones == 0 ? Text() : Text::of("timeline.replay.commands_failed"_msg, refused_ones));
 }
 
-void Engine::drop_rerun(const std::string& because) {
+void Engine::drop_rerun(const Text& because) {
   if (!rerun_) return;
   aside_.reruns().drop();
   say(*std::exchange(rerun_, std::nullopt), "replay with", refused(because));
@@ -122,7 +122,7 @@ void Engine::drop_rerun(const std::string& because) {
 
 void Engine::compare(api::CommandId id, api::CompareWanted wanted) {
   const std::string text = "compare";
-  if (comparison_) say(*std::exchange(comparison_, std::nullopt), text, refused(HW_WORDS("another comparison took its place")));
+  if (comparison_) say(*std::exchange(comparison_, std::nullopt), text, refused("compare.cancelled.superseded"_msg));
   std::vector<api::Vary> settings;
   for (const std::string& vary : wanted.vary) {
     Result<api::Vary> read = scenario::read_vary(vary);
@@ -177,8 +177,8 @@ Status Engine::rescue_session(const std::string& path) const {
 
 void Engine::take_over(scenario::Session session, std::optional<history::Timeline> timeline) {
   keep(what_is_left());
-  answer(jobs_.end_all(HW_WORDS("another session was opened")));
-  drop_rerun(HW_WORDS("another run took the place of the one this was for"));
+  answer(jobs_.end_all("session.cancelled.other_session_opened"_msg));
+  drop_rerun("session.cancelled.run_replaced"_msg);
   session_ = std::move(session);
   session_.show_topic_ids(true);
   if (timeline) travel_.begin(std::move(timeline));
@@ -193,8 +193,8 @@ void Engine::import(api::CommandId id, importer::Looked looked, bool open) {
   result.imported = std::make_shared<const api::Imported>(std::move(looked.told));
   if (open) {
     Status fine = Done{};
-    if (travel_.clients()) fine = refused(HW_WORDS("real clients are connected; opening another run would take the cluster from them"));
-    else if (!result.imported->can_be_opened) fine = refused(HW_WORDS("there is no cluster in it"));
+    if (travel_.clients()) fine = refused("session.error.real_clients_connected"_msg);
+    else if (!result.imported->can_be_opened) fine = refused("import.error.no_cluster_to_open"_msg);
     if (fine) {
       Result<scenario::Session> made = importer::session_of(looked.layout);
       if (made) take_over(std::move(made.value()), std::nullopt);
@@ -208,7 +208,7 @@ void Engine::import(api::CommandId id, importer::Looked looked, bool open) {
 
 void Engine::open_session(api::CommandId id, const std::string& path) {
   if (travel_.clients())
-    return say(id, "open session", refused(HW_WORDS("real clients are connected; opening another run would take the cluster from them")));
+    return say(id, "open session", refused("session.error.real_clients_connected"_msg));
   const Clock::time_point until = wall() + kOpening;
   Result<scenario::OpenedSession> opened = scenario::open_session(path, [&] { return wall() >= until || (ends_ && ends_()); });
   if (!opened) return say(id, "open session", opened.error());

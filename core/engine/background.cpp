@@ -50,7 +50,7 @@ std::optional<Clock::time_point> Background::turn() {
     try {
       own = errand->work();
     } catch (const std::exception& e) {
-      std::fprintf(stderr, "highwater: a fault of the program, in a copy of the cluster: %s\n", e.what());
+      std::fprintf(stderr, "highwater: internal error in a background simulation: %s\n", e.what());
       errand->fail(e.what());
     }
     if (own == Clock::time_point::min()) return own;

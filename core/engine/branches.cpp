@@ -26,8 +26,7 @@ EventSeq parting(const history::Timeline& timeline, BranchId a, BranchId b) {
 }  // namespace
 
 Error clients_are_live() {
-  return refused(HW_WORDS(
-      "real clients are connected: their cluster goes on, and its past can be looked at but not changed (go live, or let them disconnect)"));
+  return refused("timeline.error.read_only_with_real_clients"_msg);
 }
 
 void Travel::record_new() {
@@ -62,7 +61,7 @@ scenario::Answer Travel::act(const std::function<scenario::Answer()>& do_it) {
   const BranchId made = timeline_->fork(from, moment, tip);
   record_new();
   ++course_;
-  turned(HW_WORDS("somebody acted in the past: this belongs to the branch that was left"), timeline_->branch(made).first_event);
+  turned("timeline.cancelled.new_branch"_msg, timeline_->branch(made).first_event);
   show_anew();
   anchor();
   return given;
@@ -86,7 +85,7 @@ void Travel::go_on_here() {
   const BranchId from = timeline_->current();
   if (!timeline_->rewind(moment)) timeline_->fork(from, moment, session_.cluster());
   const EventSeq next{moment.world().first_event + static_cast<std::int64_t>(moment.world().events.size())};
-  turned(HW_WORDS("time goes on from an earlier moment: this belongs to what came after it"), next, true);
+  turned("timeline.cancelled.rewound"_msg, next, true);
   go_on_from(moment);
 }
 
@@ -95,12 +94,12 @@ void Travel::switch_branch(BranchId branch) {
   const BranchId before = timeline_->current();
   if (branch == before) return go_live();
   timeline_->moved(session_.cluster());
-  turned(HW_WORDS("this belongs to the branch that was left"), parting(*timeline_, before, branch));
+  turned("timeline.cancelled.branch_switched"_msg, parting(*timeline_, before, branch));
   go_on_from(timeline_->switch_to(branch, session_.cluster()));
 }
 
 Status Travel::remove_branch(BranchId branch) {
-  if (!timeline_) return refused(HW_WORDS("nothing is recorded"));
+  if (!timeline_) return refused("timeline.error.not_recorded"_msg);
   if (beside_.is_open(branch)) beside_.close();
   return timeline_->remove(branch);
 }
@@ -119,16 +118,16 @@ void Travel::follow_beside() {
 Status Travel::adopt(Rerun run) {
   // Meanwhile somebody may have clicked on.
   if (clients_) return clients_are_live();
-  if (!timeline_->has(run.from)) return refused(HW_WORDS("the branch it begins from was removed"));
+  if (!timeline_->has(run.from)) return refused("timeline.error.parent_branch_removed"_msg);
   if (run.course.taken().empty() && !run.made_by)
-    return refused(HW_WORDS("the first command that would be different is refused with these settings"));
+    return refused("timeline.error.first_changed_command_rejected"_msg);
   const BranchId before = timeline_->current();
   const BranchId made = run.made_by ? timeline_->begin_again(*run.made_by, run.start, session_.cluster())
                                     : timeline_->fork(run.from, run.start, session_.cluster());
   timeline_->rename(made, std::move(run.name));
   for (const history::Entry& e : run.course.taken()) timeline_->record(e.before, e.input);
   timeline_->moved(run.course.cluster());
-  turned(HW_WORDS("this belongs to the branch that was left"), parting(*timeline_, before, made));
+  turned("timeline.cancelled.branch_switched"_msg, parting(*timeline_, before, made));
   go_on_from(run.course.cluster());
   compare_with(run.from);  // that is what it was made for
   count_act();

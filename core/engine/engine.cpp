@@ -35,7 +35,7 @@ Engine::Engine(scenario::Session session, Mailbox& mailbox, Options options)
 
 void Engine::begin_cluster() {
   passed_.reset();
-  drop_rerun(HW_WORDS("another run took the place of the one this was for"));
+  drop_rerun("session.cancelled.run_replaced"_msg);
   travel_.begin();
   aside_.follow(travel_, pace_.paused(), wall());
   publisher_.begin(travel_);
@@ -50,7 +50,7 @@ void Engine::execute_line(api::CommandId id, const std::string& line) {
   } else if (commands.value().size() == 1) {
     execute(id, std::move(commands.value().front()));
   } else if (std::any_of(commands.value().begin(), commands.value().end(), takes_time)) {
-    answer(id, line, scenario::Answer{false, "", refused(HW_WORDS("what takes time stands alone in its line"))});
+    answer(id, line, scenario::Answer{false, "", refused("command.error.timed_command_not_alone"_msg)});
   } else {
     arrive();
     const scenario::Answer given = act([&] { return session_.execute(commands.value()); });
@@ -65,7 +65,7 @@ void Engine::execute(api::CommandId id, Command command) {
 }
 
 void Engine::run(api::CommandId id, std::vector<Command> line, bool watched) {
-  end_watched(HW_WORDS("another run took the place of the one this was for"));
+  end_watched("session.cancelled.run_replaced"_msg);
   arrive();
   if (!paced_) pace_.pause();  // with ports open only a person stops it
   publisher_.touch();
@@ -104,7 +104,7 @@ void Engine::carry_out(api::CommandId id, const Command& command, As as) {
   if (given.ok && !fresh && as == As::asked) travel_.count_act();
   if (given.ok && fresh) {
     keep(left);
-    answer(jobs_.end_all(HW_WORDS("a new cluster took the place of the one this was for")));
+    answer(jobs_.end_all("command.cancelled.cluster_replaced"_msg));
     begin_cluster();
     publisher_.publish(travel_, pace_, wall());
   }
@@ -146,7 +146,7 @@ void Engine::outside(external::Input input) {
 void Engine::pause() {
   catch_up();
   // Whoever presses pause wants things to stand still, also when they were running ahead.
-  answer(jobs_.end(HW_WORDS("paused before it was done")));
+  answer(jobs_.end("command.cancelled.paused"_msg));
   pace_.pause();
   publisher_.touch();
 }
@@ -212,7 +212,7 @@ void Engine::aim_watched() {
 
 void Engine::follow_watched() {
   if (!watched_) return;
-  if (watched_->cluster != travel_.cluster_number()) return end_watched(HW_WORDS("a new cluster took the place of the one this was for"));
+  if (watched_->cluster != travel_.cluster_number()) return end_watched("command.cancelled.cluster_replaced"_msg);
   if (travel_.seeking() || runs_ahead() || pace_.behind() || guide_.shows_way()) return;
   watched_->wait.ran();
   const std::optional<scenario::Answer> given = watched_->wait.over(travel_.shown());
@@ -224,7 +224,7 @@ void Engine::follow_watched() {
   answer(done.id, done.text, *given);
 }
 
-void Engine::end_watched(const std::string& because) {
+void Engine::end_watched(const Text& because) {
   if (!watched_) return;
   const Watched ended = std::move(*watched_);
   watched_.reset();
@@ -246,8 +246,8 @@ void Engine::answer(std::vector<Jobs::Finished> finished) {
   }
 }
 
-void Engine::say(api::CommandId id, std::string text, const Status& status, std::string output) {
-  answer(id, std::move(text), status ? scenario::Answer{true, std::move(output), {}} : scenario::Answer{false, "", status.error()});
+void Engine::say(api::CommandId id, std::string text, const Status& status, const Text& remark) {
+  answer(id, std::move(text), status ? scenario::Answer{.output = remark, .remark = remark} : scenario::Answer{false, "", status.error()});
 }
 
 void Engine::follow_turn() {

@@ -131,14 +131,14 @@ class Engine {
   void watch(api::CommandId id, std::string text, scenario::Wait wait);
   void aim_watched();
   void follow_watched();
-  void end_watched(const std::string& because);
+  void end_watched(const Text& because);
   scenario::Answer act(const std::function<scenario::Answer()>& do_it);
   void end_rerun(Rerunner::Ended ended);
-  void drop_rerun(const std::string& because);
+  void drop_rerun(const Text& because);
   void end_comparison();
   void answer(api::CommandId id, std::string text, const scenario::Answer& given);
   void answer(std::vector<Jobs::Finished> finished);
-  void say(api::CommandId id, std::string text, const Status& status, std::string output = {});
+  void say(api::CommandId id, std::string text, const Status& status, const Text& remark = {});
 
   scenario::Session session_;
   Pace pace_;  // of what is shown

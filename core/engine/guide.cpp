@@ -169,14 +169,14 @@ double Guide::approach(Duration left, double speed, Clock::time_point now) {
 }
 
 Guide::Advice Guide::watch_out(const Seen& seen) {
-  const bool known = seen.future && (*seen.future->unknown != '\0' || seen.future->until > seen.shown);
+  const bool known = seen.future && (!seen.future->unknown.empty() || seen.future->until > seen.shown);
   if (!known) {
     if (!unknown_since_) unknown_since_ = seen.now;
     return {{seen.now - *unknown_since_ < kPatience ? std::optional(0.0) : std::nullopt, std::nullopt}, std::nullopt, false};
   }
   unknown_since_.reset();
   Advice out;
-  if (*seen.future->unknown == '\0') out.how.not_past = seen.future->until;
+  if (seen.future->unknown.empty()) out.how.not_past = seen.future->until;
   if (seen.shown < slow_until_) out.how.tempo = std::min(kSlow, seen.speed);
   before_ = next(*seen.future, seen.shown);
   if (before_) out.halt = before_->at - micros(1);

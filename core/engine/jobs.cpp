@@ -82,13 +82,13 @@ std::vector<Jobs::Finished> Jobs::arrived(const scenario::Session& session) {
   return out;
 }
 
-std::vector<Jobs::Finished> Jobs::end(const std::string& because) {
+std::vector<Jobs::Finished> Jobs::end(const Text& because) {
   std::vector<Finished> out;
   while (any()) out.push_back(take_first(scenario::Answer{false, "", Error{ErrorCode::REQUEST_TIMED_OUT, because}}));
   return out;
 }
 
-std::vector<Jobs::Finished> Jobs::end_all(const std::string& because) {
+std::vector<Jobs::Finished> Jobs::end_all(const Text& because) {
   std::vector<Finished> out = end(because);
   for (Waiting& w : std::exchange(waiting_, {}))
     out.push_back({w.id, std::move(w.text), scenario::Answer{false, "", Error{ErrorCode::UNKNOWN_SERVER_ERROR, because}}});

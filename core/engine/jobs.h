@@ -44,9 +44,9 @@ class Jobs {
   std::vector<Finished> arrived(const scenario::Session& session);
 
   /// Jobs end with this sentence.
-  std::vector<Finished> end(const std::string& because);
+  std::vector<Finished> end(const Text& because);
   /// And so does the waiting for records.
-  std::vector<Finished> end_all(const std::string& because);
+  std::vector<Finished> end_all(const Text& because);
 
   /// A step that found nothing to notice gives up after so many events.
   static constexpr std::int64_t kStepEventsMax = 100000;

@@ -54,7 +54,7 @@ void Publisher::follow(const Travel::Turn& turn, BranchId current) {
 }
 
 void Publisher::answer(api::CommandId id, std::string text, const scenario::Answer& given, const api::Moment& moment) {
-  mailbox_.add_result(api::CommandResult{id, given.ok, std::move(text), given.output, given.ok ? std::string() : given.error.text, given.why, given.found, given.imported, moment});
+  mailbox_.add_result(api::CommandResult{id, given.ok, std::move(text), given.output, given.ok ? Text() : given.error.text, given.why, given.found, given.imported, moment, given.remark});
 }
 
 void Publisher::collect_events(const World& live) {

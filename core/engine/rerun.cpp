@@ -7,7 +7,7 @@
 
 namespace hw::engine {
 
-Error refused(std::string text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; }
+Error refused(Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 Result<Rerun> rerun_with(const history::Timeline& timeline, BranchId branch, const cmd::CreateCluster& made_by, Time until,
                          const scenario::OtherSettings& settings) {
@@ -25,13 +25,13 @@ Result<Rerun> rerun_with(const history::Timeline& timeline, BranchId branch, con
   });
   if (anew.value()) {
     if (timeline.begin_of(branch) > timeline.branches().begin()->second.fork)
-      return refused(HW_WORDS("the beginning of this run, where the brokers' settings are made, is no longer kept"));
+      return refused("timeline.error.start_not_in_history"_msg);
     const Cluster start = std::move(Cluster::create(*anew.value()).value());
     return Rerun{branch, start, *anew.value(), history::Course(start, std::move(wanted), until)};
   }
-  if (wanted.empty()) return refused(HW_WORDS("nothing would be different: no command of this branch has such a setting"));
+  if (wanted.empty()) return refused("timeline.error.setting_unused"_msg);
   const history::Place first = wanted.front().before;
-  if (first < timeline.begin_of(branch)) return refused(HW_WORDS("the moment where it would begin to differ is no longer kept"));
+  if (first < timeline.begin_of(branch)) return refused("timeline.error.first_change_not_in_history"_msg);
   history::Replay replay = timeline.replay(branch, first);
   replay.run_to(first, INT64_MAX);
   return Rerun{branch, replay.cluster(), std::nullopt, history::Course(replay.cluster(), std::move(wanted), until)};

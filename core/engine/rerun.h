@@ -55,6 +55,6 @@ class Rerunner final : public Errand {
 };
 
 /// What was asked cannot be done, for this reason.
-Error refused(std::string text);
+Error refused(Text text);
 
 }  // namespace hw::engine

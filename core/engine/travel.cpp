@@ -51,7 +51,7 @@ void Travel::show_anew() {
   ++view_;
 }
 
-void Travel::turned(std::string because, EventSeq events_from, bool forgotten) {
+void Travel::turned(Text because, EventSeq events_from, bool forgotten) {
   if (!turn_) turn_.emplace(Turn{std::move(because)});
   turn_->events_from = std::min(turn_->events_from, events_from);
   turn_->forgotten = turn_->forgotten || forgotten;
@@ -265,7 +265,7 @@ bool Travel::can_travel() {
 /// Shows a moment of the branch shown, paused.
 void Travel::go_to(Goal goal) {
   if (!enter_past(holds_alternative<Time>(goal) ? get<Time>(goal) : get<history::Place>(goal).at)) return;
-  turned(HW_WORDS("another moment was asked for"));
+  turned("timeline.cancelled.other_time_selected"_msg);
   pace_.stop_at.reset();
   pace_.pause();
   pace_.turn_forward();

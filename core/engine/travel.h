@@ -63,7 +63,7 @@ class Travel {
 
   /// What others must know after a change of moment or branch.
   struct Turn {
-    std::string because;             // why what waited for time to pass waits no more
+    Text because;             // why what waited for time to pass waits no more
     EventSeq events_from{INT64_MAX}; // events from this number on are other ones than before
     bool forgotten = false;          // and of the branch shown those before are gone
   };
@@ -154,7 +154,7 @@ class Travel {
   void take_next();
   void aim();
   void run_goal(Clock::time_point deadline);
-  void turned(std::string because, EventSeq events_from = EventSeq{INT64_MAX}, bool forgotten = false);
+  void turned(Text because, EventSeq events_from = EventSeq{INT64_MAX}, bool forgotten = false);
   void go_on_from(Cluster cluster);
 
   scenario::Session& session_;

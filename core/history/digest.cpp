@@ -100,7 +100,7 @@ bool Digest::is_news(const Event& e) {
     about = e.args.front();
   } else if (e.kind == EventKind::share_delivery) {
     again = kRefusedAgain;
-    about = e.args.at(0) + e.title;
+    about = e.args.at(0) + std::string(e.title.name());
   } else if (const auto* refusal = e.kind == EventKind::produce_error ? e.knows<fact::Refusal>() : nullptr) {
     again = kRefusedAgain;
     if (!too_few_in_sync(e)) about = text_of(static_cast<std::int64_t>(refusal->error)) + ' ' + e.args.at(0);
@@ -138,7 +138,7 @@ std::size_t Digest::item(const Event& e, BrokerId about, const std::string& name
   c.partition = e.partition;
   c.client = e.client;
   c.decisive = row_of(e.kind).decisive;
-  if (*e.because != '\0') c.because = {e.because, e.args};
+  if (!e.because.empty()) c.because = {e.because, e.args};
   found_.push_back(std::move(c));
   Sum sum;
   sum.name = name;
@@ -156,7 +156,7 @@ void Digest::one(const World& world, const Event& e) {
     case EventKind::produce_error: return refusal(world, e);
     default: break;
   }
-  const std::string name = is_named(e.kind) ? e.args.at(0) : e.partition.topic.v >= 0 ? world.meta.name_of(e.partition) : std::string();
+  const std::string name = is_named(e.kind) ? e.args.at(0).english() : e.partition.topic.v >= 0 ? world.meta.name_of(e.partition) : std::string();
   const std::size_t at = item(e, e.broker, name);
   ++sums_[at].count;
   sums_[at].records += e.count;
@@ -200,14 +200,14 @@ void Digest::refusal(const World& world, const Event& e) {
   if (!found_[at].phrases.empty()) return;
   const Slot slot = world.meta.slot_of(e.partition);
   if (!too_few_in_sync(e) || slot.v < 0) {
-    found_[at].phrases = {{HW_WORDS("records of {0} fail: {1}"), {e.args.at(0), std::string(error_name(e.knows<fact::Refusal>()->error))}}};
+    found_[at].phrases = {{"forecast.produce_fails"_msg, {e.args.at(0), std::string(error_name(e.knows<fact::Refusal>()->error))}}};
     return;
   }
   const PartitionState& state = world.meta.partition(slot).now();
   const auto& topic = world.meta.topic(e.partition.topic);
   const std::int32_t required = effective_min_isr(world, topic, state.replicas.size());
   // Kafka's own text gives the members of the ISR, as a set; told to a room it reads as their number.
-  found_[at].because = {HW_WORDS("min.insync.replicas is {0}; who writes with acks=all is told NOT_ENOUGH_REPLICAS"), {text_of(required)}};
+  found_[at].because = {"forecast.writes_rejected.min_isr"_msg, {text_of(required)}};
   std::int64_t alike = 0;
   for (const Slot other : topic.slots) {
     const Partition& p = world.meta.partition(other);
@@ -215,9 +215,9 @@ void Digest::refusal(const World& world, const Event& e) {
   }
   const std::string in_sync = text_of(static_cast<std::int64_t>(state.isr.size()));
   if (alike > 1)
-    found_[at].phrases = {{HW_WORDS("writes to {0} partitions of {1} are refused: {2} in sync, {3} required"), {text_of(alike), topic.name, in_sync, text_of(required)}}};
+    found_[at].phrases = {{"forecast.writes_rejected_many"_msg, {text_of(alike), topic.name, in_sync, text_of(required)}}};
   else
-    found_[at].phrases = {{HW_WORDS("writes to {0} are refused: {1} in sync, {2} required"), {world.meta.name_of(e.partition), in_sync, text_of(required)}}};
+    found_[at].phrases = {{"forecast.writes_rejected"_msg, {world.meta.name_of(e.partition), in_sync, text_of(required)}}};
 }
 
 void Digest::say(std::size_t at) {
@@ -226,51 +226,51 @@ void Digest::say(std::size_t at) {
   c.records = sum.records;
   const std::string broker = text_of(c.broker.v);
   std::vector<Coming::Phrase> out;
-  const auto add = [&](const char* text, std::vector<std::string> args) { out.push_back({text, std::move(args)}); };
-  const auto count = [&](std::int64_t n, const char* one, const char* many, std::vector<std::string> of_one) {
+  const auto add = [&](TextId text, Texts args) { out.push_back({text, std::move(args)}); };
+  const auto count = [&](std::int64_t n, TextId one, TextId many, Texts of_one) {
     if (n == 1) add(one, std::move(of_one));
     if (n > 1) add(many, {text_of(n), broker});
   };
   switch (c.kind) {
-    case EventKind::broker_state: add(HW_WORDS("broker {0} has stopped"), {broker}); break;
-    case EventKind::broker_fenced: add(HW_WORDS("broker {0} is fenced"), {broker}); break;
-    case EventKind::broker_unfenced: add(HW_WORDS("broker {0} is unfenced"), {broker}); break;
+    case EventKind::broker_state: add("forecast.broker_stops"_msg, {broker}); break;
+    case EventKind::broker_fenced: add("forecast.broker_fenced"_msg, {broker}); break;
+    case EventKind::broker_unfenced: add("forecast.broker_unfenced"_msg, {broker}); break;
     case EventKind::share_delivery:
     case EventKind::controller: return;  // as the event says it
     case EventKind::isr_shrunk:
-      count(sum.count, HW_WORDS("broker {1} leaves the ISR of {0}"), HW_WORDS("broker {1} leaves the ISR of {0} partitions"), {sum.name, broker});
+      count(sum.count, "forecast.isr_shrinks"_msg, "forecast.isr_shrinks_many"_msg, {sum.name, broker});
       break;
     case EventKind::isr_expanded:
-      count(sum.count, HW_WORDS("broker {1} joins the ISR of {0}"), HW_WORDS("broker {1} joins the ISR of {0} partitions"), {sum.name, broker});
+      count(sum.count, "forecast.isr_expands"_msg, "forecast.isr_expands_many"_msg, {sum.name, broker});
       break;
     case EventKind::truncated:
-      count(sum.records, HW_WORDS("broker {0} cuts 1 record off"), HW_WORDS("broker {1} cuts {0} records off"), {broker});
+      count(sum.records, "forecast.truncates_one"_msg, "forecast.truncates_many"_msg, {broker});
       break;
     case EventKind::records_lost:
       if (sum.acked == sum.records)
-        add(sum.records == 1 ? HW_WORDS("1 acknowledged record of {1} is lost") : HW_WORDS("{0} acknowledged records of {1} are lost"), {text_of(sum.records), sum.name});
+        add(sum.records == 1 ? "forecast.acknowledged_record_lost"_msg : "forecast.acknowledged_records_lost"_msg, {text_of(sum.records), sum.name});
       else
-        add(sum.records == 1 ? HW_WORDS("1 record of {1} is lost") : HW_WORDS("{0} records of {1} are lost"), {text_of(sum.records), sum.name});
+        add(sum.records == 1 ? "forecast.record_lost"_msg : "forecast.records_lost"_msg, {text_of(sum.records), sum.name});
       break;
     case EventKind::records_back:
-      count(sum.records, HW_WORDS("1 lost record is back"), HW_WORDS("{0} lost records are back"), {});
+      count(sum.records, "forecast.record_recovered"_msg, "forecast.records_recovered"_msg, {});
       break;
     case EventKind::reassignment:
-      count(sum.count, HW_WORDS("the reassignment of {0} is complete"), HW_WORDS("{0} reassignments are complete"), {sum.name});
+      count(sum.count, "forecast.reassignment_completes"_msg, "forecast.reassignments_complete"_msg, {sum.name});
       break;
-    case EventKind::group_rebalance: add(HW_WORDS("group {0} rebalances"), {sum.name}); break;
-    case EventKind::group_member: add(HW_WORDS("{1} is out of group {0}"), {sum.name, sum.detail}); break;
+    case EventKind::group_rebalance: add("forecast.group_rebalances"_msg, {sum.name}); break;
+    case EventKind::group_member: add("forecast.member_removed"_msg, {sum.name, sum.detail}); break;
     default: break;
   }
   if (sum.moved == 1) {
-    add(HW_WORDS("broker {1} leads {0}"), {sum.elected, list_of(sum.leaders)});
+    add("forecast.leader_moves"_msg, {sum.elected, list_of(sum.leaders)});
   } else if (sum.moved > 1 && sum.leaders.size() <= kNamed) {
-    add(HW_WORDS("{0} leaders move (to broker {1})"), {text_of(sum.moved), list_of(sum.leaders)});
+    add("forecast.leaders_move_to"_msg, {text_of(sum.moved), list_of(sum.leaders)});
   } else if (sum.moved > 1) {
-    add(HW_WORDS("{0} leaders move"), {text_of(sum.moved)});
+    add("forecast.leaders_move"_msg, {text_of(sum.moved)});
   }
-  count(sum.unclean, HW_WORDS("{0} gets a leader that may lack records"), HW_WORDS("{0} partitions get a leader that may lack records"), {sum.elected});
-  count(sum.offline, HW_WORDS("{0} goes offline"), HW_WORDS("{0} partitions go offline"), {sum.elected});
+  count(sum.unclean, "forecast.unclean_election"_msg, "forecast.unclean_elections"_msg, {sum.elected});
+  count(sum.offline, "forecast.partition_offline"_msg, "forecast.partitions_offline"_msg, {sum.elected});
   c.phrases = std::move(out);
 }
 

@@ -15,8 +15,6 @@ constexpr std::int64_t kEnoughToTell = 20000;
 
 }  // namespace
 
-const char* const kClientsDecide = HW_WORDS("real clients are connected, and nobody knows what they will do");
-
 Foresight::Foresight(const Cluster& start)
     : course_(unwatched(start), {}, start.now()), digest_(start.world()), begin_(start.now()), now_(begin_), until_(begin_), next_(begin_) {}
 

@@ -42,7 +42,7 @@ class Foresight {
 };
 
 /// Why nobody knows what comes while real clients are connected.
-extern const char* const kClientsDecide;
+inline constexpr TextId kClientsDecide = "forecast.unavailable.real_clients"_msg;
 
 /// The answer at once: what the command `future` prints.
 Future future_of(const Cluster& cluster, const cmd::Future& question);

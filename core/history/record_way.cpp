@@ -53,7 +53,7 @@ class Steps {
     }
   }
 
-  void add(const World& world, const char* text, std::vector<std::string> args, BrokerId broker, EventTone tone = EventTone::quiet) {
+  void add(const World& world, TextId text, Texts args, BrokerId broker, EventTone tone = EventTone::quiet) {
     Caption c;
     c.what.at = world.now();
     c.what.tone = tone;
@@ -69,7 +69,7 @@ class Steps {
     const Slot slot = world.meta.slot_of(sent_);
     if (slot.v < 0) return;
     const BrokerId leader = world.meta.partition(slot).now().leader;
-    add(world, HW_WORDS("the record is on its way to broker {0}, which leads {1}"), {std::to_string(leader.v), world.meta.name_of(sent_)}, BrokerId{-1});
+    add(world, "trace.record_in_flight"_msg, {std::to_string(leader.v), world.meta.name_of(sent_)}, BrokerId{-1});
   }
 
   void in_logs(const World& world, const BatchFate& fate) {
@@ -83,31 +83,31 @@ class Steps {
       if (r->log.end() > fate.base && std::find(have_.begin(), have_.end(), id) == have_.end()) {
         have_.push_back(id);
         if (id == state.leader)
-          add(world, HW_WORDS("broker {0} has written it, at offset {1}"), {std::to_string(id.v), std::to_string(fate.base.v)}, id);
+          add(world, "trace.leader_appended"_msg, {std::to_string(id.v), std::to_string(fate.base.v)}, id);
         else
-          add(world, HW_WORDS("broker {0} has fetched it"), {std::to_string(id.v)}, id);
+          add(world, "trace.follower_fetched"_msg, {std::to_string(id.v)}, id);
       }
       if (id == state.leader && !readable_ && r->log.high_watermark() > fate.base) {
         readable_ = true;
-        add(world, HW_WORDS("the high watermark has passed it: consumers may read it"), {}, id);
+        add(world, "trace.record_committed"_msg, {}, id);
       }
     }
   }
 
   void answer(const World& world, const BatchFate& fate) {
     told_ = world.now();
-    const char* text = nullptr;
+    TextId text;
     EventTone tone = EventTone::good;
     if (fate.told == BatchFate::Told::unconfirmed) {
-      text = HW_WORDS("acks=0: its producer asks for no answer, and takes it as written");
+      text = "trace.acks_0"_msg;
       tone = EventTone::notice;
     } else if (fate.told == BatchFate::Told::failed) {
-      text = HW_WORDS("its producer gives up: the record has failed");
+      text = "trace.send_failed"_msg;
       tone = EventTone::trouble;
     } else if (fate.acks == 1) {
-      text = HW_WORDS("acks=1: the leader has it, and its producer is told that it is written");
+      text = "trace.acks_1"_msg;
     } else {
-      text = HW_WORDS("acks=all: every in-sync replica has it, and its producer is told that it is written");
+      text = "trace.acks_all"_msg;
     }
     add(world, text, {}, BrokerId{-1}, tone);
   }
@@ -121,13 +121,13 @@ class Steps {
       if (refusal == nullptr || refusal->error == refused_) continue;
       refused_ = refusal->error;
       sent_ = e.partition;
-      add(world, HW_WORDS("refused: {0}"), {std::string(error_name(refusal->error))}, e.broker, EventTone::trouble);
+      add(world, "trace.record_rejected"_msg, {std::string(error_name(refusal->error))}, e.broker, EventTone::trouble);
       const Slot slot = world.meta.slot_of(e.partition);
       if (refusal->error != ErrorCode::NOT_ENOUGH_REPLICAS || slot.v < 0) continue;
       const PartitionState& state = world.meta.partition(slot).now();
       const std::int32_t required = effective_min_isr(world, world.meta.topic(e.partition.topic), state.replicas.size());
       steps_.back().what.phrases.push_back(
-          {HW_WORDS("{0} in sync, {1} required"), {std::to_string(state.isr.size()), std::to_string(required)}});
+          {"trace.in_sync_and_required"_msg, {std::to_string(state.isr.size()), std::to_string(required)}});
     }
   }
 

@@ -401,4 +401,11 @@ std::uint64_t state_hash(const World& world) {
   return hash.value();
 }
 
+std::uint64_t state_hash_without_texts(const World& world) {
+  Hash hash;
+  hash.with_texts = false;
+  hash.add(world);
+  return hash.value();
+}
+
 }  // namespace hw::history

@@ -3,12 +3,13 @@
 
 #include <string>
 
+#include "core/base/text.h"
 #include "core/cluster/world/world.h"
 
 namespace hw::history {
 
-/// A sentence (HW_WORDS) about the group's coordinator and its partition of __consumer_offsets; empty: nothing there holds it up.
+/// A message about the group's coordinator and its partition of __consumer_offsets; empty: nothing there holds it up.
 /// Rules: GroupCoordinator and the acks=all writes of its records.
-std::string why_stuck(const World& world, const std::string& group);
+Text why_stuck(const World& world, const std::string& group);
 
 }  // namespace hw::history

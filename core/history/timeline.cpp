@@ -194,11 +194,11 @@ Cluster Timeline::switch_to(BranchId to, const Cluster& tip) {
 
 Status Timeline::remove(BranchId id) {
   auto it = branches_.find(id);
-  if (it == branches_.end()) return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("there is no such branch")};
-  if (id == current_) return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("this branch is the one that goes on; switch to another one first")};
-  if (it->second.parent.v < 0) return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("the first branch is where all others come from")};
+  if (it == branches_.end()) return Error{ErrorCode::INVALID_REQUEST, "timeline.error.unknown_branch"_msg};
+  if (id == current_) return Error{ErrorCode::INVALID_REQUEST, "timeline.error.remove_current_branch"_msg};
+  if (it->second.parent.v < 0) return Error{ErrorCode::INVALID_REQUEST, "timeline.error.remove_root_branch"_msg};
   for (const auto& [other, b] : branches_)
-    if (b.parent == id) return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("other branches left this one; remove them first")};
+    if (b.parent == id) return Error{ErrorCode::INVALID_REQUEST, "timeline.error.remove_branch_with_children"_msg};
   for (const Entry& e : it->second.journal) journal_bytes_ -= bytes_of(e.input);
   std::erase_if(passed_, [&](const Passed& p) { return p.branch == id; });
   branches_.erase(it);

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/catalog.h"
 #include "core/cluster/world/world.h"
 
 namespace hw::history {
@@ -22,6 +23,8 @@ namespace hw::history {
 template <class Self>
 class ValueHash {
  public:
+  bool with_texts = true;
+
   std::uint64_t value() const { return h_; }
 
   void number(std::uint64_t n) {
@@ -54,6 +57,13 @@ class ValueHash {
       add(x.us);
     else
       static_cast<Self*>(this)->struct_(x);
+  }
+  /// Messages count in their first released wording, because saved sessions hold hashes, and those must outlast a rewording.
+  void add(TextId id) {
+    if (with_texts) bytes(former_wording_of(id));
+  }
+  void add(const Text& text) {
+    if (with_texts) bytes(text.in(Catalog::former()));
   }
   template <class T>
   void add(const std::vector<T>& list) {

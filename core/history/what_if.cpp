@@ -317,11 +317,11 @@ Result<WhatIfTable> what_if(const Cluster& cluster, const cmd::WhatIf& question)
   search.make_rows(own.world());
   if (question.broker) {
     std::erase_if(search.rows_, [&](const IfDiedRow& row) { return row.broker != *question.broker; });
-    if (search.rows_.empty()) return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, fmt::format(HW_WORDS("there is no broker {}"), question.broker->v)};
+    if (search.rows_.empty()) return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, Text::of("broker.error.no_such_broker"_msg, question.broker->v)};
   } else if (question.rack) {
     const auto& brokers = own.world().brokers;
     if (std::none_of(brokers.begin(), brokers.end(), [&](const Broker& b) { return b.rack == *question.rack; }))
-      return Error{ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("no broker is in rack '{}'"), *question.rack)};
+      return Error{ErrorCode::INVALID_REQUEST, Text::of("broker.error.no_broker_in_rack"_msg, *question.rack)};
     IfDiedRow row;
     row.rack = *question.rack;
     search.rows_ = {std::move(row)};

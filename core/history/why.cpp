@@ -43,7 +43,7 @@ WhySteps chain_of(const World& world, EventSeq event) {
       WhyStep gone;
       gone.role = WhyRole::rule;
       gone.at = world.events.empty() ? Time{} : world.events.front()->time;
-      gone.text = HW_WORDS("Event {0}, which led to this, is no longer kept");
+      gone.text = "why.cause_not_in_history"_msg;
       gone.args = {std::to_string(next.v)};
       out.push_back(std::move(gone));
       break;
@@ -85,8 +85,8 @@ Result<WhySteps> why_event(const World& world, EventSeq event) {
   const std::int64_t end = world.first_event + static_cast<std::int64_t>(world.events.size());
   const Event* e = world.event(event);
   if (e == nullptr) {
-    std::string text = event.v >= end || event.v < 1 ? fmt::format(HW_WORDS("there is no event {} (the newest is {})"), event.v, end - 1)
-                                                      : fmt::format(HW_WORDS("event {} is no longer kept"), event.v);
+    Text text = event.v >= end || event.v < 1 ? Text::of("why.error.unknown_event"_msg, event.v, end - 1)
+                                                      : Text::of("why.error.event_not_in_history"_msg, event.v);
     return Error{ErrorCode::INVALID_REQUEST, std::move(text)};
   }
   WhySteps out = chain_of(world, event);
@@ -110,7 +110,7 @@ Result<WhySteps> why(const World& world, const cmd::Why& question) {
     case cmd::Why::About::lost: return why_lost(world, question.partition, question.offset);
     case cmd::Why::About::error: return why_error(world, question.client);
   }
-  return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("why of what?")};
+  return Error{ErrorCode::INVALID_REQUEST, "why.error.no_subject"_msg};
 }
 
 }  // namespace hw::history

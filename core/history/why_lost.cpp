@@ -23,7 +23,7 @@ std::string name_of(const World& world, ProducerIndex producer) {
 Result<const LostRun*> find_run(const World& world, const cmd::PartitionName& name, std::optional<Offset> offset) {
   const Topic* topic = world.meta.find(name.topic);
   if (topic == nullptr || name.partition < 0 || name.partition >= static_cast<std::int32_t>(topic->slots.size()))
-    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format(HW_WORDS("there is no partition {}-{}"), name.topic, name.partition)};
+    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("partition.error.not_found"_msg, name.topic, name.partition)};
   const TopicPartition tp{topic->index, PartitionIndex{name.partition}};
   const auto& runs = world.ledger.lost_runs();
   bool any = false;
@@ -32,8 +32,8 @@ Result<const LostRun*> find_run(const World& world, const cmd::PartitionName& na
     any = true;
     if (!offset || (run->first <= *offset && *offset < run->first + run->count)) return &*run;
   }
-  if (any) return Error{ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("offset {} of {} is not among the records that were lost"), offset->v, world.meta.name_of(tp))};
-  return Error{ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("no acknowledged record of {} was lost"), world.meta.name_of(tp))};
+  if (any) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.offset_not_lost"_msg, offset->v, world.meta.name_of(tp))};
+  return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.nothing_lost"_msg, world.meta.name_of(tp))};
 }
 
 /// All that the sentences are made of, found once.
@@ -51,12 +51,12 @@ struct Loss {
   }
   bool unclean() const { return cut != nullptr && cut->kind == EventKind::leader_unclean; }
   bool last_known_leader() const { return election() != nullptr && election()->last_known_leader; }
-  std::string isr_shown() const { return shown_or_none(isr); }
-  static std::string shown_or_none(const std::vector<BrokerId>& ids) { return ids.empty() ? HW_WORDS("none") : join(ids); }
+  Text isr_shown() const { return shown_or_none(isr); }
+  static Text shown_or_none(const std::vector<BrokerId>& ids) { return ids.empty() ? Text("broker.list.none"_msg) : Text(join(ids)); }
   const Topic& topic() const { return world.meta.topic(run.tp.topic); }
 };
 
-WhyStep sentence(const Loss& loss, WhyRole role, Time at, const char* text, const char* because, std::vector<std::string> args) {
+WhyStep sentence(const Loss& loss, WhyRole role, Time at, TextId text, TextId because, Texts args) {
   WhyStep step;
   step.role = role;
   step.at = at;
@@ -70,12 +70,12 @@ WhyStep sentence(const Loss& loss, WhyRole role, Time at, const char* text, cons
 // {0} broker, {1} partition, {2} epoch, {3} records, {4} producer, {5} offsets, {6} ISR, {7} min.insync.replicas
 WhyStep acknowledged(const Loss& loss) {
   const LostRun& run = loss.run;
-  const char* text = HW_WORDS("Broker {0}, leader of {1} in epoch {2}, acknowledged {3} record(s) of producer {4}: offsets {5}");
-  const char* because = HW_WORDS("acks=1: it did not wait for the other replicas; the ISR was {6}");
-  if (run.acks == -1) because = "acks=all: every member of the ISR had them, and that was {6}; min.insync.replicas was {7}";
+  TextId text = "why.lost.acknowledged"_msg;
+  TextId because = "why.lost.acks_one"_msg;
+  if (run.acks == -1) because = "why.lost.acks_all"_msg;
   if (run.acked_by.v < 0) {
-    text = HW_WORDS("Producer {4} counted {3} record(s) to {1} as written when it sent them: offsets {5}, epoch {2}");
-    because = HW_WORDS("acks=0: it asked for no answer; the ISR was {6}");
+    text = "why.lost.assumed_written"_msg;
+    because = "why.lost.acks_zero"_msg;
   }
   WhyStep step = sentence(loss, WhyRole::told, run.acked_first, text, because,
                           {std::to_string(run.acked_by.v), loss.name, std::to_string(run.epoch.v), std::to_string(run.count),
@@ -105,24 +105,20 @@ const Event* cut_of_heir(const Loss& loss) {
 
 // Why just that replica leads now.
 WhyStep chosen(const Loss& loss, const fact::Election& election) {
-  const std::vector<std::string> args{std::to_string(election.to.v), join(election.replicas), Loss::shown_or_none(election.isr), Loss::shown_or_none(election.elr),
+  const Texts args{std::to_string(election.to.v), join(election.replicas), Loss::shown_or_none(election.isr), Loss::shown_or_none(election.elr),
                                       std::to_string(loss.run.first.v), loss.topic().name,
-                                      loss.world.preset.has(Rule::lag_by_messages) ? fmt::format(HW_WORDS("{} messages"), loss.world.config.lag_messages_max)
-                                                                        : shown(loss.world.config.lag_time_max)};
-  const char* text = HW_WORDS("Broker {0} was chosen: of Replicas {1} the first that was alive and in the ISR {2}");
-  const char* because = HW_WORDS("in the ISR does not mean identical: its log ended at offset {4}, and it would have left the ISR only when it had "
-                        "lagged for longer than {6}");
-  if (cut_of_heir(loss) != nullptr) because = HW_WORDS("it had them once, but it had cut its log to offset {4} before");
-  if (loss.run.told_after) because = HW_WORDS("the leader before answered its producer all the same: it had not heard that it leads no more, or the answer was on its way");
+                                      loss.world.preset.has(Rule::lag_by_messages) ? Text::of("why.value.lag_messages"_msg, loss.world.config.lag_messages_max)
+                                                                        : Text(shown(loss.world.config.lag_time_max))};
+  TextId text = "why.lost.elected_from_isr"_msg;
+  TextId because = "why.lost.in_sync_but_behind"_msg;
+  if (cut_of_heir(loss) != nullptr) because = "why.lost.truncated_before_election"_msg;
+  if (loss.run.told_after) because = "why.lost.acked_by_previous_leader"_msg;
   if (loss.unclean()) {
-    text = HW_WORDS("Broker {0} was chosen: no member of the ISR ({2}) or the ELR ({3}) was alive, and it was the first of "
-                    "Replicas {1} that was");
-    because = HW_WORDS("unclean.leader.election.enable lets a replica lead that may lack records; its log had nothing from offset "
-                       "{4} on");
+    text = "why.lost.elected_unclean"_msg;
+    because = "why.lost.unclean_election_allowed"_msg;
     if (election.last_known_leader) {
-      text = HW_WORDS("Broker {0} was chosen: ISR and ELR were empty, and it was the last known leader");
-      because = HW_WORDS("it had not shut down cleanly, so nobody could know that it had everything; its log had nothing from "
-                         "offset {4} on");
+      text = "why.lost.elected_last_known_leader"_msg;
+      because = "why.lost.unclean_shutdown"_msg;
     }
   }
   const Time at = loss.cut == nullptr ? loss.run.acked_last : loss.cut->time;
@@ -142,7 +138,7 @@ void add_copies(const Loss& loss, WhySteps& out) {
     if (!contains(loss.run.holders, id)) without.push_back(id);
   if (!without.empty())
     out.push_back(sentence(loss, WhyRole::copy, loss.cut == nullptr ? loss.run.acked_last : loss.cut->time,
-                           HW_WORDS("Broker(s) {0} did not have them when they were lost"), "", {join(without)}));
+                           "why.lost.replicas_without_records"_msg, "", {join(without)}));
   for (BrokerId id : loss.run.holders) {
     const std::string who = std::to_string(id.v);
     if (const Event* cut = cut_of_copy(loss, id)) {
@@ -153,14 +149,13 @@ void add_copies(const Loss& loss, WhySteps& out) {
       continue;
     }
     const Broker* b = loss.world.broker(id);
-    const char* text = HW_WORDS("Broker {0} had them, and holds no replica of {1} any more");
+    TextId text = "why.lost.replica_removed"_msg;
     if (still_has(loss, id) && now.leader == id)
-      text = HW_WORDS("Broker {0} has them, and leads {1} again: they are back");
+      text = "why.lost.records_recovered"_msg;
     else if (still_has(loss, id) && b != nullptr && b->process_alive())
-      text = HW_WORDS("Broker {0} still has them in its log; it cuts them off when it follows the leader of epoch {3}");
+      text = "why.lost.will_truncate"_msg;
     else if (still_has(loss, id))
-      text = HW_WORDS("Broker {0} has them on its disk; its process is {2}, and when it returns it cuts them off to follow the "
-                      "leader of epoch {3}");
+      text = "why.lost.will_truncate_on_return"_msg;
     WhyStep step = sentence(loss, WhyRole::copy, loss.world.now(), text, "",
                             {who, loss.name, b == nullptr ? "" : state_word(b->state), std::to_string(now.leader_epoch.v)});
     step.broker = id;
@@ -201,34 +196,30 @@ EventSeq kept_away(const Loss& loss) {
 void add_remedies(const Loss& loss, WhySteps& out) {
   const LostRun& run = loss.run;
   const Time at = run.acked_first;
-  const auto remedy = [&](const char* text, std::vector<std::string> args) {
+  const auto remedy = [&](TextId text, Texts args) {
     out.push_back(sentence(loss, WhyRole::remedy, at, text, "", std::move(args)));
   };
   const bool alone = loss.isr.size() <= 1;
   const bool only_copy = loss.world.meta.partition(loss.slot).now().replicas.size() <= 1;  // nobody else could have been asked
   if (run.acks != -1 && !alone)
-    remedy(HW_WORDS("acks=all instead of acks={0}: acknowledged only when all of the ISR ({1}) had them"), {std::to_string(run.acks), loss.isr_shown()});
+    remedy("why.lost.fix.acks_all"_msg, {std::to_string(run.acks), loss.isr_shown()});
   if (run.acks != -1 && alone && !only_copy)
-    remedy(HW_WORDS("acks=all with min.insync.replicas=2 instead of acks={0}: while the ISR was {1} they would have been refused, "
-                    "not acknowledged"),
+    remedy("why.lost.fix.acks_all_and_min_isr"_msg,
            {std::to_string(run.acks), loss.isr_shown()});
   if (run.acks == -1 && alone && !only_copy)
-    remedy(HW_WORDS("min.insync.replicas=2 instead of {0}: while the ISR was {1} they would have been refused, not acknowledged"),
+    remedy("why.lost.fix.min_isr"_msg,
            {std::to_string(min_isr_of(loss.world, loss.topic())), loss.isr_shown()});
   if (only_copy)
-    remedy(HW_WORDS("A replication factor above 1: broker {0} had the only copy"), {join(loss.isr)});
+    remedy("why.lost.fix.replication_factor"_msg, {join(loss.isr)});
   if (loss.unclean() && !loss.last_known_leader())
-    remedy(HW_WORDS("unclean.leader.election.enable=false, and no unclean election by hand: {0} would have waited without a "
-                    "leader until broker {1} was back"),
+    remedy("why.lost.fix.no_unclean_election"_msg,
            {loss.name, join(run.holders)});
   const Event* by = loss.cut != nullptr && loss.cut->knows<fact::Cut>() != nullptr ? loss.cut : cut_of_heir(loss);
   if (by == nullptr) return;
   if (by->knows<fact::Cut>()->power_loss)
-    remedy(HW_WORDS("Another replica in the ISR with them (min.insync.replicas=2, acks=all): a power loss takes only what one "
-                    "disk had not flushed"), {});
+    remedy("why.lost.fix.second_in_sync_replica"_msg, {});
   else if (!loss.world.preset.has(Rule::truncates_by_epoch))
-    remedy(HW_WORDS("Leader epochs (Kafka 0.11, KIP-101): a follower then cuts where its log parts from the leader's, not at its "
-                    "own high watermark"), {});
+    remedy("why.lost.fix.leader_epochs"_msg, {});
 }
 
 }  // namespace

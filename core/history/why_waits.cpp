@@ -89,11 +89,11 @@ std::optional<HeldUp> find(const World& world, const Producer& p) {
 // {0} producer, {1} partition, {2} records, {3} broker, {4} ISR, {5} min.insync.replicas, {6} who is waited for, {7} request.timeout.ms,
 // {8} until when the client tries
 struct Sentences {
-  const char* rule;
-  const char* instead;
+  TextId rule;
+  TextId instead;
 };
 
-Sentences sentences_of(const World& world, const HeldUp& held, std::vector<std::string>& args) {
+Sentences sentences_of(const World& world, const HeldUp& held, Texts& args) {
   const Partition& partition = world.meta.partition(world.meta.slot_of(held.tp));
   const PartitionState& state = partition.now();
   const auto missing = [&](auto away) {
@@ -101,22 +101,21 @@ Sentences sentences_of(const World& world, const HeldUp& held, std::vector<std::
     std::copy_if(state.replicas.begin(), state.replicas.end(), std::back_inserter(out), away);
     return join(out);
   };
-  if (held.broker.v < 0) return {HW_WORDS("{1} has no leader to send them to"), HW_WORDS("Bring a broker of its ISR or ELR back")};
+  if (held.broker.v < 0) return {"why.wait.no_leader"_msg, "why.producer.fix.restore_isr_or_elr_broker"_msg};
   const Broker& broker = *world.broker(held.broker);
   const Replica* leader = held.needs.v < 0 ? nullptr : broker.replica(world.meta.slot_of(held.tp));
   if (leader == nullptr || !broker.working()) {
     args[6] = state_word(broker.state);
-    if (broker.working()) return {HW_WORDS("Broker {3} has not answered: the way to it or back is slow or cut"), HW_WORDS("Heal the link")};
-    return {HW_WORDS("Broker {3} does not answer: it is {6}"), HW_WORDS("Bring broker {3} back, or let another one be elected")};
+    if (broker.working()) return {"why.wait.link_slow_or_cut"_msg, "why.wait.fix.heal_link"_msg};
+    return {"why.wait.broker_not_responding"_msg, "why.wait.fix.restore_broker"_msg};
   }
   const std::int32_t least = effective_min_isr(world, world.meta.topic(held.tp.topic), state.replicas.size());
   args[4] = join(leader->isr);
   args[5] = std::to_string(least);
   if (world.preset.has(Rule::holds_hw_below_min_isr) && static_cast<std::int32_t>(leader->isr.size()) < least) {
     args[6] = missing([&](BrokerId id) { return !contains(leader->isr, id); });
-    return {HW_WORDS("acks=all: broker {3} has written them, and its high watermark waits while the ISR, {4}, has fewer members than "
-                     "min.insync.replicas = {5}"),
-            HW_WORDS("Bring broker(s) {6} back: once in sync, the ISR is large enough")};
+    return {"why.wait.under_min_isr"_msg,
+            "why.wait.fix.restore_isr"_msg};
   }
   const auto lacks = [&](BrokerId id) {
     const auto remote = std::find_if(leader->remotes.begin(), leader->remotes.end(), [id](const RemoteReplica& r) { return r.broker == id; });
@@ -126,20 +125,18 @@ Sentences sentences_of(const World& world, const HeldUp& held, std::vector<std::
   if (args[6].empty()) {
     args[6] = missing([&](BrokerId id) { return lacks(id) && contains(replica::maximal_isr(*leader), id); });
     if (!args[6].empty())
-      return {HW_WORDS("acks=all: broker {3} has written them, and waits for broker(s) {6} too: it asked the controller to take them into the ISR, "
-                       "and has no answer"),
-              HW_WORDS("Heal the link")};
+      return {"why.wait.isr_expansion_pending"_msg,
+              "why.wait.fix.heal_link"_msg};
   }
-  return {HW_WORDS("acks=all: broker {3} has written them, and answers when all of the ISR ({4}) have them; not yet: broker(s) {6}"),
-          HW_WORDS("Bring back who does not fetch: a member of the ISR that hangs holds up acks=all until it leaves the ISR")};
+  return {"why.wait.replication_pending"_msg,
+          "why.producer.fix.restore_stalled_follower"_msg};
 }
 
-const char* outlook_of(const Producer& p, const HeldUp& held) {
-  if (held.fails_at <= held.told_at) return HW_WORDS("If nothing changes, it is told REQUEST_TIMED_OUT now (delivery.timeout.ms), and the records have failed");
-  if (p.real) return HW_WORDS("If nothing changes, it is told REQUEST_TIMED_OUT now (the timeout of its request)");
-  return p.settings->retries == 0 ? HW_WORDS("If nothing changes, it is told REQUEST_TIMED_OUT now (request.timeout.ms = {7}), and the records have failed")
-                                  : HW_WORDS("If nothing changes, it is told REQUEST_TIMED_OUT now (request.timeout.ms = {7}), and sends them again "
-                                             "until {8} (delivery.timeout.ms)");
+TextId outlook_of(const Producer& p, const HeldUp& held) {
+  if (held.fails_at <= held.told_at) return "why.wait.outlook.delivery_timeout"_msg;
+  if (p.real) return "why.wait.outlook.real_client_timeout"_msg;
+  return p.settings->retries == 0 ? "why.wait.outlook.request_timeout"_msg
+                                  : "why.wait.outlook.request_timeout_then_retry"_msg;
 }
 
 }  // namespace
@@ -147,12 +144,12 @@ const char* outlook_of(const Producer& p, const HeldUp& held) {
 WhySteps why_waits(const World& world, const Producer& p) {
   const std::optional<HeldUp> held = find(world, p);
   if (!held || world.meta.slot_of(held->tp).v < 0) return {};
-  std::vector<std::string> args{p.name, world.meta.name_of(held->tp), std::to_string(held->records), std::to_string(held->broker.v), "", "", "",
+  Texts args{p.name, world.meta.name_of(held->tp), std::to_string(held->records), std::to_string(held->broker.v), "", "", "",
                                 p.real ? "" : shown(p.settings->request_timeout),
                                 held->fails_at == kNever ? "" : fmt::format("{:.3f}s", held->fails_at.seconds())};
   const Sentences say = sentences_of(world, *held, args);
   WhySteps out = chain_of(world, causes::produce_error(world, p, held->tp, held->broker));
-  const auto add = [&](WhyRole role, Time at, const char* text) {
+  const auto add = [&](WhyRole role, Time at, TextId text) {
     WhyStep step;
     step.role = role;
     step.at = at;
@@ -164,8 +161,8 @@ WhySteps why_waits(const World& world, const Producer& p) {
     out.push_back(std::move(step));
   };
   add(WhyRole::told, held->since,
-      held->broker.v < 0 ? HW_WORDS("Producer {0} was told no error: it waits since then, with {2} record(s) for {1} that it cannot send")
-                         : HW_WORDS("Producer {0} was told no error: it waits since then for broker {3} to answer {2} record(s) for {1}"));
+      held->broker.v < 0 ? "why.wait.cannot_send"_msg
+                         : "why.wait.awaiting_response"_msg);
   add(WhyRole::rule, world.now(), say.rule);
   add(WhyRole::told, held->told_at, outlook_of(p, *held));
   add(WhyRole::remedy, world.now(), say.instead);

@@ -10,6 +10,7 @@
 
 #include "core/api/command.h"
 #include "core/api/imported.h"
+#include "core/base/text.h"
 #include "core/base/types.h"
 
 namespace hw::importer {
@@ -36,7 +37,7 @@ struct Remark {
     error,    // a tool's own error, or a text that ends in the middle
   } kind = Kind::ignored;
   Line line;
-  std::string text;
+  hw::Text text;
   Place about{};
 };
 

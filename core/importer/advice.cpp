@@ -28,7 +28,7 @@ class Adviser {
   }
 
  private:
-  void add(Advice::About about, const Place& place, const std::string& text) {
+  void add(Advice::About about, const Place& place, const hw::Text& text) {
     const auto [it, fresh] = found_.try_emplace(about, Advice{about, text, place, 1});
     if (!fresh) ++it->second.count;
   }
@@ -47,10 +47,10 @@ class Adviser {
       const Place name = place_of(t.name, static_cast<std::int32_t>(i));
       const auto rf = static_cast<std::int64_t>(p.replicas.size());
       if (least > rf)
-        add(Advice::About::rf_below_min_isr, name, fmt::format(HW_WORDS("min.insync.replicas {} is above the replication factor {}: before Kafka 4 acks=all is refused for ever; since then it counts as {}"), least, rf, rf));
+        add(Advice::About::rf_below_min_isr, name, hw::Text::of("import.advice.min_isr_above_replication_factor"_msg, least, rf, rf));
       else if (least == rf && rf > 1)
-        add(Advice::About::min_isr_is_rf, name, fmt::format(HW_WORDS("min.insync.replicas is the replication factor, {}: one broker down, for a restart too, refuses acks=all"), rf));
-      if (internal && rf == 1) add(Advice::About::internal_rf, name, HW_WORDS("one copy of a topic that coordinators need: with its broker groups and transactions stand still"));
+        add(Advice::About::min_isr_is_rf, name, hw::Text::of("import.advice.min_isr_equals_replication_factor"_msg, rf));
+      if (internal && rf == 1) add(Advice::About::internal_rf, name, "import.advice.internal_topic_single_replica"_msg);
       look_at_racks(name, p);
     }
   }
@@ -64,9 +64,9 @@ class Adviser {
     }
     if (racks_of_all() < 2 || p.replicas.size() < 2) return;
     if (racks.size() == 1)
-      add(Advice::About::one_rack, name, fmt::format(HW_WORDS("all its copies are in rack {}: with it the partition goes offline"), *racks.begin()));
+      add(Advice::About::one_rack, name, hw::Text::of("import.advice.single_rack"_msg, *racks.begin()));
     else if (racks.size() < std::min(p.replicas.size(), racks_of_all()))
-      add(Advice::About::two_in_a_rack, name, HW_WORDS("two of its copies share a rack, though there is another one"));
+      add(Advice::About::two_in_a_rack, name, "import.advice.shared_rack"_msg);
   }
 
   std::size_t racks_of_all() {
@@ -90,7 +90,7 @@ class Adviser {
       (b.down ? gone : alive).push_back(b.id);
     }
     if (alive.empty() || gone.empty()) return;
-    add(Advice::About::other_ids, place_of(gone.front()), fmt::format(HW_WORDS("brokers {} run and hold nothing, and all copies are on {}, which do not: the same machines under new numbers? With their old ones they find their logs again"), hw::join(alive), hw::join(gone)));
+    add(Advice::About::other_ids, place_of(gone.front()), hw::Text::of("import.advice.broker_ids_changed"_msg, hw::join(alive), hw::join(gone)));
   }
 
   void look_at_plan() {
@@ -98,9 +98,9 @@ class Adviser {
       const Place name = place_of(one.partition.topic, one.partition.partition);
       std::set<BrokerId> seen;
       for (const BrokerId id : one.replicas) {
-        if (!seen.insert(id).second) add(Advice::About::plan, name, fmt::format(HW_WORDS("the plan names broker {} twice; Kafka refuses it"), id.v));
+        if (!seen.insert(id).second) add(Advice::About::plan, name, hw::Text::of("import.advice.plan_duplicate_broker"_msg, id.v));
         const LayoutBroker* b = layout_.broker(id);
-        if (b != nullptr && b->down) add(Advice::About::plan, name, fmt::format(HW_WORDS("the plan moves a copy to broker {}, which is down: it will not end"), id.v));
+        if (b != nullptr && b->down) add(Advice::About::plan, name, hw::Text::of("import.advice.plan_broker_down"_msg, id.v));
       }
     }
   }
@@ -115,11 +115,11 @@ class Adviser {
         for (const BrokerId id : p.replicas)
           if (replicas.contains(id)) ++replicas[id];
       }
-    skew(Advice::About::leaders, leaders, HW_WORDS("broker {} leads {} partitions, broker {} leads {}; {} would be even"));
-    skew(Advice::About::replicas, replicas, HW_WORDS("broker {} has {} replicas, broker {} has {}; {} would be even"));
+    skew(Advice::About::leaders, leaders, "import.advice.leader_skew"_msg);
+    skew(Advice::About::replicas, replicas, "import.advice.replica_skew"_msg);
   }
 
-  void skew(Advice::About about, const std::map<BrokerId, std::int64_t>& each, const char* text) {
+  void skew(Advice::About about, const std::map<BrokerId, std::int64_t>& each, TextId text) {
     if (each.size() < 2) return;
     const auto less = [](const auto& a, const auto& b) { return a.second < b.second; };
     const auto [least, most] = std::minmax_element(each.begin(), each.end(), less);
@@ -128,7 +128,7 @@ class Adviser {
     // A few more or less are chance.
     const double mean = static_cast<double>(sum) / static_cast<double>(each.size());
     if (static_cast<double>(most->second) < mean * 1.5 + 2) return;
-    add(about, place_of(most->first), fmt::format(fmt::runtime(text), most->first.v, most->second, least->first.v, least->second, static_cast<std::int64_t>(mean + 0.5)));
+    add(about, place_of(most->first), hw::Text::of(text, most->first.v, most->second, least->first.v, least->second, static_cast<std::int64_t>(mean + 0.5)));
   }
 
   const Layout& layout_;

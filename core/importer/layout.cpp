@@ -117,7 +117,7 @@ class Joining {
     topic.last.partition_count = count;
   }
 
-  void remark(Remark::Kind kind, const Line& line, std::string text, Place about = {}) { out_.remarks.push_back({kind, line, std::move(text), std::move(about)}); }
+  void remark(Remark::Kind kind, const Line& line, hw::Text text, Place about = {}) { out_.remarks.push_back({kind, line, std::move(text), std::move(about)}); }
 
   void finish(const std::string& name, const Topic& topic) {
     LayoutTopic out;
@@ -125,7 +125,7 @@ class Joining {
     take_settings(topic.last, out);
     if (topic.rows.empty()) {
       if (topic.last.placement.empty())
-        return remark(Remark::Kind::missing, topic.last.line, fmt::format(HW_WORDS("{}: only its header is in the text, so nobody knows where its partitions are; it is left out"), name));
+        return remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.topic_header_only"_msg, name));
       out.wanted = topic.last.partition_count;
       out.wanted_rf = topic.last.replication;
       for (const auto& list : topic.last.replicas_wanted) for (const BrokerId id : list) brokers_[id].id = id;
@@ -133,7 +133,7 @@ class Joining {
     std::int32_t next = 0;
     for (const auto& [number, row] : topic.rows) {
       if (number != next++) {
-        remark(Remark::Kind::missing, row.line, fmt::format(HW_WORDS("{}: partition {} is not in the text; what comes behind it is left out"), name, next - 1), place_of(name));
+        remark(Remark::Kind::missing, row.line, hw::Text::of("import.partition_missing"_msg, name, next - 1), place_of(name));
         break;
       }
       for (const auto* list : {&row.replicas, &row.elr, &row.last_known_elr}) for (const BrokerId id : *list) brokers_[id].id = id;
@@ -155,7 +155,7 @@ class Joining {
     for (const auto& [key, value] : t.settings) {
       const Result<TopicConfig> fine = read_topic_config({{key, value}}, {});
       if (fine.ok()) out.settings[key] = value;
-      else if (unknown_.insert(key).second) remark(Remark::Kind::warning, t.line, fmt::format(HW_WORDS("{}: {}={} is left out: {}"), t.name, key, value, fine.error().text), place_of(t.name));
+      else if (unknown_.insert(key).second) remark(Remark::Kind::warning, t.line, hw::Text::of("import.setting_skipped"_msg, t.name, key, value, fine.error().text), place_of(t.name));
     }
   }
 
@@ -169,12 +169,12 @@ class Joining {
       out_.brokers.push_back(std::move(broker));
     }
     if (!guessed.empty())
-      remark(Remark::Kind::warning, {}, fmt::format(HW_WORDS("taken for down, as no partition has them in its ISR beside a leader: {}"), list_of(guessed)), place_of(guessed.front()));
+      remark(Remark::Kind::warning, {}, hw::Text::of("import.brokers_assumed_down"_msg, list_of(guessed)), place_of(guessed.front()));
     const auto without = std::count_if(out_.brokers.begin(), out_.brokers.end(), [](const LayoutBroker& b) { return b.rack.empty(); });
     if (without > 0 && without < static_cast<std::ptrdiff_t>(out_.brokers.size()))
-      remark(Remark::Kind::warning, {}, fmt::format(HW_WORDS("{} of {} brokers have no rack: Kafka's tools refuse to place replicas by racks then"), without, out_.brokers.size()));
+      remark(Remark::Kind::warning, {}, hw::Text::of("import.brokers_without_rack"_msg, without, out_.brokers.size()));
     if (min_isr_unknown_ && state_known_)
-      remark(Remark::Kind::missing, {}, HW_WORDS("min.insync.replicas is not in the texts: 1 is taken, as Kafka does without it"));
+      remark(Remark::Kind::missing, {}, "import.min_isr_defaulted"_msg);
     take_common_settings();
     place_wanted();
   }
@@ -186,7 +186,7 @@ class Joining {
       const TopicAccount& account = topics_.at(t.name).last;
       Result<std::vector<std::vector<BrokerId>>> placed = place_by_strategy(account, out_);
       if (!placed.ok()) {
-        remark(Remark::Kind::warning, account.line, fmt::format(HW_WORDS("{}: {}; it is placed as Kafka places new topics"), t.name, placed.error().text), place_of(t.name));
+        remark(Remark::Kind::warning, account.line, hw::Text::of("import.default_placement_used"_msg, t.name, placed.error().text), place_of(t.name));
         continue;
       }
       for (std::vector<BrokerId>& replicas : placed.value()) t.partitions.emplace_back().replicas = std::move(replicas);

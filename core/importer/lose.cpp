@@ -82,7 +82,7 @@ Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what) {
 
 Result<std::vector<BrokerId>> read_victims(const World& world, const std::string& text) {
   std::vector<BrokerId> out;
-  const auto refuse = [](std::string why) { return Error{ErrorCode::INVALID_REQUEST, std::move(why)}; };
+  const auto refuse = [](hw::Text why) { return Error{ErrorCode::INVALID_REQUEST, std::move(why)}; };
   for (std::string word : scenario::split_list(text)) {
     if (word.starts_with("rack=")) {
       const std::string rack = word.substr(5);
@@ -92,16 +92,29 @@ Result<std::vector<BrokerId>> read_victims(const World& world, const std::string
         if (b.rack == rack) out.push_back(b.id);
         if (!b.rack.empty()) racks.insert(b.rack);
       }
-      if (out.size() == before) return refuse(fmt::format("no broker is in rack '{}' (there are: {})", rack, racks.empty() ? "none" : fmt::format("{}", fmt::join(racks, ", "))));
+      if (out.size() == before) return refuse(fmt::format("no broker is in rack '{}' (known racks: {})", rack, racks.empty() ? "none" : fmt::format("{}", fmt::join(racks, ", "))));
       continue;
     }
     if (word.starts_with("broker=")) word = word.substr(7);
     const bool number = !word.empty() && word.size() < 10 && word.find_first_not_of("0123456789") == std::string::npos;
     const BrokerId id{number ? std::atoi(word.c_str()) : -1};
-    if (world.broker(id) == nullptr) return refuse(fmt::format("there is no broker '{}'", word));
+    if (world.broker(id) == nullptr) return refuse(fmt::format("unknown broker '{}' (expected: broker=ID, rack=NAME, any=1 or any=2)", word));
     out.push_back(id);
   }
   return out;
+}
+
+static std::vector<Loss> worst_of(std::vector<Loss> losses, std::size_t most) {
+  std::stable_sort(losses.begin(), losses.end(), [](const Loss& x, const Loss& y) { return x.weight() > y.weight(); });
+  if (losses.size() > most) losses.resize(most);
+  return losses;
+}
+
+std::vector<Loss> lose_each(Cluster& cluster, std::size_t most) {
+  std::vector<Loss> out;
+  for (const Broker& b : cluster.world().brokers)
+    if (b.process_alive()) out.push_back(lose(cluster, {b.id}, fmt::format("broker {}", b.id.v)));
+  return worst_of(std::move(out), most);
 }
 
 std::vector<Loss> lose_pairs(Cluster& cluster, std::size_t most) {
@@ -119,9 +132,7 @@ std::vector<Loss> lose_pairs(Cluster& cluster, std::size_t most) {
     if (!world.broker(a)->process_alive() || !world.broker(b)->process_alive()) continue;
     out.push_back(lose(cluster, {a, b}, fmt::format("brokers {} and {}", a.v, b.v)));
   }
-  std::stable_sort(out.begin(), out.end(), [](const Loss& x, const Loss& y) { return x.weight() > y.weight(); });
-  if (out.size() > most) out.resize(most);
-  return out;
+  return worst_of(std::move(out), most);
 }
 
 }  // namespace hw::importer

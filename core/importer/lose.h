@@ -36,6 +36,8 @@ struct Loss {
 Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what);
 /// "broker=3", "rack=a", "3"; several by commas. Errors: a sentence that names what there is.
 Result<std::vector<BrokerId>> read_victims(const World& world, const std::string& text);
+/// Each broker that runs, worst first. At most `most`.
+std::vector<Loss> lose_each(Cluster& cluster, std::size_t most);
 /// Each pair of brokers that runs, worst first; pairs that share no partition are left out, as they are no worse together. At most `most`.
 std::vector<Loss> lose_pairs(Cluster& cluster, std::size_t most);
 

@@ -34,13 +34,13 @@ class Planner {
   void look_at(const LayoutTopic& t, std::size_t i) {
     std::vector<BrokerId> now = t.partitions[i].replicas;
     const std::vector<BrokerId> before = now;
-    const auto stuck = [&](const char* why) { out_.impossible.push_back({place_of(t.name, static_cast<std::int32_t>(i)), why}); };
-    if (!drain(now) || !resize(now)) return stuck(HW_WORDS("no broker is left that runs and has no copy of it"));
+    const auto stuck = [&](TextId why) { out_.impossible.push_back({place_of(t.name, static_cast<std::int32_t>(i)), why}); };
+    if (!drain(now) || !resize(now)) return stuck("import.plan.no_broker_available"_msg);
     if (goal_.spread) spread(now);
     if (now == before) return;
     const auto copies = static_cast<std::int64_t>(without(now, before).size());
     const std::optional<BrokerId>& leader = t.partitions[i].leader;
-    if (copies > 0 && leader && leader->v < 0) return stuck(HW_WORDS("it has no leader, so that nothing can be copied"));
+    if (copies > 0 && leader && leader->v < 0) return stuck("import.plan.no_leader"_msg);
     out_.copies += copies;
     cmd::Reassign move;
     move.partition = {t.name, static_cast<std::int32_t>(i)};
@@ -169,7 +169,7 @@ std::vector<BrokerId> without(const std::vector<BrokerId>& list, const std::vect
 
 Result<Goal> read_goal(const std::string& text) {
   Goal out;
-  const auto refuse = [&] { return Error{ErrorCode::INVALID_REQUEST, fmt::format("'{}' is no goal (there are: drain=3,4, racks, rf=3)", text)}; };
+  const auto refuse = [&] { return Error{ErrorCode::INVALID_REQUEST, fmt::format("'{}' is not a valid goal (expected: drain=3,4, racks or rf=3)", text)}; };
   if (text == "racks") {
     out.spread = true;
   } else if (text.starts_with("rf=")) {
@@ -210,7 +210,7 @@ Result<std::vector<Plan::Stuck>> add_goals(Layout& layout, const std::vector<std
     const Result<Goal> goal = read_goal(text);
     if (!goal.ok()) return goal.error();
     for (const BrokerId id : goal.value().drain)
-      if (layout.broker(id) == nullptr) return Error{ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("there is no broker {}"), id.v)};
+      if (layout.broker(id) == nullptr) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("broker.error.no_such_broker"_msg, id.v)};
     Plan plan = plan_for(now, goal.value());
     out.insert(out.end(), std::make_move_iterator(plan.impossible.begin()), std::make_move_iterator(plan.impossible.end()));
     now = after(std::move(now), plan.moves);

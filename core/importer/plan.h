@@ -28,7 +28,7 @@ struct Plan {
   std::int64_t copies = 0;                // replicas that are copied to a broker
   struct Stuck {
     Place partition;
-    std::string why;
+    hw::Text why;
   };
   std::vector<Stuck> impossible;          // partitions that cannot be brought there
 };

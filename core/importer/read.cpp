@@ -47,10 +47,10 @@ bool is_empty_talk(std::string_view line) {
 }
 
 /// A tool that failed says what is wrong with the cluster, too.
-std::string meaning_of_error(std::string_view line) {
-  if (line.find("larger than available brokers: 0") != std::string_view::npos) return HW_WORDS("the tool failed: no broker was registered when it asked");
-  if (line.find("larger than available brokers") != std::string_view::npos) return HW_WORDS("the tool failed: the replication factor is larger than the number of live brokers");
-  if (line.starts_with("Error while executing")) return HW_WORDS("the tool failed");
+TextId meaning_of_error(std::string_view line) {
+  if (line.find("larger than available brokers: 0") != std::string_view::npos) return "import.tool_failed.no_brokers"_msg;
+  if (line.find("larger than available brokers") != std::string_view::npos) return "import.tool_failed.replication_factor"_msg;
+  if (line.starts_with("Error while executing")) return "import.tool_failed.other"_msg;
   return {};
 }
 
@@ -59,7 +59,7 @@ void tell_rest(const Text& text, Found& found) {
   for (std::size_t i = 0; i < text.lines.size(); ++i) {
     if (text.taken[i] || is_empty_talk(text.lines[i])) continue;
     const std::string_view line = trimmed(text.lines[i]);
-    if (const std::string meaning = meaning_of_error(line); !meaning.empty()) {
+    if (const TextId meaning = meaning_of_error(line); !meaning.empty()) {
       found.remarks.push_back({Remark::Kind::error, text.at(i), meaning});
       found.remarks.push_back({Remark::Kind::ignored, text.at(i), std::string(line.substr(0, 200))});
     } else if (++told <= kIgnoredMax) {
@@ -68,13 +68,13 @@ void tell_rest(const Text& text, Found& found) {
       ++more;
     }
   }
-  if (more > 0) found.remarks.push_back({Remark::Kind::ignored, {text.file, 0}, fmt::format(HW_WORDS("{} more lines that say nothing of a cluster"), more)});
+  if (more > 0) found.remarks.push_back({Remark::Kind::ignored, {text.file, 0}, hw::Text::of("import.more_lines_ignored"_msg, more)});
 }
 
 }  // namespace
 
 std::string shown(const Line& line) {
-  if (line.file.empty()) return line.number > 0 ? fmt::format("line {}", line.number) : "the text";
+  if (line.file.empty()) return line.number > 0 ? fmt::format("line {}", line.number) : "input";
   return line.number > 0 ? fmt::format("{}:{}", line.file, line.number) : line.file;
 }
 
@@ -139,11 +139,11 @@ Account& account_for(Found& found, const char* source, const Line& line) {
 
 void read_text(std::string_view raw, const std::string& file, Found& found) {
   if (raw.size() > kBytesMax) {
-    found.remarks.push_back({Remark::Kind::error, {file, 0}, HW_WORDS("more than 1 GiB: describe fewer topics at a time")});
+    found.remarks.push_back({Remark::Kind::error, {file, 0}, "import.error.too_large"_msg});
     return;
   }
   if (trimmed(raw).empty() || raw.find_first_not_of(" \t\r\n") == std::string_view::npos) {
-    found.remarks.push_back({Remark::Kind::error, {file, 0}, HW_WORDS("there is nothing in it")});
+    found.remarks.push_back({Remark::Kind::error, {file, 0}, "import.error.empty"_msg});
     return;
   }
   found.texts.push_back({file, std::string(raw)});
@@ -163,7 +163,7 @@ void read_file(const std::string& path, Found& found) {
   // Of a pipe nobody knows the size.
   const std::uintmax_t size = std::filesystem::is_regular_file(path, fault) ? std::filesystem::file_size(path, fault) : 0;
   if (!fault && size > kBytesMax) {
-    found.remarks.push_back({Remark::Kind::error, {path, 0}, HW_WORDS("more than 1 GiB: describe fewer topics at a time")});
+    found.remarks.push_back({Remark::Kind::error, {path, 0}, "import.error.too_large"_msg});
     return;
   }
   std::ifstream in;
@@ -171,7 +171,7 @@ void read_file(const std::string& path, Found& found) {
   std::string text;
   if (in.is_open()) text.assign(std::istreambuf_iterator<char>(in), {});
   if (!in.is_open()) {
-    found.remarks.push_back({Remark::Kind::error, {path, 0}, HW_WORDS("it cannot be read")});
+    found.remarks.push_back({Remark::Kind::error, {path, 0}, "import.error.unreadable"_msg});
     return;
   }
   read_text(text, path, found);

@@ -126,7 +126,7 @@ class Describe {
 
   bool take_row(const Fields& fields, std::size_t i) {
     std::int64_t number = 0;
-    if (!read_number(*fields[in_partition], number) || number < 0 || number > INT32_MAX) return refuse(i, HW_WORDS("the partition has no number"));
+    if (!read_number(*fields[in_partition], number) || number < 0 || number > INT32_MAX) return refuse(i, "import.describe.no_partition_number"_msg);
     PartitionAccount row;
     row.number = static_cast<std::int32_t>(number);
     row.line = text_.at(i);
@@ -135,15 +135,15 @@ class Describe {
     for (const auto& [label, list] : lists) {
       if (!fields[label] || *fields[label] == "N/A") continue;  // where ELR is off
       std::optional<std::vector<BrokerId>> ids = read_ids(*fields[label]);
-      if (!ids) return refuse(i, HW_WORDS("its replicas are no numbers of brokers"));
+      if (!ids) return refuse(i, "import.describe.invalid_replicas"_msg);
       *list = std::move(*ids);
     }
-    if (row.replicas.empty()) return refuse(i, HW_WORDS("it names no replicas"));
+    if (row.replicas.empty()) return refuse(i, "import.describe.no_replicas"_msg);
     if (fields[in_isr]) row.isr = read_ids(*fields[in_isr]);
     if (fields[in_leader]) {
       const std::string& who = *fields[in_leader];
       BrokerId id = kNoBroker;
-      if (who != "none" && who != "-1" && !who.empty() && !read_id(who, id)) return refuse(i, HW_WORDS("its leader is no number of a broker"));
+      if (who != "none" && who != "-1" && !who.empty() && !read_id(who, id)) return refuse(i, "import.describe.invalid_leader"_msg);
       row.leader = id;
     }
     const std::string& name = *fields[in_topic];
@@ -155,8 +155,8 @@ class Describe {
     return true;
   }
 
-  bool refuse(std::size_t i, const char* why) {
-    found_.remarks.push_back({Remark::Kind::warning, text_.at(i), fmt::format(HW_WORDS("a row that is left out: {}"), why)});
+  bool refuse(std::size_t i, TextId why) {
+    found_.remarks.push_back({Remark::Kind::warning, text_.at(i), hw::Text::of("import.describe.row_skipped"_msg, why)});
     return true;
   }
 
@@ -222,13 +222,13 @@ class Describe {
       for (const TopicAccount& t : account.topics) {
         const auto rows = static_cast<std::int64_t>(t.partitions.size());
         if (t.partition_count && rows < *t.partition_count)
-          found_.remarks.push_back({Remark::Kind::missing, t.line, fmt::format(HW_WORDS("{}: {} of {} partitions are in the text"), t.name, rows, *t.partition_count), place_of(t.name)});
+          found_.remarks.push_back({Remark::Kind::missing, t.line, hw::Text::of("import.describe.partition_count_mismatch"_msg, t.name, rows, *t.partition_count), place_of(t.name)});
         const auto differs = std::find_if(t.partitions.begin(), t.partitions.end(), [&](const PartitionAccount& p) {
           return t.replication && static_cast<std::int64_t>(p.replicas.size()) != *t.replication && p.adding.empty() && p.removing.empty();
         });
         if (differs != t.partitions.end())
           found_.remarks.push_back({Remark::Kind::warning, differs->line,
-                                    fmt::format(HW_WORDS("{}: its header says replication factor {}, partition {} has {}; the rows count"), t.name, *t.replication,
+                                    hw::Text::of("import.describe.replication_factor_mismatch"_msg, t.name, *t.replication,
                                                 differs->number, differs->replicas.size()),
                                     place_of(t.name, differs->number)});
       }

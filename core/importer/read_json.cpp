@@ -98,7 +98,7 @@ Account assignment(const Json& doc, const Line& line, bool is_plan, Found& found
     if (row.number < 0 || row.replicas.empty()) continue;
     if (!told && p.contains("log_dirs") && p.at("log_dirs").size() != row.replicas.size()) {
       told = true;
-      found.remarks.push_back({Remark::Kind::warning, line, fmt::format(HW_WORDS("{}-{}: {} replicas and {} log_dirs; kafka-reassign-partitions refuses that, both must be equally long"),
+      found.remarks.push_back({Remark::Kind::warning, line, hw::Text::of("import.json.log_dirs_mismatch"_msg,
                                                                         topic.name, row.number, row.replicas.size(), p.at("log_dirs").size()),
                                place_of(topic.name, row.number)});
     }
@@ -183,7 +183,7 @@ void read_json_documents(Text& text, Found& found) {
     if (!line.starts_with('{') && !line.starts_with("[{")) continue;
     std::size_t from = whole.find_first_of("{[", starts[i]), end = end_of(whole, from);
     if (end == kTooDeep) {
-      found.remarks.push_back({Remark::Kind::error, text.at(i), fmt::format(HW_WORDS("JSON that is not as Kafka's tools write it: {}"), "too deep")});
+      found.remarks.push_back({Remark::Kind::error, text.at(i), hw::Text::of("import.json.unexpected_format"_msg, "nested too deeply")});
       return;
     }
     if (end == std::string_view::npos) {
@@ -192,7 +192,7 @@ void read_json_documents(Text& text, Found& found) {
         if (++lost > kLostStartsMax) return;
         continue;
       }
-      found.remarks.push_back({Remark::Kind::error, text.at(i), fmt::format(HW_WORDS("JSON that begins here does not end: the text is cut off at line {}; nothing of it is taken"), text.lines.size())});
+      found.remarks.push_back({Remark::Kind::error, text.at(i), hw::Text::of("import.json.incomplete"_msg, text.lines.size())});
       for (std::size_t n = i; n < text.lines.size(); ++n) text.taken[n] = true;
       return;
     }
@@ -204,7 +204,7 @@ void read_json_documents(Text& text, Found& found) {
       try {
         taken = take(Json::parse(whole.substr(from, end - from)), place, is_plan, found);
       } catch (const Json::exception& fault) {
-        found.remarks.push_back({Remark::Kind::error, place, fmt::format(HW_WORDS("JSON that is not as Kafka's tools write it: {}"), fault.what())});
+        found.remarks.push_back({Remark::Kind::error, place, hw::Text::of("import.json.unexpected_format"_msg, fault.what())});
       }
       for (std::size_t n = i; taken && n <= last; ++n) text.taken[n] = true;
       i = last;

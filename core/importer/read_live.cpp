@@ -51,12 +51,12 @@ Status read_cluster(const std::string& bootstrap, const std::string& config, Fou
   remote::Seen seen;
   if (const Status fine = client.value().wait(see_cluster(broker, std::nullopt, seen)); !fine.ok()) return fine;
   const std::string source = shown(client.value().address());
-  const auto missing = [&](std::string_view what, const Status& asked) {
-    if (!asked.ok()) found.remarks.push_back({Remark::Kind::missing, {source, 0}, fmt::format(HW_WORDS("the cluster did not tell {}: {}"), what, asked.error().text)});
+  const auto missing = [&](TextId what, const Status& asked) {
+    if (!asked.ok()) found.remarks.push_back({Remark::Kind::missing, {source, 0}, hw::Text::of("import.live.not_returned"_msg, what, asked.error().text)});
   };
-  missing(HW_WORDS("the settings of topics"), client.value().wait(see_settings(broker, names_in(seen), seen)));
-  missing(HW_WORDS("the eligible leader replicas"), client.value().wait(see_eligible(broker, seen)));
-  missing(HW_WORDS("the reassignments under way"), client.value().wait(see_moving(broker, seen)));
+  missing("import.live.topic_settings"_msg, client.value().wait(see_settings(broker, names_in(seen), seen)));
+  missing("import.live.eligible_leader_replicas"_msg, client.value().wait(see_eligible(broker, seen)));
+  missing("import.live.reassignments"_msg, client.value().wait(see_moving(broker, seen)));
   found.accounts.push_back(account_of(seen, source));
   return Done{};
 }

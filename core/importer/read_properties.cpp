@@ -56,11 +56,11 @@ void add_setting(const Line& line, const Pair& pair, BrokerAccount& broker, Foun
   }
   if (slip && (pair.key == "broker.rack" || pair.value.find(" #") != std::string::npos))
     found.remarks.push_back({Remark::Kind::warning, line,
-                             fmt::format(HW_WORDS("broker {}: Kafka reads {} as '{}', with all that stands behind it; '{}' was probably meant"), broker.id.v, pair.key,
+                             hw::Text::of("import.properties.trailing_text"_msg, broker.id.v, pair.key,
                                          pair.value, clean),
                              place_of(broker.id)});
   if (broker.settings.contains(pair.key))
-    found.remarks.push_back({Remark::Kind::warning, line, fmt::format(HW_WORDS("broker {}: {} stands twice; the last one counts"), broker.id.v, pair.key), place_of(broker.id)});
+    found.remarks.push_back({Remark::Kind::warning, line, hw::Text::of("import.properties.duplicate_key"_msg, broker.id.v, pair.key), place_of(broker.id)});
   broker.settings[pair.key] = pair.value;
 }
 
@@ -121,7 +121,7 @@ void read_properties(Text& text, Found& found) {
     if (names_a_broker(pair->key)) {
       BrokerId id;
       if (!read_id(clean, id)) {
-        found.remarks.push_back({Remark::Kind::warning, text.at(i), fmt::format(HW_WORDS("{} is no number of a broker: '{}'"), pair->key, pair->value)});
+        found.remarks.push_back({Remark::Kind::warning, text.at(i), hw::Text::of("import.properties.invalid_broker_id"_msg, pair->key, pair->value)});
       } else if (broker == nullptr || broker->id != id) {
         // The next file begins.
         broker = &account.brokers.emplace_back();

@@ -86,7 +86,7 @@ void read_yaml(Text& text, Found& found) {
     } catch (const YAML::Exception& fault) {
       // Its lines are left for other readers.
       const Line where{text.file, line.number + std::max(0, fault.mark.line)};
-      found.remarks.push_back({Remark::Kind::error, where, fmt::format(HW_WORDS("YAML that cannot be read: {}"), fault.msg)});
+      found.remarks.push_back({Remark::Kind::error, where, hw::Text::of("import.yaml.invalid"_msg, fault.msg)});
     }
     if (end < text.lines.size()) text.taken[end] = true;
     first = end + 1;

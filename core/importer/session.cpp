@@ -41,7 +41,7 @@ void add_differences(const Found& found, api::Imported& out) {
   std::sort(out.choices.begin(), out.choices.end(), [](const auto& a, const auto& b) { return a.number < b.number; });
 }
 
-void add_about(const Place& place, Kind kind, std::string text, std::vector<api::Imported::Remark>& out) { out.push_back({kind, shown(place), std::move(text), place}); }
+void add_about(const Place& place, Kind kind, hw::Text text, std::vector<api::Imported::Remark>& out) { out.push_back({kind, shown(place), std::move(text), place}); }
 
 }  // namespace
 
@@ -69,7 +69,7 @@ Looked look(const api::ImportWanted& wanted) {
   tell_plan(out.layout, wanted, told);
   out.layout.plan_begins = wanted.under_way;
   for (const cmd::Reassign& one : out.layout.plan)
-    add_about(place_of(one.partition.topic, one.partition.partition), Kind::plan, fmt::format(HW_WORDS("its replicas are to be {}"), hw::join(one.replicas)), told.remarks);
+    add_about(place_of(one.partition.topic, one.partition.partition), Kind::plan, hw::Text::of("import.plan.target_replicas"_msg, hw::join(one.replicas)), told.remarks);
   add_differences(out.found, told);
   std::stable_sort(told.remarks.begin(), told.remarks.end(), [](const auto& a, const auto& b) { return a.kind < b.kind; });
   told.can_be_opened = told.brokers > 0 && (told.choices.empty() || wanted.take > 0);
@@ -82,7 +82,7 @@ Result<scenario::Session> session_of(const Layout& layout) {
     const scenario::Answer answer = out.execute(command);
     if (!answer.ok) return Error{answer.error.code, fmt::format("{}: {}", scenario::format_command(command).substr(0, 120), answer.error.text)};
   }
-  if (!out.has_cluster()) return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("there is no cluster in it")};
+  if (!out.has_cluster()) return Error{ErrorCode::INVALID_REQUEST, "import.error.no_cluster_to_open"_msg};
   return out;
 }
 

@@ -16,7 +16,7 @@ constexpr std::size_t kPartitionsMax = 1000000;
 
 using Replicas = std::vector<std::vector<BrokerId>>;
 
-Error refused(std::string why) { return {ErrorCode::INVALID_REPLICA_ASSIGNMENT, std::move(why)}; }
+Error refused(hw::Text why) { return {ErrorCode::INVALID_REPLICA_ASSIGNMENT, std::move(why)}; }
 
 class Placer {
  public:
@@ -41,8 +41,8 @@ class Placer {
     if (how == "static") return as_written();
     const bool in_one = how == "in-rack" || how == "static-in-rack";
     if (!in_one && how != "cross-rack" && how != "balanced-leaders")
-      return refused(fmt::format(HW_WORDS("topicctl has no strategy '{}' (there are any, balanced-leaders, in-rack, cross-rack, static and static-in-rack)"), how));
-    if (racks_.contains("") || racks_.empty()) return refused(fmt::format(HW_WORDS("{} needs the racks of all brokers, and the texts do not have them"), how));
+      return refused(hw::Text::of("import.strategy.unknown"_msg, how));
+    if (racks_.contains("") || racks_.empty()) return refused(hw::Text::of("import.strategy.racks_missing"_msg, how));
     if (const Status fine = check(how); !fine.ok()) return fine.error();
     Replicas out;
     for (std::size_t i = 0; i < partitions_; ++i) {
@@ -59,29 +59,29 @@ class Placer {
 
   Result<Replicas> as_written() const {
     if (topic_.replicas_wanted.size() != partitions_)
-      return refused(fmt::format(HW_WORDS("static has places for {} partitions, and {} are wanted"), topic_.replicas_wanted.size(), partitions_));
+      return refused(hw::Text::of("import.strategy.static_partition_count"_msg, topic_.replicas_wanted.size(), partitions_));
     for (const std::vector<BrokerId>& replicas : topic_.replicas_wanted) {
       const auto twice = [&](BrokerId id) { return std::count(replicas.begin(), replicas.end(), id) > 1; };
       if (replicas.size() != copies_ || std::any_of(replicas.begin(), replicas.end(), twice))
-        return refused(fmt::format(HW_WORDS("static wants {} different brokers for each partition, and one has '{}'"), copies_, hw::join(replicas)));
+        return refused(hw::Text::of("import.strategy.static_invalid_replicas"_msg, copies_, hw::join(replicas)));
     }
     return topic_.replicas_wanted;
   }
 
   Status check(const std::string& how) const {
     if (how == "cross-rack" && racks_.size() < copies_)
-      return refused(fmt::format(HW_WORDS("cross-rack wants each of {} copies in a rack of its own, and there are {} racks"), copies_, racks_.size()));
+      return refused(hw::Text::of("import.strategy.cross_rack_too_few_racks"_msg, copies_, racks_.size()));
     if (how == "balanced-leaders" && partitions_ % racks_.size() != 0)
-      return refused(fmt::format(HW_WORDS("balanced-leaders wants as many leaders in each rack, and {} partitions do not go into {} racks"), partitions_, racks_.size()));
+      return refused(hw::Text::of("import.strategy.leaders_not_divisible"_msg, partitions_, racks_.size()));
     if (how == "static-in-rack" && topic_.racks_wanted.size() != partitions_)
-      return refused(fmt::format(HW_WORDS("static-in-rack has racks for {} partitions, and {} are wanted"), topic_.racks_wanted.size(), partitions_));
+      return refused(hw::Text::of("import.strategy.static_rack_count"_msg, topic_.racks_wanted.size(), partitions_));
     if (how == "in-rack")
       for (const auto& [rack, brokers] : racks_)
         if (const Status fine = holds(how, rack); !fine.ok()) return fine;
     if (how == "static-in-rack")
       for (const std::string& rack : topic_.racks_wanted)
         if (const Status fine = holds(how, rack); !fine.ok()) return fine;
-    if (copies_ > load_.size()) return refused(fmt::format(HW_WORDS("{} copies are wanted, and {} brokers run"), copies_, load_.size()));
+    if (copies_ > load_.size()) return refused(hw::Text::of("import.strategy.too_few_brokers"_msg, copies_, load_.size()));
     return Done{};
   }
 
@@ -89,7 +89,7 @@ class Placer {
     const auto it = racks_.find(rack);
     const std::size_t there = it == racks_.end() ? 0 : it->second.size();
     if (there >= copies_) return Done{};
-    return refused(fmt::format(HW_WORDS("{} wants all {} copies of a partition in one rack, and rack {} has {} brokers"), how, copies_, rack, there));
+    return refused(hw::Text::of("import.strategy.rack_too_small"_msg, how, copies_, rack, there));
   }
 
   std::vector<BrokerId> one(const std::string& rack, bool in_one) {

@@ -8,6 +8,7 @@
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/plan.h"
+#include "core/scenario/describe/describe.h"
 
 namespace hw::importer {
 namespace {
@@ -53,13 +54,14 @@ std::string told(const Found& found, const Layout& layout) {
 
 std::string told(const std::vector<Difference>& differences, const Found& found) {
   if (differences.empty()) return {};
-  std::string out = "The texts do not agree:\n";
+  std::string out = "The inputs conflict:\n";
   for (const Difference& d : differences) {
     const Account &a = found.accounts[d.accounts[0]], &b = found.accounts[d.accounts[1]];
     const std::string name = shown(d.partition);
     out += fmt::format("  {}: {} ({}, {})\n  {}  {} ({}, {})\n", name, d.first, a.source, shown(a.line), std::string(name.size(), ' '), d.second, b.source, shown(b.line));
   }
-  out += "Each broker answers from its own copy of the metadata, and time may lie between two looks. Say which counts:\n";
+  out += "Each broker responds from its own metadata cache, and the inputs may have been captured at different times. Choose "
+         "which one to use:\n";
   std::vector<std::size_t> accounts;
   for (const Difference& d : differences) accounts.insert(accounts.end(), std::begin(d.accounts), std::end(d.accounts));
   std::sort(accounts.begin(), accounts.end());
@@ -78,30 +80,33 @@ std::string told(const std::vector<Advice>& advice) {
 
 std::string told(const Loss& loss) {
   std::string out = fmt::format("Without {}:\n", loss.what);
-  const auto line = [&](const char* what, const std::vector<std::string>& list) {
-    if (!list.empty()) out += fmt::format("  {:>6}  {}: {}\n", list.size(), what, names(list));
+  std::vector<std::vector<std::string>> effects{{"EFFECT", "COUNT", "PARTITIONS"}};
+  const auto add_effect = [&](std::string effect, const std::vector<std::string>& list) {
+    if (!list.empty()) effects.push_back({std::move(effect), std::to_string(list.size()), names(list)});
   };
-  line("offline", loss.offline);
-  line("refuse acks=all (under min ISR)", loss.refuse);
-  line("at the floor (one more loss refuses writes)", loss.at_floor);
+  add_effect("Offline", loss.offline);
+  add_effect("Under min ISR (rejects acks=all writes)", loss.refuse);
+  add_effect("At min ISR", loss.at_floor);
   std::map<std::pair<BrokerId, BrokerId>, std::vector<std::string>> moves;
   for (const Moved& m : loss.moved) moves[{m.from, m.to}].push_back(m.partition);
-  std::size_t ways = 0;
-  for (const auto& [way, list] : moves)
-    if (++ways <= kNamesShown) out += fmt::format("  {:>6}  led by {} instead of {}: {}\n", list.size(), way.second.v, way.first.v, names(list));
-  if (ways > kNamesShown) out += fmt::format("          and by {} others\n", ways - kNamesShown);
-  if (loss.offline.empty() && loss.refuse.empty() && loss.at_floor.empty() && loss.moved.empty()) out += "  nothing changes for any partition\n";
-  if (!loss.moved.empty()) {
-    out += "  leaders, before and after:";
-    std::size_t told = 0, more = 0;
-    for (const auto& [id, counts] : loss.brokers) {
-      if (counts.first.leaders == counts.second.leaders) continue;
-      if (++told <= kNamesShown) out += fmt::format("  {}: {} -> {}", id.v, counts.first.leaders, counts.second.leaders);
-      else ++more;
-    }
-    out += more > 0 ? fmt::format("  and {} more brokers\n", more) : "\n";
+  std::vector<std::string> other_moves;
+  std::size_t moves_shown = 0;
+  for (const auto& [brokers, list] : moves) {
+    if (++moves_shown <= kNamesShown) add_effect(fmt::format("Leader moves from broker {} to broker {}", brokers.first.v, brokers.second.v), list);
+    else other_moves.insert(other_moves.end(), list.begin(), list.end());
   }
-  if (!loss.settled) out += "  (the cluster still changed after 90 s)\n";
+  add_effect("Leader moves between other brokers", other_moves);
+  out += effects.size() > 1 ? scenario::table(effects) + '\n' : "No partitions are affected.\n";
+  std::vector<std::vector<std::string>> leaders{{"BROKER", "LEADERS BEFORE", "LEADERS AFTER"}};
+  std::size_t more = 0;
+  for (const auto& [id, counts] : loss.brokers) {
+    if (counts.first.leaders == counts.second.leaders) continue;
+    if (leaders.size() <= kNamesShown) leaders.push_back({std::to_string(id.v), std::to_string(counts.first.leaders), std::to_string(counts.second.leaders)});
+    else ++more;
+  }
+  if (leaders.size() > 1) out += '\n' + scenario::table(leaders) + '\n';
+  if (more > 0) out += fmt::format("The leader counts of {} also change.\n", counted(more, "more broker"));
+  if (!loss.settled) out += "The cluster had not settled after 90 s.\n";
   return out;
 }
 
@@ -115,12 +120,12 @@ std::string told_plan(const Layout& layout) {
     const std::vector<BrokerId> come = without(one.replicas, before), go = without(before, one.replicas);
     copies += come.size();
     out += fmt::format("  {}-{}: {} -> {}", one.partition.topic, one.partition.partition, before.empty() ? "?" : hw::join(before), hw::join(one.replicas));
-    if (!come.empty()) out += fmt::format("  copied to {}", hw::join(come));
-    if (!go.empty()) out += fmt::format("  leaves {}", hw::join(go));
+    if (!come.empty()) out += fmt::format("  added to {}", hw::join(come));
+    if (!go.empty()) out += fmt::format("  removed from {}", hw::join(go));
     if (!before.empty() && !one.replicas.empty() && before.front() != one.replicas.front()) out += fmt::format("  preferred leader {} -> {}", before.front().v, one.replicas.front().v);
     out += '\n';
   }
-  return layout.plan.empty() ? "" : fmt::format("The plan makes {}:\n{}", copies == 1 ? "1 copy" : fmt::format("{} copies", copies), out);
+  return layout.plan.empty() ? "" : fmt::format("The plan adds {}:\n{}", copies == 1 ? "1 replica" : fmt::format("{} replicas", copies), out);
 }
 
 std::string as_json(const Layout& layout, const std::vector<Advice>& advice, const std::vector<Loss>& losses) {

@@ -80,7 +80,7 @@ class Tool {
   int make_plan() {
     // Losses without it would be the answer to another question.
     if (!options_.plan.empty() && std::none_of(found_.accounts.begin(), found_.accounts.end(), [](const auto& a) { return a.is_plan; }))
-      return fail("--plan " + options_.plan + ": no reassignment can be read there");
+      return fail("--plan " + options_.plan + ": the file contains no readable reassignment");
     const Result<std::vector<Plan::Stuck>> stuck = add_goals(layout_, options_.goals);
     if (!stuck.ok()) return fail("--goal " + stuck.error().text);
     for (const Plan::Stuck& one : stuck.value()) errors_ << fmt::format("highwater: {}: {}\n", shown(one.partition), one.why);
@@ -107,7 +107,7 @@ class Tool {
     if (const std::optional<std::string> same = in_same_form(found_, options_.as, layout_, then)) {
       out_ << *same;
     } else if (options_.as == "original") {
-      return fail("--as original: not every change has a place in these texts; --as describe, kcat or reassignment have one");
+      return fail("--as original: the input format cannot express every change. Use --as describe, kcat or reassignment");
     } else if (options_.as == "kcat") {
       out_ << metadata_json(then) << '\n';
     } else if (options_.as == "reassignment") {
@@ -142,8 +142,8 @@ class Tool {
     if (!options_.plan.empty() || !options_.goals.empty()) carry_out(cluster);
     std::vector<Loss> losses;
     for (const std::string& what : options_.lose) {
-      if (what == "any=2") {
-        for (Loss& loss : lose_pairs(cluster, kPairsTold)) losses.push_back(std::move(loss));
+      if (what == "any=1" || what == "any=2") {
+        for (Loss& loss : what == "any=1" ? lose_each(cluster, kPairsTold) : lose_pairs(cluster, kPairsTold)) losses.push_back(std::move(loss));
         continue;
       }
       const Result<std::vector<BrokerId>> victims = read_victims(cluster.world(), what);

@@ -221,12 +221,14 @@ int run_check(const scenario::CheckOptions& options, const CheckOptions& real, s
       options.verdicts->push_back({fmt::format("seed {}", seed), differs ? scenario::Verdict::Kind::failed : scenario::Verdict::Kind::passed, told.str()});
     if (!differs) continue;
     ++different;
-    out << told.str() << fmt::format("another answer (seed {}); to repeat: highwater check --on kafka:{} --runs 1 --seed {} --acts {}{}\n\n", seed, real.kafka, seed, real.acts,
+    out << told.str() << fmt::format("outputs differ (seed {}); to repeat: highwater check --on kafka:{} --runs 1 --seed {} "
+                                     "--acts {}{}\n\n"
+                                     "", seed, real.kafka, seed, real.acts,
                                      options.controllers > 0 ? fmt::format(" --controllers {}", options.controllers) : "") << std::flush;
     told.str("");
     both.reset();  // they may not be in the same state any more
   }
-  out << fmt::format("{} of {} on Apache Kafka and on a simulation: {} with other answers\n", counted(static_cast<std::uint64_t>(options.runs), "run"), counted(static_cast<std::uint64_t>(real.acts), "act"), different);
+  out << fmt::format("{} of {} on Apache Kafka and on a simulation: {} with different output\n", counted(static_cast<std::uint64_t>(options.runs), "run"), counted(static_cast<std::uint64_t>(real.acts), "action"), different);
   return different == 0 ? 0 : 1;
 }
 

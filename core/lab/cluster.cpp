@@ -45,14 +45,14 @@ std::string new_id() {
 Result<std::string> find_java() {
   const char* home = std::getenv("JAVA_HOME");
   if (const auto java = os::find_program("java", home != nullptr && *home != '\0' ? std::string(home) + "/bin" : std::string())) return *java;
-  return refuse("Apache Kafka needs Java, and there is none: install a JRE (17 or newer for Kafka 4), or set JAVA_HOME");
+  return refuse("Apache Kafka needs Java, which was not found: install a JRE (17 or newer for Kafka 4), or set JAVA_HOME");
 }
 
 Status write_file(const std::string& path, const std::string& text) {
   std::ofstream file(path);
   file << text;
   file.flush();
-  if (!file) return refuse(fmt::format("{}: it cannot be written", path));
+  if (!file) return refuse(fmt::format("{}: cannot write the file", path));
   return Done{};
 }
 
@@ -99,11 +99,11 @@ Result<Release> find_release(const std::string& folder) {
       const std::size_t dash = name.find('-');
       if (!name.starts_with("kafka_") || !name.ends_with(".jar") || name.find('-', dash + 1) != std::string::npos) continue;
       const std::string version = name.substr(dash + 1, name.size() - dash - 5);
-      if (version[0] < '3' && version[1] == '.') return refuse(fmt::format("{}: Apache Kafka {} needs ZooKeeper; versions from 3.3 on run without", folder, version));
+      if (version[0] < '3' && version[1] == '.') return refuse(fmt::format("{}: Apache Kafka {} needs ZooKeeper. Use version 3.3 or newer", folder, version));
       return Release{fs::absolute(jars).string(), version};
     }
   }
-  return refuse(fmt::format("{}: there is no Apache Kafka: expected an unpacked release, or the folder of its jars", folder));
+  return refuse(fmt::format("{}: Apache Kafka not found: expected an unpacked release, or the directory of its jar files", folder));
 }
 
 LabCluster::LabCluster(ClusterOptions options, Release release, std::string java, WorkFolder folder)
@@ -115,7 +115,7 @@ Result<std::unique_ptr<LabCluster>> LabCluster::start(ClusterOptions options) {
   if (!release.ok()) return release.error();
   Result<std::string> java = find_java();
   if (!java.ok()) return java.error();
-  if (options.brokers.empty()) return refuse("a cluster has at least one broker");
+  if (options.brokers.empty()) return refuse("a cluster needs at least one broker");
   Result<WorkFolder> folder = WorkFolder::make(options.folder);
   if (!folder.ok()) return folder.error();
   std::unique_ptr<LabCluster> out(new LabCluster(std::move(options), release.value(), java.value(), std::move(folder.value())));
@@ -142,7 +142,7 @@ Status LabCluster::take_ports() {
       if (!held->ok()) return held->error();
     if (next != 0) next = static_cast<std::uint16_t>(client.value().port() + 1);
     const auto [place, is_new] = nodes_.emplace(id, Node{std::move(client.value()), std::move(internal.value()), std::move(controller.value()), {}});
-    if (!is_new) return refuse(fmt::format("broker {} is named twice", id.v));
+    if (!is_new) return refuse(fmt::format("broker {} is listed twice", id.v));
     if (!options_.login.empty()) {
       Result<HeldPort> login = HeldPort::take(0);
       if (!login.ok()) return login.error();
@@ -166,7 +166,7 @@ Status LabCluster::write_login() {
   wanted.users = {options_.login};
   wanted.mechanisms = {kLoginBy};
   // Kafka's own tool is told them in a list of its own making.
-  if (options_.login.find_first_of(",]\"\\") != std::string::npos) return refuse("--login: neither the name nor the password may have , ] \" or \\ in it");
+  if (options_.login.find_first_of(",]\"\\") != std::string::npos) return refuse("--login: the user name and password must not contain , ] \" or \\");
   server::ListenOptions port;
   const Result<std::string> client = server::secure(wanted, port);
   if (!client.ok()) return client.error();
@@ -299,10 +299,10 @@ Status LabCluster::wait_until_up() {
   const auto until = std::chrono::steady_clock::now() + kPatience;
   for (;; std::this_thread::sleep_for(kBetweenLooks)) {
     for (const auto& [id, its] : controllers_)
-      if (!processes_.runs(its.pid)) return refuse(fmt::format("controller {} has ended: {}", id.v, end_of_log(id)));
+      if (!processes_.runs(its.pid)) return refuse(fmt::format("controller {} exited: {}", id.v, end_of_log(id)));
     bool up = true;
     for (auto& [id, node] : nodes_) {
-      if (!processes_.runs(node.pid)) return refuse(fmt::format("broker {} has ended: {}", id.v, end_of_log(id)));
+      if (!processes_.runs(node.pid)) return refuse(fmt::format("broker {} exited: {}", id.v, end_of_log(id)));
       up = up && state(id) == BrokerState::running;
     }
     if (up) {
@@ -313,7 +313,7 @@ Status LabCluster::wait_until_up() {
         if (static_cast<std::size_t>(alive) == nodes_.size()) return Done{};
       }
     }
-    if (std::chrono::steady_clock::now() > until) return refuse(fmt::format("the brokers run, and do not find each other: {}", end_of_log(nodes_.begin()->first)));
+    if (std::chrono::steady_clock::now() > until) return refuse(fmt::format("the brokers started but did not form a cluster: {}", end_of_log(nodes_.begin()->first)));
   }
 }
 
@@ -364,7 +364,7 @@ WhyNot LabCluster::can(BrokerVerb verb, BrokerId id) {
 Status LabCluster::act(BrokerVerb verb, BrokerId id) {
   Node& node = node_of(id);
   const auto signal = [&](os::Signal which, bool& state, bool then) -> Status {
-    if (!processes_.signal(node.pid, which)) return refuse("this system can kill a process, and neither pause it nor ask it to end");
+    if (!processes_.signal(node.pid, which)) return refuse("this operating system can kill a process, but cannot pause it or stop it gracefully");
     state = then;
     return Done{};
   };

@@ -22,7 +22,7 @@ boost::asio::awaitable<Result<std::string>> Consumers::start(cmd::ConsumerStart 
   const Result<ConsumerSettings> settings = read_consumer_settings(*find_preset(cmd::kNewestPreset), command.settings);
   if (!settings.ok()) co_return settings.error();
   const auto old = std::find_if(consumers_.begin(), consumers_.end(), [&](const ConsumerRef& c) { return c->options().name == command.name; });
-  if (old != consumers_.end() && (*old)->running()) co_return refuse(fmt::format(HW_WORDS("consumer '{}' already runs"), command.name));
+  if (old != consumers_.end() && (*old)->running()) co_return refuse(Text::of("consumer.error.already_running"_msg, command.name));
   const auto fresh = std::make_shared<Consumer>(seen_, ConsumerOptions{command.name, command.group, command.topics, settings.value()});
   if (old != consumers_.end()) *old = fresh;
   else consumers_.push_back(fresh);
@@ -35,8 +35,8 @@ boost::asio::awaitable<Result<std::string>> Consumers::start(cmd::ConsumerStart 
 
 Result<std::string> Consumers::stop(const cmd::ConsumerStop& command) {
   const auto found = std::find_if(consumers_.begin(), consumers_.end(), [&](const ConsumerRef& c) { return c->options().name == command.name; });
-  if (found == consumers_.end()) return refuse(fmt::format(HW_WORDS("there is no consumer '{}'"), command.name));
-  if (!(*found)->running()) return refuse(fmt::format(HW_WORDS("consumer '{}' does not run"), command.name));
+  if (found == consumers_.end()) return refuse(Text::of("consumer.error.not_found"_msg, command.name));
+  if (!(*found)->running()) return refuse(Text::of("consumer.error.not_running"_msg, command.name));
   (*found)->stop(command.kill);
   return std::string();
 }

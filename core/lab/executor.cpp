@@ -17,7 +17,7 @@ namespace {
 constexpr std::chrono::milliseconds kMoment{200};
 constexpr std::chrono::seconds kKnownToAll{3};
 
-std::string shown(const scenario::Answer& answer) { return answer.ok || !answer.output.empty() ? answer.output : answer.error.text; }
+std::string shown(const scenario::Answer& answer) { return answer.ok || !answer.output.empty() ? answer.output : answer.error.text.english(); }
 
 }  // namespace
 
@@ -48,7 +48,7 @@ scenario::Answer LabExecutor::execute(const scenario::ScenarioStep& step) {
   }
   if (left_out_ || comparison_.agree(first, expected, given)) return expected;
   ++differences_;
-  errors_ << fmt::format("line {}: `{}` is another on real brokers (- simulated, + real):\n{}", step.line, step.text,
+  errors_ << fmt::format("line {}: `{}` gives different output on real brokers (- simulated, + real):\n{}", step.line, step.text,
                          scenario::diff_lines(without_chance(shown(expected)), without_chance(shown(given))));
   given.output = without_chance(std::move(given.output));
   return given;
@@ -66,7 +66,7 @@ scenario::Answer LabExecutor::beside(const scenario::ScenarioStep& step, const s
   const bool cannot = made != nullptr ? !options_for(*made).ok() : api::can_do(source().get(), first) != api::WhyNot::possible;
   if (cannot && expected.ok && !given.ok) {
     left_out_ = true;
-    errors_ << fmt::format("line {}: `{}`: from here on a simulation alone: {}\n", step.line, step.text, given.error.text);
+    errors_ << fmt::format("line {}: `{}`: continuing with the simulation only: {}\n", step.line, step.text, given.error.text);
   }
   return given;
 }

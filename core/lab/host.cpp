@@ -30,17 +30,17 @@ constexpr Duration kSoon = millis(50), kSettled = secs(2);
 constexpr Duration kFaultMost = secs(3600);
 
 /// The sentences of the simulation, for the same.
-std::string sentence_of(WhyNot why, BrokerId id, bool of_controller = false) {
-  const auto told = [&](const char* broker, const char* controller) { return fmt::format(fmt::runtime(of_controller ? controller : broker), id.v); };
+Text sentence_of(WhyNot why, BrokerId id, bool of_controller = false) {
+  const auto told = [&](TextId broker, TextId controller) { return Text::of(of_controller ? controller : broker, id.v); };
   switch (why) {
-    case WhyNot::already_running: return told(HW_WORDS("broker {} is running already"), HW_WORDS("controller {} is running already"));
-    case WhyNot::already_stopped: return told(HW_WORDS("broker {} is not running"), HW_WORDS("controller {} is not running"));
-    case WhyNot::already_paused: return told(HW_WORDS("broker {} is paused already"), HW_WORDS("controller {} is paused already"));
-    case WhyNot::not_paused: return told(HW_WORDS("broker {} is not paused"), HW_WORDS("controller {} is not paused"));
+    case WhyNot::already_running: return told("broker.error.already_running"_msg, "quorum.error.already_running"_msg);
+    case WhyNot::already_stopped: return told("broker.error.not_running"_msg, "quorum.error.not_running"_msg);
+    case WhyNot::already_paused: return told("broker.error.already_paused"_msg, "quorum.error.already_paused"_msg);
+    case WhyNot::not_paused: return told("broker.error.not_paused"_msg, "quorum.error.not_paused"_msg);
     case WhyNot::paused_process:
-      return told(HW_WORDS("broker {} is paused: a hung process does not answer a signal; resume or kill it"),
-                  HW_WORDS("controller {} is paused: a hung process does not answer a signal; resume or kill it"));
-    default: return told(HW_WORDS("broker {} is shutting down already"), HW_WORDS("controller {} is not running"));
+      return told("broker.error.stop_while_paused"_msg,
+                  "quorum.error.stop_while_paused"_msg);
+    default: return told("broker.error.already_shutting_down"_msg, "quorum.error.not_running"_msg);
   }
 }
 
@@ -112,16 +112,16 @@ class LabHands final : public attach::Hands {
     return out;
   }
 
-  std::string refusal(const Command& command) const override {
+  Text refusal(const Command& command) const override {
     if (holds_alternative<cmd::ReplicaFreeze>(command) || holds_alternative<cmd::ReplicaSlow>(command))
-      return HW_WORDS("one connection carries all partitions between two real brokers: a single replica cannot be held back; `lag broker` holds back all of a broker's");
-    if (holds_alternative<cmd::SlowDisk>(command)) return HW_WORDS("the disk of a real broker is this machine's");
+      return "lab.error.single_replica_fault"_msg;
+    if (holds_alternative<cmd::SlowDisk>(command)) return "lab.error.slow_disk"_msg;
     if (holds_alternative<cmd::DropPacket>(command) || holds_alternative<cmd::HoldPacket>(command))
-      return HW_WORDS("what real brokers send each other is bytes here, not packets that could be taken out");
-    if (sort_of(command) == cmd::Sort::time) return HW_WORDS("real brokers keep the clock's time: `advance` waits, and nothing else moves it");
-    if (holds_alternative<cmd::Listen>(command)) return HW_WORDS("the ports of real brokers are open");
-    if (holds_alternative<cmd::CreateCluster>(command)) return HW_WORDS("a file's commands go on with the cluster that it began with: a line that is typed, or a lesson, makes another");
-    return HW_WORDS("real brokers cannot do that: only a simulation can");
+      return "lab.error.single_packet_fault"_msg;
+    if (sort_of(command) == cmd::Sort::time) return "lab.error.real_time"_msg;
+    if (holds_alternative<cmd::Listen>(command)) return "lab.error.already_listening"_msg;
+    if (holds_alternative<cmd::CreateCluster>(command)) return "lab.error.cluster_from_file"_msg;
+    return "lab.error.simulation_only"_msg;
   }
 
  private:
@@ -129,10 +129,10 @@ class LabHands final : public attach::Hands {
 
   Status known(NodeId n) const {
     if (n == kControllerNode && !cluster_->combined()) return Done{};
-    if (n.kind == NodeKind::controller && cluster_->combined()) return refuse(HW_WORDS("the controllers run inside the brokers here: name a broker"));
-    if (n.kind != NodeKind::broker) return refuse(HW_WORDS("only the ways between brokers lead through here, and those to the controller"));
+    if (n.kind == NodeKind::controller && cluster_->combined()) return refuse("lab.error.combined_mode"_msg);
+    if (n.kind != NodeKind::broker) return refuse("lab.error.link_not_proxied"_msg);
     if (has(BrokerId{n.id})) return Done{};
-    return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, fmt::format(HW_WORDS("there is no broker {} (there are {})"), n.id, join(cluster_->brokers()))};
+    return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, Text::of("broker.error.not_found"_msg, n.id, join(cluster_->brokers()))};
   }
 
   /// What a partition's leader can meet.
@@ -162,7 +162,7 @@ class LabHands final : public attach::Hands {
   }
 
   awaitable<Said> act(cmd::BrokerAction c) {
-    if (c.lose_records != 0) co_return refuse(HW_WORDS("lose=: what a killed process has written is the system's, and stays; only a power loss would take it"));
+    if (c.lose_records != 0) co_return refuse("lab.error.lose_unsupported"_msg);
     if (c.broker && c.verb == BrokerVerb::start) co_return co_await start(*c.broker);
     if (c.broker) co_return do_to(c.verb, *c.broker);
     for (const BrokerId id : cluster_->brokers())
@@ -173,10 +173,10 @@ class LabHands final : public attach::Hands {
 
   awaitable<Said> act(cmd::ControllerAction c, const remote::Seen& seen) {
     const BrokerId id{c.controller.value_or(seen.controller)};
-    if (id.v < 0) co_return refuse(HW_WORDS("no controller leads: name one"));
+    if (id.v < 0) co_return refuse("quorum.error.no_active_controller_specify_id"_msg);
     const cmd::BrokerAction its_broker{c.verb, id, 0};
     if (cluster_->combined()) co_return co_await act(its_broker);
-    if (!contains(cluster_->controllers(), id)) co_return refuse(fmt::format(HW_WORDS("there is no controller {} (there are {})"), id.v, join(cluster_->controllers())));
+    if (!contains(cluster_->controllers(), id)) co_return refuse(Text::of("quorum.error.unknown_controller_with_ids"_msg, id.v, join(cluster_->controllers())));
     co_return co_await to_controller(c.verb, id);
   }
 
@@ -243,7 +243,7 @@ class LabHands final : public attach::Hands {
   Said link(NodeId from, NodeId to, const std::function<void(Fault&)>& change) {
     for (const NodeId n : {from, to})
       if (const Status there = known(n); !there.ok()) return there.error();
-    if (from == to) return refuse(HW_WORDS("a link joins two different nodes"));
+    if (from == to) return refuse("link.error.same_node"_msg);
     Fault fault = cluster_->links().fault({from, to});
     change(fault);
     cluster_->links().set({from, to}, fault);
@@ -256,16 +256,16 @@ class LabHands final : public attach::Hands {
     if (const auto* c = get_if<cmd::DropBelowMinIsr>(&command)) return drop(*c, seen);
     if (const auto* c = get_if<cmd::LagBroker>(&command)) {
       if (const Status there = known(node(c->broker)); !there.ok()) return there.error();
-      if (!in_range(c->lag)) return refuse(HW_WORDS("a lag is between 0 and 1 hour"));
+      if (!in_range(c->lag)) return refuse("fault.error.lag_range"_msg);
       cluster_->links().set_lag(c->broker, c->lag);
       return std::string();
     }
     if (const auto* c = get_if<cmd::LinkDelay>(&command))
-      return in_range(c->delay) ? link(c->from, c->to, [&](Fault& f) { f.delay = c->delay; }) : Said(refuse(HW_WORDS("a delay is between 0 and 1 hour")));
+      return in_range(c->delay) ? link(c->from, c->to, [&](Fault& f) { f.delay = c->delay; }) : Said(refuse("link.error.delay_range"_msg));
     if (const auto* c = get_if<cmd::LinkJitter>(&command))
-      return in_range(c->jitter) ? link(c->from, c->to, [&](Fault& f) { f.jitter = c->jitter; }) : Said(refuse(HW_WORDS("a jitter is between 0 and 1 hour")));
+      return in_range(c->jitter) ? link(c->from, c->to, [&](Fault& f) { f.jitter = c->jitter; }) : Said(refuse("link.error.jitter_range"_msg));
     if (const auto* c = get_if<cmd::LinkLoss>(&command))
-      return c->fraction >= 0 && c->fraction <= 1 ? link(c->from, c->to, [&](Fault& f) { f.loss = c->fraction; }) : Said(refuse(HW_WORDS("a loss is between 0% and 100%")));
+      return c->fraction >= 0 && c->fraction <= 1 ? link(c->from, c->to, [&](Fault& f) { f.loss = c->fraction; }) : Said(refuse("link.error.loss_range"_msg));
     if (const auto* c = get_if<cmd::LinkCut>(&command)) return link(c->from, c->to, [](Fault& f) { f.cut = true; });
     if (const auto* c = get_if<cmd::Heal>(&command)) {
       if (c->link) return link(c->link->first, c->link->second, [](Fault& f) { f = {}; });
@@ -282,13 +282,13 @@ class LabHands final : public attach::Hands {
     if (const remote::SeenPartition* p = partition_in(seen, name.topic, name.partition)) return *p;
     const auto topic = seen.topics.find(name.topic);
     if (topic == seen.topics.end()) return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("Topic '{}' does not exist as expected", name.topic)};
-    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format(HW_WORDS("topic {} has partitions 0 to {}, not {}"), name.topic, topic->second->partitions.size() - 1, name.partition)};
+    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("topic.error.partition_out_of_range"_msg, name.topic, topic->second->partitions.size() - 1, name.partition)};
   }
 
   Said kill_leader(const cmd::KillLeader& c, const remote::Seen& seen) {
     const Result<remote::SeenPartition> p = find(c.partition, seen);
     if (!p.ok()) return p.error();
-    if (p.value().leader.v < 0) return refuse(fmt::format(HW_WORDS("{}-{} has no leader"), c.partition.topic, c.partition.partition));
+    if (p.value().leader.v < 0) return refuse(Text::of("partition.error.no_leader"_msg, c.partition.topic, c.partition.partition));
     const Said killed = do_to(BrokerVerb::kill, p.value().leader);
     return killed.ok() ? Said(fmt::format("killed broker {}", p.value().leader.v)) : killed;
   }
@@ -297,13 +297,13 @@ class LabHands final : public attach::Hands {
     const Result<remote::SeenPartition> p = find(c.partition, seen);
     if (!p.ok()) return p.error();
     const std::int32_t min_isr = min_isr_of(*seen.topics.at(c.partition.topic));
-    if (min_isr <= 1) return refuse(HW_WORDS("min.insync.replicas is 1: below it there is no leader; kill the leader instead"));
+    if (min_isr <= 1) return refuse("isr.error.min_isr_is_one"_msg);
     const auto lives = [&](BrokerId id) { return has(id) && cluster_->can(BrokerVerb::kill, id) == WhyNot::possible; };
     const std::vector<BrokerId> victims = api::stopped_for_min_isr(p.value().isr, p.value().leader, min_isr, lives);
-    if (victims.empty()) return refuse(fmt::format(HW_WORDS("{} is below min.insync.replicas {} already"), fmt::format("{}-{}", c.partition.topic, c.partition.partition), min_isr));
+    if (victims.empty()) return refuse(Text::of("isr.error.already_under_min_isr"_msg, fmt::format("{}-{}", c.partition.topic, c.partition.partition), min_isr));
     for (const BrokerId id : victims)
       if (c.how == "kill" || !do_to(BrokerVerb::stop, id).ok()) (void)do_to(BrokerVerb::kill, id);
-    return render("{0} broker(s) {1}", {c.how == "kill" ? "killed" : "stopped", join(victims)});
+    return render("console.broker.action_done"_msg, {c.how == "kill" ? "killed" : "stopped", join(victims)});
   }
 
   struct Controlled {

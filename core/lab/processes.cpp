@@ -22,7 +22,7 @@ Result<int> Processes::start(const std::vector<std::string>& line, const std::st
   std::promise<Result<int>> begun;
   boost::asio::post(starter_, [&] { begun.set_value(os::start({line, folder, log})); });
   Result<int> pid = begun.get_future().get();
-  if (!pid.ok()) return Error{pid.error().code, fmt::format(HW_WORDS("{} cannot be run: {}"), line.at(0), pid.error().text)};
+  if (!pid.ok()) return Error{pid.error().code, Text::of("lab.error.cannot_run"_msg, line.at(0), pid.error().text)};
   const std::lock_guard lock(mutex_);
   ended_[pid.value()].reset();
   return pid;

@@ -44,14 +44,14 @@ bool is_read(const remote::Seen& seen, const ReadLog& log, const LogCopy::Marks&
          });
 }
 
-Error no_producer(const std::string& name) { return refuse(fmt::format(HW_WORDS("there is no producer '{}'"), name)); }
+Error no_producer(const std::string& name) { return refuse(Text::of("producer.error.not_found"_msg, name)); }
 
 }  // namespace
 
 Result<ProducerSettings> read_settings(const cmd::Settings& given) {
   for (const auto& [name, value] : given)
     if (kNotHere.contains(name))
-      return refuse(fmt::format(HW_WORDS("{}: real brokers get their records from a plain producer here, which does not know that setting"), name));
+      return refuse(Text::of("lab.error.producer_setting_unsupported"_msg, name));
   return read_producer_settings(*find_preset(cmd::kNewestPreset), given);
 }
 
@@ -161,7 +161,7 @@ awaitable<Result<std::string>> Producers::produce(cmd::Produce command) {
 awaitable<Result<std::string>> Producers::start(cmd::ProducerStart command) {
   const Result<ProducerSettings> settings = read_settings(command.settings);
   if (!settings.ok()) co_return settings.error();
-  if (const ProducerRef old = find(command.name); old && old->running) co_return refuse(fmt::format(HW_WORDS("producer '{}' already runs"), command.name));
+  if (const ProducerRef old = find(command.name); old && old->running) co_return refuse(Text::of("producer.error.already_running"_msg, command.name));
   const Status there = co_await reach(command.topic, settings.value().max_block, settings.value().partition);
   if (!there.ok()) co_return there.error();
   const any_io_executor loop = co_await boost::asio::this_coro::executor;
@@ -200,7 +200,7 @@ awaitable<Result<std::string>> Producers::send(cmd::ProducerSend command) {
 Result<std::string> Producers::set(const cmd::ProducerSet& command) {
   const ProducerRef p = find(command.name);
   if (!p) return no_producer(command.name);
-  if (!p->running) return refuse(fmt::format(HW_WORDS("producer '{}' does not run"), command.name));
+  if (!p->running) return refuse(Text::of("producer.error.not_running"_msg, command.name));
   cmd::Settings given = p->given;
   for (const auto& [name, value] : command.settings) given[name] = value;
   Result<ProducerSettings> settings = read_settings(given);
@@ -214,7 +214,7 @@ Result<std::string> Producers::set(const cmd::ProducerSet& command) {
 Result<std::string> Producers::stop(const std::string& name) {
   const ProducerRef p = find(name);
   if (!p) return no_producer(name);
-  if (!p->running) return refuse(fmt::format(HW_WORDS("producer '{}' does not run"), name));
+  if (!p->running) return refuse(Text::of("producer.error.not_running"_msg, name));
   p->running = false;
   return std::string();
 }

@@ -241,7 +241,7 @@ Result<std::uint16_t> Proxies::open(std::optional<NodeId> from, NodeId to, std::
   error_code error;
   const tcp::endpoint where(asio::ip::address_v4::loopback(), 0);
   if (door.open(where.protocol(), error) || door.bind(where, error) || door.listen(asio::socket_base::max_listen_connections, error))
-    return Error{ErrorCode::INVALID_REQUEST, fmt::format("no port of this machine can be opened: {}", error.message())};
+    return Error{ErrorCode::INVALID_REQUEST, fmt::format("cannot open a local port: {}", error.message())};
   const std::uint16_t own = door.local_endpoint(error).port();
   impl_->spawn(impl_->accept(std::move(door), from, to, port));
   return own;

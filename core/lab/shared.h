@@ -10,7 +10,7 @@
 namespace hw::lab {
 
 /// A refusal of ours, for which Kafka has no code.
-inline Error refuse(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+inline Error refuse(Text text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 inline const Error kWell{ErrorCode::NONE, {}};
 

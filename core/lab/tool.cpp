@@ -18,9 +18,9 @@
 namespace hw::lab {
 Result<ClusterOptions> options_for(const cmd::CreateCluster& command) {
   if (const std::optional<Preset> age = find_preset(command.preset); !age || !age->has(Rule::kraft))
-    return refuse(fmt::format("preset={}: real brokers are of the version that they are", command.preset));
-  if (!command.down.empty()) return refuse("down=: real brokers are known once they have run; stop them afterwards");
-  if (command.combined && command.controllers != std::ssize(command.ids)) return refuse("combined=: of real brokers all are controllers, or none");
+    return refuse(fmt::format("preset={}: real brokers run the installed Kafka version and cannot use this preset", command.preset));
+  if (!command.down.empty()) return refuse("down=: real brokers must start once to register. Create the cluster, then stop them");
+  if (command.combined && command.controllers != std::ssize(command.ids)) return refuse("combined=: with real brokers, either all brokers or none must be controllers");
   ClusterOptions out;
   out.combined = command.combined;
   out.controllers = std::max(1, command.controllers);
@@ -77,14 +77,14 @@ Result<attach::HostOptions> start(const ToolOptions& options, std::ostream& erro
     for (int id = 1; id <= options.brokers; ++id) cluster.brokers.emplace_back(id);
   }
   take_over(cluster, options);
-  errors << fmt::format("Starting {} of Apache Kafka, which takes some seconds", counted(cluster.brokers.size(), "broker")) << std::endl;
+  errors << fmt::format("Starting {} of Apache Kafka. This takes several seconds", counted(cluster.brokers.size(), "broker")) << std::endl;
   Result<std::unique_ptr<LabCluster>> started = LabCluster::start(std::move(cluster));
   if (!started.ok()) return started.error();
   std::string bootstrap;
   for (const remote::Address& a : started.value()->addresses()) bootstrap += (bootstrap.empty() ? "" : ",") + remote::shown(a);
   errors << fmt::format("bootstrap.servers={}\nData and logs are in {}", bootstrap, started.value()->folder()) << std::endl;
   if (const std::string login = started.value()->login_file(); !login.empty())
-    errors << fmt::format("Who logs in over TLS finds what it takes in {}", login) << std::endl;
+    errors << fmt::format("Client settings for TLS and SASL are in {}", login) << std::endl;
   attach::HostOptions out = host_options(std::move(started.value()));
   out.first = std::move(first);
   out.another = [options, number = 1](const cmd::CreateCluster& command) mutable { return next_cluster(options, ++number, command); };

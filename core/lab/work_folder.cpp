@@ -37,7 +37,7 @@ Result<WorkFolder> WorkFolder::make(const std::string& path) {
   if (!path.empty()) {
     fs::create_directories(path, error);
     if (error) return cannot(path, error.message());
-    if (!fs::is_empty(path, error) || error) return cannot(path, "the folder must be empty: brokers write their data there");
+    if (!fs::is_empty(path, error) || error) return cannot(path, "the directory must be empty, because the brokers write their data there");
     return WorkFolder(fs::absolute(path).string(), -1);
   }
   const fs::path among = fs::temp_directory_path(error);

@@ -22,25 +22,25 @@ void keep_louder(std::optional<Seen>& best, std::optional<Seen> seen) {
   if (seen && (!best || seen->weight > best->weight)) best = std::move(seen);
 }
 
-std::string name_of(const World& w, NodeId n) {
+Text name_of(const World& w, NodeId n) {
   if (n.kind == NodeKind::broker || n.kind == NodeKind::controller) return std::to_string(n.id);
   if (n.kind == NodeKind::producer) return w.producers[static_cast<std::size_t>(n.id)].name;
   if (n.kind == NodeKind::consumer) return w.consumers[static_cast<std::size_t>(n.id)].name;
-  return HW_WORDS("a client");
+  return "notice.a_client"_msg;
 }
 
 /// {0}: who gets it, {1}: from whom, {2}: how many records, {3}: of which partition, {4}: the error.
-const char* sentence_of(const PacketView& p) {
+TextId sentence_of(const PacketView& p) {
   const bool to_broker = p.to.kind == NodeKind::broker, whole = p.partition.topic.v >= 0;
   if (p.error != 0) {
-    if (p.from.kind == NodeKind::controller) return HW_WORDS("the controller answers broker {0}: {4}");
-    return to_broker ? HW_WORDS("broker {1} answers broker {0}: {4}") : HW_WORDS("broker {1} answers {0}: {4}");
+    if (p.from.kind == NodeKind::controller) return "notice.controller_returns_error"_msg;
+    return to_broker ? "notice.error_to_broker"_msg : "notice.error_to_client"_msg;
   }
   switch (p.kind) {
-    case PacketKind::produce: return whole ? HW_WORDS("broker {0} gets {2} record(s) of {1} for {3}") : HW_WORDS("broker {0} gets {2} record(s) of {1}");
-    case PacketKind::produce_answer: return HW_WORDS("{0} is told that its records for {3} are written");
-    case PacketKind::fetch_answer: return HW_WORDS("broker {0} has fetched {2} record(s) of {3} from broker {1}");
-    case PacketKind::consume_answer: return HW_WORDS("{0} has read {2} record(s) of {3} from broker {1}");
+    case PacketKind::produce: return whole ? "notice.produce_to_partition"_msg : "notice.produce"_msg;
+    case PacketKind::produce_answer: return "notice.produce_acknowledged"_msg;
+    case PacketKind::fetch_answer: return "notice.follower_fetched"_msg;
+    case PacketKind::consume_answer: return "notice.consumer_read"_msg;
     default: return "";
   }
 }
@@ -56,8 +56,8 @@ std::optional<Seen> seen_of(const World& w, const msg::Message& m) {
   if (p.to.kind == NodeKind::broker) out.what.broker = BrokerId{p.to.id};
   out.what.client = p.client;
   out.what.partition = p.partition;
-  const char* text = sentence_of(p);
-  if (*text == '\0') return out;
+  const TextId text = sentence_of(p);
+  if (text.empty()) return out;
   out.weight = 1;
   out.what.phrases = {{text, {name_of(w, p.to), name_of(w, p.from), std::to_string(p.records), p.partition.topic.v < 0 ? std::string() : w.meta.name_of(p.partition),
                               std::string(error_name(static_cast<ErrorCode>(p.error)))}}};
@@ -75,7 +75,7 @@ std::optional<Seen> seen_of(const Event& e) {
   c.partition = e.partition;
   c.client = e.client;
   c.phrases = {{e.title, e.args}};
-  if (*e.because != '\0') c.because = {e.because, e.args};
+  if (!e.because.empty()) c.because = {e.because, e.args};
   return out;
 }
 

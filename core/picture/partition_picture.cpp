@@ -53,22 +53,22 @@ void describe_group_record(const GroupRecord& record, RecordCell& cell) {
     case Kind::streams_epoch: cell.value = fmt::format("epoch {}", record.generation); break;
     case Kind::consumer_member: cell.value = fmt::format("member, {}", counted(record.consumer->topics.size(), "topic")); break;
     case Kind::target_epoch:
-    case Kind::streams_target_epoch: cell.value = fmt::format("assignment of epoch {}", record.generation); break;
-    case Kind::target: cell.value = fmt::format("is to have {}", record.consumer->assigned.size()); break;
-    case Kind::share_partitions: cell.value = fmt::format("{} known to share coordinators", counted(record.consumer->assigned.size(), "partition")); break;
-    case Kind::current: cell.value = fmt::format("epoch {}, has {}", record.consumer->epoch, record.consumer->assigned.size()); break;
+    case Kind::streams_target_epoch: cell.value = english("console.records.group.target_epoch"_msg, record.generation); break;
+    case Kind::target: cell.value = english("console.records.group.target_assignment"_msg, record.consumer->assigned.size()); break;
+    case Kind::share_partitions: cell.value = english("console.records.group.share_partitions_initialized"_msg, counted(record.consumer->assigned.size(), "partition")); break;
+    case Kind::current: cell.value = english("console.records.group.current_assignment"_msg, record.consumer->epoch, record.consumer->assigned.size()); break;
     case Kind::streams_member: cell.value = "member"; break;
     case Kind::streams_topology: cell.value = fmt::format("topology, {}", counted(record.streams_group->topology->parts.size(), "part")); break;
-    case Kind::streams_target: cell.value = fmt::format("is to have {}", counted(task_count(record.streams_member->target), "task")); break;
+    case Kind::streams_target: cell.value = english("console.records.group.target_assignment"_msg, counted(task_count(record.streams_member->target), "task")); break;
     case Kind::streams_current:
-      cell.value = fmt::format("epoch {}, has {}", record.consumer->epoch, counted(task_count(record.streams_member->assigned), "task"));
+      cell.value = english("console.records.group.current_assignment"_msg, record.consumer->epoch, counted(task_count(record.streams_member->assigned), "task"));
       break;
   }
 }
 
 void describe_share_record(const ShareRecord& record, RecordCell& cell) {
   cell.key = fmt::format("{} {}", record.key.first, record.key.second.partition.v);
-  const std::string start = record.kept.start.v < 0 ? std::string("no start yet") : fmt::format("start offset {}", record.kept.start.v);
+  const std::string start = record.kept.start.v < 0 ? std::string(wording_of("console.records.share.no_start_offset"_msg)) : fmt::format("start offset {}", record.kept.start.v);
   cell.value = record.kind == ShareRecord::Kind::tombstone ? "deleted"
                : record.kept.batches.empty()               ? start
                                                            : fmt::format("{}, {}", start, counted(record.kept.batches.size(), "change"));

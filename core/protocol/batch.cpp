@@ -22,7 +22,7 @@ void put(std::string& bytes, std::size_t at, T value) {
   for (std::size_t i = 0; i < sizeof(T); ++i) bytes[at + i] = static_cast<char>(raw >> (8 * (sizeof(T) - 1 - i)));
 }
 
-Error corrupt(std::string text) { return {ErrorCode::CORRUPT_MESSAGE, std::move(text)}; }
+Error corrupt(Text text) { return {ErrorCode::CORRUPT_MESSAGE, std::move(text)}; }
 
 }  // namespace
 
@@ -50,10 +50,10 @@ Result<BatchHeader> read_batch_header(std::string_view bytes) {
   // The magic stands at the same place in all formats, so an old one can be named.
   constexpr std::size_t magic_at = 16;
   if (bytes.size() > magic_at && bytes[magic_at] != 2) {
-    return corrupt(fmt::format("a batch with magic {}; only 2 is known", static_cast<int>(bytes[magic_at])));
+    return corrupt(english("console.protocol.batch.unsupported_magic"_msg, static_cast<int>(bytes[magic_at])));
   }
   if (bytes.size() < kBatchHeaderBytes) {
-    return corrupt(fmt::format("a batch of {} bytes; its header alone has {}", bytes.size(), kBatchHeaderBytes));
+    return corrupt(english("console.protocol.batch.shorter_than_header"_msg, bytes.size(), kBatchHeaderBytes));
   }
   Reader in{bytes};
   BatchHeader out;
@@ -71,9 +71,9 @@ Result<BatchHeader> read_batch_header(std::string_view bytes) {
   out.base_sequence = in.int32();
   out.count = in.int32();
   constexpr auto least = static_cast<std::int32_t>(kBatchHeaderBytes - kBatchPrefixBytes);
-  if (out.length < least) return corrupt(fmt::format("a batch that says its length is {}; least: {}", out.length, least));
+  if (out.length < least) return corrupt(english("console.protocol.batch.length_too_small"_msg, out.length, least));
   if (out.size_bytes() > bytes.size()) {
-    return corrupt(fmt::format("a batch of {} bytes, {} of them there", out.size_bytes(), bytes.size()));
+    return corrupt(english("console.protocol.batch.truncated"_msg, out.size_bytes(), bytes.size()));
   }
   return out;
 }

@@ -148,7 +148,7 @@ Result<std::optional<TransactionMarker>> read_marker(const BatchView& batch) {
   const Status read = read_records(batch, batch.bytes.size(), list);
   if (!read) return read.error();
   if (list.records.size() != 1 || !list.records[0].key || !list.records[0].value) {
-    return Error{ErrorCode::INVALID_RECORD, "a control batch has one record, with key and value"};
+    return Error{ErrorCode::INVALID_RECORD, wording_of("console.protocol.batch.control_record_count"_msg)};
   }
   Reader key{*list.records[0].key};
   key.int16();
@@ -159,7 +159,7 @@ Result<std::optional<TransactionMarker>> read_marker(const BatchView& batch) {
   ReadLimits limits;
   limits.trailing_bytes = true;
   const std::string_view value = *list.records[0].value;
-  if (value.size() < 2) return Error{ErrorCode::INVALID_RECORD, "a marker without version"};
+  if (value.size() < 2) return Error{ErrorCode::INVALID_RECORD, wording_of("console.protocol.batch.marker_without_version"_msg)};
   const Result<EndTxnMarker> body = decode<EndTxnMarker>(value.substr(2), 0, nullptr, limits);
   if (!body) return body.error();
   return std::optional<TransactionMarker>{{type == kCommit, body.value().coordinator_epoch}};

@@ -29,7 +29,7 @@ void read_headers(Reader& in, std::string_view record_bytes, RecordView& record)
   const std::int32_t count = in.varint();
   // Each has two lengths at least.
   if (count < 0 || static_cast<std::size_t>(count) > in.left() / 2) {
-    in.fail(fmt::format("{} headers announced, {} bytes left", count, in.left()));
+    in.fail(english("console.protocol.record.header_count_too_large"_msg, count, in.left()));
     return;
   }
   record.header_count = count;
@@ -65,12 +65,12 @@ Status careful_one(std::string_view bytes, std::int32_t index, const BatchHeader
 Error no_record(std::string_view rest, std::int32_t index) {
   Reader in{rest};
   const std::int32_t size = in.varint();
-  if (in.failed()) return invalid(index, "there are no more bytes");
-  return invalid(index, fmt::format("says it has {} bytes, {} are left", size, in.left()));
+  if (in.failed()) return invalid(index, wording_of("console.protocol.record.no_bytes_left"_msg));
+  return invalid(index, english("console.protocol.record.length_too_large"_msg, size, in.left()));
 }
 
 Error no_count(const BatchHeader& batch) {
-  return {ErrorCode::INVALID_RECORD, fmt::format("a batch that says it has {} records", batch.count)};
+  return {ErrorCode::INVALID_RECORD, english("console.protocol.batch.invalid_record_count"_msg, batch.count)};
 }
 
 Error bytes_after(std::size_t left, const BatchHeader& batch) {

@@ -34,11 +34,11 @@ void judge_header(const BatchView& batch, const BatchRules& rules, BatchVerdict&
   }
   if (header.codec() > Codec::zstd) {
     // An exception that nobody expected there.
-    return no(ErrorCode::UNKNOWN_SERVER_ERROR, fmt::format("{} is none of Kafka's", codec_name(header.codec())));
+    return no(ErrorCode::UNKNOWN_SERVER_ERROR, english("console.protocol.batch.unknown_codec"_msg, codec_name(header.codec())));
   }
   if (header.is_control()) return no(ErrorCode::INVALID_RECORD, "Clients are not allowed to write control records");
   if (header.last_offset_delta < 0 || header.count <= 0) {
-    return no(ErrorCode::INVALID_RECORD, fmt::format("A batch of {} records whose last offset is {} after its first", header.count,
+    return no(ErrorCode::INVALID_RECORD, english("console.protocol.batch.last_offset_delta_mismatch"_msg, header.count,
                                                      header.last_offset_delta));
   }
   if (static_cast<std::int64_t>(header.last_offset_delta) + 1 != header.count) {
@@ -67,7 +67,7 @@ bool in_time(std::int64_t timestamp, const BatchRules& rules) {
 void note_fault(std::int32_t offset_delta, bool has_key, std::int64_t timestamp_ms, std::int32_t index, const BatchRules& rules, BatchVerdict& verdict) {
   RecordFault fault = judge_record(has_key, timestamp_ms, index, rules);
   if (offset_delta != index)
-    fault = {index, fmt::format("Offset {} after the batch's first; expected {}", offset_delta, index), ErrorCode::INVALID_RECORD};
+    fault = {index, english("console.protocol.batch.offset_delta_mismatch"_msg, offset_delta, index), ErrorCode::INVALID_RECORD};
   if (fault.code != ErrorCode::NONE && verdict.faults.size() < std::max<std::size_t>(rules.most_faults, 1)) verdict.faults.push_back(std::move(fault));
 }
 
@@ -136,7 +136,7 @@ Result<std::size_t> first_size(std::string_view bytes) {
   if (magic < 0 || magic > 2) return Error{ErrorCode::CORRUPT_MESSAGE, fmt::format("Invalid magic found in record: {}", magic)};
   // Kafka adds in 32 bits, and the negative sum is an exception that nobody expected.
   if (length > INT32_MAX - static_cast<std::int32_t>(kBatchPrefixBytes))
-    return Error{ErrorCode::UNKNOWN_SERVER_ERROR, fmt::format("Record size {} is more than can be counted", length)};
+    return Error{ErrorCode::UNKNOWN_SERVER_ERROR, english("console.protocol.batch.size_overflow"_msg, length)};
   const std::size_t size = kBatchPrefixBytes + static_cast<std::size_t>(length);
   return size > bytes.size() ? 0 : size;
 }
@@ -146,13 +146,13 @@ Result<std::string_view> only_batch(std::string_view bytes) {
   constexpr std::string_view one_batch = "Produce requests must have exactly one record batch";
   const Result<std::size_t> size = first_size(bytes);
   if (!size) return size.error();
-  if (size.value() == 0) return Error{ErrorCode::INVALID_RECORD, fmt::format("{}; there is none", one_batch)};
+  if (size.value() == 0) return Error{ErrorCode::INVALID_RECORD, english("console.protocol.produce.no_batch"_msg, one_batch)};
   if (bytes[16] != 2)
     return Error{ErrorCode::INVALID_RECORD, fmt::format("Produce requests are only allowed to contain record batches with magic 2, not {}",
                                                         static_cast<int>(bytes[16]))};
   const Result<std::size_t> next = first_size(bytes.substr(size.value()));
   if (!next) return next.error();
-  if (next.value() > 0) return Error{ErrorCode::INVALID_RECORD, fmt::format("{}; another one follows it", one_batch)};
+  if (next.value() > 0) return Error{ErrorCode::INVALID_RECORD, english("console.protocol.produce.several_batches"_msg, one_batch)};
   return bytes.substr(0, size.value());
 }
 
@@ -169,7 +169,7 @@ Result<BatchHeader> read_produced(std::string_view bytes, std::int16_t produce_v
   Result<BatchHeader> header = read_batch_header(only.value());
   if (!header) return header;
   if (header.value().codec() == Codec::zstd && produce_version < 7)
-    return Error{kUnsupportedCompressionType, fmt::format("Produce v{} does not know zstd; that came with v7", produce_version)};
+    return Error{kUnsupportedCompressionType, english("console.protocol.produce.zstd_needs_v7"_msg, produce_version)};
   return header;
 }
 
@@ -194,7 +194,7 @@ BatchVerdict validate_batch(std::string_view bytes, const BatchRules& rules) {
     if (const std::int64_t largest = largest_record(unpacked); largest > rules.most_unpacked_record_bytes) {
       verdict.faults.clear();
       return refuse(std::move(verdict), ErrorCode::INVALID_RECORD,
-                    fmt::format("A record unpacks to {} bytes, more than max.decompressed.message.bytes ({})", largest, rules.most_unpacked_record_bytes));
+                    english("console.protocol.record.decompressed_too_large"_msg, largest, rules.most_unpacked_record_bytes));
     }
   if (!verdict.faults.empty()) std::tie(verdict.code, verdict.text) = summary(verdict.faults);
   return verdict;

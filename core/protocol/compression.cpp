@@ -30,7 +30,7 @@ Error corrupt(Codec codec, std::string_view why) {
 }
 
 Error too_large(Codec codec, std::size_t most) {
-  return {ErrorCode::MESSAGE_TOO_LARGE, fmt::format("{}: unpacks to more than {} bytes", codec_name(codec), most)};
+  return {ErrorCode::MESSAGE_TOO_LARGE, english("console.protocol.compression.too_large"_msg, codec_name(codec), most)};
 }
 
 void append_int32(std::string& out, std::size_t value) {
@@ -89,11 +89,11 @@ Result<std::string> gunzip(std::string_view bytes, std::size_t most) {
     if (code == Z_STREAM_END) {
       // A gzip file may be several members in a row.
       if (stream.avail_in == 0) did.done = true;
-      else if (inflateReset(&stream) != Z_OK) did.error = "cannot go on after a member";
+      else if (inflateReset(&stream) != Z_OK) did.error = wording_of("console.protocol.compression.next_member_failed"_msg);
     } else if (code == Z_BUF_ERROR || (code == Z_OK && did.written == 0 && stream.avail_in == 0)) {
-      did.error = "ends early";
+      did.error = wording_of("console.protocol.compression.truncated"_msg);
     } else if (code != Z_OK) {
-      did.error = "the bytes are damaged";
+      did.error = wording_of("console.protocol.compression.corrupt"_msg);
     }
     return did;
   });
@@ -117,15 +117,15 @@ std::string snappy_pack(std::string_view bytes) {
 Status snappy_block(std::string_view bytes, std::size_t most, std::string& out) {
   std::size_t size = 0;
   if (snappy_uncompressed_length(bytes.data(), bytes.size(), &size) != SNAPPY_OK) {
-    return corrupt(Codec::snappy, "a block without length");
+    return corrupt(Codec::snappy, wording_of("console.protocol.compression.block_without_length"_msg));
   }
   if (size > most || out.size() > most - size) return too_large(Codec::snappy, most);
   // A byte of input makes at most some 21 of output (a copy of 64 bytes takes three), so a larger length is a lie.
-  if (size / 32 > bytes.size()) return corrupt(Codec::snappy, "a block says it holds more than it can");
+  if (size / 32 > bytes.size()) return corrupt(Codec::snappy, wording_of("console.protocol.compression.block_length_invalid"_msg));
   const std::size_t before = out.size();
   out.resize(before + size);
   if (snappy_uncompress(bytes.data(), bytes.size(), out.data() + before, &size) != SNAPPY_OK) {
-    return corrupt(Codec::snappy, "the bytes are damaged");
+    return corrupt(Codec::snappy, wording_of("console.protocol.compression.corrupt"_msg));
   }
   return Done{};
 }
@@ -171,13 +171,13 @@ Result<std::string> lz4_unpack(std::string_view bytes, std::size_t most) {
     did.written = room;
     const std::size_t more = LZ4F_decompress(context, to, &did.written, bytes.data(), &consumed, nullptr);
     if (LZ4F_isError(more) != 0) {
-      did.error = "the bytes are damaged";
+      did.error = wording_of("console.protocol.compression.corrupt"_msg);
       return did;
     }
     bytes.remove_prefix(consumed);
     did.done = more == 0;
     if (did.done && !bytes.empty()) did.error = "bytes after the end of the frame";
-    if (!did.done && consumed == 0 && did.written == 0) did.error = "ends early";
+    if (!did.done && consumed == 0 && did.written == 0) did.error = wording_of("console.protocol.compression.truncated"_msg);
     return did;
   });
 }
@@ -201,8 +201,8 @@ Result<std::string> zstd_unpack(std::string_view bytes, std::size_t most) {
     did.written = out.pos;
     // Frames may follow one another; the stream begins the next by itself.
     did.done = more == 0 && in.pos == in.size;
-    if (ZSTD_isError(more) != 0) did.error = "the bytes are damaged";
-    else if (!did.done && out.pos == 0 && in.pos == before) did.error = "ends early";
+    if (ZSTD_isError(more) != 0) did.error = wording_of("console.protocol.compression.corrupt"_msg);
+    else if (!did.done && out.pos == 0 && in.pos == before) did.error = wording_of("console.protocol.compression.truncated"_msg);
     return did;
   });
 }
@@ -236,7 +236,7 @@ Result<std::string> decompress(Codec codec, std::string_view bytes, std::size_t 
     case Codec::lz4: return lz4_unpack(bytes, most_bytes);
     case Codec::zstd: return zstd_unpack(bytes, most_bytes);
   }
-  return corrupt(codec, "no codec of Kafka's");
+  return corrupt(codec, wording_of("console.protocol.compression.unknown_codec"_msg));
 }
 
 }  // namespace hw::protocol

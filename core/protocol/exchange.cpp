@@ -45,7 +45,7 @@ Result<OpenedRequest> open_request(Frame frame) {
   in.int32();
   if (in.failed()) {
     return Error{ErrorCode::INVALID_REQUEST,
-                 fmt::format("a request of {} bytes; its header alone has {}", bytes.size(), kFixedPart + 2)};
+                 english("console.protocol.request.shorter_than_header"_msg, bytes.size(), kFixedPart + 2)};
   }
   out.api = find_api(key);
   const std::int32_t client_id = in.length(false, true);
@@ -60,10 +60,10 @@ Result<OpenedRequest> open_request(Frame frame) {
   const Result<std::string_view> body = split_header(bytes, in.position(), header_version, out.header);
   if (!body) return body.error();
   out.body = body.value();
-  if (out.api == nullptr) return refused(out, "an API that is not served");
+  if (out.api == nullptr) return refused(out, wording_of("console.protocol.request.unsupported_api"_msg));
   if (out.api->versions.has(out.version)) return out;
   if (out.api->key != ApiKey::api_versions) {
-    return refused(out, fmt::format("known versions are {} to {}", out.api->versions.from, out.api->versions.to));
+    return refused(out, english("console.protocol.request.unsupported_version"_msg, out.api->versions.from, out.api->versions.to));
   }
   out.unknown_api_versions = true;
   return out;
@@ -117,7 +117,7 @@ Result<OpenedResponse> open_response(Frame frame, const ApiInfo& api, std::int16
   if (in.failed()) in.within("CorrelationId");
   if (header_version == 1 && !in.failed()) skip_tags(in);
   if (in.failed()) {
-    return Error{ErrorCode::INVALID_REQUEST, fmt::format("header of an answer to {} v{}: {}", api.name, version, in.failure())};
+    return Error{ErrorCode::INVALID_REQUEST, english("console.protocol.response.invalid_header"_msg, api.name, version, in.failure())};
   }
   const Result<std::string_view> body = split_header(bytes, in.position(), header_version, out.header);
   if (!body) return body.error();

@@ -12,33 +12,33 @@ namespace {
 
 struct Known {
   std::string_view bytes;
-  std::string_view meaning;
+  TextId meaning;
 };
 using namespace std::string_view_literals;
 constexpr Known kKnown[] = {
-    {"\x16\x03"sv, HW_WORDS("the start of a TLS handshake: the other side uses TLS, this listener does not")},
-    {"\x15\x03"sv, HW_WORDS("a TLS alert: the other side speaks TLS and refuses these bytes")},
-    {"\x14\x03"sv, HW_WORDS("TLS: the other side uses TLS, this listener does not")},
-    {"\x17\x03"sv, HW_WORDS("TLS: the other side uses TLS, this listener does not")},
-    {"GET "sv, HW_WORDS("an HTTP request (GET): a browser or a health check")},
-    {"POST"sv, HW_WORDS("an HTTP request (POST)")},
-    {"PUT "sv, HW_WORDS("an HTTP request (PUT)")},
-    {"HEAD"sv, HW_WORDS("an HTTP request (HEAD): a health check")},
-    {"DELE"sv, HW_WORDS("an HTTP request (DELETE)")},
-    {"OPTI"sv, HW_WORDS("an HTTP request (OPTIONS)")},
-    {"PATC"sv, HW_WORDS("an HTTP request (PATCH)")},
-    {"CONN"sv, HW_WORDS("an HTTP request (CONNECT): a proxy's client")},
-    {"TRAC"sv, HW_WORDS("an HTTP request (TRACE)")},
-    {"PRI "sv, HW_WORDS("the start of HTTP/2")},
-    {"HTTP"sv, HW_WORDS("an HTTP answer: the other side is a web server")},
-    {"SSH-"sv, HW_WORDS("an SSH client")},
-    {"PROX"sv, HW_WORDS("the PROXY protocol of a load balancer, which Kafka does not know")},
-    {"\r\n\r\n"sv, HW_WORDS("the PROXY protocol of a load balancer, which Kafka does not know")},
-    {"EHLO"sv, HW_WORDS("a mail client")},
-    {"HELO"sv, HW_WORDS("a mail client")},
-    {"USER"sv, HW_WORDS("a mail or file client")},
-    {"AMQP"sv, HW_WORDS("an AMQP client")},
-    {"\r\n"sv, HW_WORDS("typed by hand or by a port scanner")},
+    {"\x16\x03"sv, "protocol.detected.tls_handshake"_msg},
+    {"\x15\x03"sv, "protocol.detected.tls_alert"_msg},
+    {"\x14\x03"sv, "protocol.detected.tls"_msg},
+    {"\x17\x03"sv, "protocol.detected.tls"_msg},
+    {"GET "sv, "protocol.detected.http_get"_msg},
+    {"POST"sv, "protocol.detected.http_post"_msg},
+    {"PUT "sv, "protocol.detected.http_put"_msg},
+    {"HEAD"sv, "protocol.detected.http_head"_msg},
+    {"DELE"sv, "protocol.detected.http_delete"_msg},
+    {"OPTI"sv, "protocol.detected.http_options"_msg},
+    {"PATC"sv, "protocol.detected.http_patch"_msg},
+    {"CONN"sv, "protocol.detected.http_connect"_msg},
+    {"TRAC"sv, "protocol.detected.http_trace"_msg},
+    {"PRI "sv, "protocol.detected.http2"_msg},
+    {"HTTP"sv, "protocol.detected.http_response"_msg},
+    {"SSH-"sv, "protocol.detected.ssh"_msg},
+    {"PROX"sv, "protocol.detected.proxy_protocol"_msg},
+    {"\r\n\r\n"sv, "protocol.detected.proxy_protocol"_msg},
+    {"EHLO"sv, "protocol.detected.mail_client"_msg},
+    {"HELO"sv, "protocol.detected.mail_client"_msg},
+    {"USER"sv, "protocol.detected.mail_or_file_client"_msg},
+    {"AMQP"sv, "protocol.detected.amqp"_msg},
+    {"\r\n"sv, "protocol.detected.manual_input"_msg},
 };
 
 std::string as_seen(std::int32_t size) {
@@ -56,7 +56,7 @@ std::string as_seen(std::int32_t size) {
 
 }  // namespace
 
-std::string_view explain_size(std::int32_t size) {
+TextId explain_size(std::int32_t size) {
   char raw[4];
   for (int i = 0; i < 4; ++i) raw[i] = static_cast<char>(static_cast<std::uint32_t>(size) >> (24 - 8 * i));
   for (const Known& known : kKnown) {
@@ -70,17 +70,17 @@ Status FrameSplitter::begin_frame() {
   for (const char c : prefix_) raw = raw << 8 | static_cast<unsigned char>(c);
   size_ = static_cast<std::int32_t>(raw);
   if (size_ >= limits_.least_bytes && size_ <= limits_.most_bytes) return Done{};
-  std::string sentence;
+  Text sentence;
   // Only a size that cannot be is explained: a frame of 80 MB may begin with any bytes.
-  const std::string_view meaning = size_ < 0 || size_ > limits_.most_bytes ? explain_size(size_) : std::string_view{};
+  const TextId meaning = size_ < 0 || size_ > limits_.most_bytes ? explain_size(size_) : TextId{};
   if (!meaning.empty()) {
-    sentence = fmt::format(HW_WORDS("looks like {} (the first bytes are {}, a size of {} to Kafka)"), meaning, as_seen(size_), size_);
+    sentence = Text::of("protocol.frame.other_protocol"_msg, meaning, as_seen(size_), size_);
   } else if (size_ < 0) {
-    sentence = fmt::format(HW_WORDS("a frame of {} bytes ({}): not Kafka's protocol"), size_, as_seen(size_));
+    sentence = Text::of("protocol.frame.negative_size"_msg, size_, as_seen(size_));
   } else if (size_ < limits_.least_bytes) {
-    sentence = fmt::format(HW_WORDS("a frame of {} bytes; the shortest has {}"), size_, limits_.least_bytes);
+    sentence = Text::of("protocol.frame.too_small"_msg, size_, limits_.least_bytes);
   } else {
-    sentence = fmt::format(HW_WORDS("a frame of {} bytes ({}); most: {}"), size_, as_seen(size_), limits_.most_bytes);
+    sentence = Text::of("protocol.frame.too_large"_msg, size_, as_seen(size_), limits_.most_bytes);
   }
   broken_ = Error{ErrorCode::INVALID_REQUEST, std::move(sentence)};
   return *broken_;
@@ -144,8 +144,8 @@ std::optional<Slice> FrameSplitter::next() {
 Status FrameSplitter::end() const {
   if (broken_) return *broken_;
   if (prefix_size_ == 0) return Done{};
-  if (size_ < 0) return Error{ErrorCode::NETWORK_EXCEPTION, fmt::format(HW_WORDS("ended after {} bytes of a frame's size"), prefix_size_)};
-  return Error{ErrorCode::NETWORK_EXCEPTION, fmt::format(HW_WORDS("ended after {} of a frame's {} bytes"), received_, size_)};
+  if (size_ < 0) return Error{ErrorCode::NETWORK_EXCEPTION, Text::of("protocol.frame.incomplete_size"_msg, prefix_size_)};
+  return Error{ErrorCode::NETWORK_EXCEPTION, Text::of("protocol.frame.incomplete"_msg, received_, size_)};
 }
 
 std::size_t FrameSplitter::held_bytes() const { return whole_bytes_ + body_size_; }

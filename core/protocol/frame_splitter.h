@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "core/base/result.h"
+#include "core/base/text.h"
 #include "core/protocol/frame_rooms.h"
 #include "core/protocol/wire_types.h"
 
@@ -23,7 +24,7 @@ struct FrameLimits {
 };
 
 /// What the four bytes of an impossible size are likely to be: "the start of a TLS handshake ...". Empty if nothing known.
-std::string_view explain_size(std::int32_t size);
+TextId explain_size(std::int32_t size);
 
 /// One direction of one connection. After an error it takes nothing more: the connection must be closed, as nobody can tell where
 /// the next frame begins.

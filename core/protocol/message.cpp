@@ -6,7 +6,7 @@ namespace hw::protocol {
 
 Error unknown_version(const MessageInfo& info, std::int16_t version) {
   return {ErrorCode::UNSUPPORTED_VERSION,
-          fmt::format("{} v{}: known are {} to {}", info.name, version, info.versions.from, info.versions.to)};
+          english("console.protocol.message.unsupported_version"_msg, info.name, version, info.versions.from, info.versions.to)};
 }
 
 std::string quoted(std::string_view text) {

@@ -71,7 +71,7 @@ std::int32_t Reader::length(bool compact, bool short_prefix) {
   }
   const std::int32_t value = short_prefix ? int16() : int32();
   if (value < -1) {
-    fail(fmt::format("a length of {}", value));
+    fail(english("console.protocol.read.invalid_length"_msg, value));
     return 0;
   }
   return value;
@@ -98,8 +98,8 @@ void Reader::fail(std::string sentence) {
 }
 
 void Reader::fail_left(const char* where) { fail(fmt::format("{} byte{} left over {}", left(), left() == 1 ? "" : "s", where)); }
-void Reader::fail_count(std::size_t announced) { fail(fmt::format("{} elements announced, {} bytes left", announced, left())); }
-void Reader::fail_string(std::size_t size) { fail(fmt::format("a string of {} bytes; most: 32767", size)); }
+void Reader::fail_count(std::size_t announced) { fail(english("console.protocol.read.element_count_too_large"_msg, announced, left())); }
+void Reader::fail_string(std::size_t size) { fail(english("console.protocol.read.string_too_long"_msg, size)); }
 void Reader::fail_null(std::int16_t version) { fail(fmt::format("null, which version {} does not allow", version)); }
 void Reader::within_element(std::size_t i) { within(fmt::format("[{}]", i)); }
 

@@ -46,7 +46,7 @@ void Writer::shared(const Slice& slice) {
 void Writer::length(std::int64_t value, bool compact, bool short_prefix) {
   const std::int64_t most = short_prefix ? std::numeric_limits<std::int16_t>::max() : std::numeric_limits<std::int32_t>::max();
   if (value > most) {
-    fail(fmt::format("{} is longer than Kafka's wire format can say ({})", value, most));
+    fail(english("console.protocol.write.too_long"_msg, value, most));
     return;
   }
   if (compact) {
@@ -62,7 +62,7 @@ void Writer::fail(std::string sentence) {
   if (!failed()) failure_ = std::move(sentence);
 }
 
-void Writer::fail_null(std::int16_t version) { fail(fmt::format("null, which version {} cannot say", version)); }
+void Writer::fail_null(std::int16_t version) { fail(english("console.protocol.write.null_not_allowed"_msg, version)); }
 void Writer::within_element(std::size_t i) { within(fmt::format("[{}]", i)); }
 
 void Writer::within(std::string_view name) {

@@ -28,7 +28,7 @@ Result<Address> read_address(const std::string& text) {
   out.host = text.substr(0, colon);
   if (out.host.starts_with('[') && out.host.ends_with(']')) out.host = out.host.substr(1, out.host.size() - 2);
   if (colon == std::string::npos || out.host.empty() || error != std::errc() || stop != number.data() + number.size() || out.port == 0)
-    return Error{ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("'{}' is no address of a broker (expected: HOST:PORT, like localhost:9092)"), text)};
+    return Error{ErrorCode::INVALID_REQUEST, Text::of("attach.error.invalid_address"_msg, text)};
   return out;
 }
 
@@ -50,7 +50,7 @@ Result<AddressMap> AddressMap::read(const std::string& text) {
   for (const std::string& part : parts_of(text)) {
     const std::size_t sign = part.find('=');
     if (sign == std::string::npos || sign + 1 == part.size())
-      return Error{ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("'{}' maps no address (expected: TOLD=REACHED, like broker1:9092=localhost:19092)"), part)};
+      return Error{ErrorCode::INVALID_REQUEST, Text::of("attach.error.invalid_address_mapping"_msg, part)};
     if (part.substr(0, sign) == "*") {
       out.host_ = part.substr(sign + 1);
       continue;

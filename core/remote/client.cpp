@@ -15,7 +15,7 @@ Result<Client> Client::connect(const std::vector<Address>& any_of, const Options
     if (opened.ok()) return out;
     why += (why.empty() ? "" : "; ") + fmt::format("{}: {}", shown(address), opened.error().text);
   }
-  return Error{ErrorCode::NETWORK_EXCEPTION, why.empty() ? HW_WORDS("no address was given") : why};
+  return Error{ErrorCode::NETWORK_EXCEPTION, why.empty() ? Text("attach.error.no_address"_msg) : Text(why)};
 }
 
 }  // namespace hw::remote

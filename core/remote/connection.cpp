@@ -23,16 +23,16 @@ using Tcp = asio::ip::tcp::socket;
 constexpr std::int32_t kLargestAnswer = 1 << 30;
 constexpr auto kAwait = asio::as_tuple(asio::use_awaitable);
 
-Error broken(std::string text) { return {ErrorCode::NETWORK_EXCEPTION, std::move(text)}; }
+Error broken(Text text) { return {ErrorCode::NETWORK_EXCEPTION, std::move(text)}; }
 
-std::string tls_sentence(const error_code& error) {
+Text tls_sentence(const error_code& error) {
   if (error.category() == asio::error::get_ssl_category()) {
     const int reason = ERR_GET_REASON(static_cast<unsigned long>(error.value()));
-    if (reason == SSL_R_WRONG_VERSION_NUMBER) return HW_WORDS("what answers there does not speak TLS: the port is probably one for plain text");
-    if (reason == SSL_R_CERTIFICATE_VERIFY_FAILED) return HW_WORDS("its certificate is not trusted");
-    return fmt::format(HW_WORDS("TLS failed: {}"), error.message());
+    if (reason == SSL_R_WRONG_VERSION_NUMBER) return "tls.error.server_not_tls"_msg;
+    if (reason == SSL_R_CERTIFICATE_VERIFY_FAILED) return "tls.error.server_certificate_untrusted"_msg;
+    return Text::of("tls.error.failed"_msg, error.message());
   }
-  return fmt::format(HW_WORDS("the connection was closed while TLS began: {}"), error.message());
+  return Text::of("tls.error.closed_during_handshake"_msg, error.message());
 }
 
 }  // namespace
@@ -81,15 +81,15 @@ struct Connection::Stream {
 Status Connection::Stream::begin_tls(const Tls& tls, const std::string& host) {
   context.emplace(asio::ssl::context::tls_client);
   error_code error;
-  const auto said = [&](const char* what) { return broken(fmt::format("{}: {}", what, error.message())); };
+  const auto said = [&](TextId what) { return broken(Text::of("{0}: {1}"_msg, what, error.message())); };
   if (tls.trusted.empty()) context->set_default_verify_paths(error);
   else context->add_certificate_authority(asio::buffer(tls.trusted), error);
-  if (error) return said(HW_WORDS("the trusted certificates cannot be read"));
+  if (error) return said("tls.error.trusted_certificates_unreadable"_msg);
   if (!tls.certificate.empty()) context->use_certificate_chain(asio::buffer(tls.certificate), error);
-  if (error) return said(HW_WORDS("this client's certificate cannot be read"));
+  if (error) return said("tls.error.client_certificate_unreadable"_msg);
   context->set_password_callback([password = tls.key_password](std::size_t, asio::ssl::context::password_purpose) { return password; });
   if (!tls.key.empty()) context->use_private_key(asio::buffer(tls.key), asio::ssl::context::pem, error);
-  if (error) return said(HW_WORDS("this client's key cannot be read"));
+  if (error) return said("tls.error.client_key_unreadable"_msg);
   secure.emplace(socket, *context);
   secure->set_verify_mode(asio::ssl::verify_peer);
   if (tls.check_host) secure->set_verify_callback(asio::ssl::host_name_verification(host));
@@ -126,7 +126,7 @@ asio::awaitable<Status> Connection::connect() {
   served_.clear();
   asio::ip::tcp::resolver resolver(on_);
   auto [unknown_host, found] = co_await resolver.async_resolve(address_.host, std::to_string(address_.port), kAwait);
-  if (unknown_host) co_return broken(HW_WORDS("no such host"));
+  if (unknown_host) co_return broken("attach.error.unknown_host"_msg);
   const Deadline deadline(stream_->socket, options_.timeout_ms);
   auto [refused, where] = co_await asio::async_connect(stream_->socket, found, kAwait);
   if (deadline.over()) co_return too_late();
@@ -140,7 +140,7 @@ asio::awaitable<Status> Connection::connect() {
   if (deadline.over()) co_return too_late();
   if (failed) {
     const std::string why = stream_->why_untrusted();
-    co_return broken(why.empty() ? tls_sentence(failed) : tls_sentence(failed) + ": " + why);
+    co_return broken(why.empty() ? tls_sentence(failed) : Text::of("{0}: {1}"_msg, tls_sentence(failed), why));
   }
   co_return Done{};
 }
@@ -160,13 +160,13 @@ asio::awaitable<Status> Connection::agree_on_versions() {
     if (!answer.ok()) co_return answer.error();
     auto body = protocol::decode<ApiVersionsResponse>(answer.value().body, version, answer.value().frame.owner);
     if (!body.ok()) body = protocol::decode<ApiVersionsResponse>(answer.value().body, 0, answer.value().frame.owner);
-    if (!body.ok()) co_return broken(HW_WORDS("what answers there does not speak Kafka's protocol"));
+    if (!body.ok()) co_return broken("attach.error.not_kafka"_msg);
     if (body.value().error_code == static_cast<std::int16_t>(ErrorCode::UNSUPPORTED_VERSION)) continue;
     if (body.value().error_code != 0) co_return broken(std::string(error_text(static_cast<ErrorCode>(body.value().error_code))));
     for (const auto& one : body.value().api_keys) served_[one.api_key] = {one.min_version, one.max_version};
     co_return Done{};
   }
-  co_return broken(HW_WORDS("no version of ApiVersions is known to both"));
+  co_return broken("attach.error.no_common_api_versions"_msg);
 }
 
 asio::awaitable<Status> Connection::log_in() {
@@ -178,16 +178,16 @@ asio::awaitable<Status> Connection::log_in() {
   request.mechanism = login.by == Login::By::plain ? "PLAIN" : std::string(name_of(hash));
   const protocol::ApiInfo* api = protocol::find_api(SaslHandshakeRequest::kMessage.api_key);
   const std::int16_t version = version_of(SaslHandshakeRequest::kMessage.api_key);
-  if (version < 1) co_return broken(HW_WORDS("the broker knows no login that can be used here"));
+  if (version < 1) co_return broken("sasl.error.handshake_unsupported"_msg);
   Result<protocol::WireBytes> frame = protocol::request_frame(request, version, ++next_, options_.client_id);
   const Result<protocol::OpenedResponse> answer = co_await exchange(std::move(frame), api, version);
   if (!answer.ok()) co_return answer.error();
   const Result<SaslHandshakeResponse> body = protocol::decode<SaslHandshakeResponse>(answer.value().body, version, answer.value().frame.owner);
   if (!body.ok()) co_return body.error();
   const auto refused = static_cast<ErrorCode>(body.value().error_code);
-  if (refused == ErrorCode::ILLEGAL_SASL_STATE) co_return Error{refused, HW_WORDS("this port takes no logins (security.protocol without SASL is right there)")};
+  if (refused == ErrorCode::ILLEGAL_SASL_STATE) co_return Error{refused, "sasl.error.port_without_sasl"_msg};
   if (refused != ErrorCode::NONE)
-    co_return Error{refused, fmt::format(HW_WORDS("the broker does not take {}; it takes {}"), request.mechanism, fmt::join(body.value().mechanisms, ", "))};
+    co_return Error{refused, Text::of("sasl.error.mechanism_not_enabled"_msg, request.mechanism, fmt::join(body.value().mechanisms, ", "))};
 
   if (login.by == Login::By::plain) {
     const std::string zero(1, '\0');
@@ -224,7 +224,7 @@ asio::awaitable<Result<std::string>> Connection::authenticate(std::string token)
   if (body.value().error_code != 0) {
     const auto code = static_cast<ErrorCode>(body.value().error_code);
     const std::string why = body.value().error_message.value_or("");
-    co_return Error{code, fmt::format(HW_WORDS("the login failed: {}"), why.empty() ? std::string(error_text(code)) : why)};
+    co_return Error{code, Text::of("sasl.error.authentication_failed"_msg, why.empty() ? std::string(error_text(code)) : why)};
   }
   co_return body.value().auth_bytes.data;
 }
@@ -249,21 +249,21 @@ std::int16_t Connection::newest_served(std::int16_t key) const {
 }
 
 Error Connection::unknown(const protocol::ApiInfo& api) const {
-  return {ErrorCode::UNSUPPORTED_VERSION, fmt::format(HW_WORDS("{} does not serve {} in a version that is known here"), shown(address_), api.name)};
+  return {ErrorCode::UNSUPPORTED_VERSION, Text::of("attach.error.api_unsupported"_msg, shown(address_), api.name)};
 }
 
-Error Connection::too_late() const { return broken(fmt::format(HW_WORDS("no answer within {} ms"), options_.timeout_ms)); }
+Error Connection::too_late() const { return broken(Text::of("attach.error.timeout"_msg, options_.timeout_ms)); }
 
 Error Connection::lost(const protocol::ApiInfo& api, const error_code& error, bool time_over) {
   const bool secure = stream_ && stream_->secure;
   close();
-  if (time_over) return broken(fmt::format(HW_WORDS("no answer to {} within {} ms"), api.name, options_.timeout_ms));
+  if (time_over) return broken(Text::of("attach.error.request_timeout"_msg, api.name, options_.timeout_ms));
   const bool silent = error == asio::error::eof || error == asio::error::connection_reset || error == asio::ssl::error::stream_truncated;
   if (!silent) return broken(error.message());
-  if (!served_.empty()) return broken(HW_WORDS("the broker closed the connection"));
+  if (!served_.empty()) return broken("attach.error.closed_by_broker"_msg);
   // What expects TLS or a login closes without a word.
-  return broken(secure ? HW_WORDS("the connection was closed without an answer")
-                       : HW_WORDS("the connection was closed without an answer: the port may want TLS (security.protocol=SSL)"));
+  return broken(secure ? "attach.error.closed_without_response"_msg
+                       : "attach.error.closed_may_require_tls"_msg);
 }
 
 asio::awaitable<Status> Connection::write(Result<protocol::WireBytes> frame, const protocol::ApiInfo* api) {
@@ -295,7 +295,7 @@ asio::awaitable<Result<protocol::OpenedResponse>> Connection::exchange(Result<pr
       Result<protocol::OpenedResponse> answer = protocol::open_response(std::move(*whole), *api, version);
       if (answer.ok() && answer.value().header.correlation_id == next_) co_return answer;
       close();
-      co_return answer.ok() ? broken(HW_WORDS("an answer to something else came")) : answer.error();
+      co_return answer.ok() ? broken("attach.error.response_mismatch"_msg) : answer.error();
     }
     const auto room = s.splitter.room();
     const auto buffer = asio::buffer(room.data(), room.size());

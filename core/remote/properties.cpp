@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::size_t kLargestFile = 16 << 20;
 
-Error wrong(std::string text) { return {ErrorCode::INVALID_CONFIG, std::move(text)}; }
+Error wrong(Text text) { return {ErrorCode::INVALID_CONFIG, std::move(text)}; }
 
 /// One value with its escapes taken away: \n, \t, \u00e9, and \ before any other sign.
 std::string unescaped(std::string_view text) {
@@ -50,10 +50,10 @@ bool goes_on(std::string_view line) {
 
 Result<std::string> whole_file(const std::string& key, const std::string& path) {
   std::ifstream file(path, std::ios::binary);
-  if (!file) return wrong(fmt::format(HW_WORDS("{}: {} cannot be read: {}"), key, path, std::strerror(errno)));
+  if (!file) return wrong(Text::of("attach.config.file_unreadable"_msg, key, path, std::strerror(errno)));
   std::ostringstream text;
   text << file.rdbuf();
-  if (text.str().size() > kLargestFile) return wrong(fmt::format(HW_WORDS("{}: {} is too large"), key, path));
+  if (text.str().size() > kLargestFile) return wrong(Text::of("attach.config.file_too_large"_msg, key, path));
   return text.str();
 }
 
@@ -78,16 +78,16 @@ struct Store {
 Result<Store> read_store(const std::string& key, const std::string& bytes, const std::string& password) {
   if (bytes.find("-----BEGIN") != std::string::npos) return Store{bytes, bytes, bytes};
   if (bytes.starts_with("\xFE\xED\xFE\xED"))
-    return wrong(fmt::format(HW_WORDS("{}: a JKS file, which only Java reads. Make a PKCS12 file of it: keytool -importkeystore -srckeystore OLD -destkeystore NEW -deststoretype PKCS12"), key));
+    return wrong(Text::of("attach.config.jks_unsupported"_msg, key));
   const auto* at = reinterpret_cast<const unsigned char*>(bytes.data());
   PKCS12* box = d2i_PKCS12(nullptr, &at, static_cast<long>(bytes.size()));
-  if (box == nullptr) return wrong(fmt::format(HW_WORDS("{}: neither PEM nor PKCS12"), key));
+  if (box == nullptr) return wrong(Text::of("attach.config.unknown_store_format"_msg, key));
   EVP_PKEY* private_key = nullptr;
   X509* own = nullptr;
   STACK_OF(X509)* others = nullptr;
   const int fine = PKCS12_parse(box, password.c_str(), &private_key, &own, &others);
   PKCS12_free(box);
-  if (fine != 1) return wrong(fmt::format(HW_WORDS("{}: the password does not open it"), key));
+  if (fine != 1) return wrong(Text::of("attach.config.wrong_store_password"_msg, key));
   Store out;
   if (own != nullptr) out.own = pem_of<X509, write_certificate>(own);
   for (int i = 0; others != nullptr && i < sk_X509_num(others); ++i) out.certificates += pem_of<X509, write_certificate>(sk_X509_value(others, i));
@@ -108,7 +108,7 @@ class Reader {
     const std::string protocol = get("security.protocol", "PLAINTEXT");
     auto security = std::make_shared<Security>();
     if (protocol != "PLAINTEXT" && protocol != "SSL" && protocol != "SASL_PLAINTEXT" && protocol != "SASL_SSL")
-      return wrong(fmt::format(HW_WORDS("security.protocol={}: expected PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL"), protocol));
+      return wrong(Text::of("attach.config.invalid_security_protocol"_msg, protocol));
     if (protocol.ends_with("SSL")) {
       Result<Tls> tls = read_tls();
       if (!tls.ok()) return tls.error();
@@ -137,7 +137,7 @@ class Reader {
       const Result<Store> store = load("ssl.truststore.location", path, get("ssl.truststore.password"));
       if (!store.ok()) return store.error();
       out.trusted = store.value().certificates;
-      if (out.trusted.empty()) return wrong(fmt::format(HW_WORDS("{}: there is no certificate in {}"), "ssl.truststore.location", path));
+      if (out.trusted.empty()) return wrong(Text::of("attach.config.no_certificate"_msg, "ssl.truststore.location", path));
     }
     out.certificate = get("ssl.keystore.certificate.chain");
     out.key = get("ssl.keystore.key");
@@ -147,7 +147,7 @@ class Reader {
       if (!store.ok()) return store.error();
       out.certificate = store.value().own;
       out.key = store.value().key;
-      if (out.key.empty()) return wrong(fmt::format(HW_WORDS("{}: there is no key in {}"), "ssl.keystore.location", path));
+      if (out.key.empty()) return wrong(Text::of("attach.config.no_key"_msg, "ssl.keystore.location", path));
     }
     return out;
   }
@@ -178,10 +178,10 @@ class Reader {
     if (by == "PLAIN") out.by = Login::By::plain;
     else if (by == "SCRAM-SHA-256") out.by = Login::By::scram_sha256;
     else if (by == "SCRAM-SHA-512") out.by = Login::By::scram_sha512;
-    else return wrong(fmt::format(HW_WORDS("sasl.mechanism={}: not there yet; PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512 are"), by));
+    else return wrong(Text::of("attach.config.mechanism_unsupported"_msg, by));
     out.user = jaas_value(jaas, "username");
     out.password = jaas_value(jaas, "password");
-    if (out.user.empty()) return wrong(HW_WORDS("sasl.jaas.config: no username in it (expected: ...LoginModule required username=\"NAME\" password=\"...\";)"));
+    if (out.user.empty()) return wrong("attach.config.no_username"_msg);
     return out;
   }
 
@@ -223,13 +223,14 @@ std::map<std::string, std::string> read_properties(const std::string& text) {
   return out;
 }
 
-std::string Security::shown() const {
-  std::string out;
+Text Security::shown() const {
+  Text out;
   if (login) {
     const std::string_view by = login->by == Login::By::plain ? "PLAIN" : name_of(login->by == Login::By::scram_sha256 ? ScramHash::sha256 : ScramHash::sha512);
-    out = fmt::format(HW_WORDS("{} by {}"), login->user, by);
+    out = Text::of("sasl.user_and_mechanism"_msg, login->user, by);
   }
-  return tls ? out + (out.empty() ? "TLS" : " over TLS") : out;
+  if (!tls) return out;
+  return out.empty() ? Text("TLS") : Text::of("sasl.over_tls"_msg, out);
 }
 
 Result<ClientProperties> client_properties(const std::map<std::string, std::string>& values) { return Reader(values).read(); }

@@ -32,7 +32,7 @@ struct Security {
   std::optional<Tls> tls;
   std::optional<Login> login;
   /// "alice by SCRAM-SHA-256 over TLS"; empty: neither.
-  std::string shown() const;
+  Text shown() const;
 };
 using SecurityRef = std::shared_ptr<const Security>;
 

@@ -47,7 +47,7 @@ std::string_view attribute(std::string_view message, char name) {
   return {};
 }
 
-Error odd(std::string text) { return {ErrorCode::SASL_AUTHENTICATION_FAILED, std::move(text)}; }
+Error odd(Text text) { return {ErrorCode::SASL_AUTHENTICATION_FAILED, std::move(text)}; }
 
 }  // namespace
 
@@ -81,7 +81,7 @@ std::string to_base64(std::string_view bytes) {
 Result<std::string> from_base64(std::string_view text) {
   std::string out(text.size() / 4 * 3 + 1, '\0');
   const int size = text.size() % 4 != 0 ? -1 : EVP_DecodeBlock(reinterpret_cast<unsigned char*>(out.data()), bytes_of(text), static_cast<int>(text.size()));
-  if (size < 0) return odd(HW_WORDS("the other side sent something that is no base64"));
+  if (size < 0) return odd("sasl.scram.invalid_base64"_msg);
   const auto padding = text.ends_with("==") ? 2 : text.ends_with("=") ? 1 : 0;
   out.resize(static_cast<std::size_t>(size - padding));
   return out;
@@ -101,8 +101,8 @@ Result<std::string> ScramClient::final(const std::string& server_first) {
   std::int32_t iterations = 0;
   std::from_chars(rounds.data(), rounds.data() + rounds.size(), iterations);
   if (!salt.ok() || salt.value().empty() || !nonce.starts_with(nonce_) || nonce.size() == nonce_.size())
-    return odd(HW_WORDS("the broker's part of the SCRAM login makes no sense"));
-  if (iterations < kIterationsLeast || iterations > kIterationsMost) return odd(HW_WORDS("the broker wants a number of SCRAM iterations that is not safe"));
+    return odd("sasl.scram.invalid_server_message"_msg);
+  if (iterations < kIterationsLeast || iterations > kIterationsMost) return odd("sasl.scram.unsafe_iterations"_msg);
   std::string salted;
   const std::string client_key = client_key_of(hash_, password_, salt.value(), iterations, salted);
   std::string out = "c=biws,r=" + std::string(nonce);  // "n,,": no channel binding
@@ -113,7 +113,7 @@ Result<std::string> ScramClient::final(const std::string& server_first) {
 
 Status ScramClient::check(const std::string& server_final) const {
   const Result<std::string> told = from_base64(attribute(server_final, 'v'));
-  if (!told.ok() || told.value() != server_signature_) return odd(HW_WORDS("the broker could not prove that it knows the password: it may be another one than it claims"));
+  if (!told.ok() || told.value() != server_signature_) return odd("sasl.scram.server_not_verified"_msg);
   return Done{};
 }
 

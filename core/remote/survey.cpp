@@ -212,7 +212,7 @@ awaitable<Result<QuorumPulse>> see_quorum(Connection& broker, Seen& seen) {
   const Result<DescribeQuorumResponse> answer = co_await broker.ask<DescribeQuorumResponse>(std::move(request));
   if (!answer.ok()) co_return answer.error();
   if (answer.value().error_code != 0) co_return told(answer.value().error_code);
-  if (answer.value().topics.empty() || answer.value().topics[0].partitions.empty()) co_return Error{ErrorCode::UNKNOWN_SERVER_ERROR, HW_WORDS("the quorum says nothing of itself")};
+  if (answer.value().topics.empty() || answer.value().topics[0].partitions.empty()) co_return Error{ErrorCode::UNKNOWN_SERVER_ERROR, "attach.error.empty_quorum_response"_msg};
   const auto& p = answer.value().topics[0].partitions[0];
   if (p.error_code != 0) co_return told(p.error_code);
   seen.controller = p.leader_id;

@@ -21,7 +21,7 @@ boost::system::error_code bind_port(asio::ip::tcp::acceptor& acceptor, const std
 Result<std::int32_t> open_port(boost::asio::ip::tcp::acceptor& acceptor, const char* option, const std::string& address, std::int32_t port) {
   boost::system::error_code error = bind_port(acceptor, address, port);
   if (!error) acceptor.listen(boost::asio::socket_base::max_listen_connections, error);
-  if (error) return Error{ErrorCode::INVALID_REQUEST, fmt::format("{} {}: {} cannot be listened on: {}", option, port, address, error.message())};
+  if (error) return Error{ErrorCode::INVALID_REQUEST, english("console.server.error.cannot_listen"_msg, option, port, address, error.message())};
   return acceptor.local_endpoint(error).port();
 }
 

@@ -78,7 +78,7 @@ void Connection::on_read(const error_code& error, std::size_t count) {
   at_end_ = true;
   // Many clients end TLS without a word.
   const bool over = error == asio::error::eof || error == asio::ssl::error::stream_truncated;
-  if (!over) return fail(error == asio::error::connection_reset ? "" : secure_ ? why_no_tls(error, 0) : error.message());
+  if (!over) return fail(error == asio::error::connection_reset ? Text() : secure_ ? why_no_tls(error, 0) : Text(error.message()));
   if (const Status end = splitter_.end(); !end) return fail(end.error().text);
   // Half closed: what was asked before is still answered.
   if (!owes()) fail("");
@@ -106,7 +106,7 @@ void Connection::begin_tls() {
 
 // As Kafka does: a client without TLS gets an alert, which some can read.
 void Connection::refuse_plain_text(std::string_view first_bytes) {
-  const std::string why = why_no_tls(first_bytes);
+  const Text why = why_no_tls(first_bytes);
   constexpr unsigned char kAlert[] = {0x15, 3, 3, 0, 2, 2, 80};  // fatal, internal_error
   char unread[4096];
   error_code ignored;
@@ -256,13 +256,13 @@ std::optional<Connection::Clock::time_point> Connection::idle_since() const {
   return moved_;
 }
 
-std::string Connection::what_waits() const {
-  if (!out_.empty()) return fmt::format(HW_WORDS("it does not read its answer of {} bytes"), out_.front().size());
-  if (owes()) return fmt::format(HW_WORDS("its requests hold {} bytes"), counted_);
-  return fmt::format(HW_WORDS("of a request only {} bytes came"), splitter_.received_bytes());
+Text Connection::what_waits() const {
+  if (!out_.empty()) return Text::of("server.connection.response_unread"_msg, out_.front().size());
+  if (owes()) return Text::of("server.connection.requests_pending"_msg, counted_);
+  return Text::of("server.connection.request_incomplete"_msg, splitter_.received_bytes());
 }
 
-void Connection::end(bool reset, const std::string& why) {
+void Connection::end(bool reset, const Text& why) {
   if (std::exchange(ended_, true)) return;
   count();
   error_code ignored;

@@ -41,7 +41,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
     /// A request for the cluster.
     std::function<void(std::shared_ptr<const wire::Request>)> request;
     /// The connection has ended; `why` is empty for an orderly end.
-    std::function<void(std::int32_t id, const std::string& why)> ended;
+    std::function<void(std::int32_t id, const Text& why)> ended;
     /// More waits than before. It may end connections, this one too.
     std::function<void()> grown;
   };
@@ -56,7 +56,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// A hung process reads and writes nothing.
   void hold(bool held);
   /// Ends it from this side; `reset`: as a killed process does, with RST. `why`: a sentence for the event log, or nothing.
-  void end(bool reset, const std::string& why = {});
+  void end(bool reset, const Text& why = {});
   BrokerId broker() const { return broker_; }
   const std::string& peer() const { return peer_; }
 
@@ -67,7 +67,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// Since when nothing of it was done with: a request begun, an answer sent.
   Clock::time_point held_since() const { return held_since_; }
   /// "it does not read its answer of 104857600 bytes"
-  std::string what_waits() const;
+  Text what_waits() const;
 
  private:
   void read();
@@ -86,14 +86,14 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// False: it, or its rest, is for send().
   bool sent_at_once(const protocol::WireBytes& bytes);
   void send();
-  void fail(const std::string& why) { end(false, why); }
+  void fail(const Text& why) { end(false, why); }
   /// Brings the sum of what waits up to date.
   void count();
 
   boost::asio::ip::tcp::socket socket_;
   std::unique_ptr<boost::asio::ssl::stream<boost::asio::ip::tcp::socket&>> secure_;  // over it; null: plain text
   std::unique_ptr<Login> login_;           // until somebody has logged in
-  std::optional<std::string> last_words_;  // the connection ends with these when the answer is sent
+  std::optional<Text> last_words_;  // the connection ends with these when the answer is sent
   std::int32_t id_;
   BrokerId broker_;
   Events events_;

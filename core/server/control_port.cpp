@@ -15,7 +15,7 @@ class ControlPort::Talk : public std::enable_shared_from_this<Talk> {
 
   void read() {
     boost::asio::async_read_until(socket_, boost::asio::dynamic_buffer(in_, kLineBytesMax), '\n', [self = shared_from_this()](const boost::system::error_code& error, std::size_t size) {
-      if (error == boost::asio::error::not_found) return self->refuse(fmt::format("a line has at most {} bytes", kLineBytesMax));
+      if (error == boost::asio::error::not_found) return self->refuse(english("console.control.error.line_too_long"_msg, kLineBytesMax));
       if (error) return;
       const std::string line = self->in_.substr(0, size - 1);
       self->in_.erase(0, size);
@@ -27,7 +27,7 @@ class ControlPort::Talk : public std::enable_shared_from_this<Talk> {
   void take(const std::string& line) {
     // Any web page can make a browser post lines to a port of loopback; none can make it leave out the first.
     if (line.ends_with(" HTTP/1.1\r") || line.ends_with(" HTTP/1.0\r") || line.find('\0') != std::string::npos)
-      return refuse("this is the control port of Highwater: it takes lines of its scenario language, and no other protocol");
+      return refuse(wording_of("console.control.error.wrong_protocol"_msg));
     switch (kind_of_line(line)) {
       case LineKind::nothing: return read();
       case LineKind::quit: return say({}, port_.quit_);

@@ -95,7 +95,7 @@ struct CoreThread::Impl {
       } catch (const std::exception& e) {
         fail(e.what());
       } catch (...) {
-        fail("an exception of an unknown kind");
+        fail(wording_of("console.server.error.unknown_exception"_msg));
       }
     }
   }
@@ -110,7 +110,8 @@ struct CoreThread::Impl {
         std::string path = failure_path;
         if (path.empty()) path = (std::filesystem::temp_directory_path() / fmt::format("highwater-{}.hwsession", os::own_process())).string();
         const Status saved = engine.rescue_session(path);
-        (saved ? out.saved_to : out.not_saved) = saved ? path : saved.error().text;
+        if (saved) out.saved_to = path;
+      else out.not_saved = saved.error().text;
       } catch (const std::exception& again) {
         out.not_saved = again.what();
       }
@@ -121,7 +122,7 @@ struct CoreThread::Impl {
     listeners.close();
   }
 
-  static Error refusal() { return Error{ErrorCode::UNKNOWN_SERVER_ERROR, HW_WORDS("a fault of the program has stopped the cluster; start it again")}; }
+  static Error refusal() { return Error{ErrorCode::UNKNOWN_SERVER_ERROR, "server.error.internal"_msg}; }
 
   /// Any thread: does something on the core thread, and then what follows from it.
   template <class F>
@@ -226,7 +227,7 @@ struct CoreThread::Impl {
   Result<std::string> listen(const ListenOptions& options) {
     if (failed) return refusal();
     World* world = engine.cluster_world();
-    if (world == nullptr) return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("there is no cluster yet")};
+    if (world == nullptr) return Error{ErrorCode::INVALID_REQUEST, "server.error.no_cluster"_msg};
     if (Status opened = listeners.open(*world, options); !opened) return opened.error();
     tell_ports();
     listened = options;

@@ -18,7 +18,7 @@ namespace {
 std::chrono::milliseconds span_of(double seconds) { return std::chrono::milliseconds(static_cast<std::int64_t>(seconds * 1000)); }
 
 Result<remote::Address> control_address(const CtlOptions& options) {
-  if (options.ready_file.empty() && options.control == kNoControl) return Error{ErrorCode::INVALID_REQUEST, "this cluster has no control port; `serve --control 0` opens one"};
+  if (options.ready_file.empty() && options.control == kNoControl) return Error{ErrorCode::INVALID_REQUEST, wording_of("console.ctl.error.no_control_port"_msg)};
   if (options.ready_file.empty())
     return remote::read_address(options.control.find_first_not_of("0123456789") == std::string::npos ? "127.0.0.1:" + options.control : options.control);
   const Result<std::string> text = scenario::read_text_file(options.ready_file);
@@ -29,7 +29,7 @@ Result<remote::Address> control_address(const CtlOptions& options) {
   std::istringstream lines(text.value());
   for (std::string line; std::getline(lines, line);)
     if (line.starts_with(kName)) return remote::read_address(line.substr(kName.size()));
-  return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: it names no control port; `serve --control 0` opens one", options.ready_file)};
+  return Error{ErrorCode::INVALID_REQUEST, english("console.ctl.error.ready_file_without_control_port"_msg, options.ready_file)};
 }
 
 Status reach(boost::asio::ip::tcp::iostream& stream, const CtlOptions& options) {
@@ -39,7 +39,7 @@ Status reach(boost::asio::ip::tcp::iostream& stream, const CtlOptions& options) 
   stream.expires_after(span_of(options.timeout_s));
   stream.connect(address.value().host, std::to_string(address.value().port));
   if (stream) return Done{};
-  return Error{ErrorCode::NETWORK_EXCEPTION, fmt::format("no cluster takes commands at {} ({}); `serve --control PORT` opens such a port, --control names it here, and --wait gives it time",
+  return Error{ErrorCode::NETWORK_EXCEPTION, english("console.ctl.error.cannot_connect"_msg,
                                                          remote::shown(address.value()), stream.error().message())};
 }
 
@@ -49,12 +49,12 @@ int send_line(boost::asio::ip::tcp::iostream& stream, const std::string& line, c
   stream << line + '\n' << std::flush;
   std::string text;
   if (!std::getline(stream, text)) {
-    err << fmt::format("highwater: `{}` has no answer: {}\n", line, stream.error().message());
+    err << english("console.ctl.error.no_response"_msg, line, stream.error().message());
     return 2;
   }
   auto answer = nlohmann::ordered_json::parse(text, nullptr, false);
   if (!answer.is_object() || !answer["ok"].is_boolean() || !answer["output"].is_string() || !answer["error"].is_string()) {
-    err << "highwater: what answers there is no control port of Highwater\n";
+    err << wording_of("console.ctl.error.not_a_control_port"_msg);
     return 2;
   }
   const bool ok = answer["ok"].get<bool>();
@@ -62,7 +62,7 @@ int send_line(boost::asio::ip::tcp::iostream& stream, const std::string& line, c
   if (!output.empty() && (ok || options.json)) out << output << std::endl;
   if (!ok && !options.json) err << answer["error"].get<std::string>() << std::endl;
   if (!ok && options.lines.size() > 1 && line.find(' ') == std::string::npos && line != "health" && line != "settle")
-    err << "highwater: each argument is a command of its own: put one of several words in quotes, 'kill broker 2'\n";
+    err << wording_of("console.ctl.hint.quote_commands"_msg);
   return ok ? 0 : 1;
 }
 

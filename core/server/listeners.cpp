@@ -82,8 +82,8 @@ struct Listeners::Impl {
       if (const auto since = c->idle_since(); since && now - *since >= options.idle_max) over.push_back(c);
     // One that is only silent ends without a word, as with Kafka.
     for (const auto& c : over)
-      c->end(false, c->waiting_bytes() == 0 ? std::string()
-                                            : fmt::format(HW_WORDS("{}, and nothing has moved for {} ms"), c->what_waits(), options.idle_max.count()));
+      c->end(false, c->waiting_bytes() == 0 ? Text()
+                                            : Text::of("server.connection.idle"_msg, c->what_waits(), options.idle_max.count()));
     idle_look->expires_after(std::clamp<std::chrono::milliseconds>(options.idle_max / 10, std::chrono::milliseconds(10), std::chrono::seconds(10)));
     idle_look->async_wait([this, kept = std::weak_ptr<asio::steady_timer>(idle_look)](const error_code& stopped) {
       if (!stopped && !kept.expired()) look_for_idle();
@@ -102,7 +102,7 @@ struct Listeners::Impl {
         if (cost > most) worst = c, most = cost;
       }
       if (worst == nullptr) return;
-      worst->end(false, fmt::format(HW_WORDS("{}, and all clients together hold more than {} MiB"), worst->what_waits(), options.waiting_bytes_max >> 20));
+      worst->end(false, Text::of("server.connection.memory_limit"_msg, worst->what_waits(), options.waiting_bytes_max >> 20));
     }
   }
 
@@ -111,7 +111,7 @@ struct Listeners::Impl {
 
   void tell_shortage(const error_code& error) {
     if (std::exchange(short_of_descriptors, true)) return;
-    give(external::Warned{fmt::format(HW_WORDS("{} are connected, and the system gives no room for another: {}"), connections.size(), error.message())});
+    give(external::Warned{Text::of("server.error.cannot_accept"_msg, connections.size(), error.message())});
   }
 
   error_code bind(Port& p, std::int32_t port) {
@@ -129,9 +129,9 @@ struct Listeners::Impl {
       if (!error) return Done{};
       if (error != asio::error::address_in_use && error != asio::error::access_denied) break;
     }
-    const std::string why = error ? error.message() : HW_WORDS("none is left");
+    const Text why = error ? Text(error.message()) : Text("server.error.no_free_port"_msg);
     return Error{ErrorCode::NETWORK_EXCEPTION,
-                 fmt::format(HW_WORDS("no port for broker {} from {} on at {}: {}"), p.broker.v, wanted, options.bind, why)};
+                 Text::of("server.error.cannot_listen"_msg, p.broker.v, wanted, options.bind, why)};
   }
 
   Status open_ports(const World& world, std::int32_t first) {
@@ -206,13 +206,13 @@ struct Listeners::Impl {
     if (static_cast<std::int32_t>(connections.size()) >= options.connections_max) {
       socket.close(ignored);
       give(external::Opened{id, p.broker, "a new connection:0"});
-      return give(external::Closed{id, fmt::format("{} connections are open, and there may be no more", connections.size())});
+      return give(external::Closed{id, english("console.server.error.connection_limit"_msg, connections.size())});
     }
     Connection::Events events;
     events.request = [this](std::shared_ptr<const wire::Request> request) {
       give(external::Received{std::move(request)});
     };
-    events.ended = [this](std::int32_t which, const std::string& why) {
+    events.ended = [this](std::int32_t which, const Text& why) {
       connections.erase(which);
       give(external::Closed{which, why});
     };
@@ -298,7 +298,7 @@ Listeners::~Listeners() {
 }
 
 Status Listeners::open(const World& world, const ListenOptions& options) {
-  if (impl_->open) return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("the brokers listen already")};
+  if (impl_->open) return Error{ErrorCode::INVALID_REQUEST, "server.error.already_listening"_msg};
   if (options.tls) {
     Result<std::shared_ptr<asio::ssl::context>> context = tls_context(*options.tls);
     if (!context) return context.error();

@@ -74,13 +74,13 @@ struct SetError {
 };
 
 template <class Response>
-Login::Step answered(const Response& response, const OpenedRequest& in, std::optional<std::string> end = {}) {
+Login::Step answered(const Response& response, const OpenedRequest& in, std::optional<Text> end = {}) {
   Result<protocol::WireBytes> bytes = protocol::response_frame(response, in.version, in.header.correlation_id);
   if (!bytes.ok()) return {false, std::nullopt, bytes.error().text};
   return {false, std::move(bytes.value()), std::move(end)};
 }
 
-Error refused(std::string text) { return {ErrorCode::SASL_AUTHENTICATION_FAILED, std::move(text)}; }
+Error refused(Text text) { return {ErrorCode::SASL_AUTHENTICATION_FAILED, std::move(text)}; }
 
 }  // namespace
 
@@ -90,7 +90,7 @@ Result<LoginsRef> make_logins(const std::vector<std::string>& users, const std::
   auto out = std::make_shared<Logins>();
   for (const std::string& name : names)
     if (std::none_of(kMechanisms.begin(), kMechanisms.end(), [&](const Mechanism& m) { return m.name == name; }))
-      return Error{ErrorCode::UNSUPPORTED_SASL_MECHANISM, fmt::format("{}: no such mechanism; there are PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512", name)};
+      return Error{ErrorCode::UNSUPPORTED_SASL_MECHANISM, english("console.sasl.error.unknown_mechanism"_msg, name)};
   for (const Mechanism& m : kMechanisms)
     if (names.empty() || std::find(names.begin(), names.end(), m.name) != names.end()) out->mechanisms.push_back(&m);
   for (const std::string& user : users) {
@@ -119,8 +119,8 @@ Login::Step Login::take(const protocol::Frame& frame) {
   if (state_ == State::tokens) return in.api->key == protocol::ApiKey::sasl_authenticate ? authenticate(in) : out_of_turn(in);
   if (in.api->key == protocol::ApiKey::sasl_handshake) return handshake(in);
   if (in.api->key == protocol::ApiKey::api_versions && state_ == State::versions_or_handshake) return {.to_cluster = true, .answer = {}, .end = {}};
-  if (in.api->key == protocol::ApiKey::api_versions) return {false, std::nullopt, HW_WORDS("ApiVersions came a second time, where only a login may come")};
-  return {false, std::nullopt, fmt::format(HW_WORDS("{} came before a login, which this port wants (security.protocol is to be SASL_PLAINTEXT or SASL_SSL)"), in.api->name)};
+  if (in.api->key == protocol::ApiKey::api_versions) return {false, std::nullopt, Text("sasl.server.repeated_api_versions"_msg)};
+  return {false, std::nullopt, Text::of("sasl.server.request_before_authentication"_msg, in.api->name)};
 }
 
 Login::Step Login::handshake(const OpenedRequest& in) {
@@ -133,7 +133,7 @@ Login::Step Login::handshake(const OpenedRequest& in) {
   }
   if (by_ == nullptr) {
     out.error_code = static_cast<std::int16_t>(ErrorCode::UNSUPPORTED_SASL_MECHANISM);
-    return answered(out, in, fmt::format(HW_WORDS("the client wants to log in by {}, and this port takes {}"), protocol::quoted(body.value().mechanism), fmt::join(out.mechanisms, ", ")));
+    return answered(out, in, Text::of("sasl.server.mechanism_not_enabled"_msg, protocol::quoted(body.value().mechanism), fmt::join(out.mechanisms, ", ")));
   }
   state_ = in.version == 0 ? State::bare_tokens : State::tokens;
   return answered(out, in);
@@ -168,13 +168,13 @@ Login::Step Login::out_of_turn(const OpenedRequest& in) {
     Response answer;
     SetError code;
     Response::visit(answer, code);
-    out = answered(answer, in, fmt::format(HW_WORDS("{} came in the middle of a login"), in.api->name));
+    out = answered(answer, in, Text::of("sasl.server.request_during_authentication"_msg, in.api->name));
   });
   return out;
 }
 
-Login::Step Login::ended(const std::string& answer_text) const {
-  return {false, std::nullopt, fmt::format(HW_WORDS("the login by {} failed: {}"), by_->name, why_.empty() ? answer_text : why_)};
+Login::Step Login::ended(const Text& answer_text) const {
+  return {false, std::nullopt, Text::of("sasl.server.authentication_failed"_msg, by_->name, why_.empty() ? answer_text : why_)};
 }
 
 Login::Told Login::evaluate(std::string_view token) {
@@ -191,7 +191,7 @@ Login::Told Login::plain(std::string_view token) {
   const auto known = logins_->passwords.find(std::string(parts[1]));
   if (known == logins_->passwords.end() || known->second != parts[2]) {
     const std::string user = protocol::quoted(parts[1].substr(0, 100));
-    why_ = known == logins_->passwords.end() ? fmt::format(HW_WORDS("there is no user {}"), user) : fmt::format(HW_WORDS("this is not the password of {}"), user);
+    why_ = known == logins_->passwords.end() ? Text::of("sasl.server.unknown_user"_msg, user) : Text::of("sasl.server.wrong_password"_msg, user);
     return refused("Authentication failed: Invalid username or password");
   }
   if (!parts[0].empty() && parts[0] != parts[1]) return refused("Authentication failed: Client requested an authorization id that is different from username");
@@ -199,7 +199,7 @@ Login::Told Login::plain(std::string_view token) {
   return std::string();
 }
 
-Error Login::scram_refused(std::string why) {
+Error Login::scram_refused(Text why) {
   why_ = std::move(why);
   return refused(fmt::format("Authentication failed during authentication due to invalid credentials with SASL mechanism {}", by_->name));
 }
@@ -213,9 +213,9 @@ Login::Told Login::scram_first(std::string_view token) {
                      parts[at + 1].starts_with("r=") && std::all_of(parts.begin() + 2, parts.end(), is_attribute);
   const std::optional<std::string> user = whole ? scram_name(parts[at].substr(2)) : std::nullopt;
   const std::optional<std::string> acts_for = whole && !parts[1].empty() ? scram_name(parts[1].substr(2)) : std::nullopt;
-  if (!user) return scram_refused(HW_WORDS("the client's first message is none of SCRAM"));
+  if (!user) return scram_refused("sasl.server.invalid_first_message"_msg);
   const auto known = logins_->secrets.find({by_->name, *user});
-  if (known == logins_->secrets.end()) return scram_refused(fmt::format(HW_WORDS("there is no user {}"), protocol::quoted(user->substr(0, 100))));
+  if (known == logins_->secrets.end()) return scram_refused(Text::of("sasl.server.unknown_user"_msg, protocol::quoted(user->substr(0, 100))));
   if (acts_for && *acts_for != *user) return refused("Authentication failed: Client requested an authorization id that is different from username");
   secret_ = &known->second;
   first_bare_ = token.substr(static_cast<std::size_t>(parts[2].data() - token.data()));
@@ -227,16 +227,16 @@ Login::Told Login::scram_first(std::string_view token) {
 // "c=channel,r=nonce[,more],p=proof"
 Login::Told Login::scram_final(std::string_view token) {
   const std::size_t proof_at = token.rfind(",p=");
-  if (proof_at == std::string_view::npos) return scram_refused(HW_WORDS("the client's last message is none of SCRAM"));
+  if (proof_at == std::string_view::npos) return scram_refused("sasl.server.invalid_final_message"_msg);
   const std::string_view without_proof = token.substr(0, proof_at);
   const std::vector<std::string_view> parts = parts_of(without_proof, ',');
   const Result<std::string> proof = remote::from_base64(token.substr(proof_at + 3));
   if (parts.size() < 2 || !parts[0].starts_with("c=") || !parts[1].starts_with("r=") || !proof.ok())
-    return scram_refused(HW_WORDS("the client's last message is none of SCRAM"));
+    return scram_refused("sasl.server.invalid_final_message"_msg);
   // Its end is enough, as for Kafka: librdkafka 2.0.2 says its own nonce twice.
-  if (!parts[1].ends_with(nonce_)) return scram_refused(HW_WORDS("the client's last message belongs to another login"));
+  if (!parts[1].ends_with(nonce_)) return scram_refused("sasl.server.nonce_mismatch"_msg);
   const std::string signed_text = fmt::format("{},{},{}", first_bare_, server_first_, without_proof);
-  if (!remote::scram_proves(*by_->scram, *secret_, signed_text, proof.value())) return scram_refused(HW_WORDS("the client does not know the password"));
+  if (!remote::scram_proves(*by_->scram, *secret_, signed_text, proof.value())) return scram_refused("sasl.server.invalid_proof"_msg);
   state_ = State::done;
   return "v=" + remote::to_base64(remote::scram_signature(*by_->scram, secret_->server_key, signed_text));
 }

@@ -46,7 +46,7 @@ class Login {
   struct Step {
     bool to_cluster = false;                  // the frame is a request like any other (ApiVersions)
     std::optional<protocol::WireBytes> answer;
-    std::optional<std::string> end;           // the connection ends after the answer; a sentence for the event log
+    std::optional<Text> end;                  // the connection ends after the answer; a sentence for the event log
   };
   Step take(const protocol::Frame& frame);
   /// The cluster answered what went to it.
@@ -70,15 +70,15 @@ class Login {
   Told scram_first(std::string_view token);
   Told scram_final(std::string_view token);
   /// Kafka tells a client nothing about users of SCRAM; `why` is for the event log.
-  Error scram_refused(std::string why);
-  Step ended(const std::string& answer_text) const;
+  Error scram_refused(Text why);
+  Step ended(const Text& answer_text) const;
 
   LoginsRef logins_;
   State state_ = State::versions_or_handshake;
   const Mechanism* by_ = nullptr;
   const remote::ScramSecret* secret_ = nullptr;  // of who logs in by SCRAM, after the first token
   std::string first_bare_, server_first_, nonce_;
-  std::string why_;  // a login failed, as the event log says it; empty: as the client is told
+  Text why_;  // a login failed, as the event log says it; empty: as the client is told
 };
 
 }  // namespace hw::server

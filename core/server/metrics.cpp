@@ -78,16 +78,17 @@ void add_brokers(Page& page, const api::Snapshot& s, const Counts& counts) {
   };
   each("kafka_server_replicamanager_leadercount", "Partitions that the broker leads.", &OfBroker::leads);
   each("kafka_server_replicamanager_partitioncount", "Partitions with a replica on the broker.", &OfBroker::replicas);
-  each("kafka_server_replicamanager_underreplicatedpartitions", "Partitions it leads with fewer replicas in sync than there are.", &OfBroker::under_replicated);
-  each("kafka_server_replicamanager_underminisrpartitioncount", "Partitions it leads that refuse writes of acks=all.", &OfBroker::under_min_isr);
-  each("kafka_server_replicamanager_atminisrpartitioncount", "Partitions it leads that would refuse them after one loss more.", &OfBroker::at_min_isr);
+  each("kafka_server_replicamanager_underreplicatedpartitions", "Under-replicated partitions that the broker leads.", &OfBroker::under_replicated);
+  each("kafka_server_replicamanager_underminisrpartitioncount", "Partitions that the broker leads and that are under min ISR, so they reject "
+                                                                "acks=all writes.", &OfBroker::under_min_isr);
+  each("kafka_server_replicamanager_atminisrpartitioncount", "Partitions that the broker leads and that are at min ISR.", &OfBroker::at_min_isr);
   const auto grown = [&](const char* name, const char* help, EventKind kind) {
     page.begin(name, "counter", help);
     for (const auto& [id, b] : all) page.line(counts.of(kind, BrokerId{id}), fmt::format("broker=\"{}\"", id));
   };
-  grown("kafka_server_replicamanager_isrshrinks_total", "Replicas that left an ISR, by the broker that left.", EventKind::isr_shrunk);
-  grown("kafka_server_replicamanager_isrexpands_total", "Replicas that came into an ISR.", EventKind::isr_expanded);
-  page.begin("kafka_server_brokertopicmetrics_failedproducerequests_total", "counter", "Writes that the broker's logs did not take.");
+  grown("kafka_server_replicamanager_isrshrinks_total", "ISR shrinks, by the broker that left the ISR.", EventKind::isr_shrunk);
+  grown("kafka_server_replicamanager_isrexpands_total", "ISR expansions.", EventKind::isr_expanded);
+  page.begin("kafka_server_brokertopicmetrics_failedproducerequests_total", "counter", "Failed produce requests.");
   for (const auto& b : s.brokers) page.line(b->failed_produce, fmt::format("broker=\"{}\"", b->id.v));
 }
 
@@ -107,20 +108,21 @@ void add_controller(Page& page, const api::Snapshot& s, const Counts& counts) {
     page.begin(name, type, help);
     page.line(value);
   };
-  one("kafka_controller_kafkacontroller_activebrokercount", "Brokers that may lead.", active);
-  one("kafka_controller_kafkacontroller_fencedbrokercount", "Brokers that the controller does not hear.", fenced);
+  one("kafka_controller_kafkacontroller_activebrokercount", "Active (unfenced) brokers.", active);
+  one("kafka_controller_kafkacontroller_fencedbrokercount", "Fenced brokers.", fenced);
   one("kafka_controller_kafkacontroller_globaltopiccount", "Topics.", static_cast<std::int64_t>(s.topics.size()));
   one("kafka_controller_kafkacontroller_globalpartitioncount", "Partitions.", partitions);
   one("kafka_controller_kafkacontroller_offlinepartitionscount", "Partitions without a leader.", offline);
-  one("kafka_controller_kafkacontroller_preferredreplicaimbalancecount", "Partitions that another than the preferred broker leads.", not_preferred);
+  one("kafka_controller_kafkacontroller_preferredreplicaimbalancecount", "Partitions that are not led by their preferred leader.", not_preferred);
   one("kafka_controller_controllerstats_leaderelectionrateandtimems_count", "Elections.",
       counts.of(EventKind::leader_changed) + counts.of(EventKind::leader_unclean), "counter");
   one("kafka_controller_controllerstats_uncleanleaderelections_total", "Unclean elections.", counts.of(EventKind::leader_unclean), "counter");
-  one("highwater_missed_events_total", "Events that no counter here has: more came between two visits than are kept.", counts.missed(), "counter");
+  one("highwater_missed_events_total", "Events missing from the counters because more occurred between two scrapes than are "
+                                       "retained.", counts.missed(), "counter");
 }
 
 void add_logs(Page& page, const api::Snapshot& s) {
-  page.begin("kafka_log_log_logendoffset", "gauge", "Where the leader's next record goes.");
+  page.begin("kafka_log_log_logendoffset", "gauge", "Log end offset of the partition's leader.");
   for (const auto& t : s.topics)
     for (const auto& p : t->partitions)
       for (const api::ReplicaView& r : p->replicas)
@@ -165,7 +167,7 @@ class Visit : public std::enable_shared_from_this<Visit> {
  private:
   void answer() {
     const bool asked = request_.starts_with("GET /metrics ") || request_.starts_with("GET /metrics?") || request_.starts_with("GET / ");
-    const std::string body = asked ? text_() : "There is /metrics here, and nothing else.\n";
+    const std::string body = asked ? text_() : "Not found. Metrics are at /metrics.\n";
     answer_ = fmt::format("HTTP/1.1 {}\r\nContent-Type: text/plain; version=0.0.4; charset=utf-8\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{}",
                           asked ? "200 OK" : "404 Not Found", body.size(), body);
     auto self = shared_from_this();

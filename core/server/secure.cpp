@@ -69,7 +69,7 @@ std::string absolute(const std::string& path) { return std::filesystem::absolute
 Result<std::string> with_tls(const SecureOptions& options, ListenOptions& listen) {
   auto tls = std::make_shared<PortTls>();
   std::string lines;
-  if (options.certificate.empty() != options.key.empty()) return faulty("--tls-cert", "a certificate and its key come together (--tls-key)");
+  if (options.certificate.empty() != options.key.empty()) return faulty("--tls-cert", wording_of("console.tls.error.cert_needs_key"_msg));
   Result<CertificateMaker> maker = CertificateMaker::make();
   if (!maker.ok()) return faulty("--tls", maker.error().text);
   if (options.certificate.empty()) {
@@ -83,12 +83,12 @@ Result<std::string> with_tls(const SecureOptions& options, ListenOptions& listen
     lines += property("ssl.truststore.type", "PEM");
     lines += options.ca_out.empty() ? property("ssl.truststore.certificates", maker.value().ca()) : property("ssl.truststore.location", absolute(options.ca_out));
   } else {
-    if (!options.ca_out.empty()) return faulty("--tls-ca-out", "with --tls-cert no CA is made");
+    if (!options.ca_out.empty()) return faulty("--tls-ca-out", wording_of("console.tls.error.no_ca_with_cert"_msg));
     const Result<std::string> chain = text_of("--tls-cert", options.certificate), key = text_of("--tls-key", options.key);
     if (!chain.ok()) return chain;
     if (!key.ok()) return key;
     tls->own = {chain.value(), key.value()};
-    lines += "# ssl.truststore.location: who signed " + options.certificate + ", unless Java knows it\n";
+    lines += wording_of("console.tls.properties.truststore_hint"_msg) + options.certificate + wording_of("console.tls.properties.truststore_hint_end"_msg);
   }
   if (!options.client_ca.empty()) {
     const Result<std::string> text = text_of("--tls-client-ca", options.client_ca);

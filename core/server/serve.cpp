@@ -26,10 +26,9 @@ Status check_advertised(const std::string& host) {
   const auto refuse = [&](std::string_view why) { return Error{ErrorCode::INVALID_REQUEST, fmt::format("--advertise {}: {}", host, why)}; };
   const std::string_view bare = host.starts_with('[') && host.ends_with(']') ? std::string_view(host).substr(1, host.size() - 2) : host;
   if (!bare.empty() && bare.find_first_not_of("0.:") == std::string_view::npos)
-    return refuse("nobody can connect to that address, which stands for every one of this machine; give the name or the address by which "
-                  "clients reach it");
+    return refuse("clients cannot connect to a wildcard address. Use the host name or address at which they reach this machine");
   if (bare.find_first_of("/ ,") != std::string_view::npos || std::count(bare.begin(), bare.end(), ':') == 1)
-    return refuse("expected a name or an address alone; each broker has a port of its own");
+    return refuse("expected a host name or address without a port, because each broker has its own port");
   return Done{};
 }
 
@@ -45,9 +44,9 @@ ServeOptions with_room(ServeOptions options) {
 }  // namespace
 
 std::string sentence_of(const api::Failure& failure) {
-  std::string out = fmt::format("a fault of the program itself has stopped the cluster: {}", failure.what);
-  if (!failure.saved_to.empty()) out += fmt::format("; the session is saved as {}", failure.saved_to);
-  if (!failure.not_saved.empty()) out += fmt::format("; the session could not be saved: {}", failure.not_saved);
+  std::string out = fmt::format("an internal error stopped the cluster: {}", failure.what);
+  if (!failure.saved_to.empty()) out += fmt::format(". The session was saved as {}", failure.saved_to);
+  if (!failure.not_saved.empty()) out += fmt::format(". The session could not be saved: {}", failure.not_saved);
   return out;
 }
 

@@ -124,7 +124,7 @@ class Serving {
       std::error_code ignored;
       // It is renamed into its place, and taken away at the end.
       if (const auto there = std::filesystem::symlink_status(options_.ready_file, ignored); exists(there) && (!is_regular_file(there) || !may_be_replaced()))
-        return Error{ErrorCode::INVALID_REQUEST, fmt::format("--ready-file {}: something is there that is neither empty nor a ready file", options_.ready_file)};
+        return Error{ErrorCode::INVALID_REQUEST, english("console.serve.error.ready_file_exists"_msg, options_.ready_file)};
       const Status written = scenario::write_text_file(options_.ready_file, ready_text(true));
       if (!written) return Error{written.error().code, "--ready-file " + written.error().text};
       has_ready_file_ = true;
@@ -137,7 +137,7 @@ class Serving {
   Status begin_child() {
     if (options_.exec.empty()) return Done{};
     const Result<int> child = os::start({.line = os::shell_line(options_.exec), .environment = {{"KAFKA_BROKERS", bootstrap_}, {kControlVariable, control_at_.empty() ? kNoControl : control_at_}}});
-    if (!child) return Error{child.error().code, "--exec: no shell can be run: " + child.error().text};
+    if (!child) return Error{child.error().code, wording_of("console.serve.error.cannot_start_shell"_msg) + child.error().text};
     child_ = child.value();
     child_waiter_ = std::thread([this, process = *child_] {
       os::wait_for(process);

@@ -34,7 +34,7 @@ using CertificateRef = std::unique_ptr<X509, Freed<X509_free>>;
 Error failed(std::string_view what) {
   const char* why = ERR_reason_error_string(ERR_get_error());
   ERR_clear_error();
-  return {ErrorCode::INVALID_CONFIG, fmt::format("{}: {}", what, why == nullptr ? "OpenSSL does not say why" : why)};
+  return {ErrorCode::INVALID_CONFIG, fmt::format("{}: {}", what, why == nullptr ? wording_of("console.tls.error.no_reason"_msg) : why)};
 }
 
 template <class Write>
@@ -86,15 +86,15 @@ struct CertificateMaker::Keys {
   Result<Certificate> sign(const std::string& name, const std::string& purpose, const std::string& names) const {
     const KeyRef own(EVP_EC_gen("P-256"));
     const CertificateRef made = own ? begun(own.get(), name) : nullptr;
-    if (!made) return failed("no certificate could be made");
+    if (!made) return failed(wording_of("console.tls.error.generate_certificate"_msg));
     X509_set_issuer_name(made.get(), X509_get_subject_name(certificate.get()));
     if (!names.empty() && !extend(made.get(), certificate.get(), NID_subject_alt_name, names))
-      return failed(fmt::format("no certificate can have the names {}", names));
+      return failed(english("console.tls.error.invalid_names"_msg, names));
     const bool whole = extend(made.get(), certificate.get(), NID_basic_constraints, "critical,CA:FALSE") &&
                        extend(made.get(), certificate.get(), NID_key_usage, "critical,digitalSignature") &&
                        extend(made.get(), certificate.get(), NID_ext_key_usage, purpose) &&
                        extend(made.get(), certificate.get(), NID_authority_key_identifier, "keyid") && X509_sign(made.get(), key.get(), EVP_sha256()) > 0;
-    if (!whole) return failed("no certificate could be made");
+    if (!whole) return failed(wording_of("console.tls.error.generate_certificate"_msg));
     return Certificate{pem_text(made.get()), pem_text(own.get())};
   }
 };
@@ -104,11 +104,11 @@ Result<CertificateMaker> CertificateMaker::make() {
   keys->key = KeyRef(EVP_EC_gen("P-256"));
   if (keys->key) keys->certificate = begun(keys->key.get(), "Highwater's CA for this run");
   X509* made = keys->certificate.get();
-  if (made == nullptr) return failed("no CA could be made");
+  if (made == nullptr) return failed(wording_of("console.tls.error.generate_ca"_msg));
   X509_set_issuer_name(made, X509_get_subject_name(made));
   const bool whole = extend(made, made, NID_basic_constraints, "critical,CA:TRUE") && extend(made, made, NID_key_usage, "critical,keyCertSign,cRLSign") &&
                      extend(made, made, NID_subject_key_identifier, "hash") && X509_sign(made, keys->key.get(), EVP_sha256()) > 0;
-  if (!whole) return failed("no CA could be made");
+  if (!whole) return failed(wording_of("console.tls.error.generate_ca"_msg));
   CertificateMaker out;
   out.ca_ = pem_text(made);
   out.keys_ = std::move(keys);
@@ -137,12 +137,12 @@ Result<std::shared_ptr<ssl::context>> tls_context(const PortTls& tls) {
   // Without this OpenSSL would ask for a password on the terminal.
   out->set_password_callback([](std::size_t, ssl::context::password_purpose) { return std::string(); });
   out->use_certificate_chain(boost::asio::buffer(tls.own.chain), error);
-  if (error) return said("the ports' certificate cannot be read (PEM is expected)");
+  if (error) return said(wording_of("console.tls.error.read_certificate"_msg));
   out->use_private_key(boost::asio::buffer(tls.own.key), ssl::context::pem, error);
-  if (error) return said("the key is none for the ports' certificate, or cannot be read (PEM without a password is expected)");
+  if (error) return said(wording_of("console.tls.error.read_key"_msg));
   if (tls.client_ca.empty()) return out;
   out->add_certificate_authority(boost::asio::buffer(tls.client_ca), error);
-  if (error) return said("the certificate of who signs clients' certificates cannot be read (PEM is expected)");
+  if (error) return said(wording_of("console.tls.error.read_client_ca"_msg));
   out->set_verify_mode(ssl::verify_peer | ssl::verify_fail_if_no_peer_cert);
   // Clients that come back with their session are let in only where the ports have a name.
   constexpr std::string_view kName = "highwater";
@@ -150,29 +150,29 @@ Result<std::shared_ptr<ssl::context>> tls_context(const PortTls& tls) {
   return out;
 }
 
-std::string why_no_tls(const boost::system::error_code& error, long unverified) {
+Text why_no_tls(const boost::system::error_code& error, long unverified) {
   if (error == boost::asio::error::eof || error == boost::asio::error::connection_reset || error == ssl::error::stream_truncated) return {};
   if (error.category() != boost::asio::error::get_ssl_category()) return error.message();
   switch (ERR_GET_REASON(static_cast<unsigned long>(error.value()))) {
     case SSL_R_TLSV1_ALERT_UNKNOWN_CA:
     case SSL_R_SSLV3_ALERT_BAD_CERTIFICATE:
     case SSL_R_SSLV3_ALERT_CERTIFICATE_UNKNOWN:
-      return fmt::format(HW_WORDS("the client does not trust this port's certificate ({}): it needs the CA in its ssl.truststore"), error.message());
+      return Text::of("tls.server.certificate_rejected_by_client"_msg, error.message());
     case SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE:
-      return HW_WORDS("the client shows no certificate (ssl.keystore), and this port wants one");
+      return "tls.server.client_certificate_required"_msg;
     case SSL_R_CERTIFICATE_VERIFY_FAILED:
-      return fmt::format(HW_WORDS("the client's certificate is not trusted: {}"), X509_verify_cert_error_string(unverified));
+      return Text::of("tls.server.client_certificate_untrusted"_msg, X509_verify_cert_error_string(unverified));
     default:
-      return fmt::format(HW_WORDS("TLS failed: {}"), error.message());
+      return Text::of("tls.error.failed"_msg, error.message());
   }
 }
 
-std::string why_no_tls(std::string_view first_bytes) {
+Text why_no_tls(std::string_view first_bytes) {
   std::uint32_t size = 0;
   for (const char c : first_bytes.substr(0, 4)) size = size << 8 | static_cast<unsigned char>(c);
-  const std::string_view known = first_bytes.size() < 4 ? std::string_view() : protocol::explain_size(static_cast<std::int32_t>(size));
-  if (!known.empty()) return fmt::format(HW_WORDS("this port wants TLS, and what came looks like {}"), known);
-  return HW_WORDS("this port wants TLS, and the client speaks plain text (security.protocol is to be SSL or SASL_SSL)");
+  const TextId known = first_bytes.size() < 4 ? TextId() : protocol::explain_size(static_cast<std::int32_t>(size));
+  if (!known.empty()) return Text::of("tls.server.other_protocol"_msg, known);
+  return "tls.server.plaintext_client"_msg;
 }
 
 }  // namespace hw::server

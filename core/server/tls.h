@@ -48,8 +48,8 @@ class CertificateMaker {
 Result<std::shared_ptr<boost::asio::ssl::context>> tls_context(const PortTls& tls);
 
 /// Why TLS did not begin, for the event log. `unverified`: what was wrong with the client's certificate (X509_V_...; 0: nothing).
-std::string why_no_tls(const boost::system::error_code& error, long unverified);
+Text why_no_tls(const boost::system::error_code& error, long unverified);
 /// The same where the client's first bytes are no TLS.
-std::string why_no_tls(std::string_view first_bytes);
+Text why_no_tls(std::string_view first_bytes);
 
 }  // namespace hw::server

@@ -183,10 +183,10 @@
 <context>
     <name>PartitionPage</name>
     <message numerus="yes">
-        <source>%n copies in rack %1</source>
+        <source>%n replica(s) in rack %1</source>
         <translation>
-            <numerusform>%n copy in rack %1</numerusform>
-            <numerusform>%n copies in rack %1</numerusform>
+            <numerusform>%n replica in rack %1</numerusform>
+            <numerusform>%n replicas in rack %1</numerusform>
         </translation>
     </message>
 </context>
@@ -271,13 +271,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more may fail</source>
-        <translation>
-            <numerusform>%n more may fail</numerusform>
-            <numerusform>%n more may fail</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n only here</source>
         <translation>
             <numerusform>%n only here</numerusform>
@@ -306,10 +299,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n record(s) that only broker %1 has</source>
+        <source>%n record(s) acquired</source>
         <translation>
-            <numerusform>%n record that only broker %1 has</numerusform>
-            <numerusform>%n records that only broker %1 has</numerusform>
+            <numerusform>%n record acquired</numerusform>
+            <numerusform>%n records acquired</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) only on broker %1</source>
+        <translation>
+            <numerusform>%n record only on broker %1</numerusform>
+            <numerusform>%n records only on broker %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -320,17 +320,17 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Tolerates %n failure(s)</source>
+        <translation>
+            <numerusform>Tolerates %n failure</numerusform>
+            <numerusform>Tolerates %n failures</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>ZooKeeper: %n session(s)</source>
         <translation>
             <numerusform>ZooKeeper: %n session</numerusform>
             <numerusform>ZooKeeper: %n sessions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>holds %n record(s)</source>
-        <translation>
-            <numerusform>holds %n record</numerusform>
-            <numerusform>holds %n records</numerusform>
         </translation>
     </message>
 </context>
@@ -392,20 +392,27 @@
 <context>
     <name>hw::ui::CreateTopicDialog</name>
     <message numerus="yes">
-        <source>There are %n broker(s)</source>
+        <source>The cluster has %n broker(s)</source>
         <translation>
-            <numerusform>There is %n broker</numerusform>
-            <numerusform>There are %n brokers</numerusform>
+            <numerusform>The cluster has %n broker</numerusform>
+            <numerusform>The cluster has %n brokers</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>hw::ui::DifferenceModel</name>
     <message numerus="yes">
-        <source>%n broker(s) up on one side only</source>
+        <source>%n broker(s) up in only one branch</source>
         <translation>
-            <numerusform>%n broker up on one side only</numerusform>
-            <numerusform>%n brokers up on one side only</numerusform>
+            <numerusform>%n broker up in only one branch</numerusform>
+            <numerusform>%n brokers up in only one branch</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) with only a different log end offset or high watermark</source>
+        <translation>
+            <numerusform>%n partition with only a different log end offset or high watermark</numerusform>
+            <numerusform>%n partitions with only a different log end offset or high watermark</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -427,13 +434,6 @@
         <translation>
             <numerusform>leader of %n partition</numerusform>
             <numerusform>leader of %n partitions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>log end offset or high watermark alone: %n partition(s)</source>
-        <translation>
-            <numerusform>log end offset or high watermark alone: %n partition</numerusform>
-            <numerusform>log end offset or high watermark alone: %n partitions</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -471,10 +471,10 @@
 <context>
     <name>hw::ui::EventsPanel</name>
     <message numerus="yes">
-        <source>%1 older event(s) were not shown: too many at once</source>
+        <source>%1 older event(s) not shown: too many at once</source>
         <translation>
-            <numerusform>%1 older event was not shown: too many at once</numerusform>
-            <numerusform>%1 older events were not shown: too many at once</numerusform>
+            <numerusform>%1 older event not shown: too many at once</numerusform>
+            <numerusform>%1 older events not shown: too many at once</numerusform>
         </translation>
     </message>
 </context>
@@ -488,10 +488,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n of them down</source>
+        <source>%n down</source>
         <translation>
-            <numerusform>%n of them down</numerusform>
-            <numerusform>%n of them down</numerusform>
+            <numerusform>%n down</numerusform>
+            <numerusform>%n down</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -512,120 +512,120 @@
 <context>
     <name>hw::ui::ImportPlan</name>
     <message numerus="yes">
-        <source>%n partition(s) cannot be brought there</source>
+        <source>%n partition(s) cannot be reassigned</source>
         <translation>
-            <numerusform>%n partition cannot be brought there</numerusform>
-            <numerusform>%n partitions cannot be brought there</numerusform>
+            <numerusform>%n partition cannot be reassigned</numerusform>
+            <numerusform>%n partitions cannot be reassigned</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) change</source>
+        <source>%n partition(s) to reassign</source>
         <translation>
-            <numerusform>%n partition changes</numerusform>
-            <numerusform>%n partitions change</numerusform>
+            <numerusform>%n partition to reassign</numerusform>
+            <numerusform>%n partitions to reassign</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n replica(s) to copy</source>
+        <source>%n replica(s) to create</source>
         <translation>
-            <numerusform>%n replica to copy</numerusform>
-            <numerusform>%n replicas to copy</numerusform>
+            <numerusform>%n replica to create</numerusform>
+            <numerusform>%n replicas to create</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>hw::ui::Report</name>
     <message numerus="yes">
-        <source>%1: %n record(s) of %2 from offset %3 on</source>
+        <source>%1: %n record(s) in %2, starting at offset %3</source>
         <translation>
-            <numerusform>%1: %n record of %2 from offset %3 on</numerusform>
-            <numerusform>%1: %n records of %2 from offset %3 on</numerusform>
+            <numerusform>%1: %n record in %2, starting at offset %3</numerusform>
+            <numerusform>%1: %n records in %2, starting at offset %3</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more are not told here.</source>
+        <source>%n more incident(s) omitted.</source>
         <translation>
-            <numerusform>%n more is not told here.</numerusform>
-            <numerusform>%n more are not told here.</numerusform>
+            <numerusform>%n more incident omitted.</numerusform>
+            <numerusform>%n more incidents omitted.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more replica(s) are left out.</source>
+        <source>%n more replica(s) omitted.</source>
         <translation>
-            <numerusform>%n more replica is left out.</numerusform>
-            <numerusform>%n more replicas are left out.</numerusform>
+            <numerusform>%n more replica omitted.</numerusform>
+            <numerusform>%n more replicas omitted.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more row(s) are left out.</source>
+        <source>%n more row(s) omitted.</source>
         <translation>
-            <numerusform>%n more row is left out.</numerusform>
-            <numerusform>%n more rows are left out.</numerusform>
+            <numerusform>%n more row omitted.</numerusform>
+            <numerusform>%n more rows omitted.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n time(s), first then</source>
+        <source>Run with %n broker(s), up to %1</source>
         <translation>
-            <numerusform>%n time, first then</numerusform>
-            <numerusform>%n times, first then</numerusform>
+            <numerusform>Run with %n broker, up to %1</numerusform>
+            <numerusform>Run with %n brokers, up to %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>A run of %n broker(s), up to %1</source>
+        <source>The history no longer includes the first %n event(s) of the run.</source>
         <translation>
-            <numerusform>A run of %n broker, up to %1</numerusform>
-            <numerusform>A run of %n brokers, up to %1</numerusform>
+            <numerusform>The history no longer includes the first %n event of the run.</numerusform>
+            <numerusform>The history no longer includes the first %n events of the run.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>The first %n event(s) of the run are no longer kept.</source>
+        <source>and %n more nearby</source>
         <translation>
-            <numerusform>The first %n event of the run is no longer kept.</numerusform>
-            <numerusform>The first %n events of the run are no longer kept.</numerusform>
+            <numerusform>and %n more nearby</numerusform>
+            <numerusform>and %n more nearby</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>and %n more close by</source>
+        <source>first of %n occurrence(s)</source>
         <translation>
-            <numerusform>and %n more close by</numerusform>
-            <numerusform>and %n more close by</numerusform>
+            <numerusform>first of %n occurrence</numerusform>
+            <numerusform>first of %n occurrences</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>hw::ui::ScenarioRunner</name>
     <message numerus="yes">
-        <source>%1: %n command(s) done.</source>
+        <source>%1: %n command(s) completed.</source>
         <translation>
-            <numerusform>%1: %n command done.</numerusform>
-            <numerusform>%1: %n commands done.</numerusform>
+            <numerusform>%1: %n command completed.</numerusform>
+            <numerusform>%1: %n commands completed.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>hw::ui::SourceBar</name>
     <message numerus="yes">
-        <source>%n thing(s) not told</source>
+        <source>%n item(s) unavailable</source>
         <translation>
-            <numerusform>%n thing not told</numerusform>
-            <numerusform>%n things not told</numerusform>
+            <numerusform>%n item unavailable</numerusform>
+            <numerusform>%n items unavailable</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>hw::ui::TimeTrack</name>
     <message numerus="yes">
-        <source>%n branch(es) out of sight</source>
+        <source>%n more branch(es)</source>
         <translation>
-            <numerusform>%n branch out of sight</numerusform>
-            <numerusform>%n branches out of sight</numerusform>
+            <numerusform>%n more branch</numerusform>
+            <numerusform>%n more branches</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n branch(es) out of sight; Ctrl and the wheel, or Up and Down, scroll</source>
+        <source>%n more branch(es). Scroll with Ctrl+wheel, or Up and Down.</source>
         <translation>
-            <numerusform>%n branch out of sight; Ctrl and the wheel, or Up and Down, scroll</numerusform>
-            <numerusform>%n branches out of sight; Ctrl and the wheel, or Up and Down, scroll</numerusform>
+            <numerusform>%n more branch. Scroll with Ctrl+wheel, or Up and Down.</numerusform>
+            <numerusform>%n more branches. Scroll with Ctrl+wheel, or Up and Down.</numerusform>
         </translation>
     </message>
 </context>

@@ -118,7 +118,7 @@ void events_at_1000x(benchmark::State& state) {
     for (int frame = 0; frame < 60; ++frame) {
       for (Event& e : batch) {
         e.seq = EventSeq{++seq};
-        e.title = "{0}: leader {1} → {2}";
+        e.title = "{0}: leader {1} → {2}"_msg;
         e.args = {"test_repli-0", "1", "2"};
       }
       model.append(batch);

@@ -108,7 +108,7 @@ struct Bench {
     window.bridge().await(id, &window, [&](const api::CommandResult& r) {
       done = true;
       ok = r.ok;
-      if (!r.ok || !r.output.empty()) std::printf("  %s%s\n", r.error.c_str(), r.output.c_str());
+      if (!r.ok || !r.output.empty()) std::printf("  %s%s\n", r.error.english().c_str(), r.output.c_str());
     });
     tell(ok ? "" : "  (answer)", spin(300000, [&] { return done; }));
     return ok;

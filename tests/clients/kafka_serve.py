@@ -181,7 +181,7 @@ class Kafka:
         """The answer to a line of the scenario language, as far as it concerns a real cluster."""
         words = line.split()
         if mark := MARK.fullmatch(line):
-            return f"no command '{mark.group(1)}'"
+            return f"unknown command '{mark.group(1)}'"
         if words[0] in ("stop", "kill", "pause", "resume", "start") and words[1] == "broker":
             for node in words[2].split(","):
                 self.broker(words[0], int(node))

@@ -109,7 +109,7 @@ def on_both(*words, libs=None):
     """What a command prints that runs on Apache Kafka and on a simulation, and finds no difference."""
     done = subprocess.run([serve.program(), *words, "--on", f"kafka:{libs or install.kafka(BUILD / 'kafka')}"], stdin=subprocess.DEVNULL,
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=LIMIT, check=False)
-    assert done.returncode == 0 and "is another on real brokers" not in done.stdout and "a simulation alone" not in done.stdout, done.stdout[-3000:]
+    assert done.returncode == 0 and "gives different output on real brokers" not in done.stdout and "with the simulation only" not in done.stdout, done.stdout[-3000:]
     return done.stdout
 
 
@@ -133,7 +133,7 @@ def run_both(suite):
         with suite.case(file.stem.replace("-", " ")):
             played = subprocess.run([serve.program(), "play", "--on", f"kafka:{libs}", "--both", file], stdin=subprocess.DEVNULL,
                                     stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, timeout=LIMIT, check=False)
-            assert played.returncode == 0 and "is another on real brokers" not in played.stderr, played.stderr[-3000:]
+            assert played.returncode == 0 and "gives different output on real brokers" not in played.stderr, played.stderr[-3000:]
 
 
 def run_kgo(suite):

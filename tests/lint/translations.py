@@ -11,7 +11,6 @@ import sys
 import xml.etree.ElementTree as xml
 from collections import Counter
 
-import core_words
 import lint
 import ts_file
 
@@ -73,8 +72,6 @@ def check_names(expected, found, what):
 def check(root):
     lupdate = lupdate_given()
     warned = []
-    if lint.read(root, core_words.WORDS) != core_words.as_cpp(root):
-        yield f"{core_words.WORDS}:1: is not what the core says now: update_translations"
     for language in ts_file.LANGUAGES:
         name = ts_file.name_of(language)
         try:
@@ -85,14 +82,9 @@ def check(root):
         for message in found.values():
             for sentence in check_message(language, message):
                 yield f"{name}:1: \"{message.source}\" ({message.context}) {sentence}"
-        if language not in ts_file.PLURALS_ONLY:
-            words = {("core", text, ""): place for text, (place, _) in core_words.find(root).items()}
-            mine = {key: message for key, message in found.items() if key[0] == "core"}
-            yield from (f"{name}:1: {sentence}" for sentence in check_names(words, mine, "core"))
         if lupdate:
             expected, warned = ts_file.extract(root, lupdate, language)
-            others = [{key for key in keys if key[0] != "core"} for keys in (expected, found)]
-            yield from (f"{name}:1: {sentence}" for sentence in check_names(*others, "ui"))
+            yield from (f"{name}:1: {sentence}" for sentence in check_names(expected, found, "ui"))
             for key in expected.keys() & found.keys():
                 if expected[key].numerus != found[key].numerus:
                     yield f"{name}:1: \"{key[1]}\" ({key[0]}) has plural forms in one place only: update_translations"
@@ -104,7 +96,6 @@ def check(root):
 
 def update(root, lupdate):
     left = 0
-    (pathlib.Path(root) / core_words.WORDS).write_text(core_words.as_cpp(root), encoding="utf-8")
     for language in ts_file.LANGUAGES:
         path = pathlib.Path(root) / ts_file.name_of(language)
         old = path.read_text(encoding="utf-8") if path.exists() else ""
@@ -135,13 +126,8 @@ PLANTED = {
             ("Leader", "领袖", ""), ("Gone", "不見了", "vanished"), ("Files (*.hw)", "檔案 (*.hwx)", ""), ("{0} left", "離開了", "")), 9),
     CN: ("<TS", 1),
     EN: (plural("%n record"), 1),
-    "core/cluster/a.cpp": ('void f() { e.title = "Broker {0} left"; }\n', 3),
-    "core/cluster/b.cpp": ('auto state = HW_WORDS("idle");\n', 3),
-    "core/cluster/c.cpp": ('void tell(int, const char* title);\nvoid f() { tell(1, on ? "is on" : "is off"); }\n', 5),
-    core_words.WORDS: ("int a;\n", 1),
 }
-CLEAN = {core_words.WORDS: core_words.as_cpp("no such folder"), TW: ts(*GOOD), CN: ts(("&Open %1…", "打开 %1(&O)…", ""), language="zh_CN"), EN: plural("%n record", "%n records"),
-         "core/cluster/ok.cpp": 'void f() { e.title = "{0}"; auto name = "no title"; }\n'}
+CLEAN = {TW: ts(*GOOD), CN: ts(("&Open %1…", "打开 %1(&O)…", ""), language="zh_CN"), EN: plural("%n record", "%n records")}
 
 if __name__ == "__main__":
     if "--update" in sys.argv:

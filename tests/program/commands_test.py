@@ -76,7 +76,7 @@ class Serve(InAFolder):
 
     def test_a_cluster_with_logins_has_no_open_door_beside_them(self):
         self.assertIsNone(self.serve("--sasl", "a:b", "--ready-file", "ready")[1]["control"])
-        self.assertIn("names no control port", run("ctl", "--ready-file", "ready", "health").stderr)
+        self.assertIn("lists no control port", run("ctl", "--ready-file", "ready", "health").stderr)
         self.assertIn("has no control port", run("serve", "--port", "0", "--sasl", "a:b", "--exec", f"'{PROGRAM}' ctl health").stderr)
 
     def test_a_cluster_without_a_majority_can_be_looked_at(self):
@@ -97,7 +97,7 @@ class Control(InAFolder):
 
     def test_nothing_is_sent_behind_a_line_that_was_refused(self):
         done = self.ctl("kill broker 9", "kill broker 1")
-        self.assertEqual((done.returncode, done.stderr), (1, "there is no broker 9 (there are 1,2,3)\n"))
+        self.assertEqual((done.returncode, done.stderr), (1, "there is no broker 9 (valid ids: 1,2,3)\n"))
         self.assertTrue(json.loads(self.ctl("--json", given="# how is it?\nhealth").stdout)["ok"])
         self.assertEqual(self.ctl("kill broker 1", "health").returncode, 1)
 
@@ -105,7 +105,7 @@ class Control(InAFolder):
         self.assertEqual(self.ctl("--timeout", "0.5", "advance 1h").returncode, 2)
         self.assertEqual(self.ctl("health", "quit").returncode, 0)
         self.assertEqual(self.process.wait(60), 0)
-        self.assertIn("no cluster takes commands", self.ctl("health").stderr)
+        self.assertIn("cannot connect to a control port", self.ctl("health").stderr)
 
     def test_neither_a_web_page_nor_noise_reaches_the_cluster(self):
         for begin in (b"POST / HTTP/1.1\r\nHost: x\r\n\r\n", b"\0\0\0\x20\xff\n", b"x" * (17 << 20) + b"\n"):
@@ -173,7 +173,7 @@ class Files(InAFolder):
     def test_check_does_not_agree_with_a_kafka_that_never_ran(self):
         done = run("check", "--runs", "1", "--on", "kafka:nowhere", "--controllers", "3")
         self.assertEqual(done.returncode, 2)
-        self.assertIn("there is no Apache Kafka", done.stdout)
+        self.assertIn("Apache Kafka not found", done.stdout)
         pathlib.Path("a.hw").write_text("cluster brokers=1\ntopics\n")
         self.assertEqual(run("play", "--on", "kafka:nowhere", "--both", "a.hw").returncode, 2)
 
@@ -183,7 +183,7 @@ class Files(InAFolder):
         link = run("link", "a.hw").stdout.strip()
         self.assertEqual(run("link", link).stdout, text)
         self.assertIn("killed", run("play", link).stdout)
-        self.assertIn("not whole", run("play", link[:-5]).stderr)
+        self.assertIn("link is damaged", run("play", link[:-5]).stderr)
         self.assertEqual(run("play", "--record", link).returncode, 2)
 
     def test_shells_complete_commands_options_and_choices(self):

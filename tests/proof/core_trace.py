@@ -62,9 +62,9 @@ def broker_of(fields, life):
 
 def lives_of(events):
     lives = [REGISTERED] * 3
-    for b, what in re.findall(r"Broker (\d) (registered|has stopped|was killed)", events):
+    for b, what in re.findall(r"Broker (\d) (registered|stopped|killed)", events):
         # A process that starts and stops without having registered does not undo an earlier kill.
-        lives[int(b)] = {"registered": REGISTERED, "has stopped": max(lives[int(b)], STOPPED), "was killed": KILLED}[what]
+        lives[int(b)] = {"registered": REGISTERED, "stopped": max(lives[int(b)], STOPPED), "killed": KILLED}[what]
     return lives
 
 

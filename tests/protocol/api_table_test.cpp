@@ -132,15 +132,15 @@ TEST(Exchange, AnApiVersionsVersionOfTheFuture) {  // case 47
 TEST(Exchange, RefusalsNameApiVersionAndClient) {
   const auto refusal = [](std::string bytes) {
     const Result<OpenedRequest> opened = open_request(std::make_shared<const std::string>(std::move(bytes)));
-    return opened.ok() ? "" : opened.error().text;
+    return opened.ok() ? "" : opened.error().text.english();
   };
   EXPECT_EQ(refusal("\0\x03\0\x63\0\0\0\x01\0\x03"
                     "app\0"s),
-            "Metadata v99 from client \"app\": known versions are 0 to 13");
-  EXPECT_EQ(refusal("\0\0\0\x02\0\0\0\x01\xff\xff"s), "Produce v2 from client without an id: known versions are 3 to 13");
-  EXPECT_EQ(refusal("\0\x26\0\x01\0\0\0\x01\0\x01x"s), "CreateDelegationToken v1 from client \"x\": an API that is not served");
-  EXPECT_EQ(refusal("\x03\xe7\0\x01\0\0\0\x01\0\x01x"s), "API 999 v1 from client \"x\": an API that is not served");
-  EXPECT_EQ(refusal("\0\x03\0"s), "a request of 3 bytes; its header alone has 10");
+            "Metadata v99 from client \"app\": supported versions are 0 to 13");
+  EXPECT_EQ(refusal("\0\0\0\x02\0\0\0\x01\xff\xff"s), "Produce v2 from client without an id: supported versions are 3 to 13");
+  EXPECT_EQ(refusal("\0\x26\0\x01\0\0\0\x01\0\x01x"s), "CreateDelegationToken v1 from client \"x\": unsupported API");
+  EXPECT_EQ(refusal("\x03\xe7\0\x01\0\0\0\x01\0\x01x"s), "API 999 v1 from client \"x\": unsupported API");
+  EXPECT_EQ(refusal("\0\x03\0"s), "the request has 3 bytes, but its header alone needs 10");
   EXPECT_EQ(refusal("\0\x03\0\x01\0\0\0\x01\0\x09x"s), "header of Metadata v1: ClientId at byte 10: 9 bytes needed, 1 left");
   EXPECT_EQ(refusal("\0\x03\0\x09\0\0\0\x01\0\x01x\x01\x00\x05y"s),
             "header of Metadata v9: tags at byte 14: 5 bytes needed, 1 left");

@@ -218,8 +218,8 @@ TEST(BatchChecks, Shape) {
   EXPECT_REFUSED(refusal(""), ErrorCode::INVALID_RECORD, "exactly one record batch");
   EXPECT_REFUSED(refusal(good + good), ErrorCode::INVALID_RECORD, "exactly one record batch");
   // Recorded of Kafka 4.1.2 (tests/data/recorded-rules/odd-requests.txt): what only begins a batch is as if it were not there.
-  EXPECT_REFUSED(refusal(good.substr(0, 60)), ErrorCode::INVALID_RECORD, "there is none");
-  EXPECT_REFUSED(refusal(good.substr(0, good.size() - 1)), ErrorCode::INVALID_RECORD, "there is none");
+  EXPECT_REFUSED(refusal(good.substr(0, 60)), ErrorCode::INVALID_RECORD, "but none was found");
+  EXPECT_REFUSED(refusal(good.substr(0, good.size() - 1)), ErrorCode::INVALID_RECORD, "but none was found");
   EXPECT_EQ(refusal(good + good.substr(0, 30)).code, ErrorCode::NONE);
   EXPECT_REFUSED(refusal(changed(good, 8, "\xff\xff\xff\xff")), ErrorCode::CORRUPT_MESSAGE,
                  "Record size -1 is less than the minimum record overhead (14)");
@@ -239,8 +239,8 @@ TEST(BatchChecks, Header) {
   EXPECT_TRUE(validate_batch(example(Codec::zstd), {.produce_version = 7}).ok());
   EXPECT_REFUSED(refusal(changed(good, 23, "\0\0\0\x03"s)), ErrorCode::INVALID_RECORD,
                  "Inconsistent batch offset range [0, 3] and count of records 3");
-  EXPECT_REFUSED(refusal(changed(good, 57, "\0\0\0\0"s)), ErrorCode::INVALID_RECORD, "A batch of 0 records");
-  EXPECT_REFUSED(refusal(changed(good, 23, "\xff\xff\xff\xff")), ErrorCode::INVALID_RECORD, "whose last offset is -1");
+  EXPECT_REFUSED(refusal(changed(good, 57, "\0\0\0\0"s)), ErrorCode::INVALID_RECORD, "The batch has 0 records");
+  EXPECT_REFUSED(refusal(changed(good, 23, "\xff\xff\xff\xff")), ErrorCode::INVALID_RECORD, "its last offset delta is -1");
   EXPECT_REFUSED(refusal(changed(good, 53, "\xff\xff\xff\xff")), ErrorCode::INVALID_RECORD, "Invalid sequence number -1");
   EXPECT_REFUSED(refusal(changed(changed(good, 22, "\x10"), 43, "\xff\xff\xff\xff\xff\xff\xff\xff")), ErrorCode::INVALID_RECORD,
                  "transactional batch without producerId");
@@ -250,13 +250,13 @@ TEST(BatchChecks, Records) {
   const std::string good = example(Codec::none);
   // The first record: length, attributes, timestamp, offset, key -1, value 20.
   EXPECT_REFUSED(refusal(changed(good, 61, "\x7e")), ErrorCode::INVALID_RECORD, "record 0 of the batch");
-  EXPECT_REFUSED(refusal(changed(good, 64, "\x02")), ErrorCode::INVALID_RECORD, "Offset 1 after the batch's first; expected 0");
+  EXPECT_REFUSED(refusal(changed(good, 64, "\x02")), ErrorCode::INVALID_RECORD, "The record's offset delta is 1, expected 0");
   EXPECT_REFUSED(refusal(changed(good, 65, "\x03")), ErrorCode::INVALID_RECORD, "a key of -2 bytes");
   std::string longer = good + "x";
   longer[11] = static_cast<char>(longer[11] + 1);
   EXPECT_REFUSED(refusal(renewed(longer)), ErrorCode::INVALID_RECORD, "1 bytes after the last of 3 records");
   EXPECT_REFUSED(refusal(changed(changed(good, 57, "\0\0\0\x04"s), 23, "\0\0\0\x03"s)), ErrorCode::INVALID_RECORD,
-                 "record 3 of the batch: there are no more bytes");
+                 "record 3 of the batch: unexpected end of data");
 }
 
 TEST(BatchChecks, KeysAndTimes) {

@@ -23,7 +23,7 @@ std::string framed(std::string_view body) {
 std::string error_of(std::string_view bytes, FrameLimits limits = {}) {
   FrameSplitter splitter{limits};
   const Status status = splitter.feed(bytes);
-  return status.ok() ? "" : status.error().text;
+  return status.ok() ? "" : status.error().text.english();
 }
 
 TEST(FrameSplitter, AnyCutGivesTheSameFrames) {
@@ -113,27 +113,27 @@ TEST(FrameSplitter, FramesOfSeveralConnectionsShareMemoryAndKeepTheirBytes) {
 
 TEST(FrameSplitter, KnowsStrangers) {  // case 57
   EXPECT_EQ(error_of("\x16\x03\x01\x02\x00\x01\x00"s),
-            "looks like the start of a TLS handshake: the other side uses TLS, this listener does not (the first bytes are 16 03 "
-            "01 02, a size of 369295618 to Kafka)");
+            "looks like a TLS handshake: the peer uses TLS, but this listener does not (the first bytes are 16 03 "
+            "01 02, which Kafka reads as a size of 369295618)");
   EXPECT_EQ(error_of("GET / HTTP/1.1\r\n"),
-            "looks like an HTTP request (GET): a browser or a health check (the first bytes are \"GET \", a size of 1195725856 to "
-            "Kafka)");
+            "looks like an HTTP request (GET): a browser or a health check (the first bytes are \"GET \", which Kafka reads as a "
+            "size of 1195725856)");
   EXPECT_THAT(error_of("POST /x"), StartsWith("looks like an HTTP request (POST)"));
   EXPECT_THAT(error_of("HEAD / HTTP/1.0"), StartsWith("looks like an HTTP request (HEAD)"));
-  EXPECT_THAT(error_of("PRI * HTTP/2.0"), StartsWith("looks like the start of HTTP/2"));
+  EXPECT_THAT(error_of("PRI * HTTP/2.0"), StartsWith("looks like an HTTP/2 connection preface"));
   EXPECT_THAT(error_of("SSH-2.0-OpenSSH"), StartsWith("looks like an SSH client"));
-  EXPECT_THAT(error_of("PROXY TCP4 1.2.3.4"), StartsWith("looks like the PROXY protocol"));
+  EXPECT_THAT(error_of("PROXY TCP4 1.2.3.4"), StartsWith("looks like a load balancer's PROXY protocol"));
   EXPECT_THAT(error_of("\x15\x03\x03\x00\x02"s), StartsWith("looks like a TLS alert"));
-  EXPECT_THAT(error_of("HTTP/1.1 400"), StartsWith("looks like an HTTP answer"));
-  EXPECT_THAT(explain_size(369296128), HasSubstr("TLS"));
-  EXPECT_EQ(explain_size(1000), "");
+  EXPECT_THAT(error_of("HTTP/1.1 400"), StartsWith("looks like an HTTP response"));
+  EXPECT_THAT(hw::render(explain_size(369296128)), HasSubstr("TLS"));
+  EXPECT_TRUE(explain_size(1000).empty());
 }
 
 TEST(FrameSplitter, AbsurdSizes) {
-  EXPECT_EQ(error_of("\x00\x00\x00\x00"s), "a frame of 0 bytes; the shortest has 8");
-  EXPECT_EQ(error_of("\xff\xff\xff\xff"s), "a frame of -1 bytes (ff ff ff ff): not Kafka's protocol");
-  EXPECT_EQ(error_of("\x7f\xff\xff\xff"s), "a frame of 2147483647 bytes (7f ff ff ff); most: 104857600");
-  EXPECT_EQ(error_of("\x00\x00\x04\x01"s, {1024, 8}), "a frame of 1025 bytes (00 00 04 01); most: 1024");
+  EXPECT_EQ(error_of("\x00\x00\x00\x00"s), "a frame of 0 bytes; the minimum is 8");
+  EXPECT_EQ(error_of("\xff\xff\xff\xff"s), "a frame of -1 bytes (ff ff ff ff): not the Kafka protocol");
+  EXPECT_EQ(error_of("\x7f\xff\xff\xff"s), "a frame of 2147483647 bytes (7f ff ff ff); the maximum is 104857600");
+  EXPECT_EQ(error_of("\x00\x00\x04\x01"s, {1024, 8}), "a frame of 1025 bytes (00 00 04 01); the maximum is 1024");
   EXPECT_EQ(error_of("\x00\x00\x04\x00"s, {1024, 8}), "");
 }
 
@@ -150,7 +150,7 @@ TEST(FrameSplitter, EndInsideAFrame) {
   FrameSplitter splitter;
   EXPECT_TRUE(splitter.end().ok());
   ASSERT_TRUE(splitter.feed("\x00\x00\x00"s).ok());
-  EXPECT_EQ(splitter.end().error().text, "ended after 3 bytes of a frame's size");
+  EXPECT_EQ(splitter.end().error().text, "ended after 3 bytes of a frame's size field");
 }
 
 }  // namespace frame_splitter_test

@@ -71,7 +71,7 @@ TEST(Reader, ErrorsNameFieldAndByte) {
   EXPECT_EQ(v1.error().code, ErrorCode::INVALID_REQUEST);
   EXPECT_EQ(decode<MetadataRequest>("\xff\xff\xff\xff"sv, 0).error().text,
             "Metadata request v0: Topics at byte 4: null, which version 0 does not allow");
-  EXPECT_EQ(decode<MetadataRequest>("\xff\xff\xff\xfe"sv, 1).error().text, "Metadata request v1: Topics at byte 4: a length of -2");
+  EXPECT_EQ(decode<MetadataRequest>("\xff\xff\xff\xfe"sv, 1).error().text, "Metadata request v1: Topics at byte 4: invalid length -2");
   EXPECT_EQ(decode<HeartbeatResponse>("\x00\x00\x00"sv, 0).error().text,
             "Heartbeat response v0: end at byte 2: 1 byte left over after the last field");
   // A tagged field that is longer than its value; CurrentLeader is the tag 0 of a partition in Produce v10.
@@ -87,7 +87,7 @@ TEST(Reader, ErrorsNameFieldAndByte) {
 TEST(Reader, AnnouncedLengthsAllocateNothing) {
   // Two thousand million topics in nine bytes.
   EXPECT_EQ(decode<MetadataRequest>("\x7f\xff\xff\xff\x00\x00\x00\x00\x00"sv, 1).error().text,
-            "Metadata request v1: Topics at byte 4: 2147483647 elements announced, 5 bytes left");
+            "Metadata request v1: Topics at byte 4: 2147483647 elements declared, 5 bytes left");
   // Numbers are counted by their size.
   ElectLeadersRequest request;
   request.topic_partitions = {{"t", {1, 2, 3}, {}}};
@@ -96,7 +96,7 @@ TEST(Reader, AnnouncedLengthsAllocateNothing) {
   std::string bytes(out.own());
   bytes[10] = 5;
   EXPECT_EQ(decode<ElectLeadersRequest>(bytes, 0).error().text,
-            "ElectLeaders request v0: TopicPartitions[0].Partitions at byte 11: 5 elements announced, 16 bytes left")
+            "ElectLeaders request v0: TopicPartitions[0].Partitions at byte 11: 5 elements declared, 16 bytes left")
       << to_text(request, 0);
 }
 
@@ -109,7 +109,7 @@ TEST(Reader, MemoryHasALimit) {
   limits.memory_bytes = 1 << 20;
   const Result<MetadataRequest> read = decode<MetadataRequest>(bytes, 0, nullptr, limits);
   ASSERT_FALSE(read.ok());
-  EXPECT_NE(read.error().text.find("takes more than 1048576 bytes of memory when read"), std::string::npos) << read.error().text;
+  EXPECT_NE(read.error().text.english().find("takes more than 1048576 bytes of memory when read"), std::string::npos) << read.error().text;
 }
 
 TEST(Reader, StringsOver32767BytesAreRefused) {
@@ -118,19 +118,19 @@ TEST(Reader, StringsOver32767BytesAreRefused) {
   out.raw(std::string(40000, 'x'));
   out.raw("\x01\x00"sv);
   EXPECT_EQ(decode<ApiVersionsRequest>(out.own(), 3).error().text,
-            "ApiVersions request v3: ClientSoftwareName at byte 3: a string of 40000 bytes; most: 32767");
+            "ApiVersions request v3: ClientSoftwareName at byte 3: a string of 40000 bytes exceeds the maximum of 32767");
 }
 
 TEST(Writer, SaysWhatAVersionCannot) {
   MetadataRequest all;
   all.topics.reset();
   Writer out;
-  EXPECT_EQ(encode(all, 0, out).error().text, "Metadata request v0: Topics: null, which version 0 cannot say");
+  EXPECT_EQ(encode(all, 0, out).error().text, "Metadata request v0: Topics: null, which version 0 cannot encode");
   MetadataRequest one;
   one.topics = {{Uuid{}, std::string(32768, 'x'), {}}};
   Writer second;
   EXPECT_EQ(encode(one, 9, second).error().text,
-            "Metadata request v9: Topics[0].Name: 32768 is longer than Kafka's wire format can say (32767)");
+            "Metadata request v9: Topics[0].Name: 32768 is longer than the Kafka wire format allows (32767)");
 }
 
 TEST(Writer, NullTopicsAreNotNoTopics) {

@@ -70,8 +70,8 @@ TEST(Broken, EveryPrefixIsAnErrorAndNothingIsReadPastTheEnd) {
         const Result<M> read = decode<M>(guarded.put(std::string_view(bytes).substr(0, size)), version);
         ASSERT_FALSE(read.ok()) << fmt::format("{} v{}: {} of {} bytes were enough", M::kMessage.name, version, size, bytes.size());
         ASSERT_EQ(read.error().code, ErrorCode::INVALID_REQUEST);
-        ASSERT_NE(read.error().text.find(" at byte "), std::string::npos) << read.error().text;
-        ASSERT_EQ(read.error().text.find(":  at"), std::string::npos) << "no field named: " << read.error().text;
+        ASSERT_NE(read.error().text.english().find(" at byte "), std::string::npos) << read.error().text;
+        ASSERT_EQ(read.error().text.english().find(":  at"), std::string::npos) << "no field named: " << read.error().text;
       }
     }
   });
@@ -115,7 +115,7 @@ TEST(Broken, NoiseIsRefused) {
         ASSERT_FALSE(decode<M>(noise + '\0', version).ok()) << M::kMessage.name << " v" << version;
       } else {
         ASSERT_EQ(read.error().code, ErrorCode::INVALID_REQUEST);
-        ASSERT_NE(read.error().text.find(" at byte "), std::string::npos) << read.error().text;
+        ASSERT_NE(read.error().text.english().find(" at byte "), std::string::npos) << read.error().text;
       }
     }
   });
@@ -127,7 +127,7 @@ TEST(Broken, UnknownVersionsAreNamed) {
   const Result<MetadataRequest> read = decode<MetadataRequest>("", 14);
   ASSERT_FALSE(read.ok());
   EXPECT_EQ(read.error().code, ErrorCode::UNSUPPORTED_VERSION);
-  EXPECT_EQ(read.error().text, "Metadata request v14: known are 0 to 13");
+  EXPECT_EQ(read.error().text, "Metadata request v14: supported versions are 0 to 13");
   Writer out;
   EXPECT_EQ(encode(ProduceRequest{}, 2, out).error().code, ErrorCode::UNSUPPORTED_VERSION);
 }

@@ -156,7 +156,7 @@ template <class M>
 std::string bytes_of(const M& message, std::int16_t version) {
   Writer out;
   const Status status = encode(message, version, out);
-  HW_CHECK(status.ok(), status.error().text);
+  HW_CHECK(status.ok(), status.error().text.english());
   return out.finish().flat();
 }
 

@@ -105,7 +105,7 @@ class Life {
   std::string wait_for(api::CommandId id) {
     for (;;) {
       for (const api::CommandResult& r : mailbox_.take_results())
-        if (r.id == id) return r.ok ? r.output : r.error;
+        if (r.id == id) return r.ok ? r.output : r.error.english();
       (void)engine_->work();
     }
   }
@@ -267,7 +267,7 @@ class Life {
     const auto save = [&] {
       engine_->save_session(++last_id_, path_);
       const std::string said = wait_for(last_id_);
-      HW_CHECK(said.empty() || said.find("cannot be saved whole") != std::string::npos, "a session can be saved: " + said);
+      HW_CHECK(said.empty() || said.find("cannot save the whole run") != std::string::npos, "a session can be saved: " + said);
       return said.empty();
     };
     note("save session");

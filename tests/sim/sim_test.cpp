@@ -45,7 +45,7 @@ TEST(Check, RandomFaultsOfKafka08) { EXPECT_EQ(check("0.8", 1, 200), ""); }
 
 // A follower of 0.8 cuts its log to its own high watermark (KIP-101).
 TEST(Check, FindsTheKnownFlawOfTheAgeThatHasIt) {
-  EXPECT_NE(check("0.8", 1, 60, true).find("acknowledged with acks=all and lost, by clean elections only"), std::string::npos);
+  EXPECT_NE(check("0.8", 1, 60, true).find("acknowledged with acks=all but lost, although all elections were clean"), std::string::npos);
   EXPECT_EQ(check("2.8", 1, 60, true), "");
   EXPECT_EQ(check("4.4", 1, 60, true), "");
 }
@@ -72,7 +72,7 @@ TEST(Check, RefusesOptionsThatMakeNoSense) {
   options.runs = 1;
   options.preset = "9.9";
   EXPECT_EQ(scenario::run_check(options, out), 2);
-  EXPECT_NE(out.str().find("there is no preset '9.9'"), std::string::npos);
+  EXPECT_NE(out.str().find("unknown preset '9.9'"), std::string::npos);
 }
 
 // Everything a person could see of a cluster, as text.

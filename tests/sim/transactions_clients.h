@@ -286,7 +286,7 @@ class TxnClient {
     if (asked_.v == 0) {
       const OutsideScope outside(world);
       Event e;
-      e.title = "A client asks";
+      e.title = "A client asks"_msg;
       asked_ = report(world, std::move(e));
       world.external.connections[node_].event = asked_;
     }

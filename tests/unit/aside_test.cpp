@@ -130,10 +130,10 @@ TEST(Aside, NobodyKnowsWhatRealClientsDo) {
   CoreByHand core(small(), {.foresight = true});
   core.engine().set_precise(true);
   core.pass(100ms);
-  EXPECT_THAT(core.latest()->future->unknown, HasSubstr("real clients"));
+  EXPECT_THAT(render(core.latest()->future->unknown), HasSubstr("real clients"));
   core.engine().set_precise(false);
   core.pass(100ms);
-  EXPECT_STREQ(core.latest()->future->unknown, "");
+  EXPECT_TRUE(core.latest()->future->unknown.empty());
 }
 
 }  // namespace aside_test

@@ -137,12 +137,12 @@ TEST_F(AttachLive, ABrokerThatHasNotHeardTheNewestIsMarked) {
 TEST_F(AttachLive, NothingChangesUntilItIsUnlockedByName) {
   AttachedHost host(options());
   ASSERT_TRUE(becomes(host, [](const api::Snapshot& s) { return !s.topics.empty(); }));
-  EXPECT_THAT(ask(host, "topic create more partitions=2 replication=3").error, HasSubstr("unlock test"));
-  EXPECT_THAT(ask(host, "kill broker 1").error, HasSubstr("only a simulation"));
-  EXPECT_THAT(ask(host, "unlock another").error, HasSubstr("called test"));
+  EXPECT_THAT(ask(host, "topic create more partitions=2 replication=3").error.english(), HasSubstr("unlock test"));
+  EXPECT_THAT(ask(host, "kill broker 1").error.english(), HasSubstr("only in a simulation"));
+  EXPECT_THAT(ask(host, "unlock another").error.english(), HasSubstr("named test"));
   EXPECT_TRUE(ask(host, "unlock test").ok);
   EXPECT_EQ(ask(host, "topic create more partitions=2 replication=3 retention.ms=1000").output, "Created topic more.");
-  EXPECT_THAT(ask(host, "topic create more").error, HasSubstr("already exists"));
+  EXPECT_THAT(ask(host, "topic create more").error.english(), HasSubstr("already exists"));
   EXPECT_TRUE(ask(host, "set topic more min.insync.replicas=2").ok);
   EXPECT_TRUE(ask(host, "topic alter more partitions=3").ok);
   EXPECT_TRUE(ask(host, "reassign more-0 replicas=2,3").ok);
@@ -152,15 +152,15 @@ TEST_F(AttachLive, NothingChangesUntilItIsUnlockedByName) {
   ASSERT_TRUE(becomes(host, [](const api::Snapshot& s) { return s.topics[0]->partitions[0]->replicas[0].log_start.v == 3; }));
   EXPECT_FALSE(ask(host, "delete-records orders-0 before=999999999").ok);
   EXPECT_FALSE(ask(host, "delete-records orders-9").ok);
-  EXPECT_THAT(ask(host, "reset-offsets nobody topic=orders").error, HasSubstr("does not exist"));
+  EXPECT_THAT(ask(host, "reset-offsets nobody topic=orders").error.english(), HasSubstr("does not exist"));
   EXPECT_TRUE(ask(host, "topic delete more").ok);
   EXPECT_FALSE(ask(host, "topic delete more").ok);
   EXPECT_TRUE(ask(host, "lock").ok);
-  EXPECT_THAT(ask(host, "topic delete orders").error, HasSubstr("unlock test"));
+  EXPECT_THAT(ask(host, "topic delete orders").error.english(), HasSubstr("unlock test"));
   HostOptions looked_at = options();
   looked_at.read_only = true;
   AttachedHost only(looked_at);
-  EXPECT_THAT(ask(only, "unlock test").error, HasSubstr("--read-only"));
+  EXPECT_THAT(ask(only, "unlock test").error.english(), HasSubstr("--read-only"));
 }
 
 TEST_F(AttachLive, RecordsAreReadWithoutAGroup) {
@@ -221,7 +221,7 @@ TEST(AttachSecure, ALoginOverTlsAsKafkasToolsTakeItAndItsPasswordIsWrittenNowher
     AttachedHost host(options);
     // Each broker is logged in to by itself.
     ASSERT_TRUE(eventually([&] { return host.latest()->brokers.size() == 2 && host.latest()->topics[0]->partitions[0]->replicas[1].leo.v >= 0; })) << host.latest()->source->trouble;
-    EXPECT_EQ(host.latest()->source->login, "alice by SCRAM-SHA-512 over TLS");
+    EXPECT_EQ(host.latest()->source->login, "alice with SCRAM-SHA-512 over TLS");
     EXPECT_TRUE(host.latest()->source->untold.empty()) << host.latest()->source->untold.front();
     const std::string copy = folder + "/copy.hw";
     host.save_scenario(copy);
@@ -240,7 +240,7 @@ TEST(AttachSecure, ALoginOverTlsAsKafkasToolsTakeItAndItsPasswordIsWrittenNowher
   wrong.folder.clear();
   AttachedHost refused(wrong);
   ASSERT_TRUE(eventually([&] { return refused.latest()->source && !refused.latest()->source->trouble.empty(); }));
-  EXPECT_THAT(refused.latest()->source->trouble, HasSubstr("the login failed")) << "and the server does not say what was wrong with it";
+  EXPECT_THAT(refused.latest()->source->trouble.english(), HasSubstr("SASL authentication failed")) << "and the server does not say what was wrong with it";
 }
 
 TEST(Attach, WhoDoesNotAnswerIsAskedAgainAndSaysWhy) {
@@ -249,7 +249,7 @@ TEST(Attach, WhoDoesNotAnswerIsAskedAgainAndSaysWhy) {
   tool.keep = false;
   AttachedHost host(host_options(tool).value());
   ASSERT_TRUE(eventually([&] { return host.latest()->source && !host.latest()->source->trouble.empty(); }));
-  EXPECT_THAT(host.latest()->source->trouble, HasSubstr("127.0.0.1:1: "));
+  EXPECT_THAT(host.latest()->source->trouble.english(), HasSubstr("127.0.0.1:1: "));
   EXPECT_TRUE(host.latest()->source->next_try.has_value());
   for (const char* odd : {"", "host", "a:1,,b:2"}) {
     tool.bootstrap = odd;
@@ -257,10 +257,10 @@ TEST(Attach, WhoDoesNotAnswerIsAskedAgainAndSaysWhy) {
   }
   tool.bootstrap = "a:1";
   tool.map = "a:1";
-  EXPECT_THAT(host_options(tool).error().text, HasSubstr("--map"));
+  EXPECT_THAT(host_options(tool).error().text.english(), HasSubstr("--map"));
   tool.map.clear();
   tool.config = "/no/such/file";
-  EXPECT_THAT(host_options(tool).error().text, HasSubstr("/no/such/file"));
+  EXPECT_THAT(host_options(tool).error().text.english(), HasSubstr("/no/such/file"));
 }
 
 TEST_F(AttachLive, ARecordIsToldWhole) {

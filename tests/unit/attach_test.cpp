@@ -80,12 +80,12 @@ TEST(Attach, ABrokersEndExplainsWhatItsPartitionsDo) {
   course.look(Time{0}, {}, cluster());
   EXPECT_TRUE(course.events().empty()) << "what is there at first is no news: " << told(course).front();
   course.look(Time{secs(9).us}, millis(250), without_1());
-  EXPECT_EQ(told(course), (std::vector<std::string>{"Broker 1 is gone: the cluster does not list it any more", "orders-0: leader 1 → 2, epoch 5", "orders-0: ISR 1,2,3 → 2,3",
+  EXPECT_EQ(told(course), (std::vector<std::string>{"Broker 1 is down: it is no longer in the cluster metadata", "orders-0: leader 1 → 2, epoch 5", "orders-0: ISR 1,2,3 → 2,3",
                                                     "orders-1: ISR 2,3,1 → 2,3"}));
   EXPECT_EQ(course.events()[1]->cause.v, 1);
   EXPECT_EQ(course.events()[2]->cause.v, 1) << "all that one broker did is told together";
   EXPECT_EQ(course.events()[3]->cause.v, 1);
-  EXPECT_EQ(render(course.events()[1]->because, course.events()[1]->args), "seen between two looks that were 250 ms apart");
+  EXPECT_EQ(render(course.events()[1]->because, course.events()[1]->args), "detected between two polls 250 ms apart");
   const scenario::Answer why = answer(cmd::Why{cmd::Why::About::event, EventSeq{3}, {}, {}, {}}, course.seen(), course, {});
   ASSERT_EQ(why.why.size(), 2u);
   EXPECT_EQ(why.why.front().event.v, 1);
@@ -110,7 +110,7 @@ TEST(Attach, ATopicMadeAnewUnderItsNameIsAnother) {
   Seen anew = cluster();
   put(anew, "orders", {partition(3, 0, {3}, {3})}, "b");
   course.look(Time{1}, {}, anew);
-  EXPECT_EQ(told(course), (std::vector<std::string>{"Topic orders is gone", "Topic orders is new: 1 partition"}));
+  EXPECT_EQ(told(course), (std::vector<std::string>{"Topic orders deleted", "Topic orders created: 1 partition"}));
   EXPECT_NE(course.index_of("orders"), before);
   EXPECT_TRUE(same(course.seen(), anew));
 }
@@ -144,8 +144,8 @@ TEST(Attach, YesterdayIsKeptAndWhatChangedMeanwhileIsTold) {
   EXPECT_EQ(course.began_unix_ms(), 1000) << "time goes on from where it began";
   EXPECT_TRUE(same(course.seen(), cluster()));
   course.look(course.time_of(100000), secs(94), without_1());
-  EXPECT_THAT(told(course).front(), HasSubstr("topic delete x: the cluster refused: no such topic"));
-  EXPECT_EQ(render(course.events()[1]->because, course.events()[1]->args), "seen between two looks that were 94.0 s apart");
+  EXPECT_THAT(told(course).front(), HasSubstr("topic delete x: rejected by the cluster: no such topic"));
+  EXPECT_EQ(render(course.events()[1]->because, course.events()[1]->args), "detected between two polls 94.0 s apart");
   EXPECT_TRUE(same(course.at(course.time_of(50000)), cluster()));
 }
 
@@ -169,7 +169,7 @@ TEST(Attach, AFileInWhichTwoWindowsWroteIsRead) {
   ASSERT_TRUE(unread.ok());
   EXPECT_EQ(unread.value(), 0);
   EXPECT_EQ(course.seen().topics.size(), 2u);
-  EXPECT_EQ(told(course), (std::vector<std::string>{"Topic new is new: 1 partition"}));
+  EXPECT_EQ(told(course), (std::vector<std::string>{"Topic new created: 1 partition"}));
 }
 
 TEST(Attach, WhatIsNotKnownIsLeftOpen) {

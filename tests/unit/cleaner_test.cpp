@@ -56,7 +56,7 @@ TEST(Cleaner, OfEachKeyTheNewestStaysOnEveryBrokerAndNothingIsLost) {
   EXPECT_EQ(sums.acked, written);
   EXPECT_EQ(sums.acked_then_lost, 0);
   EXPECT_EQ(lab.consumer("c").records_read, written) << "it read each before it went";
-  EXPECT_GT(lab.events(EventKind::topic_changed, "cleaned"), 2);
+  EXPECT_GT(lab.events(EventKind::topic_changed, "compaction removed"), 2);
   // Who comes later steps over the holes.
   lab.say("consumer start late group=h topic=t auto.offset.reset=earliest");
   lab.say("advance 10s");

@@ -42,7 +42,7 @@ TEST(ClientRoom, TheOldestRecordsOfRealClientsGoWhereTheyTakeTooMuch) {
   std::vector<std::string> said;
   for (const auto& e : run.world().events)
     if (e->kind == EventKind::topic_changed) said.push_back(render(e->because, e->args));
-  EXPECT_THAT(said, testing::Contains(testing::HasSubstr("and may take 2 (highwater.log.max.bytes)")));
+  EXPECT_THAT(said, testing::Contains(testing::HasSubstr("and the limit is 2 MiB (highwater.log.max.bytes)")));
   const LedgerSums sums = run.world().ledger.sums(run.world().producers.back().index);
   EXPECT_EQ(sums.acked, 60);
   EXPECT_EQ(sums.acked_then_lost, 0) << "deleted in good order";

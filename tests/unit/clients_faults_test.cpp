@@ -63,7 +63,7 @@ void expect_peace(Lab& run, std::uint64_t seed, bool clean) {
   std::set<TopicPartition> owned;
   for (const char* name : {"c1", "c2", "c3", "c4"}) {
     const Consumer& c = run.consumer(name);
-    EXPECT_TRUE(c.state() == ConsumerState::stable || c.state() == ConsumerState::idle) << name << " " << state_word(c.state()) << " " << shown(c.last_error) << " seed "
+    EXPECT_TRUE(c.state() == ConsumerState::stable || c.state() == ConsumerState::idle) << name << " " << render(state_word(c.state())) << " " << shown(c.last_error) << " seed "
         << seed;
     EXPECT_EQ(c.lag(), 0) << name << " seed " << seed;
     for (const ConsumedPartition& p : c.assigned) {

@@ -271,7 +271,7 @@ TEST(Group, PositionCutOffIsReset) {
     const char* event;
   };
   for (const auto& [preset, kind, event] :
-       {Told{"4.1", EventKind::warning, "was cut off below offset"}, Told{"0.11", EventKind::out_of_range, "is out of range"}}) {
+       {Told{"4.1", EventKind::warning, "was truncated below the fetch position"}, Told{"0.11", EventKind::out_of_range, "is out of range"}}) {
     Lab run(std::string("cluster ids=0,1,2 seed=1 preset=") + preset);
     run.say("topic create t assignment=0:1 unclean.leader.election.enable=true");
     run.say("producer start p topic=t rate=50/s acks=1");
@@ -297,7 +297,7 @@ TEST(Group, WordsOfRefusals) {
   run.say("topic create t partitions=1 replication=1");
   EXPECT_THAT(run.refusal("consumer stop nobody"), HasSubstr("there is no consumer 'nobody'"));
   run.say("consumer start c1 group=g topic=t");
-  EXPECT_THAT(run.refusal("consumer start c1 group=g topic=t"), HasSubstr("consumer 'c1' already runs"));
+  EXPECT_THAT(run.refusal("consumer start c1 group=g topic=t"), HasSubstr("consumer 'c1' is already running"));
   EXPECT_THAT(run.refusal("consumer start c2 group=g topic=t fetch.x=1"), HasSubstr("Unknown consumer config name: fetch.x"));
   EXPECT_EQ(run.world().consumers.size(), 1u);
 }

@@ -115,7 +115,7 @@ TEST(Producer, PaceAndStop) {
   const std::int64_t before = run.ledger("p").sent;
   run.wait(secs(10));
   EXPECT_NEAR(static_cast<double>(run.ledger("p").sent - before), 50, 3);
-  EXPECT_EQ(run.refusal("producer start p topic=t"), "producer 'p' already runs");
+  EXPECT_EQ(run.refusal("producer start p topic=t"), "producer 'p' is already running");
   EXPECT_EQ(run.say("producer stop p"), "");
   run.wait(secs(1));
   EXPECT_FALSE(run.producer("p").running);
@@ -123,7 +123,7 @@ TEST(Producer, PaceAndStop) {
   EXPECT_EQ(sums.acked, sums.sent);
   run.wait(secs(10));
   EXPECT_EQ(run.ledger("p").sent, sums.sent);
-  EXPECT_THAT(run.refusal("producer stop p"), StartsWith("producer 'p' does not run"));
+  EXPECT_THAT(run.refusal("producer stop p"), StartsWith("producer 'p' is not running"));
   // Started again it goes on with its ledger and its numbers.
   run.say("producer start p topic=t count=10 rate=100/s");
   run.wait(secs(2));

@@ -17,11 +17,11 @@ Preset preset(const char* name = "4.1") { return *find_preset(name); }
 
 std::string producer_error(const cmd::Settings& given, const char* age = "4.1") {
   const auto read = read_producer_settings(preset(age), given);
-  return read ? "" : read.error().text;
+  return read ? "" : read.error().text.english();
 }
 std::string consumer_error(const cmd::Settings& given) {
   const auto read = read_consumer_settings(preset(), given);
-  return read ? "" : read.error().text;
+  return read ? "" : read.error().text.english();
 }
 
 TEST(ProducerSettings, DefaultsOfEachAge) {

@@ -54,7 +54,7 @@ TEST(ProducerTransactions, TheNewerOneOfAnIdFencesTheOlder) {
   EXPECT_FALSE(producer(s, 0).running);
   EXPECT_TRUE(producer(s, 1).running);
   EXPECT_GT(producer(s, 1).transaction.commits, 5);
-  EXPECT_THAT(run(s, "events"), HasSubstr("Producer old was fenced; another one began with transactional.id=pay"));
+  EXPECT_THAT(run(s, "events"), HasSubstr("Producer old was fenced; another producer started with transactional.id=pay"));
 }
 
 TEST(ProducerTransactions, OutliveTheirCoordinatorAndAnyLeader) {
@@ -77,9 +77,9 @@ TEST(ProducerTransactions, OutliveTheirCoordinatorAndAnyLeader) {
 
 TEST(ProducerTransactions, WhatCannotBeIsRefused) {
   scenario::Session s = with({"producer start p topic=t", "advance 1s"});
-  EXPECT_THAT(tests::attempt(s, "producer commit p").error.text, HasSubstr("writes in no transactions"));
-  EXPECT_THAT(tests::attempt(s, "producer start q topic=t transactional.id=a enable.idempotence=false").error.text, HasSubstr("without also enabling idempotence"));
-  EXPECT_THAT(tests::attempt(s, "producer set p transactional.id=a").error.text, HasSubstr("start another one"));
+  EXPECT_THAT(tests::attempt(s, "producer commit p").error.text.english(), HasSubstr("is not transactional"));
+  EXPECT_THAT(tests::attempt(s, "producer start q topic=t transactional.id=a enable.idempotence=false").error.text.english(), HasSubstr("without also enabling idempotence"));
+  EXPECT_THAT(tests::attempt(s, "producer set p transactional.id=a").error.text.english(), HasSubstr("start a new producer"));
 }
 
 }  // namespace clients_transactions_test

@@ -26,7 +26,7 @@ CompareTable compared(const char* text, const std::vector<std::string>& vary, st
   std::vector<Vary> settings;
   for (const std::string& one : vary) settings.push_back(read_vary(one).value());
   const Result<CompareTable> table = compare(scenario.value(), settings, seeds);
-  EXPECT_TRUE(table.ok()) << (table.ok() ? "" : table.error().text);
+  EXPECT_TRUE(table.ok()) << (table.ok() ? "" : table.error().text.english());
   return table.ok() ? table.value() : CompareTable{};
 }
 
@@ -56,7 +56,7 @@ TEST(Compare, EachCombinationIsARow) {
   EXPECT_LT(table.rows[5].mean.acked, table.rows[4].mean.acked);
   EXPECT_EQ(table.rows[2].mean.acked, table.rows[0].mean.acked);
   const std::string text = show_compared(table);
-  EXPECT_NE(text.find("<- as it is now"), std::string::npos);
+  EXPECT_NE(text.find("<- current settings"), std::string::npos);
   EXPECT_EQ(text.find("out of order"), std::string::npos);
 }
 
@@ -85,14 +85,14 @@ TEST(Compare, SeedsGiveMeanAndWorst) {
 }
 
 TEST(Compare, WhatCannotBeComparedIsSaid) {
-  EXPECT_EQ(read_vary("acks").error().text, "acks: expected a setting and its values, as in acks=0,1,all");
+  EXPECT_EQ(read_vary("acks").error().text, "acks: expected a setting and its values, such as acks=0,1,all");
   EXPECT_FALSE(read_vary("no.such=1").ok());
   EXPECT_FALSE(read_vary("min.insync.replicas=0").ok());
   EXPECT_FALSE(read_vary("replication=x").ok());
   const Scenario broken = parse_scenario("broken.hw", "cluster brokers=3\nkill broker 7\n").value();
   const Result<CompareTable> table = compare(broken, {read_vary("acks=1,all").value()}, 1);
   ASSERT_FALSE(table.ok());
-  EXPECT_EQ(table.error().text.substr(0, 12), "broken.hw:2:");
+  EXPECT_EQ(table.error().text.english().substr(0, 12), "broken.hw:2:");
   EXPECT_FALSE(compare(broken, {read_vary("acks=1,all").value()}, 1000000).ok());
 }
 

@@ -91,7 +91,7 @@ TEST(Config, TopicNamesAreRefusedInKafkasWords) {
   EXPECT_EQ(check_topic_name(".").error().text, "Topic name is invalid: '.' is not allowed");
   EXPECT_EQ(check_topic_name("a b").error().text,
             "Topic name is invalid: 'a b' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'");
-  EXPECT_NE(check_topic_name(std::string(250, 'x')).error().text.find("longer than the max allowed length 249"), std::string::npos);
+  EXPECT_NE(check_topic_name(std::string(250, 'x')).error().text.english().find("longer than the max allowed length 249"), std::string::npos);
 }
 
 TEST(Config, TopicSettingsAreRefusedInKafkasWords) {

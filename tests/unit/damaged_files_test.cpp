@@ -40,9 +40,9 @@ std::vector<std::string> example_files() {
 
 /// Every line of the error begins with the file and a line in it, as `a.hw:12: `.
 void expect_place(const Error& error, const std::string& name, std::size_t lines) {
-  std::istringstream all(error.text);
+  std::istringstream all(error.text.english());
   for (std::string line; std::getline(all, line);) {
-    if (line.ends_with(" more faults")) continue;
+    if (line.ends_with(" more errors")) continue;
     std::size_t at = 0;
     ASSERT_TRUE(line.starts_with(name + ":") && std::sscanf(line.c_str() + name.size(), ":%zu: ", &at) == 1) << error.text;
     EXPECT_GE(at, 1u);
@@ -156,7 +156,7 @@ std::string session_fault(const std::string& text, const std::string& piece, con
   const std::size_t at = text.find(piece);
   EXPECT_NE(at, std::string::npos) << piece << " in\n" << text;
   const Result<OpenedSession> opened = read_session("a.hwsession", std::string(text).replace(at, piece.size(), other));
-  return opened ? "" : opened.error().text;
+  return opened ? "" : opened.error().text.english();
 }
 
 /// What is said of a session's text that can be opened.
@@ -168,10 +168,10 @@ std::string warning_of(const std::string& text) {
 
 TEST(SessionFile, OfAnOlderVersionIsComparedByItsEvents) {
   const std::string text = session_file();
-  EXPECT_THAT(warning_of(std::regex_replace(text, std::regex("\"end_state\":\"...."), "\"end_state\":\"0000")), HasSubstr("2 places differ now"));
+  EXPECT_THAT(warning_of(std::regex_replace(text, std::regex("\"end_state\":\"...."), "\"end_state\":\"0000")), HasSubstr("differs from the saved run in 2 places"));
   const std::string older = std::regex_replace(text, std::regex("\"end_state\":\"...."), "\"state\":\"0000");
   EXPECT_EQ(warning_of(older), "") << "its states were told by other numbers";
-  EXPECT_THAT(warning_of(std::regex_replace(older, std::regex("\"end\":\\[([0-9]+),"), "\"end\":[$1,7")), HasSubstr("2 places differ now"));
+  EXPECT_THAT(warning_of(std::regex_replace(older, std::regex("\"end\":\\[([0-9]+),"), "\"end\":[$1,7")), HasSubstr("differs from the saved run in 2 places"));
 }
 
 TEST(DamagedFiles, ASessionOfAYearIsGivenUpWhereItSaysSo) {
@@ -184,19 +184,19 @@ TEST(DamagedFiles, ASessionOfAYearIsGivenUpWhereItSaysSo) {
   ASSERT_FALSE(opened.ok());
   EXPECT_EQ(asked, 3);
   expect_place(opened.error(), "a.hwsession", 2);
-  EXPECT_THAT(opened.error().text, HasSubstr("a.hwsession:2: opening was given up here after"));
+  EXPECT_THAT(opened.error().text.english(), HasSubstr("a.hwsession:2: loading stopped here after"));
 }
 
 TEST(DamagedFiles, ASessionIsNotBelievedWhateverItSays) {
   const std::string text = session_file();
   const std::string end = text.substr(text.find("\"end\":["), text.find(']', text.find("\"end\":[")) - text.find("\"end\":[") + 1);
   for (const char* numbers : {"[9000000000000000000,9000000000000000000,3]", "[-1,0,0]", "[0,18446744073709551615,0]", "[1e300,0,0]"})
-    EXPECT_THAT(session_fault(text, end, std::string("\"end\":") + numbers), HasSubstr("a moment that no run has come to")) << numbers;
-  EXPECT_THAT(session_fault(text, "\"current\":1", "\"current\":4294967297"), HasSubstr("a.hwsession:1: a number is not whole"));
+    EXPECT_THAT(session_fault(text, end, std::string("\"end\":") + numbers), HasSubstr("the timeline position is out of range")) << numbers;
+  EXPECT_THAT(session_fault(text, "\"current\":1", "\"current\":4294967297"), HasSubstr("a.hwsession:1: a number is not an integer"));
   EXPECT_THAT(session_fault(text, "\"current\":1", "\"current\":" + std::string(100000, '[')), HasSubstr("nested too deeply"));
   std::string many = "[1";
   for (int i = 0; i < 20000; ++i) many += ",1";
-  EXPECT_THAT(session_fault(text, "\"current\":1", "\"current\":" + many + "]"), HasSubstr("more than 10000 values in one line"));
+  EXPECT_THAT(session_fault(text, "\"current\":1", "\"current\":" + many + "]"), HasSubstr("this line has more than 10000 values"));
 }
 
 // What a line is told that asks for more than there can be.
@@ -206,25 +206,25 @@ std::string refusal(const std::string& line, const std::vector<std::string>& bef
   const Result<std::vector<Command>> commands = parse_line(line);
   if (!commands) return commands.error().text;
   const Answer answer = session.execute(commands.value());
-  return answer.ok ? "" : answer.error.text;
+  return answer.ok ? "" : answer.error.text.english();
 }
 
 TEST(HugeNumbers, EachIsRefusedWithItsLimit) {
   const std::vector<std::string> none;
   EXPECT_EQ(refusal("cluster brokers=2000000000", none), "brokers: 2000000000 is out of range (1 to 1000)");
-  EXPECT_EQ(refusal("topic create u partitions=2147483647"), "Highwater draws at most 200000 partitions");
-  EXPECT_EQ(refusal("topic create u partitions=9223372036854775807"), "Highwater draws at most 200000 partitions");
-  EXPECT_EQ(refusal("topic alter t partitions=9223372036854775807"), "Highwater draws at most 200000 partitions");
-  EXPECT_EQ(refusal("topic create u partitions=100000 replication=30", {"cluster brokers=30"}), "Highwater keeps at most 600000 replicas");
+  EXPECT_EQ(refusal("topic create u partitions=2147483647"), "Highwater supports at most 200000 partitions");
+  EXPECT_EQ(refusal("topic create u partitions=9223372036854775807"), "Highwater supports at most 200000 partitions");
+  EXPECT_EQ(refusal("topic alter t partitions=9223372036854775807"), "Highwater supports at most 200000 partitions");
+  EXPECT_EQ(refusal("topic create u partitions=100000 replication=30", {"cluster brokers=30"}), "Highwater supports at most 600000 replicas");
   EXPECT_EQ(refusal("produce t-0 count=9000000000000000000"), "count: 9000000000000000000 is out of range (1 to 10000000)");
   EXPECT_EQ(refusal("produce t-0 count=9e18"), "count: '9e18' is not a whole number");
-  EXPECT_EQ(refusal("advance 999999999h"), "advance: '999999999h' is not a span of time: it is longer than 70000 years (like 10s, 800ms, 1.5s, 2m, 250us)");
+  EXPECT_EQ(refusal("advance 999999999h"), "advance: '999999999h' is not a duration: it is longer than 70000 years (examples: 10s, 800ms, 1.5s, 2m, 250us)");
   EXPECT_EQ(refusal("advance 999999h"), "advance: 999999h is out of range (0s to 24h)");
   EXPECT_EQ(refusal("step 99999999999"), "step: 99999999999 is out of range (1 to 1000000)");
   EXPECT_EQ(refusal("settle limit=100000000000000000000s"),
-            "limit: '100000000000000000000s' is not a span of time: it is longer than 70000 years (like 10s, 800ms, 1.5s, 2m, 250us)");
+            "limit: '100000000000000000000s' is not a duration: it is longer than 70000 years (examples: 10s, 800ms, 1.5s, 2m, 250us)");
   EXPECT_THAT(refusal("producer start p topic=t rate=1e300"), HasSubstr("from 0 to 1000000"));
-  EXPECT_THAT(refusal(std::string(std::size_t{1} << 21, 'x')), HasSubstr("at most 1048576 are read"));
+  EXPECT_THAT(refusal(std::string(std::size_t{1} << 21, 'x')), HasSubstr("but the maximum is 1048576"));
 }
 
 TEST(HugeNumbers, LongLinesAndFilesAreReadOnce) {
@@ -239,9 +239,9 @@ TEST(HugeNumbers, LongLinesAndFilesAreReadOnce) {
     for (int i = 0; i < 900000; ++i) text += "no command\n";
     return text;
   }());
-  EXPECT_THAT(faulty.error().text, HasSubstr("a.hw: at least 980 more faults"));
+  EXPECT_THAT(faulty.error().text.english(), HasSubstr("a.hw: at least 980 more errors"));
   EXPECT_EQ(parse_scenario("a.hw", std::string(1000001, '\n')).error().text,
-            "a.hw:1000000: the file goes on after this line; at most 1000000 lines are read");
+            "a.hw:1000000: the file exceeds the limit of 1000000 lines");
 }
 
 }  // namespace damaged_files_test

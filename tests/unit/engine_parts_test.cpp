@@ -84,7 +84,7 @@ TEST(EngineParts, TravelShowsAMomentAndComesBack) {
   EXPECT_EQ(p.travel.shown().now(), Time{2000000});
   const auto turn = p.travel.take_turn();
   ASSERT_TRUE(turn.has_value());
-  EXPECT_THAT(turn->because, HasSubstr("another moment"));
+  EXPECT_THAT(turn->because.english(), HasSubstr("another time was selected"));
   EXPECT_FALSE(p.travel.take_turn().has_value()) << "told once";
   EXPECT_EQ(history::state_hash(p.travel.live().world()), end) << "nobody touched it";
   p.advance(secs(3));
@@ -104,7 +104,7 @@ TEST(EngineParts, ActingInThePastTurnsTheCourse) {
   EXPECT_TRUE(p.act("kill broker 1").ok);
   EXPECT_EQ(p.travel.course_number(), course + 1);
   EXPECT_EQ(p.travel.branch(), BranchId{1});
-  EXPECT_THAT(p.travel.take_turn()->because, HasSubstr("acted in the past"));
+  EXPECT_THAT(p.travel.take_turn()->because.english(), HasSubstr("a command at an earlier time started a new branch"));
 }
 
 TEST(EngineParts, JobsAnswerInTheirOrder) {

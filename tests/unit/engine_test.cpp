@@ -135,7 +135,7 @@ TEST(Engine, JobsRunInOrderAndPauseEndsThem) {
   slow.engine.pause();
   given = slow.mailbox.take_results();
   ASSERT_EQ(given.size(), 2u);
-  for (const api::CommandResult& r : given) EXPECT_THAT(r.error, HasSubstr("paused before it was done"));
+  for (const api::CommandResult& r : given) EXPECT_THAT(r.error.english(), HasSubstr("paused before the command finished"));
   slow.engine.execute(4, cmd::Advance{secs(2)});
   slow.engine.execute(5, cmd::Step{3});
   while (slow.mailbox.take_results().size() < 1) slow.engine.work();
@@ -155,7 +155,7 @@ TEST(Engine, SettleAndProduceAnswerWhenTheyAreDone) {
   EXPECT_THAT(answers(core).at(produced).output, HasSubstr("acknowledged 3"));
   const auto lost = core.submit_line("produce t-0 count=3 acks=all");
   core.submit_line("cluster brokers=1");
-  EXPECT_THAT(answers(core).at(lost).error, HasSubstr("a new cluster took the place"));
+  EXPECT_THAT(answers(core).at(lost).error.english(), HasSubstr("the cluster was replaced"));
 }
 
 TEST(Engine, WithPortsOpenJobsKeepPaceWithTheClock) {
@@ -286,7 +286,7 @@ TEST(Engine, RealClientsGoOnWhileThePastIsShown) {
   EXPECT_EQ(core.latest()->now, Time{2000000});
   EXPECT_EQ(core.engine().cluster_world()->now(), Time{8000000});
   const auto id = core.submit_line("kill broker 1");
-  EXPECT_THAT(answers(core).at(id).error, HasSubstr("real clients are connected"));
+  EXPECT_THAT(answers(core).at(id).error.english(), HasSubstr("real clients are connected"));
   core.go_live();
   core.pass(1s);
   EXPECT_EQ(core.latest()->now, Time{9000000});

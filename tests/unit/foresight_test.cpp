@@ -22,7 +22,7 @@ TEST(Foresight, AFencedBrokerAndWhatItTakesAlongAreOne) {
   const std::uint64_t before = state_hash(session.cluster().world());
   const Future future = future_of(session.cluster(), {});
   EXPECT_EQ(state_hash(session.cluster().world()), before);
-  EXPECT_THAT(sentences(future), ElementsAre("broker 2 is fenced, 2 leaders move (to broker 0,1)"));
+  EXPECT_THAT(sentences(future), ElementsAre("broker 2 is fenced, 2 leaders move to brokers 0,1"));
   EXPECT_EQ(future.coming[0].out_of_isr.size(), 3u);
   EXPECT_EQ(future.until, session.cluster().now() + Foresight::kAhead);
 }
@@ -42,19 +42,19 @@ TEST(Foresight, RefusalsAreToldOnceAndSayWhy) {
   const Future future = future_of(session.cluster(), {});
   std::vector<std::string> refused;
   for (const std::string& s : sentences(future))
-    if (s.find("refused") != std::string::npos) refused.push_back(s);
-  EXPECT_THAT(refused, ElementsAre("writes to t-0 are refused: 1 in sync, 2 required"));
+    if (s.find("reject") != std::string::npos) refused.push_back(s);
+  EXPECT_THAT(refused, ElementsAre("t-0 rejects acks=all writes: 1 in sync, 2 required"));
   // It goes on: that is no news.
   scenario::Session later = session;
   later.execute(tests::command("advance 40s"));
-  for (const std::string& s : sentences(future_of(later.cluster(), {}))) EXPECT_EQ(s.find("refused"), std::string::npos) << s;
+  for (const std::string& s : sentences(future_of(later.cluster(), {}))) EXPECT_EQ(s.find("reject"), std::string::npos) << s;
 }
 
 TEST(Foresight, TellsWhenTheLockOfASharedRecordIsOver) {
   const scenario::Session session =
       tests::session({"cluster brokers=3", "topic create t partitions=1", "producer start p topic=t rate=1/s",
                       "consumer start w group=g topic=t share=true work.ms=100000 max.poll.records=1", "advance 15s"});
-  EXPECT_THAT(sentences(future_of(session.cluster(), {})), testing::Contains("Group g: the lock of 1 record of t-0 is over").Times(1));
+  EXPECT_THAT(sentences(future_of(session.cluster(), {})), testing::Contains("Group g: acquisition lock expired for 1 record from t-0").Times(1));
 }
 
 TEST(Foresight, IsKnownFurtherWhileTimePasses) {

@@ -34,7 +34,7 @@ TEST(Guide, TimeStandsStillJustBeforeAnElectionAndGoesOnWhenToldSo) {
   ASSERT_TRUE(picture->caption->waits);
   EXPECT_TRUE(picture->paused);
   EXPECT_EQ(history::sentence_of(picture->caption->what), "broker 0 is fenced, broker 1 leads t-0");
-  EXPECT_STRNE(picture->caption->what.because.text, "");
+  EXPECT_FALSE(picture->caption->what.because.text.empty());
   // It has not happened, and will in the next microsecond.
   EXPECT_EQ(picture->topics.front()->partitions.front()->leader, BrokerId{0});
   EXPECT_EQ(picture->now + micros(1), picture->caption->what.at);
@@ -82,8 +82,8 @@ TEST(Guide, OneStepSaysWhatItWasWhileTimeStandsThere) {
   const auto heard = [&](std::string_view words) {
     return std::any_of(said.begin(), said.end(), [&](const std::string& s) { return s.find(words) != std::string::npos; });
   };
-  EXPECT_TRUE(heard("p is told that its records for t-0 are written"));
-  EXPECT_TRUE(heard("has fetched"));
+  EXPECT_TRUE(heard("p gets an ack for its records to t-0"));
+  EXPECT_TRUE(heard(" fetched "));
   while (!core.latest()->caption) core.step();
   core.resume();
   core.pass(100ms);
@@ -110,11 +110,11 @@ TEST(Guide, ARefusalIsAnnouncedToo) {
   for (int i = 0; i < 8; ++i) {
     if (!core.pass_until([&] { return core.latest()->caption && core.latest()->caption->waits; }, 20s)) break;
     said.push_back(history::sentence_of(core.latest()->caption->what));
-    if (said.back().find("refused") != std::string::npos) break;
+    if (said.back().find("reject") != std::string::npos) break;
     core.resume();
   }
   ASSERT_FALSE(said.empty());
-  EXPECT_EQ(said.back(), "broker 1 leaves the ISR of t-0, broker 2 leaves the ISR of t-0, writes to t-0 are refused: 1 in sync, 2 required");
+  EXPECT_EQ(said.back(), "broker 1 leaves the ISR of t-0, broker 2 leaves the ISR of t-0, t-0 rejects acks=all writes: 1 in sync, 2 required");
   EXPECT_LT(core.latest()->now, Time{} + secs(5)) << "within two seconds of the click";
 }
 
@@ -135,29 +135,29 @@ std::vector<std::string> way_of(const std::string& lines, const cmd::Settings& s
 TEST(RecordWay, OfAcksAllTheAnswerComesLast) {
   const std::vector<std::string> way = way_of(kThree, {});
   ASSERT_EQ(way.size(), 6u);
-  EXPECT_EQ(way[0], "the record is on its way to broker 0, which leads t-0");
-  EXPECT_EQ(way[1], "broker 0 has written it, at offset 61");
-  EXPECT_EQ(way.back(), "acks=all: every in-sync replica has it, and its producer is told that it is written");
+  EXPECT_EQ(way[0], "the record is in flight to broker 0, the leader of t-0");
+  EXPECT_EQ(way[1], "broker 0 appended the record at offset 61");
+  EXPECT_EQ(way.back(), "acks=all: all in-sync replicas have the record, and the producer gets an acknowledgement");
 }
 
 TEST(RecordWay, OfAcks0And1ItStandsWhereItStands) {
   const std::vector<std::string> one = way_of(kThree, {{"acks", "1"}, {"enable.idempotence", "false"}});
-  const auto told = std::find(one.begin(), one.end(), "acks=1: the leader has it, and its producer is told that it is written");
-  const auto readable = std::find(one.begin(), one.end(), "the high watermark has passed it: consumers may read it");
+  const auto told = std::find(one.begin(), one.end(), "acks=1: the leader has the record, and the producer gets an acknowledgement");
+  const auto readable = std::find(one.begin(), one.end(), "the high watermark passed the record: consumers can read it");
   ASSERT_NE(told, one.end());
   ASSERT_NE(readable, one.end());
   EXPECT_LT(told, readable);
   const std::vector<std::string> none = way_of(kThree, {{"acks", "0"}, {"enable.idempotence", "false"}});
   ASSERT_GE(none.size(), 3u);
-  EXPECT_EQ(none[1], "acks=0: its producer asks for no answer, and takes it as written");
+  EXPECT_EQ(none[1], "acks=0: the producer expects no response and assumes the record is written");
 }
 
 TEST(RecordWay, ARefusalSaysWhatIsMissing) {
   const std::vector<std::string> way =
       way_of(std::string(kThree) + "stop broker 1,2\nadvance 1s\n", {{"delivery.timeout.ms", "3000"}, {"request.timeout.ms", "1000"}});
   ASSERT_EQ(way.size(), 3u);
-  EXPECT_EQ(way[1], "refused: NOT_ENOUGH_REPLICAS, 1 in sync, 2 required");
-  EXPECT_EQ(way[2], "its producer gives up: the record has failed");
+  EXPECT_EQ(way[1], "rejected: NOT_ENOUGH_REPLICAS, 1 in sync, 2 required");
+  EXPECT_EQ(way[2], "the producer gives up: the send failed");
 }
 
 TEST(RecordWay, IsShownStepByStepAndThenTimeGoesOn) {

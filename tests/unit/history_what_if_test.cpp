@@ -295,7 +295,7 @@ TEST(HistoryWhatIf, ByCommand) {
   EXPECT_THAT(lab.say("what-if rack b"), HasSubstr("rack b"));
   EXPECT_THAT(lab.say("what-if rack a"), HasSubstr("t-0 (offline)"));
   lab.say("kill broker 2");
-  EXPECT_THAT(lab.say("what-if broker 2"), HasSubstr("no process of it runs"));
+  EXPECT_THAT(lab.say("what-if broker 2"), HasSubstr("not running"));
 }
 
 }  // namespace history_what_if_test

@@ -92,12 +92,12 @@ TEST(HistoryWhy, AFrozenFollowerIsTheCauseOfItsShrunkIsr) {
   lab.say("advance 5s");
   const EventSeq grown = lab.world().meta.partition(Slot{0}).isr_event;
   EXPECT_EQ(lab.world().event(grown)->kind, EventKind::isr_expanded);
-  EXPECT_THAT(sentences(why_event(lab.world(), grown).value()).front(), HasSubstr("fetches again"));
+  EXPECT_THAT(sentences(why_event(lab.world(), grown).value()).front(), HasSubstr("resumed fetching"));
 }
 
 TEST(HistoryWhy, EventsThatAreNotThere) {
   Lab lab;
-  EXPECT_THAT(why_event(lab.world(), EventSeq{99}).error().text, HasSubstr("there is no event 99"));
+  EXPECT_THAT(why_event(lab.world(), EventSeq{99}).error().text.english(), HasSubstr("there is no event 99"));
   EXPECT_THAT(lost(lab, "t"), Contains(HasSubstr("there is no partition t-0")));
   lab.say("topic create t partitions=1 replication=3");
   EXPECT_THAT(lost(lab, "t"), Contains(HasSubstr("no acknowledged record of t-0 was lost")));
@@ -110,16 +110,16 @@ TEST(HistoryWhy, LostByACleanElection) {
   const std::int64_t gone = lost_in_all(lab);
   ASSERT_GT(gone, 50);
   const std::vector<std::string> said = lost(lab, "t");
-  EXPECT_THAT(said, Contains(HasSubstr("told: Broker 0, leader of t-0 in epoch 0, acknowledged " + std::to_string(gone) + " records of producer p")));
-  EXPECT_THAT(said, Contains(HasSubstr("acks=1: it did not wait for the other replicas; the ISR was 0,1,2")));
-  EXPECT_THAT(said, Contains(HasSubstr("event: Broker 1 is paused")));
-  EXPECT_THAT(said, Contains(HasSubstr("event: Broker 0 was killed")));
-  EXPECT_THAT(said, Contains(HasSubstr("rule: Broker 1 was chosen: of Replicas 0,1,2 the first that was alive and in the ISR 0,1,2")));
-  EXPECT_THAT(said, Contains(HasSubstr("copy: Broker 0 has them on its disk; its process is killed")));
-  EXPECT_THAT(said, Contains(HasSubstr("remedy: acks=all instead of acks=1")));
+  EXPECT_THAT(said, Contains(HasSubstr("told: Broker 0, leader of t-0 in epoch 0, acknowledged " + std::to_string(gone) + " records from producer p")));
+  EXPECT_THAT(said, Contains(HasSubstr("with acks=1, the leader did not wait for the followers in ISR 0,1,2")));
+  EXPECT_THAT(said, Contains(HasSubstr("event: Broker 1 paused")));
+  EXPECT_THAT(said, Contains(HasSubstr("event: Broker 0 killed")));
+  EXPECT_THAT(said, Contains(HasSubstr("rule: Broker 1 was elected as the first live replica in the replica list [0,1,2] that was in the ISR [0,1,2]")));
+  EXPECT_THAT(said, Contains(HasSubstr("copy: Broker 0 (killed) has the records on disk")));
+  EXPECT_THAT(said, Contains(HasSubstr("remedy: Use acks=all instead of acks=1")));
   lab.say("start broker 0");
   lab.say("advance 10s");
-  EXPECT_THAT(lost(lab, "t"), Contains(HasSubstr("copy: Broker 0 cut " + std::to_string(gone) + " records off t-0")));
+  EXPECT_THAT(lost(lab, "t"), Contains(HasSubstr("copy: Broker 0 truncated " + std::to_string(gone) + " records from t-0")));
   // What it advises: the same clicks with acks=all.
   Lab other;
   lose_by_clean_election(other, "all");
@@ -146,10 +146,10 @@ TEST(HistoryWhy, LostByAnUncleanElection) {
     lose_by_unclean_election(lab, "unclean.leader.election.enable=true", acks);
     ASSERT_EQ(lost_in_all(lab), 3) << acks;
     const std::vector<std::string> said = lost(lab, "t");
-    EXPECT_THAT(said, Contains(HasSubstr("rule: Broker 1 was chosen: no member of the ISR")));
-    EXPECT_THAT(said, Contains(HasSubstr("its log had nothing from offset 4 on")));
-    EXPECT_THAT(said, Contains(HasSubstr("event: Broker 1 was killed"))) << "why the leader was alone";
-    EXPECT_THAT(said, Contains(HasSubstr("remedy: unclean.leader.election.enable=false")));
+    EXPECT_THAT(said, Contains(HasSubstr("rule: Broker 1 was elected as the first live replica in the replica list [0,1]: no member of the ISR")));
+    EXPECT_THAT(said, Contains(HasSubstr("its log had no records from offset 4 onward")));
+    EXPECT_THAT(said, Contains(HasSubstr("event: Broker 1 killed"))) << "why the leader was alone";
+    EXPECT_THAT(said, Contains(HasSubstr("remedy: Set unclean.leader.election.enable=false")));
     EXPECT_THAT(said, Contains(HasSubstr("min.insync.replicas=2")));
     Lab clean;
     lose_by_unclean_election(clean, "unclean.leader.election.enable=false", acks);
@@ -169,8 +169,8 @@ TEST(HistoryWhy, LostByAPowerLoss) {
   lab.say("advance 10s");
   ASSERT_EQ(lost_in_all(lab), 2);
   const std::vector<std::string> said = lost(lab, "t");
-  EXPECT_THAT(said, Contains(HasSubstr("event: Broker 0 was killed; by a power loss")));
-  EXPECT_THAT(said, Contains(HasSubstr("remedy: Another replica in the ISR")));
+  EXPECT_THAT(said, Contains(HasSubstr("event: Broker 0 killed; power loss")));
+  EXPECT_THAT(said, Contains(HasSubstr("remedy: Keep the records on a second in-sync replica")));
 }
 
 TEST(HistoryWhy, RefusedForMinIsr) {
@@ -181,9 +181,9 @@ TEST(HistoryWhy, RefusedForMinIsr) {
   lab.say("advance 12s");
   lab.say("produce t-0 count=2 acks=all retries=0");
   const std::vector<std::string> said = error_of(lab, "produce1");
-  EXPECT_THAT(said, Contains(HasSubstr("event: Broker 2 was killed")));
-  EXPECT_THAT(said, Contains(HasSubstr("rule: acks=all: the leader takes nothing while the ISR, which was 0, has fewer members than min.insync.replicas = 2")));
-  EXPECT_THAT(said, Contains(HasSubstr("remedy: Bring brokers 1,2 back")));
+  EXPECT_THAT(said, Contains(HasSubstr("event: Broker 2 killed")));
+  EXPECT_THAT(said, Contains(HasSubstr("rule: acks=all: the leader rejects writes while the ISR at the time, [0], has fewer replicas than min.insync.replicas = 2")));
+  EXPECT_THAT(said, Contains(HasSubstr("remedy: Restore brokers 1,2")));
   lab.say("bring-back");
   lab.say("advance 10s");
   EXPECT_THAT(lab.say("produce t-0 count=2 acks=all retries=0"), HasSubstr("acknowledged 2")) << "as advised";
@@ -195,14 +195,15 @@ TEST(HistoryWhy, AdvisesOnlyWhatCanBeDone) {
   lab.say("topic create t assignment=0 min.insync.replicas=2");
   lab.say("produce t-0 count=1 acks=all retries=0");
   const std::vector<std::string> said = error_of(lab, "produce1");
-  EXPECT_THAT(said, Contains(HasSubstr("remedy: More replicas of t-0: all that it has are in sync, and they are too few")));
+  EXPECT_THAT(said, Contains(HasSubstr("remedy: Add replicas to t-0: all of its replicas are in sync, but there are too few")));
+  EXPECT_THAT(said, Not(Contains(HasSubstr("remedy: Restore broker"))));
   EXPECT_THAT(said, Not(Contains(HasSubstr("remedy: Bring broker"))));
   lab.say("topic create u assignment=1");
   lab.say("kill broker 1");
   lab.say("advance 12s");
   lab.say("produce u-0 count=1 acks=1 request.timeout.ms=2000 retries=0");
   const std::vector<std::string> late = error_of(lab, "produce2");
-  EXPECT_THAT(late, Contains(HasSubstr("remedy: A request.timeout.ms longer")));
+  EXPECT_THAT(late, Contains(HasSubstr("remedy: Set request.timeout.ms higher")));
   EXPECT_THAT(late, Not(Contains(HasSubstr("delivery.timeout.ms")))) << "it came with Kafka 2.1";
 }
 
@@ -212,7 +213,7 @@ TEST(HistoryWhy, TimedOutBecauseAFollowerHangs) {
   lab.say("pause broker 2");
   lab.say("produce t-0 count=1 acks=all delivery.timeout.ms=3000 request.timeout.ms=2000");
   const std::vector<std::string> said = error_of(lab, "produce1");
-  EXPECT_THAT(said, Contains(HasSubstr("event: Broker 2 is paused")));
+  EXPECT_THAT(said, Contains(HasSubstr("event: Broker 2 paused")));
   EXPECT_THAT(said, Contains(HasSubstr("delivery.timeout.ms = 3 s")));
   EXPECT_THAT(said, Contains(HasSubstr("broker.session.timeout.ms = 9 s")));
 }
@@ -222,12 +223,12 @@ TEST(HistoryWhy, AConsumerWithoutItsCoordinator) {
   lab.say("topic create t partitions=3 replication=3");
   lab.say("consumer start c group=g topic=t");
   lab.say("advance 6s");
-  EXPECT_THAT(error_of(lab, "c"), Contains(HasSubstr("told: Consumer c was told COORDINATOR_NOT_AVAILABLE"))) << "__consumer_offsets had to be made";
+  EXPECT_THAT(error_of(lab, "c"), Contains(HasSubstr("told: Consumer c received COORDINATOR_NOT_AVAILABLE"))) << "__consumer_offsets had to be made";
   lab.say("kill broker " + std::to_string(lab.coordinator_of("g").v));
   lab.say("advance 1s");
   const std::vector<std::string> said = error_of(lab, "c");
-  EXPECT_THAT(said, Contains(HasSubstr("was killed")));
-  EXPECT_THAT(said, Contains(HasSubstr("told: Consumer c was told NETWORK_EXCEPTION")));
+  EXPECT_THAT(said, Contains(HasSubstr(" killed;")));
+  EXPECT_THAT(said, Contains(HasSubstr("told: Consumer c received NETWORK_EXCEPTION")));
   EXPECT_THAT(said, Contains(HasSubstr("rule: ")));
 }
 
@@ -237,7 +238,7 @@ TEST(HistoryWhy, TextFormsOfTheCommands) {
     ASSERT_TRUE(command.ok()) << line << ": " << command.error().text;
     EXPECT_EQ(scenario::format_command(command.value()), line);
   }
-  EXPECT_THAT(scenario::parse_command("why lots t-0").error().text, HasSubstr("did you mean 'lost'"));
+  EXPECT_THAT(scenario::parse_command("why lots t-0").error().text.english(), HasSubstr("did you mean 'lost'"));
   EXPECT_FALSE(scenario::parse_command("why event").ok());
   EXPECT_FALSE(scenario::parse_command("why event 0").ok());
 }

@@ -16,14 +16,14 @@ TEST(HistoryWhyWaits, ForAFollowerOfTheIsrThatHangs) {
   lab.say("topic create t assignment=0:1:2");
   lab.say("producer start p topic=t rate=10/s acks=all request.timeout.ms=20000");
   lab.say("advance 2s");
-  EXPECT_THAT(lab.refusal("why error p"), HasSubstr("producer p was told no error"));
+  EXPECT_THAT(lab.refusal("why error p"), HasSubstr("producer p has not received an error"));
   lab.say("pause broker 2");
   lab.say("advance 3s");
   const std::string said = lab.say("why error p");
-  EXPECT_THAT(said, HasSubstr("Broker 2 is paused"));
-  EXPECT_THAT(said, HasSubstr("Producer p was told no error: it waits since then for broker 0 to answer"));
-  EXPECT_THAT(said, HasSubstr("answers when all of the ISR (0,1,2) have them; not yet: broker 2"));
-  EXPECT_THAT(said, HasSubstr("it is told REQUEST_TIMED_OUT now (request.timeout.ms = 20 s), and sends them again until"));
+  EXPECT_THAT(said, HasSubstr("Broker 2 paused"));
+  EXPECT_THAT(said, HasSubstr("Producer p has received no error, but has been waiting since this time for broker 0 to acknowledge"));
+  EXPECT_THAT(said, HasSubstr("responds when the whole ISR [0,1,2] has them. It is waiting for broker 2"));
+  EXPECT_THAT(said, HasSubstr("the producer gets REQUEST_TIMED_OUT at this time (request.timeout.ms = 20 s), and retries until"));
 }
 
 TEST(HistoryWhyWaits, ForWhomTheLeaderAskedToBeLetIntoTheIsr) {
@@ -33,7 +33,7 @@ TEST(HistoryWhyWaits, ForWhomTheLeaderAskedToBeLetIntoTheIsr) {
                            "advance 3s"})
     lab.say(line);
   const std::string said = lab.say("why error p");
-  EXPECT_THAT(said, HasSubstr("waits for broker 1 too: it asked the controller to take them into the ISR, and has no answer"));
+  EXPECT_THAT(said, HasSubstr("is also waiting for broker 1, because the controller has not responded to its request to expand the ISR"));
   EXPECT_THAT(said, HasSubstr("Heal the link"));
 }
 
@@ -45,7 +45,7 @@ TEST(HistoryWhyWaits, ForAHighWatermarkBelowMinIsr) {
   lab.say("freeze replica t-0 1");
   lab.say("advance 5s");
   const std::string said = lab.say("why error p");
-  EXPECT_THAT(said, HasSubstr("its high watermark waits while the ISR, 0, has fewer members than min.insync.replicas = 2"));
+  EXPECT_THAT(said, HasSubstr("its high watermark cannot advance while the ISR [0] is smaller than min.insync.replicas = 2"));
   EXPECT_THAT(said, HasSubstr("Bring broker 1 back"));
 }
 
@@ -56,7 +56,7 @@ TEST(HistoryWhyWaits, ForALeader) {
   lab.say("advance 1s");
   lab.say("pause broker 1");
   lab.say("advance 2s");
-  EXPECT_THAT(lab.say("why error p"), HasSubstr("Broker 1 does not answer: it is paused"));
+  EXPECT_THAT(lab.say("why error p"), HasSubstr("Broker 1 is not responding: it is paused"));
 }
 
 TEST(PowerLoss, SaysAtOnceWhatIsOnNoDiskAnyMore) {
@@ -65,7 +65,7 @@ TEST(PowerLoss, SaysAtOnceWhatIsOnNoDiskAnyMore) {
   lab.say("produce t-0 count=5 acks=all linger.ms=0 batch.size=1");
   lab.say("kill broker 0 lose=2");
   EXPECT_EQ(lab.ledger("produce1").acked_then_lost, 0) << "a leader without them has to take over first";
-  EXPECT_EQ(lab.events(EventKind::broker_state, "by a power loss; counted as written, and on no disk any more: 2 records, t-0 (2)"), 1);
+  EXPECT_EQ(lab.events(EventKind::broker_state, "power loss, leaving 2 records reported as written but not on any disk: t-0 (2)"), 1);
   EXPECT_THAT(lab.say("ledger"), HasSubstr("in doubt t-0: the power loss of broker 0 took records that count as written; 2 are on no disk any more"));
   lab.say("start broker 0");
   lab.say("advance 10s");
@@ -78,7 +78,7 @@ TEST(PowerLoss, RecordsOfAnotherMemberOfTheIsrAreNotInDoubt) {
   lab.say("topic create t assignment=0:1:2");
   lab.say("produce t-0 count=5 acks=all linger.ms=0 batch.size=1");
   lab.say("kill broker 0 lose=2");
-  EXPECT_EQ(lab.events(EventKind::broker_state, "by a power loss"), 1);
+  EXPECT_EQ(lab.events(EventKind::broker_state, "power loss"), 1);
   EXPECT_THAT(lab.say("ledger"), Not(HasSubstr("in doubt")));
 }
 
@@ -90,7 +90,7 @@ TEST(PowerLoss, SaysWhereOnlyAReplicaOutOfSyncHasThem) {
   lab.say("stop broker 1");
   lab.say("advance 10s");
   lab.say("kill broker 0 lose=2");
-  EXPECT_EQ(lab.events(EventKind::broker_state, "counted as written, and only on replicas that may not be elected now: 2 records, t-0 (2)"), 1);
+  EXPECT_EQ(lab.events(EventKind::broker_state, "2 records reported as written but only on replicas that cannot be elected now: t-0 (2)"), 1);
   EXPECT_THAT(lab.say("ledger"), HasSubstr("2 are lost if it leads again, and no other broker that has them may"));
 }
 

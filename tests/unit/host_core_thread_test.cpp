@@ -84,7 +84,7 @@ TEST(HostCoreThread, AFaultOfTheProgramSavesTheSessionAndSaysSo) {
   EXPECT_EQ(core.failure()->saved_to, path);
   EXPECT_EQ(core.failure()->not_saved, "");
   EXPECT_EQ(core.latest()->brokers.size(), 3u) << "the last picture stays";
-  EXPECT_THAT(desk.wait(core.submit_line("brokers")).error, HasSubstr("a fault of the program has stopped the cluster"));
+  EXPECT_THAT(desk.wait(core.submit_line("brokers")).error.english(), HasSubstr("an internal error stopped the cluster"));
   EXPECT_FALSE(core.listen({}).ok());
 
   CoreThread next(scenario::Session{}, {.paused = true});
@@ -109,8 +109,8 @@ TEST(HostCoreThread, WithoutAClusterItSaysSo) {
   ASSERT_NE(core.latest(), nullptr);
   EXPECT_TRUE(core.latest()->brokers.empty());
   Desk desk{core};
-  EXPECT_THAT(desk.wait(core.submit_line("describe")).error, HasSubstr("no cluster"));
-  EXPECT_THAT(desk.wait(core.submit(cmd::Advance{secs(1)})).error, HasSubstr("no cluster"));
+  EXPECT_THAT(desk.wait(core.submit_line("describe")).error.english(), HasSubstr("no cluster"));
+  EXPECT_THAT(desk.wait(core.submit(cmd::Advance{secs(1)})).error.english(), HasSubstr("no cluster"));
   core.step();
   EXPECT_TRUE(desk.wait(core.submit_line("cluster ids=1,2,3")).ok);
   auto s = desk.fresh();
@@ -160,7 +160,7 @@ TEST(HostCoreThread, CommandsOfOneThreadKeepTheirOrder) {
   const auto third = core.submit(cmd::TopicDelete{"x"});
   const auto fourth = core.submit_line("topic create x partitions=1 replication=1");
   EXPECT_TRUE(desk.wait(first).ok);
-  EXPECT_THAT(desk.wait(second).error, HasSubstr("already exists"));
+  EXPECT_THAT(desk.wait(second).error.english(), HasSubstr("already exists"));
   EXPECT_TRUE(desk.wait(third).ok);
   EXPECT_EQ(desk.answers[third].command, "topic delete x");
   EXPECT_TRUE(desk.wait(fourth).ok);
@@ -292,7 +292,7 @@ TEST(HostCoreThread, AdvanceAnswersAtItsEndAndOthersActMeanwhile) {
   desk.wait(quick);
   EXPECT_FALSE(desk.answers.contains(far)) << "a question is answered while time runs ahead";
   core.pause();
-  EXPECT_THAT(desk.wait(far).error, HasSubstr("paused"));
+  EXPECT_THAT(desk.wait(far).error.english(), HasSubstr("paused"));
   auto s = desk.fresh();
   EXPECT_LT(s->now, Time{} + secs(2000));
   const auto near = core.submit(cmd::Advance{millis(1500)});
@@ -311,7 +311,7 @@ TEST(HostCoreThread, SettleAndStepCommands) {
   EXPECT_TRUE(desk.wait(core.submit(cmd::Step{7})).ok);
   EXPECT_EQ(desk.fresh()->steps, s->steps + 7);
   desk.wait(core.submit_line("kill broker 1"));
-  EXPECT_THAT(desk.wait(core.submit(cmd::Settle{millis(100)})).error, HasSubstr("not settled within 100ms"));
+  EXPECT_THAT(desk.wait(core.submit(cmd::Settle{millis(100)})).error.english(), HasSubstr("did not settle within 100ms"));
 }
 
 TEST(HostCoreThread, ProduceAnswersWhenDone) {
@@ -335,11 +335,11 @@ TEST(HostCoreThread, ANewClusterTakesThePlaceOfTheOld) {
   const auto second = core.submit_line("cluster brokers=3 seed=8");
   EXPECT_FALSE(desk.wait(bad).ok);
   EXPECT_TRUE(desk.wait(second).ok);
-  EXPECT_THAT(desk.wait(waits).error, HasSubstr("new cluster"));
+  EXPECT_THAT(desk.wait(waits).error.english(), HasSubstr("the cluster was replaced"));
   const auto runs = core.submit(cmd::Advance{secs(1000000)});
   const auto fresh = core.submit_line("cluster ids=5,6 seed=9");
   EXPECT_TRUE(desk.wait(fresh).ok);
-  EXPECT_THAT(desk.wait(runs).error, HasSubstr("new cluster"));
+  EXPECT_THAT(desk.wait(runs).error.english(), HasSubstr("the cluster was replaced"));
   auto s = desk.fresh();
   EXPECT_EQ(s->cluster, 3u);
   EXPECT_EQ(s->seed, 9u);

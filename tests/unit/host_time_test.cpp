@@ -351,7 +351,7 @@ TEST(HostTime, TheSameCommandsWithOtherSettings) {
   const auto first = desk.at(Time{25000000});
   EXPECT_FALSE(desk.answer(desk.core().replay_with({{"retention.ms", "x"}}, "")).ok);
   EXPECT_FALSE(desk.answer(desk.core().replay_with({{"no.such", "1"}}, "")).ok);
-  EXPECT_THAT(desk.answer(desk.core().replay_with({{"acks", "1"}}, "")).error, HasSubstr("nothing would be different"));
+  EXPECT_THAT(desk.answer(desk.core().replay_with({{"acks", "1"}}, "")).error.english(), HasSubstr("nothing would change"));
   const api::CommandResult done = desk.answer(desk.core().replay_with({{"acks", "all"}}, ""));
   EXPECT_TRUE(done.ok) << done.error;
   const auto s = desk.until([](const api::Snapshot& x) { return x.time.branches.size() == 2; });
@@ -389,11 +389,11 @@ TEST(HostTime, TheSameCommandsWithOtherSettingsOfTheBrokers) {
   EXPECT_EQ(lost(*first), 0);
   EXPECT_EQ(first->topics[0]->partitions[0]->leader, BrokerId{1});
 
-  EXPECT_THAT(desk.answer(desk.core().replay_with({{"brokers:acks", "1"}}, "")).error, HasSubstr("acks is no setting of the brokers"));
-  EXPECT_THAT(desk.answer(desk.core().replay_with({{"replica.lag.time.max.ms", "soon"}}, "")).error, HasSubstr("replica.lag.time.max.ms"));
-  EXPECT_THAT(desk.answer(desk.core().replay_with({{"replica.lag.time.max.ms", "30000"}}, "")).error, HasSubstr("nothing would be different"))
+  EXPECT_THAT(desk.answer(desk.core().replay_with({{"brokers:acks", "1"}}, "")).error.english(), HasSubstr("acks is not a setting of 'brokers'"));
+  EXPECT_THAT(desk.answer(desk.core().replay_with({{"replica.lag.time.max.ms", "soon"}}, "")).error.english(), HasSubstr("replica.lag.time.max.ms"));
+  EXPECT_THAT(desk.answer(desk.core().replay_with({{"replica.lag.time.max.ms", "30000"}}, "")).error.english(), HasSubstr("nothing would change"))
       << "that is what it was";
-  EXPECT_THAT(desk.answer(desk.core().replay_with({{"broker.heartbeat.interval.ms", "10000"}}, "")).error, HasSubstr("must be below"));
+  EXPECT_THAT(desk.answer(desk.core().replay_with({{"broker.heartbeat.interval.ms", "10000"}}, "")).error.english(), HasSubstr("must be below"));
   EXPECT_EQ(desk.core().latest()->time.branches.size(), 1u) << "what is refused makes no branch";
 
   // With 1 s the leader is alone in the ISR when it dies, and what it acknowledged alone is gone where unclean elections are on.
@@ -498,16 +498,16 @@ TEST(HostTime, ASessionIsOpenedAsItWasSaved) {
   // Broken files say where.
   const auto broken = [&](const std::string& text) {
     std::ofstream(path, std::ios::trunc) << text;
-    return desk.answer(desk.core().open_session(path)).error;
+    return desk.answer(desk.core().open_session(path)).error.english();
   };
-  EXPECT_THAT(broken(""), HasSubstr("no session file"));
-  EXPECT_THAT(broken("{\"format\":\"hwsession\",\"version\":9}"), HasSubstr(":1: version 9"));
+  EXPECT_THAT(broken(""), HasSubstr("not a session file"));
+  EXPECT_THAT(broken("{\"format\":\"hwsession\",\"version\":9}"), HasSubstr(":1: session file version 9"));
   const std::string head = "{\"format\":\"hwsession\",\"version\":1,\"cluster\":\"cluster brokers=3\",\"current\":0}\n";
-  EXPECT_THAT(broken(head + "[0,0,\"kill broker 1\"]\n"), HasSubstr(":2: an input stands before the first branch"));
+  EXPECT_THAT(broken(head + "[0,0,\"kill broker 1\"]\n"), HasSubstr(":2: an input appears before the first branch"));
   EXPECT_THAT(broken(head + "{\"branch\":0,\"parent\":-1,\"fork\":[0,0,0],\"end\":[9,9]}\n"), HasSubstr(":2: "));
   const std::string branch = "{\"branch\":0,\"parent\":-1,\"fork\":[0,0,0],\"end\":[1000,5,1]}\n";
   EXPECT_THAT(broken(head + branch + "[0,0,\"kick broker 1\"]\n"), HasSubstr(":3: "));
-  EXPECT_THAT(broken(head + branch + "not json\n"), HasSubstr(":3: this line is not JSON"));
+  EXPECT_THAT(broken(head + branch + "not json\n"), HasSubstr(":3: this line is not valid JSON"));
   EXPECT_EQ(text_of(*desk.core().latest()), first_end) << "what is refused changes nothing";
   std::filesystem::remove(path);
 }

@@ -110,8 +110,8 @@ TEST(Import, BrokersUnderNewNumbersAreNamed) {
   EXPECT_EQ(looked.layout.topics.at(0).settings.size(), 7u) << "wrapped over three lines";
   EXPECT_EQ(looked.told.partitions, 11u);
   EXPECT_EQ(count(looked, Kind::advice), 1u);
-  const std::string& advice = std::find_if(looked.told.remarks.begin(), looked.told.remarks.end(), [](const auto& r) { return r.kind == Kind::advice; })->text;
-  EXPECT_NE(advice.find("1004,1005,1006 run and hold nothing, and all copies are on 1001,1002,1003"), std::string::npos) << advice;
+  const std::string& advice = std::find_if(looked.told.remarks.begin(), looked.told.remarks.end(), [](const auto& r) { return r.kind == Kind::advice; })->text.english();
+  EXPECT_NE(advice.find("all replicas are on brokers 1001,1002,1003 (down), and none on brokers 1004,1005,1006 (running)"), std::string::npos) << advice;
 }
 
 TEST(Import, RowsCountBeforeTheHeaderAndAnErrorIsNoCluster) {
@@ -197,7 +197,7 @@ TEST(Import, OddTextsAreReadOrRefusedAndNeverEndTheProgram) {
   Found folder;
   read_file(tests::folder(), folder);
   ASSERT_EQ(folder.remarks.size(), 1u);
-  EXPECT_EQ(folder.remarks[0].text, "it cannot be read");
+  EXPECT_EQ(folder.remarks[0].text.english(), "cannot read the input");
   // What takes the square of its lines would be noticed here.
   std::string braces, turns, quotes;
   for (int i = 0; i < 100000; ++i) {
@@ -286,11 +286,11 @@ TEST(ImportTool, SaysWhatALossWouldDoAndEndsWithOneWhereAnyGoesOffline) {
   options.files = {"-"};
   EXPECT_NE(run(options, text, 0).find("3 brokers, 1 topic, 2 partitions"), std::string::npos);
   options.lose = {"broker=1"};
-  EXPECT_NE(run(options, text, 0).find("led by 2 instead of 1: t-0"), std::string::npos);
+  EXPECT_NE(run(options, text, 0).find("Leader moves from broker 1 to broker 2  1      t-0\n"), std::string::npos);
   options.lose = {"3"};
-  EXPECT_NE(run(options, text, 1).find("offline: t-1"), std::string::npos);
+  EXPECT_NE(run(options, text, 1).find("Offline  1      t-1\n"), std::string::npos);
   options.goals = {"drain=3"};
-  EXPECT_NE(run(options, text, 0).find("nothing changes for any partition"), std::string::npos) << "after the plan it holds nothing";
+  EXPECT_NE(run(options, text, 0).find("No partitions are affected."), std::string::npos) << "after the plan it holds nothing";
   options.lose = {"rack=x"};
   EXPECT_NE(run(options, text, 2).find("no broker is in rack 'x'"), std::string::npos);
   ToolOptions as;
@@ -300,6 +300,32 @@ TEST(ImportTool, SaysWhatALossWouldDoAndEndsWithOneWhereAnyGoesOffline) {
   as.as = "kcat";
   const std::string kcat = run(as, text, 0);
   EXPECT_EQ(run(as, kcat, 0), kcat) << "read again it says the same";
+}
+
+TEST(ImportTool, LoseAnyOneTriesEachRunningBrokerOnceWorstFirst) {
+  // Broker 4 is down. Losing broker 3 takes two partitions offline, broker 2 takes one, and broker 1 takes none.
+  const std::string text =
+      "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\nTopic: t Partition: 1 Leader: 3 Replicas: 3 Isr: 3\n"
+      "Topic: t Partition: 2 Leader: 2 Replicas: 2,4 Isr: 2\nTopic: t Partition: 3 Leader: 3 Replicas: 3 Isr: 3\n";
+  ToolOptions options;
+  options.files = {"-"};
+  options.lose = {"any=1"};
+  std::istringstream in(text);
+  std::ostringstream out, errors;
+  EXPECT_EQ(run_tool(options, in, out, errors), 1) << errors.str();
+  Names headings;
+  std::istringstream lines(out.str());
+  for (std::string line; std::getline(lines, line);)
+    if (line.starts_with("Without ")) headings.push_back(line);
+  EXPECT_EQ(headings, (Names{"Without broker 3:", "Without broker 2:", "Without broker 1:"})) << out.str();
+
+  Cluster cluster = cluster_of(pasted(text));
+  const std::vector<Loss> worst = lose_each(cluster, 2);
+  ASSERT_EQ(worst.size(), 2u) << "the limit drops the mildest loss";
+  EXPECT_EQ(worst[0].lost, (std::vector<BrokerId>{BrokerId{3}}));
+  EXPECT_EQ(worst[0].offline, (Names{"t-1", "t-3"}));
+  EXPECT_EQ(worst[1].lost, (std::vector<BrokerId>{BrokerId{2}}));
+  EXPECT_EQ(worst[1].offline, (Names{"t-2"}));
 }
 
 // --- texts that come out as they came --------------------------------------------------------------------------------------------------
@@ -437,8 +463,8 @@ TEST(ImportPlan, SaysWhatCannotBe) {
   EXPECT_EQ(fewer.told.plan.copies, 0) << "the copy that stays was there";
   EXPECT_EQ(join(fewer.layout.plan.at(0).replicas), "2,1");
   EXPECT_EQ(stuck.told.plan.impossible[0].about, place_of("t", 0));
-  EXPECT_EQ(planned("Topic: t Partition: 0 Leader: none Replicas: 1 Isr: 1\nTopic: t Partition: 1 Leader: 2 Replicas: 2 Isr: 2\n", {"drain=1"}).told.plan.impossible.at(0).text,
-            "it has no leader, so that nothing can be copied");
+  EXPECT_EQ(planned("Topic: t Partition: 0 Leader: none Replicas: 1 Isr: 1\nTopic: t Partition: 1 Leader: 2 Replicas: 2 Isr: 2\n", {"drain=1"}).told.plan.impossible.at(0).text.english(),
+            "the partition has no leader to replicate from");
   for (const char* goal : {"drain=9", "drain=1,9", "rf=x", ""}) {
     const Looked odd = planned(kThree, {goal});
     ASSERT_EQ(odd.told.plan.impossible.size(), 1u) << goal;
@@ -505,17 +531,17 @@ TEST(ImportPlacement, ThatCannotBeIsToldAndLeftToKafka) {
     EXPECT_EQ(replicas_of(looked), "");
     EXPECT_TRUE(session_of(looked.layout).ok());
     for (const auto& r : looked.told.remarks)
-      if (r.kind == Kind::warning && r.about == place_of("quotes")) return r.text;
+      if (r.kind == Kind::warning && r.about == place_of("quotes")) return r.text.english();
     return std::string();
   };
-  EXPECT_EQ(why(wanted_topic(8, 4, "in-rack")), "quotes: in-rack wants all 4 copies of a partition in one rack, and rack rack-a has 2 brokers; it is placed as Kafka places new topics");
-  EXPECT_NE(why(wanted_topic(6, 3, "cross-rack")).find("in a rack of its own, and there are 2 racks"), std::string::npos);
-  EXPECT_NE(why(wanted_topic(3, 2, "balanced-leaders")).find("3 partitions do not go into 2 racks"), std::string::npos);
-  EXPECT_NE(why(wanted_topic(2, 2, "in-rack", false)).find("needs the racks of all brokers"), std::string::npos);
-  EXPECT_NE(why(wanted_topic(3, 2, "static\n    staticAssignments: [[1, 2]]")).find("places for 1 partitions"), std::string::npos);
-  EXPECT_NE(why(wanted_topic(1, 2, "static\n    staticAssignments: [[1, 1]]")).find("one has '1,1'"), std::string::npos);
+  EXPECT_EQ(why(wanted_topic(8, 4, "in-rack")), "quotes: in-rack requires all 4 replicas of a partition in one rack, but rack rack-a has 2 brokers; using Kafka's default replica placement");
+  EXPECT_NE(why(wanted_topic(6, 3, "cross-rack")).find("a separate rack for each of 3 replicas, but the cluster has 2 racks"), std::string::npos);
+  EXPECT_NE(why(wanted_topic(3, 2, "balanced-leaders")).find("3 partitions cannot be divided evenly among 2 racks"), std::string::npos);
+  EXPECT_NE(why(wanted_topic(2, 2, "in-rack", false)).find("requires a rack for every broker"), std::string::npos);
+  EXPECT_NE(why(wanted_topic(3, 2, "static\n    staticAssignments: [[1, 2]]")).find("assignments for 1 partition, but the topic has 3"), std::string::npos);
+  EXPECT_NE(why(wanted_topic(1, 2, "static\n    staticAssignments: [[1, 1]]")).find("one assignment is '1,1'"), std::string::npos);
   EXPECT_NE(why(wanted_topic(1, 2, "static-in-rack\n    staticRackAssignments: [rack-z]")).find("rack rack-z has 0 brokers"), std::string::npos);
-  EXPECT_NE(why(wanted_topic(2, 2, "round-robin")).find("has no strategy 'round-robin'"), std::string::npos);
+  EXPECT_NE(why(wanted_topic(2, 2, "round-robin")).find("unknown topicctl strategy 'round-robin'"), std::string::npos);
   // Rack-spread by Kafka: two copies in each, and a rack may go.
   EXPECT_TRUE(lost(wanted_topic(8, 4, "in-rack"), {1, 2}).offline.empty());
   EXPECT_FALSE(session_of(wanted_topic(2000000000, 1, "in-rack").layout).ok());

@@ -98,14 +98,14 @@ TEST_F(LabKafka, StoppedKilledPaused) {
   EXPECT_EQ(host_->latest()->source->kind, api::EngineKind::lab);
   told("stop broker 1");
   until([](const api::Snapshot& s) { return state(s, kOne) == BrokerState::stopped && in_sync(s, kOne) == 0; });
-  EXPECT_THAT(ask("pause broker 1").error, HasSubstr("is not running"));
+  EXPECT_THAT(ask("pause broker 1").error.english(), HasSubstr("is not running"));
   told("start broker 1");
   until([](const api::Snapshot& s) { return state(s, kOne) == BrokerState::running && in_sync(s, kOne) == 3; });
 
   told("kill broker 2");
   until([](const api::Snapshot& s) { return state(s, kTwo) == BrokerState::killed && in_sync(s, kTwo) == 0; });
   told("pause broker 3");
-  EXPECT_THAT(ask("stop broker 3").error, HasSubstr("a hung process"));
+  EXPECT_THAT(ask("stop broker 3").error.english(), HasSubstr("is paused and cannot handle SIGTERM"));
   until([](const api::Snapshot& s) { return state(s, kThree) == BrokerState::paused && in_sync(s, kThree) == 0; });
 }
 
@@ -159,7 +159,7 @@ TEST_F(LabKafka, SeenByALoginOverTls) {
     return false;
   };
   EXPECT_TRUE(becomes(other, [](const api::Snapshot& s) { return s.brokers.size() == 3 && !s.topics.empty() && s.topics[0]->partitions[0]->replicas[0].leo.v >= 0; }));
-  EXPECT_EQ(other.latest()->source->trouble, "");
+  EXPECT_EQ(other.latest()->source->trouble.english(), "");
 
   std::ifstream file(login_file_);
   std::string text{std::istreambuf_iterator<char>(file), {}};
@@ -168,7 +168,7 @@ TEST_F(LabKafka, SeenByALoginOverTls) {
   std::ofstream(wrong) << text;
   tool.config = wrong;
   attach::AttachedHost refused(attach::host_options(tool).value());
-  EXPECT_TRUE(becomes(refused, [](const api::Snapshot& s) { return s.source && s.source->trouble.find("invalid credentials with SASL mechanism SCRAM-SHA-256") != std::string::npos; }))
+  EXPECT_TRUE(becomes(refused, [](const api::Snapshot& s) { return s.source && s.source->trouble.english().find("invalid credentials with SASL mechanism SCRAM-SHA-256") != std::string::npos; }))
       << refused.latest()->source->trouble;
   std::filesystem::remove(wrong);
 }
@@ -201,10 +201,10 @@ TEST_F(LabKafka, WhatIsAskedComesFromNowAndWhatCannotBeIsRefusedWithItsReason) {
   told("topic create few partitions=1 replication=3");
   EXPECT_EQ(told("produce few-0 count=7 acks=all"), "acknowledged 7, failed 0");
   EXPECT_EQ(told("offsets few"), "few:0:7");
-  EXPECT_THAT(ask("produce few-0 max.request.size=10").error, HasSubstr("does not know that setting"));
-  EXPECT_THAT(ask("freeze replica few-0 1").error, HasSubstr("one connection carries all partitions"));
-  EXPECT_THAT(ask("step 3").error, HasSubstr("the clock's time"));
-  EXPECT_THAT(ask("kill broker 9").error, HasSubstr("there is no broker 9"));
+  EXPECT_THAT(ask("produce few-0 max.request.size=10").error.english(), HasSubstr("does not support this setting"));
+  EXPECT_THAT(ask("freeze replica few-0 1").error.english(), HasSubstr("all partitions between two real brokers share one connection"));
+  EXPECT_THAT(ask("step 3").error.english(), HasSubstr("real brokers run in real time"));
+  EXPECT_THAT(ask("kill broker 9").error.english(), HasSubstr("there is no broker 9"));
 }
 
 }  // namespace lab_kafka_test

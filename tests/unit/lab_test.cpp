@@ -87,7 +87,7 @@ TEST(LabProcesses, TheyAreStartedPausedAndEnded) {
 
     const Result<int> missing = processes.start({"/no/such/java"}, "/", log);
     ASSERT_FALSE(missing.ok());
-    EXPECT_THAT(missing.error().text, HasSubstr("/no/such/java"));
+    EXPECT_THAT(missing.error().text.english(), HasSubstr("/no/such/java"));
 
     const int sleeper = processes.start({"/bin/sleep", "1000"}, "/", log).value();
     EXPECT_TRUE(processes.runs(sleeper));
@@ -286,7 +286,7 @@ TEST(Lab, AReleaseIsFoundByItsJars) {
   const fs::path top = fs::path(testing::TempDir()) / "lab_release";
   fs::remove_all(top);
   fs::create_directories(top / "libs");
-  EXPECT_THAT(find_release(top).error().text, HasSubstr("there is no Apache Kafka"));
+  EXPECT_THAT(find_release(top).error().text.english(), HasSubstr("Apache Kafka not found"));
   std::ofstream(top / "libs" / "kafka_2.13-4.1.2-sources.jar") << "";
   EXPECT_FALSE(find_release(top).ok());
   std::ofstream(top / "libs" / "kafka_2.13-4.1.2.jar") << "";
@@ -294,7 +294,7 @@ TEST(Lab, AReleaseIsFoundByItsJars) {
   EXPECT_EQ(find_release(top / "libs").value().version, "4.1.2");
   fs::remove(top / "libs" / "kafka_2.13-4.1.2.jar");
   std::ofstream(top / "libs" / "kafka_2.12-2.8.2.jar") << "";
-  EXPECT_THAT(find_release(top).error().text, HasSubstr("ZooKeeper"));
+  EXPECT_THAT(find_release(top).error().text.english(), HasSubstr("ZooKeeper"));
   fs::remove_all(top);
 }
 

@@ -34,7 +34,7 @@ Lesson read(const std::string& text) {
 std::string faults(const std::string& text) {
   const Result<Scenario> scenario = parse_scenario("l.hw", text);
   EXPECT_FALSE(scenario.ok()) << "no fault was found";
-  return scenario.ok() ? "" : scenario.error().text;
+  return scenario.ok() ? "" : scenario.error().text.english();
 }
 
 TEST(Lesson, StepsHoldTheirCommandsAndQuestions) {
@@ -107,16 +107,16 @@ TEST(Lesson, ATurnStandsBeforeTheActThatItAsksFor) {
   EXPECT_EQ(lesson.steps[0].reveal, 1u);
   EXPECT_EQ(lesson.steps[1].reveal, 4u);
   EXPECT_EQ(lesson.steps[1].end, 6u);
-  EXPECT_THAT(faults(kHead + kFirst + turn + "advance 1s\n"), HasSubstr("the first command after @turn is what the person is to do"));
-  EXPECT_THAT(faults(kHead + kFirst + turn + "kill broker 0\n" + turn), HasSubstr("a step has one turn"));
-  EXPECT_THAT(faults(kHead + kFirst + kAsk + words("@reveal", "So") + turn + "kill broker 0\n"), HasSubstr("'@turn' stands before @reveal"));
+  EXPECT_THAT(faults(kHead + kFirst + turn + "advance 1s\n"), HasSubstr("the first command after @turn must be the learner's action"));
+  EXPECT_THAT(faults(kHead + kFirst + turn + "kill broker 0\n" + turn), HasSubstr("a step can have only one @turn"));
+  EXPECT_THAT(faults(kHead + kFirst + kAsk + words("@reveal", "So") + turn + "kill broker 0\n"), HasSubstr("'@turn' must come before @reveal"));
 }
 
 TEST(Lesson, NumbersOfTheRunAreNamedNotTyped) {
   const Lesson lesson = read(kHead + words("@step", "It is {behind t-0 2} behind, {lost web} are lost") + "cluster brokers=2\n");
   EXPECT_EQ(lesson.steps[0].text.of("en"), "It is {behind t-0 2} behind, {lost web} are lost");
   for (const char* wrong : {"{many web}", "{lost}", "{lost web"})
-    EXPECT_THAT(faults(kHead + words("@step", wrong) + "cluster brokers=2\n"), HasSubstr("names no number of the run")) << wrong;
+    EXPECT_THAT(faults(kHead + words("@step", wrong) + "cluster brokers=2\n"), HasSubstr("is not a valid placeholder")) << wrong;
 }
 
 TEST(Lesson, LanguageIsTheNearestThatThereIs) {
@@ -134,62 +134,62 @@ TEST(Lesson, PlainScenariosAreNone) {
   EXPECT_TRUE(api::holds_lesson("# x\n" + kHead));
   const auto file = api::read_lesson("l.hw", "cluster brokers=2\n");
   ASSERT_FALSE(file.ok());
-  EXPECT_THAT(file.error().text, HasSubstr("l.hw: this scenario is no lesson"));
+  EXPECT_THAT(file.error().text.english(), HasSubstr("l.hw: this scenario is not a lesson"));
 }
 
 TEST(Lesson, FaultsOfTextsNameLineAndRule) {
   EXPECT_EQ(faults("@lesson\n  en: A\n  zh_TW: 甲\n" + kFirst), "l.hw:1: this @lesson has no text in zh_CN");
   EXPECT_EQ(faults("@lesson\n  en: A\n  zh_TW:\n  zh_CN: 甲\n" + kFirst), "l.hw:1: the text of this @lesson in zh_TW is empty");
   EXPECT_THAT(faults(kHead + "@step\n  en: A\n  zh-TW: 甲\n  zh_CN: 甲\ncluster brokers=1\n"),
-              HasSubstr("l.hw:8: 'zh-TW' is no language of lessons (expected: en, zh_TW, zh_CN)"));
+              HasSubstr("l.hw:8: 'zh-TW' is not a supported lesson language (expected: en, zh_TW, zh_CN)"));
   EXPECT_EQ(faults(kHead + "@step\n  en: A\n  zh_TW: 甲\n  zh_CN: 甲\n  en: B\ncluster brokers=1\n"),
             "l.hw:10: 'en' is given twice for this @step");
   EXPECT_EQ(faults(kHead + "@step\n  Hello\n  en: A\n  zh_TW: 甲\n  zh_CN: 甲\ncluster brokers=1\n"),
-            "l.hw:7: these words of @step stand behind no language (expected: en, zh_TW, zh_CN, each followed by a colon)");
+            "l.hw:7: this text of @step has no language code (expected: en, zh_TW, zh_CN, each followed by a colon)");
   EXPECT_THAT(faults(kHead + "@step Hello\n  en: A\n  zh_TW: 甲\n  zh_CN: 甲\ncluster brokers=1\n"),
-              HasSubstr("l.hw:6: nothing may follow '@step' on its line"));
+              HasSubstr("l.hw:6: unexpected text after '@step'"));
 }
 
 TEST(Lesson, FaultsOfDirectivesNameLineAndRule) {
   EXPECT_EQ(faults(kHead + "@sept\n" + kFirst), "l.hw:6: unknown directive '@sept'; did you mean '@step'?");
   EXPECT_THAT(faults(kHead + "@coffee\n" + kFirst), HasSubstr("l.hw:6: unknown directive '@coffee' (expected: @lesson, @chapter, @take, @step"));
-  EXPECT_EQ(faults(kFirst), "l.hw:1: '@step' stands before @lesson, with which a lesson begins");
-  EXPECT_EQ(faults(kHead + kHead + kFirst), "l.hw:6: a file holds one lesson; the other @lesson is in line 1");
-  EXPECT_EQ(faults(kHead + kFirst + words("@chapter", "C")), "l.hw:11: @chapter stands once, between @lesson and the first @step");
-  EXPECT_EQ(faults(kHead + words("@take", "A") + words("@take", "B") + kFirst), "l.hw:10: @take stands once, between @lesson and the first @step");
-  EXPECT_EQ(faults(kHead + "@speed 2\n" + kFirst), "l.hw:6: '@speed' stands before the first @step");
-  EXPECT_EQ(faults(kHead + kFirst + "@speed fast\n"), "l.hw:11: 'fast' is no speed (expected: 0.01 to 1000 virtual seconds a real second)");
-  EXPECT_THAT(faults(kHead + kFirst + "@speed 0\n"), HasSubstr("'0' is no speed"));
-  EXPECT_EQ(faults(kHead + kFirst + "@show\n"), "l.hw:11: '@show' names nothing (expected: broker 0, test_repli-0, test_repli-0 1 for its replica on broker 1, producer P, consumer C, records test_repli-0)");
+  EXPECT_EQ(faults(kFirst), "l.hw:1: '@step' appears before @lesson. A lesson must begin with @lesson");
+  EXPECT_EQ(faults(kHead + kHead + kFirst), "l.hw:6: a file can contain only one lesson. The other @lesson is on line 1");
+  EXPECT_EQ(faults(kHead + kFirst + words("@chapter", "C")), "l.hw:11: @chapter must appear only once, between @lesson and the first @step");
+  EXPECT_EQ(faults(kHead + words("@take", "A") + words("@take", "B") + kFirst), "l.hw:10: @take must appear only once, between @lesson and the first @step");
+  EXPECT_EQ(faults(kHead + "@speed 2\n" + kFirst), "l.hw:6: '@speed' must come after the first @step");
+  EXPECT_EQ(faults(kHead + kFirst + "@speed fast\n"), "l.hw:11: 'fast' is not a valid speed (expected: 0.01 to 1000 virtual seconds per real second)");
+  EXPECT_THAT(faults(kHead + kFirst + "@speed 0\n"), HasSubstr("'0' is not a valid speed"));
+  EXPECT_EQ(faults(kHead + kFirst + "@show\n"), "l.hw:11: '@show' needs a target (expected: broker 0, test_repli-0, test_repli-0 1 for its replica on broker 1, producer P, consumer C, records test_repli-0)");
   EXPECT_THAT(faults(kHead + kFirst + "@show broker two\n"), HasSubstr("l.hw:11: '@show' cannot show 'broker two'"));
   EXPECT_THAT(faults(kHead + kFirst + "@show t\n"), HasSubstr("l.hw:11: '@show' cannot show 't'"));
-  EXPECT_EQ(faults(kHead + kFirst + "@show t-0\n  en: x\n"), "l.hw:12: '@show' takes no indented words");
+  EXPECT_EQ(faults(kHead + kFirst + "@show t-0\n  en: x\n"), "l.hw:12: '@show' takes no indented text");
   EXPECT_EQ(faults(kHead), "l.hw:1: this lesson has no @step");
 }
 
 TEST(Lesson, FaultsOfQuestionsNameLineAndRule) {
   EXPECT_EQ(faults(kHead + kFirst + kAsk), "l.hw:11: this question has no @reveal");
   EXPECT_EQ(faults(kHead + kFirst + kAsk + words("@step", "S")), "l.hw:11: this question has no @reveal");
-  EXPECT_EQ(faults(kHead + kFirst + kAsk + kAsk), "l.hw:23: a step asks one question; the other @ask is in line 11\nl.hw:11: this question has no @reveal");
+  EXPECT_EQ(faults(kHead + kFirst + kAsk + kAsk), "l.hw:23: a step can have only one question. The other @ask is on line 11\nl.hw:11: this question has no @reveal");
   EXPECT_EQ(faults(kHead + kFirst + words("@ask", "Q") + words("@choice right", "A") + words("@reveal", "R")),
-            "l.hw:11: this question has 1 choice; at least two are needed");
+            "l.hw:11: this question has 1 choice, but needs at least 2");
   EXPECT_EQ(faults(kHead + kFirst + words("@ask", "Q") + words("@choice", "A") + words("@choice", "B") + words("@reveal", "R")),
             "l.hw:11: none of this question's choices is marked right (@choice right)");
   EXPECT_EQ(faults(kHead + kFirst + kAsk + words("@choice right", "C") + words("@reveal", "R")),
-            "l.hw:11: 2 of this question's choices are marked right; one is");
+            "l.hw:11: 2 of this question's choices are marked right, but only one is allowed");
   EXPECT_THAT(faults(kHead + kFirst + kAsk + words("@choice 3", "C") + words("@reveal", "R")),
               HasSubstr("l.hw:23: '@choice 3': only 'right' may follow '@choice'"));
-  EXPECT_EQ(faults(kHead + kFirst + words("@choice", "C")), "l.hw:11: '@choice' stands between @ask and @reveal");
-  EXPECT_EQ(faults(kHead + kFirst + words("@reveal", "R")), "l.hw:11: '@reveal' stands after an @ask and its choices");
-  EXPECT_EQ(faults(kHead + kFirst + kAsk + words("@reveal", "R") + words("@reveal", "R")), "l.hw:27: this step has a @reveal already");
+  EXPECT_EQ(faults(kHead + kFirst + words("@choice", "C")), "l.hw:11: '@choice' must be between @ask and @reveal");
+  EXPECT_EQ(faults(kHead + kFirst + words("@reveal", "R")), "l.hw:11: '@reveal' must come after an @ask and its choices");
+  EXPECT_EQ(faults(kHead + kFirst + kAsk + words("@reveal", "R") + words("@reveal", "R")), "l.hw:27: this step already has a @reveal");
 }
 
 TEST(Lesson, FaultsOfCommandsNameLineAndRule) {
-  EXPECT_EQ(faults(kHead + "cluster brokers=1\nadvance 1s\n" + kFirst), "l.hw:6: this command stands before the first @step");
-  EXPECT_EQ(faults("cluster brokers=1\n" + kHead + kFirst), "l.hw:1: this command stands before @lesson");
+  EXPECT_EQ(faults(kHead + "cluster brokers=1\nadvance 1s\n" + kFirst), "l.hw:6: this command must come after the first @step");
+  EXPECT_EQ(faults("cluster brokers=1\n" + kHead + kFirst), "l.hw:1: this command must come after @lesson");
   EXPECT_EQ(faults(kHead + kFirst + kAsk + "kill broker 0\n" + words("@reveal", "R")),
-            "l.hw:23: this command stands between @ask and @reveal; commands lead to a question or follow its @reveal");
-  EXPECT_EQ(faults(kHead + words("@step", "S") + "advance 1s\n"), "l.hw:10: a lesson begins with a cluster of its own (cluster brokers=3)");
+            "l.hw:23: commands are not allowed between @ask and @reveal. Move this one before @ask or after @reveal");
+  EXPECT_EQ(faults(kHead + words("@step", "S") + "advance 1s\n"), "l.hw:10: a lesson must begin by creating a cluster (cluster brokers=3)");
   EXPECT_THAT(faults(kHead + words("@step", "S")), HasSubstr("l.hw:1: this lesson has no commands"));
   EXPECT_THAT(faults(kHead + kFirst + "make coffee\n"), HasSubstr("l.hw:11: unknown command 'make'"));
 }
@@ -239,8 +239,8 @@ bool has_chinese(const std::string& text) {
 }
 
 /// Words of one region that the other writes otherwise (docs/glossary.md).
-const std::vector<std::string> kOnlyCn{"分区", "领导者", "追随者", "消息", "集群", "日志", "确认", "启动", "发送", "网络", "这", "个", "时"};
-const std::vector<std::string> kOnlyTw{"分割槽", "首領", "跟隨者", "訊息", "叢集", "日誌", "確認", "啟動", "這", "個", "時"};
+const std::vector<std::string> kOnlyCn{"分区", "选举", "生产者", "消费者", "事务", "丢失", "消息", "集群", "日志", "确认", "启动", "发送", "网络", "这", "个", "时"};
+const std::vector<std::string> kOnlyTw{"分割區", "選舉", "生產者", "消費者", "交易", "遺失", "訊息", "叢集", "日誌", "確認", "啟動", "傳送", "網路", "這", "個", "時"};
 
 void expect_languages(const std::string& where, const LessonText& text) {
   EXPECT_FALSE(has_chinese(text.of("en"))) << where << ": " << text.of("en");

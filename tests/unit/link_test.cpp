@@ -30,14 +30,14 @@ TEST(Link, CutOrChangedItIsNeverAnotherRun) {
     const Result<std::string> read = read_link(changed);
     EXPECT_TRUE(!read || read.value() == kRun) << at;
   }
-  EXPECT_THAT(read_link("highwater:12/abc").error().text, HasSubstr("version 12"));
+  EXPECT_THAT(read_link("highwater:12/abc").error().text.english(), HasSubstr("version 12"));
 }
 
 TEST(Link, WhatDoesNotFitIsRefusedAtBothEnds) {
   Random random(1);
   std::string noise;
   while (noise.size() < kLinkLengthMax) noise += static_cast<char>(random.below(256));
-  EXPECT_THAT(make_link(noise).error().text, HasSubstr("does not fit"));
+  EXPECT_THAT(make_link(noise).error().text.english(), HasSubstr("does not fit"));
   EXPECT_EQ(read_link(make_link(noise.substr(0, 5000)).value()).value(), noise.substr(0, 5000));
   const std::string bomb(kLinkedBytesMax + 1, '\n');
   EXPECT_FALSE(make_link(bomb).ok());

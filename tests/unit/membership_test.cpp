@@ -71,18 +71,18 @@ TEST(Membership, OneLeavesWhenItHasStoppedAndHoldsNothing) {
   session.cluster().check_after_every_event(true);
   run(session, "broker add 3 rack=c");
   run(session, "settle");
-  EXPECT_THAT(refusal(session, "broker remove 3"), HasSubstr("broker 3 runs: stop it first"));
-  EXPECT_THAT(refusal(session, "broker remove 9"), HasSubstr("there is no broker 9 (there are 0,1,2,3)"));
+  EXPECT_THAT(refusal(session, "broker remove 3"), HasSubstr("broker 3 is running: stop it first"));
+  EXPECT_THAT(refusal(session, "broker remove 9"), HasSubstr("there is no broker 9 (valid ids: 0,1,2,3)"));
   run(session, "reassign t-0 replicas=3,1,2");
   run(session, "settle");
   run(session, "stop broker 3");
   run(session, "settle");
-  EXPECT_THAT(refusal(session, "broker remove 3"), HasSubstr("broker 3 still has 1 replica(s), like that of t-0"));
+  EXPECT_THAT(refusal(session, "broker remove 3"), HasSubstr("broker 3 still hosts 1 replica, including t-0"));
   run(session, "reassign t-0 replicas=0,1,2");
   run(session, "settle");
   EXPECT_THAT(run(session, "broker remove 3"), HasSubstr("Broker 3 is no longer registered."));
   EXPECT_THAT(run(session, "brokers"), Not(HasSubstr("\n3 ")));
-  EXPECT_THAT(refusal(session, "start broker 3"), HasSubstr("there is no broker 3 (there are 0,1,2)"));
+  EXPECT_THAT(refusal(session, "start broker 3"), HasSubstr("there is no broker 3 (valid ids: 0,1,2)"));
   EXPECT_THAT(refusal(session, "topic create four replication=4"), HasSubstr("only 3 broker(s) are registered"));
   run(session, "start all");
   run(session, "bring-back");
@@ -96,9 +96,9 @@ TEST(Membership, OneLeavesWhenItHasStoppedAndHoldsNothing) {
 
 TEST(Membership, OddOnesAreRefused) {
   scenario::Session session = three();
-  EXPECT_THAT(refusal(session, "broker add 1"), HasSubstr("there is a broker 1 already"));
+  EXPECT_THAT(refusal(session, "broker add 1"), HasSubstr("broker 1 already exists"));
   run(session, "kill broker 1");
-  EXPECT_THAT(refusal(session, "broker add 1"), HasSubstr("there is a broker 1 already")) << "a killed one is still a part of it";
+  EXPECT_THAT(refusal(session, "broker add 1"), HasSubstr("broker 1 already exists")) << "a killed one is still a part of it";
   EXPECT_FALSE(scenario::parse_line("broker add").ok());
   EXPECT_FALSE(scenario::parse_line("broker add x").ok());
   EXPECT_FALSE(scenario::parse_line("broker add 4 host=a").ok());

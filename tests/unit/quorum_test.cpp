@@ -66,7 +66,7 @@ TEST(Quorum, APausedLeaderWakesUpAndFindsThatNobodyFollows) {
   EXPECT_NE(next, 101);
   const std::int64_t changes = world(session).meta.offset().v;
   run(session, "resume controller 101");
-  EXPECT_THAT(run(session, "events kind=controller"), HasSubstr("Controller 101 leads no more; for 3 s no majority of the controllers fetched from it"));
+  EXPECT_THAT(run(session, "events kind=controller"), HasSubstr("Controller 101 resigned as quorum leader; it received no fetch requests from a majority of voters for 3 s"));
   run(session, "advance 5s");
   EXPECT_EQ(world(session).quorum.active, next);
   EXPECT_EQ(world(session).meta.offset().v, changes);
@@ -85,7 +85,7 @@ TEST(Quorum, WithoutAMajorityWhatIsThereGoesOnAndNothingIsDecided) {
 
   const scenario::Answer refused = tests::attempt(session, "topic create u");
   EXPECT_FALSE(refused.ok);
-  EXPECT_THAT(refused.error.text, HasSubstr("1 of 3 controllers run, and it takes 2"));
+  EXPECT_THAT(refused.error.text.english(), HasSubstr("1 of 3 controllers is running, and a majority needs 2"));
   EXPECT_EQ(refused.error.code, ErrorCode::REQUEST_TIMED_OUT);
 
   run(session, "kill broker 3");
@@ -178,11 +178,11 @@ TEST(Quorum, WhatItCannotBeIsRefusedWithTheReason) {
   EXPECT_THROW(tests::session({"cluster brokers=3 preset=0.11 controllers=3"}), std::runtime_error);
   EXPECT_THROW(tests::session({"cluster brokers=2 combined=3"}), std::runtime_error);
   scenario::Session one = tests::session({"cluster brokers=3"});
-  EXPECT_THAT(tests::attempt(one, "kill controller").error.text, HasSubstr("begin one with controllers=3"));
+  EXPECT_THAT(tests::attempt(one, "kill controller").error.text.english(), HasSubstr("create a cluster with controllers=3"));
   scenario::Session session = three();
-  EXPECT_THAT(tests::attempt(session, "kill controller 7").error.text, HasSubstr("there are 101,102,103"));
-  EXPECT_THAT(tests::attempt(session, "start controller 101").error.text, HasSubstr("is running already"));
-  EXPECT_THAT(tests::attempt(session, "cut controller-9->controller-101").error.text, HasSubstr("there is no controller 9"));
+  EXPECT_THAT(tests::attempt(session, "kill controller 7").error.text.english(), HasSubstr("controller ids: 101,102,103"));
+  EXPECT_THAT(tests::attempt(session, "start controller 101").error.text.english(), HasSubstr("is already running"));
+  EXPECT_THAT(tests::attempt(session, "cut controller-9->controller-101").error.text.english(), HasSubstr("there is no controller 9"));
 }
 
 }  // namespace quorum_test

@@ -41,8 +41,8 @@ TEST(Voters, ANewControllerCatchesUpAndThenVotes) {
   EXPECT_EQ(voters(session), "101,102,103") << "it starts first";
   run(session, "advance 12s");
   EXPECT_EQ(voters(session), "101,102,103,104");
-  EXPECT_THAT(run(session, "events kind=controller"), HasSubstr("Controller 104 votes now; 4 controllers vote, and 3 of them decide"));
-  EXPECT_THAT(attempt(session, "controller add 104").error.text, HasSubstr("The voter id for ReplicaKey(id=104, directoryId="));
+  EXPECT_THAT(run(session, "events kind=controller"), HasSubstr("Controller 104 is now a voter; the quorum has 4 voters, so a majority is 3"));
+  EXPECT_THAT(attempt(session, "controller add 104").error.text.english(), HasSubstr("The voter id for ReplicaKey(id=104, directoryId="));
   run(session, "kill controller 104");
   run(session, "kill controller 103");
   run(session, "advance 10s");
@@ -80,7 +80,7 @@ TEST(Voters, OneThatIsRemovedRunsOnAndTheLeaderAmongThemResigns) {
   run(session, "advance 5s");
   EXPECT_THAT(run(session, "quorum"), HasSubstr("101   running  observer"));
   EXPECT_EQ(world(session).ledger.sums(ProducerIndex{0}).failed, 0);
-  EXPECT_THAT(attempt(session, "controller remove 101").error.text, HasSubstr("Cannot remove voter ReplicaKey(id=101"));
+  EXPECT_THAT(attempt(session, "controller remove 101").error.text.english(), HasSubstr("Cannot remove voter ReplicaKey(id=101"));
   run(session, "stop controller 101");
   run(session, "controller remove 101");
   EXPECT_THAT(run(session, "quorum"), Not(HasSubstr("101 "))) << "it has left for good";
@@ -96,7 +96,7 @@ TEST(Voters, OfTwoTheOneThatIsLeftMustActWhileItStillLeads) {
     run(session, "advance 10s");
     EXPECT_EQ(decides(world(session)), wait == 1) << "two voters of which one is dead have no majority";
     if (wait == 1) {
-      EXPECT_THAT(attempt(session, "controller remove 101").error.text, HasSubstr("Cannot remove voter")) << "nobody would be left";
+      EXPECT_THAT(attempt(session, "controller remove 101").error.text.english(), HasSubstr("Cannot remove voter")) << "nobody would be left";
     }
   }
 }
@@ -125,8 +125,8 @@ TEST(Snapshots, AreLoadedByWhoIsTooFarBehind) {
   run(session, "controller add 104");
   run(session, "advance 5s");
   const std::string told = run(session, "events kind=controller");
-  EXPECT_THAT(told, HasSubstr("Controller 103 loads a snapshot of the metadata"));
-  EXPECT_THAT(told, HasSubstr("Controller 104 loads a snapshot of the metadata"));
+  EXPECT_THAT(told, HasSubstr("Controller 103 is loading a metadata snapshot"));
+  EXPECT_THAT(told, HasSubstr("Controller 104 is loading a metadata snapshot"));
   EXPECT_EQ(voters(session), "101,102,103,104");
   EXPECT_LE(world(session).quorum.controllers[0].log.end - world(session).quorum.controllers[2].log.end, 1);
 }
@@ -197,13 +197,13 @@ TEST(BeforeThePreVote, AControllerBeginsAnEpochWithEachTry) {
 
 TEST(IfAControllerDied, TheLastMajorityIsNamed) {
   scenario::Session session = begun("controllers=3");
-  EXPECT_THAT(run(session, "what-if controller 102"), HasSubstr("the one that leads goes on leading"));
-  EXPECT_THAT(run(session, "what-if controller 101"), HasSubstr("s later; no client notices"));
+  EXPECT_THAT(run(session, "what-if controller 102"), HasSubstr("the active controller would not change"));
+  EXPECT_THAT(run(session, "what-if controller 101"), HasSubstr(" s, with no effect on clients"));
   run(session, "kill controller 103");
   run(session, "advance 2s");
-  EXPECT_THAT(run(session, "what-if controller 102"), HasSubstr("1 of 3 voters would be left, and it takes 2: nothing is decided any more"));
-  EXPECT_THAT(run(session, "what-if"), HasSubstr("controller 103: it does not run"));
-  EXPECT_THAT(attempt(session, "what-if controller 9").error.text, HasSubstr("there is no controller 9"));
+  EXPECT_THAT(run(session, "what-if controller 102"), HasSubstr("1 of 3 voters would remain, but a majority needs 2, so metadata changes would stop"));
+  EXPECT_THAT(run(session, "what-if"), HasSubstr("controller 103: not running"));
+  EXPECT_THAT(attempt(session, "what-if controller 9").error.text.english(), HasSubstr("there is no controller 9"));
 }
 
 TEST(IfAControllerDied, WhatHelpsIsToStartOne) {
@@ -215,7 +215,7 @@ TEST(IfAControllerDied, WhatHelpsIsToStartOne) {
   while (search.work(100000)) {}
   std::string found;
   for (const history::Remedy& r : search.known().found) found += r.command + ": " + render(r.saves.front().text, r.saves.front().args) + "\n";
-  EXPECT_THAT(found, HasSubstr("start controller 102: controllers decide again"));
+  EXPECT_THAT(found, HasSubstr("start controller 102: a controller is active again"));
 }
 
 }  // namespace quorum_voters_test

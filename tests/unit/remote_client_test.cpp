@@ -68,7 +68,7 @@ TEST(RemoteClient, WhoDoesNotAnswerIsNamed) {
   Found found;
   const Status asked = read_cluster("127.0.0.1:1", "", found);
   ASSERT_FALSE(asked.ok());
-  EXPECT_EQ(asked.error().text.find("127.0.0.1:1: "), 0u) << asked.error().text;
+  EXPECT_EQ(asked.error().text.english().find("127.0.0.1:1: "), 0u) << asked.error().text;
   EXPECT_TRUE(found.accounts.empty());
 }
 

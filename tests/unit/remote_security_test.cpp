@@ -68,19 +68,19 @@ TEST(RemoteSecurity, LoginsAreThoseOfKafkasTools) {
   EXPECT_EQ(alice.value().bootstrap, "a:1,b:2");
   EXPECT_EQ(alice.value().security->login->user, "al\"ice");
   EXPECT_EQ(alice.value().security->login->password, "p;w d");
-  EXPECT_EQ(alice.value().security->shown(), "al\"ice by SCRAM-SHA-512") << "the password is in no text for people";
+  EXPECT_EQ(alice.value().security->shown().english(), "al\"ice with SCRAM-SHA-512") << "the password is in no text for people";
   EXPECT_FALSE(alice.value().security->tls);
-  EXPECT_THAT(read("security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER").error().text, HasSubstr("OAUTHBEARER"));
-  EXPECT_THAT(read("security.protocol=SASL_SSL").error().text, HasSubstr("GSSAPI")) << "Kafka's default";
-  EXPECT_THAT(read("security.protocol=TLS").error().text, HasSubstr("security.protocol=TLS"));
-  EXPECT_THAT(read("security.protocol=SASL_SSL\nsasl.mechanism=PLAIN").error().text, HasSubstr("sasl.jaas.config"));
-  EXPECT_THAT(read("security.protocol=SSL\nssl.truststore.location=/no/such").error().text, HasSubstr("ssl.truststore.location: /no/such"));
+  EXPECT_THAT(read("security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER").error().text.english(), HasSubstr("OAUTHBEARER"));
+  EXPECT_THAT(read("security.protocol=SASL_SSL").error().text.english(), HasSubstr("GSSAPI")) << "Kafka's default";
+  EXPECT_THAT(read("security.protocol=TLS").error().text.english(), HasSubstr("security.protocol=TLS"));
+  EXPECT_THAT(read("security.protocol=SASL_SSL\nsasl.mechanism=PLAIN").error().text.english(), HasSubstr("sasl.jaas.config"));
+  EXPECT_THAT(read("security.protocol=SSL\nssl.truststore.location=/no/such").error().text.english(), HasSubstr("ssl.truststore.location: cannot read /no/such"));
   EXPECT_FALSE(read("security.protocol=SSL\nssl.endpoint.identification.algorithm=").value().security->tls->check_host);
   const std::string path = testing::TempDir() + "hw-store.jks";
   std::ofstream(path) << "\xFE\xED\xFE\xED rest";
-  EXPECT_THAT(read("security.protocol=SSL\nssl.truststore.location=" + path).error().text, HasSubstr("keytool"));
+  EXPECT_THAT(read("security.protocol=SSL\nssl.truststore.location=" + path).error().text.english(), HasSubstr("keytool"));
   std::ofstream(path) << "no store at all";
-  EXPECT_THAT(read("security.protocol=SSL\nssl.truststore.location=" + path).error().text, HasSubstr("neither PEM nor PKCS12"));
+  EXPECT_THAT(read("security.protocol=SSL\nssl.truststore.location=" + path).error().text.english(), HasSubstr("neither PEM nor PKCS12"));
 }
 
 TEST(RemoteSecurity, BrokersAreReachedWhereTheMapSays) {

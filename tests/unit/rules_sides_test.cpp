@@ -32,7 +32,7 @@ std::unique_ptr<Kind> lab_of(const Preset& preset, const std::string& cluster = 
 const PartitionState& state(Lab& lab) { return lab.world().meta.partition(Slot{0}).now(); }
 std::string settings(const Preset& preset, const cmd::Settings& given, std::string (*shows)(const ProducerSettings&)) {
   const Result<ProducerSettings> read = read_producer_settings(preset, given);
-  return read ? shows(read.value()) : read.error().text;
+  return read ? shows(read.value()) : read.error().text.english();
 }
 
 std::string slow_follower(const Preset& p) {
@@ -381,9 +381,9 @@ const std::map<Rule, Sides>& sides() {
        {[](const Preset& p) {
           scenario::Session session;
           const std::string age = p.has(Rule::knows_elr) ? "4.1" : "0.11";
-          return tests::attempt(session, "cluster ids=0 preset=" + age + " eligible.leader.replicas.version=1").error.text;
+          return tests::attempt(session, "cluster ids=0 preset=" + age + " eligible.leader.replicas.version=1").error.text.english();
         },
-        "eligible leader replicas came with Kafka 4.0; preset 0.11 has none", ""}},
+        "eligible leader replicas require Kafka 4.0 or later, but the preset is 0.11", ""}},
       {Rule::transactions_by_writing,
        {[](const Preset& p) {
           return std::string(read_producer_settings(p, {{"transactional.id", "t"}}).ok() ? "taken" : "refused");

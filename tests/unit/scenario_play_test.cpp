@@ -106,9 +106,9 @@ TEST_F(Play, FaultsOfTheFileAreFoundBeforeAnythingRuns) {
 
 TEST_F(Play, FaultsOfForm) {
   EXPECT_EQ(run_text("----\nx\n"), 2);
-  EXPECT_THAT(err_, HasSubstr("a.hw:1: ---- stands under no command"));
+  EXPECT_THAT(err_, HasSubstr("a.hw:1: ---- must follow a command"));
   EXPECT_EQ(run_text(kSetup + "----\n----\nx\n\ny\n"), 2);
-  EXPECT_THAT(err_, HasSubstr("a.hw:4: this doubled ---- is not closed"));
+  EXPECT_THAT(err_, HasSubstr("a.hw:4: this double ---- has no closing double ----"));
 }
 
 TEST_F(Play, NothingWorksWithoutACluster) {
@@ -122,7 +122,7 @@ TEST_F(Play, NothingWorksWithoutACluster) {
 
 TEST_F(Play, UnreadableFiles) {
   EXPECT_EQ(run({file("absent.hw")}), 2);
-  EXPECT_THAT(err_, HasSubstr("absent.hw: there is no such file"));
+  EXPECT_THAT(err_, HasSubstr("absent.hw: no such file"));
   EXPECT_EQ(run({folder_.string()}), 2);
   EXPECT_THAT(err_, HasSubstr("this is a directory"));
   EXPECT_EQ(run_text(std::string("describe\n\0x\n", 12)), 2);
@@ -219,15 +219,15 @@ TEST_F(Play, SeveralFilesTheWorstCodeCounts) {
 
 TEST_F(Play, ARefusedLineThatNobodyExpectsEndsWithTwo) {
   EXPECT_EQ(run_text(kSetup + "stop broker 9\nbrokers\n"), 2);
-  EXPECT_THAT(out_, HasSubstr("there is no broker 9 (there are 0,1)")) << "in the tool's words";
+  EXPECT_THAT(out_, HasSubstr("there is no broker 9 (valid ids: 0,1)")) << "in the tool's words";
   EXPECT_THAT(out_, HasSubstr("BROKER")) << "and the file goes on";
-  EXPECT_THAT(err_, HasSubstr("a.hw:3: `stop broker 9` was refused"));
-  EXPECT_EQ(run_text(kSetup + "stop broker 9\n----\nthere is no broker 9 (there are 0,1)\n"), 0) << "an expected refusal is a test";
+  EXPECT_THAT(err_, HasSubstr("a.hw:3: `stop broker 9` was rejected"));
+  EXPECT_EQ(run_text(kSetup + "stop broker 9\n----\nthere is no broker 9 (valid ids: 0,1)\n"), 0) << "an expected refusal is a test";
   EXPECT_EQ(run_text(kSetup + "stop broker 9\ndescribe t\n----\nx\n"), 2) << "the worst counts";
   const auto scenario = parse_scenario("b.hw", kSetup + "stop broker 9\n").value();
   const auto ran = run_scenario(scenario);
   ASSERT_FALSE(ran.ok()) << "pictures and reports of a file say it too";
-  EXPECT_EQ(ran.error().text, "b.hw:3: there is no broker 9 (there are 0,1)");
+  EXPECT_EQ(ran.error().text, "b.hw:3: there is no broker 9 (valid ids: 0,1)");
 }
 
 TEST_F(Play, RunScenarioStopsAtTheMomentAskedFor) {
@@ -318,7 +318,7 @@ TEST(Session, ErrorsChangeNothing) {
         "configs topic nosuch", "configs broker 9", "packet 999999"}) {
     const Answer answer = say(session, line);
     EXPECT_FALSE(answer.ok) << line;
-    EXPECT_GE(answer.error.text.size(), 8u) << line;
+    EXPECT_GE(answer.error.text.english().size(), 8u) << line;
     EXPECT_GE(answer.output.size(), 8u) << line;
     EXPECT_NE(answer.error.code, ErrorCode::NONE) << line;
     EXPECT_EQ(session.cluster().now(), Time{} + secs(5)) << line;

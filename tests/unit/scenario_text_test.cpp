@@ -274,12 +274,12 @@ class Draw {
 std::string error_of(const std::string& line) {
   const Result<std::vector<Command>> result = parse_line(line);
   EXPECT_FALSE(result.ok()) << line;
-  return result.ok() ? std::string() : result.error().text;
+  return result.ok() ? std::string() : result.error().text.english();
 }
 
 Command parsed(const std::string& line) {
   Result<Command> result = parse_command(line);
-  EXPECT_TRUE(result.ok()) << line << ": " << (result.ok() ? "" : result.error().text);
+  EXPECT_TRUE(result.ok()) << line << ": " << (result.ok() ? "" : result.error().text.english());
   return result.ok() ? result.value() : Command{cmd::Help{"failed"}};
 }
 
@@ -333,7 +333,7 @@ TEST(CommandText, FormsOfTheIssue) {
   for (const char* line : {"topic create t assignment=1:2,2:1,1:2,2 state=1/1:2,none/,,none/2/1", "topic create t assignment=1:2 state=1/1///2", "cluster ids=1,2 down=2"})
     EXPECT_EQ(format_command(parsed(line)), line);
   EXPECT_THAT(error_of("topic create t assignment=1:2 state=1"), HasSubstr("state: '1' is not LEADER/ISR"));
-  EXPECT_THAT(error_of("topic create t assignment=1:2 state=1/1,2/2"), HasSubstr("state= has 2 partitions, assignment= has 1"));
+  EXPECT_THAT(error_of("topic create t assignment=1:2 state=1/1,2/2"), HasSubstr("state= has 2 partitions, but assignment= has 1"));
 
   const auto produce = parsed_as<cmd::Produce>("produce test-repli-0 count=10 acks=all linger.ms=0");
   EXPECT_EQ(produce.topic, "test-repli");
@@ -387,7 +387,7 @@ TEST(CommandText, Durations) {
                            "0.5us", "0.0000001s", "NaN", "١s"}) {
     const Result<Duration> span = parse_duration(text);
     ASSERT_FALSE(span.ok()) << text;
-    EXPECT_THAT(span.error().text, HasSubstr(std::string("'") + text + "'"));
+    EXPECT_THAT(span.error().text.english(), HasSubstr(std::string("'") + text + "'"));
   }
 }
 
@@ -473,7 +473,7 @@ TEST(CommandText, WrongMissingAndAbsurdWordsGetASentence) {
     EXPECT_GE(sentence.size(), 10u) << line;
     EXPECT_EQ(sentence.find('\n'), std::string::npos) << line << ": " << sentence;
   }
-  EXPECT_THAT(error_of("describe " + std::string(2 << 20, 'x')), HasSubstr("at most"));
+  EXPECT_THAT(error_of("describe " + std::string(2 << 20, 'x')), HasSubstr("but the maximum is"));
 }
 
 TEST(CommandText, RandomBytesNeverBreakTheReader) {
@@ -496,7 +496,7 @@ TEST(CommandText, HelpKnowsEveryCommand) {
   for (const std::string& word : command_words()) {
     EXPECT_THAT(help_text(word), HasSubstr(word));
     EXPECT_THAT(help_text(""), HasSubstr(word));
-    EXPECT_EQ(help_text(word).find("no command"), std::string::npos);
+    EXPECT_EQ(help_text(word).find("unknown command"), std::string::npos);
   }
   EXPECT_THAT(help_text("descibe"), HasSubstr("did you mean 'describe'?"));
 }

@@ -76,9 +76,9 @@ TEST(KafkaTools, FaultyLines) {
   EXPECT_THAT(ours("topics --create --topic z2 --partitions x"), HasSubstr("Cannot parse argument 'x' of option partitions"));
   EXPECT_THAT(ours("topics --alter --topic dup --replication-factor 2"), HasSubstr("Missing required argument \"[partitions]\""));
   EXPECT_THAT(ours("topics --descibe"), HasSubstr("did you mean '--describe'?"));
-  EXPECT_THAT(ours("topics --describe t"), HasSubstr("unknown word 't'"));
+  EXPECT_THAT(ours("topics --describe t"), HasSubstr("unexpected argument 't'"));
   EXPECT_THAT(ours("kafka-topic.sh --list"), HasSubstr("did you mean 'kafka-topics'?"));
-  EXPECT_THAT(ours("kafka-storage.sh format"), HasSubstr("not known here"));
+  EXPECT_THAT(ours("kafka-storage.sh format"), HasSubstr("is not supported"));
   EXPECT_THAT(ours("kt"), HasSubstr("error: "));
   EXPECT_THAT(ours("leader-election --election-type foo --topic dup --partition 0"),
               HasSubstr("Cannot parse argument 'foo' of option election-type"));
@@ -93,7 +93,7 @@ TEST(KafkaTools, FaultyLines) {
   EXPECT_THAT(ours("kt reassign --reassignment-json '{' --execute"), HasSubstr("not JSON"));
   EXPECT_THAT(ours(R"(kt reassign --reassignment-json '{"partitions":[{"topic":"t"}]}' --execute)"), HasSubstr("entry 1"));
   EXPECT_THAT(ours(R"(kt reassign --reassignment-json '{"partitions":[{"topic":"t","partition":0,"replicas":["a"]}]}' --execute)"),
-              HasSubstr("not a broker's number"));
+              HasSubstr("not a valid broker id"));
   EXPECT_THAT(ours(
       R"(kt reassign --reassignment-json '{"partitions":[{"topic":"t","partition":99999999999,"replicas":[1]}]}' --execute)"),
           HasSubstr("entry 1"));

@@ -42,13 +42,13 @@ TEST(ServeLines, ClientsAreToldAHostThatTheyCanConnectTo) {
     options.listen.advertise = host;
     const auto lines = serve_lines(options);
     ASSERT_FALSE(lines.ok()) << host;
-    EXPECT_THAT(lines.error().text, HasSubstr("--advertise " + std::string(host) + ": nobody can connect to that address")) << host;
+    EXPECT_THAT(lines.error().text.english(), HasSubstr("--advertise " + std::string(host) + ": clients cannot connect to a wildcard address")) << host;
   }
   for (const char* host : {"kafka:9092", "PLAINTEXT://kafka", "a,b", "a b"}) {
     options.listen.advertise = host;
     const auto lines = serve_lines(options);
     ASSERT_FALSE(lines.ok()) << host;
-    EXPECT_THAT(lines.error().text, HasSubstr("a name or an address alone")) << host;
+    EXPECT_THAT(lines.error().text.english(), HasSubstr("a host name or address without a port")) << host;
   }
   for (const char* host : {"", "kafka", "192.168.0.10", "10.0.0.0", "::1", "[fe80::1]"}) {
     options.listen.advertise = host;
@@ -71,12 +71,12 @@ TEST(ServeLines, AFaultNamesItsOption) {
   options.topics = {"orders:6"};
   const auto no_replication = serve_lines(options);
   ASSERT_FALSE(no_replication.ok());
-  EXPECT_THAT(no_replication.error().text, HasSubstr("--topic orders:6"));
+  EXPECT_THAT(no_replication.error().text.english(), HasSubstr("--topic orders:6"));
   options.topics.clear();
   options.settings = {"no value"};
   const auto no_setting = serve_lines(options);
   ASSERT_FALSE(no_setting.ok());
-  EXPECT_THAT(no_setting.error().text, HasSubstr("no value"));
+  EXPECT_THAT(no_setting.error().text.english(), HasSubstr("no value"));
 }
 
 /// Serves, does `what` when clients may connect, and is given these lines.
@@ -106,7 +106,7 @@ struct Served {
 TEST(Serve, ARefusedLineIsSaidAndCountsAtTheEnd) {
   const Served refused({}, "stop broker 9\nbrokers\nquit\n");
   EXPECT_EQ(refused.code, 2);
-  EXPECT_EQ(refused.said, "there is no broker 9 (there are 1,2,3)\n");
+  EXPECT_EQ(refused.said, "there is no broker 9 (valid ids: 1,2,3)\n");
   EXPECT_THAT(refused.printed, HasSubstr("BROKER")) << "it goes on serving";
   EXPECT_EQ(Served({}, "brokers\nquit\n").code, 0);
 }
@@ -114,7 +114,7 @@ TEST(Serve, ARefusedLineIsSaidAndCountsAtTheEnd) {
 TEST(Serve, AFaultOfTheProgramIsOneSentenceAndSeventy) {
   const Served served([](CoreThread& core) { core.run_there([] { (void)std::map<int, int>().at(1); }); });
   EXPECT_EQ(served.code, 70);
-  EXPECT_THAT(served.said, HasSubstr("a fault of the program itself has stopped the cluster: map::at"));
+  EXPECT_THAT(served.said, HasSubstr("an internal error stopped the cluster: map::at"));
   EXPECT_EQ(std::count(served.said.begin(), served.said.end(), '\n'), 1);
 }
 

@@ -97,13 +97,13 @@ class SecurePorts : public testing::Test {
   std::string why_not(const Security& security) const {
     const Result<Client> client = connect(security);
     EXPECT_FALSE(client.ok());
-    return client.ok() ? std::string() : client.error().text;
+    return client.ok() ? std::string() : client.error().text.english();
   }
   std::string run(const std::string& line) {
     const api::CommandId id = core_.submit_line(line);
     for (int i = 0; i < 20000; ++i) {
       for (const api::CommandResult& r : core_.take_results())
-        if (r.id == id) return r.ok ? r.output : r.error;
+        if (r.id == id) return r.ok ? r.output : r.error.english();
       std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     ADD_FAILURE() << line << ": no answer";
@@ -129,14 +129,14 @@ class SecurePorts : public testing::Test {
 TEST_F(SecurePorts, WhoTrustsTheirCaGetsIn) {
   open(certified());
   expect_in(trusting(maker_.ca()));
-  EXPECT_THAT(why_not(trusting(CertificateMaker::make().value().ca())), HasSubstr("its certificate is not trusted"));
+  EXPECT_THAT(why_not(trusting(CertificateMaker::make().value().ca())), HasSubstr("the server's certificate is not trusted"));
   expect_event("the client does not trust this port's certificate");
   expect_in(trusting(maker_.ca()));
 }
 
 TEST_F(SecurePorts, ACertificateForAnotherHostIsNone) {
   open(certified({"kafka.test", "::1"}));
-  EXPECT_THAT(why_not(trusting(maker_.ca())), HasSubstr("its certificate is not trusted"));
+  EXPECT_THAT(why_not(trusting(maker_.ca())), HasSubstr("the server's certificate is not trusted"));
   Security careless = trusting(maker_.ca());
   careless.tls->check_host = false;
   expect_in(careless);
@@ -147,7 +147,7 @@ TEST_F(SecurePorts, ClientsShowACertificateWhereOneIsWanted) {
   tls->client_ca = maker_.ca();
   open(tls);
   EXPECT_NE(why_not(trusting(maker_.ca())), "");
-  expect_event("the client shows no certificate (ssl.keystore), and this port wants one");
+  expect_event("the client presented no certificate (ssl.keystore), but this port requires one");
   const auto showing = [&](const CertificateMaker& by) {
     const Certificate own = by.for_client("client").value();
     Security out = trusting(maker_.ca());
@@ -162,19 +162,19 @@ TEST_F(SecurePorts, ClientsShowACertificateWhereOneIsWanted) {
 
 TEST_F(SecurePorts, PlainTextAndTlsAreToldApart) {
   open(certified(), logins());
-  EXPECT_THAT(why_not(Security{}), HasSubstr("the port may want TLS"));
-  expect_event("this port wants TLS, and the client speaks plain text");
+  EXPECT_THAT(why_not(Security{}), HasSubstr("the port may require TLS"));
+  expect_event("this port requires TLS, but the client uses plaintext");
   boost::asio::io_context io;
   boost::asio::ip::tcp::socket browser(io);
   browser.connect({boost::asio::ip::address_v4::loopback(), where_[0].port});
   boost::asio::write(browser, boost::asio::buffer("GET / HTTP/1.1\r\n\r\n"s));
-  expect_event("this port wants TLS, and what came looks like an HTTP request (GET)");
+  expect_event("this port requires TLS, but the data looks like an HTTP request (GET)");
 }
 
 TEST_F(SecurePorts, TlsAtAPortForLoginsAloneIsNamed) {
   open(nullptr, logins());
   EXPECT_NE(why_not(trusting(maker_.ca())), "");
-  expect_event("the start of a TLS handshake");
+  expect_event("looks like a TLS handshake");
 }
 
 TEST_F(SecurePorts, TheirEndIsSaidInTlsToo) {
@@ -206,21 +206,21 @@ TEST_F(SecurePorts, EachMechanismTakesThePasswordAndNoOther) {
     };
     expect_in(with("alice", "secret"));
     expect_in(with("bob", "a:b"));
-    const std::string wrong = by == By::plain ? "the login failed: Authentication failed: Invalid username or password"
-                                              : "the login failed: Authentication failed during authentication due to invalid credentials with SASL mechanism SCRAM-SHA-";
+    const std::string wrong = by == By::plain ? "SASL authentication failed: Authentication failed: Invalid username or password"
+                                              : "SASL authentication failed: Authentication failed during authentication due to invalid credentials with SASL mechanism SCRAM-SHA-";
     EXPECT_THAT(why_not(with("alice", "Secret")), HasSubstr(wrong));
     EXPECT_THAT(why_not(with("carol", "secret")), HasSubstr(wrong));
   }
-  expect_event("the login by PLAIN failed: this is not the password of \"alice\"");
-  expect_event("the login by PLAIN failed: there is no user \"carol\"");
-  expect_event("the login by SCRAM-SHA-256 failed: the client does not know the password");
-  expect_event("the login by SCRAM-SHA-512 failed: there is no user \"carol\"");
+  expect_event("SASL authentication with PLAIN failed: wrong password for user \"alice\"");
+  expect_event("SASL authentication with PLAIN failed: unknown user \"carol\"");
+  expect_event("SASL authentication with SCRAM-SHA-256 failed: the client used the wrong password");
+  expect_event("SASL authentication with SCRAM-SHA-512 failed: unknown user \"carol\"");
 }
 
 TEST_F(SecurePorts, AMechanismThatIsNotThereIsAnsweredWithThoseThatAre) {
   open(nullptr, logins({"alice:secret"}, {"SCRAM-SHA-256", "SCRAM-SHA-512"}));
-  EXPECT_THAT(why_not(as(By::plain, "alice", "secret")), HasSubstr("the broker does not take PLAIN; it takes SCRAM-SHA-512, SCRAM-SHA-256"));
-  expect_event("the client wants to log in by \"PLAIN\", and this port takes SCRAM-SHA-512, SCRAM-SHA-256");
+  EXPECT_THAT(why_not(as(By::plain, "alice", "secret")), HasSubstr("the broker does not accept PLAIN (enabled mechanisms: SCRAM-SHA-512, SCRAM-SHA-256)"));
+  expect_event("the client requested SASL mechanism \"PLAIN\", but this port accepts SCRAM-SHA-512, SCRAM-SHA-256");
   expect_in(as(By::scram_sha256, "alice", "secret"));
 }
 
@@ -229,7 +229,7 @@ TEST_F(SecurePorts, NothingElseIsAnsweredBeforeALogin) {
   Result<Client> client = connect({});
   ASSERT_TRUE(client.ok()) << "ApiVersions is answered: " << client.error().text;
   EXPECT_FALSE(client.value().ask<protocol::MetadataResponse>(protocol::MetadataRequest{}).ok());
-  expect_event("Metadata came before a login, which this port wants");
+  expect_event("received Metadata before SASL authentication, which this port requires");
 }
 
 TEST_F(SecurePorts, AfterALoginASecondOneIsRefusedAndAllGoesOn) {
@@ -303,7 +303,7 @@ TEST(LoginOfAClient, WhatIsOutOfTurnGetsIllegalSaslState) {
   EXPECT_THAT(read<SaslHandshakeResponse>(twice.shake("PLAIN"), 1).mechanisms, ElementsAre("PLAIN", "SCRAM-SHA-512", "SCRAM-SHA-256"));
   const auto step = twice.shake("PLAIN");
   EXPECT_EQ(read<SaslHandshakeResponse>(step, 1).error_code, static_cast<std::int16_t>(ErrorCode::ILLEGAL_SASL_STATE));
-  EXPECT_EQ(step.end, "SaslHandshake came in the middle of a login");
+  EXPECT_EQ(step.end, "received SaslHandshake during SASL authentication");
   Desk other;
   other.shake("PLAIN");
   EXPECT_EQ(read<protocol::MetadataResponse>(other.send(protocol::MetadataRequest{}, 13), 13).error_code, static_cast<std::int16_t>(ErrorCode::ILLEGAL_SASL_STATE));
@@ -342,7 +342,7 @@ TEST(LoginOfAClient, ScramTakesNamesWithCommasAndNothingThatIsNoScram) {
   for (const char* token : {"", "n", "n,,", "n,,n=alice", "n,,n=alice,r=", "y,,n=alice,r=x", "n,,r=x,n=alice", "n,,n=al=ice,r=x", "n,,n=alice,r=x,more", "p=tls-unique,,n=alice,r=x", "n,,n=\xc3\xa9,r=x"}) {
     Desk odd;
     odd.shake("SCRAM-SHA-512");
-    EXPECT_EQ(odd.token(token).end, "the login by SCRAM-SHA-512 failed: the client's first message is none of SCRAM") << token;
+    EXPECT_EQ(odd.token(token).end, "SASL authentication with SCRAM-SHA-512 failed: the client's first message is not a valid SCRAM message") << token;
   }
   for (const char* token : {"", ",p=", "c=biws,p=AAAA", "c=biws,r=x,p=AAAA", "c=biws,r=x,p=A", "p=AAAA,r=x,c=biws"}) {
     Desk odd;
@@ -404,7 +404,7 @@ TEST_F(SecurePorts, HugeAndEmptyTokensEndTheirConnectionAlone) {
   EXPECT_EQ(empty.value().ask<SaslAuthenticateResponse>(request).value().error_code, static_cast<std::int16_t>(ErrorCode::SASL_AUTHENTICATION_FAILED));
   request.auth_bytes.data.assign(10 << 20, 'x');
   EXPECT_FALSE(huge.value().ask<SaslAuthenticateResponse>(request).ok());
-  expect_event("most: 524288");
+  expect_event("the maximum is 524288");
   expect_in(as(By::plain, "alice", "secret"));
 }
 
@@ -462,14 +462,14 @@ TEST_F(Secured, AFaultNamesItsOption) {
   const auto why = [](const SecureOptions& options) {
     ListenOptions listen;
     const Result<std::string> out = secure(options, listen);
-    return out.ok() ? "nothing" : out.error().text;
+    return out.ok() ? "nothing" : out.error().text.english();
   };
   SecureOptions options;
   options.users = {"alice"};
   EXPECT_EQ(why(options), "--sasl: alice: expected USER:PASSWORD");
   options.users = {"alice:secret"};
   options.mechanisms = {"GSSAPI"};
-  EXPECT_THAT(why(options), HasSubstr("--sasl-mechanism: GSSAPI: no such mechanism"));
+  EXPECT_THAT(why(options), HasSubstr("--sasl-mechanism: GSSAPI: unknown mechanism"));
   options = {};
   options.tls = true;
   options.certificate = path("none.pem");
@@ -477,11 +477,11 @@ TEST_F(Secured, AFaultNamesItsOption) {
   options.key = options.certificate;
   EXPECT_THAT(why(options), AllOf(HasSubstr("--tls-cert: "), HasSubstr("No such file")));
   ASSERT_TRUE(write_file("", options.certificate, "no certificate", false));
-  EXPECT_THAT(why(options), HasSubstr("the ports' certificate cannot be read"));
+  EXPECT_THAT(why(options), HasSubstr("cannot read the server certificate"));
   ASSERT_TRUE(write_file("", options.certificate, maker_.for_client("x").value().chain, false));
   options.key = path("key.pem");
   ASSERT_TRUE(write_file("", options.key, maker_.for_client("x").value().key, false));
-  EXPECT_THAT(why(options), HasSubstr("the key is none for the ports' certificate"));
+  EXPECT_THAT(why(options), HasSubstr("the key does not match the server certificate"));
   options = {};
   options.tls = true;
   options.ca_out = path("no/such/folder");

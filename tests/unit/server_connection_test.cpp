@@ -29,7 +29,7 @@ class SentAhead : public testing::Test {
     socket.set_option(tcp::socket::send_buffer_size(4096));
     Connection::Events events;
     events.request = [this](std::shared_ptr<const wire::Request> request) { asked_.push_back(std::move(request)); };
-    events.ended = [this](std::int32_t, const std::string& why) { ended_ = why; };
+    events.ended = [this](std::int32_t, const Text& why) { ended_ = why.english(); };
     connection_ = std::make_shared<Connection>(std::move(socket), 1, BrokerId{1}, std::make_shared<protocol::FrameRooms>(), waiting_, Guard{}, events);
     connection_->start();
   }

@@ -156,7 +156,7 @@ class Ports : public testing::Test {
     const api::CommandId id = core_.submit_line(line);
     for (int i = 0; i < kPatienceMs; ++i) {
       for (const api::CommandResult& r : core_.take_results())
-        if (r.id == id) return r.ok ? r.output : r.error;
+        if (r.id == id) return r.ok ? r.output : r.error.english();
       std::this_thread::sleep_for(1ms);
     }
     ADD_FAILURE() << line << ": no answer";
@@ -194,7 +194,7 @@ TEST_F(Ports, OpenPortsWithoutAClientDoNotTieAScriptToTheWallClock) {
 
 TEST_F(Ports, ForeignBytesEndTheirConnectionWithASentence) {
   open();
-  const std::map<std::string, std::string> foreign = {{"\x16\x03\x01\x02\x00\x01\x00"s, "the start of a TLS handshake"},
+  const std::map<std::string, std::string> foreign = {{"\x16\x03\x01\x02\x00\x01\x00"s, "looks like a TLS handshake"},
                                                       {"GET / HTTP/1.1\r\n\r\n", "an HTTP request (GET)"},
                                                       {"SSH-2.0-OpenSSH_9.2\r\n", "an SSH client"},
                                                       {int32(0xffffffff) + "x", "a frame of -1 bytes"},
@@ -250,7 +250,7 @@ TEST_F(Ports, NoMoreConnectionsThanAllowed) {
   for (Socket& s : flood) s.send(api_versions(9));
   for (Socket& s : flood) ended += s.frame().empty() ? 1 : 0;
   EXPECT_EQ(ended, 40u);
-  expect_event("20 connections are open, and there may be no more");
+  expect_event("the connection limit is reached (20 open)");
   flood.clear();
   for (int i = 0; i < 200; ++i) {
     Socket s(ports_[0]);
@@ -271,8 +271,8 @@ TEST_F(Ports, WhatNobodyReadsIsNotKeptForAll) {
     deaf.emplace_back(ports_[0], 4096);
     deaf.back().send(metadata(i));
   }
-  expect_event("it does not read its answer of ");
-  expect_event("and all clients together hold more than 4 MiB");
+  expect_event("the client is not reading a response of ");
+  expect_event("and the buffers of all clients exceed 4 MiB in total");
   expect_alive();
 }
 
@@ -287,7 +287,7 @@ TEST_F(Ports, WhereNothingMovesTheConnectionEnds) {
   half.send(api_versions(5).substr(0, 9));
   EXPECT_TRUE(silent.ended());
   EXPECT_TRUE(half.ended());
-  expect_event("of a request only 5 bytes came, and nothing has moved for 300 ms");
+  expect_event("only 5 bytes of a request arrived, and the connection has been idle for 300 ms");
   EXPECT_TRUE(waits.silent());
   expect_alive();
 }
@@ -328,7 +328,7 @@ TEST_F(Ports, AClientThatResetsWhileItsRequestIsOnTheWayHarmsNobody) {
     while (run("events kind=connection").find("connected to broker 0") == std::string::npos) std::this_thread::sleep_for(1ms);
     s.reset();
   }
-  expect_event("is dropped");
+  expect_event(" dropped");
   expect_alive();
 }
 

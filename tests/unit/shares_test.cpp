@@ -125,7 +125,7 @@ TEST(DeadLetters, TheirTopicIsMadeOnlyWhereBrokersAreToldTo) {
   lab.say("produce jobs-0 count=1 acks=all");
   lab.wait(secs(5));
   EXPECT_EQ(lab.world().meta.find("dlq.jobs"), nullptr) << "auto.create.topics.enable is on, and has no say";
-  EXPECT_EQ(lab.events(EventKind::share_delivery, "there is no topic dlq.jobs"), 1);
+  EXPECT_EQ(lab.events(EventKind::share_delivery, "topic dlq.jobs does not exist"), 1);
   lab.say("set broker default errors.deadletterqueue.auto.create.topics.enable=true");
   lab.say("produce jobs-0 count=1 acks=all");
   lab.wait(secs(5));
@@ -186,7 +186,7 @@ TEST(DeadLetters, BelowMinIsrTheyAreLostAtOnce) {
   lab.say("produce jobs-0 count=1 acks=all");
   lab.wait(secs(1));
   EXPECT_EQ(led(lab)->start, Offset{1});
-  EXPECT_EQ(lab.events(EventKind::share_delivery, "answered NOT_ENOUGH_REPLICAS"), 1);
+  EXPECT_EQ(lab.events(EventKind::share_delivery, "returned NOT_ENOUGH_REPLICAS"), 1);
   lab.say("start broker 2");
   lab.wait(secs(60));
   EXPECT_EQ(letters(lab), 0);
@@ -205,7 +205,7 @@ TEST(DeadLetters, WithoutALeaderTheStartOffsetWaitsHalfAMinute) {
   EXPECT_EQ(seen.letters_topic, "dlq.jobs");
   lab.wait(secs(2));
   EXPECT_EQ(led(lab)->start, Offset{1});
-  EXPECT_EQ(lab.events(EventKind::share_delivery, "no leader of dlq.jobs was reached"), 1);
+  EXPECT_EQ(lab.events(EventKind::share_delivery, "the leader of dlq.jobs was unreachable"), 1);
 }
 
 TEST(DeadLetters, TheNextLeaderWritesThoseThatWereDue) {

@@ -104,7 +104,7 @@ TEST(BrokerSettings, EveryOneOfTheCatalogueIsTakenAtStart) {
     const std::string value = def.standard == nullptr ? (def.type == ConfigType::text ? "" : "1") : def.standard;
     const cmd::CreateCluster how{.ids = {BrokerId{1}}, .settings = {{std::string(def.name), value}}};
     const Result<Cluster> made = Cluster::create(how);
-    EXPECT_TRUE(made.ok()) << def.name << "=" << value << ": " << (made.ok() ? "" : made.error().text);
+    EXPECT_TRUE(made.ok()) << def.name << "=" << value << ": " << (made.ok() ? "" : made.error().text.english());
   }
   EXPECT_EQ(Cluster::create({.ids = {BrokerId{1}}, .settings = {{"no.such.setting", "1"}}}).error().text,
             "Unknown broker config name: no.such.setting");

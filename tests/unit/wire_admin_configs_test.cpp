@@ -294,7 +294,7 @@ TEST(ConfigCatalog, IsInOrderAndItsDefaultsAreValid) {
 }
 
 TEST(ConfigCatalog, ValuesAreRefusedInKafkasWords) {
-  auto text = [](const char* key, const char* value) { return check_topic_config(key, value).error().text; };
+  auto text = [](const char* key, const char* value) { return check_topic_config(key, value).error().text.english(); };
   EXPECT_EQ(text("compression.lz4.level", "18"), "Invalid value 18 for configuration compression.lz4.level: Value must be no more than 17");
   EXPECT_EQ(text("compression.gzip.level", "0"),
             "Invalid value 0 for configuration compression.gzip.level: Value must be between 1 and 9 or equal to -1");

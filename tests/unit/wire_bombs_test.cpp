@@ -137,7 +137,7 @@ Cost cost_of(const Cluster& from, const Request& body, std::int16_t version) {
   Result<wire::ReadFrame> read = wire::read_frame(std::make_shared<const std::string>(bytes), 1);
   // Its rows are so large that as many are refused, which ends the connection.
   if (!read && Request::kMessage.api_key == static_cast<std::int16_t>(ApiKey::streams_group_topology_description_update)) {
-    EXPECT_THAT(read.error().text, testing::HasSubstr("bytes of memory when read"));
+    EXPECT_THAT(read.error().text.english(), testing::HasSubstr("bytes of memory when read"));
     return {static_cast<double>(std::clock() - begun) / CLOCKS_PER_SEC, 0, true};
   }
   EXPECT_TRUE(read.ok()) << read.error().text;
@@ -256,7 +256,7 @@ TEST(Bombs, AnAnswerThatWouldFillTheMemoryEndsItsConnection) {
   const std::optional<wire::Answer> answer = run.take(asked);
   ASSERT_TRUE(answer.has_value());
   EXPECT_TRUE(answer->close);
-  EXPECT_EQ(answer->why, "the answer to its DescribeConfigs request would take more than 512 MiB");
+  EXPECT_EQ(answer->why, "the response to the DescribeConfigs request would exceed 512 MiB");
 }
 
 TEST(Bombs, ALongPollOfManyPartitionsIsLookedAtOneByOne) {

@@ -70,10 +70,10 @@ class WireLab : public Lab {
   M as_sent(const M& message, std::int16_t version) {
     protocol::Writer out;
     const Status encoded = protocol::encode(message, version, out);
-    EXPECT_TRUE(encoded.ok()) << (encoded.ok() ? "" : encoded.error().text);
+    EXPECT_TRUE(encoded.ok()) << (encoded.ok() ? "" : encoded.error().text.english());
     const auto bytes = std::make_shared<const std::string>(out.finish().flat());
     auto decoded = protocol::decode<M>(*bytes, version, bytes);
-    EXPECT_TRUE(decoded.ok()) << (decoded.ok() ? "" : decoded.error().text);
+    EXPECT_TRUE(decoded.ok()) << (decoded.ok() ? "" : decoded.error().text.english());
     return decoded.ok() ? std::move(decoded.value()) : M{};
   }
 

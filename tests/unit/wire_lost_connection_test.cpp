@@ -53,7 +53,8 @@ struct LostConnection : testing::Test {
   std::vector<std::string> dropped() {
     std::vector<std::string> out;
     for (const auto& e : run.world().events)
-      if (std::string_view(e->title).ends_with("is dropped")) out.push_back(render(e->title, e->args) + ": " + render(e->because, e->args));
+      if (e->title == "connection.request_dropped"_msg || e->title == "connection.response_dropped"_msg)
+        out.push_back(render(e->title, e->args) + ": " + render(e->because, e->args));
     return out;
   }
   void reset(std::int32_t connection) { run.cluster().take(external::Closed{connection, ""}); }
@@ -71,9 +72,9 @@ TEST_F(LostConnection, ItsLastLineNamesTheSoftware) {
   run.cluster().take(external::Closed{c, "a frame of 2 GiB"});
   std::vector<std::string> said;
   for (const auto& e : run.world().events)
-    if (std::string_view(e->title).ends_with("ended")) said.push_back(render(e->title, e->args) + ": " + render(e->because, e->args));
+    if (e->title == "connection.closed"_msg) said.push_back(render(e->title, e->args) + ": " + render(e->because, e->args));
   ASSERT_EQ(said.size(), 1u);
-  EXPECT_THAT(said.front(), testing::HasSubstr(" (librdkafka 2.0.2): connection to broker 1 ended: a frame of 2 GiB"));
+  EXPECT_THAT(said.front(), testing::HasSubstr(" (librdkafka 2.0.2): connection to broker 1 closed: a frame of 2 GiB"));
 }
 
 TEST_F(LostConnection, InWhatOrderAClientMadeRecordsWithoutSequencesIsNotKnown) {
@@ -93,7 +94,7 @@ TEST_F(LostConnection, ARequestOnItsWayIsDropped) {
   for (std::int32_t c : {producer, reader, other}) reset(c);
   run.advance(secs(1));
   EXPECT_EQ(log_end(), Offset{0}) << "the records went with their connection";
-  EXPECT_THAT(dropped(), ElementsAre("A request of client to broker 1 is dropped: its connection ended while Produce was on its way"))
+  EXPECT_THAT(dropped(), ElementsAre("Request from client to broker 1 dropped: the connection closed while Produce was in flight"))
       << "said once, though three went: a client that resets again and again does not fill the log";
   EXPECT_EQ(run.ask<ApiVersionsResponse>(client(), ApiVersionsRequest{}, 0).error_code, 0) << "and the broker goes on";
 }
@@ -126,7 +127,7 @@ TEST_F(LostConnection, AnAnswerToNobodyIsDropped) {
   reset(c);
   EXPECT_THAT(dropped(), IsEmpty());
   run.advance(secs(10));
-  EXPECT_THAT(dropped(), ElementsAre("An answer of broker 1 to client is dropped: its connection ended before the answer to Produce came"));
+  EXPECT_THAT(dropped(), ElementsAre("Response from broker 1 to client dropped: the connection closed before the response to Produce arrived"));
   EXPECT_EQ(log_end(), Offset{1}) << "but the request had been carried out";
 }
 

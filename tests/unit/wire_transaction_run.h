@@ -26,7 +26,7 @@ struct Pid {
 inline EventSeq by_hand(World& world) {
   const OutsideScope outside(world);
   Event e;
-  e.title = "A test asks";
+  e.title = "A test asks"_msg;
   return report(world, std::move(e));
 }
 

@@ -260,7 +260,7 @@ TEST(Fencing, ATransactionThatIsNotEndedInTimeIsAborted) {
   EXPECT_EQ(run.end("t", pid, false).epoch, pid.epoch + 1) << "to abort it is what has happened, and it may go on";
   const auto& events = run.world().events;
   EXPECT_TRUE(std::any_of(events.begin(), events.end(), [](const auto& e) {
-    return e->kind == EventKind::warning && render(e->title, e->args) == "Transaction t is aborted";
+    return e->kind == EventKind::warning && render(e->title, e->args) == "Transaction t aborted";
   }));
 }
 

@@ -79,8 +79,8 @@ TEST(Zookeeper, WhoDiesWithTheControllerWaitsForTheNextOne) {
   for (const auto& e : world(session).events)
     if (e->kind == EventKind::leader_changed && e->partition == world(session).meta.partition(Slot{1}).tp) election = e->seq.v;
   const std::string why = run(session, fmt::format("why event {}", election));
-  EXPECT_THAT(why, HasSubstr("nobody could elect: the controller was gone too"));
-  EXPECT_THAT(why, HasSubstr("won /controller, epoch 2"));
+  EXPECT_THAT(why, ::testing::ContainsRegex("leader election was delayed by [^\n]+ because the controller was also down"));
+  EXPECT_THAT(why, HasSubstr("elected controller, epoch 2"));
 }
 
 TEST(Zookeeper, AControllerThatIsStoppedHandsOverAndClosesItsSession) {
@@ -107,10 +107,10 @@ TEST(Zookeeper, AControllerThatHungIsFencedByItsEpoch) {
   run(session, "advance 1s");
   run(session, "heal");
   run(session, "advance 1s");
-  EXPECT_THAT(run(session, "events kind=controller"), HasSubstr("Broker 3 refuses what broker 1 has decided; it was the controller in epoch 1, and broker 3 knows of epoch 2"));
+  EXPECT_THAT(run(session, "events kind=controller"), HasSubstr("Broker 3 rejected a stale controller request from broker 1; the request has controller epoch 1, but broker 3 has seen epoch 2"));
   run(session, "resume broker 1");
   run(session, "advance 1s");
-  EXPECT_THAT(run(session, "events kind=controller"), HasSubstr("Broker 1 is the controller no more, epoch 1"));
+  EXPECT_THAT(run(session, "events kind=controller"), HasSubstr("Broker 1 is no longer the controller, epoch 1"));
   run(session, "advance 20s");
   EXPECT_EQ(partition(session, 0).isr.size(), 3u);
 }
@@ -121,7 +121,7 @@ TEST(Zookeeper, WithoutItWhatIsThereGoesOnAndNothingIsDecided) {
   const std::int64_t changes = world(session).meta.offset().v;
   run(session, "advance 60s");
   EXPECT_GT(world(session).ledger.sums(ProducerIndex{0}).acked, 2900);
-  EXPECT_THAT(tests::attempt(session, "topic create u").error.text, HasSubstr("ZooKeeper is stopped"));
+  EXPECT_THAT(tests::attempt(session, "topic create u").error.text.english(), HasSubstr("ZooKeeper is stopped"));
   run(session, "kill broker 3");
   run(session, "advance 60s");
   EXPECT_EQ(world(session).meta.offset().v, changes) << "its session cannot end";
@@ -171,11 +171,11 @@ TEST(Zookeeper, FaultsOfAllKindsBreakNoInvariantAndAreRepeated) {
 TEST(Zookeeper, ItsWords) {
   scenario::Session session = three();
   EXPECT_THAT(run(session, "quorum"), HasSubstr("1       alive    yes         1"));
-  EXPECT_THAT(tests::attempt(session, "kill controller 2").error.text, HasSubstr("broker 2 is not the controller"));
-  EXPECT_THAT(tests::attempt(session, "start zookeeper").error.text, HasSubstr("is running already"));
+  EXPECT_THAT(tests::attempt(session, "kill controller 2").error.text.english(), HasSubstr("broker 2 is not the controller"));
+  EXPECT_THAT(tests::attempt(session, "start zookeeper").error.text.english(), HasSubstr("is already running"));
   scenario::Session newer = tests::session({"cluster brokers=3"});
-  EXPECT_THAT(tests::attempt(newer, "stop zookeeper").error.text, HasSubstr("this cluster has no ZooKeeper"));
-  EXPECT_THAT(tests::attempt(newer, "cut 0->zookeeper").error.text, HasSubstr("this cluster has no ZooKeeper"));
+  EXPECT_THAT(tests::attempt(newer, "stop zookeeper").error.text.english(), HasSubstr("this cluster does not use ZooKeeper"));
+  EXPECT_THAT(tests::attempt(newer, "cut 0->zookeeper").error.text.english(), HasSubstr("this cluster does not use ZooKeeper"));
 }
 
 }  // namespace zookeeper_test

@@ -143,7 +143,7 @@ api::CommandId HostBridge::submit(const Command& command, QObject* context, Answ
     api::CommandResult refused;
     refused.ok = false;
     refused.command = host().text_of(command);
-    refused.error = HW_WORDS("nothing was changed");
+    refused.error = "attach.change_cancelled"_msg;
     // Later, as answers come.
     QMetaObject::invokeMethod(this, [this, refused, answer = std::move(answer), here = QPointer<QObject>(context), bound = context != nullptr] {
       if (answer && (!bound || here)) answer(refused);

@@ -12,7 +12,7 @@ ScenarioRunner::ScenarioRunner(HostBridge& bridge, QObject* parent) : QObject(pa
 bool ScenarioRunner::start(const QString& path, QString* error) {
   QFile file(path);
   if (!file.open(QIODevice::ReadOnly)) {
-    *error = tr("%1 cannot be read: %2").arg(path, file.errorString());
+    *error = tr("Cannot read %1: %2").arg(path, file.errorString());
     return false;
   }
   return startText(QFileInfo(path).fileName(), QString::fromUtf8(file.readAll()), error);
@@ -26,7 +26,7 @@ bool ScenarioRunner::startText(const QString& name, const QString& text, QString
     return false;
   }
   if (read.value().commands.empty()) {
-    *error = tr("%1 holds no commands.").arg(name);
+    *error = tr("%1 contains no commands.").arg(name);
     return false;
   }
   if (running()) stop();
@@ -57,7 +57,7 @@ void ScenarioRunner::end(const QString& sentence, bool ok) {
 void ScenarioRunner::next() {
   if (!running()) {
     const int count = static_cast<int>(lines_.size());
-    return end(tr("%1: %n command(s) done.", nullptr, count).arg(name_), true);
+    return end(tr("%1: %n command(s) completed.", nullptr, count).arg(name_), true);
   }
   const api::LessonCommand& line = lines_[at_];
   const auto id = bridge_.run(line.commands, true, this, [this, run = run_](const api::CommandResult& result) {

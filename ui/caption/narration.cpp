@@ -81,7 +81,7 @@ class Narrator {
     } else {
       out.headline << (caption.waits ? tr("About to happen: %1").arg(what) : coming::begun(what));
     }
-    if (*caption.what.because.text != '\0')
+    if (!caption.what.because.text.empty())
       out.explanation << tr("Cause: %1.").arg(coreFilled(caption.what.because.text, caption.what.because.args));
     out.mood = caption.what.tone >= EventTone::trouble ? CaptionText::Mood::alarm : CaptionText::Mood::notice;
     return out;

@@ -26,7 +26,7 @@ const QChar kBetween = QChar(0x1f);
 
 AttachDialog::AttachDialog(QSettings* settings, QWidget* parent) : QDialog(parent), settings_(settings) {
   setAttribute(Qt::WA_DeleteOnClose);
-  setWindowTitle(tr("Look at a real cluster"));
+  setWindowTitle(tr("Attach to a real cluster"));
   resize(scaled(560), sizeHint().height());
   auto* form = new QFormLayout(this);
   address_ = new QComboBox(this);
@@ -35,29 +35,29 @@ AttachDialog::AttachDialog(QSettings* settings, QWidget* parent) : QDialog(paren
   address_->lineEdit()->setPlaceholderText(QStringLiteral("localhost:9092"));
   for (const QString& one : settings ? settings->value(kRecent).toStringList() : QStringList()) address_->addItem(one.section(kBetween, 0, 0), one);
   config_ = new QLineEdit(this);
-  config_->setPlaceholderText(tr("client.properties, as Kafka's tools take it: TLS and logins"));
+  config_->setPlaceholderText(tr("client.properties, as for Kafka's tools: TLS and SASL"));
   auto* file = new QPushButton(tr("&Choose…"), this);
   auto* row = new QHBoxLayout;
   row->addWidget(config_, 1);
   row->addWidget(file);
   map_ = new QLineEdit(this);
   map_->setPlaceholderText(QStringLiteral("broker1:9092=localhost:19092"));
-  map_->setToolTip(tr("Through a tunnel: what a broker calls itself, and where it is to be reached from here"));
-  read_only_ = new QCheckBox(tr("&Never change anything from this window"), this);
-  auto* note = new QLabel(tr("It opens in a window of its own. Looking changes nothing of the cluster."), this);
+  map_->setToolTip(tr("For tunnels: maps a broker's advertised address to an address that is reachable from this computer"));
+  read_only_ = new QCheckBox(tr("&Never allow changes from this window"), this);
+  auto* note = new QLabel(tr("The cluster opens in a new window. Viewing it does not change it."), this);
   note->setWordWrap(true);
   form->addRow(tr("&Address:"), address_);
-  auto* login = new QLabel(tr("&Login file:"), this);
+  auto* login = new QLabel(tr("C&lient config:"), this);
   login->setBuddy(config_);
   form->addRow(login, row);
-  form->addRow(tr("Addresses &mapped:"), map_);
+  form->addRow(tr("Address &mapping:"), map_);
   form->addRow(QString(), read_only_);
   form->addRow(note);
   auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
   buttons->button(QDialogButtonBox::Cancel)->setText(tr("Cancel"));
   open_ = buttons->addButton(tr("&Open"), QDialogButtonBox::AcceptRole);
   form->addRow(buttons);
-  config_->setAccessibleName(tr("Login file"));
+  config_->setAccessibleName(tr("Client config file"));
   connect(file, &QPushButton::clicked, this, &AttachDialog::askForFile);
   connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
   connect(open_, &QPushButton::clicked, this, &AttachDialog::choose);
@@ -84,7 +84,7 @@ void AttachDialog::propose(const QString& address, const QString& map) {
 }
 
 void AttachDialog::askForFile() {
-  const QString path = QFileDialog::getOpenFileName(this, tr("Login file"), {}, tr("Properties (*.properties);;All files (*)"));
+  const QString path = QFileDialog::getOpenFileName(this, tr("Client config file"), {}, tr("Properties (*.properties);;All files (*)"));
   if (!path.isEmpty()) config_->setText(path);
 }
 
@@ -111,8 +111,8 @@ void AttachDialog::choose() {
 void askForName(const QString& cluster, QWidget* parent, std::function<void(const QString&)> go) {
   auto* ask = new QInputDialog(parent);
   ask->setAttribute(Qt::WA_DeleteOnClose);
-  ask->setWindowTitle(QObject::tr("Let this cluster be changed"));
-  ask->setLabelText(QObject::tr("What you do in this window will happen to the real cluster.\nType its name to go on: %1").arg(cluster));
+  ask->setWindowTitle(QObject::tr("Allow changes to this cluster"));
+  ask->setLabelText(QObject::tr("Actions in this window will change the real cluster.\nType its name to continue: %1").arg(cluster));
   QObject::connect(ask, &QInputDialog::textValueSelected, parent, [go = std::move(go)](const QString& typed) { go(typed.trimmed()); });
   ask->open();
 }

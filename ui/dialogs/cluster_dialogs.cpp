@@ -46,42 +46,42 @@ QString freeName(const QString& base, const QStringList& taken) {
 
 // --- a new cluster ----------------------------------------------------------------------------------------------------
 
-NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDialog(tr("New cluster"), tr("Begin anew"), b, parent) {
+NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDialog(tr("New cluster"), tr("Create"), b, parent) {
   broker_count_ = spin(1, kMaxBrokers, 3, this);
   broker_count_->setButtonSymbols(QAbstractSpinBox::PlusMinus);
-  addField(tr("Broker co&unt"), broker_count_, tr("Numbers the brokers from 0"));
+  addField(tr("Broker co&unt"), broker_count_, tr("Broker ids start at 0"));
   rack_count_ = spin(0, kMaxRacks, 0, this);
   rack_count_->setButtonSymbols(QAbstractSpinBox::PlusMinus);
   addField(tr("R&ack count"), rack_count_, tr("Brokers are assigned to the racks in turn"));
   ids_ = new QLineEdit(QStringLiteral("0,1,2"), this);
   addField(tr("&Broker ids"), ids_, tr("Separated by commas"));
   racks_ = new QLineEdit(this);
-  racks_->setPlaceholderText(tr("none; or one for each broker: a,b,c"));
+  racks_->setPlaceholderText(tr("none, or one per broker: a,b,c"));
   addField(tr("&Racks"), racks_);
   preset_ = new QComboBox(this);
   preset_->addItem(tr("4.4: KRaft, ELR, acks=all by default"), QStringLiteral("4.4"));
   preset_->addItem(tr("4.1: a reassignment waits for all its replicas"), QStringLiteral("4.1"));
   preset_->addItem(tr("3.9: KRaft without ELR"), QStringLiteral("3.9"));
-  preset_->addItem(tr("2.8: ZooKeeper, and a broker is the controller"), QStringLiteral("2.8"));
+  preset_->addItem(tr("2.8: ZooKeeper, with a broker as controller"), QStringLiteral("2.8"));
   preset_->addItem(tr("0.11: leader epochs, unclean election off"), QStringLiteral("0.11"));
   preset_->addItem(tr("0.8: replica.lag.max.messages, unclean election on"), QStringLiteral("0.8"));
-  addField(tr("&Preset"), preset_, tr("Whose rules hold"));
+  addField(tr("&Preset"), preset_, tr("The Kafka version to simulate"));
   seed_ = spin(0, 2147483647, 1, this);
   addField(tr("&Seed"), seed_, tr("The same seed and the same commands give the same run"));
   auto* settings = new SettingsEdit(api::SettingOf::broker, QStringLiteral("broker.session.timeout.ms=9000\nreplica.lag.time.max.ms=30000"), this);
   settings_ = settings->lines();
-  addField(tr("S&ettings"), settings, tr("Settings of every broker, key=value, one a line"));
-  article_ = new QCheckBox(tr("With the topic test_repli (6 partitions), a producer and a consumer"), this);
+  addField(tr("S&ettings"), settings, tr("Settings for all brokers, one key=value per line"));
+  article_ = new QCheckBox(tr("Include topic test_repli (6 partitions), a producer and a consumer"), this);
   article_->setChecked(true);
   article_->setAccessibleName(article_->text());
   addWide(article_);
   key_ = new QComboBox(this);
-  key_->addItem(tr("in turn: spread over all partitions"), QStringLiteral("sequence"));
+  key_->addItem(tr("sequential: spread over all partitions"), QStringLiteral("sequence"));
   key_->addItem(tr("none: each batch goes to one partition"), QStringLiteral("none"));
-  key_->addItem(tr("ten, by chance: some partitions get more"), QStringLiteral("random:10"));
+  key_->addItem(tr("10 random keys: uneven distribution"), QStringLiteral("random:10"));
   key_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);  // its long lines would squeeze the names of the fields
   key_->setMinimumContentsLength(24);
-  addField(tr("&Keys of its records"), key_, tr("A record's key decides its partition"));
+  addField(tr("Record &keys"), key_, tr("A record's key determines its partition"));
   connect(broker_count_, &QSpinBox::valueChanged, this, [this](int count) {
     QStringList ids;
     for (int id = 0; id < count; ++id) ids << QString::number(id);
@@ -105,10 +105,10 @@ NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDial
 
 QString NewClusterDialog::problem() const {
   std::vector<BrokerId> ids;
-  if (!parseIds(ids_->text(), &ids) || ids.empty()) return tr("Broker ids are whole numbers from 0, separated by commas: 0,1,2.");
+  if (!parseIds(ids_->text(), &ids) || ids.empty()) return tr("Broker ids must be non-negative integers separated by commas, such as 0,1,2.");
   const auto racks = racks_->text().split(QLatin1Char(','), Qt::SkipEmptyParts);
   if (static_cast<std::size_t>(racks.size()) > ids.size())
-    return tr("Brokers: %1, racks: %2. There is a broker for each rack at least.").arg(ids.size()).arg(racks.size());
+    return tr("There are more racks (%2) than brokers (%1). Each rack needs at least one broker.").arg(ids.size()).arg(racks.size());
   cmd::Settings settings;
   QString error;
   return parseSettings(settings_->toPlainText(), &settings, &error) ? QString() : error;
@@ -148,16 +148,16 @@ CreateTopicDialog::CreateTopicDialog(HostBridge& b, QWidget* parent) : CommandDi
   partitions_ = spin(0, 100000, 3, this);
   addField(tr("&Partitions"), partitions_);
   replication_ = spin(0, 32767, std::clamp(brokers, 1, 3), this);
-  addField(tr("&Replication factor"), replication_, tr("There are %n broker(s)", nullptr, brokers));
+  addField(tr("&Replication factor"), replication_, tr("The cluster has %n broker(s)", nullptr, brokers));
   min_isr_ = spin(0, 32767, 1, this);
-  addField(tr("&min.insync.replicas"), min_isr_, tr("Acts with acks=all only"));
+  addField(tr("&min.insync.replicas"), min_isr_, tr("Applies only to acks=all"));
   assignment_ = new QLineEdit(this);
-  assignment_->setPlaceholderText(tr("by the controller; or 1:2:3,2:3:1"));
-  addField(tr("&Assignment"), assignment_, tr("Brokers of each partition; then partitions and replication follow from it"));
+  assignment_->setPlaceholderText(tr("automatic, or 1:2:3,2:3:1"));
+  addField(tr("&Assignment"), assignment_, tr("Broker ids for each partition. Overrides the partition count and replication factor"));
   auto* settings = new SettingsEdit(api::SettingOf::topic, QStringLiteral("unclean.leader.election.enable=true"), this);
   settings->setPreset(b.current()->preset);
   settings_ = settings->lines();
-  addField(tr("&Settings"), settings, tr("key=value, one a line"));
+  addField(tr("&Settings"), settings, tr("One key=value per line"));
   for (auto* e : {name_, assignment_}) connect(e, &QLineEdit::textChanged, this, &CreateTopicDialog::preview);
   for (auto* s : {partitions_, replication_, min_isr_}) connect(s, &QSpinBox::valueChanged, this, &CreateTopicDialog::preview);
   connect(settings_, &QPlainTextEdit::textChanged, this, &CreateTopicDialog::preview);
@@ -241,7 +241,7 @@ StartConsumerDialog::StartConsumerDialog(HostBridge& b, QWidget* parent) : Comma
   addField(tr("&Assignor"), assignor_, QStringLiteral("partition.assignment.strategy"));
   reset_ = new QComboBox(this);
   reset_->addItems({QStringLiteral("latest"), QStringLiteral("earliest")});
-  addField(tr("Without an &offset"), reset_, QStringLiteral("auto.offset.reset"));
+  addField(tr("Auto &offset reset"), reset_, QStringLiteral("auto.offset.reset"));
   for (auto* e : {name_, group_}) connect(e, &QLineEdit::textChanged, this, &StartConsumerDialog::preview);
   for (auto* c : {topic_, assignor_, reset_}) connect(c, &QComboBox::currentTextChanged, this, &StartConsumerDialog::preview);
   preview();
@@ -275,7 +275,7 @@ ReassignDialog::ReassignDialog(TopicPartition partition, HostBridge& b, QWidget*
   QStringList all;
   for (const auto& broker : s.brokers) all << QString::number(broker->id.v);
   replicas_ = new QLineEdit(ids.join(QLatin1Char(',')), this);
-  addField(tr("&Replicas"), replicas_, tr("The first is the preferred leader. Brokers: %1").arg(all.join(QLatin1Char(','))));
+  addField(tr("&Replicas"), replicas_, tr("The first replica is the preferred leader. Brokers: %1").arg(all.join(QLatin1Char(','))));
   throttle_ = spin(0, 2000000000, 0, this);
   throttle_->setSpecialValueText(tr("none"));
   throttle_->setSuffix(tr(" bytes/s"));
@@ -306,7 +306,7 @@ std::vector<BrokerId> ReassignDialog::wanted() const {
 
 QString ReassignDialog::problem() const {
   std::vector<BrokerId> ids;
-  if (!parseIds(replicas_->text(), &ids) || ids.empty()) return tr("Replicas are broker ids separated by commas: 2,3,1.");
+  if (!parseIds(replicas_->text(), &ids) || ids.empty()) return tr("Replicas must be broker ids separated by commas, such as 2,3,1.");
   return {};
 }
 
@@ -320,14 +320,14 @@ void ReassignDialog::showPreview() {
     return out;
   };
   const auto adding = without(next, now_), removing = without(now_, next);
-  QStringList lines{tr("Replicas now: %1").arg(canvas::brokerList(now_))};
+  QStringList lines{tr("Current replicas: %1").arg(canvas::brokerList(now_))};
   if (adding.empty() && removing.empty())
     lines << (next == now_ ? tr("Nothing would change.") : tr("Only the order changes: broker %1 becomes the preferred leader.")
                                                                .arg(next.empty() ? -1 : next.front().v));
   else
-    lines << tr("Copied to: %1. Taken away when the copies are in sync: %2.")
-                 .arg(adding.empty() ? tr("nobody") : canvas::brokerList(adding), removing.empty() ? tr("nothing") : canvas::brokerList(removing));
-  if (next.size() != now_.size()) lines << tr("The replication factor of this partition goes from %1 to %2.").arg(now_.size()).arg(next.size());
+    lines << tr("Adding replicas: %1. Removing once the new replicas are in sync: %2.")
+                 .arg(adding.empty() ? tr("none") : canvas::brokerList(adding), removing.empty() ? tr("none") : canvas::brokerList(removing));
+  if (next.size() != now_.size()) lines << tr("The replication factor of this partition changes from %1 to %2.").arg(now_.size()).arg(next.size());
   preview_label_->setText(lines.join(QLatin1Char('\n')));
 }
 

@@ -28,7 +28,7 @@ CommandDialog::CommandDialog(const QString& title, const QString& okText, HostBr
   line_->setFont(Theme::instance().mono());
   line_->setWordWrap(true);
   line_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-  line_->setAccessibleName(tr("The command this sends"));
+  line_->setAccessibleName(tr("Equivalent command"));
   box->addWidget(line_);
   error_ = roleLabel({}, "error", this);
   error_->setWordWrap(true);

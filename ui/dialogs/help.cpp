@@ -62,15 +62,15 @@ void showKeys(QWidget* parent, const std::function<std::vector<KeyLine>()>& line
     grid->addWidget(new QLabel(meaning, body), row++, 1);
   }
   auto* note = roleLabel(
-      Help::tr("Keys without Ctrl do nothing while text is typed. Page Down and Page Up scroll in tables and text, "
-               "except in full screen, where they always belong to the speaker."),
+      Help::tr("Shortcuts without Ctrl are disabled while you type text. Page Down and Page Up scroll tables and text, except "
+               "in full screen, where they always control the presentation."),
       "dim", body);
   note->setWordWrap(true);
   // A grid asks such a label for its height before it knows the width; with taller letters the last line would be cut off.
   note->setMinimumWidth(scaled(520));
   note->setMinimumHeight(note->heightForWidth(scaled(520)));
   grid->addWidget(note, row, 0, 1, 2);
-  frame(Help::tr("Keys"), body, parent, [parent, lines] { showKeys(parent, lines); })->show();
+  frame(Help::tr("Keyboard shortcuts"), body, parent, [parent, lines] { showKeys(parent, lines); })->show();
 }
 
 void showWords(QWidget* parent, const std::function<std::vector<WordLine>()>& lines) {
@@ -99,7 +99,7 @@ void showWords(QWidget* parent, const std::function<std::vector<WordLine>()>& li
   area->setWidgetResizable(true);
   area->setFrameShape(QFrame::NoFrame);
   area->setMinimumSize(body->sizeHint().width() + scaled(20), std::min(body->sizeHint().height() + 4, scaled(560)));
-  frame(Help::tr("Words in the picture"), area, parent, [parent, lines] { showWords(parent, lines); })->show();
+  frame(Help::tr("Legend"), area, parent, [parent, lines] { showWords(parent, lines); })->show();
 }
 
 void showAbout(QWidget* parent) {
@@ -110,10 +110,10 @@ void showAbout(QWidget* parent) {
   box->addWidget(sign);
   box->addWidget(roleLabel(Help::tr("Highwater"), "name", body));
   auto* text = new QLabel(
-      Help::tr("A Kafka cluster in a window. Brokers, partitions, leaders and in-sync replicas, drawn live; break them by "
-               "clicking and see what becomes of each record.\n\nIts rules are those of Apache Kafka 4.4 (KRaft) unless "
-               "another preset is chosen. Apache Kafka is a trademark of the Apache Software Foundation; this program is "
-               "not a part of it."),
+      Help::tr("A Kafka cluster in a window. Highwater draws brokers, partitions, leaders and in-sync replicas live. Click to "
+               "inject a failure and see what happens to each record.\n\n"
+               "It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache Kafka is a trademark of the "
+               "Apache Software Foundation. Highwater is not part of Apache Kafka."),
       body);
   text->setWordWrap(true);
   text->setMinimumWidth(scaled(420));

@@ -56,8 +56,8 @@ void ImportDialog::buildInput() {
   text_ = new QPlainTextEdit(this);
   text_->setFont(Theme::instance().mono());
   text_->setLineWrapMode(QPlainTextEdit::NoWrap);
-  text_->setAccessibleName(tr("Text about the cluster"));
-  text_->setPlaceholderText(tr("Paste what one of these prints, or drop its file here:\n"
+  text_->setAccessibleName(tr("Cluster description"));
+  text_->setPlaceholderText(tr("Paste the output or contents of one of these, or drop a file here:\n"
                                "kafka-topics --describe, kcat -L, kafka-reassign-partitions --generate,\n"
                                "kafka-consumer-groups --describe, server.properties, KafkaTopic"));
   text_->setAcceptDrops(false);  // a file that is dropped is read, not named
@@ -70,10 +70,10 @@ void ImportDialog::buildInput() {
   auto* live = new QHBoxLayout;
   address_ = new QLineEdit(this);
   address_->setPlaceholderText(QStringLiteral("localhost:9092"));
-  auto* label = new QLabel(tr("Or ask a running &cluster:"), this);
+  auto* label = new QLabel(tr("Or query a running &cluster:"), this);
   label->setBuddy(address_);
-  auto* ask = new QPushButton(tr("As&k"), this);
-  ask->setToolTip(tr("Reads its metadata and settings, without a login; nothing of it changes"));
+  auto* ask = new QPushButton(tr("&Query"), this);
+  ask->setToolTip(tr("Reads the cluster's metadata and settings without SASL authentication. The cluster is not modified."));
   live->addWidget(label);
   live->addWidget(address_, 1);
   live->addWidget(ask);
@@ -95,13 +95,13 @@ void ImportDialog::buildFound() {
   sum_ = new QLabel(this);
   sum_->setWordWrap(true);
   remarks_ = new QTreeWidget(this);
-  remarks_->setAccessibleName(tr("Remarks"));
-  remarks_->setHeaderLabels({tr("Kind"), tr("Remark"), tr("Where")});
+  remarks_->setAccessibleName(tr("Findings"));
+  remarks_->setHeaderLabels({tr("Type"), tr("Finding"), tr("Location")});
   remarks_->setRootIsDecorated(false);
   remarks_->header()->setSectionResizeMode(1, QHeaderView::Stretch);
   remarks_->header()->setStretchLastSection(false);
   remarks_->header()->setMinimumSectionSize(scaled(64));
-  remarks_->setToolTip(tr("Double-click a remark to open the cluster at its place"));
+  remarks_->setToolTip(tr("Double-click a finding to open the cluster and select the affected item"));
   connect(remarks_, &QTreeWidget::itemActivated, this, [this](QTreeWidgetItem* item) {
     const auto row = static_cast<std::size_t>(remarks_->indexOfTopLevelItem(item));
     if (open_->isEnabled() && row < places_.size() && places_[row].is_any()) openIt(false, places_[row]);
@@ -110,12 +110,12 @@ void ImportDialog::buildFound() {
   connect(plan_, &ImportPlan::changed, this, &ImportDialog::lookSoon);
   connect(plan_, &ImportPlan::runRequested, this, [this] { openIt(true); });
   auto* pages = new QTabWidget(this);
-  pages->addTab(remarks_, tr("Re&marks"));
+  pages->addTab(remarks_, tr("Fin&dings"));
   pages->addTab(plan_, tr("&Plan a reassignment"));
-  which_ = new QLabel(tr("The texts do not agree. Which one c&ounts?"), this);
+  which_ = new QLabel(tr("The inputs conflict. S&ource to use:"), this);
   choice_ = new QComboBox(this);
   which_->setBuddy(choice_);
-  meant_ = new QCheckBox(tr("&Racks without what is probably a slip"), this);
+  meant_ = new QCheckBox(tr("Strip t&railing comments and spaces from broker.rack"), this);
   which_->hide();
   choice_->hide();
   meant_->hide();
@@ -140,7 +140,7 @@ void ImportDialog::addFiles(const QStringList& paths) {
 }
 
 void ImportDialog::askForFiles() {
-  const QStringList paths = QFileDialog::getOpenFileNames(this, tr("Texts about the cluster"));
+  const QStringList paths = QFileDialog::getOpenFileNames(this, tr("Cluster description to import"));
   if (!paths.isEmpty()) addFiles(paths);
 }
 
@@ -172,7 +172,7 @@ void ImportDialog::look() {
   soon_.stop();
   const quint64 number = ++asked_;
   if (text_->document()->isEmpty() && files_.isEmpty() && from_.isEmpty()) return tell({});
-  if (!from_.isEmpty()) sum_->setText(tr("Asking %1…").arg(from_));
+  if (!from_.isEmpty()) sum_->setText(tr("Querying %1…").arg(from_));
   bridge_.import(wanted(), this, [this, number](const api::CommandResult& answer) {
     if (number == asked_ && answer.imported) tell(*answer.imported);
   });
@@ -182,14 +182,14 @@ void ImportDialog::tellRemarks(const api::Imported& found) {
   const auto kind = [](Kind k) {
     switch (k) {
       case Kind::error: return tr("Error");
-      case Kind::differs: return tr("Differs");
+      case Kind::differs: return tr("Conflict");
       case Kind::warning: return tr("Warning");
       case Kind::missing: return tr("Missing");
       case Kind::advice: return tr("Advice");
       case Kind::plan: return tr("Plan");
       case Kind::ignored: break;
     }
-    return tr("Passed over");
+    return tr("Ignored");
   };
   remarks_->clear();
   places_.clear();
@@ -209,7 +209,7 @@ void ImportDialog::tellRemarks(const api::Imported& found) {
 void ImportDialog::tell(const api::Imported& found) {
   sum_->setText(found.brokers == 0 ? QString()
                                    : tr("%n broker(s)", nullptr, static_cast<int>(found.brokers)) + QStringLiteral("  ·  ") +
-                                         (found.down > 0 ? tr("%n of them down", nullptr, static_cast<int>(found.down)) + QStringLiteral("  ·  ") : QString()) +
+                                         (found.down > 0 ? tr("%n down", nullptr, static_cast<int>(found.down)) + QStringLiteral("  ·  ") : QString()) +
                                          tr("%n topic(s)", nullptr, static_cast<int>(found.topics)) + QStringLiteral("  ·  ") +
                                          tr("%n partition(s)", nullptr, static_cast<int>(found.partitions)));
   tellRemarks(found);
@@ -241,7 +241,7 @@ void ImportDialog::openIt(bool under_way, const api::Imported::Place& place) {
         sum_->setText(coreSaid(answer.error));
         return;
       }
-      emit opened(tr("The cluster is there. Click a broker and stop it, or press play."));
+      emit opened(tr("Cluster imported. Click a broker to stop it, or press Play."));
       if (place.is_any()) emit placeWanted(place, answer.moment.cluster);
       accept();
     });

@@ -37,10 +37,10 @@ void ImportPlan::buildGoals() {
   drain_ = new QLineEdit(this);
   drain_->setPlaceholderText(QStringLiteral("3, 4"));
   drain_->setValidator(new QRegularExpressionValidator(QRegularExpression(QStringLiteral("[0-9, ]*")), drain_));
-  spread_ = new QCheckBox(tr("No &two copies in one rack"), this);
+  spread_ = new QCheckBox(tr("A&t most one replica per rack"), this);
   replicas_ = new QSpinBox(this);
   replicas_->setRange(0, 1000);
-  replicas_->setSpecialValueText(tr("as now"));
+  replicas_->setSpecialValueText(tr("current"));
   batch_ = new QSpinBox(this);
   batch_->setRange(0, 1000000);
   batch_->setSpecialValueText(tr("all"));
@@ -49,17 +49,17 @@ void ImportPlan::buildGoals() {
   throttle_->setAccessibleName(tr("Throttle"));
   throttle_->setSpecialValueText(tr("none"));
   throttle_->setSuffix(tr(" MB/s"));
-  throttle_->setToolTip(tr("So much may be copied a second, in the commands and in the simulation"));
+  throttle_->setToolTip(tr("Replication throttle, used in both the generated commands and the simulation"));
   const auto add = [&](const QString& text, QWidget* field, int row, int column) {
     auto* label = new QLabel(text, this);
     label->setBuddy(field);
     grid->addWidget(label, row, column);
     grid->addWidget(field, row, column + 1);
   };
-  add(tr("&Empty these brokers:"), drain_, 0, 0);
+  add(tr("Brok&ers to drain:"), drain_, 0, 0);
   add(tr("Replication &factor:"), replicas_, 0, 2);
   grid->addWidget(spread_, 1, 0, 1, 2);
-  add(tr("Partitions &in each part:"), batch_, 1, 2);
+  add(tr("Part&itions per batch:"), batch_, 1, 2);
   add(tr("Thr&ottle:"), throttle_, 2, 2);
   grid->setColumnStretch(1, 1);
   connect(drain_, &QLineEdit::textChanged, this, &ImportPlan::changed);
@@ -85,11 +85,11 @@ void ImportPlan::buildPlan() {
   both->addWidget(brokers_, 2);
   both->addWidget(text_, 3);
   part_ = new QComboBox(this);
-  part_->setAccessibleName(tr("Part of the plan"));
+  part_->setAccessibleName(tr("Reassignment batch"));
   copy_json_ = new QPushButton(tr("Copy &JSON"), this);
   copy_ = new QPushButton(tr("Copy comma&nds"), this);
-  run_ = new QPushButton(tr("&Simulate it"), this);
-  run_->setToolTip(tr("Opens the cluster with this reassignment under way"));
+  run_ = new QPushButton(tr("&Simulate"), this);
+  run_->setToolTip(tr("Opens the cluster with this reassignment in progress"));
   auto* row = new QHBoxLayout;
   for (QWidget* w : std::initializer_list<QWidget*>{part_, copy_json_, copy_}) row->addWidget(w);
   row->addStretch();
@@ -123,7 +123,7 @@ void ImportPlan::tell(const api::Imported& found) {
   parts_ = found.plan.parts;
   const int before = part_->currentIndex();
   part_->clear();
-  for (std::size_t i = 0; i < parts_.size(); ++i) part_->addItem(tr("Part %1 of %2").arg(i + 1).arg(parts_.size()));
+  for (std::size_t i = 0; i < parts_.size(); ++i) part_->addItem(tr("Batch %1 of %2").arg(i + 1).arg(parts_.size()));
   part_->setCurrentIndex(std::clamp(before, parts_.empty() ? -1 : 0, part_->count() - 1));
   part_->setVisible(parts_.size() > 1);
   for (QPushButton* button : {copy_json_, copy_}) button->setEnabled(!parts_.empty());
@@ -144,14 +144,14 @@ void ImportPlan::tellSum(const api::Imported::Plan& plan) {
   }
   QStringList words;
   if (plan.partitions == 0 && plan.impossible.empty()) {
-    words << tr("Nothing has to move.");
+    words << tr("No replicas need to move.");
   } else {
-    words << tr("%n partition(s) change", nullptr, text::plural(static_cast<std::int64_t>(plan.partitions))) << tr("%n replica(s) to copy", nullptr, text::plural(plan.copies));
+    words << tr("%n partition(s) to reassign", nullptr, text::plural(static_cast<std::int64_t>(plan.partitions))) << tr("%n replica(s) to create", nullptr, text::plural(plan.copies));
     if (plan.bytes) words << tr("%1 of data").arg(QLocale().formattedDataSize(*plan.bytes));
   }
   QStringList stuck;
   for (const api::Imported::Remark& r : plan.impossible) stuck << QStringLiteral("%1: %2").arg(text::qs(r.where), coreSaid(r.text));
-  if (!stuck.isEmpty()) words << tr("%n partition(s) cannot be brought there", nullptr, text::plural(stuck.size()));
+  if (!stuck.isEmpty()) words << tr("%n partition(s) cannot be reassigned", nullptr, text::plural(stuck.size()));
   sum_->setText(words.join(QStringLiteral("  ·  ")) + (stuck.isEmpty() ? QString() : QStringLiteral("\n") + stuck.front()));
   sum_->setToolTip(stuck.mid(0, 30).join(QLatin1Char('\n')));
 }

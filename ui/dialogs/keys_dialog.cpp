@@ -17,12 +17,12 @@ namespace hw::ui {
 
 KeysDialog::KeysDialog(Rows rows, Change change, QWidget* parent) : QDialog(parent), rows_(std::move(rows)), change_(std::move(change)) {
   setAttribute(Qt::WA_DeleteOnClose);
-  setWindowTitle(tr("Keys of your own"));
+  setWindowTitle(tr("Customize shortcuts"));
   resize(scaled(620), scaled(520));
   auto* box = new QVBoxLayout(this);
   list_ = new QTreeWidget(this);
   list_->setColumnCount(2);
-  list_->setHeaderLabels({tr("What it does"), tr("Key")});
+  list_->setHeaderLabels({tr("Action"), tr("Shortcut")});
   list_->setRootIsDecorated(false);
   list_->setUniformRowHeights(true);
   list_->header()->setSectionResizeMode(0, QHeaderView::Stretch);
@@ -31,13 +31,13 @@ KeysDialog::KeysDialog(Rows rows, Change change, QWidget* parent) : QDialog(pare
   list_->setAccessibleName(windowTitle());
   box->addWidget(list_, 1);
   auto* line = new QHBoxLayout;
-  auto* name = new QLabel(tr("&New key:"), this);
+  auto* name = new QLabel(tr("&New shortcut:"), this);
   edit_ = new QKeySequenceEdit(this);
-  edit_->setAccessibleName(tr("New key"));
+  edit_->setAccessibleName(tr("New shortcut"));
   name->setBuddy(edit_);
-  auto* take = new QPushButton(tr("Set &it"), this);
-  auto* standard = new QPushButton(tr("As &it was"), this);
-  standard->setToolTip(tr("The key that Highwater gives it"));
+  auto* take = new QPushButton(tr("Ass&ign"), this);
+  auto* standard = new QPushButton(tr("&Reset"), this);
+  standard->setToolTip(tr("Restore the default shortcut"));
   line->addWidget(name);
   line->addWidget(edit_, 1);
   line->addWidget(take);

@@ -17,7 +17,7 @@ namespace hw::ui {
 
 TranscriptDialog::TranscriptDialog(const std::string& client, HostBridge& bridge, QWidget* parent) : QDialog(parent), client_(client), bridge_(bridge) {
   setAttribute(Qt::WA_DeleteOnClose);
-  setWindowTitle(tr("What %1 asked, and what it was told").arg(text::qs(client)));
+  setWindowTitle(tr("Requests and responses of %1").arg(text::qs(client)));
   resize(scaled(760), scaled(480));
   auto* box = new QVBoxLayout(this);
   view_ = new QPlainTextEdit(this);
@@ -41,7 +41,7 @@ QString TranscriptDialog::text() const { return view_->toPlainText(); }
 
 void TranscriptDialog::refresh() {
   bridge_.ask(cmd::Transcript{client_}, this, [this](const api::CommandResult& answer) {
-    view_->setPlainText(text::qs(answer.ok ? answer.output : answer.error));
+    view_->setPlainText(text::qs(answer.ok ? answer.output : answer.error.english()));
     view_->verticalScrollBar()->setValue(view_->verticalScrollBar()->maximum());
   });
 }

@@ -35,7 +35,7 @@ double roundUp(double value) {
 CompareChart::CompareChart(QWidget* parent) : QWidget(parent) {
   setMinimumSize(scaled(180), scaled(60));
   inEveryLanguage(this, [this] {
-    setAccessibleName(tr("Availability against loss: what the table says, as a picture"));
+    setAccessibleName(tr("Chart of availability versus data loss"));
     update();
   });
   connect(&Theme::instance(), &Theme::changed, this, [this] { update(); });

@@ -36,7 +36,7 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
   }
   model_ = new CompareModel(this);
   auto* proxy = new TableProxy(this);
-  table_ = makeTable(model_, proxy, [] { return tr("What each combination costs and saves"); }, this);
+  table_ = makeTable(model_, proxy, [] { return tr("Results for each combination"); }, this);
   chart_ = new CompareChart(this);
   auto* split = new QSplitter(Qt::Horizontal, this);
   split->addWidget(table_);
@@ -60,12 +60,12 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
   connect(table_, &QTableView::activated, this, [this](const QModelIndex& row) { open(row.data(SubjectRole).toInt()); });
   inEveryLanguage(this, [this] {
     fillAccidents();
-    accident_->setAccessibleName(tr("What happens"));
-    vary_->setAccessibleName(tr("A setting and its values"));
+    accident_->setAccessibleName(tr("Failure scenario"));
+    vary_->setAccessibleName(tr("Setting and values to compare"));
     vary_->setToolTip(tr("A setting and the values to try: acks=0,1,all or replication=1,2,3"));
     vary_->setPlaceholderText(tr("setting=value,value"));
-    seeds_->setAccessibleName(tr("Runs of each combination"));
-    seeds_->setToolTip(tr("Runs of each combination, with other chance"));
+    seeds_->setAccessibleName(tr("Runs per combination"));
+    seeds_->setToolTip(tr("Runs per combination, each with a different seed"));
     seeds_->setPrefix(tr("Runs: "));
     run_->setText(tr("&Compare"));
     save_->setText(tr("Save as &page…"));
@@ -77,13 +77,13 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
 void ComparePanel::fillAccidents() {
   const int chosen = std::max(0, accident_->currentIndex());
   accident_->clear();
-  accident_->addItem(tr("This run, as it was"), QString());
-  const std::pair<const char*, QString> known[] = {{"leader-dies", tr("The leader dies")},
-                                                   {"slow-follower", tr("Slow followers, then their leader dies")},
-                                                   {"one-after-the-other", tr("One broker after the other dies")},
-                                                   {"rack-lost", tr("A rack is lost")},
-                                                   {"network-cut", tr("The network is cut in two")},
-                                                   {"rolling-restart", tr("A rolling restart")}};
+  accident_->addItem(tr("Current run"), QString());
+  const std::pair<const char*, QString> known[] = {{"leader-dies", tr("Leader failure")},
+                                                   {"slow-follower", tr("Slow followers, then leader failure")},
+                                                   {"one-after-the-other", tr("Brokers fail one by one")},
+                                                   {"rack-lost", tr("Rack failure")},
+                                                   {"network-cut", tr("Network partition")},
+                                                   {"rolling-restart", tr("Rolling restart")}};
   for (const auto& [file, title] : known) accident_->addItem(title, QStringLiteral(":/accidents/%1.hw").arg(QLatin1String(file)));
   accident_->setCurrentIndex(chosen);
 }
@@ -105,9 +105,9 @@ void ComparePanel::run() {
     if (file.open(QIODevice::ReadOnly)) wanted.scenario = file.readAll().toStdString();
     wanted.name = path.section(QLatin1Char('/'), -1).toStdString();
   }
-  say(tr("Each combination is being run…"));
+  say(tr("Running all combinations…"));
   bridge_.await(bridge_.host().compare(std::move(wanted)), this, [this](const api::CommandResult& r) {
-    say(!r.ok ? coreSaid(r.error) : own_ ? tr("A double click opens that run beside this one.") : QString());
+    say(!r.ok ? coreSaid(r.error) : own_ ? tr("Double-click a row to open that run beside the current one.") : QString());
   });
 }
 
@@ -122,16 +122,16 @@ void ComparePanel::open(int place) {
   const int row = model_->find(place);
   if (row < 0) return;
   const CompareRow& r = model_->row(row);
-  if (!own_) return emit messageRequested(tr("That is another run: open resources/accidents to see it."));
+  if (!own_) return emit messageRequested(tr("This result is from a built-in scenario. To view the run, open its file in resources/accidents."));
   if (!snapshot() || snapshot()->cluster != cluster_) return;
   std::vector<std::pair<std::string, std::string>> settings;
   for (std::size_t i = 0; i < r.values.size(); ++i) {
-    if (r.names[i] == "replication") return emit messageRequested(tr("A run with other replicas can only be compared, not shown beside this one."));
+    if (r.names[i] == "replication") return emit messageRequested(tr("A run with a different replication factor can be compared, but not shown beside the current run."));
     settings.emplace_back(r.names[i], r.values[i]);
   }
   const QString name = CompareModel::settingsOf(r);
   bridge_.await(bridge_.host().replay_with(std::move(settings), name.toStdString()), this, [this, name](const api::CommandResult& result) {
-    emit messageRequested(result.ok ? tr("A new branch: the same commands with %1").arg(name) : coreSaid(result.error));
+    emit messageRequested(result.ok ? tr("New branch: the same commands with %1").arg(name) : coreSaid(result.error));
   });
 }
 

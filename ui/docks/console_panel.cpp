@@ -18,8 +18,8 @@ ConsoleEdit::ConsoleEdit(QWidget* parent) : QLineEdit(parent) {
   setFont(Theme::instance().mono());
   setProperty("mono", true);
   inEveryLanguage(this, [this] {
-    setPlaceholderText(tr("A command, or a line of Kafka's tools: help lists them"));
-    setAccessibleName(tr("Console line"));
+    setPlaceholderText(tr("Enter a command or a Kafka CLI command. Type help for a list."));
+    setAccessibleName(tr("Console input"));
   });
 }
 
@@ -172,7 +172,7 @@ bool ConsolePanel::answer(const api::CommandResult& result) {
   if (it == pending_.end()) return false;
   QTextCursor cursor = it.value();
   pending_.erase(it);
-  QString text = text::qs(result.ok ? result.output : result.error);
+  QString text = text::qs(result.ok ? result.output : result.error.english());
   while (text.endsWith(QLatin1Char('\n'))) text.chop(1);
   if (text.isEmpty()) return true;
   auto* bar = view_->verticalScrollBar();

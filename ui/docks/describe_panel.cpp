@@ -69,14 +69,14 @@ DescribePanel::DescribePanel(HostBridge& bridge, QWidget* parent) : LivePanel(25
   view_->setFont(Theme::instance().mono());
   view_->setLineWrapMode(QPlainTextEdit::NoWrap);
   view_->setTabStopDistance(QFontMetricsF(view_->font()).horizontalAdvance(QLatin1Char(' ')) * 4);
-  tool_ = new CopyLine([] { return tr("With Kafka's tools:"); }, [] { return tr("Command on a real cluster"); }, this);
-  last_ = new CopyLine([] { return tr("What you did last:"); }, [] { return tr("Last command on a real cluster"); }, this);
+  tool_ = new CopyLine([] { return tr("Kafka CLI:"); }, [] { return tr("Command on a real cluster"); }, this);
+  last_ = new CopyLine([] { return tr("Your last action:"); }, [] { return tr("Last command on a real cluster"); }, this);
   last_->hide();
   inEveryLanguage(this, [this] {
     topics_->setAccessibleName(tr("Topic to describe"));
-    view_->setAccessibleName(tr("What kafka-topics.sh --describe prints"));
-    copy_->setAccessibleName(tr("Copy what the tool prints"));
-    copy_->setToolTip(tr("Copy what the tool prints, to the letter"));
+    view_->setAccessibleName(tr("Output of kafka-topics.sh --describe"));
+    copy_->setAccessibleName(tr("Copy output"));
+    copy_->setToolTip(tr("Copy the tool's exact output"));
   });
   auto* head = new QHBoxLayout;
   head->addWidget(topics_);

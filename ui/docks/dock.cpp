@@ -40,7 +40,7 @@ Dock::Dock(const QString& name, const Words& title, QWidget* panel, QWidget* par
     box->addWidget(button);
     return button;
   };
-  connect(add(Sign::detach, [] { return tr("Float or dock again"); }), &QToolButton::clicked, this, [this] { setFloating(!isFloating()); });
+  connect(add(Sign::detach, [] { return tr("Float or dock"); }), &QToolButton::clicked, this, [this] { setFloating(!isFloating()); });
   connect(add(Sign::close, [] { return tr("Close"); }), &QToolButton::clicked, this, &QDockWidget::close);
   none_ = new QWidget(this);
   none_->hide();  // a child that shows would lie over the title

@@ -74,8 +74,8 @@ EventsPanel::EventsPanel(EventModel* model, QWidget* parent) : QWidget(parent), 
   buildKinds(kinds);
   dropped_label_ = roleLabel({}, "small", this);
   inEveryLanguage(this, [this, kinds] {
-    kinds->setText(tr("Kinds"));
-    kinds->setAccessibleName(tr("Which kinds of events are shown"));
+    kinds->setText(tr("Types"));
+    kinds->setAccessibleName(tr("Event types to show"));
     if (dropped_ > 0) addDropped(0);
   });
   head->addWidget(filter, 1);
@@ -116,13 +116,13 @@ void EventsPanel::buildKinds(QToolButton* button) {
     inEveryLanguage(action, [action, text] { action->setText(text()); });
     return action;
   };
-  auto* quiet = add([] { return tr("Only what is loud"); });
+  auto* quiet = add([] { return tr("Hide routine events"); });
   quiet->setCheckable(true);
   connect(quiet, &QAction::toggled, proxy_, &EventProxy::setHideQuiet);
   menu->addSeparator();
   QList<QAction*> actions;
-  auto* all = add([] { return tr("All kinds"); });
-  auto* none = add([] { return tr("No kinds"); });
+  auto* all = add([] { return tr("Select all"); });
+  auto* none = add([] { return tr("Select none"); });
   menu->addSeparator();
   for (const EventKindRow& row : kEventKinds) {
     const EventKind kind = row.kind;
@@ -153,9 +153,9 @@ void EventsPanel::openMenu(const QPoint& at) {
   auto* menu = new QMenu(this);
   menu->setAttribute(Qt::WA_DeleteOnClose);
   menu->addAction(tr("&Why?"), this, [this, event] { emit eventPicked(event.seq); });
-  menu->addAction(tr("Show its &moment"), this, [this, event] { emit momentPicked(event.time, event.seq); });
+  menu->addAction(tr("Go to this &moment"), this, [this, event] { emit momentPicked(event.time, event.seq); });
   if (model_->folds().has(event.seq))
-    menu->addAction(model_->folds().isOpen(event.seq) ? tr("&Fold what came of it") : tr("Show &all that came of it"), this, [this, event] { model_->toggle(event.seq); });
+    menu->addAction(model_->folds().isOpen(event.seq) ? tr("Collapse e&ffects") : tr("Exp&and effects"), this, [this, event] { model_->toggle(event.seq); });
   menu->popup(table_->viewport()->mapToGlobal(at));
 }
 
@@ -191,7 +191,7 @@ void EventsPanel::showMoment(EventSeq newest, bool live) {
 
 void EventsPanel::addDropped(qint64 count) {
   dropped_ += count;
-  const QString said = tr("%1 older event(s) were not shown: too many at once", nullptr, text::plural(dropped_));
+  const QString said = tr("%1 older event(s) not shown: too many at once", nullptr, text::plural(dropped_));
   dropped_label_->setText(said.arg(text::number(dropped_)));
 }
 

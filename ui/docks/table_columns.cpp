@@ -68,7 +68,7 @@ void TableColumns::showMenu(const QPoint& at) {
     });
   }
   menu->addSeparator();
-  connect(menu->addAction(tr("As many as have room")), &QAction::triggered, this, [this] {
+  connect(menu->addAction(tr("Show columns that fit")), &QAction::triggered, this, [this] {
     chosen_ = false;
     fit();
   });

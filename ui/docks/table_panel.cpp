@@ -211,14 +211,14 @@ LedgerPanel::LedgerPanel(QWidget* parent) : LivePanel(150, parent) {
   lost_ = new LostModel(this);
   auto* ledgerProxy = new TableProxy(this);
   auto* lostProxy = lost_proxy_ = new TableProxy(this);
-  ledger_table_ = makeTable(ledger_, ledgerProxy, [] { return tr("Ledger of the producers"); }, this);
-  lost_table_ = makeTable(lost_, lostProxy, [] { return tr("Records acknowledged and then lost"); }, this);
+  ledger_table_ = makeTable(ledger_, ledgerProxy, [] { return tr("Producer delivery report"); }, this);
+  lost_table_ = makeTable(lost_, lostProxy, [] { return tr("Records acked but lost"); }, this);
   lost_box_ = new QWidget(this);
   auto* lostLayout = new QVBoxLayout(lost_box_);
   lostLayout->setContentsMargins(0, 0, 0, 0);
   lostLayout->setSpacing(scaled(2));
   auto* lostHead = roleLabel({}, "section", lost_box_);
-  inEveryLanguage(lostHead, [lostHead] { lostHead->setText(tr("Acknowledged, then lost: click one to see which election lost it")); });
+  inEveryLanguage(lostHead, [lostHead] { lostHead->setText(tr("Acked but lost: click a row to see the election that caused the loss")); });
   lostLayout->addWidget(lostHead);
   lostLayout->addWidget(lost_table_, 1);
   auto* split = new QSplitter(Qt::Vertical, this);
@@ -229,7 +229,7 @@ LedgerPanel::LedgerPanel(QWidget* parent) : LivePanel(150, parent) {
   split->setStretchFactor(1, 2);
   auto* box = panelLayout(this);
   auto* head = new QHBoxLayout;
-  auto* filter = makeFilter(ledgerProxy, [] { return tr("Filter the ledger"); }, this);
+  auto* filter = makeFilter(ledgerProxy, [] { return tr("Filter the report"); }, this);
   connect(filter, &QLineEdit::textChanged, lostProxy, &TableProxy::setFilterText);
   auto* start = smallButton([] { return tr("Start producer…"); }, this);
   head->addWidget(filter, 1);

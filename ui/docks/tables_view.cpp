@@ -53,7 +53,7 @@ void TablesView::setShowInternal(bool on) { partitions_->setShowInternal(on); }
 void TablesView::only(BrokerId broker) {
   only_ = broker;
   all_->setVisible(broker.v >= 0);
-  all_->setText(tr("Those with a replica on broker %1: show all").arg(broker.v));
+  all_->setText(tr("Partitions on broker %1: show all").arg(broker.v));
   all_->setAccessibleName(all_->text());
   partitions_->showThoseOn(broker);
 }

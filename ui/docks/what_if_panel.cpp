@@ -17,8 +17,8 @@ WhatIfPanel::WhatIfPanel(QWidget* parent) : LivePanel(200, parent) {
   partitions_ = new IfDiedPartitionModel(this);
   auto* proxy = new TableProxy(this);
   auto* partitionsProxy = new TableProxy(this);
-  table_ = makeTable(model_, proxy, [] { return tr("If it died now"); }, this);
-  partitions_table_ = makeTable(partitions_, partitionsProxy, [] { return tr("Partitions that would suffer"); }, this);
+  table_ = makeTable(model_, proxy, [] { return tr("Failure impact"); }, this);
+  partitions_table_ = makeTable(partitions_, partitionsProxy, [] { return tr("Affected partitions"); }, this);
   auto* below = new QWidget(this);
   auto* belowLayout = new QVBoxLayout(below);
   belowLayout->setContentsMargins(0, 0, 0, 0);
@@ -83,9 +83,9 @@ void WhatIfPanel::refresh(const api::Snapshot& s) {
     }
   const int row = model_->find(chosen_);
   partitions_->show(row < 0 ? nullptr : &model_->row(row).found);
-  QString text = tr("Nothing is found out yet.");
-  if (row >= 0) text = tr("Partitions that would suffer: %1").arg(model_->index(row, WhatIfModel::who).data().toString());
-  if (row >= 0 && partitions_->rowCount() == 0) text = tr("No partition would suffer: %1").arg(model_->index(row, WhatIfModel::who).data().toString());
+  QString text = tr("No results yet.");
+  if (row >= 0) text = tr("Partitions affected by losing %1").arg(model_->index(row, WhatIfModel::who).data().toString());
+  if (row >= 0 && partitions_->rowCount() == 0) text = tr("No partitions affected by losing %1").arg(model_->index(row, WhatIfModel::who).data().toString());
   if (heading_->text() != text) heading_->setText(text);
 }
 

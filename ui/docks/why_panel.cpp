@@ -108,10 +108,10 @@ QWidget* WhyPanel::rowOf(const api::WhyStep& step, QWidget* body) {
   QString role;
   switch (step.role) {
     case api::WhyRole::event: break;
-    case api::WhyRole::told: role = tr("told"); break;
+    case api::WhyRole::told: role = tr("response"); break;
     case api::WhyRole::rule: role = tr("rule"); break;
-    case api::WhyRole::copy: role = tr("copy"); break;
-    case api::WhyRole::remedy: role = tr("instead"); break;
+    case api::WhyRole::copy: role = tr("replica"); break;
+    case api::WhyRole::remedy: role = tr("fix"); break;
   }
   const QString sentence = coreFilled(step.text, step.args);
   QString when = text::clock(step.at);
@@ -120,7 +120,7 @@ QWidget* WhyPanel::rowOf(const api::WhyStep& step, QWidget* body) {
   auto* button = new QPushButton(role.isEmpty() ? when : when.isEmpty() ? role : when + QStringLiteral("  ·  ") + role, row);
   button->setProperty("role", "link");
   button->setAccessibleName(sentence);
-  button->setToolTip(tr("Shows this moment"));
+  button->setToolTip(tr("Go to this moment"));
   QObject::connect(button, &QPushButton::clicked, this, [this, at = step.at, event = step.event] { emit stepPicked(at, event); });
   words->addWidget(button, 0, Qt::AlignLeft);
   auto* label = new QLabel(breakable(sentence), row);
@@ -147,7 +147,7 @@ void WhyPanel::build() {
   list->setContentsMargins(scaled(10), scaled(8), scaled(10), scaled(8));
   list->setSpacing(0);
   if (steps_.empty()) {
-    auto* hint = roleLabel(tr("Click an event, a run of lost records in the ledger, or \"Why?\" at a client's error: here stands what led to it."),
+    auto* hint = roleLabel(tr("To see a chain of causes here, click an event, a range of lost records in the Ledger panel, or \"Why?\" next to a client's error."),
                            "dim", body);
     hint->setWordWrap(true);
     list->addWidget(hint);

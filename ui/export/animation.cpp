@@ -35,10 +35,10 @@ std::vector<Time> AnimationOptions::moments() const {
 }
 
 QString AnimationOptions::problem() const {
-  if (to <= from) return AnimationMaker::tr("The end must come after the beginning.");
+  if (to <= from) return AnimationMaker::tr("The end time must be after the start time.");
   const auto n = moments().size();
   if (n == 0 || n > kFramesMax)
-    return AnimationMaker::tr("That is more than %1 frames. Choose a shorter stretch, a higher speed or fewer frames a second.")
+    return AnimationMaker::tr("The animation would exceed %1 frames. Choose a shorter time range, a higher speed or a lower frame rate.")
         .arg(QLocale().toString(kFramesMax));
   return {};
 }
@@ -52,7 +52,7 @@ AnimationMaker::AnimationMaker(HostBridge& bridge, const EventModel* events, con
   patience_.setSingleShot(true);
   patience_.setInterval(kPatienceMs);
   connect(&patience_, &QTimer::timeout, this, [this] {
-    if (running_) end(false, tr("%1 could not be shown in time; no animation was made.").arg(text::clock(moments_[at_])));
+    if (running_) end(false, tr("Timed out waiting for the frame at %1. No animation was saved.").arg(text::clock(moments_[at_])));
   });
   connect(&bridge, &HostBridge::snapshot, this, &AnimationMaker::onSnapshot);
 }
@@ -67,10 +67,10 @@ void AnimationMaker::start() {
   was_ = bridge_->current();
   running_ = true;
   if (const QString wrong = options_.problem(); !wrong.isEmpty()) return end(false, wrong);
-  if (!was_->time.recorded) return end(false, tr("Nothing is recorded that could be shown again."));
+  if (!was_->time.recorded) return end(false, tr("There is no recorded history to replay."));
   moments_ = options_.moments();
   file_ = std::make_unique<QSaveFile>(path_);
-  if (!file_->open(QIODevice::WriteOnly)) return end(false, tr("%1 cannot be written: %2").arg(path_, file_->errorString()));
+  if (!file_->open(QIODevice::WriteOnly)) return end(false, tr("Cannot write %1: %2").arg(path_, file_->errorString()));
   gif_ = std::make_unique<GifWriter>(*file_, options_.size());
   canvas_ = std::make_unique<ClusterCanvas>();
   canvas_->setShowControl(options_.control);
@@ -91,8 +91,8 @@ void AnimationMaker::ask() {
 
 void AnimationMaker::onSnapshot(const std::shared_ptr<const api::Snapshot>& s) {
   if (!running_ || !file_) return;
-  if (s->cluster != was_->cluster) return end(false, tr("Another cluster took the place of this one; no animation was made."));
-  if (s->time.branch != was_->time.branch) return end(false, tr("Another branch took the place of this one; no animation was made."));
+  if (s->cluster != was_->cluster) return end(false, tr("The cluster was replaced during the export. No animation was saved."));
+  if (s->time.branch != was_->time.branch) return end(false, tr("The branch was switched during the export. No animation was saved."));
   const Time wanted = std::clamp(moments_[at_], s->time.begin, std::max(s->time.begin, s->time.end));
   if (s->time.seeking || s->now != wanted) return;
   addFrame(s);
@@ -116,13 +116,13 @@ void AnimationMaker::addFrame(const std::shared_ptr<const api::Snapshot>& s) {
     canvas_->paintScene(painter, whole.adjusted(0, 0, 0, -caption));
     if (caption > 0) paintCaption(painter, QRectF(0, whole.height() - caption, whole.width(), caption), *s);
   }
-  if (!gif_->add(image, hundredths(at_))) return end(false, tr("%1 cannot be written: %2").arg(path_, gif_->error()));
+  if (!gif_->add(image, hundredths(at_))) return end(false, tr("Cannot write %1: %2").arg(path_, gif_->error()));
   ++at_;
   emit progress(static_cast<int>(at_), static_cast<int>(moments_.size()));
   if (!running_) return;  // whoever was told may have cancelled
   if (at_ < moments_.size()) return ask();
-  if (!gif_->finish()) return end(false, tr("%1 cannot be written: %2").arg(path_, gif_->error()));
-  if (!file_->commit()) return end(false, tr("%1 cannot be written: %2").arg(path_, file_->errorString()));
+  if (!gif_->finish()) return end(false, tr("Cannot write %1: %2").arg(path_, gif_->error()));
+  if (!file_->commit()) return end(false, tr("Cannot write %1: %2").arg(path_, file_->errorString()));
   end(true, tr("Saved %1: %n frame(s), %2.", nullptr, static_cast<int>(moments_.size()))
                 .arg(path_, QLocale().formattedDataSize(QFileInfo(path_).size(), 1, QLocale::DataSizeSIFormat)));
 }
@@ -168,7 +168,7 @@ void AnimationMaker::paintCaption(QPainter& p, const QRectF& where, const api::S
   p.drawText(words, Qt::AlignLeft | Qt::AlignVCenter, QFontMetricsF(font).elidedText(text::title(*event), Qt::ElideRight, words.width()));
 }
 
-void AnimationMaker::cancel() { end(false, tr("No animation was made.")); }
+void AnimationMaker::cancel() { end(false, tr("No animation was saved.")); }
 
 void AnimationMaker::end(bool ok, const QString& sentence) {
   if (!running_) return;

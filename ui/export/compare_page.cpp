@@ -15,7 +15,7 @@ namespace {
 class Page {
   Q_DECLARE_TR_FUNCTIONS(ComparePage)
  public:
-  static QString title(const api::CompareTable& t) { return t.name.empty() ? tr("One run, other settings") : tr("%1, other settings").arg(text::qs(t.name)); }
+  static QString title(const api::CompareTable& t) { return t.name.empty() ? tr("Settings comparison") : tr("%1: settings comparison").arg(text::qs(t.name)); }
 
   static Html whatWasRun(const api::CompareTable& t) {
     QStringList settings;
@@ -24,7 +24,7 @@ class Page {
       for (const std::string& value : v.values) values << text::qs(value);
       settings << text::qs(v.name) + QLatin1Char('=') + values.join(QLatin1Char(','));
     }
-    return element("p", tr("The same commands were run for each combination of %1; runs of each: %2.").arg(settings.join(QStringLiteral(", "))).arg(t.seeds));
+    return element("p", tr("The same commands were run for each combination of %1. Runs per combination: %2.").arg(settings.join(QStringLiteral(", "))).arg(t.seeds));
   }
 
   /// Points as the window's chart has them.
@@ -56,7 +56,7 @@ class Page {
     }
     const QString box = QStringLiteral("0 0 %1 %2").arg(kWidth).arg(kHeight);
     return element("figure", tag("svg", {{"viewBox", box}, {"role", QStringLiteral("img")}}, out) +
-                                 element("figcaption", tr("Availability against loss. The larger point is the run as it is now.")));
+                                 element("figcaption", tr("Availability versus data loss. The larger point marks the current settings.")));
   }
 };
 

@@ -55,7 +55,7 @@ ExportDialog::ExportDialog(HostBridge& bridge, const EventModel& events, const Q
   box->addLayout(form_);
   sentence_ = roleLabel({}, "dim", this);
   sentence_->setWordWrap(true);
-  sentence_->setAccessibleName(tr("What will be written"));
+  sentence_->setAccessibleName(tr("Export summary"));
   box->addWidget(sentence_);
   progress_ = new QProgressBar(this);
   progress_->setAccessibleName(tr("Progress"));
@@ -152,15 +152,15 @@ AnimationDialog::AnimationDialog(HostBridge& bridge, const EventModel& events, c
   theme_ = new QComboBox(this);
   theme_->addItems({tr("Light"), tr("Dark")});
   theme_->setCurrentIndex(Theme::instance().isDark() ? 1 : 0);
-  caption_ = new QCheckBox(tr("&Clock and events under the picture"), this);
+  caption_ = new QCheckBox(tr("&Clock and events below the canvas"), this);
   caption_->setAccessibleName(withoutMark(caption_->text()));
   caption_->setChecked(true);
   addField(tr("&From"), from_, tr("Virtual time"));
   addField(tr("&To"), to_, tr("Virtual time"));
-  addField(tr("&Speed"), speed_, tr("Virtual seconds in a second of the animation; below 1 is slow motion"));
-  addField(tr("F&rames a second"), rate_);
+  addField(tr("&Speed"), speed_, tr("Virtual seconds per second of animation. Values below 1 give slow motion."));
+  addField(tr("F&rame rate (fps)"), rate_);
   addField(tr("&Width"), width_);
-  addField(tr("C&olours"), theme_);
+  addField(tr("C&olors"), theme_);
   addField({}, caption_);
   for (auto* spin : {from_, to_, speed_}) connect(spin, &QDoubleSpinBox::valueChanged, this, &AnimationDialog::tell);
   for (auto* spin : {rate_, width_}) connect(spin, &QSpinBox::valueChanged, this, &AnimationDialog::tell);
@@ -231,18 +231,18 @@ void AnimationDialog::reject() {
 
 ReportDialog::ReportDialog(HostBridge& bridge, const EventModel& events, QWidget* parent) : ExportDialog(bridge, events, tr("Export report"), parent) {
   title_ = new QLineEdit(this);
-  title_->setPlaceholderText(tr("What happened"));
+  title_->setPlaceholderText(tr("Report title"));
   note_ = new QPlainTextEdit(this);
   note_->setTabChangesFocus(true);
   note_->setProperty("role", "code");
   note_->setMaximumHeight(scaled(110));
-  every_ = new QCheckBox(tr("&Every event, quiet ones too"), this);
+  every_ = new QCheckBox(tr("Include routine &events"), this);
   every_->setAccessibleName(withoutMark(every_->text()));
   addField(tr("&Title"), title_);
-  addField(tr("&Note"), note_, tr("What you want to say first"));
+  addField(tr("&Note"), note_, tr("Introduction to the report"));
   addField({}, every_);
   progress_->setRange(0, 0);
-  say(tr("One HTML file of the run up to the moment shown: its commands, timeline, picture, tables, and why records were lost."));
+  say(tr("Exports the run up to the moment shown as one HTML file: commands, timeline, cluster diagram, tables and the causes of lost records."));
 }
 
 ReportOptions ReportDialog::options() const { return {title_->text(), note_->toPlainText(), every_->isChecked()}; }

@@ -80,7 +80,7 @@ void Report::collect() {
 
 QString Report::title() const {
   if (!options_.title.trimmed().isEmpty()) return options_.title.trimmed();
-  return tr("A run of %n broker(s), up to %1", nullptr, static_cast<int>(s_->brokers.size())).arg(text::clock(s_->now));
+  return tr("Run with %n broker(s), up to %1", nullptr, static_cast<int>(s_->brokers.size())).arg(text::clock(s_->now));
 }
 
 Html Report::eventLink(EventSeq seq, const Html& inner) const {
@@ -96,8 +96,8 @@ Html Report::head() const {
     for (const auto& b : s_->time.branches)
       if (b.id == s_->time.branch) branch = qs(!b.name.empty() ? b.name : b.first_command);
   const QString moment = text::clock(s_->now);
-  out += paragraph(branch.isEmpty() ? tr("All tables and the picture show the moment %1 of virtual time.").arg(moment)
-                                    : tr("All tables and the picture show the moment %1 of virtual time, on the branch “%2”.").arg(moment, branch),
+  out += paragraph(branch.isEmpty() ? tr("The tables and the diagram show the state at virtual time %1.").arg(moment)
+                                    : tr("The tables and the diagram show the state at virtual time %1 on branch “%2”.").arg(moment, branch),
                    kDim);
   if (!options_.note.trimmed().isEmpty()) out += element("div", options_.note.trimmed(), QStringLiteral("note"));
   return out;
@@ -127,13 +127,13 @@ Html Report::tiles() const {
   const auto tile = [&out](const QString& name, std::int64_t n, Tone loud) {
     out += element("li", element("b", text::number(n), n > 0 ? html::toneClass(loud) : QString()) + name);
   };
-  tile(tr("acknowledged and then lost"), lost, Tone::loss);
+  tile(tr("acked but lost"), lost, Tone::loss);
   tile(tr("failed"), failed, Tone::trouble);
   tile(tr("acknowledged"), acked, Tone::text);
   tile(tr("sent"), sent, Tone::text);
   tile(tr("partitions"), all, Tone::text);
   tile(tr("offline"), offline, Tone::loss);
-  if (no_answer > 0) tile(tr("leader gives no answer"), no_answer, Tone::loss);
+  if (no_answer > 0) tile(tr("leader unreachable"), no_answer, Tone::loss);
   tile(tr("under min ISR"), under_min, Tone::trouble);
   tile(tr("under-replicated"), under, Tone::notice);
   tile(tr("brokers not running"), down, Tone::trouble);
@@ -146,7 +146,7 @@ Html Report::howMade() const {
     rows += element("tr", tag("th", {{"scope", QStringLiteral("row")}}, key) + element("td", value));
   };
   if (const QString version = QCoreApplication::applicationVersion(); !version.isEmpty()) row(tr("Highwater"), version);
-  row(tr("Rules of Kafka"), qs(s_->preset));
+  row(tr("Kafka version"), qs(s_->preset));
   row(tr("Seed"), QString::number(s_->seed));
   QStringList ids;
   for (const auto& b : s_->brokers) ids << (b->rack.empty() ? QString::number(b->id.v) : QStringLiteral("%1 (%2)").arg(QString::number(b->id.v), qs(b->rack)));
@@ -159,12 +159,12 @@ Html Report::howMade() const {
     for (const auto& [key, value] : t->settings)
       if (!t->internal) row(tr("topic %1: %2").arg(qs(t->name), qs(key)), qs(value));
   const Html out = html::wideTable(element("tbody", rows));
-  if (commands_.empty()) return out + paragraph(tr("Its commands are not known."), kDim);
+  if (commands_.empty()) return out + paragraph(tr("The commands of this run are not available."), kDim);
   Html given;
   for (const auto& c : commands_)
     given += element("tr", element("td", text::clock(c.at), QStringLiteral("time")) + element("td", element("code", c.line)));
   return out + element("h3", tr("Commands")) + html::wideTable(element("tbody", given)) +
-         element("details", element("summary", tr("The same as a scenario file: save it as run.hw, and `highwater run.hw` does it all again")) +
+         element("details", element("summary", tr("Scenario file: save it as run.hw, then run `highwater run.hw` to reproduce this run")) +
                                 element("pre", scenario_));
 }
 
@@ -179,7 +179,7 @@ std::vector<Report::Story> Report::stories() const {
     std::vector<Event> chain = events_.chain(e.seq);
     // The same error for the same reason is told once. A loss or an election is never the same as another.
     if (e.kind == EventKind::produce_error) {
-      const auto [it, fresh] = seen.emplace(std::tuple{e.kind, e.partition, e.client, std::string(e.title) + render(e.because, e.args)}, out.size());
+      const auto [it, fresh] = seen.emplace(std::tuple{e.kind, e.partition, e.client, std::string(e.title.name()) + render(e.because, e.args)}, out.size());
       if (!fresh) {
         ++out[it->second].times;
         continue;
@@ -197,7 +197,7 @@ Html Report::storyHtml(const Story& story) const {
   for (std::size_t i = 0; i < story.chain.size(); ++i) {
     const Event& e = story.chain[i];
     Html line = element("time", text::clock(e.time)) + html::glyph(e.kind, e.tone) + element(i == 0 ? "b" : "span", eventLink(e.seq, text::title(e)));
-    if (i == 0 && story.times > 1) line += QStringLiteral(" ") + element("span", tr("%n time(s), first then", nullptr, story.times), kDim);
+    if (i == 0 && story.times > 1) line += QStringLiteral(" ") + element("span", tr("first of %n occurrence(s)", nullptr, story.times), kDim);
     if (const QString why = text::because(e); !why.isEmpty()) line += element("div", why, QStringLiteral("why"));
     out += tag("li", {{"style", QStringLiteral("--d:%1").arg(std::min<std::size_t>(i, 8))}}, line);
   }
@@ -215,7 +215,7 @@ std::vector<std::pair<QString, cmd::Why>> Report::questions(const api::Snapshot&
       why.about = cmd::Why::About::lost;
       why.partition = {topic->name, l.partition.partition.v};
       why.offset = l.first;
-      out.emplace_back(tr("%1: %n record(s) of %2 from offset %3 on", nullptr, text::plural(l.count)).arg(qs(p.name), qs(l.partition_name), text::number(l.first.v)), why);
+      out.emplace_back(tr("%1: %n record(s) in %2, starting at offset %3", nullptr, text::plural(l.count)).arg(qs(p.name), qs(l.partition_name), text::number(l.first.v)), why);
     }
   const auto error = [&out](const std::string& client, const std::string& name) {
     if (name.empty() || out.size() >= 2 * kDetailsMax) return;
@@ -236,10 +236,10 @@ Html Report::detailHtml(const ReportWhy& detail) const {
     EventTone tone = step.tone;
     switch (step.role) {
       case api::WhyRole::event: break;
-      case api::WhyRole::told: role = tr("told"); break;
+      case api::WhyRole::told: role = tr("response"); break;
       case api::WhyRole::rule: role = tr("rule"); tone = EventTone::notice; break;
-      case api::WhyRole::copy: role = tr("copy"); break;
-      case api::WhyRole::remedy: role = tr("instead"); tone = EventTone::good; break;
+      case api::WhyRole::copy: role = tr("replica"); break;
+      case api::WhyRole::remedy: role = tr("fix"); tone = EventTone::good; break;
     }
     const bool remedy = step.role == api::WhyRole::remedy;
     Html line = remedy ? Html() : element("time", text::clock(step.at));
@@ -254,20 +254,20 @@ Html Report::detailHtml(const ReportWhy& detail) const {
 
 Html Report::losses() const {
   const std::vector<Story> all = stories();
-  if (all.empty()) return paragraph(tr("No record that was acknowledged was lost, no partition went offline, and no producer had an error."));
-  Html out = paragraph(tr("Each begins with what happened; under it stands what led to it, and what led to that."), kDim);
+  if (all.empty()) return paragraph(tr("No acknowledged records were lost, no partitions went offline, and no producers got errors."));
+  Html out = paragraph(tr("Each entry starts with an incident, followed by its chain of causes."), kDim);
   for (std::size_t i = 0; i < std::min<std::size_t>(all.size(), kChainsMax); ++i) out += storyHtml(all[i]);
   for (const ReportWhy& detail : details_) out += detailHtml(detail);
-  if (all.size() > kChainsMax) out += paragraph(tr("%n more are not told here.", nullptr, static_cast<int>(all.size()) - kChainsMax), kDim);
+  if (all.size() > kChainsMax) out += paragraph(tr("%n more incident(s) omitted.", nullptr, static_cast<int>(all.size()) - kChainsMax), kDim);
   return out;
 }
 
 Html Report::eventTable() const {
   Html out;
   if (const qint64 gone = events_.rowCount() > 0 ? events_.event(0).seq.v - 1 : 0; gone > 0)
-    out += paragraph(tr("The first %n event(s) of the run are no longer kept.", nullptr, text::plural(gone)), kDim);
-  if (left_out_ > 0) out += paragraph(tr("The newest %1; %2 older ones are left out.").arg(text::number(kEventsMax), text::number(left_out_)), kDim);
-  if (listed_.empty()) return out + paragraph(tr("Nothing happened that is worth a line."));
+    out += paragraph(tr("The history no longer includes the first %n event(s) of the run.", nullptr, text::plural(gone)), kDim);
+  if (left_out_ > 0) out += paragraph(tr("Showing the latest %1 events (%2 omitted).").arg(text::number(kEventsMax), text::number(left_out_)), kDim);
+  if (listed_.empty()) return out + paragraph(tr("No notable events."));
   Html rows;
   for (const Event* e : listed_) {
     const Html because = text::because(*e);
@@ -275,12 +275,12 @@ Html Report::eventTable() const {
                 element("td", text::clock(e->time), QStringLiteral("time")) + element("td", html::glyph(e->kind, e->tone) + text::title(*e)) +
                     element("td", e->cause.v > 0 ? eventLink(e->cause, because) : because, kDim));
   }
-  const Html heads = headOf(tr("Time")) + headOf(tr("What happened")) + headOf(tr("Because"));
+  const Html heads = headOf(tr("Time")) + headOf(tr("Event")) + headOf(tr("Cause"));
   return out + html::wideTable(element("thead", element("tr", heads)) + element("tbody", rows));
 }
 
 QString Report::html() const {
-  const QString names[] = {tr("How it was made"), tr("Timeline"), tr("The cluster"), tr("What went wrong, and why"), tr("Tables"), tr("Events")};
+  const QString names[] = {tr("Setup"), tr("Timeline"), tr("Cluster"), tr("Incidents and causes"), tr("Tables"), tr("Events")};
   const char* const ids[] = {"made", "timeline", "picture", "why", "tables", "events"};
   const Html parts[] = {howMade(), timeline(), picture(), losses(), tables(), eventTable()};
   Html links, sections;
@@ -328,7 +328,7 @@ class Writing : public std::enable_shared_from_this<Writing> {
     const QByteArray bytes = Report(snapshot_, events_, scenario_, options_, details_).html().toUtf8();
     QSaveFile file(path_);
     if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
-      done_(false, Report::tr("%1 cannot be written: %2").arg(path_, file.errorString()));
+      done_(false, Report::tr("Cannot write %1: %2").arg(path_, file.errorString()));
     else
       done_(true, Report::tr("Saved %1").arg(path_));
   }

@@ -71,7 +71,7 @@ Html Report::timelineMarks(const api::BranchView& b, double y) const {
   for (const auto& [mark, stands_for] : loudestMarks(*b.marks, Time{}, kNever, [this](Time t) { return xOf(t); }, kMark * 0.6)) {
     const Event* e = mark->at <= s_->now ? events_.find(mark->seq) : nullptr;
     QString tip = text::clock(mark->at) + QStringLiteral("  ") + (e && e->kind == mark->kind ? text::title(*e) : text::kindLabel(mark->kind));
-    if (stands_for > 1) tip += QLatin1Char('\n') + tr("and %n more close by", nullptr, stands_for - 1);
+    if (stands_for > 1) tip += QLatin1Char('\n') + tr("and %n more nearby", nullptr, stands_for - 1);
     const Html sign = tag("use", {{"href", QLatin1Char('#') + html::symbolOf(mark->kind, mark->tone)}, {"x", n(xOf(mark->at) - kMark / 2)},
                                   {"y", n(y - kMark / 2)}, {"width", n(kMark)}, {"height", n(kMark)}});
     const Html drawn = tipped(tip, sign, html::toneClass(text::tone(mark->tone)));
@@ -117,7 +117,7 @@ Html Report::timeline() const {
                                    {"aria-label", tr("Timeline")}}, out);
   return element("figure",
                  tag("div", {{"style", QStringLiteral("padding:10px 14px 4px")}}, drawing) +
-                     element("figcaption", tr("The dashed line is the moment shown. Short strokes above a line are commands. Point at a mark to read what it is.")),
+                     element("figcaption", tr("The dashed line marks the moment shown. Ticks above a line are commands. Hover over a marker for details.")),
                  QStringLiteral("line"));
 }
 
@@ -238,10 +238,10 @@ Html Report::replicas() const {
       }
   if (rows.isEmpty()) return {};
   const Html heads = th(tr("Partition"), false) + th(tr("Broker"), true) + th(tr("State"), false) + th(tr("Log end"), true) +
-                     th(tr("High watermark"), true) + th(tr("Behind"), true) + th(tr("Differs from the leader from"), true) +
-                     th(tr("Leader epochs of its log"), false);
+                     th(tr("High watermark"), true) + th(tr("Lag"), true) + th(tr("Diverges at offset"), true) +
+                     th(tr("Leader epochs"), false);
   Html out = html::wideTable(element("thead", element("tr", heads)) + element("tbody", rows));
-  if (left > 0) out += element("p", tr("%n more replica(s) are left out.", nullptr, left), QStringLiteral("dim"));
+  if (left > 0) out += element("p", tr("%n more replica(s) omitted.", nullptr, left), QStringLiteral("dim"));
   return out;
 }
 
@@ -267,15 +267,15 @@ Html Report::tables() const {
   const auto add = [&](const QString& name, const TableModel& model, const html::TableOptions& options = {}) {
     int left = 0;
     addHtml(name, html::table(model, options, &left));
-    if (left > 0) out += element("p", tr("%n more row(s) are left out.", nullptr, left), QStringLiteral("dim"));
+    if (left > 0) out += element("p", tr("%n more row(s) omitted.", nullptr, left), QStringLiteral("dim"));
   };
-  add(tr("Ledger of each producer"), ledger, {.first_by = LedgerModel::lost});
+  add(tr("Delivery report by producer"), ledger, {.first_by = LedgerModel::lost});
   html::TableOptions elections;
   elections.link = [&](int row) {
     const std::int64_t seq = lost.row(row).election;
     return eventLink(EventSeq{seq}, {}).isEmpty() ? QString() : QStringLiteral("#e%1").arg(seq);
   };
-  add(tr("Records that were acknowledged and then lost"), lost, elections);
+  add(tr("Records acked but lost"), lost, elections);
   add(tr("Partitions"), partitions, {.first_by = PartitionModel::state});
   addHtml(tr("Replicas"), replicas());
   add(tr("Brokers"), brokers);

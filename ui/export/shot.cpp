@@ -66,11 +66,11 @@ QByteArray svg(QWidget& window, QSize size) {
 bool saveShot(QWidget& window, const QString& path, QSize size, QString* error) {
   const bool asSvg = path.endsWith(QLatin1String(".svg"), Qt::CaseInsensitive);
   if (!asSvg && !path.endsWith(QLatin1String(".png"), Qt::CaseInsensitive)) {
-    *error = QCoreApplication::translate("Shot", "%1: a picture ends in .png or .svg.").arg(path);
+    *error = QCoreApplication::translate("Shot", "%1: the image file name must end in .png or .svg.").arg(path);
     return false;
   }
   if (!size.isValid() || size.width() < 200 || size.height() < 150 || size.width() > 16384 || size.height() > 16384) {
-    *error = QCoreApplication::translate("Shot", "A picture is at least 200x150 and at most 16384x16384; %1x%2 is not.")
+    *error = QCoreApplication::translate("Shot", "Image size %1x%2 is out of range. Use a size from 200x150 to 16384x16384.")
                  .arg(size.width())
                  .arg(size.height());
     return false;
@@ -85,7 +85,7 @@ bool saveShot(QWidget& window, const QString& path, QSize size, QString* error) 
   if (resized) window.resize(before);
   QSaveFile file(path);
   if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit()) {
-    *error = QCoreApplication::translate("Shot", "%1 cannot be written: %2").arg(path, file.errorString());
+    *error = QCoreApplication::translate("Shot", "Cannot write %1: %2").arg(path, file.errorString());
     return false;
   }
   return true;

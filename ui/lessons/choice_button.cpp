@@ -59,8 +59,8 @@ void ChoiceButton::name() {
     case Verdict::open:
     case Verdict::rest: setAccessibleName(plain_); break;
     case Verdict::chosen: setAccessibleName(tr("Your answer: %1").arg(plain_)); break;
-    case Verdict::right: setAccessibleName(tr("Right: %1").arg(plain_)); break;
-    case Verdict::wrong: setAccessibleName(tr("Wrong: %1").arg(plain_)); break;
+    case Verdict::right: setAccessibleName(tr("Correct: %1").arg(plain_)); break;
+    case Verdict::wrong: setAccessibleName(tr("Incorrect: %1").arg(plain_)); break;
   }
 }
 

@@ -25,11 +25,11 @@ LessonLibrary::LessonLibrary(const QString& folder) {
 bool LessonLibrary::read(const QString& path, api::LessonFile* lesson, QString* error) {
   QFile file(path);
   if (!file.open(QIODevice::ReadOnly)) {
-    *error = QCoreApplication::translate("LessonLibrary", "%1 cannot be read: %2").arg(path, file.errorString());
+    *error = QCoreApplication::translate("LessonLibrary", "Cannot read %1: %2").arg(path, file.errorString());
     return false;
   }
   if (file.size() > kLargestLesson) {
-    *error = QCoreApplication::translate("LessonLibrary", "%1 is too large for a lesson.").arg(path);
+    *error = QCoreApplication::translate("LessonLibrary", "%1 is too large to be a lesson file.").arg(path);
     return false;
   }
   const QByteArray bytes = file.readAll();

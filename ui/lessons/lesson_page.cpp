@@ -60,13 +60,13 @@ LessonPage::LessonPage(LessonPlayer& player, QWidget* parent) : QWidget(parent),
   connect(&Theme::instance(), &Theme::changed, this, &LessonPage::restyle);
   connect(&player_, &LessonPlayer::otherwise, this, [this](const QString& line) {
     if (line.isEmpty()) return setNote({});
-    setNote(tr("That was \"%1\". The lesson waits for what it asked for; Ctrl+Z takes yours back.").arg(line));
+    setNote(tr("You ran \"%1\", but this step needs a different action. Press Ctrl+Z to undo.").arg(line));
   });
   hint_.setSingleShot(true);
   hint_.setInterval(kHintMs);
   connect(&hint_, &QTimer::timeout, this, [this] {
     if (player_.phase() == LessonPlayer::Phase::turn)
-      setNote(tr("By the buttons above the brokers, a right click on a thing, or this line in the console: %1").arg(player_.turnLine()));
+      setNote(tr("Use the buttons above the brokers, right-click an item, or enter this command in the console: %1").arg(player_.turnLine()));
   });
 }
 
@@ -185,26 +185,26 @@ void LessonPage::setNote(const QString& sentence) {
 QWidget* LessonPage::focusTarget() const { return next_; }
 
 void LessonPage::retranslate() {
-  say(leave_, tr("‹ All lessons"), tr("Ends this lesson"));
-  say(back_, tr("Back"), tr("The step before, from its beginning (Page up)"));
-  say(restart_, tr("Restart"), tr("The lesson from its first step"));
-  say(outputs_toggle_, tr("What the tools print"), tr("What the questions to the cluster print in this step"));
+  say(leave_, tr("‹ All lessons"), tr("End this lesson"));
+  say(back_, tr("Back"), tr("Go to the start of the previous step (Page Up)"));
+  say(restart_, tr("Restart"), tr("Restart the lesson from the first step"));
+  say(outputs_toggle_, tr("Tool output"), tr("Output of the commands that query the cluster in this step"));
   sayWays();
-  watch_label_->setText(tr("Waits last"));
-  watch_->setAccessibleName(tr("How long waits last for the eye"));
+  watch_label_->setText(tr("Wait time"));
+  watch_->setAccessibleName(tr("Playback duration of each wait"));
   watch_->setItemText(0, tr("2 s"));
   watch_->setItemText(1, tr("5 s"));
   watch_->setItemText(2, tr("10 s"));
-  watch_->setItemText(3, tr("not at all"));
-  words_->setAccessibleName(tr("Words of the step"));
+  watch_->setItemText(3, tr("skip"));
+  words_->setAccessibleName(tr("Step text"));
   question_->setAccessibleName(tr("Question"));
-  reveal_->setAccessibleName(tr("Reveal"));
+  reveal_->setAccessibleName(tr("Answer"));
   turn_->setAccessibleName(tr("Your turn"));
   watch_now_->setText(tr("Watch what happens."));
-  take_->setAccessibleName(tr("To take home"));
-  results_->setAccessibleName(tr("What became of the records"));
-  outputs_->setAccessibleName(tr("What the commands print"));
-  wait_bar_->setAccessibleName(tr("How much of the wait is over"));
+  take_->setAccessibleName(tr("Takeaway"));
+  results_->setAccessibleName(tr("Delivery results"));
+  outputs_->setAccessibleName(tr("Command output"));
+  wait_bar_->setAccessibleName(tr("Wait progress"));
 }
 
 void LessonPage::restyle() {
@@ -279,16 +279,16 @@ void LessonPage::sayWays() {
   const bool exploring = player_.exploring();
   QString next = tr("Next");
   if (exploring) next = tr("Back to the lesson");
-  else if (player_.halted()) next = tr("Let it happen");
-  else if (player_.running()) next = player_.real() ? tr("It takes its time") : tr("Skip ahead");
+  else if (player_.halted()) next = tr("Continue");
+  else if (player_.running()) next = player_.real() ? tr("Waiting…") : tr("Skip ahead");
   else if (player_.phase() == LessonPlayer::Phase::asking || player_.phase() == LessonPlayer::Phase::turn) next = tr("Show me");
   else if (player_.lesson() && player_.isLast()) next = tr("Finish");
   next_->setEnabled(!player_.real() || !player_.running());
   for (QWidget* pace : std::initializer_list<QWidget*>{watch_label_, watch_}) pace->setVisible(!player_.real());
   const bool asking = player_.phase() == LessonPlayer::Phase::asking && !exploring && !player_.running();
-  say(next_, next, asking ? tr("Reveals without a choice; page down does the same") : tr("Page down does the same"));
-  if (exploring) say(explore_, tr("Back to the lesson"), tr("To where this step stood; what you did stays as a branch"));
-  else say(explore_, player_.over() ? tr("Try it freely") : tr("Explore freely"), tr("Time runs and the cluster is yours; the lesson waits"));
+  say(next_, next, asking ? tr("Show the answer without choosing (Page Down)") : tr("Shortcut: Page Down"));
+  if (exploring) say(explore_, tr("Back to the lesson"), tr("Return to this step. Your changes are kept as a branch."));
+  else say(explore_, player_.over() ? tr("Experiment") : tr("Explore freely"), tr("Pause the lesson and control the running cluster yourself"));
 }
 
 /// The lesson is over: one sentence to take home, and what its runs had to show for themselves.
@@ -299,7 +299,9 @@ void LessonPage::refreshEnd() {
   const QString table = player_.over() ? resultsTable(player_.results()) : QString();
   results_->setVisible(!table.isEmpty());
   results_->setText(table);
-  if (over && !shown_end_) take_->setText(element("b", tr("To take home")).toString() + richWords(take, Language::instance().name()));
+  if (over && !shown_end_) take_->setText(element("b", tr("Takeaway")).toString() + richWords(take, Language::instance().name()));
+  // The takeaway takes room from the page, so the table is brought into view after both have their place.
+  if (over && !shown_end_ && !table.isEmpty()) QTimer::singleShot(0, this, [this] { follow(results_); });
   shown_end_ = over;
 }
 
@@ -376,7 +378,7 @@ void LessonPage::refreshWait() {
   const Duration length = player_.waiting();
   wait_bar_->setVisible(length.us > 0);
   wait_label_->setVisible(length.us > 0 || player_.exploring());
-  if (player_.exploring()) wait_label_->setText(tr("Time runs and the cluster is yours. The lesson waits for you."));
+  if (player_.exploring()) wait_label_->setText(tr("The lesson is paused. The cluster is running, and you control it."));
   if (halted_ != player_.halted()) {
     halted_ = player_.halted();
     sayWays();
@@ -386,8 +388,8 @@ void LessonPage::refreshWait() {
   wait_bar_->setValue(static_cast<int>(player_.waited().us * 1000 / length.us));
   if (player_.exploring()) return;
   const Duration over = millis(player_.waited().us / 100000 * 100);  // in tenths of a second, or the number would flicker
-  wait_label_->setText(player_.held() ? tr("Paused: the space bar lets it go on.")
-                                      : tr("%1 of %2 of the cluster's time").arg(text::span(over), text::span(length)));
+  wait_label_->setText(player_.held() ? tr("Paused. Press Space to resume.")
+                                      : tr("%1 of %2 (cluster time)").arg(text::span(over), text::span(length)));
 }
 
 }  // namespace hw::ui

@@ -75,7 +75,7 @@ void LessonPlayer::submit(bool watched, std::function<void(const api::CommandRes
 }
 
 void LessonPlayer::note(const api::LessonCommand& command, const api::CommandResult& result) {
-  const QString text = QString::fromStdString(result.ok || !result.output.empty() ? result.output : result.error);
+  const QString text = QString::fromStdString(result.ok || !result.output.empty() ? result.output : result.error.english());
   if (isQuestion(command) || only<cmd::Produce>(command) || !result.ok) {
     printed_ = LessonOutput{QString::fromStdString(command.text), text, !result.ok};
     show(*printed_);

@@ -101,7 +101,7 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
   });
   connect(player_, &LessonPlayer::impossible, this, &LessonsPanel::leave, Qt::QueuedConnection);
   connect(player_, &LessonPlayer::setAside, this,
-          [this] { emit complained(tr("What you did is kept as a branch of its own; the lesson goes on from where it stood.")); });
+          [this] { emit complained(tr("Your changes are kept as a separate branch. The lesson resumes where it left off.")); });
   // Its subject may come with its first commands.
   connect(player_, &LessonPlayer::entered, this, [this] {
     to_show_ = player_->step();
@@ -124,16 +124,16 @@ void LessonsPanel::restyle() {
 }
 
 void LessonsPanel::retranslate() {
-  intro_->setText(tr("A lesson shows something, asks what will happen, and lets you see it. It makes a cluster of its own."));
+  intro_->setText(tr("Each lesson sets up a situation, asks you to predict the outcome, and then runs it. A lesson creates its own cluster."));
   file_->setText(tr("Open a lesson from a file…"));
   file_->setAccessibleName(file_->text());
-  forget_->setText(tr("Forget the marks"));
-  forget_->setToolTip(tr("No lesson counts as begun or gone through any more"));
+  forget_->setText(tr("Reset progress"));
+  forget_->setToolTip(tr("Mark all lessons as not started"));
   forget_->setAccessibleName(forget_->text());
   list_->setAccessibleName(tr("Lessons"));
   ports_words_->setText(tr("The ports for real clients are closed while a lesson runs."));
-  ports_open_->setText(tr("Open them"));
-  ports_open_->setAccessibleName(tr("Open the ports for real clients again, and go on with the lesson"));
+  ports_open_->setText(tr("Open ports"));
+  ports_open_->setAccessibleName(tr("Reopen the ports for real clients and continue the lesson"));
   sayFarewell();
 }
 
@@ -168,11 +168,11 @@ void LessonsPanel::say(QListWidgetItem* item, int number) {
     case LessonProgress::State::fresh: item->setIcon(signIcon(Sign::untouched, Tone::text_dim)); break;
     case LessonProgress::State::begun:
       item->setIcon(signIcon(Sign::half, Tone::accent));
-      words = tr("%1 (begun)").arg(words);
+      words = tr("%1 (started)").arg(words);
       break;
     case LessonProgress::State::done:
       item->setIcon(signIcon(Sign::done, Tone::good));
-      words = tr("%1 (gone through to the end)").arg(words);
+      words = tr("%1 (completed)").arg(words);
       break;
   }
   item->setData(Qt::AccessibleTextRole, words);
@@ -262,8 +262,8 @@ void LessonsPanel::bidFarewell(const QString& reason) {
 
 void LessonsPanel::sayFarewell() {
   const QString& reason = reason_;
-  farewell_->setText(reason.isEmpty() ? tr("The lesson is over, and what was there before it is back.")
-                                      : tr("The lesson is over. Its cluster goes on, and is yours; the one before it could not be brought back: %1").arg(reason));
+  farewell_->setText(reason.isEmpty() ? tr("The lesson has ended. Your previous cluster is restored.")
+                                      : tr("The lesson has ended, and you can keep using its cluster. Your previous cluster could not be restored: %1").arg(reason));
 }
 
 void LessonsPanel::open(api::LessonFile lesson) {
@@ -278,7 +278,7 @@ void LessonsPanel::open(api::LessonFile lesson) {
   stack_->setCurrentWidget(page_);
   player_->open(std::move(lesson));
   if (const auto source = bridge_.current()->source)
-    page_->setNote(tr("This runs on real %1: waits take as long as they take, and there is no way back in time.").arg(text::qs(source->software)));
+    page_->setNote(tr("This lesson runs on real %1. Waits run in real time, and you cannot rewind.").arg(text::qs(source->software)));
   page_->nextButton()->setFocus();
   emit opened();
 }

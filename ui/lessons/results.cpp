@@ -54,9 +54,9 @@ QString resultsTable(const std::vector<LessonResult>& results) {
   };
   if (std::all_of(results.begin(), results.end(), alike)) return {};
   const bool one = std::all_of(results.begin(), results.end(), [&](const LessonResult& r) { return r.producer == results.front().producer; });
-  Html rows = row("th", {LessonResults::tr("Step"), QStringLiteral("acks"), LessonResults::tr("min ISR"), LessonResults::tr("sent"), LessonResults::tr("lost"), LessonResults::tr("refused")});
+  Html rows = row("th", {LessonResults::tr("Step"), QStringLiteral("acks"), LessonResults::tr("min ISR"), LessonResults::tr("sent"), LessonResults::tr("lost"), LessonResults::tr("failed")});
   for (const LessonResult& r : results) {
-    const QString step = r.own ? LessonResults::tr("%1, yours").arg(r.step) : QString::number(r.step);
+    const QString step = r.own ? LessonResults::tr("%1 (yours)").arg(r.step) : QString::number(r.step);
     rows += row("td", {one ? step : QStringLiteral("%1 %2").arg(step, r.producer), r.acks, QString::number(r.min_isr), text::number(r.sent), text::number(r.lost), text::number(r.refused)});
   }
   return tag("table", {{"width", "100%"}, {"cellpadding", "2"}}, rows).toString();

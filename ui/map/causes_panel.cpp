@@ -50,7 +50,7 @@ QStringList wordsOfHelp(const Cause& cause) {
     std::vector<BrokerId> ids;
     for (const map::Return& one : cause.alone) ids.push_back(one.broker);
     std::sort(ids.begin(), ids.end(), [](BrokerId a, BrokerId b) { return a.v < b.v; });
-    return {CausesPanel::tr("Brokers down: %1.").arg(canvas::spacedBrokerList(ids))};
+    return {(ids.size() == 1 ? CausesPanel::tr("Broker %1 is down.") : CausesPanel::tr("Brokers %1 are down.")).arg(canvas::spacedBrokerList(ids))};
   }
   QStringList alone;
   for (std::size_t i = 0; i < std::min<std::size_t>(4, cause.alone.size()); ++i)
@@ -58,9 +58,9 @@ QStringList wordsOfHelp(const Cause& cause) {
                  .arg(cause.alone[i].broker.v);
   QStringList words{alone.join(QStringLiteral(", ")) + QLatin1Char('.')};
   const std::size_t needed = cause.together.size();
-  if (needed > 1 && needed == cause.alone.size()) words << CausesPanel::tr("Restart them all to recover all.");
+  if (needed > 1 && needed == cause.alone.size()) words << CausesPanel::tr("Restart them all to fully recover.");
   else if (needed > 1)
-    words << (cause.fewest ? CausesPanel::tr("Brokers %1 recover all.") : CausesPanel::tr("Brokers %1 recover all. Fewer may be enough."))
+    words << (cause.fewest ? CausesPanel::tr("Restart brokers %1 to recover all.") : CausesPanel::tr("Restart brokers %1 to recover all. Fewer may be enough."))
                  .arg(canvas::spacedBrokerList(cause.together));
   return words;
 }
@@ -162,12 +162,12 @@ bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
       out += tr(", %1 acknowledged record(s) lost", nullptr, canvas::pluralOf(r.as_set.acked_records_lost)).arg(canvas::countText(r.as_set.acked_records_lost));
     return out;
   };
-  QStringList words{tr("Worst is broker %1: %2.").arg(broker->broker.v).arg(cost(*broker))};
+  QStringList words{tr("Losing broker %1: %2.").arg(broker->broker.v).arg(cost(*broker))};
   const auto harmless = [](const api::IfDiedRow& r) { return r.as_set.partitions_offline == 0 && r.as_set.partitions_under_min_isr == 0 && r.as_set.acked_records_lost == 0; };
   if (waiting == 0 && harmless(*broker)) words = QStringList{tr("No single broker takes more partitions offline or under min ISR.")};
-  if (rack) words << tr("Worst is rack %1: %2.").arg(text::qs(rack->rack), cost(*rack));
+  if (rack) words << tr("Losing rack %1: %2.").arg(text::qs(rack->rack), cost(*rack));
   if (waiting > 0) words << tr("Not simulated yet: %1.").arg(waiting);
-  c.title->setText(tr("After one more failure"));
+  c.title->setText(tr("Worst next failure"));
   c.words->setText(words.join(QLatin1Char(' ')));
   c.first = Selection::ofBroker(broker->broker);
   c.does.clear();

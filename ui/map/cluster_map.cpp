@@ -123,9 +123,9 @@ ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent), picture_(new MapPictu
   connect(causes_, &CausesPanel::commandRequested, this, &ClusterMap::commandRequested);
   connect(causes_, &CausesPanel::selectRequested, this, &ClusterMap::selectionChanged);
   inEveryLanguage(this, [this] {
-    picture_->setAccessibleName(tr("Map of the brokers"));
-    causes_->setAccessibleName(tr("Why partitions are not well"));
-    well_->setText(tr("All is well"));
+    picture_->setAccessibleName(tr("Broker map"));
+    causes_->setAccessibleName(tr("Causes of unhealthy partitions"));
+    well_->setText(tr("Healthy"));
     matrix_->setText(tr("Matrix"));
     matrix_->setToolTip(tr("Partitions as rows, brokers as columns (M)"));
     matrix_->setAccessibleName(tr("Show the matrix of partitions and brokers"));
@@ -180,23 +180,23 @@ void ClusterMap::share(Selected& selected) {
 void ClusterMap::showCounts(const map::Census& c) {
   const int out = c.of(RowTrouble::offline) + c.of(RowTrouble::no_answer), refuse = c.of(RowTrouble::under_min_isr), missing = c.of(RowTrouble::under_replicated);
   const QString once = tr("Each partition is counted once, in its worst state. Kafka's metrics count it in every state that applies.");
-  const QString also = tr("Counted whatever else is wrong with them.");
-  const QString pick = tr("A click picks the first.");
-  setCount(offline, out, tr("%1 offline").arg(out), tr("No client reaches a leader.") + QLatin1Char(' ') + once);
-  setCount(refusing, refuse, (out > 0 ? tr("%1 more under min ISR") : tr("%1 under min ISR")).arg(refuse), tr("Fewer replicas are in sync than min.insync.replicas asks for.") + QLatin1Char(' ') + once);
-  setCount(under_replicated, missing, (out + refuse > 0 ? tr("%1 more under-replicated") : tr("%1 under-replicated")).arg(missing), tr("Under-replicated; they take writes.") + QLatin1Char(' ') + once);
-  setCount(at_floor, c.at_floor, tr("%1 at min ISR").arg(c.at_floor), tr("One loss more, and they refuse writes.") + QLatin1Char(' ') + also);
-  setCount(unclean, c.of(RowTrouble::unclean), tr("%1 unclean").arg(c.of(RowTrouble::unclean)), tr("Their leader was elected without being known to have everything."));
-  setCount(not_preferred, c.not_preferred, tr("%1 not preferred").arg(c.not_preferred), tr("Another broker than the first of Replicas leads them.") + QLatin1Char(' ') + also);
+  const QString also = tr("This count also includes partitions in other states.");
+  const QString pick = tr("Click to select the first one.");
+  setCount(offline, out, tr("%1 offline").arg(out), tr("Clients cannot reach a leader for these partitions.") + QLatin1Char(' ') + once);
+  setCount(refusing, refuse, (out > 0 ? tr("%1 more under min ISR") : tr("%1 under min ISR")).arg(refuse), tr("The ISR is smaller than min.insync.replicas.") + QLatin1Char(' ') + once);
+  setCount(under_replicated, missing, (out + refuse > 0 ? tr("%1 more under-replicated") : tr("%1 under-replicated")).arg(missing), tr("These partitions are under-replicated but still accept writes.") + QLatin1Char(' ') + once);
+  setCount(at_floor, c.at_floor, tr("%1 at min ISR").arg(c.at_floor), tr("If one more replica leaves the ISR, these partitions reject acks=all writes.") + QLatin1Char(' ') + also);
+  setCount(unclean, c.of(RowTrouble::unclean), tr("%1 unclean").arg(c.of(RowTrouble::unclean)), tr("The leader was chosen by an unclean election and may be missing committed records."));
+  setCount(not_preferred, c.not_preferred, tr("%1 not preferred").arg(c.not_preferred), tr("The leader is not the preferred leader (the first broker in Replicas).") + QLatin1Char(' ') + also);
   // Of a real cluster nobody here knows how a broker ended.
   const bool real = snapshot_ && api::is_elsewhere(snapshot_->source.get());
   setCount(killed, c.of(BrokerTrouble::killed), (real ? tr("%1 gone") : tr("%1 killed")).arg(c.of(BrokerTrouble::killed)),
-           (real ? tr("Brokers that the cluster does not list.") : tr("Brokers that were killed.")) + QLatin1Char(' ') + pick);
+           (real ? tr("Brokers that are missing from the cluster metadata.") : tr("Brokers that were killed.")) + QLatin1Char(' ') + pick);
   setCount(stopped, c.of(BrokerTrouble::stopped), tr("%1 stopped").arg(c.of(BrokerTrouble::stopped)), tr("Brokers that were shut down.") + QLatin1Char(' ') + pick);
-  setCount(paused, c.of(BrokerTrouble::paused), tr("%1 paused").arg(c.of(BrokerTrouble::paused)), tr("Brokers whose process hangs.") + QLatin1Char(' ') + pick);
-  setCount(fenced, c.of(BrokerTrouble::fenced), tr("%1 fenced").arg(c.of(BrokerTrouble::fenced)), tr("Brokers that run, and that the controller does not hear.") + QLatin1Char(' ') + pick);
-  setCount(leaving, c.of(BrokerTrouble::leaving), tr("%1 shutting down").arg(c.of(BrokerTrouble::leaving)), tr("Brokers that hand over what they lead.") + QLatin1Char(' ') + pick);
-  setCount(groups, c.stuck_groups, tr("%n group(s) stuck", nullptr, c.stuck_groups), tr("Their coordinator does not work.") + QLatin1Char(' ') + pick);
+  setCount(paused, c.of(BrokerTrouble::paused), tr("%1 paused").arg(c.of(BrokerTrouble::paused)), tr("Brokers whose process is paused (SIGSTOP).") + QLatin1Char(' ') + pick);
+  setCount(fenced, c.of(BrokerTrouble::fenced), tr("%1 fenced").arg(c.of(BrokerTrouble::fenced)), tr("Running brokers whose heartbeats do not reach the controller.") + QLatin1Char(' ') + pick);
+  setCount(leaving, c.of(BrokerTrouble::leaving), tr("%1 shutting down").arg(c.of(BrokerTrouble::leaving)), tr("Brokers that are transferring leadership before they stop.") + QLatin1Char(' ') + pick);
+  setCount(groups, c.stuck_groups, tr("%n group(s) stuck", nullptr, c.stuck_groups), tr("The coordinator of these groups is unavailable.") + QLatin1Char(' ') + pick);
   bool any = false;
   for (const QPushButton* button : counts_) any = any || !button->isHidden();
   well_->setVisible(!any);

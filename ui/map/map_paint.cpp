@@ -221,7 +221,7 @@ void MapPicture::paintStill(QPainter& p) {
     const QString name = rack.name.empty() ? CanvasText::tr("no rack") : CanvasText::tr("rack %1").arg(QString::fromStdString(rack.name));
     fonts_.draw(p, FontRole::small_bold, {2, r.head.top() + 2}, name);
     QStringList facts{CanvasText::tr("%n broker(s)", nullptr, static_cast<int>(rack.brokers.size())), CanvasText::tr("%n leader(s)", nullptr, rack.leads)};
-    if (rack.not_up > 0) facts << CanvasText::tr("%1 not working").arg(rack.not_up);
+    if (rack.not_up > 0) facts << CanvasText::tr("%1 unavailable").arg(rack.not_up);
     p.setPen(toneColor(rack.not_up > 0 ? Tone::trouble : Tone::text_dim));
     fonts_.draw(p, FontRole::small, {12 + fonts_.width(FontRole::small_bold, name), r.head.top() + 2}, facts.join(QStringLiteral("  ·  ")));
   }

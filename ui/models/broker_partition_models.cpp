@@ -29,16 +29,16 @@ BrokerModel::BrokerModel(QObject* parent) : KeyedModel(parent) {
   setColumns([]() -> std::vector<Column> {
     return {{tr("Broker"), {}, true, 64},
             {tr("Rack"), {}, false, 64},
-            {tr("Process"), tr("What the broker's process does"), false, 120},
-            {tr("Registration"), tr("What the controller thinks of it: a fenced broker leads nothing and is in no ISR"), false, 130},
-            {tr("Leads"), tr("Partitions it leads now"), true, 64},
-            {tr("Preferred"), tr("Partitions it is the preferred leader of"), true, 80},
-            {tr("Replicas"), tr("Replicas placed on it"), true, 76},
-            {tr("Out of sync"), tr("Its replicas that are not in the ISR"), true, 90},
-            {tr("Lag"), tr("Added to each of its replication fetches"), true, 80},
-            {tr("Disk delay"), tr("Added to each append"), true, 84},
-            {tr("Offline if it died"), tr("Partitions without a clean leader if this broker died now"), true, 124},
-            {tr("Lost if it died"), tr("Acknowledged records lost if this broker died now"), true, 110}};
+            {tr("Process"), tr("State of the broker process"), false, 120},
+            {tr("Registration"), tr("Registration state at the controller. A fenced broker cannot be a leader or in an ISR."), false, 130},
+            {tr("Leads"), tr("Partitions that this broker leads"), true, 64},
+            {tr("Preferred"), tr("Partitions whose preferred leader is this broker"), true, 80},
+            {tr("Replicas"), tr("Replicas assigned to this broker"), true, 76},
+            {tr("Out of sync"), tr("Replicas on this broker that are not in the ISR"), true, 90},
+            {tr("Lag"), tr("Delay added to each replica fetch by this broker"), true, 80},
+            {tr("Disk delay"), tr("Delay added to each log append"), true, 84},
+            {tr("Offline if killed"), tr("Partitions that would have no clean leader candidate if this broker failed now"), true, 124},
+            {tr("Lost if killed"), tr("Acknowledged records that would be lost if this broker failed now"), true, 110}};
   });
 }
 
@@ -87,16 +87,16 @@ TopicPartition partitionOfKey(qint64 key) {
 PartitionModel::PartitionModel(QObject* parent) : KeyedModel(parent) {
   setColumns([]() -> std::vector<Column> {
     return {{tr("Partition"), {}, false, 130},
-            {tr("Leader"), tr("The broker that leads it now"), true, 64},
-            {tr("Epoch"), tr("Leader epoch: rises with each new leader"), true, 60},
-            {tr("Replicas"), tr("Where its replicas are placed, whether they live or not; the first is preferred"), false, 84},
+            {tr("Leader"), tr("The broker that currently leads the partition"), true, 64},
+            {tr("Epoch"), tr("Leader epoch: increases with each leader election"), true, 60},
+            {tr("Replicas"), tr("Assigned replicas, including offline ones. The first is the preferred leader."), false, 84},
             {tr("Isr"), tr("In-sync replicas"), false, 84},
-            {tr("Elr"), tr("Eligible leader replicas: out of the ISR, but with everything below the high watermark"), false, 64},
+            {tr("Elr"), tr("Eligible leader replicas: replicas outside the ISR that have all records below the high watermark"), false, 64},
             {tr("State"), {}, false, 150},
             {tr("Min ISR"), tr("min.insync.replicas"), true, 66},
             {tr("Log end"), tr("Log end offset of the leader"), true, 80},
-            {tr("High watermark"), tr("Consumers read up to here"), true, 112},
-            {tr("Would lose"), tr("Acknowledged records lost if its leader died now"), true, 88}};
+            {tr("High watermark"), tr("Consumers can read only below this offset"), true, 112},
+            {tr("Would lose"), tr("Acknowledged records that would be lost if the leader failed now"), true, 88}};
   });
 }
 
@@ -124,7 +124,7 @@ QVariant PartitionModel::cell(int at, int column, int role) const {
       if (role == Qt::DisplayRole) return text::broker(p.leader);
       if (role == SortRole) return p.leader.v;
       if (role == ToneRole && p.leader == kNoBroker) return tone(Tone::loss);
-      if (role == Qt::ToolTipRole && p.leader != p.preferred) return tr("Preferred is broker %1").arg(p.preferred.v);
+      if (role == Qt::ToolTipRole && p.leader != p.preferred) return tr("The preferred leader is broker %1").arg(p.preferred.v);
       return {};
     case epoch: return plainNumber(role, p.leader_epoch.v);
     case replicas: {
@@ -160,7 +160,7 @@ TopicModel::TopicModel(QObject* parent) : KeyedModel(parent) {
             {tr("Unclean election"), tr("unclean.leader.election.enable"), false, 116},
             {tr("Under-replicated"), tr("Partitions with replicas that are not in the ISR"), true, 122},
             {tr("Offline"), tr("Partitions without a leader"), true, 66},
-            {tr("Configs"), tr("Settings of the topic itself"), false, 320}};
+            {tr("Configs"), tr("Topic-level configuration overrides"), false, 320}};
   });
 }
 

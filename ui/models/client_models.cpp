@@ -24,14 +24,14 @@ QVariant plain(int role, const std::string& s) { return role == Qt::DisplayRole 
 GroupModel::GroupModel(QObject* parent) : KeyedModel(parent) {
   setColumns([]() -> std::vector<Column> {
     return {{tr("Group"), {}, false, 90},
-            {tr("Type"), tr("Who shares out, and what: in a classic group a member, in a consumer group its coordinator, in a streams group the coordinator shares tasks out"), false, 76},
+            {tr("Type"), tr("Group protocol. In a classic group, a member assigns partitions. In a consumer group, the coordinator assigns partitions. In a streams group, the coordinator assigns tasks."), false, 76},
             {tr("State"), {}, false, 130},
-            {tr("Assignor"), tr("How partitions are shared out"), false, 120},
+            {tr("Assignor"), tr("Partition assignment strategy"), false, 120},
             {tr("Members"), {}, true, 74},
-            {tr("Generation"), tr("Rises with each rebalance"), true, 84},
+            {tr("Generation"), tr("Increases with each rebalance"), true, 84},
             {tr("Coordinator"), tr("The broker that leads the group's partition of __consumer_offsets"), true, 90},
-            {tr("Lag"), tr("Records up to the high watermark not yet committed"), true, 64},
-            {tr("Held"), tr("Records that members of a share group have and have not answered for"), true, 56}};
+            {tr("Lag"), tr("Records between the committed offset and the high watermark"), true, 64},
+            {tr("Held"), tr("Records that share group members have acquired but not yet acknowledged"), true, 56}};
   });
 }
 
@@ -61,7 +61,7 @@ QVariant GroupModel::cell(int at, int column, int role) const {
     case coordinator:
       if (role == Qt::DisplayRole) return text::broker(BrokerId{g.coordinator});
       if (role == SortRole) return g.coordinator;
-      if (role == Qt::ToolTipRole && g.offsets_partition >= 0) return tr("Leads __consumer_offsets-%1").arg(g.offsets_partition);
+      if (role == Qt::ToolTipRole && g.offsets_partition >= 0) return tr("Leader of __consumer_offsets-%1").arg(g.offsets_partition);
       return role == ToneRole && g.coordinator < 0 ? tone(Tone::trouble) : QVariant();
     case lag: return count(role, g.lag);
     case held: return g.type == "share" ? count(role, g.held) : QVariant();
@@ -74,10 +74,10 @@ MemberModel::MemberModel(QObject* parent) : KeyedModel(parent) {
     return {{tr("Consumer"), {}, false, 90},
             {tr("Group"), {}, false, 80},
             {tr("State"), {}, false, 110},
-            {tr("Partitions"), tr("What the group gave it"), false, 220},
+            {tr("Partitions"), tr("Partitions assigned to this consumer"), false, 220},
             {tr("Read"), tr("Records read"), true, 80},
-            {tr("Lag"), tr("Records up to the high watermark not yet read"), true, 64},
-            {tr("Held"), tr("Records that a member of a share group has and has not answered for"), true, 56},
+            {tr("Lag"), tr("Records between the consumer's position and the high watermark"), true, 64},
+            {tr("Held"), tr("Records that this share group member has acquired but not yet acknowledged"), true, 56},
             {tr("Last error"), {}, false, 180}};
   });
 }
@@ -101,7 +101,7 @@ QVariant MemberModel::cell(int at, int column, int role) const {
     case name: return role == BoldRole ? QVariant(c.running) : plain(role, c.name);
     case group: return plain(role, c.group);
     case state:
-      if (role == ToneRole && c.running && c.state != "stable") return tone(Tone::notice);
+      if (role == ToneRole && c.running && c.state.id() != "consumer.state.stable"_msg) return tone(Tone::notice);
       return role == Qt::DisplayRole ? QVariant(coreSaid(c.state)) : QVariant();
     case partitions:
       if (role == SortRole) return c.count;
@@ -123,16 +123,16 @@ LedgerModel::LedgerModel(QObject* parent) : KeyedModel(parent) {
     return {{tr("Producer"), {}, false, 96},
             {tr("Topic"), {}, false, 96},
             {tr("acks"), {}, false, 48},
-            {tr("Sent"), tr("Records handed to send()"), true, 70},
-            {tr("In flight"), tr("Sent, and not yet answered"), true, 70},
-            {tr("Acknowledged"), tr("The producer was told they are written"), true, 100},
-            {tr("Failed"), tr("The producer was told they failed"), true, 66},
-            {tr("Acknowledged, lost"), tr("Acknowledged, and no longer in the leader's log"), true, 112},
-            {tr("Failed, yet kept"), tr("Told failed, or never told, and in the log all the same"), true, 98},
-            {tr("Duplicated"), tr("Extra copies in the log"), true, 84},
-            {tr("Out of order"), tr("In the log behind records that were made after them"), true, 90},
-            {tr("Never acknowledged"), tr("Sent with acks=0: nobody says what became of them"), true, 110},
-            {tr("Never acknowledged, lost"), tr("Sent with acks=0, and not in the leader's log"), true, 116},
+            {tr("Sent"), tr("Records passed to send()"), true, 70},
+            {tr("In flight"), tr("Records sent and awaiting a response"), true, 70},
+            {tr("Acknowledged"), tr("Records for which the producer received a successful response"), true, 100},
+            {tr("Failed"), tr("Records for which the producer received an error"), true, 66},
+            {tr("Acked but lost"), tr("Acknowledged records that are no longer in the leader's log"), true, 112},
+            {tr("Failed but written"), tr("Records that are in the log although the producer received an error or no response"), true, 98},
+            {tr("Duplicated"), tr("Duplicate records in the log"), true, 84},
+            {tr("Out of order"), tr("Records that appear in the log after records that were produced later"), true, 90},
+            {tr("Never acknowledged"), tr("Records sent with acks=0, for which the broker sends no response"), true, 110},
+            {tr("Unacked and lost"), tr("Records sent with acks=0 that are not in the leader's log"), true, 116},
             {tr("Last error"), {}, false, 200}};
   });
 }
@@ -156,7 +156,7 @@ QVariant LedgerModel::cell(int at, int column, int role) const {
       if (role == ToneRole) return {};
       if (role == BoldRole) return p.running;
       if (role == DimRole) return !p.running;
-      if (role == Qt::ToolTipRole && !p.running) return tr("Stopped; its ledger stays");
+      if (role == Qt::ToolTipRole && !p.running) return tr("The producer is stopped. Its delivery report is kept.");
       return plain(role, p.name);
     case topic: return plain(role, p.topic);
     case acks: return plain(role, p.acks);
@@ -169,7 +169,7 @@ QVariant LedgerModel::cell(int at, int column, int role) const {
     case duplicated: return count(role, p.duplicated, Tone::notice);
     case out_of_order:
       if (p.out_of_order >= 0) return count(role, p.out_of_order, Tone::notice);
-      if (role == Qt::ToolTipRole) return tr("Not known: its records have no sequences (enable.idempotence=false)");
+      if (role == Qt::ToolTipRole) return tr("Unknown: this producer's records have no sequence numbers (enable.idempotence=false)");
       return plain(role, std::string("?"));
     case unconfirmed: return count(role, p.unconfirmed);
     case unconfirmed_lost: return count(role, p.unconfirmed_lost, Tone::loss);
@@ -183,10 +183,10 @@ LostModel::LostModel(QObject* parent) : KeyedModel(parent) {
     return {{tr("Producer"), {}, false, 96},
             {tr("Partition"), {}, false, 120},
             {tr("Records"), {}, true, 70},
-            {tr("Offsets"), tr("Where they stood in the log"), false, 110},
-            {tr("Epoch"), tr("The leader epoch they were written under"), true, 60},
-            {tr("Acknowledged by"), tr("The leader that acknowledged them"), true, 76},
-            {tr("Lost in"), tr("The election that left them out; click to see why"), false, 120}};
+            {tr("Offsets"), tr("Offsets that the records had in the log"), false, 110},
+            {tr("Epoch"), tr("The leader epoch in which the records were written"), true, 60},
+            {tr("Acknowledged by"), tr("The leader that acknowledged the records"), true, 76},
+            {tr("Lost in"), tr("The election in which the records were lost. Click to see why."), false, 120}};
   });
 }
 

@@ -70,7 +70,7 @@ struct GroupRow {
   int coordinator = -1, offsets_partition = -1, generation = 0, members = 0;
   std::int64_t lag = 0;
   api::GroupState standing = api::GroupState::stable;
-  std::string stuck;  // why, in the core's words
+  hw::Text stuck;  // why, in the core's words
   std::int64_t held = 0;
   bool operator==(const GroupRow&) const = default;
 };
@@ -89,7 +89,9 @@ class GroupModel : public KeyedModel<std::string, GroupRow> {
 /// One row a consumer, with what it owns. SubjectRole: its index (int).
 struct MemberRow {
   int index = -1;
-  std::string name, group, state, partitions, error;
+  std::string name, group;
+  hw::Text state;
+  std::string partitions, error;
   int count = 0;
   std::int64_t read = 0, lag = 0;
   bool running = true, share = false;

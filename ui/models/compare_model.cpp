@@ -16,7 +16,7 @@ QString shown(double value) { return QString::number(value, 'f', std::abs(value 
 
 CompareModel::CompareModel(QObject* parent) : KeyedModel(parent) {
   setColumns([]() -> std::vector<Column> {
-    std::vector<Column> out{{tr("Settings"), tr("What was set otherwise, with all else as in the run"), false, 250}};
+    std::vector<Column> out{{tr("Settings"), tr("The settings that differ from the current run"), false, 250}};
     for (const api::FaredColumn& c : api::kFaredColumns) out.push_back({coreSaid(c.title), {}, true, 76});
     return out;
   });
@@ -58,11 +58,11 @@ QVariant CompareModel::cell(int at, int column, int role) const {
   const CompareRow& r = row(at);
   if (role == SubjectRole) return r.place;
   if (column == kSettings) {
-    if (role == Qt::DisplayRole) return r.present ? tr("%1 (as it is now)").arg(settingsOf(r)) : settingsOf(r);
+    if (role == Qt::DisplayRole) return r.present ? tr("%1 (current)").arg(settingsOf(r)) : settingsOf(r);
     if (role == SortRole) return r.place;
     if (role == BoldRole) return r.present;
     if (role == ToneRole && !r.refused.empty()) return static_cast<int>(Tone::trouble);
-    if (role == Qt::ToolTipRole && !r.refused.empty()) return tr("A command is refused with these settings: %1").arg(coreSaid(r.refused));
+    if (role == Qt::ToolTipRole && !r.refused.empty()) return tr("A command was rejected with these settings: %1").arg(coreSaid(r.refused));
     return {};
   }
   const auto i = static_cast<std::size_t>(column - kFirstSum);

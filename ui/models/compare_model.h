@@ -15,7 +15,7 @@ struct CompareRow {
   int place = 0;
   std::vector<std::string> names, values;
   bool present = false;
-  std::string refused;
+  hw::Text refused;
   std::array<double, api::kFaredColumns.size()> mean{}, worst{};
   bool operator==(const CompareRow&) const = default;
 };

@@ -8,8 +8,8 @@ EventModel::EventModel(int limit, QObject* parent) : TableModel(parent), limit_(
   setColumns([]() -> std::vector<Column> {
     return {{tr("Time"), tr("Virtual time"), false, 104},
             {QString(), {}, false, 28},
-            {tr("What happened"), {}, false, 300},
-            {tr("Because"), {}, false, 100}};
+            {tr("Event"), {}, false, 300},
+            {tr("Cause"), {}, false, 100}};
   });
 }
 

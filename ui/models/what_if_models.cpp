@@ -32,13 +32,13 @@ std::tuple<std::int64_t, int, int> costOf(const api::IfDiedRow& row) {
 
 WhatIfModel::WhatIfModel(QObject* parent) : KeyedModel(parent) {
   setColumns([]() -> std::vector<Column> {
-    return {{tr("If it died now"), tr("Found by letting it die in a copy of the cluster and running that"), false, 152},
-            {tr("Offline"), tr("Partitions without a leader, with unclean leader election off"), true, 60},
-            {tr("Under min ISR"), tr("Partitions still led, but below min.insync.replicas, and not yet so"), true, 90},
-            {tr("Acknowledged, lost"), tr("Acknowledged records that the new leaders would not have, with unclean leader election off"), true, 90},
-            {tr("Unclean: offline"), tr("The same with unclean.leader.election.enable=true for every topic"), true, 90},
-            {tr("Unclean: lost"), tr("The same with unclean.leader.election.enable=true for every topic"), true, 90},
-            {tr("As of"), tr("How old the copy is"), true, 70}};
+    return {{tr("Failure of"), tr("The broker or rack whose failure is simulated, starting from the current state"), false, 152},
+            {tr("Offline"), tr("Partitions that would have no leader, with unclean leader election disabled"), true, 60},
+            {tr("Under min ISR"), tr("Additional partitions that would have a leader but fall below min.insync.replicas"), true, 90},
+            {tr("Acked but lost"), tr("Acknowledged records that the new leaders would not have, with unclean leader election disabled"), true, 90},
+            {tr("Unclean: offline"), tr("The result with unclean.leader.election.enable=true for every topic"), true, 90},
+            {tr("Unclean: lost"), tr("The result with unclean.leader.election.enable=true for every topic"), true, 90},
+            {tr("As of"), tr("Age of the snapshot that the simulation started from"), true, 70}};
   });
 }
 
@@ -73,7 +73,7 @@ QVariant WhatIfModel::cell(int at, int column, int role) const {
       if (role == SortRole) return f.broker.v >= 0 ? f.broker.v : 1000000 + r.place;
       if (role == ToneRole && r.worst) return static_cast<int>(Tone::loss);
       if (role == BoldRole) return r.worst;
-      if (role == Qt::ToolTipRole) return f.alive ? QString() : tr("No process of it runs: nothing more would happen.");
+      if (role == Qt::ToolTipRole) return f.alive ? QString() : tr("No broker process is running here, so a failure would change nothing.");
       return {};
     }
     case offline: return loud(role, f.clean.partitions_offline, Tone::trouble, known);
@@ -86,7 +86,7 @@ QVariant WhatIfModel::cell(int at, int column, int role) const {
       if (role == DimRole) return true;
       if (role != Qt::DisplayRole) return {};
       if (!f.alive) return tr("not running");
-      if (!f.known) return tr("being found out");
+      if (!f.known) return tr("simulating…");
       if (r.age_us == 0) return tr("now");
       return tr("%1 s ago").arg(QString::number(static_cast<double>(r.age_us) / 1e6, 'f', 1));
     default: return {};
@@ -126,8 +126,8 @@ QVariant IfDiedPartitionModel::cell(int at, int column, int role) const {
   QStringList what;
   if (p.offline) what << tr("offline");
   if (p.under_min_isr) what << tr("under min ISR");
-  if (p.at_min_isr) what << tr("at min ISR: one more loss refuses writes");
-  if (p.lost > 0) what << tr("%1 acknowledged lost").arg(text::number(p.lost));
+  if (p.at_min_isr) what << tr("at min ISR: one more failure blocks acks=all");
+  if (p.lost > 0) what << tr("%1 acked but lost").arg(text::number(p.lost));
   return what.isEmpty() ? QStringLiteral("–") : what.join(QStringLiteral(", "));
 }
 

@@ -48,7 +48,7 @@ QString line(const api::Coming& c, Time now) { return ComingText::tr("in %1: %2"
 QString all(const api::Snapshot& s) {
   const std::vector<const api::Coming*> found = ahead(s);
   if (found.empty()) return {};
-  QStringList out{ComingText::tr("What comes if nobody acts (a click goes to just before it):")};
+  QStringList out{ComingText::tr("Expected without further actions (click to jump to just before the event):")};
   for (std::size_t i = 0; i < found.size() && i < kLines; ++i) out << line(*found[i], s.now);
   if (found.size() > kLines) out << QStringLiteral("…");
   return out.join(QLatin1Char('\n'));

@@ -168,15 +168,15 @@ QString packetWord(api::PacketKind k) {
   using K = api::PacketKind;
   switch (k) {
     case K::produce: return CanvasText::tr("Produce");
-    case K::produce_answer: return CanvasText::tr("Produce answer");
+    case K::produce_answer: return CanvasText::tr("Produce response");
     case K::fetch: return CanvasText::tr("Fetch (follower)");
-    case K::fetch_answer: return CanvasText::tr("Fetch answer");
+    case K::fetch_answer: return CanvasText::tr("Fetch response");
     case K::consume: return CanvasText::tr("Fetch (consumer)");
-    case K::consume_answer: return CanvasText::tr("Fetch answer to a consumer");
+    case K::consume_answer: return CanvasText::tr("Fetch response (consumer)");
     case K::metadata: return CanvasText::tr("Metadata");
     case K::group: return CanvasText::tr("Group request");
     case K::heartbeat: return CanvasText::tr("Broker heartbeat");
-    case K::vote: return CanvasText::tr("Vote of controllers");
+    case K::vote: return CanvasText::tr("Controller vote");
     case K::control: return CanvasText::tr("Controller message");
     case K::disconnect: return CanvasText::tr("Lost connection");
     case K::other: return CanvasText::tr("Message");
@@ -187,10 +187,10 @@ QString packetWord(api::PacketKind k) {
 QString afterDisconnect(const api::PacketView& p, const api::Snapshot& s) {
   const QString who = nodeWord(p.to, s), when = clockText(p.arrives);
   switch (p.to.kind) {
-    case NodeKind::broker: return CanvasText::tr("At %1 %2 hears that the connection is lost. It fetches again after replica.fetch.backoff.ms.").arg(when, who);
-    case NodeKind::producer: return CanvasText::tr("At %1 %2 hears that the connection is lost. It connects again, and sends again after retry.backoff.ms.").arg(when, who);
-    case NodeKind::consumer: return CanvasText::tr("At %1 %2 hears that the connection is lost. It connects again, and asks again after retry.backoff.ms.").arg(when, who);
-    default: return CanvasText::tr("At %1 %2 hears that the connection is lost.").arg(when, who);
+    case NodeKind::broker: return CanvasText::tr("At %1, %2 detects the lost connection. It retries the fetch after replica.fetch.backoff.ms.").arg(when, who);
+    case NodeKind::producer: return CanvasText::tr("At %1, %2 detects the lost connection. It reconnects and resends after retry.backoff.ms.").arg(when, who);
+    case NodeKind::consumer: return CanvasText::tr("At %1, %2 detects the lost connection. It reconnects and retries the request after retry.backoff.ms.").arg(when, who);
+    default: return CanvasText::tr("At %1, %2 detects the lost connection.").arg(when, who);
   }
 }
 

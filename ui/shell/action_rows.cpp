@@ -48,12 +48,12 @@ void Actions::makeRows() {
   addCluster();
   addFiles();
   // Keys of parts of the window, which those hear themselves.
-  add({.id = "keys.answers", .help_keys = QStringLiteral("A, B, C"), .help = tr("In a lesson: answer the question that is open")});
+  add({.id = "keys.answers", .help_keys = QStringLiteral("A, B, C"), .help = tr("In a lesson: answer the current question")});
   add({.id = "keys.branches", .help_keys = QStringLiteral("Up, Down, Enter"),
-       .help = tr("In the time bar: from branch to branch, and on with it")});
-  add({.id = "keys.tab", .help_keys = QStringLiteral("Tab, Shift+Tab"), .help = tr("From control to control; inside the canvas too")});
-  add({.id = "keys.enter", .help_keys = QStringLiteral("Enter"), .help = tr("In the canvas: do what the marked control does")});
-  add({.id = "keys.console", .help_keys = QStringLiteral("Up, Down, Tab"), .help = tr("In the console line: history, completion")});
+       .help = tr("In the timeline: select a branch and switch to it")});
+  add({.id = "keys.tab", .help_keys = QStringLiteral("Tab, Shift+Tab"), .help = tr("Move between controls, including those on the canvas")});
+  add({.id = "keys.enter", .help_keys = QStringLiteral("Enter"), .help = tr("On the canvas: activate the focused control")});
+  add({.id = "keys.console", .help_keys = QStringLiteral("Up, Down, Tab"), .help = tr("In the console: command history and completion")});
 }
 
 void Actions::addTime() {
@@ -62,25 +62,25 @@ void Actions::addTime() {
        .does = [this] { if (!parts_.demos.togglePause()) parts_.bridge.togglePaused(); },
        .help_keys = tr("Space"), .help = tr("Pause or play")});
   add({.id = "time.step", .menu = menu, .text = tr("&Step"), .plain = {Qt::Key_Right}, .does = [this] { if (!parts_.demos.proceed()) parts_.bridge.step(); },
-       .help_keys = tr("Right, Page Down"), .help = tr("Step: to the next event a person would notice (a remote control's \"next\")")});
-  add({.id = "time.stops", .menu = menu, .text = tr("Stop at what &matters"), .plain = {Qt::Key_S},
+       .help_keys = tr("Right, Page Down"), .help = tr("Step to the next notable event (\"next\" on a presentation remote)")});
+  add({.id = "time.stops", .menu = menu, .text = tr("Pause at key &moments"), .plain = {Qt::Key_S},
        .does = [this] { parts_.bridge.host().set_stops(!parts_.bridge.current()->stops); }, .simulated = true, .on = [this] { return parts_.bridge.current()->stops; },
        .help_keys = QStringLiteral("S"),
-       .help = tr("Stop at what matters: time stands still just before an election, a refusal or a loss, and long waits are skipped")});
+       .help = tr("Pause just before an election, a rejected write or data loss, and skip long waits")});
   add({.id = "time.step_back", .menu = menu, .text = tr("Step &back"), .plain = {Qt::Key_Left}, .does = [this] { parts_.time.stepBack(); },
-       .help_keys = tr("Left, Page Up"), .help = tr("Step back: to just before the newest such event")});
+       .help_keys = tr("Left, Page Up"), .help = tr("Step back to just before the previous notable event")});
   add({.id = "time.backwards", .menu = menu, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .simulated = true});
   add({.id = "time.undo", .menu = menu, .text = tr("&Undo"), .keys = QKeySequence::Undo,
        .does = [this] { parts_.bridge.host().undo(); },
-       .why_not = [this] { return parts_.bridge.current()->time.undo.empty() ? tr("There is no command before this moment") : QString(); }, .simulated = true, .line_before = true});
+       .why_not = [this] { return parts_.bridge.current()->time.undo.empty() ? tr("There is no command to undo") : QString(); }, .simulated = true, .line_before = true});
   add({.id = "time.redo", .menu = menu, .text = tr("&Redo"), .keys = QKeySequence::Redo, .does = [this] { parts_.bridge.host().redo(); },
-       .why_not = [this] { return parts_.bridge.current()->time.redo.empty() ? tr("There is no command after this moment") : QString(); }, .simulated = true});
+       .why_not = [this] { return parts_.bridge.current()->time.redo.empty() ? tr("There is no command to redo") : QString(); }, .simulated = true});
   add({.id = "time.live", .menu = menu, .text = tr("&Live"), .does = [this] { parts_.bridge.host().go_live(); }});
-  add({.id = "time.acks_all", .menu = menu, .text = tr("Same commands with acks=&all"),
+  add({.id = "time.acks_all", .menu = menu, .text = tr("Replay with acks=&all"),
        .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_A),
        .does = [this] { parts_.time.replayWith(QStringLiteral("acks"), QStringLiteral("all")); }, .simulated = true, .line_before = true,
-       .help = tr("Same commands with acks=all, as a branch beside this one")});
-  add({.id = "time.other_settings", .menu = menu, .text = tr("Same commands with &other settings…"),
+       .help = tr("Replay the same commands with acks=all in a new branch, shown side by side")});
+  add({.id = "time.other_settings", .menu = menu, .text = tr("Replay with &other settings…"),
        .does = [this] { parts_.time.askOtherSettings(); }, .simulated = true});
 }
 
@@ -88,12 +88,12 @@ void Actions::addSpeaker() {
   // A speaker's clicker sends these two keys: in a lesson they turn its pages.
   add({.id = "speaker.on", .plain = {Qt::Key_PageDown},
        .does = [this] { parts_.panels.lessons().active() ? parts_.panels.lessons().forward() : run("time.step"); },
-       .help_keys = QStringLiteral("Page Down, Page Up"), .help = tr("In a lesson: on, and back")});
+       .help_keys = QStringLiteral("Page Down, Page Up"), .help = tr("In a lesson: next or previous step")});
   add({.id = "speaker.back", .plain = {Qt::Key_PageUp},
        .does = [this] { parts_.panels.lessons().active() ? parts_.panels.lessons().back() : parts_.time.stepBack(); }});
   add({.id = "speaker.blank", .text = tr("Blank the window"), .plain = {Qt::Key_B, Qt::Key_Period}, .does = [this] { parts_.presenter.setBlank(true); },
-       .help_keys = tr("B  or  ."), .help = tr("Blank the window, and show it again (a remote control's \"black screen\")")});
-  add({.id = "speaker.escape", .text = tr("Go back, or select nothing"), .plain = {Qt::Key_Escape},
+       .help_keys = tr("B  or  ."), .help = tr("Blank or restore the window (\"black screen\" on a presentation remote)")});
+  add({.id = "speaker.escape", .text = tr("Go back or clear the selection"), .plain = {Qt::Key_Escape},
        .does =
            [this] {
              if (parts_.canvas.recordsShown().topic.v >= 0) return parts_.views.showRecords({});
@@ -101,7 +101,7 @@ void Actions::addSpeaker() {
              parts_.window.isFullScreen() ? parts_.presenter.toggleFullScreen() : parts_.selected.choose({});
            },
        .help_keys = QStringLiteral("Esc"),
-       .help = tr("Show a blank window again, go back from one partition's records, leave full screen, or select nothing")});
+       .help = tr("Restore a blanked window, close the record view, exit full screen, or clear the selection")});
   for (int id = 0; id <= 9; ++id)
     add({.id = "select.broker_" + std::to_string(id), .plain = {Qt::Key_0 + id}, .does = [this, id] { selectBroker(BrokerId{id}); },
          .help_keys = QStringLiteral("0 … 9"), .help = id == 0 ? tr("Select the broker with that id") : QString()});
@@ -111,7 +111,7 @@ void Actions::addSpeaker() {
   add({.id = "speed.faster", .text = tr("Faster"), .plain = {Qt::Key_BracketRight}, .does = [this] { parts_.top.faster(); }, .simulated = true});
   add({.id = "speed.normal", .text = tr("Normal speed"), .plain = {Qt::Key_Backslash}, .does = [this] { parts_.top.normalSpeed(); }, .simulated = true});
   add({.id = "console.line", .keys = QKeySequence(Qt::CTRL | Qt::Key_K), .does = [this] { parts_.panels.goTo(parts_.panels.console()); },
-       .help = tr("To the console line")});
+       .help = tr("Go to the console")});
   add({.id = "menu", .keys = QKeySequence(Qt::Key_F10), .does = [this] { menu_->setActiveAction(menu_->actions().value(0)); }, .help = tr("Menu")});
 }
 
@@ -128,28 +128,28 @@ void Actions::addView() {
        .on = [this] { return parts_.stage.on(); }, .help_keys = QStringLiteral("F5"),
        .help = tr("Presentation mode on or off: full screen, large text, no panels")});
   add({.id = "view.find", .menu = menu, .text = tr("Fi&nd…"), .keys = QKeySequence(QKeySequence::Find), .does = [this] { openFind(); }, .line_before = true,
-       .help = tr("Find a broker, a topic, a client, a record, an event, and go there")});
+       .help = tr("Find and go to a broker, topic, client, record or event")});
   add({.id = "view.zoom_in", .menu = menu, .text = tr("Zoom &in"), .keys = QKeySequence::ZoomIn, .plain = {Qt::Key_Plus, Qt::Key_Equal},
        .does = [this] { parts_.views.zoom(1); }, .line_before = true, .help_keys = QStringLiteral("+  -  F"),
-       .help = tr("Zoom in, zoom out, fit everything")});
+       .help = tr("Zoom in, zoom out, zoom to fit")});
   add({.id = "view.zoom_out", .menu = menu, .text = tr("Zoom &out"), .keys = QKeySequence::ZoomOut, .plain = {Qt::Key_Minus},
        .does = [this] { parts_.views.zoom(-1); }});
   add({.id = "view.zoom_fit", .menu = menu, .text = tr("Zoom to &fit"), .keys = QKeySequence(Qt::CTRL | Qt::Key_0), .plain = {Qt::Key_F},
        .does = [this] { parts_.views.zoom(0); }});
   add({.id = "view.map", .menu = menu, .text = tr("&Map of all brokers"), .plain = {Qt::Key_M}, .does = [this] { parts_.views.toggle(); },
        .on = [this] { return parts_.views.shown() == Views::View::map; }, .line_before = true, .help_keys = QStringLiteral("M"),
-       .help = tr("The map of all brokers, or the matrix of partitions and brokers")});
+       .help = tr("Switch between the broker map and the partition matrix")});
   add({.id = "view.tables", .menu = menu, .text = tr("&Tables of brokers and partitions"), .plain = {Qt::Key_D},
        .does = [this] { parts_.views.toggleTables(); }, .on = [this] { return parts_.views.shown() == Views::View::tables; }, .help_keys = QStringLiteral("D"),
-       .help = tr("All brokers and partitions as two large tables, and back")});
+       .help = tr("Show or hide the full-size tables of brokers and partitions")});
   add({.id = "view.plots", .menu = menu, .text = tr("Metrics o&ver time"), .plain = {Qt::Key_V}, .does = [this] { parts_.plots.setOn(!parts_.plots.isOn()); },
-       .on = [this] { return parts_.plots.isOn(); }, .help_keys = QStringLiteral("V"), .help = tr("Curves over the time bar, by the names of Kafka's metrics")});
-  add({.id = "view.next_trouble", .menu = menu, .text = tr("Ne&xt trouble"), .plain = {Qt::Key_N},
+       .on = [this] { return parts_.plots.isOn(); }, .help_keys = QStringLiteral("V"), .help = tr("Show or hide charts of Kafka metrics above the timeline")});
+  add({.id = "view.next_trouble", .menu = menu, .text = tr("Ne&xt unhealthy partition"), .plain = {Qt::Key_N},
        .does = [this] { parts_.views.nextTrouble(QGuiApplication::keyboardModifiers() & Qt::ShiftModifier ? -1 : 1); },
-       .help_keys = tr("N, Shift+N"), .help = tr("To the next partition in trouble, the worst first; and back")});
+       .help_keys = tr("N, Shift+N"), .help = tr("Go to the next or previous unhealthy partition, worst first")});
   add({.id = "view.records", .menu = menu, .text = tr("Record&s of one partition"), .plain = {Qt::Key_R}, .does = [this] { toggleRecords(); },
        .on = [this] { return parts_.canvas.recordsShown().topic.v >= 0; }, .line_before = true, .help_keys = QStringLiteral("R"),
-       .help = tr("One partition, record by record, and back (also a double click on it)")});
+       .help = tr("Show or hide the records of one partition (or double-click the partition)")});
   add({.id = "view.details", .menu = menu, .text = tr("Det&ails"), .plain = {Qt::Key_O},
        .does = [this] {
          parts_.canvas.setShowDetails(!parts_.canvas.showDetails());
@@ -179,7 +179,7 @@ void Actions::addView() {
 
 void Actions::addFrames() {
   for (const int n : Frames::kChoices)
-    add({.id = "frames." + std::to_string(n), .menu = InMenu::frames, .text = tr("%1 a second").arg(n), .does = [this, n] { parts_.frames.choose(n); },
+    add({.id = "frames." + std::to_string(n), .menu = InMenu::frames, .text = tr("%1 fps").arg(n), .does = [this, n] { parts_.frames.choose(n); },
          .on = [this, n] { return parts_.frames.perSecond() == n; }});
 }
 
@@ -188,7 +188,7 @@ void Actions::addThemes() {
     add({.id = id, .menu = InMenu::theme, .text = text, .does = [mode] { Theme::instance().setMode(mode); },
          .on = [mode] { return Theme::instance().mode() == mode; }});
   };
-  theme("theme.desktop", tr("Like the &desktop"), ThemeMode::follow_desktop);
+  theme("theme.desktop", tr("System &default"), ThemeMode::follow_desktop);
   theme("theme.light", tr("&Light"), ThemeMode::light);
   theme("theme.dark", tr("D&ark"), ThemeMode::dark);
   add({.id = "view.contrast", .menu = InMenu::view, .text = tr("&High contrast"), .does = [this] {
@@ -205,7 +205,7 @@ void Actions::addLanguages() {
          .does = [this, code] { QTimer::singleShot(0, this, [code] { Language::instance().choose(code); }); },
          .on = [code] { return Language::instance().choice() == code; }});
   };
-  language(tr("Like the &desktop"), {});
+  language(tr("System &default"), {});
   for (const QString& code : Language::all()) language(Language::ownName(code), code);
 }
 
@@ -217,12 +217,12 @@ void Actions::addPanels() {
                .does = [this, panel] { parts_.panels.goTo(*panel); }};
     if (panel == &parts_.panels.inspector()) {
       row.keys = QKeySequence(Qt::CTRL | Qt::Key_I);
-      row.help = tr("To the inspector");
+      row.help = tr("Go to the inspector");
     } else if (panel != &parts_.panels.lessons() && number < 9) {  // F2 goes to the lessons
       row.keys = QKeySequence(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + number));
       if (number++ == 0) {
         row.help_keys = QStringLiteral("Ctrl+1 … Ctrl+9");
-        row.help = tr("To a panel: events, brokers, partitions, …");
+        row.help = tr("Go to a panel: Events, Brokers, Partitions, …");
       }
     }
     add(std::move(row));
@@ -236,15 +236,15 @@ void Actions::addHelp() {
   const auto makes_cluster = [this] { return whyNot(Command{cmd::CreateCluster{}}); };
   add({.id = "help.lessons", .menu = menu, .text = tr("&Lessons"), .keys = QKeySequence(Qt::Key_F2),
        .does = [this] { parts_.panels.toggleLessons(); }, .why_not = makes_cluster,
-       .help = tr("Lessons, and away with them")});
+       .help = tr("Show or hide the lessons")});
   add({.id = "help.actions", .menu = menu, .text = tr("Find an actio&n…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_P), .does = [this] { openPalette(); },
-       .help = tr("Everything that can be done, by its name")});
-  add({.id = "help.keys", .menu = menu, .text = tr("&Keys"), .keys = QKeySequence(Qt::Key_F1),
+       .help = tr("Search all actions by name")});
+  add({.id = "help.keys", .menu = menu, .text = tr("&Keyboard shortcuts"), .keys = QKeySequence(Qt::Key_F1),
        .does = [this] { showKeys(&parts_.window, [this] { return keyLines(); }); }});
-  add({.id = "help.own_keys", .menu = menu, .text = tr("Keys of your &own…"), .does = [this] {
+  add({.id = "help.own_keys", .menu = menu, .text = tr("Cust&omize shortcuts…"), .does = [this] {
          (new KeysDialog([this] { return keyRows(); }, [this](const std::string& id, const QKeySequence& keys) { return changeKeys(id, keys); }, &parts_.window))->open();
        }});
-  add({.id = "help.words", .menu = menu, .text = tr("&Words in the picture"),
+  add({.id = "help.words", .menu = menu, .text = tr("Le&gend"),
        .does = [this] { showWords(&parts_.window, [this] { return wordLines(); }); }});
   add({.id = "help.about", .menu = menu, .text = tr("&About Highwater"), .does = [this] { showAbout(&parts_.window); }});
 }
@@ -282,10 +282,10 @@ void Actions::addCluster() {
   addDemos();
   addAccidents();
   addBroker();
-  add({.id = "cluster.elect_preferred", .menu = menu, .text = tr("&Elect preferred leaders everywhere"),
+  add({.id = "cluster.elect_preferred", .menu = menu, .text = tr("&Elect all preferred leaders"),
        .does = [this] { parts_.bridge.submit(cmd::Elect{cmd::ElectionKind::preferred, std::nullopt, std::nullopt}); },
        .why_not = [this] { return whyNot(Command{cmd::Elect{}}); }});
-  add({.id = "cluster.heal", .menu = menu, .text = tr("&Heal every link"), .does = [this] { parts_.bridge.submit(cmd::Heal{}); },
+  add({.id = "cluster.heal", .menu = menu, .text = tr("&Heal all links"), .does = [this] { parts_.bridge.submit(cmd::Heal{}); },
        .why_not = [this] { return whyNot(Command{cmd::Heal{}}); }});
 }
 
@@ -336,12 +336,12 @@ void Actions::addFiles() {
   add({.id = "file.open_lesson", .menu = menu, .text = tr("Open &lesson…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O),
        .does = [this] { parts_.files.askLesson(); }, .why_not = makes_cluster});
   add({.id = "file.import", .menu = menu, .text = tr("&Import a real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_I),
-       .does = [this] { parts_.files.askImport(); }, .simulated = true, .help = tr("Paste what kafka-topics --describe or kcat prints, and ask what if a broker were lost")});
-  add({.id = "file.attach", .menu = menu, .text = tr("Look at a &real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
-       .does = [this] { parts_.files.askAttach(parts_.settings); }, .help = tr("A running cluster in a window of its own: nothing of it changes")});
-  const auto looked_at = [this] { return parts_.bridge.current()->source ? QString() : tr("This is a simulation: it can be broken as it is."); };
-  add({.id = "file.break_copy", .menu = menu, .text = tr("&Break a copy"), .does = [this] { parts_.files.breakCopy(); }, .why_not = looked_at});
-  add({.id = "file.unlock", .menu = menu, .text = tr("&Unlock the real cluster, or lock it"), .does = [this] { parts_.files.toggleLock(); }, .why_not = looked_at});
+       .does = [this] { parts_.files.askImport(); }, .simulated = true, .help = tr("Paste the output of kafka-topics --describe or kcat to simulate the loss of a broker")});
+  add({.id = "file.attach", .menu = menu, .text = tr("Attach to a &real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
+       .does = [this] { parts_.files.askAttach(parts_.settings); }, .help = tr("Open a running cluster read-only in a new window")});
+  const auto looked_at = [this] { return parts_.bridge.current()->source ? QString() : tr("This action applies only to a real cluster. This window already shows a simulation."); };
+  add({.id = "file.break_copy", .menu = menu, .text = tr("Si&mulate this cluster"), .does = [this] { parts_.files.breakCopy(); }, .why_not = looked_at});
+  add({.id = "file.unlock", .menu = menu, .text = tr("&Unlock or lock the real cluster"), .does = [this] { parts_.files.toggleLock(); }, .why_not = looked_at});
   add({.id = "file.open_session", .menu = menu, .text = tr("Open s&ession…"), .keys = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_O),
        .does = [this] { parts_.files.askSession(); }, .simulated = true, .line_before = true});
   menuOf(InMenu::recent);
@@ -350,7 +350,7 @@ void Actions::addFiles() {
   add({.id = "file.save_session_as", .menu = menu, .text = tr("Sa&ve session as…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
        .does = [this] { parts_.work.saveAs(); }, .simulated = true});
   add({.id = "file.save_scenario", .menu = menu, .text = tr("Save as s&cenario…"), .does = [this] { parts_.files.saveAsScenario(); }});
-  add({.id = "file.save_picture", .menu = menu, .text = tr("Save &picture…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_E),
+  add({.id = "file.save_picture", .menu = menu, .text = tr("Save screens&hot…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_E),
        .does = [this] { parts_.files.savePicture(); }});
   add({.id = "file.export_canvas", .menu = menu, .text = tr("E&xport canvas as PNG or SVG…"), .does = [this] { parts_.files.savePictureOf(parts_.views.widget()); }});
   add({.id = "file.export_animation", .menu = menu, .text = tr("Export &animation…"),
@@ -375,7 +375,7 @@ void Actions::fillRecent() {
   const std::vector<SessionKeeper::Run> runs = keeper ? keeper->runs() : std::vector<SessionKeeper::Run>();
   const QLocale locale(Language::instance().name());
   if (runs.empty()) {
-    QAction* none = menu->addAction(tr("None yet: a run that you did something in is kept here when another takes its place"));
+    QAction* none = menu->addAction(tr("No recent runs. A run that you changed is listed here after you open another one."));
     none->setData(QString());
     none->setEnabled(false);
   }

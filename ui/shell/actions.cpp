@@ -112,7 +112,7 @@ QString Actions::titleOf(InMenu menu) const {
     case InMenu::view: return tr("&View");
     case InMenu::theme: return tr("&Theme");
     case InMenu::language: return tr("Lan&guage");
-    case InMenu::frames: return tr("Fra&mes");
+    case InMenu::frames: return tr("Fra&me rate");
     case InMenu::panels: return tr("&Panels");
     case InMenu::help: return tr("&Help");
   }
@@ -228,7 +228,7 @@ std::vector<KeyRow> Actions::keyRows() const {
 }
 
 QString Actions::changeKeys(const std::string& id, const QKeySequence& keys) {
-  if (!parts_.settings) return tr("Nothing is kept in this window.");
+  if (!parts_.settings) return tr("This window does not save settings.");
   const QString at = kOwnKeys + QString::fromStdString(id);
   if (keys.isEmpty()) {
     parts_.settings->remove(at);
@@ -236,7 +236,7 @@ QString Actions::changeKeys(const std::string& id, const QKeySequence& keys) {
     for (const Action& row : rows_) {
       const bool plain = keys.count() == 1 && std::find(row.plain.begin(), row.plain.end(), keys[0].toCombined()) != row.plain.end();
       if (row.id != id && (row.keys == keys || plain))
-        return tr("%1 is the key of \"%2\".").arg(keys.toString(QKeySequence::NativeText), nameOf(row).isEmpty() ? keysOf(row) : nameOf(row));
+        return tr("%1 is already the shortcut for \"%2\".").arg(keys.toString(QKeySequence::NativeText), nameOf(row).isEmpty() ? keysOf(row) : nameOf(row));
     }
     parts_.settings->setValue(at, keys.toString(QKeySequence::PortableText));
   }
@@ -277,7 +277,7 @@ void Actions::openPalette() {
       all.push_back({nameOf(row), withoutMark(titleOf(row.menu)), keysOf(row), row.why_not ? row.why_not() : QString(), [this, id = row.id] { run(id); }});
   const Shows by{parts_.bridge, parts_.canvas, parts_.panels, parts_.focus, parts_.selected};
   for (Locator::Entry& command : commandsOf(by)) all.push_back(std::move(command));
-  locator_->open(tr("An action, or a command of the console"), std::move(all));
+  locator_->open(tr("Action or console command"), std::move(all));
 }
 
 void Actions::openFind() {

@@ -38,8 +38,8 @@ Demonstration::Demonstration(HostBridge& bridge, ClusterCanvas& canvas, OutcomeT
 
 QString Demonstration::title(Accident accident) {
   switch (accident) {
-    case Accident::slow_followers: return tr("Followers fall behind, then their leader dies");
-    case Accident::leader_dies: return tr("The leader dies, and comes back");
+    case Accident::slow_followers: return tr("Followers lag, then the leader fails");
+    case Accident::leader_dies: return tr("The leader fails and restarts");
     case Accident::below_min_isr: return tr("Too few replicas are in sync");
   }
   return {};
@@ -91,10 +91,10 @@ QString Demonstration::script(const api::Snapshot& s, Accident accident, TopicPa
 
 void Demonstration::run(Accident accident, TopicPartition partition) {
   const auto s = bridge_.current();
-  if (s->time.real_clients && !s->source) return emit messageRequested(tr("Real clients are connected: they would time out while time stands still."));
+  if (s->time.real_clients && !s->source) return emit messageRequested(tr("Real clients are connected and would time out while the simulation is paused."));
   const std::array<QString, 3> names = freeNames(*s);
   const QString lines = script(*s, accident, partition, names);
-  if (lines.isEmpty()) return emit messageRequested(tr("That partition needs a leader and a follower that run."));
+  if (lines.isEmpty()) return emit messageRequested(tr("The partition needs a running leader and a running follower."));
   if (!running()) stopped_ = s->stops;
   bridge_.host().set_stops(true);
   canvas_.showRecords(partition);

@@ -116,7 +116,7 @@ void Files::select(const api::Imported::Place& place, std::uint64_t cluster) {
 void Files::askAttach(QSettings* settings) {
   auto* dialog = new AttachDialog(settings, &window_);
   connect(dialog, &AttachDialog::chosen, this, [this](const QStringList& arguments) {
-    if (!starter_(arguments)) emit messageRequested(tr("Another window cannot be opened."));
+    if (!starter_(arguments)) emit messageRequested(tr("Could not open a new window."));
   });
   // Opened on a cluster whose brokers are not where they say, it has a guess.
   if (const auto& source = bridge_.current()->source; source && !source->other_addresses.empty())
@@ -129,7 +129,7 @@ void Files::breakCopy() {
   const QString path = QStringLiteral("%1/highwater-copy-%2.hw").arg(folder, QDateTime::currentDateTime().toString(QStringLiteral("yyyyMMdd-HHmmss-zzz")));
   bridge_.saveScenario(path, this, [this, path](const api::CommandResult& r) {
     if (!r.ok) emit messageRequested(coreSaid(r.error));
-    else emit messageRequested(starter_({path}) ? tr("The copy opens in a window of its own.") : tr("Another window cannot be opened."));
+    else emit messageRequested(starter_({path}) ? tr("The simulation opens in a new window.") : tr("Could not open a new window."));
   });
 }
 
@@ -159,15 +159,15 @@ void Files::openRun(const QString& path) {
   work_.leave([this, path] {
     // A copy that is kept for a while is no file of a person: what goes on from it has none yet.
     bridge_.openSession(path, this, [this](const api::CommandResult& r) {
-      emit messageRequested(!r.ok ? coreSaid(r.error) : r.output.empty() ? tr("Opened what was going on") : text::qs(r.output));
+      emit messageRequested(!r.ok ? coreSaid(r.error) : r.output.empty() ? tr("Run restored") : text::qs(r.output));
     });
   });
 }
 
 void Files::offerSession(const QString& path, SessionKeeper& keeper) {
   auto* box = new QMessageBox(QMessageBox::Question, tr("Highwater"),
-                              tr("Highwater ended last time without saving. Open what was going on then?"), QMessageBox::NoButton, &window_);
-  box->setInformativeText(tr("It stays for a while under File > Recent runs."));
+                              tr("Highwater exited without saving the last session. Restore it?"), QMessageBox::NoButton, &window_);
+  box->setInformativeText(tr("The session remains available for a while under File > Recent runs."));
   box->setAttribute(Qt::WA_DeleteOnClose);
   auto* yes = box->addButton(tr("Open"), QMessageBox::AcceptRole);
   box->addButton(tr("Not now"), QMessageBox::RejectRole);
@@ -179,11 +179,11 @@ void Files::offerSession(const QString& path, SessionKeeper& keeper) {
 }
 
 void Files::tellFailure(const api::Failure& failure) {
-  QString saved = failure.saved_to.empty() ? tr("What was going on could not be saved: %1").arg(coreSaid(failure.not_saved))
-                                           : tr("What was going on until then is saved as %1").arg(text::qs(failure.saved_to));
+  QString saved = failure.saved_to.empty() ? tr("Could not save the session: %1").arg(coreSaid(failure.not_saved))
+                                           : tr("The session up to the error was saved as %1").arg(text::qs(failure.saved_to));
   if (failure.saved_to.empty() && failure.not_saved.empty()) saved.clear();
   auto* box = new QMessageBox(QMessageBox::Critical, tr("Highwater"),
-                              tr("A fault of Highwater itself has stopped the cluster. What is shown stays as it was just before."),
+                              tr("An internal error in Highwater stopped the cluster. The window shows the last state before the error."),
                               QMessageBox::Close, &window_);
   box->setAttribute(Qt::WA_DeleteOnClose);
   box->setInformativeText(saved);
@@ -200,8 +200,8 @@ void Files::saveAsScenario() {
 void Files::savePicture() { savePictureOf(window_); }
 
 void Files::savePictureOf(QWidget& widget) {
-  const QString path = askSavePath(&window_, &widget == &window_ ? tr("Save picture") : tr("Export canvas"), QStringLiteral("highwater.png"),
-                                                    tr("PNG picture (*.png);;SVG drawing (*.svg)"));
+  const QString path = askSavePath(&window_, &widget == &window_ ? tr("Save screenshot") : tr("Export canvas"), QStringLiteral("highwater.png"),
+                                                    tr("PNG image (*.png);;SVG image (*.svg)"));
   if (path.isEmpty()) return;
   QString error;
   if (saveShot(widget, path, widget.size(), &error))
@@ -227,7 +227,7 @@ void Files::exportReport() { openExport(new ReportDialog(bridge_, panels_.eventM
 void Files::saveComparison() {
   const auto table = bridge_.current()->compared;
   if (!table) return;
-  const QString path = askSavePath(&window_, tr("Save comparison"), QStringLiteral("compared.html"), tr("Pages (*.html)"));
+  const QString path = askSavePath(&window_, tr("Save comparison"), QStringLiteral("compared.html"), tr("HTML files (*.html)"));
   QString error;
   if (!path.isEmpty()) emit messageRequested(writeComparePage(*table, path, &error) ? tr("Saved %1").arg(path) : error);
 }

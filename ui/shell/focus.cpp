@@ -51,7 +51,7 @@ void Focus::pickEvent(EventSeq seq) {
   auto& model = panels_.eventModel();
   const auto* found = model.find(seq);
   if (!found) {
-    emit messageRequested(tr("That event is no longer kept."));
+    emit messageRequested(tr("That event is no longer in the history."));
     return;
   }
   const Event event = *found;

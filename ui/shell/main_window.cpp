@@ -271,7 +271,7 @@ bool MainWindow::mayChange(const Command& command) {
   QMessageBox box(QMessageBox::Warning, tr("Highwater"), tr("Change the real cluster %1?").arg(text::qs(source->name)), QMessageBox::NoButton, this);
   const QString tool = bridge_.toolLine(command);
   box.setInformativeText(tool.isEmpty() ? text::qs(bridge_.host().text_of(command)) : tool);
-  auto* yes = box.addButton(tr("Change it"), QMessageBox::AcceptRole);
+  auto* yes = box.addButton(tr("Change"), QMessageBox::AcceptRole);
   auto* no = box.addButton(tr("Cancel"), QMessageBox::RejectRole);
   box.setDefaultButton(no);
   box.setEscapeButton(no);

@@ -54,7 +54,7 @@ OutcomeTable::OutcomeTable(QWidget* parent) : QFrame(parent) {
   connect(close, &QToolButton::clicked, this, &OutcomeTable::end);
   inEveryLanguage(this, [this, close] {
     close->setAccessibleName(tr("Close"));
-    setAccessibleName(tr("What became of the records"));
+    setAccessibleName(tr("Record outcomes"));
     say();
   });
   hide();
@@ -105,15 +105,15 @@ QString OutcomeTable::lesson() const {
     (r.acks == api::Acks::none ? none : r.acks == api::Acks::leader ? one : all) += r.ledger.acked_then_lost + r.ledger.unconfirmed_lost;
     if (r.acks == api::Acks::all) refused += r.ledger.failed;
   }
-  if (all > 0) return tr("Even acks=all lost acknowledged records: no replica that had them was left.");
-  if (none + one > 0) return tr("The same accident for all three: only acks=all lost nothing.");
-  if (refused > 0) return tr("acks=all refused what too few replicas would have had; the other two were never told of the risk.");
-  return tr("This time nobody lost a record.");
+  if (all > 0) return tr("Even acks=all lost acknowledged records, because no replica that had them survived.");
+  if (none + one > 0) return tr("All three producers saw the same failure. Only acks=all lost no records.");
+  if (refused > 0) return tr("Writes with acks=all were rejected while too few replicas were in sync. The other two producers got no warning.");
+  return tr("No records were lost this time.");
 }
 
 void OutcomeTable::say() {
-  title_->setText(tr("One accident, three producers: %1").arg(accident_));
-  const QString heads[] = {QString(), tr("sent"), tr("acknowledged"), tr("acknowledged, lost"), tr("never acknowledged, lost"), tr("refused"), tr("waiting")};
+  title_->setText(tr("One failure, three producers: %1").arg(accident_));
+  const QString heads[] = {QString(), tr("sent"), tr("acknowledged"), tr("acked but lost"), tr("unacked and lost"), tr("rejected"), tr("waiting")};
   while (cells_.size() <= rows_.size()) {
     std::vector<QLabel*> line;
     for (std::size_t i = 0; i < kColumns; ++i) {
@@ -131,7 +131,7 @@ void OutcomeTable::say() {
       const Sum& sum = kSums[i - 1];
       const std::int64_t n = row.ledger.*sum.field;
       const bool asks = sum.field != &api::LedgerView::acked || row.acks != api::Acks::none;
-      cells_[r + 1][i]->setText(asks ? text::number(n) : tr("never asks"));
+      cells_[r + 1][i]->setText(asks ? text::number(n) : tr("no acks"));
       setTone(cells_[r + 1][i], asks && n != 0 ? sum.loud : sum.quiet);
     }
   }

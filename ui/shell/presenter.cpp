@@ -86,7 +86,7 @@ bool Presenter::isBlank() const { return blank_ && blank_->isVisible(); }
 
 void Presenter::setBlank(bool blank) {
   if (!blank_) blank_ = new Blank(&window_, this);
-  blank_->setAccessibleName(tr("Blank: any key shows the window again"));
+  blank_->setAccessibleName(tr("Window blanked. Press any key to restore it."));
   blank_->setGeometry(window_.rect());
   blank_->setVisible(blank);
   if (blank) {

@@ -31,7 +31,7 @@ void Sharing::copyLink() {
     const Result<std::string> link = api::make_link(file.read(api::kLinkedBytesMax + 1).toStdString());
     if (!link) return emit files_.messageRequested(coreSaid(link.error().text));
     QGuiApplication::clipboard()->setText(text::qs(link.value()));
-    emit files_.messageRequested(tr("The link is on the clipboard. File > Paste a run opens it."));
+    emit files_.messageRequested(tr("Link copied to the clipboard. Open it with File > Paste a run."));
   });
 }
 
@@ -44,7 +44,7 @@ void Sharing::copyScenario() {
     both->setUrls({QUrl::fromLocalFile(saved)});
     both->setText(QString::fromUtf8(file.readAll()));
     QGuiApplication::clipboard()->setMimeData(both);
-    emit files_.messageRequested(tr("The scenario is on the clipboard, as text and as a file."));
+    emit files_.messageRequested(tr("Scenario copied to the clipboard, as text and as a file."));
   });
 }
 
@@ -63,7 +63,7 @@ void Sharing::openText(const QString& text) {
   // Whatever else was copied last is not worth the question whether this run is to be saved.
   if (!session) {
     const Result<api::LessonFile> script = api::read_script("pasted.hw", read.value());
-    const QString none = tr("There is no run to paste: neither a link that begins with highwater: nor a scenario.");
+    const QString none = tr("Nothing to paste. Copy a highwater: link or a scenario first.");
     if (!script) return emit files_.messageRequested(none + QLatin1Char(' ') + coreSaid(script.error().text).section(QLatin1Char('\n'), 0, 0));
     if (script.value().commands.empty()) return emit files_.messageRequested(none);
   }

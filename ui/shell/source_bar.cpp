@@ -44,10 +44,10 @@ SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this))
     lock_->setAccessibleName(lock_->text());
     addresses_->setText(tr("Addresses…"));
     addresses_->setAccessibleName(addresses_->text());
-    addresses_->setToolTip(tr("Brokers call themselves by addresses that lead nowhere from here: say where they are to be reached"));
-    copy_->setText(tr("Break a copy"));
+    addresses_->setToolTip(tr("The brokers advertise addresses that are unreachable from this machine. Enter addresses that reach them."));
+    copy_->setText(tr("Simulate"));
     copy_->setAccessibleName(copy_->text());
-    copy_->setToolTip(tr("Opens this state as a simulation, in a window of its own: stop its brokers, and the real ones do not notice"));
+    copy_->setToolTip(tr("Open the current state as a simulation in a new window. Stopping brokers there does not affect the real cluster."));
   });
   hide();
 }
@@ -60,26 +60,26 @@ void SourceBar::apply(const api::Snapshot& s) {
 void SourceBar::say(const api::Snapshot& s) {
   const api::SourceView& source = *s.source;
   const QString name = text::qs(source.name);
-  name_->setText(source.kind == api::EngineKind::lab ? tr("Real %1, started here: %2").arg(text::qs(source.software), name) : tr("Real cluster %1").arg(name));
+  name_->setText(source.kind == api::EngineKind::lab ? tr("Local %1 cluster: %2").arg(text::qs(source.software), name) : tr("Real cluster %1").arg(name));
   QStringList words;
   const Duration age = source.answered ? s.now - *source.answered : Duration{};
-  if (!s.time.live) words << tr("as it was at %1").arg(wallTime(source, s.now));
+  if (!s.time.live) words << tr("as of %1").arg(wallTime(source, s.now));
   if (!source.trouble.empty()) {
-    const QString old = source.answered ? tr("The picture is %1 old.").arg(text::span(age)) + QLatin1Char(' ') : QString();
-    words << old + tr("No answer: %1").arg(coreSaid(source.trouble));
+    const QString old = source.answered ? tr("Last updated %1 ago.").arg(text::span(age)) + QLatin1Char(' ') : QString();
+    words << old + tr("Unreachable: %1").arg(coreSaid(source.trouble));
   } else if (!source.answered) {
-    words << tr("asking…");
+    words << tr("connecting…");
   } else if (s.time.live && age > kOld) {
-    words << tr("The picture is %1 old.").arg(text::span(age));
+    words << tr("Last updated %1 ago.").arg(text::span(age));
   }
-  if (source.controller >= 0) words << tr("node %1 leads the controllers").arg(source.controller);
+  if (source.controller >= 0) words << tr("active controller: node %1").arg(source.controller);
   if (!source.login.empty()) words << coreSaid(source.login);
-  words << (source.unlocked ? tr("can be changed from here") : tr("only looked at"));
-  if (!source.untold.empty()) words << tr("%n thing(s) not told", nullptr, static_cast<int>(source.untold.size()));
+  words << (source.unlocked ? tr("changes allowed") : tr("read-only"));
+  if (!source.untold.empty()) words << tr("%n item(s) unavailable", nullptr, static_cast<int>(source.untold.size()));
   state_->setText(words.join(QStringLiteral("  ·  ")));
   QStringList untold;
-  for (const std::string& one : source.untold) untold << coreSaid(one);
-  untold << tr("%1 requests a minute").arg(source.requests_per_minute);
+  for (const Text& one : source.untold) untold << coreSaid(one);
+  untold << tr("%1 requests per minute").arg(source.requests_per_minute);
   state_->setToolTip(untold.join(QLatin1Char('\n')));
   setProperty("trouble", !source.trouble.empty());
   QPalette palette = state_->palette();
@@ -88,7 +88,7 @@ void SourceBar::say(const api::Snapshot& s) {
   addresses_->setVisible(!source.other_addresses.empty());
   lock_->setText(source.unlocked ? tr("Lock") : tr("Unlock…"));
   lock_->setAccessibleName(lock_->text());
-  lock_->setToolTip(source.unlocked ? tr("It can only be looked at again") : tr("Lets it be changed from here, after you have typed its name"));
+  lock_->setToolTip(source.unlocked ? tr("Make the connection read-only again") : tr("Allow changes to the cluster. You must type its name to confirm."));
 }
 
 QString SourceBar::said() const { return name_->text() + QStringLiteral("  ·  ") + state_->text(); }

@@ -55,7 +55,7 @@ std::vector<Locator::Entry> thingsOf(const Shows& by) {
     add(Things::tr("Broker %1").arg(b->id.v), canvas::brokerStateWord(*b) + rack, Selection::ofBroker(b->id));
   }
   for (const auto& p : s->producers) add(text::qs(p.name), Things::tr("Producer, writes to %1").arg(text::qs(p.topic)), Selection::ofProducer(p.index));
-  for (const auto& c : s->consumers) add(text::qs(c.name), Things::tr("Consumer of group %1").arg(text::qs(c.group)), Selection::ofConsumer(c.index));
+  for (const auto& c : s->consumers) add(text::qs(c.name), Things::tr("Consumer in group %1").arg(text::qs(c.group)), Selection::ofConsumer(c.index));
   for (const auto& g : s->groups) add(text::qs(g.id), Things::tr("Group"), Selection::ofGroup(text::qs(g.id)));
   for (const auto& t : s->topics) {
     if (t->internal && !by.canvas.showInternal()) continue;
@@ -88,7 +88,7 @@ void eachRow(const Types<T...>&, F f) {
 std::vector<Locator::Entry> commandsOf(const Shows& by) {
   std::vector<Locator::Entry> out;
   eachRow(cmd::Commands{}, [&](const cmd::Row& row) {
-    const QString meaning = QString::fromUtf8(row.meaning.data(), static_cast<qsizetype>(row.meaning.size()));
+    const QString meaning = QString::fromStdString(render(row.meaning));
     for (const QString& form : QString::fromUtf8(row.forms.data(), static_cast<qsizetype>(row.forms.size())).split(QLatin1Char('\n')))
       out.push_back({form, meaning, {}, {}, [by, words = wordsOf(form)] {
                        by.panels.goTo(by.panels.console());

@@ -116,9 +116,9 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
 
 void TopBar::retranslate() {
   sayPlay();
-  name(step_, tr("Step"), tr("To the next event a person would notice, then stay paused (Right)"));
-  name(speed_, tr("Speed"), tr("Virtual seconds a second: [ slower, ] faster, \\ back to 1×"));
-  name(clock_, tr("Virtual time"), tr("Virtual time since the cluster began"));
+  name(step_, tr("Step"), tr("Step to the next notable event and pause (Right)"));
+  name(speed_, tr("Speed"), tr("Virtual seconds per second: [ slower, ] faster, \\ back to 1×"));
+  name(clock_, tr("Virtual time"), tr("Virtual time since the cluster started"));
   demos_label_->setText(tr("Demos"));
   for (const Demo demo : kDemos) name(demoButton(demo), demoTitle(demo), demoSummary(demo));
   lessons_->setText(tr("Lessons"));
@@ -171,7 +171,7 @@ void TopBar::normalSpeed() { speed_->setValue(speedToTick(1)); }
 void TopBar::apply(const api::Snapshot& s) {
   if (const bool real = s.source != nullptr; real != real_) {
     real_ = real;
-    name(clock_, tr("Time"), real_ ? tr("The clock's time") : tr("Virtual time since the cluster began"));
+    name(clock_, tr("Time"), real_ ? tr("Wall-clock time") : tr("Virtual time since the cluster started"));
     fitTexts();
   }
   clock_->setText(text::clock(s.now));
@@ -192,7 +192,7 @@ void TopBar::apply(const api::Snapshot& s) {
     showSpeed(s.speed);
   }
   preset_->setText(tr("Kafka %1").arg(text::qs(s.preset)));
-  preset_->setToolTip(tr("The rules of Kafka %1. Seed %2.").arg(text::qs(s.preset)).arg(s.seed));
+  preset_->setToolTip(tr("Simulates Kafka %1 with seed %2.").arg(text::qs(s.preset)).arg(s.seed));
   const bool had = listeners_->isHidden();
   listeners_->setVisible(!s.listeners.empty());
   // A longer clock or speed may need the room that a button has.

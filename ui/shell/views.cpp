@@ -91,14 +91,14 @@ void Views::apply(const std::shared_ptr<const api::Snapshot>& s) {
 void Views::nextTrouble(int by) {
   if (!snapshot_) return;
   const std::vector<TopicPartition> all = map::troubled(*snapshot_, canvas_.showInternal());
-  if (all.empty()) return emit messageRequested(tr("No partition is in trouble."));
+  if (all.empty()) return emit messageRequested(tr("All partitions are healthy."));
   const auto at = std::find(all.begin(), all.end(), selected_.thing().partition);
   const auto n = static_cast<std::ptrdiff_t>(all.size());
   const std::ptrdiff_t next = at == all.end() ? (by > 0 ? 0 : n - 1) : ((at - all.begin()) + by + n) % n;
   const Selection thing = Selection::ofPartition(all[static_cast<std::size_t>(next)]);
   selected_.choose(thing);
   canvas_.reveal(thing);
-  emit messageRequested(tr("%1 of %2 in trouble").arg(next + 1).arg(n));
+  emit messageRequested(tr("Unhealthy partition %1 of %2").arg(next + 1).arg(n));
 }
 
 void Views::setShowInternal(bool on) {

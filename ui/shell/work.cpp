@@ -67,10 +67,10 @@ void Work::opened(const QString& path, quint64 cluster) {
 void Work::leave(std::function<void()> then) {
   bridge_.leaveSandbox();
   if (!changed()) return then();
-  auto* box = new QMessageBox(QMessageBox::Question, tr("Highwater"), tr("Save what you did to this cluster?"), QMessageBox::NoButton, &window_);
+  auto* box = new QMessageBox(QMessageBox::Question, tr("Highwater"), tr("Save your changes to this cluster?"), QMessageBox::NoButton, &window_);
   box->setObjectName(QStringLiteral("leave"));
   box->setAttribute(Qt::WA_DeleteOnClose);
-  if (keeper_) box->setInformativeText(tr("Without a file it stays for a while under File > Recent runs."));
+  if (keeper_) box->setInformativeText(tr("If you do not save, the run remains available for a while under File > Recent runs."));
   auto* yes = box->addButton(tr("Save"), QMessageBox::AcceptRole);
   auto* no = box->addButton(tr("Do not save"), QMessageBox::DestructiveRole);
   box->addButton(tr("Cancel"), QMessageBox::RejectRole);

@@ -11,16 +11,16 @@ using api::Metric;
 std::vector<Curve> Curves::all() {
   using Unit = Curve::Unit;
   return {
-      {Metric::under_replicated, "UnderReplicatedPartitions", Unit::number, Tone::notice, true, tr("Partitions with fewer replicas in sync than they have. 0 where all is well.")},
-      {Metric::under_min_isr, "UnderMinIsrPartitionCount", Unit::number, Tone::loss, true, tr("Partitions that refuse writes of acks=all.")},
-      {Metric::offline, "OfflinePartitionsCount", Unit::number, Tone::loss, true, tr("Partitions without a leader: nobody can write or read them.")},
-      {Metric::isr_shrinks, "IsrShrinksPerSec", Unit::per_second, Tone::notice, false, tr("Replicas that left an ISR. Many of them without a dead broker: followers cannot keep up.")},
-      {Metric::elections, "LeaderElectionRateAndTimeMs", Unit::per_second, Tone::leader, false, tr("Elections. Each costs its clients a moment.")},
-      {Metric::failed_produce, "FailedProduceRequestsPerSec", Unit::per_second, Tone::loss, true, tr("Writes that a broker's log did not take; each try counts. Those that wait do not.")},
-      {Metric::produce_p50, "request latency p50", Unit::duration, Tone::packet_produce, false, tr("Half of the batches were answered within this time after their first record.")},
-      {Metric::produce_p99, "request latency p99", Unit::duration, Tone::packet_produce, true, tr("Of a hundred batches one took longer than this to be answered.")},
-      {Metric::consumer_lag, "records-lag", Unit::number, Tone::packet_consume, true, tr("Records that groups have not committed yet, of all groups together.")},
-      {Metric::follower_lag, "MaxLag", Unit::number, Tone::in_sync, false, tr("Records that the follower furthest behind does not have yet.")},
+      {Metric::under_replicated, "UnderReplicatedPartitions", Unit::number, Tone::notice, true, tr("Partitions whose ISR is smaller than the replication factor. The value is 0 in a healthy cluster.")},
+      {Metric::under_min_isr, "UnderMinIsrPartitionCount", Unit::number, Tone::loss, true, tr("Partitions that reject acks=all writes.")},
+      {Metric::offline, "OfflinePartitionsCount", Unit::number, Tone::loss, true, tr("Partitions without a leader. Clients cannot read from or write to them.")},
+      {Metric::isr_shrinks, "IsrShrinksPerSec", Unit::per_second, Tone::notice, false, tr("Replicas removed from an ISR. A high rate without a broker failure means that followers cannot keep up.")},
+      {Metric::elections, "LeaderElectionRateAndTimeMs", Unit::per_second, Tone::leader, false, tr("Leader elections. Each one briefly interrupts the partition's clients.")},
+      {Metric::failed_produce, "FailedProduceRequestsPerSec", Unit::per_second, Tone::loss, true, tr("Writes that a broker failed to append to its log. Each attempt counts. Pending writes do not count.")},
+      {Metric::produce_p50, "request latency p50", Unit::duration, Tone::packet_produce, false, tr("Median time from a batch's first record to the response.")},
+      {Metric::produce_p99, "request latency p99", Unit::duration, Tone::packet_produce, true, tr("99th percentile of the time from a batch's first record to the response.")},
+      {Metric::consumer_lag, "records-lag", Unit::number, Tone::packet_consume, true, tr("Total lag of all groups, in records after the committed offsets.")},
+      {Metric::follower_lag, "MaxLag", Unit::number, Tone::in_sync, false, tr("Largest follower lag, in records.")},
   };
 }
 

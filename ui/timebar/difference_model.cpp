@@ -21,11 +21,11 @@ DifferenceRow rowOf(const PartitionDifference& d) {
   const std::uint8_t loud = d.what & static_cast<std::uint8_t>(~differs::quiet);
   QStringList words = differenceSentences(d, loud, Side::here);
   if (d.id[at(Side::beside)].partition.v < 0)
-    words << DifferenceModel::tr("only here");
+    words << DifferenceModel::tr("only in this branch");
   else if (d.id[at(Side::here)].partition.v < 0)
-    words << DifferenceModel::tr("only on the other side");
+    words << DifferenceModel::tr("only in the other branch");
   else if (loud & differs::one_side)
-    words << DifferenceModel::tr("replicas on other brokers");
+    words << DifferenceModel::tr("replicas on different brokers");
   // The cell that tells most: the leader's here.
   const BrokerId cell = d.leader[at(Side::here)].v >= 0 ? d.leader[at(Side::here)] : d.leader[at(Side::beside)];
   DifferenceRow row;
@@ -55,19 +55,19 @@ Counts countOf(const Differences& all) {
 QString summaryOf(const Differences& all, const Counts& n) {
   QStringList parts;
   if (all.lost[0] != all.lost[1])
-    parts << DifferenceModel::tr("acknowledged and lost: %1 here, %2 beside").arg(text::number(all.lost[0]), text::number(all.lost[1]));
-  if (!all.brokers.empty()) parts << DifferenceModel::tr("%n broker(s) up on one side only", nullptr, static_cast<int>(all.brokers.size()));
+    parts << DifferenceModel::tr("acked but lost: %1 here, %2 in the other branch").arg(text::number(all.lost[0]), text::number(all.lost[1]));
+  if (!all.brokers.empty()) parts << DifferenceModel::tr("%n broker(s) up in only one branch", nullptr, static_cast<int>(all.brokers.size()));
   if (n.leader > 0) parts << DifferenceModel::tr("leader of %n partition(s)", nullptr, n.leader);
   if (n.isr > 0) parts << DifferenceModel::tr("ISR of %n partition(s)", nullptr, n.isr);
   if (n.one_side > 0) parts << DifferenceModel::tr("replicas of %n partition(s)", nullptr, n.one_side);
-  if (parts.isEmpty()) return DifferenceModel::tr("Leaders, ISR and losses are the same on both.");
-  return DifferenceModel::tr("Not the same: %1").arg(parts.join(QStringLiteral("  ·  ")));
+  if (parts.isEmpty()) return DifferenceModel::tr("Both branches have the same leaders, ISRs and losses.");
+  return DifferenceModel::tr("Differences: %1").arg(parts.join(QStringLiteral("  ·  ")));
 }
 
 }  // namespace
 
 DifferenceModel::DifferenceModel(QObject* parent) : KeyedModel(parent) {
-  setColumns([] { return std::vector<Column>{{tr("Difference"), tr("What is not the same on both sides"), false, 600}}; });
+  setColumns([] { return std::vector<Column>{{tr("Difference"), tr("Differences between the two branches"), false, 600}}; });
 }
 
 void DifferenceModel::apply(const Differences& all) {
@@ -96,7 +96,7 @@ void DifferenceModel::apply(const Differences& all) {
   if (loud.size() > room)
     rows.push_back({"more", tr("and %n more", nullptr, static_cast<int>(loud.size() - room)), Tone::text_dim, {}, {}});
   if (quiet)
-    rows.push_back({"quiet", tr("log end offset or high watermark alone: %n partition(s)", nullptr, n.quiet), Tone::text_dim,
+    rows.push_back({"quiet", tr("%n partition(s) with only a different log end offset or high watermark", nullptr, n.quiet), Tone::text_dim,
                     partitionAt(*quiet, Side::here, {}), partitionAt(*quiet, Side::beside, {})});
   setRows(std::move(rows));
 }

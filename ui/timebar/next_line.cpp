@@ -32,7 +32,7 @@ void NextLine::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   const api::Snapshot& s = *snapshot;
   const auto ahead = coming::ahead(s);
   QString words, tip;
-  if (s.future && *s.future->unknown != '\0') {
+  if (s.future && !s.future->unknown.empty()) {
     words = coreFilled(s.future->unknown, {});
   } else if (!ahead.empty()) {
     const QString left = coming::left(ahead.front()->at - s.now), what = coming::sentence(*ahead.front());
@@ -44,7 +44,7 @@ void NextLine::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   }
   setEnabled(!ahead.empty());
   if (tip != toolTip()) setToolTip(tip);
-  const QString name = words.isEmpty() ? tr("What comes next") : words;
+  const QString name = words.isEmpty() ? tr("Next expected event") : words;
   if (name != accessibleName()) setAccessibleName(name);
   if (words == words_) return;
   words_ = words;

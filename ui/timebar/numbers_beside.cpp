@@ -53,7 +53,7 @@ Html numbersBeside(const api::Snapshot& here, const api::Snapshot& beside) {
   static const api::ProducerView no_producer;
   static const api::ConsumerView no_consumer;
   if (!producers.empty())
-    rows += row({NumbersBeside::tr("Producer"), QStringLiteral("acks"), NumbersBeside::tr("acknowledged"), NumbersBeside::tr("acknowledged, lost"), NumbersBeside::tr("failed"),
+    rows += row({NumbersBeside::tr("Producer"), QStringLiteral("acks"), NumbersBeside::tr("acknowledged"), NumbersBeside::tr("acked but lost"), NumbersBeside::tr("failed"),
                  NumbersBeside::tr("duplicated")}, "th");
   for (const auto& [a, b] : producers) {
     const api::ProducerView &x = a ? *a : no_producer, &y = b ? *b : no_producer;

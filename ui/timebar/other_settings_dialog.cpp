@@ -25,10 +25,10 @@ int rank(const api::SettingView& s) {
 }  // namespace
 
 OtherSettingsDialog::OtherSettingsDialog(HostBridge& bridge, QWidget* parent) : QDialog(parent), bridge_(bridge) {
-  setWindowTitle(tr("Same commands, other settings"));
+  setWindowTitle(tr("Replay with other settings"));
   auto* form = new QFormLayout(this);
-  auto* about = new QLabel(tr("Every command of this branch is carried out again at its moment, with this setting of its producers, topics or brokers. "
-                              "It becomes a new branch; this one stays, and is shown beside it."),
+  auto* about = new QLabel(tr("Replays every command of this branch at its original time, with one producer, topic or broker "
+                              "setting changed. The result is a new branch. The current branch is kept and shown side by side."),
                            this);
   about->setWordWrap(true);
   form->addRow(about);
@@ -36,20 +36,20 @@ OtherSettingsDialog::OtherSettingsDialog(HostBridge& bridge, QWidget* parent) : 
   owner_->addItem(tr("Producers"), QStringLiteral("producers:"));
   owner_->addItem(tr("Topics"), QStringLiteral("topics:"));
   owner_->addItem(tr("Brokers"), QStringLiteral("brokers:"));
-  owner_->setAccessibleName(tr("Whose setting"));
+  owner_->setAccessibleName(tr("Setting scope"));
   key_ = new QComboBox(this);
   key_->setEditable(true);
   key_->setAccessibleName(tr("Setting"));
   key_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   value_ = new QLineEdit(this);
   value_->setAccessibleName(tr("Value"));
-  form->addRow(tr("Whose"), owner_);
+  form->addRow(tr("Scope"), owner_);
   form->addRow(tr("Setting"), key_);
   form->addRow(tr("Value"), value_);
   error_ = new QLabel(this);
   error_->setWordWrap(true);
   error_->setProperty("role", "error");
-  error_->setAccessibleName(tr("Why not"));
+  error_->setAccessibleName(tr("Error"));
   error_->hide();
   form->addRow(error_);
   buttons_ = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
@@ -82,7 +82,7 @@ void OtherSettingsDialog::run() {
       error_->show();
       return;
     }
-    emit ran(r.output.empty() ? tr("A new branch: the same commands with %1").arg(key + QLatin1Char('=') + value) : text::qs(r.output));
+    emit ran(r.output.empty() ? tr("New branch: replayed with %1").arg(key + QLatin1Char('=') + value) : text::qs(r.output));
     accept();
   });
 }

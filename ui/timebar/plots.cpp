@@ -55,7 +55,7 @@ Plots::Plots(TimeTrack& track, QSettings* settings, QWidget* parent) : QWidget(p
   setVisible(on_);
   inEveryLanguage(this, [this] {
     setAccessibleName(tr("Metrics over time"));
-    choose_->setAccessibleName(tr("Choose metrics, or save them"));
+    choose_->setAccessibleName(tr("Choose or export metrics"));
     choose_->setToolTip(choose_->accessibleName());
     std::vector<api::Metric> same;
     for (const Curve& c : shown_) same.push_back(c.metric);
@@ -150,7 +150,7 @@ void Plots::paintCurve(QPainter& p, std::size_t curve) {
   double most = 0;
   for (const api::Sample& s : samples_)
     if (s.at >= track_.first() && s.at <= track_.last()) most = std::max(most, Curves::valueOf(s, c));
-  const QString name = most > 0 ? tr("%1, up to %2").arg(QLatin1String(c.name), Curves::shown(most, c)) : QLatin1String(c.name);
+  const QString name = most > 0 ? tr("%1, max %2").arg(QLatin1String(c.name), Curves::shown(most, c)) : QLatin1String(c.name);
   // Steps: a value holds until the next one.
   QPainterPath line;
   bool drawn = false;
@@ -278,7 +278,7 @@ void Plots::openMenu(QPoint global) {
       for (const Curve& other : shown_)
         if (other.metric != metric) now.push_back(other.metric);
       if (on) now.push_back(metric);
-      if (now.empty()) return emit messageRequested(tr("One of them stays."));
+      if (now.empty()) return emit messageRequested(tr("At least one metric must be selected."));
       choose(now);
       keep();
     });

@@ -76,13 +76,13 @@ void SideBySide::build() {
   connect(close, &QToolButton::clicked, this, [this] { bridge_.host().compare_with(BranchId{-1}); });
   connectSides();
   inEveryLanguage(this, [this, close] {
-    close->setAccessibleName(tr("Do not show it beside any more"));
+    close->setAccessibleName(tr("Close the side-by-side view"));
     close->setToolTip(close->accessibleName());
-    other_->setAccessibleName(tr("Cluster of the branch beside"));
-    what_->setAccessibleName(tr("What differs"));
-    numbers_->setAccessibleName(tr("What became of the records, on both sides"));
+    other_->setAccessibleName(tr("Cluster in the other branch"));
+    what_->setAccessibleName(tr("Summary of differences"));
+    numbers_->setAccessibleName(tr("Record outcomes in both branches"));
     list_->setAccessibleName(tr("Differences"));
-    list_->setToolTip(tr("Click, or press Enter, to select it on both sides"));
+    list_->setToolTip(tr("Click or press Enter to select the item in both branches"));
   });
 }
 
@@ -93,7 +93,7 @@ void SideBySide::connectSides() {
   connect(other_, &ClusterCanvas::selectionChanged, this, &SideBySide::pickedBeside);
   connect(other_, &ClusterCanvas::messageRequested, this, &SideBySide::messageRequested);
   connect(other_, &ClusterCanvas::commandRequested, this, [this] {
-    emit messageRequested(tr("This side is only looked at. To act on it, go on with its branch: right click on its lane in the time bar."));
+    emit messageRequested(tr("This side is read-only. To make changes, right-click its lane in the timeline and switch to that branch."));
   });
   const auto inStep = [this](ClusterCanvas* from, ClusterCanvas* to) {
     connect(from, &ClusterCanvas::viewChanged, this, [this, from, to] {
@@ -116,7 +116,7 @@ void SideBySide::pickedBeside(const Selection& beside) {
   if (following_ || !shown_ || !shown_->beside) return;
   const QScopedValueRollback following(following_, true);
   const Selection here = canvas::onOtherSide(beside, *shown_->beside, *shown_);
-  if (here.kind == Selection::Kind::none && beside.kind != Selection::Kind::none) emit messageRequested(tr("There is no such thing on the other side."));
+  if (here.kind == Selection::Kind::none && beside.kind != Selection::Kind::none) emit messageRequested(tr("This item does not exist in the other branch."));
   emit selectRequested(here);
 }
 

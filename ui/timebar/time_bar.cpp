@@ -83,12 +83,12 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
 
 void TimeBar::retranslate() {
   setAccessibleName(tr("Time"));
-  name(back_, tr("Step back"), tr("To just before the newest event a person would notice (Left)"));
-  name(reverse_, tr("Play backwards"), tr("Play backwards; again: faster"));
+  name(back_, tr("Step back"), tr("Step back to just before the previous notable event (Left)"));
+  name(reverse_, tr("Play backwards"), tr("Play backwards. Click again to speed up."));
   live_->setText(tr("Live"));
   live_->setAccessibleName(tr("Live"));
-  live_->setToolTip(tr("The newest state of this branch (End)"));
-  sentence_->setAccessibleName(tr("What is shown"));
+  live_->setToolTip(tr("Go to the latest state of this branch (End)"));
+  sentence_->setAccessibleName(tr("Timeline status"));
   name(undo_, tr("Undo"), {});
   name(redo_, tr("Redo"), {});
   apply(snapshot_);
@@ -115,8 +115,8 @@ void TimeBar::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   live_->setEnabled(!time.live);
   redo_->setVisible(redo_->isEnabled());
   live_->setVisible(live_->isEnabled());
-  name(undo_, tr("Undo"), time.undo.empty() ? tr("There is no command before this moment") : tr("To just before: %1").arg(text::qs(time.undo)));
-  name(redo_, tr("Redo"), time.redo.empty() ? tr("There is no command after this moment") : tr("To just after: %1").arg(text::qs(time.redo)));
+  name(undo_, tr("Undo"), time.undo.empty() ? tr("There is no command to undo") : tr("Go to just before: %1").arg(text::qs(time.undo)));
+  name(redo_, tr("Redo"), time.redo.empty() ? tr("There is no command to redo") : tr("Go to just after: %1").arg(text::qs(time.redo)));
   say();
 }
 
@@ -144,7 +144,7 @@ void TimeBar::playBackwards() {
 
 void TimeBar::goTo(BranchId branch, Time when) {
   if (snapshot_->time.real_clients) {
-    emit messageRequested(tr("Real clients are connected; their branch goes on."));
+    emit messageRequested(tr("Cannot switch branches while real clients are connected."));
     return;
   }
   bridge_.host().switch_branch(branch);
@@ -170,23 +170,23 @@ QMenu* TimeBar::makeBranchMenu(BranchId id) {
     action->setToolTip(whyNot);
     return action;
   };
-  const QString here = tr("This branch is the one shown.");
+  const QString here = tr("This is the current branch.");
   const bool shown = id == time.branch;
   menu->addSection(branchName(*branch));
-  add(tr("&Go on with this branch"), [this, id] { bridge_.host().switch_branch(id); },
-      shown ? here : time.real_clients ? tr("Real clients are connected; their branch goes on.") : QString());
+  add(tr("&Switch to this branch"), [this, id] { bridge_.host().switch_branch(id); },
+      shown ? here : time.real_clients ? tr("Cannot switch branches while real clients are connected.") : QString());
   if (time.beside == id)
-    add(tr("Do not show it &beside any more"), [this] { bridge_.host().compare_with(BranchId{-1}); });
+    add(tr("Close the side-&by-side view"), [this] { bridge_.host().compare_with(BranchId{-1}); });
   else
-    add(tr("Show it &beside"), [this, id] { bridge_.host().compare_with(id); }, shown ? here : QString());
+    add(tr("Show side &by side"), [this, id] { bridge_.host().compare_with(id); }, shown ? here : QString());
   add(tr("Re&name…"), [this, id] { renameBranch(id); });
   add(tr("&Remove"), [this, id] { bridge_.host().remove_branch(id); },
       shown                   ? here
-      : branch->parent.v < 0  ? tr("The first branch is where all others come from.")
-      : has_children          ? tr("Other branches left this one; remove them first.")
+      : branch->parent.v < 0  ? tr("The first branch cannot be removed, because all other branches derive from it.")
+      : has_children          ? tr("Other branches start from this one. Remove them first.")
                               : QString());
   menu->addSeparator();
-  const QString no = time.real_clients ? tr("Real clients are connected; what they did cannot be done again.") : QString();
+  const QString no = time.real_clients ? tr("Real clients are connected, and their requests cannot be replayed.") : QString();
   // Of the branch whose menu this is: it goes on first.
   const auto again = [this, id, shown](auto fn) {
     return [this, id, shown, fn] {
@@ -197,10 +197,10 @@ QMenu* TimeBar::makeBranchMenu(BranchId id) {
   const auto with = [this, &again](const char* key, const char* value) {
     return again([this, key, value] { replayWith(QString::fromLatin1(key), QString::fromLatin1(value)); });
   };
-  add(tr("Same commands with acks=&all"), with("acks", "all"), no);
-  add(tr("Same commands with acks=&1"), with("acks", "1"), no);
-  add(tr("Same commands with min.insync.replicas=&2"), with(setting::kMinIsr, "2"), no);
-  add(tr("Same commands with &other settings…"), again([this] { askOtherSettings(); }), no);
+  add(tr("Replay with acks=&all"), with("acks", "all"), no);
+  add(tr("Replay with acks=&1"), with("acks", "1"), no);
+  add(tr("Replay with min.insync.replicas=&2"), with(setting::kMinIsr, "2"), no);
+  add(tr("Replay with &other settings…"), again([this] { askOtherSettings(); }), no);
   return menu;
 }
 
@@ -210,7 +210,7 @@ void TimeBar::renameBranch(BranchId id) {
     if (b.id == id) old = branchName(b);
   auto* dialog = new QInputDialog(this);
   dialog->setAttribute(Qt::WA_DeleteOnClose);
-  dialog->setWindowTitle(tr("Name of the branch"));
+  dialog->setWindowTitle(tr("Branch name"));
   dialog->setLabelText(tr("Name"));
   dialog->setTextValue(old);
   connect(dialog, &QInputDialog::textValueSelected, this,
@@ -220,9 +220,9 @@ void TimeBar::renameBranch(BranchId id) {
 
 void TimeBar::replayWith(const QString& key, const QString& value) {
   const auto words = key + QLatin1Char('=') + value;
-  emit messageRequested(tr("Running the same commands with %1…").arg(words));
+  emit messageRequested(tr("Replaying with %1…").arg(words));
   bridge_.replayWith(key, value, this, [this, words](const api::CommandResult& r) {
-    emit messageRequested(!r.ok ? coreSaid(r.error) : r.output.empty() ? tr("A new branch: the same commands with %1").arg(words) : coreSaid(r.output));
+    emit messageRequested(!r.ok ? coreSaid(r.error) : r.remark.empty() ? tr("New branch: replayed with %1").arg(words) : coreSaid(r.remark));
   });
 }
 

@@ -41,8 +41,8 @@ TimeTrack::TimeTrack(QWidget* parent) : QWidget(parent), snapshot_(std::make_sha
   });
   inEveryLanguage(this, [this] {
     lanes_bar_->setAccessibleName(tr("Scroll the branches"));
-    setAccessibleName(tr("Time bar"));
-    setWhatsThis(tr("Drag to show another moment. The wheel zooms. Acting in the past makes a branch."));
+    setAccessibleName(tr("Timeline"));
+    setWhatsThis(tr("Drag to move through time. Scroll to zoom. An action in the history starts a new branch."));
     update();
   });
 }
@@ -73,7 +73,7 @@ void TimeTrack::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
 }
 
 void TimeTrack::describe() {
-  QString words = time().live ? tr("Live, at %1").arg(text::clock(now())) : tr("The past, at %1").arg(text::clock(now()));
+  QString words = time().live ? tr("Live, at %1").arg(text::clock(now())) : tr("History, at %1").arg(text::clock(now()));
   const api::BranchView* b = time().branches.size() > 1 ? branch(key_lane_) : nullptr;
   if (b != nullptr) words += QStringLiteral(". ") + tr("Lane: %1").arg(branchName(*b));
   setAccessibleDescription(words);
@@ -144,7 +144,7 @@ void TimeTrack::followLanes() {
   lanes_bar_->setVisible(hidden > 0);
   if (hidden <= 0) return;
   lanes_bar_->setGeometry(width() - scaled(kScrollBar) - 1, scaleHeight(), scaled(kScrollBar), laneHeight() * shown);
-  lanes_bar_->setToolTip(tr("%n branch(es) out of sight; Ctrl and the wheel, or Up and Down, scroll", nullptr, hidden));
+  lanes_bar_->setToolTip(tr("%n more branch(es). Scroll with Ctrl+wheel, or Up and Down.", nullptr, hidden));
   const QSignalBlocker quiet(lanes_bar_);
   lanes_bar_->setRange(0, hidden);
   lanes_bar_->setPageStep(shown);

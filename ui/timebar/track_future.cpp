@@ -47,7 +47,7 @@ QString TimeTrack::comingTip(QPointF at) const {
 
 void TimeTrack::paintFuture(QPainter& painter) const {
   const double y = laneY(time().branch);
-  if (y <= 0 || !snapshot_->future || *snapshot_->future->unknown != '\0' || (!time().live && !time().redo.empty())) return;
+  if (y <= 0 || !snapshot_->future || !snapshot_->future->unknown.empty() || (!time().live && !time().redo.empty())) return;
   const double from = xOf(std::max(time().end, first_)), to = xOf(std::min(snapshot_->future->until, last_));
   if (to <= from) return;
   painter.setPen(QPen(toned(Tone::accent, 0.6), 2, Qt::DotLine));

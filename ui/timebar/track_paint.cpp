@@ -112,7 +112,7 @@ void TimeTrack::paintHidden(QPainter& painter) const {
   QFont font = this->font();
   font.setPixelSize(scaled(10));
   painter.setFont(font);
-  const QString words = tr("%n branch(es) out of sight", nullptr, lanes_.hidden());
+  const QString words = tr("%n more branch(es)", nullptr, lanes_.hidden());
   const double w = QFontMetricsF(font).horizontalAdvance(words) + 8;
   const QRectF where(width() - w - 2, 0, w, scaleHeight());
   painter.fillRect(where, toned(Tone::panel));

@@ -97,7 +97,7 @@ void letClear(QLineEdit* edit) {
   // The buttons a line edit makes for itself have no names of their own.
   for (auto* button : edit->findChildren<QAbstractButton*>()) button->setFocusPolicy(Qt::NoFocus);
   inEveryLanguage(edit, [edit] {
-    for (auto* button : edit->findChildren<QAbstractButton*>()) button->setAccessibleName(KeyValueForm::tr("Take away what was typed"));
+    for (auto* button : edit->findChildren<QAbstractButton*>()) button->setAccessibleName(KeyValueForm::tr("Clear text"));
   });
 }
 
@@ -179,7 +179,7 @@ void ReasonButton::setCopy(std::function<QString()> line) {
   copy_->setIcon(signIcon(Sign::copy, Tone::text_dim));
   copy_->setAutoRaise(true);
   copy_->setFocusPolicy(Qt::TabFocus);
-  copy_->setAccessibleName(tr("Copy the command of a real cluster: %1").arg(button_->accessibleName()));
+  copy_->setAccessibleName(tr("Copy the equivalent command for a real cluster: %1").arg(button_->accessibleName()));
   row_->addWidget(copy_);
   connect(copy_, &QToolButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(line_()); });
   fitCopy();
@@ -190,7 +190,7 @@ void ReasonButton::fitCopy() {
   if (copy_ == nullptr) return;
   const QString line = line_();
   copy_->setVisible(!line.isEmpty());
-  copy_->setToolTip(tr("Copy what does the same on a real cluster: %1").arg(line));
+  copy_->setToolTip(tr("Copy the equivalent command for a real cluster: %1").arg(line));
 }
 
 void ReasonButton::showEvent(QShowEvent* event) {

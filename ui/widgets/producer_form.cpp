@@ -32,14 +32,14 @@ ProducerForm::ProducerForm(QWidget* parent) : QWidget(parent) {
   };
   acks_ = new QComboBox(this);
   acks_->addItems({QStringLiteral("all"), QStringLiteral("1"), QStringLiteral("0")});
-  add(QStringLiteral("acks"), acks_, tr("all: every in-sync replica has it; 1: the leader has it; 0: do not wait"));
+  add(QStringLiteral("acks"), acks_, tr("all: wait for all in-sync replicas. 1: wait for the leader. 0: do not wait."));
   rate_ = new QDoubleSpinBox(this);
   rate_->setRange(0, 1000000);
   rate_->setDecimals(1);
   rate_->setButtonSymbols(QAbstractSpinBox::NoButtons);
   rate_->setValue(10);
   rate_->setSuffix(tr(" /s"));
-  add(tr("rate"), rate_, tr("Records a second"));
+  add(tr("rate"), rate_, tr("Records per second"));
   const auto number = [&](const QString& name, int max, int value, const QString& tip) {
     auto* spin = new QSpinBox(this);
     spin->setRange(0, max);
@@ -51,9 +51,9 @@ ProducerForm::ProducerForm(QWidget* parent) : QWidget(parent) {
     });
     return spin;
   };
-  batch_ = number(QStringLiteral("batch.size"), INT_MAX, 16384, tr("Bytes of a batch at most"));
-  linger_ = number(QStringLiteral("linger.ms"), INT_MAX, 5, tr("How long a batch waits to fill"));
-  retries_ = number(QStringLiteral("retries"), INT_MAX, INT_MAX, tr("How often a failed send is tried again"));
+  batch_ = number(QStringLiteral("batch.size"), INT_MAX, 16384, tr("Maximum batch size in bytes"));
+  linger_ = number(QStringLiteral("linger.ms"), INT_MAX, 5, tr("Maximum time to wait for a batch to fill"));
+  retries_ = number(QStringLiteral("retries"), INT_MAX, INT_MAX, tr("Maximum number of retries for a failed send"));
   in_flight_ = number(tr("max in flight"), 1000, 5, QStringLiteral("max.in.flight.requests.per.connection"));
   idempotent_ = new QCheckBox(this);
   idempotent_->setChecked(true);
@@ -62,10 +62,10 @@ ProducerForm::ProducerForm(QWidget* parent) : QWidget(parent) {
   key_->setEditable(true);
   key_->addItems({QStringLiteral("none"), QStringLiteral("sequence"), QStringLiteral("random:10"), QStringLiteral("fixed:a")});
   key_->lineEdit()->setAccessibleName(tr("key"));
-  add(tr("key"), key_, tr("none, sequence, random:N or fixed:TEXT; the key chooses the partition"));
+  add(tr("key"), key_, tr("none, sequence, random:N or fixed:TEXT. The key determines the partition."));
   serializer_ = new QComboBox(this);
   serializer_->addItems({QStringLiteral("string"), QStringLiteral("integer"), QStringLiteral("bytes")});
-  add(tr("serializer"), serializer_, tr("How keys and values become bytes"));
+  add(tr("serializer"), serializer_, tr("How keys and values are serialized to bytes"));
   const auto tell = [this] {
     if (!filling_) emit changed();
   };

@@ -38,7 +38,7 @@ void plan(World& world, const Broker& b, Duration after, timer::Task task) {
   schedule(world, after, timer::of_process(world.place_of(b.id), b.generation, task));
 }
 
-void set_state(World& world, Broker& b, ProcessState state, EventTone tone, const char* title, const char* because,
+void set_state(World& world, Broker& b, ProcessState state, EventTone tone, TextId title, TextId because,
                std::vector<std::string> more = {}) {
   b.state = state;
   b.state_since = world.now();
@@ -82,7 +82,7 @@ void lose_unflushed(World& world, Broker& b) {
   ++world.disk_losses;
   for (Replica& r : b.replicas)
     if (r.hosted && r.log.end() > r.log.start())
-      replica::truncate(world, b, r, std::max(r.log.start(), r.log.end() + -b.lose_on_start), "the power loss took what broker {0} had not flushed",
+      replica::truncate(world, b, r, std::max(r.log.start(), r.log.end() + -b.lose_on_start), "log.truncated.power_loss"_msg,
                         {std::to_string(b.id.v)}, b.power_loss);
   b.lose_on_start = 0;
 }
@@ -121,13 +121,13 @@ void on_registered(World& world, Broker& b, const msg::RegisterAnswer& a) {
   heartbeat_now(world, b);
 }
 
-void finish_stop(World& world, Broker& b, ProcessState state, bool clean, const char* title, const char* because,
+void finish_stop(World& world, Broker& b, ProcessState state, bool clean, TextId title, TextId because,
                  std::vector<std::string> more = {});
 
-void is_up(World& world, Broker& b, const char* because) {
+void is_up(World& world, Broker& b, TextId because) {
   CauseScope scope(world, b.state_event);
   b.clean_shutdown = false;  // from now on a kill leaves unflushed work behind
-  set_state(world, b, ProcessState::running, EventTone::good, "Broker {0} is up", because);
+  set_state(world, b, ProcessState::running, EventTone::good, "broker.up"_msg, because);
   fetcher::kick_all(world, b);
 }
 
@@ -142,15 +142,15 @@ void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a)
   b.fenced = a.fenced;
   apply_metadata(world, b, a.metadata);
   if (b.state == ProcessState::shutting_down && a.should_shutdown) {
-    finish_stop(world, b, ProcessState::stopped, true, "Broker {0} has stopped", "its leaders have moved away");
+    finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, "broker.stopped.leadership_moved"_msg);
     return;
   }
-  if (!a.fenced && b.state == ProcessState::starting) is_up(world, b, "it is registered, unfenced and serves clients");
+  if (!a.fenced && b.state == ProcessState::starting) is_up(world, b, "broker.up.unfenced"_msg);
 }
 
 void on_controlled_shutdown_answer(World& world, Broker& b, const msg::ControlledShutdownAnswer& a) {
   if (b.state == ProcessState::shutting_down && a.error == ErrorCode::NONE && a.remaining == 0)
-    finish_stop(world, b, ProcessState::stopped, true, "Broker {0} has stopped", "its leaders have moved away");
+    finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, "broker.stopped.leadership_moved"_msg);
 }
 
 /// The controller, a broker itself, tells what it has decided.
@@ -162,8 +162,8 @@ void on_decided(World& world, Broker& b, const msg::Message& m, const msg::Decid
     e.kind = EventKind::controller;
     e.tone = EventTone::notice;
     e.broker = b.id;
-    e.title = "Broker {0} refuses what broker {1} has decided";
-    e.because = "it was the controller in epoch {2}, and broker {0} knows of epoch {3}";
+    e.title = "broker.stale_controller_rejected"_msg;
+    e.because = "broker.stale_controller_rejected.old_epoch"_msg;
     e.args = {std::to_string(b.id.v), std::to_string(d.controller), std::to_string(d.epoch), std::to_string(b.controller_epoch)};
     e.cause = world.zookeeper.event;
     report(world, std::move(e));
@@ -173,7 +173,7 @@ void on_decided(World& world, Broker& b, const msg::Message& m, const msg::Decid
   if (b.state == ProcessState::starting) {
     b.applied = std::max(b.applied, d.upto);
     apply_all(world, b);
-    is_up(world, b, "it is registered, and the controller has told it its partitions");
+    is_up(world, b, "broker.up.partitions_received"_msg);
   } else {
     apply_metadata(world, b, d.upto);
   }
@@ -198,7 +198,7 @@ void refuse(World& world, const msg::Message& request) {
   answer(world, request, msg::Disconnected{});
 }
 
-void finish_stop(World& world, Broker& b, ProcessState state, bool clean, const char* title, const char* because, std::vector<std::string> more) {
+void finish_stop(World& world, Broker& b, ProcessState state, bool clean, TextId title, TextId because, std::vector<std::string> more) {
   idle::wake_all(world, b);
   disconnect_all(world, b);
   replica::process_ended(world, b, clean);
@@ -229,17 +229,17 @@ void finish_stop(World& world, Broker& b, ProcessState state, bool clean, const 
   start(world, b);
 }
 
-Error nothing(const Broker& b, const char* text) { return {ErrorCode::INVALID_REQUEST, fmt::format(fmt::runtime(text), b.id.v)}; }
+Error nothing(const Broker& b, TextId text) { return {ErrorCode::INVALID_REQUEST, Text::of(text, b.id.v)}; }
 
 Status stop(World& world, Broker& b) {
-  if (!b.process_alive()) return nothing(b, HW_WORDS("broker {} is not running"));
-  if (b.state == ProcessState::paused) return nothing(b, HW_WORDS("broker {} is paused: a hung process does not answer a signal; resume or kill it"));
-  if (b.state == ProcessState::shutting_down) return nothing(b, HW_WORDS("broker {} is shutting down already"));
+  if (!b.process_alive()) return nothing(b, "broker.error.not_running"_msg);
+  if (b.state == ProcessState::paused) return nothing(b, "broker.error.stop_while_paused"_msg);
+  if (b.state == ProcessState::shutting_down) return nothing(b, "broker.error.already_shutting_down"_msg);
   if (!b.registered || !b.config.controlled_shutdown || b.state == ProcessState::starting) {
-    finish_stop(world, b, ProcessState::stopped, true, "Broker {0} has stopped", "without a controlled shutdown");
+    finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, "broker.stopped.no_controlled_shutdown"_msg);
     return Done{};
   }
-  set_state(world, b, ProcessState::shutting_down, EventTone::notice, "Broker {0} is shutting down", "by a stop: it hands over its leaders first");
+  set_state(world, b, ProcessState::shutting_down, EventTone::notice, "broker.shutting_down"_msg, "broker.shutting_down.controlled"_msg);
   heartbeat_now(world, b);
   // A broker whose controller cannot be reached does not wait for ever.
   plan(world, b, secs(30), timer::Task::shutdown_limit);
@@ -247,10 +247,10 @@ Status stop(World& world, Broker& b) {
 }
 
 Status kill(World& world, Broker& b, std::int64_t lose) {
-  if (!b.process_alive()) return nothing(b, HW_WORDS("broker {} is not running"));
+  if (!b.process_alive()) return nothing(b, "broker.error.not_running"_msg);
   b.lose_on_start = std::max(b.lose_on_start, lose);  // it may not have come so far since the last one
   if (lose == 0) {
-    finish_stop(world, b, ProcessState::killed, false, "Broker {0} was killed", "by a kill");
+    finish_stop(world, b, ProcessState::killed, false, "broker.killed"_msg, "broker.killed.sigkill"_msg);
     return Done{};
   }
   std::int64_t gone = 0, doubtful = 0;
@@ -260,27 +260,27 @@ Status kill(World& world, Broker& b, std::int64_t lose) {
     doubtful += doubt.doubtful;
     where += fmt::format("{}{} ({})", where.empty() ? "" : ", ", world.meta.name_of(doubt.tp), doubt.gone + doubt.doubtful);
   }
-  const char* because = "by a power loss";
-  if (gone > 0) because = "by a power loss; counted as written, and on no disk any more: {1} record(s), {3}";
-  if (doubtful > 0) because = "by a power loss; counted as written, and only on replicas that may not be elected now: {2} record(s), {3}";
-  if (doubtful > 0 && gone > 0) because = "by a power loss; of records that count as written {1} are on no disk any more, {2} only on replicas that may not be elected: {3}";
-  finish_stop(world, b, ProcessState::killed, false, "Broker {0} was killed", because, {std::to_string(gone), std::to_string(doubtful), std::move(where)});
+  TextId because = "broker.killed.power_loss"_msg;
+  if (gone > 0) because = "broker.killed.power_loss_records_lost"_msg;
+  if (doubtful > 0) because = "broker.killed.power_loss_records_at_risk"_msg;
+  if (doubtful > 0 && gone > 0) because = "broker.killed.power_loss_records_lost_and_at_risk"_msg;
+  finish_stop(world, b, ProcessState::killed, false, "broker.killed"_msg, because, {std::to_string(gone), std::to_string(doubtful), std::move(where)});
   b.power_loss = b.state_event;
   return Done{};
 }
 
 Status pause(World& world, Broker& b) {
-  if (!b.process_alive()) return nothing(b, HW_WORDS("broker {} is not running"));
-  if (b.state == ProcessState::paused) return nothing(b, HW_WORDS("broker {} is paused already"));
+  if (!b.process_alive()) return nothing(b, "broker.error.not_running"_msg);
+  if (b.state == ProcessState::paused) return nothing(b, "broker.error.already_paused"_msg);
   idle::wake_all(world, b);
   b.paused_from = b.state;
-  set_state(world, b, ProcessState::paused, EventTone::trouble, "Broker {0} is paused", "its process hangs: connections stay open, nothing answers");
+  set_state(world, b, ProcessState::paused, EventTone::trouble, "broker.paused"_msg, "broker.paused.sigstop"_msg);
   return Done{};
 }
 
 Status resume(World& world, Broker& b) {
-  if (b.state != ProcessState::paused) return nothing(b, HW_WORDS("broker {} is not paused"));
-  set_state(world, b, b.paused_from, EventTone::good, "Broker {0} goes on", "its process was resumed");
+  if (b.state != ProcessState::paused) return nothing(b, "broker.error.not_paused"_msg);
+  set_state(world, b, b.paused_from, EventTone::good, "broker.resumed"_msg, "broker.resumed.sigcont"_msg);
   for (const Timer& timer : std::exchange(b.deferred, {})) schedule(world, Duration{}, timer);
   for (const MessagePlace at : std::exchange(b.inbox, {})) schedule(world, Duration{}, timer::late_delivery(at, world.place_of(b.id)));
   return Done{};
@@ -293,8 +293,8 @@ void start(World& world, Broker& b) {
   b.registered = false;
   b.fenced = true;
   b.disk_free = world.now();
-  set_state(world, b, ProcessState::starting, EventTone::notice, "Broker {0} is starting",
-            b.generation == 1 ? "it is new, and its logs are empty" : b.clean_shutdown ? "its log is as it left it" : "after an unclean shutdown: its high watermarks are those of its last checkpoint");
+  set_state(world, b, ProcessState::starting, EventTone::notice, "broker.starting"_msg,
+            b.generation == 1 ? "broker.starting.new"_msg : b.clean_shutdown ? "broker.starting.log_intact"_msg : "broker.starting.unclean_shutdown"_msg);
   plan(world, b, b.config.startup, timer::Task::start);
 }
 
@@ -313,7 +313,7 @@ Status act(World& world, Broker& b, cmd::BrokerVerb verb, std::int64_t lose) {
         b.start_again = true;
         return Done{};
       }
-      if (b.process_alive()) return nothing(b, b.state == ProcessState::paused ? HW_WORDS("broker {} is paused, not stopped: resume it") : HW_WORDS("broker {} is running already"));
+      if (b.process_alive()) return nothing(b, b.state == ProcessState::paused ? "broker.error.start_while_paused"_msg : "broker.error.already_running"_msg);
       start(world, b);
       return Done{};
   }
@@ -442,7 +442,7 @@ void on_task(World& world, Broker& b, const timer::OfProcess& t) {
     case Task::shutdown_limit:
       if (b.state == ProcessState::shutting_down) {
         CauseScope scope(world, b.state_event);
-        finish_stop(world, b, ProcessState::stopped, true, "Broker {0} has stopped", "it could not hand over its leaders in time");
+        finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, "broker.stopped.controlled_shutdown_timed_out"_msg);
       }
       return;
     case Task::retention:

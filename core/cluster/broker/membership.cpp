@@ -12,7 +12,7 @@
 namespace hw::broker {
 namespace {
 
-Error refused(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+Error refused(Text text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 Broker& place_for(World& world, BrokerId id) {
   if (Broker* old = world.broker(id)) return *old;  // it left once
@@ -32,14 +32,14 @@ Result<Broker*> find(World& world, BrokerId id) {
   std::vector<BrokerId> ids;
   for (const Broker& b : world.brokers)
     if (belongs(world, b)) ids.push_back(b.id);
-  return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, fmt::format(HW_WORDS("there is no broker {} (there are {})"), id.v, hw::join(ids))};
+  return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, Text::of("broker.error.not_found"_msg, id.v, hw::join(ids))};
 }
 
 Status join(World& world, BrokerId id, const std::string& rack) {
-  if (id.v < 0) return refused(fmt::format(HW_WORDS("broker id {} is negative"), id.v));
+  if (id.v < 0) return refused(Text::of("broker.error.negative_id"_msg, id.v));
   const Broker* same = world.broker(id);
-  if (same != nullptr && belongs(world, *same)) return refused(fmt::format(HW_WORDS("there is a broker {} already"), id.v));
-  if (same == nullptr && world.brokers.size() >= kBrokersMax) return refused(fmt::format(HW_WORDS("a cluster has at most {} brokers here"), kBrokersMax));
+  if (same != nullptr && belongs(world, *same)) return refused(Text::of("broker.error.already_exists"_msg, id.v));
+  if (same == nullptr && world.brokers.size() >= kBrokersMax) return refused(Text::of("broker.error.too_many"_msg, kBrokersMax));
   Broker& b = place_for(world, id);
   b.rack = world.meta.broker(id)->rack = rack;
   controller::refresh_defaults(world);
@@ -51,7 +51,7 @@ Status leave(World& world, BrokerId id) {
   const Result<Broker*> found = find(world, id);
   if (!found) return found.error();
   const Broker& b = *found.value();
-  if (b.process_alive()) return refused(fmt::format(HW_WORDS("broker {} runs: stop it first"), b.id.v));
+  if (b.process_alive()) return refused(Text::of("broker.error.remove_while_running"_msg, b.id.v));
   std::int64_t replicas = 0;
   std::string example;
   for (const Partition& p : world.meta.partitions()) {
@@ -59,7 +59,7 @@ Status leave(World& world, BrokerId id) {
     if (replicas++ == 0) example = world.meta.name_of(p.tp);
   }
   if (replicas > 0)
-    return refused(fmt::format(HW_WORDS("broker {} still has {} replica(s), like that of {}: move them away first; Kafka would take the broker out and leave them without it"),
+    return refused(Text::of("broker.error.remove_with_replicas"_msg,
                                b.id.v, replicas, example));
   return controller::unregister(world, b.id);
 }

@@ -18,8 +18,8 @@ namespace {
 constexpr Duration kCloseTimeout = secs(30);  // KafkaConsumer.close
 
 using client::refused;
-constexpr client::Refusals kRefusals{HW_WORDS("there is no consumer '{}'"), HW_WORDS("consumer '{}' does not run"),
-                                     HW_WORDS("consumer '{}' already runs")};
+constexpr client::Refusals kRefusals{"consumer.error.not_found"_msg, "consumer.error.not_running"_msg,
+                                     "consumer.error.already_running"_msg};
 
 void wake_at(World& world, Consumer& c, Time when) {
   if (when >= c.wake) return;
@@ -84,7 +84,7 @@ void take_answer(World& world, Consumer& c, const ClientRequest& request, const 
   if (const auto* a = get_if<msg::EpochAnswer>(&m.body)) on_epoch_end(world, c, *a);
   if (const auto* a = get_if<msg::ShareHeartbeatAnswer>(&m.body)) on_share_heartbeat(world, c, *a);
   if (const auto* a = get_if<msg::ShareFetchAnswer>(&m.body)) on_shared(world, c, *a);
-  if (holds_alternative<msg::LeaveAnswer>(m.body)) finish(world, c, "it left its group");
+  if (holds_alternative<msg::LeaveAnswer>(m.body)) finish(world, c, "consumer.stopped.left_group"_msg);
 }
 
 Consumer& place_for(World& world, const std::string& name) {
@@ -97,7 +97,7 @@ Consumer& place_for(World& world, const std::string& name) {
 }
 
 Result<std::vector<std::string>> check_topics(const std::vector<std::string>& given) {
-  if (given.empty()) return refused(HW_WORDS("a consumer needs a topic"));
+  if (given.empty()) return refused("consumer.error.topic_required"_msg);
   std::vector<std::string> topics = given;
   std::sort(topics.begin(), topics.end());
   topics.erase(std::unique(topics.begin(), topics.end()), topics.end());
@@ -115,7 +115,7 @@ Consumer* find(World& world, const std::string& name) {
 const Consumer* find(const World& world, const std::string& name) { return find(const_cast<World&>(world), name); }
 
 Result<ConsumerIndex> start(World& world, const cmd::ConsumerStart& command) {
-  if (command.name.empty()) return refused(HW_WORDS("a consumer needs a name"));
+  if (command.name.empty()) return refused("consumer.error.name_required"_msg);
   if (command.group.empty())
     return Error{ErrorCode::INVALID_GROUP_ID,
                  "To use the group management or offset commit APIs, you must provide a valid group.id in the "
@@ -124,7 +124,7 @@ Result<ConsumerIndex> start(World& world, const cmd::ConsumerStart& command) {
   if (!topics) return topics.error();
   if (const Consumer* old = find(world, command.name)) {
     if (Status ok = client::check_free(old, command.name, kRefusals); !ok) return ok.error();
-    if (old->phase != ConsumerPhase::stopped) return refused(fmt::format(HW_WORDS("consumer '{}' is still leaving its group"), command.name));
+    if (old->phase != ConsumerPhase::stopped) return refused(Text::of("consumer.error.still_leaving"_msg, command.name));
   }
   auto settings = read_consumer_settings(world.preset, command.settings);
   if (!settings) return settings.error();
@@ -145,8 +145,8 @@ Result<ConsumerIndex> start(World& world, const cmd::ConsumerStart& command) {
   Event e;
   e.kind = EventKind::client_started;
   e.client = place.index;
-  e.title = "Consumer {0} started: group {1}, topic(s) {2}";
-  e.because = place.settings.share ? "a member of a share group; acknowledge={5}, work.ms={6}" : "auto.offset.reset={3}, partition.assignment.strategy={4}";
+  e.title = "consumer.started"_msg;
+  e.because = place.settings.share ? "consumer.started.share_settings"_msg : "consumer.started.settings"_msg;
   e.args = {place.name, place.group, fmt::format("{}", fmt::join(place.topics, ", ")), place.settings.offset_reset,
             fmt::format("{}", fmt::join(place.settings.assignors, ",")), place.settings.answer, std::to_string(place.settings.work.ms())};
   place.event = report(world, std::move(e));
@@ -161,16 +161,16 @@ Status stop(World& world, const cmd::ConsumerStop& command) {
   if (command.kill) {
     if (c->settings.share) {
       break_connections(world, *c);
-      finish(world, *c, "it was killed: leaders take back what it held, its group finds out by group.share.session.timeout.ms");
+      finish(world, *c, "consumer.stopped.share_member_killed"_msg);
       return Done{};
     }
-    finish(world, *c, "it was killed: its group finds out by session.timeout.ms");
+    finish(world, *c, "consumer.stopped.killed"_msg);
     return Done{};
   }
   Event e;
   e.kind = EventKind::command;
   e.client = c->index;
-  e.title = "Consumer {0} is asked to stop";
+  e.title = "consumer.stopping"_msg;
   e.args = {c->name};
   c->event = report(world, std::move(e));
   c->phase = ConsumerPhase::leaving;
@@ -224,7 +224,7 @@ void remember_error(World& world, Consumer& c, ErrorCode error, const std::strin
   c.last_error_at = world.now();
 }
 
-void finish(World& world, Consumer& c, const char* because) {
+void finish(World& world, Consumer& c, TextId because) {
   if (c.phase == ConsumerPhase::stopped) return;
   c.phase = ConsumerPhase::stopped;
   c.running = false;
@@ -239,7 +239,7 @@ void finish(World& world, Consumer& c, const char* because) {
   e.tone = EventTone::notice;
   e.client = c.index;
   e.count = c.records_read;
-  e.title = "Consumer {0} stopped; it read {1} record(s)";
+  e.title = "consumer.stopped"_msg;
   e.because = because;
   e.args = {c.name, std::to_string(c.records_read), shown(c.last_error), c.last_error_text};
   if (!world.outside) e.cause = c.event;
@@ -248,7 +248,7 @@ void finish(World& world, Consumer& c, const char* because) {
 
 void die(World& world, Consumer& c, ErrorCode error, const std::string& text) {
   remember_error(world, c, error, text);
-  finish(world, c, "{2}: {3}");
+  finish(world, c, "{2}: {3}"_msg);
 }
 
 Duration backoff(const Consumer& c, std::int32_t attempt) {

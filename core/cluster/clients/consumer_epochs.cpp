@@ -14,9 +14,9 @@ void report_cut(World& world, const Consumer& c, const ConsumedPartition& p, Epo
   e.tone = EventTone::notice;
   e.client = c.index;
   e.partition = p.tp;
-  e.title = "Consumer {0}: {1} was cut off below offset {2}, where it was to read on";
-  e.because = end.end.v < 0 ? "the log of leader {3} has nothing of epoch {4} or before it; auto.offset.reset={6} says where it goes on"
-                            : "in the log of leader {3}, epoch {4} ends at offset {5}: it goes on there";
+  e.title = "consumer.truncation_detected"_msg;
+  e.because = end.end.v < 0 ? "consumer.truncation_detected.epoch_unknown"_msg
+                            : "consumer.truncation_detected.resumes_at_epoch_end"_msg;
   e.args = {c.name, world.meta.name_of(p.tp), std::to_string(p.position.v), std::to_string(leader.v), std::to_string(p.epoch.v),
             std::to_string(end.end.v), c.settings.offset_reset};
   const Slot slot = world.meta.slot_of(p.tp);

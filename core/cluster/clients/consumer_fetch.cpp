@@ -79,8 +79,8 @@ void report_reset(World& world, const Consumer& c, const ConsumedPartition& p) {
   e.tone = EventTone::notice;
   e.client = c.index;
   e.partition = p.tp;
-  e.title = "Consumer {0}: offset {1} of {2} is out of range";
-  e.because = "the leader's log has no such offset any more; auto.offset.reset={3} says where it goes on";
+  e.title = "consumer.offset_out_of_range"_msg;
+  e.because = "consumer.offset_out_of_range.reset"_msg;
   e.args = {c.name, std::to_string(p.position.v), world.meta.name_of(p.tp), c.settings.offset_reset};
   const Slot slot = world.meta.slot_of(p.tp);
   e.cause = slot.v >= 0 ? world.meta.partition(slot).leader_event : c.event;

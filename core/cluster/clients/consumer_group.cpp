@@ -71,7 +71,7 @@ void send_join(World& world, Consumer& c) {
 }
 
 void leave(World& world, Consumer& c) {
-  if (c.coordinator.v < 0 || c.member.empty() || world.now() >= c.closing_until) return finish(world, c, "it was stopped");
+  if (c.coordinator.v < 0 || c.member.empty() || world.now() >= c.closing_until) return finish(world, c, "consumer.stopped.on_request"_msg);
   if (client::asking(c.net, ClientAsk::leave) || client::asking(c.net, ClientAsk::commit)) return;
   if (!client::ready(world, c.net, c.coordinator)) return;
   if (!c.leave_after_commit && c.generation >= 0 && commit(world, c)) {
@@ -137,8 +137,8 @@ void report_share(World& world, const Consumer& c) {
   e.tone = EventTone::quiet;
   e.client = c.index;
   e.count = static_cast<std::int64_t>(names.size());
-  e.title = names.empty() ? "Consumer {0} has no partition" : "Consumer {0} reads {1}";
-  e.because = "generation {2} of group {3}, shared out by {4}";
+  e.title = names.empty() ? "consumer.assignment.empty"_msg : "consumer.assignment.received"_msg;
+  e.because = "consumer.assignment.generation"_msg;
   e.args = {c.name, fmt::format("{}", fmt::join(names, ", ")), std::to_string(c.generation), c.group, c.assignor};
   e.cause = c.event;
   if (const Broker* b = world.broker(c.coordinator))
@@ -307,7 +307,7 @@ void group_request_lost(World& world, Consumer& c, ClientAsk what) {
       c.find_not_before = world.now() + backoff(c, ++c.find_failures);
       return;
     case ClientAsk::leave:
-      return finish(world, c, "it was stopped; its coordinator did not answer");
+      return finish(world, c, "consumer.stopped.coordinator_unreachable"_msg);
     case ClientAsk::commit:
       c.committing.clear();
       c.next_commit = world.now() + backoff(c);

@@ -114,14 +114,14 @@ bool send(World& world, Consumer& c, std::map<BrokerId, msg::ShareFetch> request
 }
 
 void leave_share_group(World& world, Consumer& c) {
-  if (world.now() >= c.closing_until) return finish(world, c, "it was stopped");
+  if (world.now() >= c.closing_until) return finish(world, c, "consumer.stopped.on_request"_msg);
   if (client::asking(c.net, ClientAsk::share_fetch) || client::asking(c.net, ClientAsk::share_heartbeat)) return;
   if (!c.leave_after_commit) {
     c.reading.held.clear();  // whoever is next gets them
     c.leave_after_commit = send(world, c, requests_for(world, c, true), true);
     return;
   }
-  if (c.coordinator.v < 0 || c.reading.epoch == 0) return finish(world, c, "it was stopped");
+  if (c.coordinator.v < 0 || c.reading.epoch == 0) return finish(world, c, "consumer.stopped.on_request"_msg);
   if (client::ready(world, c.net, c.coordinator)) beat(world, c, -1);
 }
 
@@ -138,8 +138,8 @@ void take_partitions(World& world, Consumer& c, std::vector<TopicPartition> shar
   e.tone = EventTone::quiet;
   e.client = c.index;
   e.count = static_cast<std::int64_t>(names.size());
-  e.title = names.empty() ? "Consumer {0} has no partition" : "Consumer {0} takes records of {1}";
-  e.because = names.empty() ? "share coordinators are told of its topics first" : "epoch {2} of share group {3}, which others may read with it";
+  e.title = names.empty() ? "consumer.assignment.empty"_msg : "share.assignment.received"_msg;
+  e.because = names.empty() ? "share.assignment.awaiting_initialization"_msg : "share.assignment.epoch"_msg;
   e.args = {c.name, fmt::format("{}", fmt::join(names, ", ")), std::to_string(c.reading.epoch), c.group};
   e.cause = c.event;
   report(world, std::move(e));
@@ -178,7 +178,7 @@ void share_step(World& world, Consumer& c) {
 
 void on_share_heartbeat(World& world, Consumer& c, const msg::ShareHeartbeatAnswer& answer) {
   if (c.phase == ConsumerPhase::leaving) {
-    if (answer.epoch < 0 || answer.error != ErrorCode::NONE) finish(world, c, "it left its group");
+    if (answer.epoch < 0 || answer.error != ErrorCode::NONE) finish(world, c, "consumer.stopped.left_group"_msg);
     return;
   }
   if (answer.error == ErrorCode::NONE) {

@@ -15,8 +15,8 @@ namespace hw::producer {
 namespace {
 
 using client::refused;
-constexpr client::Refusals kRefusals{HW_WORDS("there is no producer '{}'"), HW_WORDS("producer '{}' does not run"),
-                                     HW_WORDS("producer '{}' already runs")};
+constexpr client::Refusals kRefusals{"producer.error.not_found"_msg, "producer.error.not_running"_msg,
+                                     "producer.error.already_running"_msg};
 
 std::shared_ptr<const ProducerSettings> seeded(const World& world, ProducerSettings settings, ProducerIndex index) {
   seed_keys(settings, world.seed, index);
@@ -38,7 +38,7 @@ void wake_at(World& world, Producer& p, Time when) {
   schedule_at(world, p.wake, timer::producer_turn(p.index));
 }
 
-void report_end(World& world, Producer& p, const char* title, const char* because, std::vector<std::string> args) {
+void report_end(World& world, Producer& p, TextId title, TextId because, Texts args) {
   Event e;
   e.kind = EventKind::client_stopped;
   e.tone = p.told_failed > 0 ? EventTone::trouble : EventTone::quiet;
@@ -54,7 +54,7 @@ void report_end(World& world, Producer& p, const char* title, const char* becaus
 void end_if_done(World& world, Producer& p) {
   if (!p.running || !p.settings->count || make_more(p) || busy(world, p)) return;
   p.running = false;
-  report_end(world, p, "Producer {0}: acknowledged {1}, failed {2}", "it was to send {3} record(s)",
+  report_end(world, p, "producer.finished"_msg, "producer.finished.record_count"_msg,
              {p.name, std::to_string(p.told_acked), std::to_string(p.told_failed), std::to_string(p.made)});
 }
 
@@ -80,14 +80,14 @@ EventSeq report_set(World& world, const Producer& p, const cmd::Settings& settin
   Event e;
   e.kind = EventKind::config_changed;
   e.client = p.index;
-  e.title = "Producer {0}: {1}";
-  e.because = "from its next batch on";
+  e.title = "producer.config_changed"_msg;
+  e.because = "producer.config_changed.next_batch"_msg;
   e.args = {p.name, std::move(all)};
   return report(world, std::move(e));
 }
 
 Status check_name(const std::string& name) {
-  if (name.empty()) return refused(HW_WORDS("a producer needs a name"));
+  if (name.empty()) return refused("producer.error.name_required"_msg);
   return Done{};
 }
 
@@ -152,9 +152,9 @@ Result<ProducerIndex> start(World& world, const cmd::ProducerStart& command) {
   if (Status ok = check_topic_name(command.topic); !ok) return ok.error();
   if (const Producer* old = find(world, command.name)) {
     if (Status ok = client::check_free(old, command.name, kRefusals); !ok) return ok.error();
-    if (old->one_shot) return refused(fmt::format(HW_WORDS("the name '{}' is taken by a produce command"), command.name));
+    if (old->one_shot) return refused(Text::of("producer.error.name_used_by_produce"_msg, command.name));
     if (busy(world, *old) && old->topic != command.topic)
-      return refused(fmt::format(HW_WORDS("producer '{}' still has records for {} on their way"), command.name, old->topic));
+      return refused(Text::of("producer.error.records_in_flight"_msg, command.name, old->topic));
   }
   auto read = read_producer_settings(world.preset, command.settings);
   if (!read) return read.error();
@@ -163,8 +163,8 @@ Result<ProducerIndex> start(World& world, const cmd::ProducerStart& command) {
   Event e;
   e.kind = EventKind::client_started;
   e.client = p.index;
-  e.title = "Producer {0} started: {1} record(s)/s to {2}";
-  e.because = "acks={3}, enable.idempotence={4}";
+  e.title = "producer.started"_msg;
+  e.because = "producer.started.settings"_msg;
   e.args = {p.name, fmt::format("{}", p.settings->rate), p.topic, p.settings->acks_shown(),
             p.settings->idempotence ? "true" : "false"};
   p.event = report(world, std::move(e));
@@ -174,7 +174,7 @@ Result<ProducerIndex> start(World& world, const cmd::ProducerStart& command) {
 
 Status set(World& world, const cmd::ProducerSet& command) {
   Producer* p = find(world, command.name);
-  if (Status ok = client::check_runs(p, command.name, kRefusals, HW_WORDS("'{}' is a real client: change its settings where it runs")); !ok)
+  if (Status ok = client::check_runs(p, command.name, kRefusals, "producer.error.configure_real_client"_msg); !ok)
     return ok;
   cmd::Settings given = p->given;
   for (const auto& [key, value] : command.settings) {
@@ -185,7 +185,7 @@ Status set(World& world, const cmd::ProducerSet& command) {
   }
   auto read = read_producer_settings(world.preset, given);
   if (!read) return read.error();
-  if (read.value().transactional_id != p->settings->transactional_id) return refused(HW_WORDS("transactional.id stays as the producer began with it: start another one"));
+  if (read.value().transactional_id != p->settings->transactional_id) return refused("producer.error.transactional_id_immutable"_msg);
   p->event = report_set(world, *p, command.settings);
   const double rate = p->settings->rate;
   use_settings(world, *p, std::move(given), read.value());
@@ -201,14 +201,14 @@ Status stop(World& world, const std::string& name) {
   Producer* p = find(world, name);
   if (Status ok = client::check_runs(p, name, kRefusals, client::kStopElsewhere); !ok) return ok;
   p->running = false;
-  report_end(world, *p, "Producer {0} stopped", busy(world, *p) ? "it still sends what it has" : "", {p->name});
+  report_end(world, *p, "producer.stopped"_msg, busy(world, *p) ? "producer.stopped.flushing"_msg : "", {p->name});
   wake_at(world, *p, world.now());
   return Done{};
 }
 
 Result<ProducerIndex> produce_once(World& world, const cmd::Produce& command) {
   if (Status ok = check_topic_name(command.topic); !ok) return ok.error();
-  if (command.count < 1) return refused(fmt::format(HW_WORDS("count must be at least 1, not {}"), command.count));
+  if (command.count < 1) return refused(Text::of("producer.error.count_too_small"_msg, command.count));
   cmd::Settings given = command.settings;
   if (command.partition) {
     given["partition"] = std::to_string(*command.partition);
@@ -227,8 +227,8 @@ Result<ProducerIndex> produce_once(World& world, const cmd::Produce& command) {
   e.kind = EventKind::command;
   e.client = p.index;
   e.count = command.count;
-  e.title = "Producer {0} is asked for {1} record(s) to {2}";
-  e.because = "acks={3}, enable.idempotence={4}";
+  e.title = "producer.sending"_msg;
+  e.because = "producer.started.settings"_msg;
   e.args = {p.name, std::to_string(command.count), command.partition ? fmt::format("{}-{}", p.topic, *command.partition) : p.topic,
             p.settings->acks_shown(), p.settings->idempotence ? "true" : "false"};
   p.event = report(world, std::move(e));
@@ -238,8 +238,8 @@ Result<ProducerIndex> produce_once(World& world, const cmd::Produce& command) {
 
 Result<ProducerIndex> send_as(World& world, const cmd::ProducerSend& command) {
   const Producer* as = find(world, command.name);
-  if (as == nullptr) return refused(fmt::format(HW_WORDS("there is no producer '{}'"), command.name));
-  if (as->real) return refused(HW_WORDS("a real client sends its records itself"));
+  if (as == nullptr) return refused(Text::of("producer.error.not_found"_msg, command.name));
+  if (as->real) return refused("producer.error.send_as_real_client"_msg);
   cmd::Produce one{as->topic, std::nullopt, 1, as->given};
   for (const char* of_many : {"rate", "count"}) one.settings.erase(of_many);
   for (const auto& [key, value] : command.settings) one.settings[key] = value;

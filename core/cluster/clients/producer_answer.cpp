@@ -48,8 +48,8 @@ void report_error(World& world, Producer& p, std::int32_t partition, BrokerId br
   e.broker = broker;
   e.count = records;
   e.cause = causes::produce_error(world, p, e.partition, broker);
-  e.title = gave_up ? "Producer {0}: {1} for {2}; {3} record(s) failed" : "Producer {0}: {1} for {2}; tries again";
-  e.because = "{4}";
+  e.title = gave_up ? "producer.send_failed"_msg : "producer.send_retrying"_msg;
+  e.because = "{4}"_msg;
   e.args = {p.name, std::string(error_name(error)), partition_name(p, partition), std::to_string(records), text};
   e.facts = fact::Refusal{error, text};
   p.error_event = report(world, std::move(e));

@@ -33,7 +33,7 @@ void drop_waiting(World& world, Producer& p, ErrorCode error, const char* text) 
   }
 }
 
-void report_transaction(World& world, const Producer& p, EventTone tone, const char* title, const char* because) {
+void report_transaction(World& world, const Producer& p, EventTone tone, TextId title, TextId because) {
   Event e;
   e.kind = EventKind::client_stopped;
   e.tone = tone;
@@ -90,7 +90,7 @@ void fenced(World& world, Producer& p) {
   p.running = false;
   p.transaction = {};
   drop_waiting(world, p, ErrorCode::PRODUCER_FENCED, "There is a newer producer with the same transactionalId which fences the current one.");
-  report_transaction(world, p, EventTone::trouble, "Producer {0} was fenced", "another one began with transactional.id={1}, or its transaction took too long");
+  report_transaction(world, p, EventTone::trouble, "txn.producer_fenced"_msg, "txn.producer_fenced.superseded_or_timed_out"_msg);
 }
 
 void on_transacted(World& world, Producer& p, const msg::Transacted& a) {
@@ -111,18 +111,18 @@ void on_transacted(World& world, Producer& p, const msg::Transacted& a) {
   if (begins) return;
   const bool committed = t.end == End::commit && !t.broken;
   ++(committed ? t.commits : t.aborts);
-  if (!committed) report_transaction(world, p, EventTone::notice, "Producer {0} aborted its transaction", "consumers with isolation.level=read_committed never see its records");
+  if (!committed) report_transaction(world, p, EventTone::notice, "txn.producer_aborted"_msg, "txn.producer_aborted.records_hidden"_msg);
   t.open = t.broken = false;
   t.end = End::none;
 }
 
 Status end_transaction(World& world, const std::string& name, bool commit) {
   Producer* p = find(world, name);
-  const auto refused = [&](const char* text) { return Error{ErrorCode::INVALID_TXN_STATE, fmt::format(fmt::runtime(text), name)}; };
-  if (p == nullptr || !p->running || p->real) return refused(HW_WORDS("there is no simulated producer '{}' that runs"));
-  if (!is_transactional(*p)) return refused(HW_WORDS("producer '{}' writes in no transactions: start one with transactional.id=NAME"));
-  if (!p->transaction.open) return refused(HW_WORDS("producer '{}' has no transaction open"));
-  if (p->transaction.end != End::none) return refused(HW_WORDS("the transaction of producer '{}' is ending already"));
+  const auto refused = [&](TextId text) { return Error{ErrorCode::INVALID_TXN_STATE, Text::of(text, name)}; };
+  if (p == nullptr || !p->running || p->real) return refused("txn.error.producer_not_running"_msg);
+  if (!is_transactional(*p)) return refused("txn.error.producer_not_transactional"_msg);
+  if (!p->transaction.open) return refused("txn.error.none_open"_msg);
+  if (p->transaction.end != End::none) return refused("txn.error.already_ending"_msg);
   p->transaction.end = commit ? End::commit : End::abort;
   wake_now(world, *p);
   return Done{};

@@ -37,15 +37,15 @@ void fence(World& world, BrokerRegistration& b) {
   // A controller that took over since has given it a whole session more.
   const Broker& process = *world.broker(b.id);
   const bool waited = !process.working() && world.quorum.since > process.state_since;
-  const EventSeq seq = tell(world, EventKind::broker_fenced, EventTone::trouble, {b.id}, "Controller fenced broker {0}",
-                            waited ? "no heartbeat for {1} ({2}) since controller {3} leads, which was {4} after its last" : "no heartbeat for {1} ({2})",
+  const EventSeq seq = tell(world, EventKind::broker_fenced, EventTone::trouble, {b.id}, "broker.fenced"_msg,
+                            waited ? "broker.fenced.no_heartbeat_since_failover"_msg : "broker.fenced.no_heartbeat"_msg,
                             {std::to_string(b.id.v), shown(world.now() - b.last_contact),
                              world.preset.has(Rule::kraft) ? "broker.session.timeout.ms" : "zookeeper.session.timeout.ms", std::to_string(world.quorum.active),
                              shown(world.quorum.since - process.state_since)},
                             causes::silence(world, *world.broker(b.id)));
   b.fenced = true;
   b.shutting_down = false;
-  move_away(world, b.id, "broker {0} was fenced", {std::to_string(b.id.v)}, seq);
+  move_away(world, b.id, "election.cause.broker_fenced"_msg, {std::to_string(b.id.v)}, seq);
   alive_changed(world, b);
 }
 
@@ -64,7 +64,7 @@ void unclean_return(World& world, BrokerId id, EventSeq cause) {
     how.isr = isr;
     how.unclean_shutdown = {id};
     how.acceptable = alive;
-    change(world, Slot{static_cast<std::int32_t>(i)}, std::move(how), "broker {0} came back from an unclean shutdown", {std::to_string(id.v)},
+    change(world, Slot{static_cast<std::int32_t>(i)}, std::move(how), "election.cause.unclean_restart"_msg, {std::to_string(id.v)},
            cause);
   }
 }
@@ -86,8 +86,8 @@ void on_register(World& world, const msg::Message& m, const msg::RegisterBroker&
     answer(world, m, reply);
     return;
   }
-  const EventSeq seq = tell(world, EventKind::broker_registered, EventTone::quiet, {b.id}, "Broker {0} registered",
-                            r.clean_start ? "it started" : "it started after an unclean shutdown", {std::to_string(b.id.v)},
+  const EventSeq seq = tell(world, EventKind::broker_registered, EventTone::quiet, {b.id}, "broker.registered"_msg,
+                            r.clean_start ? "broker.registered.started"_msg : "broker.registered.unclean_restart"_msg, {std::to_string(b.id.v)},
                             causes::return_of(world, *world.broker(b.id)));
   if (!r.clean_start) unclean_return(world, b.id, seq);
   b.registered = true;
@@ -105,8 +105,8 @@ void on_register(World& world, const msg::Message& m, const msg::RegisterBroker&
 void unfence(World& world, BrokerRegistration& b) {
   b.fenced = false;
   alive_changed(world, b);
-  const EventSeq seq = tell(world, EventKind::broker_unfenced, EventTone::good, {b.id}, "Controller unfenced broker {0}",
-                            "its heartbeat says it has caught up with the metadata", {std::to_string(b.id.v)},
+  const EventSeq seq = tell(world, EventKind::broker_unfenced, EventTone::good, {b.id}, "broker.unfenced"_msg,
+                            "broker.unfenced.caught_up"_msg, {std::to_string(b.id.v)},
                             causes::return_of(world, *world.broker(b.id)));
   elect_leaderless(world, seq);
 }
@@ -197,13 +197,18 @@ void on_alter(World& world, const msg::Message& m, const msg::AlterPartition& a)
     LeaderEpoch before = old.leader_epoch;
     const bool shrinks = a.new_isr.size() < old.isr.size();
     const BrokerId who = shrinks ? kNoBroker : a.new_isr.back();
-    const char* because = shrinks ? "its leader, broker {0}, waited longer than {1} for the others to catch up"
-                                  : "broker {0} has caught up with the leader's log";
-    std::vector<std::string> args{std::to_string(shrinks ? sender.v : who.v),
-                                  world.preset.has(Rule::lag_by_messages) ? HW_WORDS("replica.lag.max.messages or replica.lag.time.max.ms allow")
-                                                               : "replica.lag.time.max.ms = " + shown(world.config.lag_time_max)};
+    TextId because = shrinks ? "isr.shrunk.lag_time_exceeded"_msg
+                                  : "isr.expanded.caught_up"_msg;
+    Texts args{std::to_string(shrinks ? sender.v : who.v),
+                                  world.preset.has(Rule::lag_by_messages) ? Text("isr.shrunk.lag_limit_settings"_msg)
+                                                               : Text::of("isr.shrunk.lag_time_limit"_msg, shown(world.config.lag_time_max))};
+  if (shrinks) {
+    std::vector<BrokerId> removed = old.isr;
+    std::erase_if(removed, [&](BrokerId id) { return contains(a.new_isr, id); });
+    args.push_back(Text::of("isr.shrunk.lagging_brokers"_msg, join(removed)));
+  }
     if (shrinks && world.preset.has(Rule::lag_by_messages))
-      because = "the others are further behind its leader, broker {0}, than {1}";
+      because = "isr.shrunk.lag_limit_exceeded"_msg;
     change(world, slot, std::move(how), because, args, cause_of_alter(world, slot, old, sender, a.new_isr));
     const PartitionState& now = world.meta.partition(slot).now();
     if (now.leader_epoch != before && now.leader != sender) reply.error = ErrorCode::NEW_LEADER_ELECTED;
@@ -221,11 +226,11 @@ struct Told {
   World& world;
   const Partition& p;
   const std::string name;
-  const char* because;
-  const std::vector<std::string>& args;  // of `because`
+  TextId because;
+  const Texts& args;  // of `because`
   EventSeq cause;
 
-  EventSeq tell(EventKind kind, EventTone tone, const char* title, std::vector<std::string> title_args, Facts facts = {}) const {
+  EventSeq tell(EventKind kind, EventTone tone, TextId title, Texts title_args, Facts facts = {}) const {
     Event e;
     e.kind = kind;
     e.tone = tone;
@@ -235,26 +240,28 @@ struct Told {
     e.args = args;
     e.because = because;
     e.args.resize(std::max<std::size_t>(args.size(), 3));
-    for (std::string& a : title_args) e.args.push_back(std::move(a));
+    for (Text& a : title_args) e.args.push_back(std::move(a));
     e.cause = kind == EventKind::reassignment && p.reassign_event.v > 0 ? p.reassign_event : cause;
     e.facts = std::move(facts);
     return report(world, std::move(e));
   }
 };
 
+Text ids_or_none(const std::vector<BrokerId>& ids) { return ids.empty() ? Text("broker.list.none"_msg) : Text(join(ids)); }
+
 EventSeq tell_leader(const Told& t, const PartitionState& old, const ChangedPartition& c) {
   const PartitionState& s = c.state;
-  const std::string from = old.leader.v < 0 ? HW_WORDS("none") : std::to_string(old.leader.v);
+  const Text from = old.leader.v < 0 ? Text("broker.list.none"_msg) : Text(std::to_string(old.leader.v));
   const std::string to = std::to_string(s.leader.v), epoch = std::to_string(s.leader_epoch.v);
   const fact::Election how{old.leader, s.leader, s.leader_epoch, old.replicas, old.isr, old.elr, c.last_known_leader};
   if (s.leader.v < 0)
-    return t.tell(EventKind::leader_none, EventTone::loss, "{3} is offline: leader {4} \xE2\x86\x92 none, epoch {5}", {t.name, from, epoch}, how);
+    return t.tell(EventKind::leader_none, EventTone::loss, "election.partition_offline"_msg, {t.name, from, epoch}, how);
   if (c.unclean)
     return t.tell(EventKind::leader_unclean, EventTone::loss,
-                  c.last_known_leader ? "{3}: leader {4} \xE2\x86\x92 {5}, epoch {6}, elected as the last known leader"
-                                      : "{3}: leader {4} \xE2\x86\x92 {5}, epoch {6}, by an unclean election",
+                  c.last_known_leader ? "election.last_known_leader_elected"_msg
+                                      : "election.unclean_leader_elected"_msg,
                   {t.name, from, to, epoch}, how);
-  return t.tell(EventKind::leader_changed, EventTone::notice, "{3}: leader {4} \xE2\x86\x92 {5}, epoch {6}", {t.name, from, to, epoch}, how);
+  return t.tell(EventKind::leader_changed, EventTone::notice, "election.leader_changed"_msg, {t.name, from, to, epoch}, how);
 }
 
 EventSeq tell_isr(const Told& t, const PartitionState& old, const PartitionState& s) {
@@ -265,14 +272,14 @@ EventSeq tell_isr(const Told& t, const PartitionState& old, const PartitionState
     if (!contains(s.isr, b)) planned = planned && t.world.meta.broker(b)->shutting_down;
   const EventTone tone = !shrunk ? EventTone::good : planned ? EventTone::notice : EventTone::trouble;
   return t.tell(shrunk ? EventKind::isr_shrunk : EventKind::isr_expanded, tone,
-                "{3}: ISR {4} \xE2\x86\x92 {5}", {t.name, old.isr.empty() ? "none" : join(old.isr), s.isr.empty() ? "none" : join(s.isr)},
+                "isr.changed"_msg, {t.name, ids_or_none(old.isr), ids_or_none(s.isr)},
                 fact::Isr{old.isr, s.isr});
 }
 
 }  // namespace
 
-EventSeq tell(World& world, EventKind kind, EventTone tone, const About& about, const char* title, const char* because,
-              std::vector<std::string> args, EventSeq cause) {
+EventSeq tell(World& world, EventKind kind, EventTone tone, const About& about, TextId title, TextId because,
+              Texts args, EventSeq cause) {
   Event e;
   e.kind = kind;
   e.tone = tone;
@@ -292,7 +299,7 @@ std::vector<BrokerId> may_lead(const World& world, BrokerId gone) {
   return out;
 }
 
-bool change(World& world, Slot slot, PartitionChange how, const char* because, std::vector<std::string> args, EventSeq cause) {
+bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts args, EventSeq cause) {
   Partition& p = world.meta.partition(slot);
   const PartitionStateRef old = p.versions.back().second;
   const Topic& topic = world.meta.topic(p.tp.topic);
@@ -304,10 +311,10 @@ bool change(World& world, Slot slot, PartitionChange how, const char* because, s
   if (changed->state.leader != old->leader) p.leader_event = tell_leader(told, *old, *changed);
   if (changed->state.isr != old->isr) p.isr_event = tell_isr(told, *old, changed->state);
   if (changed->state.elr != old->elr)
-    told.tell(EventKind::elr_changed, EventTone::notice, "{3}: ELR {4} \xE2\x86\x92 {5}",
-              {told.name, old->elr.empty() ? "none" : join(old->elr), changed->state.elr.empty() ? "none" : join(changed->state.elr)});
+    told.tell(EventKind::elr_changed, EventTone::notice, "elr.changed"_msg,
+              {told.name, ids_or_none(old->elr), ids_or_none(changed->state.elr)});
   if (changed->reassignment_done) {
-    told.tell(EventKind::reassignment, EventTone::good, "{3}: reassignment complete, replicas {4}", {told.name, join(changed->state.replicas)});
+    told.tell(EventKind::reassignment, EventTone::good, "reassignment.completed"_msg, {told.name, join(changed->state.replicas)});
     world.controller.throttles.erase(p.tp);
   }
   changed->state.untold = false;
@@ -327,8 +334,8 @@ void elect_leaderless(World& world, EventSeq cause) {
     how.acceptable = alive;
     const Topic& topic = world.meta.topic(p.tp.topic);
     change(world, Slot{static_cast<std::int32_t>(i)}, std::move(how),
-           periodic ? "unclean.leader.election.enable is true, and the controller looks for partitions without a leader every {0}"
-                    : "an eligible replica is alive again",
+           periodic ? "election.cause.periodic_unclean"_msg
+                    : "election.cause.eligible_replica_online"_msg,
            {shown(world.config.unclean_interval)}, periodic ? causes::newest(p.leader_event, causes::settings(world, topic)) : cause);
   }
 }
@@ -389,7 +396,7 @@ Status unregister(World& world, BrokerId id) {
   b->fenced = true;
   b->shutting_down = false;
   alive_changed(world, *b);
-  tell(world, EventKind::broker_registered, EventTone::notice, {id}, "Broker {0} was taken out of the cluster", "its registration was deleted", {std::to_string(id.v)}, EventSeq{0});
+  tell(world, EventKind::broker_registered, EventTone::notice, {id}, "broker.removed"_msg, "broker.removed.unregistered"_msg, {std::to_string(id.v)}, EventSeq{0});
   return Done{};
 }
 

@@ -30,8 +30,8 @@ void end_sessions(World& world);
 /// With ZooKeeper: brokers whose sessions have ended, and those that have new ones, all that are known of at a time.
 struct Gone {
   BrokerId broker;
-  const char* because = nullptr;   // its partitions change, and the sentence's arguments
-  std::vector<std::string> args;
+  TextId because;   // its partitions change, and the sentence's arguments
+  Texts args;
   EventSeq cause{0};
 };
 void lose(World& world, const std::vector<Gone>& brokers);
@@ -103,6 +103,6 @@ Result<std::size_t> drain(World& world, BrokerId broker);
 void elect_leaderless(World& world, EventSeq cause);
 
 /// One change of one partition: stores it and reports what changed. False if nothing did.
-bool change(World& world, Slot slot, PartitionChange how, const char* because, std::vector<std::string> args, EventSeq cause);
+bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts args, EventSeq cause);
 
 }  // namespace hw::controller

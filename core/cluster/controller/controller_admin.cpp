@@ -74,13 +74,13 @@ bool all_in(const std::vector<BrokerId>& some, const std::vector<BrokerId>& all)
 
 /// A state that no cluster comes to is refused.
 Status check_given(const World& world, const std::string& topic, std::size_t partition, const cmd::GivenState& s, const std::vector<BrokerId>& replicas) {
-  const auto refuse = [&](const char* text, BrokerId id) {
-    return invalid_assignment(fmt::format(fmt::runtime(text), fmt::format("{}-{}", topic, partition), id.v));
+  const auto refuse = [&](TextId text, BrokerId id) {
+    return invalid_assignment(Text::of(text, fmt::format("{}-{}", topic, partition), id.v));
   };
   for (const auto* list : {&s.isr, &s.elr, &s.last_known_elr, &s.adding, &s.removing})
-    if (!all_in(*list, replicas)) return refuse(HW_WORDS("{}: its state names a broker that has no replica of it"), kNoBroker);
-  if (s.leader.v >= 0 && !contains(s.isr, s.leader)) return refuse(HW_WORDS("{}: its leader {} is not in its ISR"), s.leader);
-  if (s.leader.v >= 0 && !world.meta.active(s.leader)) return refuse(HW_WORDS("{}: its leader {} is down"), s.leader);
+    if (!all_in(*list, replicas)) return refuse("partition.error.state_has_non_replica"_msg, kNoBroker);
+  if (s.leader.v >= 0 && !contains(s.isr, s.leader)) return refuse("partition.error.leader_not_in_isr"_msg, s.leader);
+  if (s.leader.v >= 0 && !world.meta.active(s.leader)) return refuse("partition.error.leader_down"_msg, s.leader);
   return Done{};
 }
 
@@ -109,15 +109,15 @@ constexpr std::int64_t kPartitionsMax = 200000, kReplicasMax = 600000;
 Status check_room(const World& world, std::int64_t partitions, std::int64_t replication) {
   // Not by their sum: a file may say any number.
   if (partitions > kPartitionsMax - static_cast<std::int64_t>(world.meta.partitions().size()))
-    return Error{ErrorCode::INVALID_PARTITIONS, fmt::format("Highwater draws at most {} partitions", kPartitionsMax)};
+    return Error{ErrorCode::INVALID_PARTITIONS, english("console.topic.error.partition_limit"_msg, kPartitionsMax)};
   if (partitions * replication > kReplicasMax - world.meta.replicas())
-    return Error{ErrorCode::INVALID_PARTITIONS, fmt::format("Highwater keeps at most {} replicas", kReplicasMax)};
+    return Error{ErrorCode::INVALID_PARTITIONS, english("console.topic.error.replica_limit"_msg, kReplicasMax)};
   return Done{};
 }
 
 }  // namespace
 
-EventSeq tell_topic(World& world, EventKind kind, const Topic& topic, const char* title, std::vector<std::string> args) {
+EventSeq tell_topic(World& world, EventKind kind, const Topic& topic, TextId title, Texts args) {
   Event e;
   e.kind = kind;
   e.partition = TopicPartition{topic.index, PartitionIndex{-1}};
@@ -217,7 +217,7 @@ TopicIndex make_topic(World& world, NewTopic plan) {
   }
   Topic& topic = world.meta.topic(index);
   const std::size_t replication = world.meta.partition(topic.slots.front()).now().replicas.size();
-  topic.event = tell_topic(world, EventKind::topic_created, topic, "Topic {0} created: {1} partition(s), replication factor {2}",
+  topic.event = tell_topic(world, EventKind::topic_created, topic, "topic.created"_msg,
              {topic.name, std::to_string(topic.slots.size()), std::to_string(replication)});
   for (Slot slot : topic.slots) world.meta.partition(slot).leader_event = world.meta.partition(slot).isr_event = topic.event;
   const std::int32_t min_isr = min_isr_of(world, topic);
@@ -225,8 +225,8 @@ TopicIndex make_topic(World& world, NewTopic plan) {
   if (min_isr > static_cast<std::int32_t>(replication))
     tell_topic(world, EventKind::warning, topic,
                world.preset.has(Rule::min_isr_within_replicas)
-                   ? "Topic {0}: min.insync.replicas {1} is above the replication factor; Kafka takes it as the replication factor"
-                   : "Topic {0}: min.insync.replicas {1} is above the replication factor; nothing can be written with acks=all",
+                   ? "topic.warning.min_isr_capped"_msg
+                   : "topic.warning.min_isr_unsatisfiable"_msg,
                {topic.name, std::to_string(min_isr)});
   return index;
 }
@@ -242,7 +242,7 @@ Status delete_topic(World& world, const std::string& name) {
     world.meta.partition(slot).deleted = true;
     touch(world, world.meta.partition(slot).tp);
   }
-  tell_topic(world, EventKind::topic_deleted, *topic, "Topic {0} deleted", {name});
+  tell_topic(world, EventKind::topic_deleted, *topic, "topic.deleted"_msg, {name});
   return Done{};
 }
 
@@ -298,7 +298,7 @@ void make_partitions(World& world, NewPartitions plan) {
     Slot slot = world.meta.add_partition(*topic, new_partition(world, std::move(replicas)));
     touch(world, world.meta.partition(slot).tp);
   }
-  const EventSeq seq = tell_topic(world, EventKind::topic_changed, *topic, "Topic {0} now has {1} partitions",
+  const EventSeq seq = tell_topic(world, EventKind::topic_changed, *topic, "topic.partitions_added"_msg,
                                   {topic->name, std::to_string(topic->slots.size())});
   for (Slot slot : topic->slots)
     if (Partition& p = world.meta.partition(slot); p.leader_event.v == 0) p.leader_event = p.isr_event = seq;

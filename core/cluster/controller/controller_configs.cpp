@@ -47,8 +47,8 @@ Status check_lengths(const SettingChanges& changes) {
 
 void tell_elr_cleared(World& world, Slot slot, EventSeq cause) {
   const Partition& p = world.meta.partition(slot);
-  tell(world, EventKind::elr_changed, EventTone::notice, {kNoBroker, p.tp}, "{3}: ELR {4} \xE2\x86\x92 {5}",
-       "a changed min.insync.replicas clears the eligible leader replicas", {"", "", "", world.meta.name_of(p.tp), join(p.now().elr), "none"}, cause);
+  tell(world, EventKind::elr_changed, EventTone::notice, {kNoBroker, p.tp}, "elr.changed"_msg,
+       "elr.cleared.min_isr_changed"_msg, {"", "", "", world.meta.name_of(p.tp), join(p.now().elr), "broker.list.none"_msg}, cause);
 }
 
 // A changed min ISR clears the ELR and the last known leader, whether or not somebody leads (KIP-966, CLEAR_ELR_RECORD; recorded in
@@ -66,11 +66,11 @@ void min_isr_changed(World& world, Slot slot, EventSeq cause) {
   replica::min_isr_changed(world, slot);
 }
 
-EventSeq tell_changes(World& world, Event e, const SettingChanges& changes, const std::string& who) {
+EventSeq tell_changes(World& world, Event e, const SettingChanges& changes, const Text& who) {
   EventSeq last{0};
   e.kind = EventKind::config_changed;
   for (const auto& [key, value] : changes) {
-    e.title = value ? "{0}: {1} = {2}" : "{0}: {1} is the default again";
+    e.title = value ? "{0}: {1} = {2}"_msg : "config.reset_to_default"_msg;
     e.args = {who, key, value.value_or("")};
     last = report(world, e);
   }
@@ -155,7 +155,7 @@ std::string wrong_cordons(BrokerId broker, const std::string& value) {
 
 // DynamicBrokerConfig.validateConfigs. Kafka calls what is refused here an invalid request, not an invalid setting (KAFKA-13609).
 Status check_broker_settings(const World& world, const cmd::Settings& settings, std::optional<BrokerId> broker) {
-  auto refuse = [](std::string text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
+  auto refuse = [](Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
   std::vector<std::string> fixed;
   for (const auto& [key, value] : settings) {
     if (is_known_broker_config(key) && !is_dynamic_broker_config(key)) fixed.push_back(key);
@@ -182,7 +182,7 @@ Status check_min_isr_rules(const World& world, bool of_one, const SettingChanges
     if (key != setting::kMinIsr) continue;
     if (of_one)
       return Error{ErrorCode::INVALID_CONFIG, world.preset.has(Rule::elr) ? "Broker-level min.insync.replicas cannot be altered while ELR is enabled."
-                                                               : "min.insync.replicas is a setting of the whole cluster here: set broker default"};
+                                                               : wording_of("console.config.error.min_isr_is_cluster_wide"_msg)};
     if (!value && world.preset.has(Rule::elr))
       return Error{ErrorCode::INVALID_CONFIG, "Cluster-level min.insync.replicas cannot be removed while ELR is enabled."};
   }
@@ -219,9 +219,9 @@ Status alter_broker(World& world, std::optional<BrokerId> broker, const SettingC
     in_force = in_force || (def != nullptr && def->write != nullptr);
     // The controller decides elections; it reads topics' settings and the cluster-wide default, not a single broker's.
     if (broker && key == setting::kUncleanElection)
-      e.because = "it changes no election: the controller reads the cluster-wide setting and the topic's";
+      e.because = "config.unclean_election_ignored_on_broker"_msg;
   }
-  const EventSeq seq = tell_changes(world, std::move(e), changes, broker ? fmt::format("Broker {}", broker->v) : "All brokers");
+  const EventSeq seq = tell_changes(world, std::move(e), changes, broker ? Text::of("config.scope.broker"_msg, broker->v) : Text("config.scope.all_brokers"_msg));
   if (!broker) world.controller.config_event = seq;
   for (std::size_t i = 0; in_force && i < world.meta.partitions().size(); ++i) {
     if (world.meta.partitions()[i].deleted) continue;
@@ -240,7 +240,7 @@ Status set_group(World& world, const cmd::SetGroup& how) {
 
 namespace {
 
-Error refuse_for_group(std::string text) { return {ErrorCode::INVALID_CONFIG, std::move(text)}; }
+Error refuse_for_group(Text text) { return {ErrorCode::INVALID_CONFIG, std::move(text)}; }
 
 // GroupConfig.validateValues (answers-4.4/group_bounds.txt).
 Status check_group_bounds(const World& world, const cmd::Settings& own) {
@@ -331,7 +331,7 @@ Status check_client_match(const std::string& value) {
 
 // ClientMetricsConfigs.validate; recorded in answers/client_metrics.txt.
 Status check_client_metrics(const std::string& subscription, const cmd::Settings& settings) {
-  auto refuse = [](std::string text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
+  auto refuse = [](Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
   if (subscription.empty()) return refuse("Subscription name can't be empty");
   for (const auto& [key, value] : settings) {
     const ConfigDef* def = find_config(client_metrics_configs(), key);

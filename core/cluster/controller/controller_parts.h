@@ -9,7 +9,7 @@
 
 namespace hw::controller {
 
-inline Error invalid_assignment(std::string text) { return {ErrorCode::INVALID_REPLICA_ASSIGNMENT, std::move(text)}; }
+inline Error invalid_assignment(Text text) { return {ErrorCode::INVALID_REPLICA_ASSIGNMENT, std::move(text)}; }
 
 /// Brokers that partitions may have as leaders, but for `gone`.
 std::vector<BrokerId> may_lead(const World& world, BrokerId gone = kNoBroker);
@@ -20,7 +20,7 @@ void alive_changed(World& world, BrokerRegistration& broker);
 bool leads_something(const World& world, BrokerId broker);
 void begin_shutdown(World& world, BrokerRegistration& broker);
 /// Takes `gone` out of every ISR and leadership (generateLeaderAndIsrUpdates); `led_only`: only of partitions that it leads.
-void move_away(World& world, BrokerId gone, const char* because, const std::vector<std::string>& args, EventSeq cause, bool led_only = false);
+void move_away(World& world, BrokerId gone, TextId because, const Texts& args, EventSeq cause, bool led_only = false);
 void on_controlled_shutdown(World& world, const msg::Message& message);
 
 /// A line in the event log about a broker, or a partition.
@@ -28,9 +28,9 @@ struct About {
   BrokerId broker = kNoBroker;
   TopicPartition partition{};
 };
-EventSeq tell(World& world, EventKind kind, EventTone tone, const About& about, const char* title, const char* because,
-              std::vector<std::string> args, EventSeq cause);
+EventSeq tell(World& world, EventKind kind, EventTone tone, const About& about, TextId title, TextId because,
+              Texts args, EventSeq cause);
 /// A line in the event log about a topic.
-EventSeq tell_topic(World& world, EventKind kind, const Topic& topic, const char* title, std::vector<std::string> args);
+EventSeq tell_topic(World& world, EventKind kind, const Topic& topic, TextId title, Texts args);
 
 }  // namespace hw::controller

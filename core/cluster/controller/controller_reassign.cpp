@@ -18,7 +18,7 @@ Error elect_one(World& world, Slot slot, cmd::ElectionKind kind) {
   PartitionChange how;
   how.election = preferred ? Election::preferred : Election::unclean;
   how.acceptable = may_lead(world);
-  if (change(world, slot, std::move(how), preferred ? "preferred leader election was asked for" : "an unclean leader election was asked for", {},
+  if (change(world, slot, std::move(how), preferred ? "election.cause.preferred_requested"_msg : "election.cause.unclean_requested"_msg, {},
              EventSeq{0}) &&
       (!preferred || world.meta.partition(slot).now().leader == world.meta.partition(slot).now().replicas.front()))
     return {ErrorCode::NONE, ""};
@@ -100,8 +100,8 @@ Status reassign(World& world, const cmd::Reassign& how) {
     change_to.replicas = back;
     change_to.isr = isr;
     world.controller.throttles.erase(p.tp);
-    p.reassign_event = tell_topic(world, EventKind::reassignment, *topic, "{0}: the reassignment is cancelled", {name});
-    change(world, slot, std::move(change_to), "the reassignment was cancelled", {}, p.reassign_event);
+    p.reassign_event = tell_topic(world, EventKind::reassignment, *topic, "reassignment.cancelled"_msg, {name});
+    change(world, slot, std::move(change_to), "reassignment.cause.cancelled"_msg, {}, p.reassign_event);
     return Done{};
   }
   for (BrokerId b : how.alive)
@@ -130,13 +130,13 @@ Status reassign(World& world, const cmd::Reassign& how) {
     world.controller.throttles[p.tp] = *how.throttle_bytes_per_s;
   else
     world.controller.throttles.erase(p.tp);
-  p.reassign_event = tell_topic(world, EventKind::reassignment, *topic, "{0}: reassignment to {1} begins", {name, join(how.replicas)});
-  change(world, slot, std::move(change_to), "a reassignment to {0} was asked for", {join(how.replicas)}, p.reassign_event);
+  p.reassign_event = tell_topic(world, EventKind::reassignment, *topic, "reassignment.started"_msg, {name, join(how.replicas)});
+  change(world, slot, std::move(change_to), "reassignment.cause.requested"_msg, {join(how.replicas)}, p.reassign_event);
   return Done{};
 }
 
 Result<std::size_t> drain(World& world, BrokerId broker) {
-  const auto refuse = [](std::string text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
+  const auto refuse = [](Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
   std::vector<std::pair<Slot, cmd::Reassign>> plan;
   for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
     const Partition& p = world.meta.partitions()[i];
@@ -144,14 +144,14 @@ Result<std::size_t> drain(World& world, BrokerId broker) {
     if (p.deleted || (s.leader != broker && s.replicas.front() != broker)) continue;
     const std::string name = world.meta.name_of(p.tp);
     if (!s.adding.empty() || !s.removing.empty())
-      return refuse(fmt::format(HW_WORDS("{} is being reassigned: drain broker {} when that is done"), name, broker.v));
+      return refuse(Text::of("broker.drain.error.reassignment_in_progress"_msg, name, broker.v));
     // The first of the others that can lead now becomes the preferred leader, the broker comes last.
     std::vector<BrokerId> order = s.replicas;
     std::erase(order, broker);
     const auto next = std::find_if(order.begin(), order.end(),
                                    [&](BrokerId id) { return contains(s.isr, id) && world.meta.active(id); });
     if (next == order.end() && s.leader == broker)
-      return refuse(fmt::format(HW_WORDS("{} has no other in-sync replica than broker {}"), name, broker.v));
+      return refuse(Text::of("broker.drain.error.only_in_sync_replica"_msg, name, broker.v));
     if (order.empty()) continue;
     if (next != order.end()) std::rotate(order.begin(), next, next + 1);
     order.push_back(broker);

@@ -12,7 +12,7 @@ void alive_changed(World& world, BrokerRegistration& b) {
 }
 
 // Takes `gone` out of every ISR and leadership (generateLeaderAndIsrUpdates).
-void move_away(World& world, BrokerId gone, const char* because, const std::vector<std::string>& args, EventSeq cause, bool led_only) {
+void move_away(World& world, BrokerId gone, TextId because, const Texts& args, EventSeq cause, bool led_only) {
   const std::vector<BrokerId> alive = may_lead(world, gone);
   for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
     const Partition& p = world.meta.partitions()[i];
@@ -40,7 +40,7 @@ void begin_shutdown(World& world, BrokerRegistration& b) {
   b.shutting_down = true;
   alive_changed(world, b);
   b.shutdown_offset = world.meta.offset();
-  move_away(world, b.id, "broker {0} is shutting down (controlled shutdown)", {std::to_string(b.id.v)}, world.broker(b.id)->state_event);
+  move_away(world, b.id, "election.cause.controlled_shutdown"_msg, {std::to_string(b.id.v)}, world.broker(b.id)->state_event);
 }
 
 void lose(World& world, const std::vector<Gone>& brokers) {
@@ -66,7 +66,7 @@ void welcome(World& world, const std::vector<ZookeeperSession>& sessions) {
     b.incarnation = session.incarnation;
     b.epoch = session.epoch;
     alive_changed(world, b);
-    newest = tell(world, EventKind::broker_unfenced, EventTone::good, {b.id}, "The controller has heard of broker {0}", "it has a session in ZooKeeper",
+    newest = tell(world, EventKind::broker_unfenced, EventTone::good, {b.id}, "zookeeper.broker_discovered"_msg, "zookeeper.broker_discovered.has_session"_msg,
                   {std::to_string(b.id.v)}, session.event);
   }
   if (!sessions.empty()) elect_leaderless(world, newest);
@@ -79,7 +79,7 @@ void on_controlled_shutdown(World& world, const msg::Message& m) {
     reply.error = ErrorCode::BROKER_NOT_AVAILABLE;
     return answer(world, m, reply);
   }
-  if (b.shutting_down) move_away(world, b.id, "broker {0} is shutting down (controlled shutdown)", {std::to_string(b.id.v)}, world.broker(b.id)->state_event);
+  if (b.shutting_down) move_away(world, b.id, "election.cause.controlled_shutdown"_msg, {std::to_string(b.id.v)}, world.broker(b.id)->state_event);
   else begin_shutdown(world, b);
   // A partition without another replica stays with it, and is not waited for.
   for (const Partition& p : world.meta.partitions()) reply.remaining += !p.deleted && p.now().leader == b.id && p.now().replicas.size() > 1;

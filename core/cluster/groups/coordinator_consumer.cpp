@@ -94,7 +94,7 @@ Member& join_member(World& world, const Broker& broker, Draft& draft, Member* kn
   m.instance = beat.instance;
   m.session_timeout = session_of(world, broker, draft.group.id);
   draft.group.members.push_back(std::move(m));
-  seq = report_member(world, broker, draft.group, draft.group.members.back(), "Group {0}: {1} joined");
+  seq = report_member(world, broker, draft.group, draft.group.members.back(), "group.member.joined"_msg);
   return draft.group.members.back();
 }
 
@@ -120,7 +120,7 @@ void leave_by_heartbeat(World& world, Broker& broker, Group& group, const Consum
   const std::string client = member->client;
   if (beat.epoch == kLeaveStaticEpoch && beat.instance) {
     // It will be back: its partitions wait for it as long as its session lasts.
-    report_member(world, broker, group, *member, "Group {0}: {1} left for a while, and keeps its partitions");
+    report_member(world, broker, group, *member, "group.member.left_temporarily"_msg);
     Draft draft{group, {}};
     Member& m = *find_member(draft.group, beat.member);
     m.consumer.epoch = kLeaveStaticEpoch;
@@ -130,7 +130,7 @@ void leave_by_heartbeat(World& world, Broker& broker, Group& group, const Consum
     keep(world, broker, group.id, std::move(draft), answer_with(asker, std::move(out)));
     return;
   }
-  const EventSeq seq = report_member(world, broker, group, *member, "Group {0}: {1} left");
+  const EventSeq seq = report_member(world, broker, group, *member, "group.member.left"_msg);
   fence(world, broker, group, {member->id}, client + " left", seq, answer_with(asker, std::move(out)));
 }
 
@@ -188,7 +188,7 @@ void beat_in_draft(World& world, Broker& broker, Group& group, Member* known, co
   const Member* before = find_member(draft.group, old_id);
   const std::vector<TopicPartition> had = before == nullptr ? std::vector<TopicPartition>{} : before->assignment;
   const MemberStep step = before == nullptr ? MemberStep::stable : before->consumer.step;
-  std::string because;
+  Text because;
   EventSeq seq{0};
   Member& m = admit(world, broker, draft, old_id, beat, because, seq);
   share_out(world, broker, draft, m, beat, std::move(because), seq);
@@ -236,7 +236,7 @@ Refusal unreleased_instance(const Member& owner, const std::string& instance, co
           fmt::format("Static member {} with instance id {} cannot join the group because the instance id is owned by {} member.", member, instance, owner.id)};
 }
 
-void raise_epoch(Draft& draft, std::string because, EventSeq cause) {
+void raise_epoch(Draft& draft, Text because, EventSeq cause) {
   ++draft.group.generation;
   draft.group.because = std::move(because);
   draft.group.cause = cause;
@@ -260,7 +260,7 @@ bool is_full(const Broker& broker, const Group& group, const std::string& member
   return static_cast<std::int32_t>(group.members.size()) >= broker.config.consumer_max_size && find_member(group, member) == nullptr;
 }
 
-Member& admit(World& world, const Broker& broker, Draft& draft, const std::string& known, const ConsumerBeat& beat, std::string& because,
+Member& admit(World& world, const Broker& broker, Draft& draft, const std::string& known, const ConsumerBeat& beat, Text& because,
               EventSeq& cause) {
   Member* m = find_member(draft.group, known);
   const bool fresh = m == nullptr;
@@ -268,13 +268,13 @@ Member& admit(World& world, const Broker& broker, Draft& draft, const std::strin
   const bool changed = wants_change(*m, beat) || fresh;
   const bool other_topics = take_over(*m, beat) || fresh;
   if (changed) draft.records.push_back(member_record(draft.group, *m, Kind::consumer_member));
-  if (other_topics) because = fresh ? fmt::format(HW_WORDS("{} joined"), beat.client) : fmt::format(HW_WORDS("{} wants other topics"), beat.client);
+  if (other_topics) because = fresh ? Text::of("group.rebalance.member_joined"_msg, beat.client) : Text::of("group.rebalance.subscription_changed"_msg, beat.client);
   return *m;
 }
 
-void share_out(World& world, const Broker& broker, Draft& draft, Member& m, const ConsumerBeat& beat, std::string because, EventSeq cause) {
+void share_out(World& world, const Broker& broker, Draft& draft, Member& m, const ConsumerBeat& beat, Text because, EventSeq cause) {
   const bool other_counts = count_topics(world, broker, draft.group);
-  if (because.empty() && other_counts) because = fmt::format(HW_WORDS("{}: topics or partitions came or went"), beat.client);
+  if (because.empty() && other_counts) because = Text::of("group.rebalance.metadata_changed"_msg, beat.client);
   if (!because.empty()) raise_epoch(draft, std::move(because), cause);
   renew_target(world, broker, draft);
   if (reconcile(world, draft.group, m, beat.owned)) draft.records.push_back(member_record(draft.group, m, Kind::current));
@@ -292,7 +292,7 @@ ErrorCode keep(World& world, Broker& broker, const std::string& id, Draft draft,
   return error;
 }
 
-void fence(World& world, Broker& broker, Group& group, const std::vector<std::string>& members, std::string because, EventSeq cause,
+void fence(World& world, Broker& broker, Group& group, const std::vector<std::string>& members, Text because, EventSeq cause,
            PendingWrite write) {
   const std::string id = group.id;
   const bool back = may_downgrade(broker, group, members);
@@ -343,7 +343,7 @@ void consumer_heartbeat(World& world, Broker& broker, const ConsumerBeat& beat, 
 
 ErrorCode leave_consumer_group(World& world, Broker& broker, Group& group, std::vector<Leaver>& leavers) {
   std::vector<std::string> gone;
-  std::string because;
+  Text because;
   EventSeq cause{0};
   for (Leaver& leaver : leavers) {
     const Member* member = leaver.instance ? find_static(group, *leaver.instance) : find_member(group, leaver.member);
@@ -354,8 +354,8 @@ ErrorCode leave_consumer_group(World& world, Broker& broker, Group& group, std::
     if (leaver.error != ErrorCode::NONE || std::find(gone.begin(), gone.end(), member->id) != gone.end()) continue;
     // Its own client says so of a classic member; of the others only somebody who administers the group.
     const bool left = member->consumer.classic;
-    cause = report_member(world, broker, group, *member, left ? "Group {0}: {1} left" : "Group {0}: {1} was removed");
-    because = left ? fmt::format(HW_WORDS("{} left"), member->client) : fmt::format(HW_WORDS("{} was removed"), member->client);
+    cause = report_member(world, broker, group, *member, left ? "group.member.left"_msg : "group.member.removed"_msg);
+    because = left ? Text::of("group.rebalance.member_left"_msg, member->client) : Text::of("group.rebalance.member_removed"_msg, member->client);
     gone.push_back(member->id);
   }
   if (!gone.empty()) fence(world, broker, group, gone, std::move(because), cause);
@@ -371,14 +371,14 @@ void on_consumer_session_timer(World& world, Broker& broker, Group& group, Membe
   const bool classic = member.consumer.classic;
   const std::string span = shown(classic ? member.session_timeout : session_of(world, broker, group.id)), id = member.id;
   if (group.type == GroupType::share) {
-    std::string silent = fmt::format(HW_WORDS("{}: no heartbeat for {} (group.share.session.timeout.ms)"), member.client, span);
-    const EventSeq seq = report_silent(world, broker, group, member, "no heartbeat for {2} (group.share.session.timeout.ms)", span);
+    Text silent = Text::of("share.rebalance.session_timeout"_msg, member.client, span);
+    const EventSeq seq = report_silent(world, broker, group, member, "share.member.evicted.session_timeout"_msg, span);
     return fence(world, broker, group, {id}, std::move(silent), seq);
   }
-  std::string because = classic ? fmt::format(HW_WORDS("{}: no heartbeat for {} (session.timeout.ms)"), member.client, span)
-                                : fmt::format(HW_WORDS("{}: no heartbeat for {} (group.consumer.session.timeout.ms)"), member.client, span);
+  Text because = classic ? Text::of("group.rebalance.classic_session_timeout"_msg, member.client, span)
+                                : Text::of("group.rebalance.consumer_session_timeout"_msg, member.client, span);
   const EventSeq seq = report_silent(world, broker, group, member,
-                                     classic ? "no heartbeat for {2} (session.timeout.ms)" : "no heartbeat for {2} (group.consumer.session.timeout.ms)", span);
+                                     classic ? "group.member.evicted.classic_session_timeout"_msg : "group.member.evicted.consumer_session_timeout"_msg, span);
   fence(world, broker, group, {id}, std::move(because), seq);
 }
 
@@ -386,8 +386,8 @@ void on_revoke_timer(World& world, Broker& broker, Group& group, Member& member)
   member.consumer.rebalance_timer = 0;
   if (member.consumer.step != MemberStep::unrevoked) return;
   const std::string id = member.id;
-  std::string because = fmt::format(HW_WORDS("{} did not give back its partitions in time"), member.client);
-  const EventSeq seq = report_silent(world, broker, group, member, "it did not give back what it must within {2} (max.poll.interval.ms)",
+  Text because = Text::of("group.rebalance.revocation_timeout"_msg, member.client);
+  const EventSeq seq = report_silent(world, broker, group, member, "group.member.evicted.revocation_timeout"_msg,
                                      shown(member.rebalance_timeout));
   fence(world, broker, group, {id}, std::move(because), seq);
 }

@@ -52,9 +52,9 @@ void become_classic(World& world, Broker& broker, Group& group);
 bool is_full(const Broker& broker, const Group& group, const std::string& member);
 /// Enters a member into the draft, or gives the known one its new id; then takes over what the request says of it, and writes it if that is
 /// new. `because`: why the group shares out anew; empty: it need not.
-Member& admit(World& world, const Broker& broker, Draft& draft, const std::string& known, const ConsumerBeat& beat, std::string& because, EventSeq& cause);
+Member& admit(World& world, const Broker& broker, Draft& draft, const std::string& known, const ConsumerBeat& beat, Text& because, EventSeq& cause);
 /// What that leads to: another epoch, another target, and the member's own way there.
-void share_out(World& world, const Broker& broker, Draft& draft, Member& member, const ConsumerBeat& beat, std::string because, EventSeq cause);
+void share_out(World& world, const Broker& broker, Draft& draft, Member& member, const ConsumerBeat& beat, Text because, EventSeq cause);
 /// Who asks is told that when all is written.
 PendingWrite answer_with(const Asker& asker, ConsumerBeatResult told);
 /// Why somebody may not speak, in Kafka's words: in consumer groups as in share and streams groups.
@@ -65,13 +65,13 @@ Refusal fenced_epoch(std::string_view kind, std::int32_t told, std::int32_t know
 Refusal check_instance(const Member* known, const std::string& instance, const std::string& member);
 Refusal unreleased_instance(const Member& owner, const std::string& instance, const std::string& member);
 /// The group shares out anew.
-void raise_epoch(Draft& draft, std::string because, EventSeq cause);
+void raise_epoch(Draft& draft, Text because, EventSeq cause);
 /// Whom what is to belong in that epoch, unless that is known or has to wait.
 void renew_target(World& world, const Broker& broker, Draft& draft);
 /// Puts the draft in the group's place and writes it; taken back if the log refuses at once. Nothing to write: `write` is dropped.
 ErrorCode keep(World& world, Broker& broker, const std::string& id, Draft draft, PendingWrite write);
 /// Takes members out for good: the others get their partitions at their next heartbeats.
-void fence(World& world, Broker& broker, Group& group, const std::vector<std::string>& members, std::string because, EventSeq cause,
+void fence(World& world, Broker& broker, Group& group, const std::vector<std::string>& members, Text because, EventSeq cause,
            PendingWrite write = {});
 
 // --- coordinator_mixed.cpp: members of both protocols -----------------------------------------------------------------------

@@ -30,7 +30,7 @@ void came_for_its_share(Group& group, Member& member) {
   if (std::none_of(group.members.begin(), group.members.end(), [](const Member& m) { return m.sync_due; })) group.sync_timer = 0;
 }
 
-ErrorCode leave_one(World& world, Broker& broker, Group& group, const Leaver& leaver, std::string& because, EventSeq& cause) {
+ErrorCode leave_one(World& world, Broker& broker, Group& group, const Leaver& leaver, Text& because, EventSeq& cause) {
   std::string id = leaver.member;
   if (id.empty()) {
     // An administrator may name a static member by its instance alone.
@@ -43,14 +43,14 @@ ErrorCode leave_one(World& world, Broker& broker, Group& group, const Leaver& le
     return error;
   }
   const Member& member = *find_member(group, id);
-  cause = report_member(world, broker, group, member, "Group {0}: {1} left");
-  because = fmt::format(HW_WORDS("{} left"), member.client);
+  cause = report_member(world, broker, group, member, "group.member.left"_msg);
+  because = Text::of("group.rebalance.member_left"_msg, member.client);
   drop_member(world, broker, group, id);
   return ErrorCode::NONE;
 }
 
 // A member is gone: the others share out anew.
-void after_loss(World& world, Broker& broker, Group& group, std::string because, EventSeq cause) {
+void after_loss(World& world, Broker& broker, Group& group, Text because, EventSeq cause) {
   if (group.state == GroupState::stable || group.state == GroupState::completing_rebalance)
     prepare_rebalance(world, broker, group, std::move(because), cause);
   else if (group.state == GroupState::preparing_rebalance && all_joined(group))
@@ -147,7 +147,7 @@ void on_assignment_stored(World& world, Broker& broker, Group& group, const Pend
       answer_syncing(world, broker, group, m, error);
       keep_alive(world, broker, group, m);
     }
-    return prepare_rebalance(world, broker, group, fmt::format(HW_WORDS("its assignment could not be written: {}"), error_name(error)),
+    return prepare_rebalance(world, broker, group, Text::of("group.rebalance.assignment_write_failed"_msg, error_name(error)),
                              cause_of_failed_write(world, group));
   }
   set_state(world, group, GroupState::stable);
@@ -181,7 +181,7 @@ ErrorCode leave(World& world, Broker& broker, const std::string& id, std::vector
   Group* group = find_group(broker, id);
   if (group != nullptr && group->type == GroupType::share) return ErrorCode::UNKNOWN_MEMBER_ID;
   if (group != nullptr && group->type == GroupType::consumer) return leave_consumer_group(world, broker, *group, leavers);
-  std::string because;
+  Text because;
   EventSeq cause{0};
   bool any = false;
   for (Leaver& leaver : leavers) {
@@ -189,7 +189,7 @@ ErrorCode leave(World& world, Broker& broker, const std::string& id, std::vector
     any |= leaver.error == ErrorCode::NONE;
   }
   if (!any || group->state == GroupState::empty) return ErrorCode::NONE;
-  rebalance_or_complete(world, broker, *group, because.empty() ? HW_WORDS("a member that had not joined yet left") : because, cause);
+  rebalance_or_complete(world, broker, *group, because.empty() ? "group.rebalance.pending_member_left"_msg : because, cause);
   return ErrorCode::NONE;
 }
 
@@ -199,12 +199,12 @@ void on_sync_timer(World& world, Broker& broker, Group& group) {
   std::vector<std::string> silent;
   for (const Member& m : group.members)
     if (m.sync_due) silent.push_back(m.id);
-  std::string because;
+  Text because;
   EventSeq cause{0};
   for (const std::string& id : silent) {
     const Member& member = *find_member(group, id);
-    cause = report_silent(world, broker, group, member, "it joined and then did not ask for its share within {2}", shown(member.rebalance_timeout));
-    because = fmt::format(HW_WORDS("{} did not ask for its share"), member.client);
+    cause = report_silent(world, broker, group, member, "group.member.evicted.sync_timeout"_msg, shown(member.rebalance_timeout));
+    because = Text::of("group.rebalance.sync_timeout"_msg, member.client);
     drop_member(world, broker, group, id);
   }
   if (!silent.empty()) prepare_rebalance(world, broker, group, std::move(because), cause);
@@ -223,9 +223,9 @@ void on_session_timer(World& world, Broker& broker, Group& group, const std::str
   const std::string span = shown(member.session_timeout);
   const EventSeq seq = report_silent(
       world, broker, group, member,
-      is_new ? "it waited too long for its first generation" : "no heartbeat for {2} (session.timeout.ms)", span);
-  std::string because = is_new ? fmt::format(HW_WORDS("{} waited too long"), member.client)
-                               : fmt::format(HW_WORDS("{}: no heartbeat for {} (session.timeout.ms)"), member.client, span);
+      is_new ? "group.member.evicted.first_join_timeout"_msg : "group.member.evicted.classic_session_timeout"_msg, span);
+  Text because = is_new ? Text::of("group.rebalance.first_join_timeout"_msg, member.client)
+                               : Text::of("group.rebalance.classic_session_timeout"_msg, member.client, span);
   drop_member(world, broker, group, id);
   after_loss(world, broker, group, std::move(because), seq);
 }

@@ -160,7 +160,7 @@ void keep_alive(World& world, Broker& broker, Group& group, Member& member, Dura
   member.session_ends = ends;
 }
 
-EventSeq report_member(World& world, const Broker& broker, const Group& group, const Member& member, const char* title) {
+EventSeq report_member(World& world, const Broker& broker, const Group& group, const Member& member, TextId title) {
   Event e;
   e.kind = EventKind::group_member;
   e.broker = broker.id;
@@ -170,13 +170,13 @@ EventSeq report_member(World& world, const Broker& broker, const Group& group, c
   return report(world, std::move(e));
 }
 
-EventSeq report_silent(World& world, const Broker& broker, const Group& group, const Member& member, const char* because,
+EventSeq report_silent(World& world, const Broker& broker, const Group& group, const Member& member, TextId because,
                        std::string detail) {
   Event e;
   e.kind = EventKind::group_member;
   e.tone = EventTone::trouble;
   e.broker = broker.id;
-  e.title = "Group {0}: {1} is out";
+  e.title = "group.member.evicted"_msg;
   e.because = because;
   e.args = {group.id, member.client, std::move(detail)};
   if (world.cause.v == 0) e.cause = causes::silence_of_member(world, broker, member.client);
@@ -190,8 +190,8 @@ void report_generation(World& world, const Broker& broker, Group& group) {
   e.broker = broker.id;
   e.count = static_cast<std::int64_t>(group.members.size());
   e.cause = group.cause;
-  e.title = "Group {0}: generation {1}, {2} member(s)";
-  e.because = "{3}";
+  e.title = "group.new_generation"_msg;
+  e.because = "{3}"_msg;
   e.args = {group.id, std::to_string(group.generation), std::to_string(group.members.size()), group.because};
   group.event = report(world, std::move(e));
 }

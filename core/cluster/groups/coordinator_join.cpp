@@ -96,8 +96,8 @@ void add_member(World& world, Broker& broker, Group& group, const JoinRequest& r
   group.members.push_back(std::move(member));
   Member& added = group.members.back();
   keep_alive(world, broker, group, added, kNewMember);
-  const EventSeq seq = report_member(world, broker, group, added, "Group {0}: {1} joined");
-  rebalance_or_complete(world, broker, group, fmt::format(HW_WORDS("{} joined"), request.client), seq);
+  const EventSeq seq = report_member(world, broker, group, added, "group.member.joined"_msg);
+  rebalance_or_complete(world, broker, group, Text::of("group.rebalance.member_joined"_msg, request.client), seq);
 }
 
 JoinResult fenced(const Member& member) {
@@ -121,13 +121,13 @@ void replace_static(World& world, Broker& broker, Group& group, Member& member, 
   if (group.leader == old_id) group.leader = new_id;
   take_over(member, request, asker);
   keep_alive(world, broker, group, member);
-  report_member(world, broker, group, member, "Group {0}: {1} is back under its group.instance.id");
+  report_member(world, broker, group, member, "group.member.static_rejoined"_msg);
   if (group.state == GroupState::preparing_rebalance) return complete_join_if_all(world, broker, group);
   if (group.state == GroupState::completing_rebalance)
     // The leader may have the old id already and share out to it.
-    return prepare_rebalance(world, broker, group, fmt::format(HW_WORDS("{} came back while the group was sharing out"), member.client), EventSeq{0});
+    return prepare_rebalance(world, broker, group, Text::of("group.rebalance.rejoined_during_assignment"_msg, member.client), EventSeq{0});
   if (select_protocol(group) != group.assignor)
-    return rebalance_or_complete(world, broker, group, fmt::format(HW_WORDS("{} came back with another choice of assignors"), member.client), EventSeq{0});
+    return rebalance_or_complete(world, broker, group, Text::of("group.rebalance.assignors_changed"_msg, member.client), EventSeq{0});
   // It takes over what it had: nobody else notices.
   PendingWrite write;
   write.kind = PendingWrite::Kind::static_member;
@@ -162,8 +162,8 @@ void rejoin(World& world, Broker& broker, Group& group, Member& member, const Jo
     return say(world, broker, asker, join_result(group, member));
   take_over(member, request, asker);
   rebalance_or_complete(world, broker, group,
-                        same ? fmt::format(HW_WORDS("{} asked for a new assignment"), member.client)
-                             : fmt::format(HW_WORDS("{} joined again with another subscription"), member.client),
+                        same ? Text::of("group.rebalance.requested"_msg, member.client)
+                             : Text::of("group.rebalance.rejoined_with_new_subscription"_msg, member.client),
                         EventSeq{0});
 }
 
@@ -173,7 +173,7 @@ void remove_silent(World& world, Broker& broker, Group& group) {
     if (!m.joining && !m.instance) silent.push_back(m.id);
   for (const std::string& id : silent) {
     const Member& m = *find_member(group, id);
-    report_silent(world, broker, group, m, "it did not join again within {2} (max.poll.interval.ms)",
+    report_silent(world, broker, group, m, "group.member.evicted.rejoin_timeout"_msg,
                   shown(m.rebalance_timeout));
     drop_member(world, broker, group, id);
   }
@@ -291,7 +291,7 @@ void complete_join_if_all(World& world, Broker& broker, Group& group) {
   if (all_joined(group)) complete_join(world, broker, group);
 }
 
-void prepare_rebalance(World& world, Broker& broker, Group& group, std::string because, EventSeq cause) {
+void prepare_rebalance(World& world, Broker& broker, Group& group, Text because, EventSeq cause) {
   const bool was_empty = group.state == GroupState::empty;
   if (group.state == GroupState::completing_rebalance)
     for (Member& m : group.members) {
@@ -317,7 +317,7 @@ void prepare_rebalance(World& world, Broker& broker, Group& group, std::string b
   complete_join_if_all(world, broker, group);
 }
 
-void rebalance_or_complete(World& world, Broker& broker, Group& group, std::string because, EventSeq cause) {
+void rebalance_or_complete(World& world, Broker& broker, Group& group, Text because, EventSeq cause) {
   if (group.state == GroupState::preparing_rebalance) return complete_join_if_all(world, broker, group);
   prepare_rebalance(world, broker, group, std::move(because), cause);
 }

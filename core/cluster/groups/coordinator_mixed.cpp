@@ -191,7 +191,7 @@ void join_mixed(World& world, Broker& broker, Group& group, const JoinRequest& r
   // A static member that comes back with the classic protocol may have been the last of the other one.
   const bool back = request.instance && known != nullptr && !known->consumer.classic && may_downgrade(broker, group, {known->id}, 1);
   Draft draft{group, {}};
-  std::string because;
+  Text because;
   EventSeq cause{0};
   Member& m = admit(world, broker, draft, known == nullptr ? "" : known->id, beat, because, cause);
   if (!back || because.empty()) share_out(world, broker, draft, m, beat, because, cause);
@@ -274,9 +274,9 @@ ErrorCode heartbeat_mixed(World& world, Broker& broker, Group& group, Member& m,
 void on_classic_timer(World& world, Broker& broker, Group& group, Member& m, PendingTimer::Kind kind) {
   const bool joins = kind == PendingTimer::Kind::classic_join;
   const std::string id = m.id;
-  std::string because = joins ? fmt::format(HW_WORDS("{} did not join again"), m.client) : fmt::format(HW_WORDS("{} did not ask for its share"), m.client);
+  Text because = joins ? Text::of("group.rebalance.rejoin_timeout"_msg, m.client) : Text::of("group.rebalance.sync_timeout"_msg, m.client);
   const EventSeq seq = report_silent(world, broker, group, m,
-                                     joins ? "it did not join again within {2} (max.poll.interval.ms)" : "it joined and then did not ask for its share within {2}",
+                                     joins ? "group.member.evicted.rejoin_timeout"_msg : "group.member.evicted.sync_timeout"_msg,
                                      shown(m.rebalance_timeout));
   fence(world, broker, group, {id}, std::move(because), seq);
 }

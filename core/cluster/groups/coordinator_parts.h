@@ -70,9 +70,9 @@ std::string random_uuid(World& world);
 void keep_alive(World& world, Broker& broker, Group& group, Member& member, Duration span = {});
 std::int64_t start_timer(World& world, Broker& broker, PendingTimer timer, Duration after);
 /// A member did something.
-EventSeq report_member(World& world, const Broker& broker, const Group& group, const Member& member, const char* title);
+EventSeq report_member(World& world, const Broker& broker, const Group& group, const Member& member, TextId title);
 /// It did not do in time what it had to, and is out; {2} of `because` is `detail`.
-EventSeq report_silent(World& world, const Broker& broker, const Group& group, const Member& member, const char* because,
+EventSeq report_silent(World& world, const Broker& broker, const Group& group, const Member& member, TextId because,
                        std::string detail = {});
 void report_generation(World& world, const Broker& broker, Group& group);
 void set_state(const World& world, Group& group, GroupState state);
@@ -92,9 +92,9 @@ ErrorCode heartbeat(World& world, Broker& broker, const std::string& group, cons
 ErrorCode leave(World& world, Broker& broker, const std::string& group, std::vector<Leaver>& leavers);
 /// NONE, or why this is not a member that may speak: UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID.
 ErrorCode check_member(Group& group, const std::string& member, const std::optional<std::string>& instance);
-void prepare_rebalance(World& world, Broker& broker, Group& group, std::string because, EventSeq cause);
+void prepare_rebalance(World& world, Broker& broker, Group& group, Text because, EventSeq cause);
 /// prepare_rebalance, or where one is under way, its end if nobody is waited for.
-void rebalance_or_complete(World& world, Broker& broker, Group& group, std::string because, EventSeq cause);
+void rebalance_or_complete(World& world, Broker& broker, Group& group, Text because, EventSeq cause);
 /// The protocol that all members of a classic group know and most like best; empty if there is none.
 std::string select_protocol(const Group& group);
 void complete_join(World& world, Broker& broker, Group& group);

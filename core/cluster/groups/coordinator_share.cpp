@@ -34,7 +34,7 @@ Refusal find_or_make(World& world, Broker& broker, const ShareBeat& beat, Group*
 }
 
 /// Enters who is new, and takes over what the heartbeat says. Returns whether the group must share out anew.
-bool admit_sharer(World& world, const Broker& broker, Draft& draft, const ShareBeat& beat, std::string& because, EventSeq& cause) {
+bool admit_sharer(World& world, const Broker& broker, Draft& draft, const ShareBeat& beat, Text& because, EventSeq& cause) {
   Member* m = find_member(draft.group, beat.member);
   const bool fresh = m == nullptr;
   if (fresh) {
@@ -44,7 +44,7 @@ bool admit_sharer(World& world, const Broker& broker, Draft& draft, const ShareB
     one.session_timeout = session_of(world, broker, draft.group.id);
     draft.group.members.push_back(std::move(one));
     m = &draft.group.members.back();
-    cause = report_member(world, broker, draft.group, *m, "Group {0}: {1} joined");
+    cause = report_member(world, broker, draft.group, *m, "group.member.joined"_msg);
   }
   const bool other_topics = beat.topics && *beat.topics != m->consumer.topics;
   const bool changed = fresh || other_topics || beat.client != m->client || beat.host != m->host || (beat.rack && *beat.rack != m->consumer.rack);
@@ -55,7 +55,7 @@ bool admit_sharer(World& world, const Broker& broker, Draft& draft, const ShareB
   m->connection = beat.connection;
   if (changed) draft.records.push_back(member_record(draft.group, *m, Kind::consumer_member));
   if (fresh || other_topics)
-    because = fresh ? fmt::format(HW_WORDS("{} joined"), beat.client) : fmt::format(HW_WORDS("{} wants other topics"), beat.client);
+    because = fresh ? Text::of("group.rebalance.member_joined"_msg, beat.client) : Text::of("group.rebalance.subscription_changed"_msg, beat.client);
   return fresh || other_topics;
 }
 
@@ -109,8 +109,8 @@ void leave_share_group(World& world, Broker& broker, const ShareBeat& beat, cons
   if (bad.error != ErrorCode::NONE) return say_beat(world, broker, asker, {bad.error, bad.text, "", 0, std::nullopt});
   const Member& member = *find_member(*group, beat.member);
   const std::string client = member.client;
-  const EventSeq seq = report_member(world, broker, *group, member, "Group {0}: {1} left");
-  fence(world, broker, *group, {beat.member}, fmt::format(HW_WORDS("{} left"), client), seq, answer_with(asker, std::move(out)));
+  const EventSeq seq = report_member(world, broker, *group, member, "group.member.left"_msg);
+  fence(world, broker, *group, {beat.member}, Text::of("group.rebalance.member_left"_msg, client), seq, answer_with(asker, std::move(out)));
 }
 
 }  // namespace
@@ -131,15 +131,15 @@ void share_heartbeat(World& world, Broker& broker, const ShareBeat& beat, const 
   Group* group = nullptr;
   if (const Refusal bad = find_or_make(world, broker, beat, &group); bad.error != ErrorCode::NONE) return refuse(bad);
   Draft draft{*group, {}};
-  std::string because;
+  Text because;
   EventSeq cause{0};
   bool anew = admit_sharer(world, broker, draft, beat, because, cause);
   if (count_topics(world, broker, draft.group) && !anew) {
-    because = fmt::format(HW_WORDS("{}: topics or partitions came or went"), beat.client);
+    because = Text::of("group.rebalance.metadata_changed"_msg, beat.client);
     anew = true;
   }
   if (!anew && draft.group.generation == draft.group.assignment_epoch && has_unassigned(world, draft.group)) {
-    because = HW_WORDS("share coordinators know its partitions now");
+    because = "share.rebalance.partitions_initialized"_msg;
     anew = true;
   }
   if (anew) raise_epoch(draft, std::move(because), cause);

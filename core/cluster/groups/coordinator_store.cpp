@@ -92,8 +92,8 @@ void report_moved(World& world, const Broker& broker, const Group& group, const 
   e.broker = broker.id;
   e.count = static_cast<std::int64_t>(group.members.size());
   e.cause = cause;
-  e.title = "Group {0}: broker {1} is its coordinator now";
-  e.because = "broker {1} leads {2}, which holds the group's offsets";
+  e.title = "group.coordinator_changed"_msg;
+  e.because = "group.coordinator_changed.offsets_leader"_msg;
   e.args = {group.id, std::to_string(broker.id.v), partition};
   report(world, std::move(e));
 }

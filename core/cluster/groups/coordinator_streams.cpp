@@ -116,12 +116,12 @@ struct Turn {
   Broker& broker;
   const StreamsBeat& beat;
   Draft draft{};
-  std::string because{};  // why the group shares out anew; empty: it need not
+  Text because{};  // why the group shares out anew; empty: it need not
   EventSeq cause{0};
   std::vector<std::pair<StreamsStatus, std::string>> statuses{};
   bool other_endpoint = false;
 
-  void want(std::string why) {
+  void want(Text why) {
     if (because.empty()) because = std::move(why);
   }
 };
@@ -135,7 +135,7 @@ Member& join_member(Turn& t, Member* known) {
     m.instance = t.beat.instance;
     m.consumer.previous_epoch = 0;
     m.streams = std::make_shared<StreamsMember>();
-    t.cause = report_member(t.world, t.broker, g, m, "Group {0}: {1} joined");
+    t.cause = report_member(t.world, t.broker, g, m, "group.member.joined"_msg);
     return m;
   }
   if (known->id == t.beat.member) return *known;
@@ -172,9 +172,9 @@ void take_over(Turn& t, Member& m, bool fresh) {
   t.draft.records.push_back(streams_member_record(t.draft.group, m, Kind::streams_member));
   t.other_endpoint = other_endpoint;
   if (fresh)
-    t.want(fmt::format(HW_WORDS("{} joined"), beat.client));
+    t.want(Text::of("group.rebalance.member_joined"_msg, beat.client));
   else if (matters || !beat.instance)
-    t.want(fmt::format(HW_WORDS("{} says something else of itself"), beat.client));
+    t.want(Text::of("streams.rebalance.member_metadata_changed"_msg, beat.client));
 }
 
 Refusal take_topology(Turn& t) {
@@ -204,7 +204,7 @@ Refusal look_at_topics(Turn& t) {
   StreamsGroup& s = edit(g.streams);
   s.seen = std::move(seen);
   s.configured = std::move(configured);
-  if (others) t.want(fmt::format(HW_WORDS("{}: topics or partitions came or went"), t.beat.client));
+  if (others) t.want(Text::of("group.rebalance.metadata_changed"_msg, t.beat.client));
   return {};
 }
 
@@ -219,8 +219,8 @@ void bump(Turn& t) {
   Group& g = t.draft.group;
   const std::int32_t valid = g.streams->configured && !g.streams->configured->fault ? g.streams->topology->epoch : -1;
   auto configs = assignment_configs(t.world, t.broker, g.id);
-  if (valid != g.streams->validated_epoch) t.want(fmt::format(HW_WORDS("{}: topics or partitions came or went"), t.beat.client));
-  if (configs != g.streams->configs) t.want(HW_WORDS("its settings have changed"));
+  if (valid != g.streams->validated_epoch) t.want(Text::of("group.rebalance.metadata_changed"_msg, t.beat.client));
+  if (configs != g.streams->configs) t.want("streams.rebalance.config_changed"_msg);
   if (t.because.empty()) return;
   StreamsGroup& s = edit(g.streams);
   s.validated_epoch = valid;
@@ -337,7 +337,7 @@ ErrorCode keep_streams(World& world, Broker& broker, Draft draft, PendingWrite w
 }
 
 /// Takes a member out for good: the others get its tasks at their next heartbeats.
-void fence_streams(World& world, Broker& broker, const Group& group, const std::string& member, std::string because, EventSeq cause,
+void fence_streams(World& world, Broker& broker, const Group& group, const std::string& member, Text because, EventSeq cause,
                    PendingWrite write = {}) {
   Draft draft{group, {}};
   Group& g = draft.group;
@@ -376,7 +376,7 @@ void leave(World& world, Broker& broker, const StreamsBeat& beat, const Asker& a
   out.epoch = beat.epoch;
   if (beat.epoch == kLeaveStaticEpoch && beat.instance) {
     // It will be back: its tasks wait for it as long as its session lasts.
-    report_member(world, broker, *group, *member, "Group {0}: {1} left for a while, and keeps its partitions");
+    report_member(world, broker, *group, *member, "group.member.left_temporarily"_msg);
     Draft draft{*group, {}};
     Member& m = *find_member(draft.group, beat.member);
     m.consumer.epoch = kLeaveStaticEpoch;
@@ -389,8 +389,8 @@ void leave(World& world, Broker& broker, const StreamsBeat& beat, const Asker& a
     return;
   }
   const std::string id = member->id, client = member->client;
-  const EventSeq seq = report_member(world, broker, *group, *member, "Group {0}: {1} left");
-  fence_streams(world, broker, *group, id, fmt::format(HW_WORDS("{} left"), client), seq, answer_with(asker, std::move(out)));
+  const EventSeq seq = report_member(world, broker, *group, *member, "group.member.left"_msg);
+  fence_streams(world, broker, *group, id, Text::of("group.rebalance.member_left"_msg, client), seq, answer_with(asker, std::move(out)));
 }
 
 Refusal work(Turn& t, Member** member) {
@@ -459,8 +459,8 @@ void on_streams_session_timer(World& world, Broker& broker, Group& group, Member
     return;
   }
   const std::string span = shown(member.session_timeout), id = member.id;
-  std::string because = fmt::format(HW_WORDS("{}: no heartbeat for {} (group.streams.session.timeout.ms)"), member.client, span);
-  const EventSeq seq = report_silent(world, broker, group, member, "no heartbeat for {2} (group.streams.session.timeout.ms)", span);
+  Text because = Text::of("streams.rebalance.session_timeout"_msg, member.client, span);
+  const EventSeq seq = report_silent(world, broker, group, member, "streams.member.evicted.session_timeout"_msg, span);
   fence_streams(world, broker, group, id, std::move(because), seq);
 }
 
@@ -468,8 +468,8 @@ void on_streams_revoke_timer(World& world, Broker& broker, Group& group, Member&
   member.consumer.rebalance_timer = 0;
   if (member.consumer.step != MemberStep::unrevoked) return;
   const std::string id = member.id;
-  std::string because = fmt::format(HW_WORDS("{} did not give back its tasks in time"), member.client);
-  const EventSeq seq = report_silent(world, broker, group, member, "it did not give back what it must within {2} (max.poll.interval.ms)",
+  Text because = Text::of("streams.rebalance.revocation_timeout"_msg, member.client);
+  const EventSeq seq = report_silent(world, broker, group, member, "group.member.evicted.revocation_timeout"_msg,
                                      shown(member.rebalance_timeout));
   fence_streams(world, broker, group, id, std::move(because), seq);
 }

@@ -130,11 +130,11 @@ class Plan {
         std::set<std::string> topics;
         const auto place = [](std::int16_t i, std::size_t n) { return i >= 0 && static_cast<std::size_t>(i) < n; };
         for (const std::int16_t i : group.sources) {
-          if (!place(i, part.sources.size())) return refuse(ErrorCode::UNKNOWN_SERVER_ERROR, "a copartition group names no topic");
+          if (!place(i, part.sources.size())) return refuse(ErrorCode::UNKNOWN_SERVER_ERROR, wording_of("console.streams.error.copartition_unknown_topic"_msg));
           topics.insert(part.sources[static_cast<std::size_t>(i)]);
         }
         for (const std::int16_t i : group.repartition_sources) {
-          if (!place(i, part.repartition_sources.size())) return refuse(ErrorCode::UNKNOWN_SERVER_ERROR, "a copartition group names no topic");
+          if (!place(i, part.repartition_sources.size())) return refuse(ErrorCode::UNKNOWN_SERVER_ERROR, wording_of("console.streams.error.copartition_unknown_topic"_msg));
           topics.insert(part.repartition_sources[static_cast<std::size_t>(i)].name);
         }
         if (!topics.empty() && !enforce(topics)) return false;

@@ -10,9 +10,9 @@ std::int64_t Consumer::lag() const {
   return n;
 }
 
-const char* state_word(ConsumerState state) {
-  static constexpr const char* kWords[] = {HW_WORDS("joining"), HW_WORDS("stable"), HW_WORDS("idle"), HW_WORDS("no coordinator"),
-                                           HW_WORDS("stopped")};
+TextId state_word(ConsumerState state) {
+  static constexpr TextId kWords[] = {"consumer.state.joining"_msg, "consumer.state.stable"_msg, "consumer.state.idle"_msg, "consumer.state.no_coordinator"_msg,
+                                           "consumer.state.stopped"_msg};
   return kWords[static_cast<std::size_t>(state)];
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/api/command.h"
+#include "core/base/text.h"
 #include "core/base/types.h"
 #include "core/cluster/model/network_state.h"
 #include "core/cluster/settings/client_settings.h"
@@ -42,7 +43,7 @@ enum class ConsumerPhase : std::uint8_t {
 
 /// The same in few words, for people.
 enum class ConsumerState : std::uint8_t { joining, stable, idle /* no partitions */, no_coordinator, stopped };
-const char* state_word(ConsumerState state);
+TextId state_word(ConsumerState state);
 
 /// What a share consumer has in hand (KafkaShareConsumer): records that it holds, and answers on their way to their leaders.
 struct ShareReading {

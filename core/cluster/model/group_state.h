@@ -111,7 +111,7 @@ struct Group {
   Duration delay, delay_left;
   std::int64_t join_timer = 0, sync_timer = 0;  // tags; 0: none
   bool storing = false;                   // the leader's assignment is being written (a second one is not taken)
-  std::string because;                    // why it rebalances
+  Text because;                    // why it rebalances
   EventSeq cause{0};                      // the event that made it
   EventSeq event{0};                      // of the newest generation
   // consumer group

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/base/text.h"
 #include "core/base/types.h"
 #include "core/protocol/api_table.h"
 
@@ -44,7 +45,7 @@ struct Answer {
   std::shared_ptr<const Request> request;
   std::shared_ptr<const void> body;  // the response struct of the request's API
   bool close = false;
-  std::string why;                   // with `close`: a sentence for the event log, or nothing
+  Text why;                          // with `close`: a sentence for the event log, or nothing
 
   template <class M>
   const M& as() const {

@@ -110,37 +110,37 @@ void go_on(World& world, ControllerNode& c) {
 }
 
 void change_process(World& world, ControllerNode& c, cmd::BrokerVerb verb) {
-  const std::vector<std::string> args{std::to_string(c.id)};
+  const Texts args{std::to_string(c.id)};
   switch (verb) {
     case cmd::BrokerVerb::stop:
-      c.state_event = tell(world, EventTone::notice, "Controller {0} has stopped", "by a stop", args);
+      c.state_event = tell(world, EventTone::notice, "quorum.controller.stopped"_msg, "quorum.controller.stopped.sigterm"_msg, args);
       return end_process(world, c, ProcessState::stopped);
     case cmd::BrokerVerb::kill:
-      c.state_event = tell(world, EventTone::loss, "Controller {0} was killed", "by a kill", args);
+      c.state_event = tell(world, EventTone::loss, "quorum.controller.killed"_msg, "broker.killed.sigkill"_msg, args);
       return end_process(world, c, ProcessState::killed);
     case cmd::BrokerVerb::pause:
-      c.state_event = tell(world, EventTone::trouble, "Controller {0} is paused", "its process hangs: connections stay open, nothing answers", args);
+      c.state_event = tell(world, EventTone::trouble, "quorum.controller.paused"_msg, "broker.paused.sigstop"_msg, args);
       c.state = ProcessState::paused;
       return;
     case cmd::BrokerVerb::resume:
-      c.state_event = tell(world, EventTone::good, "Controller {0} goes on", "its process was resumed", args);
+      c.state_event = tell(world, EventTone::good, "quorum.controller.resumed"_msg, "broker.resumed.sigcont"_msg, args);
       return go_on(world, c);
     case cmd::BrokerVerb::start:
-      c.state_event = tell(world, EventTone::notice, "Controller {0} is starting", "its log is as it left it", args);
+      c.state_event = tell(world, EventTone::notice, "quorum.controller.starting"_msg, "broker.starting.log_intact"_msg, args);
       return begin_start(world, c);
   }
 }
 
-Error refused(const char* text, std::int32_t id) { return {ErrorCode::INVALID_REQUEST, fmt::format(fmt::runtime(text), id)}; }
+Error refused(TextId text, std::int32_t id) { return {ErrorCode::INVALID_REQUEST, Text::of(text, id)}; }
 
 Status can_be(const ControllerNode& c, cmd::BrokerVerb verb) {
   using enum cmd::BrokerVerb;
   const bool gone = c.state == ProcessState::stopped || c.state == ProcessState::killed, paused = c.state == ProcessState::paused;
-  if (verb == start) return gone ? Status(Done{}) : refused(HW_WORDS("controller {} is running already"), c.id);
-  if (gone) return refused(HW_WORDS("controller {} is not running"), c.id);
-  if (verb == resume && !paused) return refused(HW_WORDS("controller {} is not paused"), c.id);
-  if (verb == pause && paused) return refused(HW_WORDS("controller {} is paused already"), c.id);
-  if (verb == stop && paused) return refused(HW_WORDS("controller {} is paused: a hung process does not answer a signal; resume or kill it"), c.id);
+  if (verb == start) return gone ? Status(Done{}) : refused("quorum.error.already_running"_msg, c.id);
+  if (gone) return refused("quorum.error.not_running"_msg, c.id);
+  if (verb == resume && !paused) return refused("quorum.error.not_paused"_msg, c.id);
+  if (verb == pause && paused) return refused("quorum.error.already_paused"_msg, c.id);
+  if (verb == stop && paused) return refused("quorum.error.stop_while_paused"_msg, c.id);
   return Done{};
 }
 
@@ -192,7 +192,7 @@ EventSeq newest_trouble(const World& world) {
   return out.v == 0 ? world.quorum.event : out;
 }
 
-EventSeq tell(World& world, EventTone tone, const char* title, const char* because, std::vector<std::string> args) {
+EventSeq tell(World& world, EventTone tone, TextId title, TextId because, Texts args) {
   Event e;
   e.kind = EventKind::controller;
   e.tone = tone;
@@ -299,8 +299,8 @@ Status can_decide(const World& world) {
   const auto alive = static_cast<std::size_t>(
       std::count_if(world.quorum.controllers.begin(), world.quorum.controllers.end(), [&](const ControllerNode& c) { return runs(c) && votes(log, c.id); }));
   return Error{ErrorCode::REQUEST_TIMED_OUT, alive < majority(log)
-                   ? fmt::format(HW_WORDS("nobody can decide that: {} of {} controllers run, and it takes {}. Kafka's tools say so after a minute"), alive, log.voters.size(), majority(log))
-                   : HW_WORDS("no controller leads just now: ask again in a few seconds, as Kafka's tools do")};
+                   ? Text::of("quorum.error.no_majority"_msg, alive, log.voters.size(), majority(log))
+                   : "quorum.error.no_active_controller_retry"_msg};
 }
 
 bool can_elect(const World& world, std::int32_t without) {
@@ -330,14 +330,14 @@ void decided(World& world) {
 }
 
 Status act(World& world, std::optional<std::int32_t> id, cmd::BrokerVerb verb) {
-  if (world.quorum.controllers.empty()) return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("this cluster has one controller, which never fails: begin one with controllers=3")};
-  if (!id && world.quorum.active < 0) return Error{ErrorCode::INVALID_REQUEST, HW_WORDS("no controller leads: name one")};
+  if (world.quorum.controllers.empty()) return Error{ErrorCode::INVALID_REQUEST, "quorum.error.single_controller"_msg};
+  if (!id && world.quorum.active < 0) return Error{ErrorCode::INVALID_REQUEST, "quorum.error.no_active_controller_specify_id"_msg};
   ControllerNode* c = find(world, id.value_or(world.quorum.active));
   if (c == nullptr || c->left) {
     std::string all;
     for (const ControllerNode& one : world.quorum.controllers)
       if (!one.left) all += fmt::format("{}{}", all.empty() ? "" : ",", one.id);
-    return Error{ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("there is no controller {} (there are {})"), *id, all)};
+    return Error{ErrorCode::INVALID_REQUEST, Text::of("quorum.error.unknown_controller_with_ids"_msg, *id, all)};
   }
   if (const Status fine = can_be(*c, verb); !fine) return fine;
   change_process(world, *c, verb);

@@ -36,7 +36,7 @@ void lead(World& world, ControllerNode& c) {
   c.followers.clear();
   for (const ControllerNode& other : world.quorum.controllers)
     if (other.id != c.id && !other.left) c.followers.push_back({other.id, -1, 0, world.now(), Time{-1}, 0});
-  world.quorum.event = tell(world, EventTone::notice, "Controller {0} leads, epoch {1}", "a majority of the controllers voted for it",
+  world.quorum.event = tell(world, EventTone::notice, "quorum.leader_elected"_msg, "quorum.leader_elected.majority_voted"_msg,
                             {std::to_string(c.id), std::to_string(c.epoch)});
   for (const QuorumFollower& f : c.followers) send(world, node(c), controller_node(f.id), 0, false, msg::BeginQuorumEpoch{c.epoch});
   append(world, c, {});
@@ -120,7 +120,7 @@ void on_end_of_epoch(World& world, ControllerNode& c, const msg::EndQuorumEpoch&
 }
 
 void resign(World& world, ControllerNode& c) {
-  world.quorum.event = tell(world, EventTone::trouble, "Controller {0} leads no more", "for {1} no majority of the controllers fetched from it",
+  world.quorum.event = tell(world, EventTone::trouble, "quorum.leader_resigned"_msg, "quorum.leader_resigned.fetch_timeout"_msg,
                             {std::to_string(c.id), shown(world.config.quorum.fetch_timeout * 3 / 2)});
   leads_no_more(world, c);
   c.role = QuorumRole::resigned;
@@ -139,7 +139,7 @@ void name_successors(World& world, const ControllerNode& c) {
 }
 
 void step_down(World& world, ControllerNode& c) {
-  world.quorum.event = tell(world, EventTone::notice, "Controller {0} leads no more", "it is no voter any more", {std::to_string(c.id)});
+  world.quorum.event = tell(world, EventTone::notice, "quorum.leader_resigned"_msg, "quorum.leader_resigned.not_a_voter"_msg, {std::to_string(c.id)});
   name_successors(world, c);
   leads_no_more(world, c);
   let_go(world, c);

@@ -32,7 +32,7 @@ void keep_snapshots(World& world, ControllerNode& c) {
 void fetch_snapshot(World& world, ControllerNode& c, std::int32_t from, std::int64_t end) {
   c.loads = end;
   c.fetched = world.now();
-  tell(world, EventTone::notice, "Controller {0} loads a snapshot of the metadata, up to offset {1}", "the log of controller {2} does not go back to where its own ends",
+  tell(world, EventTone::notice, "quorum.snapshot_loading"_msg, "quorum.snapshot_loading.behind_log_start"_msg,
        {std::to_string(c.id), std::to_string(end), std::to_string(from)});
   c.fetch = ask(world, node(c), controller_node(from), msg::FetchSnapshot{c.epoch, end});
 }

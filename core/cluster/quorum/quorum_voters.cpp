@@ -25,8 +25,8 @@ std::string keys_text(const World& world, std::vector<std::int32_t> ids) {
   return '[' + out + ']';
 }
 
-Error timed_out(std::string text) { return {ErrorCode::REQUEST_TIMED_OUT, std::move(text)}; }
-Error refused(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+Error timed_out(Text text) { return {ErrorCode::REQUEST_TIMED_OUT, std::move(text)}; }
+Error refused(Text text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 Status can_join(World& world, const ControllerNode& leader, const VoterChange& how) {
   const ControllerNode* c = find(world, how.id);
@@ -64,10 +64,10 @@ Error no_such(const World& world, std::int32_t id) {
   std::string all;
   for (const ControllerNode& c : world.quorum.controllers)
     if (!c.left) all += (all.empty() ? "" : ",") + std::to_string(c.id);
-  return refused(fmt::format(HW_WORDS("there is no controller {} (there are {})"), id, all));
+  return refused(Text::of("quorum.error.unknown_controller_with_ids"_msg, id, all));
 }
 
-Error only_one() { return refused(HW_WORDS("this cluster has one controller, which never fails: begin one with controllers=3")); }
+Error only_one() { return refused("quorum.error.single_controller"_msg); }
 
 ControllerNode& place_for(World& world, std::int32_t id) {
   ControllerNode* old = find(world, id);
@@ -102,11 +102,11 @@ void voters_changed(World& world, ControllerNode& leader, const msg::Decision& d
   const std::vector<std::string> counts{std::to_string(log.voters.size()), std::to_string(majority(log))};
   for (const std::int32_t id : others(log.voters, log.voters_before)) {
     if (ControllerNode* c = find(world, id)) c->joins = false;
-    world.quorum.event = tell(world, EventTone::good, "Controller {0} votes now", "{1} controllers vote, and {2} of them decide", {std::to_string(id), counts[0], counts[1]});
+    world.quorum.event = tell(world, EventTone::good, "quorum.voter_added"_msg, "quorum.voters_changed.majority"_msg, {std::to_string(id), counts[0], counts[1]});
   }
   for (const std::int32_t id : others(log.voters_before, log.voters)) {
     if (ControllerNode* c = find(world, id)) c->next_join = world.now() + world.config.quorum.fetch_timeout;
-    world.quorum.event = tell(world, EventTone::notice, "Controller {0} votes no more", "{1} controllers vote, and {2} of them decide", {std::to_string(id), counts[0], counts[1]});
+    world.quorum.event = tell(world, EventTone::notice, "quorum.voter_removed"_msg, "quorum.voters_changed.majority"_msg, {std::to_string(id), counts[0], counts[1]});
   }
   if (d.request != nullptr) ports::on_voters_changed(world, *d.request);
 }
@@ -127,20 +127,20 @@ Status add(World& world, std::int32_t id, bool votes_too) {
   if (!world.preset.has(Rule::voters_change)) return Error{ErrorCode::UNSUPPORTED_VERSION, "Cluster doesn't support adding voter because the kraft.version feature is 0"};
   ControllerNode* old = find(world, id);
   if (old == nullptr || old->left) {
-    if (id < 0) return refused(fmt::format(HW_WORDS("controller id {} is negative"), id));
-    if (world.broker(BrokerId{id}) != nullptr) return refused(fmt::format(HW_WORDS("{} is the id of a broker"), id));
+    if (id < 0) return refused(Text::of("quorum.error.negative_controller_id"_msg, id));
+    if (world.broker(BrokerId{id}) != nullptr) return refused(Text::of("quorum.error.id_used_by_broker"_msg, id));
     const auto all = std::count_if(world.quorum.controllers.begin(), world.quorum.controllers.end(), [](const ControllerNode& c) { return !c.left; });
-    if (static_cast<std::size_t>(all) >= kControllersMax) return refused(fmt::format(HW_WORDS("a cluster has at most {} controllers here"), kControllersMax));
+    if (static_cast<std::size_t>(all) >= kControllersMax) return refused(Text::of("quorum.error.too_many_controllers"_msg, kControllersMax));
     ControllerNode& c = place_for(world, id);
     c.joins = votes_too;
-    c.state_event = tell(world, EventTone::notice, "Controller {0} is starting", "it is new, and takes over the metadata log first", {std::to_string(id)});
+    c.state_event = tell(world, EventTone::notice, "quorum.controller.starting"_msg, "quorum.controller_starting.new"_msg, {std::to_string(id)});
     begin_start(world, c);
     return Done{};
   }
   if (votes(controllers::newest_log(world), id))
     return Error{ErrorCode::DUPLICATE_VOTER, fmt::format("The voter id for {} is already part of the set of voters {}.", key_text(id, controllers::directory_id(world, id)),
                                                          keys_text(world, controllers::newest_log(world).voters))};
-  if (!votes_too) return refused(fmt::format(HW_WORDS("controller {} is an observer already"), id));
+  if (!votes_too) return refused(Text::of("quorum.error.already_observer"_msg, id));
   if (!runs(*old)) return timed_out("Aborted add voter operation for since API_VERSIONS returned an error BROKER_NOT_AVAILABLE");
   old->joins = true;
   old->next_join = world.now();
@@ -158,7 +158,7 @@ Result<std::string> remove(World& world, std::int32_t id) {
   if (decides != nullptr && log.voters_from < decides->high_watermark && !votes(log, id) && is_gone && !c->combined) {
     c->left = true;
     c->joins = false;
-    world.quorum.event = tell(world, EventTone::notice, "Controller {0} has left the cluster", "it does not vote, and does not run", {std::to_string(id)});
+    world.quorum.event = tell(world, EventTone::notice, "quorum.controller_left"_msg, "quorum.controller_left.not_voter_not_running"_msg, {std::to_string(id)});
     return std::string();
   }
   ControllerNode* leader = leading(world);
@@ -171,7 +171,7 @@ Result<std::string> remove(World& world, std::int32_t id) {
     return one == leader->id || (runs(*other) && !is_cut(world, node(*other), node(*leader)) && !is_cut(world, node(*leader), node(*other)));
   });
   if (static_cast<std::size_t>(heard) < voters.value().size() / 2 + 1)
-    return timed_out(fmt::format(HW_WORDS("nobody can decide that: of the {} who would be left to vote {} run, and it takes {}"), voters.value().size(), heard, voters.value().size() / 2 + 1));
+    return timed_out(Text::of("quorum.error.remaining_voters_no_majority"_msg, voters.value().size(), heard, voters.value().size() / 2 + 1));
   c->joins = false;
   write(world, *leader, msg::Decision{msg::Decision::What::voters, nullptr, voters.value()});
   decided(world);
@@ -188,11 +188,11 @@ void bring_back(World& world) {
 
 Status slow_disk(World& world, std::int32_t id, Duration delay) {
   if (world.quorum.controllers.empty()) return only_one();
-  if (delay.us < 0 || delay > secs(3600)) return refused(HW_WORDS("a disk delay is between 0 and 1 hour"));
+  if (delay.us < 0 || delay > secs(3600)) return refused("fault.error.disk_delay_range"_msg);
   ControllerNode* c = find(world, id);
   if (c == nullptr || c->left) return no_such(world, id);
   c->disk_delay = delay;
-  c->fault_event = tell(world, EventTone::notice, delay.us > 0 ? "Controller {0}'s disk takes {1} longer" : "Controller {0}'s disk is no longer delayed", "",
+  c->fault_event = tell(world, EventTone::notice, delay.us > 0 ? "fault.controller_disk_delayed"_msg : "fault.controller_disk_delay_cleared"_msg, "",
                         {std::to_string(id), shown(delay)});
   if (delay.us > 0) return Done{};
   for (auto& [end, decision] : c->writing) end = std::min(end, world.now());

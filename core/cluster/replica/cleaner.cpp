@@ -55,8 +55,8 @@ void tell(World& world, const Broker& broker, const Replica& r, const Cleaned& c
   e.broker = broker.id;
   e.partition = r.tp;
   e.count = cleaned.before - cleaned.after;
-  e.title = "{0}: cleaned {1} of {2} record(s)";
-  e.because = "the topic is compacted: there is a newer record with the same key, or a deletion has had its time";
+  e.title = "log.compacted"_msg;
+  e.because = "log.compacted.superseded_or_expired"_msg;
   e.args = {world.meta.name_of(r.tp), std::to_string(e.count), std::to_string(cleaned.before)};
   e.cause = causes::settings(world, world.meta.topic(r.tp.topic));
   report(world, std::move(e));

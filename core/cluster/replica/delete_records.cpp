@@ -46,7 +46,7 @@ PendingDelete::Part start_delete(World& world, Broker& broker, const std::string
   if (!log_config(broker.config, known.config).deletes) return refuse(ErrorCode::POLICY_VIOLATION);
   part.wanted = asked.offset == -1 ? r->log.high_watermark() : Offset{asked.offset};
   if (part.wanted.v < 0 || part.wanted > r->log.high_watermark()) return refuse(ErrorCode::OFFSET_OUT_OF_RANGE);
-  retention::move_start(world, broker, *r, part.wanted, "a client asked for it (DeleteRecords)", {});
+  retention::move_start(world, broker, *r, part.wanted, "log.records_deleted.client_request"_msg, {});
   part.low_watermark = low_watermark(world, broker, *r);
   part.done = part.low_watermark >= part.wanted;
   return part;

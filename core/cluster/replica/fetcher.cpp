@@ -34,13 +34,13 @@ Offset common_end(const Replica& r, EpochEnd leader_end) {
 void cut(World& world, Broker& broker, Replica& r, EpochEnd leader_end) {
   // Before KIP-279 the leader's word was taken as it came, though it may never have known the epoch.
   const bool as_told = leader_end.end.v >= 0 && !world.preset.has(Rule::epoch_end_names_epoch);
-  replica::truncate(world, broker, r, as_told ? std::min(leader_end.end, r.log.end()) : common_end(r, leader_end), "in the log of leader {0}, epoch {1} ends at offset {2}",
+  replica::truncate(world, broker, r, as_told ? std::min(leader_end.end, r.log.end()) : common_end(r, leader_end), "replica.truncated.epoch_end_offset"_msg,
                     {std::to_string(r.leader.v), std::to_string(leader_end.epoch.v), std::to_string(leader_end.end.v)});
 }
 
 void out_of_range(World& world, Broker& broker, Replica& r, const msg::FetchedPart& part) {
   if (r.log.end() > part.log_end) {
-    replica::truncate(world, broker, r, part.log_end, "the log of leader {0} ends at {1}",
+    replica::truncate(world, broker, r, part.log_end, "replica.truncated.leader_log_end"_msg,
                       {std::to_string(r.leader.v), std::to_string(part.log_end.v)});
   } else {
     r.log.reset_to(part.log_start);

@@ -78,7 +78,7 @@ void become_follower(World& world, Broker& broker, Replica& r, const PartitionSt
   if (new_epoch && s.leader.v >= 0) {
     r.not_before = world.now();
     if (!world.preset.has(Rule::truncates_by_epoch))
-      truncate(world, broker, r, r.log.high_watermark(), "a follower of this age cuts to its own high watermark, {0}, before it fetches",
+      truncate(world, broker, r, r.log.high_watermark(), "replica.truncated.to_high_watermark"_msg,
                {std::to_string(r.log.high_watermark().v)});
     r.must_query_epoch = world.preset.has(Rule::truncates_by_epoch) && !world.preset.has(Rule::truncates_on_fetch) &&
                          !r.log.epochs().empty();
@@ -169,7 +169,7 @@ void process_ended(World& world, Broker& broker, bool clean) {
   broker.topics_asked.clear();
 }
 
-void truncate(World& world, Broker& broker, Replica& r, Offset to, const char* because, std::vector<std::string> args, EventSeq power_loss) {
+void truncate(World& world, Broker& broker, Replica& r, Offset to, TextId because, Texts args, EventSeq power_loss) {
   if (to >= r.log.end()) {
     r.log.truncate_to(to);
     return;
@@ -183,7 +183,7 @@ void truncate(World& world, Broker& broker, Replica& r, Offset to, const char* b
   e.broker = broker.id;
   e.partition = r.tp;
   e.count = removed;
-  e.title = "Broker {3} cut {4} record(s) off {5}: log end {6} \xE2\x86\x92 {7}";
+  e.title = "replica.truncated"_msg;
   e.because = because;
   e.args = std::move(args);
   e.args.resize(3);

@@ -42,7 +42,7 @@ std::size_t too_old(const World& world, const PartitionLog& log, const LogConfig
   return deletable(log, [&](const LogSegment& s) { return (world.now() - s.newest).ms() > config.retention_ms; });
 }
 
-void tell(World& world, const Broker& broker, const Replica& r, Offset from, const char* because, std::vector<std::string> args) {
+void tell(World& world, const Broker& broker, const Replica& r, Offset from, TextId because, Texts args) {
   world.ledger.forget_below(r.slot, r.log.start(), [&world](ProducerIndex p) { return world.producers[static_cast<std::size_t>(p.v)].real; });
   Event e;
   e.kind = EventKind::topic_changed;
@@ -50,7 +50,7 @@ void tell(World& world, const Broker& broker, const Replica& r, Offset from, con
   e.broker = broker.id;
   e.partition = r.tp;
   e.count = r.log.start() - from;
-  e.title = "{3}: {4} old record(s) deleted, the log starts at {5}";
+  e.title = "log.records_deleted"_msg;
   e.because = because;
   e.args = std::move(args);
   e.args.resize(3);
@@ -59,7 +59,7 @@ void tell(World& world, const Broker& broker, const Replica& r, Offset from, con
   report(world, std::move(e));
 }
 
-void drop(World& world, Broker& broker, Replica& r, std::size_t segments, const char* because, std::int64_t limit) {
+void drop(World& world, Broker& broker, Replica& r, std::size_t segments, TextId because, std::int64_t limit) {
   if (segments == 0) return;
   const Offset from = r.log.start();
   idle::wake_for(world, broker, r);
@@ -71,7 +71,7 @@ void drop(World& world, Broker& broker, Replica& r, std::size_t segments, const 
 
 }  // namespace
 
-void move_start(World& world, Broker& broker, Replica& r, Offset to, const char* because, std::vector<std::string> args) {
+void move_start(World& world, Broker& broker, Replica& r, Offset to, TextId because, Texts args) {
   const Offset from = r.log.start();
   if (to <= from) return;
   idle::wake_for(world, broker, r);
@@ -84,8 +84,8 @@ void clean_up(World& world, Broker& broker, Replica& r) {
   const LogConfig config = log_config(broker.config, world.meta.topic(r.tp.topic).config);
   drop(world, broker, r, below_start(r.log), "", 0);
   if (!config.deletes) return;
-  drop(world, broker, r, too_large(r.log, config), "retention.bytes is {0}", config.retention_bytes);
-  drop(world, broker, r, too_old(world, r.log, config), "retention.ms is {0}", config.retention_ms);
+  drop(world, broker, r, too_large(r.log, config), "log.records_deleted.retention_bytes"_msg, config.retention_bytes);
+  drop(world, broker, r, too_old(world, r.log, config), "log.records_deleted.retention_ms"_msg, config.retention_ms);
 }
 
 namespace {
@@ -133,7 +133,7 @@ void after_write(World& world, std::int64_t bytes) {
     kept -= by_age[i];
     until = until + span;
   }
-  const std::vector<std::string> args{std::to_string(before >> 20), std::to_string(most >> 20), shown(Duration{(world.now() - until).us / 1000000 * 1000000})};
+  const Texts args{std::to_string(before >> 20), std::to_string(most >> 20), shown(Duration{(world.now() - until).us / 1000000 * 1000000})};
   each_led(world, [&](Broker& b, Replica& r) {
     Offset to = r.log.high_watermark();
     r.log.visit_from(r.log.start(), [&](const LogEntry& entry) {
@@ -141,7 +141,7 @@ void after_write(World& world, std::int64_t bytes) {
       to = std::min(to, entry.base);
       return false;
     });
-    move_start(world, b, r, to, "real clients' records took {0} MiB of memory, and may take {1} (highwater.log.max.bytes): those older than {2} go", args);
+    move_start(world, b, r, to, "log.records_deleted.memory_limit"_msg, args);
   });
 }
 

@@ -8,7 +8,7 @@ namespace hw::retention {
 
 /// The leader's log starts at `to` from now on; its segments stay until the next look for old ones. `because` as in Event, with its
 /// arguments.
-void move_start(World& world, Broker& broker, Replica& r, Offset to, const char* because, std::vector<std::string> args);
+void move_start(World& world, Broker& broker, Replica& r, Offset to, TextId because, Texts args);
 /// What one look deletes: segments below the log's start, then by retention.bytes, then by retention.ms.
 void clean_up(World& world, Broker& broker, Replica& r);
 /// Real clients wrote so many bytes. Their records are kept in memory: once they take more than highwater.log.max.bytes the oldest go, of

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::int64_t kIntMax = 2147483647;
 
-Error refused(std::string text) { return {ErrorCode::INVALID_CONFIG, std::move(text)}; }
+Error refused(Text text) { return {ErrorCode::INVALID_CONFIG, std::move(text)}; }
 
 std::shared_ptr<const RecordRecipe> recipe_of(const ProducerSettings& s) {
   auto recipe = std::make_shared<RecordRecipe>();
@@ -65,10 +65,10 @@ Status check_idempotence(ProducerSettings& s, const Preset& preset, const cmd::S
 Status check_share(const ConsumerSettings& s, const Preset& preset, const cmd::Settings& given) {
   if (!s.share) {
     for (const char* key : {"acknowledge", "max.poll.records", "share.acquire.mode", "work.ms"})
-      if (given.contains(key)) return refused(fmt::format(HW_WORDS("{} is a setting of share consumers: it goes with share=true"), key));
+      if (given.contains(key)) return refused(Text::of("share.error.setting_requires_share"_msg, key));
     return Done{};
   }
-  if (!preset.has(Rule::share_groups)) return refused(fmt::format(HW_WORDS("there are no share groups in Kafka {}: they came with 4.2"), preset.name));
+  if (!preset.has(Rule::share_groups)) return refused(Text::of("share.error.unsupported_version"_msg, preset.name));
   for (const char* key : {"auto.offset.reset", "enable.auto.commit", "isolation.level", "partition.assignment.strategy", "session.timeout.ms", "heartbeat.interval.ms"})
     if (given.contains(key)) return refused(fmt::format("{} cannot be set when using a share group.", key));
   return Done{};
@@ -124,7 +124,7 @@ Result<ProducerSettings> read_producer_settings(const Preset& preset, const cmd:
   }
   if (Status status = check_idempotence(s, preset, given); !status) return status.error();
   if (!s.transactional_id.empty()) {
-    if (!preset.has(Rule::transactions_by_writing)) return refused(HW_WORDS("transactional.id: simulated producers join transactions as those of Kafka 4 do (KIP-890); real clients can do so with any preset"));
+    if (!preset.has(Rule::transactions_by_writing)) return refused("txn.error.simulated_producer_needs_kafka_4"_msg);
     if (!s.idempotence) return refused("Cannot set a transactional.id without also enabling idempotence.");
   }
   // KafkaProducer.configureDeliveryTimeout.
@@ -135,7 +135,7 @@ Result<ProducerSettings> read_producer_settings(const Preset& preset, const cmd:
   }
   s.retry_backoff_max = std::max(s.retry_backoff_max, s.retry_backoff);
   s.recipe = recipe_of(s);
-  if (s.tombstones > 0 && !s.recipe->has_key()) return refused(HW_WORDS("tombstones: a record that deletes a key must have one; see key and keys"));
+  if (s.tombstones > 0 && !s.recipe->has_key()) return refused("producer.error.tombstone_needs_key"_msg);
   return s;
 }
 

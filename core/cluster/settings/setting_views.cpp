@@ -32,11 +32,11 @@ std::vector<SettingView> settings_of(SettingOf whose, const std::string& preset)
   if (whose == SettingOf::broker && age.has(Rule::knows_elr)) {
     const auto at = std::find_if(out.begin(), out.end(), [](const SettingView& v) { return v.name > setting::kElrVersion; });
     out.insert(at, {setting::kElrVersion, age.has(Rule::elr) ? "1" : "0", age.has(Rule::elr) ? "0" : "1",
-                    "1: replicas that left the ISR while it was too small may still be elected (KIP-966)."});
+                    wording_of("console.config.about.elr_version"_msg)});
   }
   if (whose == SettingOf::broker && age.has(Rule::voters_change)) {
     const auto at = std::find_if(out.begin(), out.end(), [](const SettingView& v) { return v.name > setting::kKraftVersion; });
-    out.insert(at, {setting::kKraftVersion, "1", "0", "0: which controllers vote is fixed for good, as with controller.quorum.voters (KIP-853)."});
+    out.insert(at, {setting::kKraftVersion, "1", "0", wording_of("console.config.about.kraft_version"_msg)});
   }
   return out;
 }

@@ -46,21 +46,21 @@ void go_past(World& world, Broker& broker, std::int64_t tag, Offset last) {
 }
 
 /// Kafka tells nobody but its own log. {3} is the topic, {4} the detail.
-void lose_letters(World& world, Broker& broker, std::int64_t tag, Offset last, const char* because, std::string detail = {}) {
+void lose_letters(World& world, Broker& broker, std::int64_t tag, Offset last, TextId because, std::string detail = {}) {
   const Posting& posting = broker.shares.postings.at(tag);
   CauseScope scope(world, posting.cause);
-  tell_delivery(world, broker, posting.key, EventTone::loss, "Group {0}: no dead letter for {1} record(s) of {2}", because, {posting.topic, std::move(detail)},
+  tell_delivery(world, broker, posting.key, EventTone::loss, "share.dead_letter.not_written"_msg, because, {posting.topic, std::move(detail)},
                 last - posting.next + 1, posting.cause);
   go_past(world, broker, tag, last);
 }
 
-void lose_rest(World& world, Broker& broker, std::int64_t tag, const char* because, std::string detail = {}) {
+void lose_rest(World& world, Broker& broker, std::int64_t tag, TextId because, std::string detail = {}) {
   lose_letters(world, broker, tag, broker.shares.postings.at(tag).of.last, because, std::move(detail));
 }
 
 void post_later(World& world, Broker& broker, std::int64_t tag) {
   Posting& posting = broker.shares.postings.at(tag);
-  if (++posting.tries >= kTriesMax) return lose_rest(world, broker, tag, "in {4} tries no leader of {3} was reached", std::to_string(kTriesMax));
+  if (++posting.tries >= kTriesMax) return lose_rest(world, broker, tag, "share.dead_letter.not_written.leader_unreachable"_msg, std::to_string(kTriesMax));
   look_after(world, broker, tag, backoff(posting.tries));
 }
 
@@ -137,15 +137,15 @@ const Topic* open_topic(World& world, Broker& broker, std::int64_t tag) {
   const Topic* topic = find_topic(world, broker, posting.topic);
   const std::string prefix = broker_setting(world, broker.id, "errors.deadletterqueue.topic.name.prefix");
   if (posting.topic.empty()) {
-    lose_rest(world, broker, tag, "the group names no topic for dead letters any more");
+    lose_rest(world, broker, tag, "share.dead_letter.not_written.no_topic_configured"_msg);
   } else if (!posting.topic.starts_with(prefix)) {
-    lose_rest(world, broker, tag, "the name {3} does not begin with {4} (errors.deadletterqueue.topic.name.prefix)", prefix);
+    lose_rest(world, broker, tag, "share.dead_letter.not_written.wrong_prefix"_msg, prefix);
   } else if (topic != nullptr) {
     const auto takes = topic->config.overrides.find(kTakesLetters);
     if (takes != topic->config.overrides.end() && is_on(&takes->second)) return topic;
-    lose_rest(world, broker, tag, "topic {3} takes none (errors.deadletterqueue.group.enable)");
+    lose_rest(world, broker, tag, "share.dead_letter.not_written.topic_not_enabled"_msg);
   } else if (broker_setting(world, broker.id, "errors.deadletterqueue.auto.create.topics.enable") != "true" || !check_topic_name(posting.topic)) {
-    lose_rest(world, broker, tag, "there is no topic {3}, and it is not made (errors.deadletterqueue.auto.create.topics.enable)");
+    lose_rest(world, broker, tag, "share.dead_letter.not_written.unknown_topic"_msg);
   } else {
     hw::ask(world, node(broker.id), kControllerNode,
             msg::CreateTopic{posting.topic, -1, -1, {{kTakesLetters, "true"}, {"message.timestamp.type", "CreateTime"}}, posting.cause});
@@ -209,11 +209,11 @@ void on_posted(World& world, Broker& broker, std::int64_t tag, ErrorCode error) 
   posting.corr = 0;
   if (error == ErrorCode::NOT_LEADER_OR_FOLLOWER || error == ErrorCode::NETWORK_EXCEPTION) return post_later(world, broker, tag);
   if (error != ErrorCode::NONE)
-    return lose_letters(world, broker, tag, posting.of.singly ? posting.last_sent : posting.of.last, "the leader of {3} answered {4}, and there is no second try",
+    return lose_letters(world, broker, tag, posting.of.singly ? posting.last_sent : posting.of.last, "share.dead_letter.not_written.produce_error"_msg,
                         std::string(error_name(error)));
   CauseScope scope(world, posting.cause);
-  tell_delivery(world, broker, posting.key, EventTone::quiet, "Group {0}: {1} record(s) of {2} went to the dead letters in {3}",
-                posting.of.rejected ? "rejected by a member" : "delivered {4} times without being accepted",
+  tell_delivery(world, broker, posting.key, EventTone::quiet, "share.dead_letter.written"_msg,
+                posting.of.rejected ? "share.dead_letter.written.rejected"_msg : "share.dead_letter.written.delivery_limit"_msg,
                 {posting.topic, std::to_string(posting.of.deliveries)}, posting.last_sent - posting.next + 1, posting.cause);
   go_past(world, broker, tag, posting.last_sent);
 }

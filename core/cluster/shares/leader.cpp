@@ -43,8 +43,8 @@ void tell_archived(World& world, const Broker& broker, const Key& key, const Lim
   for (const StateBatch& b : batches)
     if ((b.state == RecordState::archived || b.state == RecordState::archiving) && b.deliveries >= limits.deliveries) over += b.last - b.first + 1;
   if (over > 0)
-    tell_delivery(world, broker, key, EventTone::trouble, "Group {0} gives up {1} record(s) of {2}",
-                  "delivered {3} times without being accepted (share.delivery.count.limit)", {std::to_string(limits.deliveries)}, over, cause);
+    tell_delivery(world, broker, key, EventTone::trouble, "share.records_archived"_msg,
+                  "share.records_archived.delivery_limit"_msg, {std::to_string(limits.deliveries)}, over, cause);
 }
 
 void look_at_locks(World& world, Broker& broker, const Key& key, Partition& p) {
@@ -246,8 +246,8 @@ EventSeq event_of(const World& world, const Key& key, const Partition& p) {
   return p.event.v > 0 ? p.event : world.meta.partition(world.meta.slot_of(key.second)).leader_event;
 }
 
-EventSeq tell_delivery(World& world, const Broker& broker, const Key& key, EventTone tone, const char* title, const char* because,
-                       std::vector<std::string> args, std::int64_t records, EventSeq cause) {
+EventSeq tell_delivery(World& world, const Broker& broker, const Key& key, EventTone tone, TextId title, TextId because,
+                       Texts args, std::int64_t records, EventSeq cause) {
   Event e;
   e.kind = EventKind::share_delivery;
   e.tone = tone;
@@ -312,8 +312,8 @@ void release(World& world, Broker& broker, const std::string& group, const std::
     if (batches.empty()) continue;
     std::int64_t records = 0;
     for (const StateBatch& b : batches) records += b.last - b.first + 1;
-    const EventSeq told = tell_delivery(world, broker, key, EventTone::notice, "Group {0} gets {1} record(s) of {2} back",
-                                        "the session of the member that held them has ended", {}, records, event_of(world, key, p->second));
+    const EventSeq told = tell_delivery(world, broker, key, EventTone::notice, "share.records_released"_msg,
+                                        "share.records_released.session_ended"_msg, {}, records, event_of(world, key, p->second));
     tell_archived(world, broker, key, limits, batches, told);
     touch(world, key.second);
     begin_write(world, broker, key, p->second, std::move(batches), tag, {key, 0, 0, false});
@@ -401,8 +401,8 @@ void on_lock_timer(World& world, Broker& broker, const Key& key, std::int64_t ta
   if (batches.empty()) return;
   std::int64_t records = 0;
   for (const StateBatch& b : batches) records += b.last - b.first + 1;
-  const EventSeq told = tell_delivery(world, broker, key, EventTone::trouble, "Group {0}: the lock of {1} record(s) of {2} is over",
-                                      "member {3} did not answer for them within {4} (share.record.lock.duration.ms)",
+  const EventSeq told = tell_delivery(world, broker, key, EventTone::trouble, "share.lock_expired"_msg,
+                                      "share.lock_expired.not_acknowledged"_msg,
                                       {fmt::format("{}", fmt::join(members, ", ")), shown(limits.lock)}, records, event_of(world, key, p));
   tell_archived(world, broker, key, limits, batches, told);
   touch(world, key.second);

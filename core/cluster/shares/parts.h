@@ -19,8 +19,8 @@ Replica* led(World& world, Broker& broker, TopicPartition tp);
 /// What led to it that the group reads here: for what a silence brings about.
 EventSeq event_of(const World& world, const Key& key, const Partition& p);
 /// {0} is the group, {1} the records, {2} the partition; `args` follow. `cause`: where nothing is being done now that led to it.
-EventSeq tell_delivery(World& world, const Broker& broker, const Key& key, EventTone tone, const char* title, const char* because,
-                       std::vector<std::string> args, std::int64_t records, EventSeq cause);
+EventSeq tell_delivery(World& world, const Broker& broker, const Key& key, EventTone tone, TextId title, TextId because,
+                       Texts args, std::int64_t records, EventSeq cause);
 void begin_write(World& world, Broker& broker, const Key& key, const Partition& p, std::vector<StateBatch> batches, std::int64_t tag, Write write);
 void on_opened(World& world, Broker& broker, const Asking& asked, const Told& told);
 void on_written(World& world, Broker& broker, const Asking& asked, const Told& told);

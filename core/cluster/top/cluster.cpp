@@ -31,19 +31,19 @@ namespace {
 constexpr std::size_t kTraceMax = 800;
 constexpr std::int32_t kControllersMax = 9;
 
-Error bad(std::string text) { return {ErrorCode::INVALID_CONFIG, std::move(text)}; }
+Error bad(Text text) { return {ErrorCode::INVALID_CONFIG, std::move(text)}; }
 
 Status check_shape(const cmd::CreateCluster& how) {
-  if (how.ids.empty()) return bad(HW_WORDS("a cluster needs at least one broker"));
-  if (how.ids.size() > kBrokersMax) return bad(fmt::format(HW_WORDS("a cluster has at most {} brokers here"), kBrokersMax));
+  if (how.ids.empty()) return bad("cluster.error.no_brokers"_msg);
+  if (how.ids.size() > kBrokersMax) return bad(Text::of("broker.error.too_many"_msg, kBrokersMax));
   for (BrokerId id : how.ids) {
-    if (id.v < 0) return bad(fmt::format(HW_WORDS("broker id {} is negative"), id.v));
-    if (std::count(how.ids.begin(), how.ids.end(), id) > 1) return bad(fmt::format(HW_WORDS("broker id {} stands twice"), id.v));
+    if (id.v < 0) return bad(Text::of("broker.error.negative_id"_msg, id.v));
+    if (std::count(how.ids.begin(), how.ids.end(), id) > 1) return bad(Text::of("cluster.error.duplicate_broker_id"_msg, id.v));
   }
   for (BrokerId id : how.down)
-    if (!contains(how.ids, id)) return bad(fmt::format(HW_WORDS("down= names broker {}, which is not among the brokers"), id.v));
+    if (!contains(how.ids, id)) return bad(Text::of("cluster.error.down_unknown_broker"_msg, id.v));
   if (how.racks.size() > how.ids.size())
-    return bad(fmt::format(HW_WORDS("{} racks for {} brokers: name no more than one for each"), how.racks.size(), how.ids.size()));
+    return bad(Text::of("cluster.error.too_many_racks"_msg, how.racks.size(), how.ids.size()));
   return Done{};
 }
 
@@ -112,11 +112,11 @@ Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
   Status fine = check_shape(how);
   if (!fine) return fine.error();
   std::optional<Preset> preset = find_preset(how.preset);
-  if (!preset) return bad(fmt::format(HW_WORDS("there is no preset '{}' (there are {})"), how.preset, fmt::join(preset_names(), ", ")));
-  if (how.controllers > 0 && !preset->has(Rule::kraft)) return bad(fmt::format(HW_WORDS("preset {} has its metadata in ZooKeeper, and no controllers of its own"), preset->name));
-  if (how.controllers < 0 || how.controllers > kControllersMax) return bad(fmt::format(HW_WORDS("a cluster has at most {} controllers here"), kControllersMax));
-  if (how.combined && static_cast<std::size_t>(how.controllers) > how.ids.size()) return bad(HW_WORDS("combined= counts brokers that are controllers too: there are not so many"));
-  if (how.combined && !how.down.empty()) return bad(HW_WORDS("down= and combined= do not go together: stop the broker afterwards"));
+  if (!preset) return bad(Text::of("cluster.error.unknown_preset"_msg, how.preset, fmt::join(preset_names(), ", ")));
+  if (how.controllers > 0 && !preset->has(Rule::kraft)) return bad(Text::of("cluster.error.controllers_need_kraft"_msg, preset->name));
+  if (how.controllers < 0 || how.controllers > kControllersMax) return bad(Text::of("quorum.error.too_many_controllers"_msg, kControllersMax));
+  if (how.combined && static_cast<std::size_t>(how.controllers) > how.ids.size()) return bad("cluster.error.combined_exceeds_brokers"_msg);
+  if (how.combined && !how.down.empty()) return bad("cluster.error.down_with_combined"_msg);
   Cluster cluster;
   World& world = cluster.world_;
   world.preset = *preset;
@@ -125,14 +125,14 @@ Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
   world.config = defaults_of(*preset);
   for (const auto& [key, value] : how.settings) {
     if (key == setting::kElrVersion) {
-      if (value != "0" && value != "1") return bad(fmt::format(HW_WORDS("Invalid value {} for configuration eligible.leader.replicas.version: 0 or 1"), value));
-      if (value == "1" && !preset->has(Rule::knows_elr)) return bad(fmt::format(HW_WORDS("eligible leader replicas came with Kafka 4.0; preset {} has none"), preset->name));
+      if (value != "0" && value != "1") return bad(Text::of("cluster.error.invalid_elr_version"_msg, value));
+      if (value == "1" && !preset->has(Rule::knows_elr)) return bad(Text::of("cluster.error.elr_unsupported"_msg, preset->name));
       world.preset.set(Rule::elr, value == "1");
       continue;
     }
     if (key == setting::kKraftVersion) {
-      if (value != "0" && value != "1") return bad(fmt::format(HW_WORDS("Invalid value {} for configuration kraft.version: 0 or 1"), value));
-      if (value == "1" && !preset->has(Rule::voters_change)) return bad(fmt::format(HW_WORDS("controllers are added and removed since Kafka 3.9; those of preset {} are fixed"), preset->name));
+      if (value != "0" && value != "1") return bad(Text::of("cluster.error.invalid_kraft_version"_msg, value));
+      if (value == "1" && !preset->has(Rule::voters_change)) return bad(Text::of("cluster.error.dynamic_quorum_unsupported"_msg, preset->name));
       world.preset.set(Rule::voters_change, value == "1");
       continue;
     }
@@ -144,7 +144,7 @@ Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
   // ZooKeeper's clients say that they are there when a third of the session has passed.
   if (!preset->has(Rule::kraft)) world.config.heartbeat_interval = world.config.session_timeout / 3;
   if (world.config.heartbeat_interval >= world.config.session_timeout)
-    return bad(HW_WORDS("broker.heartbeat.interval.ms must be below broker.session.timeout.ms"));
+    return bad("cluster.error.heartbeat_not_below_session_timeout"_msg);
   world.links = sim::Links{world.config.link_delay, how.seed};
   // ELR needs one min ISR for the whole cluster, so Kafka writes it down as a dynamic default (golden a-create-topic).
   if (world.preset.has(Rule::elr)) world.meta.dynamic_defaults[setting::kMinIsr] = std::to_string(world.config.min_isr);

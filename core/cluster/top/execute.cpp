@@ -35,7 +35,7 @@ Ok from(const Status& status, std::string output = {}) {
   if (!status) return status.error();
   return said(std::move(output));
 }
-Error refuse(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+Error refuse(Text text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 template <class C, class... Any>
 constexpr bool kIsOneOf = (std::is_same_v<C, Any> || ...);
@@ -47,12 +47,12 @@ bool is_decided(const Command& command) {
 }
 
 Status check_node(World& world, NodeId n) {
-  if (n == kZookeeperNode) return world.zookeeper.exists ? Status(Done{}) : refuse(HW_WORDS("this cluster has no ZooKeeper: presets up to 2.8 have one"));
+  if (n == kZookeeperNode) return world.zookeeper.exists ? Status(Done{}) : refuse("zookeeper.error.not_in_cluster"_msg);
   if (n.kind == NodeKind::controller && n != kControllerNode && world.zookeeper.exists) return check_node(world, node(BrokerId{controller_id_of(n)}));
   if (n.kind == NodeKind::controller && n != kControllerNode) {
     for (const ControllerNode& c : world.quorum.controllers)
       if (controller_node(c.id) == n) return Done{};
-    return refuse(fmt::format(HW_WORDS("there is no controller {}"), controller_id_of(n)));
+    return refuse(Text::of("quorum.error.unknown_controller"_msg, controller_id_of(n)));
   }
   if (n.kind != NodeKind::broker) return Done{};
   Result<Broker*> b = broker::find(world, BrokerId{n.id});
@@ -77,7 +77,7 @@ void release_held(World& world) {
   }
 }
 
-EventSeq tell_fault(World& world, EventKind kind, const char* title, std::vector<std::string> args, BrokerId broker = kNoBroker,
+EventSeq tell_fault(World& world, EventKind kind, TextId title, Texts args, BrokerId broker = kNoBroker,
                     TopicPartition tp = {}) {
   Event e;
   e.kind = kind;
@@ -89,7 +89,7 @@ EventSeq tell_fault(World& world, EventKind kind, const char* title, std::vector
   return report(world, std::move(e));
 }
 
-EventSeq tell_link(World& world, NodeId from, NodeId to, const char* title, std::vector<std::string> args) {
+EventSeq tell_link(World& world, NodeId from, NodeId to, TextId title, Texts args) {
   Event e;
   e.kind = EventKind::network_fault;
   e.tone = EventTone::notice;
@@ -123,8 +123,8 @@ class Execute {
 
   // --- brokers ---
   Ok operator()(const cmd::BrokerAction& c) {
-    if (c.lose_records < 0) return refuse(HW_WORDS("lose= counts records and cannot be negative"));
-    if (c.lose_records > 0 && c.verb != cmd::BrokerVerb::kill) return refuse(HW_WORDS("lose= goes with kill only"));
+    if (c.lose_records < 0) return refuse("broker.error.lose_negative"_msg);
+    if (c.lose_records > 0 && c.verb != cmd::BrokerVerb::kill) return refuse("broker.error.lose_requires_kill"_msg);
     if (c.broker) {
       Result<Broker*> b = broker::find(world_, *c.broker);
       if (!b) return b.error();
@@ -139,8 +139,8 @@ class Execute {
     if (world_.zookeeper.exists) {
       const BrokerId host = world_.zookeeper.controller;
       if (c.controller && (c.verb == cmd::BrokerVerb::start || c.verb == cmd::BrokerVerb::resume || BrokerId{*c.controller} == host)) return (*this)(cmd::BrokerAction{c.verb, BrokerId{*c.controller}, 0});
-      if (c.controller) return refuse(fmt::format(HW_WORDS("broker {} is not the controller"), *c.controller));
-      if (host.v < 0) return refuse(HW_WORDS("no broker is the controller just now"));
+      if (c.controller) return refuse(Text::of("zookeeper.error.broker_not_controller"_msg, *c.controller));
+      if (host.v < 0) return refuse("zookeeper.error.no_controller"_msg);
       return (*this)(cmd::BrokerAction{c.verb, host, 0});
     }
     const std::int32_t id = c.controller.value_or(world_.quorum.active);  // inside a broker it lives and dies with that one
@@ -158,21 +158,21 @@ class Execute {
     Result<Slot> slot = find_partition(world_, c.partition);
     if (!slot) return slot.error();
     Broker* leader = world_.broker(world_.meta.partition(slot.value()).now().leader);
-    if (leader == nullptr || !leader->working()) return refuse(fmt::format(HW_WORDS("{}-{} has no leader"), c.partition.topic, c.partition.partition));
+    if (leader == nullptr || !leader->working()) return refuse(Text::of("partition.error.no_leader"_msg, c.partition.topic, c.partition.partition));
     idle::wake_all(world_, *leader);
     const ErrorCode error = replica::delete_before(world_, *leader, c.partition.topic, c.partition.partition, c.before);
     if (error != ErrorCode::NONE) return Error{error, std::string(error_text(error))};
     return said("");
   }
   Ok operator()(const cmd::ResetOffsets&) {
-    return refuse(HW_WORDS("a simulated consumer begins where auto.offset.reset says; kafka-consumer-groups.sh sets offsets of real clients, over an open port"));
+    return refuse("group.error.reset_offsets_simulated"_msg);
   }
   Ok operator()(const cmd::KillLeader& c) {
     Result<Slot> slot = find_partition(world_, c.partition);
     if (!slot) return slot.error();
     BrokerId leader = world_.meta.partition(slot.value()).now().leader;
     Broker* b = world_.broker(leader);
-    if (b == nullptr) return refuse(fmt::format(HW_WORDS("{}-{} has no leader"), c.partition.topic, c.partition.partition));
+    if (b == nullptr) return refuse(Text::of("partition.error.no_leader"_msg, c.partition.topic, c.partition.partition));
     return from(broker::act(world_, *b, cmd::BrokerVerb::kill, 0), fmt::format("killed broker {}", leader.v));
   }
   Ok operator()(const cmd::Drain& c) {
@@ -187,19 +187,19 @@ class Execute {
     const Partition& p = world_.meta.partition(slot.value());
     const PartitionState& s = p.now();
     const std::int32_t min_isr = effective_min_isr(world_, world_.meta.topic(p.tp.topic), s.replicas.size());
-    if (min_isr <= 1) return refuse(HW_WORDS("min.insync.replicas is 1: below it there is no leader; kill the leader instead"));
+    if (min_isr <= 1) return refuse("isr.error.min_isr_is_one"_msg);
     const std::vector<BrokerId> victims = api::stopped_for_min_isr(s.isr, s.leader, min_isr, [&](BrokerId id) { return world_.broker(id)->process_alive(); });
-    if (victims.empty()) return refuse(fmt::format(HW_WORDS("{} is below min.insync.replicas {} already"), world_.meta.name_of(p.tp), min_isr));
+    if (victims.empty()) return refuse(Text::of("isr.error.already_under_min_isr"_msg, world_.meta.name_of(p.tp), min_isr));
     const bool kill = c.how == "kill";
     for (BrokerId id : victims) {
       Broker& b = *world_.broker(id);
       // A hung process hears no signal that asks it to stop.
       if (kill || !broker::act(world_, b, cmd::BrokerVerb::stop, 0)) (void)broker::act(world_, b, cmd::BrokerVerb::kill, 0);
     }
-    return said(render("{0} broker(s) {1}", {kill ? "killed" : "stopped", join(victims)}));
+    return said(render("console.broker.action_done"_msg, {kill ? "killed" : "stopped", join(victims)}));
   }
   Ok operator()(const cmd::BringBack&) {
-    const EventSeq seq = world_.heal_event = tell_fault(world_, EventKind::network_fault, "All faults are taken away", {});
+    const EventSeq seq = world_.heal_event = tell_fault(world_, EventKind::network_fault, "fault.all_cleared"_msg, {});
     CauseScope scope(world_, seq);
     world_.links.heal_all();
     for (Broker& b : world_.brokers) {
@@ -227,38 +227,38 @@ class Execute {
   Ok operator()(const cmd::LagBroker& c) {
     Result<Broker*> b = broker::find(world_, c.broker);
     if (!b) return b.error();
-    if (c.lag.us < 0 || c.lag > kFaultMax) return refuse(HW_WORDS("a lag is between 0 and 1 hour"));
+    if (c.lag.us < 0 || c.lag > kFaultMax) return refuse("fault.error.lag_range"_msg);
     idle::wake_all(world_, *b.value());
     b.value()->lag = c.lag;
-    b.value()->fault_event = tell_fault(world_, EventKind::network_fault, c.lag.us > 0 ? "Broker {0}'s fetches take {1} longer" : "Broker {0}'s fetches are no longer delayed",
+    b.value()->fault_event = tell_fault(world_, EventKind::network_fault, c.lag.us > 0 ? "fault.broker_fetches_delayed"_msg : "fault.broker_fetch_delay_cleared"_msg,
                {std::to_string(c.broker.v), shown(c.lag)}, c.broker);
     return said("");
   }
   Ok operator()(const cmd::SlowDisk& c) {
     Result<Broker*> b = broker::find(world_, c.broker);
     if (!b) return b.error();
-    if (c.delay.us < 0 || c.delay > kFaultMax) return refuse(HW_WORDS("a disk delay is between 0 and 1 hour"));
+    if (c.delay.us < 0 || c.delay > kFaultMax) return refuse("fault.error.disk_delay_range"_msg);
     b.value()->disk_delay = c.delay;
-    b.value()->fault_event = tell_fault(world_, EventKind::network_fault, c.delay.us > 0 ? "Broker {0}'s disk takes {1} longer" : "Broker {0}'s disk is no longer delayed",
+    b.value()->fault_event = tell_fault(world_, EventKind::network_fault, c.delay.us > 0 ? "fault.broker_disk_delayed"_msg : "fault.broker_disk_delay_cleared"_msg,
                {std::to_string(c.broker.v), shown(c.delay)}, c.broker);
     return said("");
   }
   Ok operator()(const cmd::SlowController& c) { return from(quorum::slow_disk(world_, c.controller, c.delay)); }
   Ok operator()(const cmd::LinkDelay& c) {
-    if (c.delay.us < 0 || c.delay > kFaultMax) return refuse(HW_WORDS("a delay is between 0 and 1 hour"));
-    return link(c.from, c.to, "Link {0} \xE2\x86\x92 {1}: {2} longer", shown(c.delay), [&](sim::LinkFault& f) { f.delay = c.delay; });
+    if (c.delay.us < 0 || c.delay > kFaultMax) return refuse("link.error.delay_range"_msg);
+    return link(c.from, c.to, "link.delayed"_msg, shown(c.delay), [&](sim::LinkFault& f) { f.delay = c.delay; });
   }
   Ok operator()(const cmd::LinkJitter& c) {
-    if (c.jitter.us < 0 || c.jitter > kFaultMax) return refuse(HW_WORDS("a jitter is between 0 and 1 hour"));
-    return link(c.from, c.to, "Link {0} \xE2\x86\x92 {1}: up to {2} longer, by chance", shown(c.jitter), [&](sim::LinkFault& f) { f.jitter = c.jitter; });
+    if (c.jitter.us < 0 || c.jitter > kFaultMax) return refuse("link.error.jitter_range"_msg);
+    return link(c.from, c.to, "link.jitter_set"_msg, shown(c.jitter), [&](sim::LinkFault& f) { f.jitter = c.jitter; });
   }
   Ok operator()(const cmd::LinkLoss& c) {
-    if (!(c.fraction >= 0 && c.fraction <= 1)) return refuse(HW_WORDS("a loss is between 0% and 100%"));
-    return link(c.from, c.to, "Link {0} \xE2\x86\x92 {1} loses {2} of its packets", fmt::format("{}%", c.fraction * 100),
+    if (!(c.fraction >= 0 && c.fraction <= 1)) return refuse("link.error.loss_range"_msg);
+    return link(c.from, c.to, "link.packet_loss_set"_msg, fmt::format("{}%", c.fraction * 100),
                 [&](sim::LinkFault& f) { f.loss = c.fraction; });
   }
   Ok operator()(const cmd::LinkCut& c) {
-    return link(c.from, c.to, "Link {0} \xE2\x86\x92 {1} is cut", "", [](sim::LinkFault& f) { f.cut = true; });
+    return link(c.from, c.to, "link.cut"_msg, "", [](sim::LinkFault& f) { f.cut = true; });
   }
   Ok operator()(const cmd::Heal& c) {
     if (c.link) {
@@ -267,10 +267,10 @@ class Execute {
       world_.links.heal(c.link->first, c.link->second);
       const auto [a, b] = *c.link;
       world_.link_events[*c.link] =
-          tell_link(world_, a, b, "Link {0} \xE2\x86\x92 {1} is healed", {node_name(world_, a), node_name(world_, b)});
+          tell_link(world_, a, b, "link.healed"_msg, {node_name(world_, a), node_name(world_, b)});
     } else {
       world_.links.heal_all();
-      world_.heal_event = tell_fault(world_, EventKind::network_fault, "All links are healed", {});
+      world_.heal_event = tell_fault(world_, EventKind::network_fault, "link.all_healed"_msg, {});
     }
     release_held(world_);
     return said("");
@@ -279,16 +279,16 @@ class Execute {
     return with_replica(c.partition, c.broker, [&](Broker& b, Replica& r) {
       idle::wake_for(world_, b, r);
       r.frozen = c.frozen;
-      r.fault_event = tell_fault(world_, EventKind::replica_fault, c.frozen ? "Replica {0} on broker {1} is frozen" : "Replica {0} on broker {1} fetches again",
+      r.fault_event = tell_fault(world_, EventKind::replica_fault, c.frozen ? "replica.frozen"_msg : "replica.thawed"_msg,
                  {world_.meta.name_of(r.tp), std::to_string(b.id.v)}, b.id, r.tp);
       fetcher::kick_all(world_, b);
     });
   }
   Ok operator()(const cmd::ReplicaSlow& c) {
-    if (c.delay.us < 0 || c.delay > kFaultMax) return refuse(HW_WORDS("a delay is between 0 and 1 hour"));
+    if (c.delay.us < 0 || c.delay > kFaultMax) return refuse("link.error.delay_range"_msg);
     return with_replica(c.partition, c.broker, [&](Broker& b, Replica& r) {
       r.slow = c.delay;
-      r.fault_event = tell_fault(world_, EventKind::replica_fault, "Replica {0} on broker {1} waits {2} before each fetch",
+      r.fault_event = tell_fault(world_, EventKind::replica_fault, "replica.fetch_delayed"_msg,
                  {world_.meta.name_of(r.tp), std::to_string(b.id.v), shown(c.delay)}, b.id, r.tp);
     });
   }
@@ -336,7 +336,7 @@ class Execute {
   template <class Other>
     requires(Other::sort != cmd::Sort::act)
   Ok operator()(const Other&) {
-    return refuse(HW_WORDS("this is a question, or moves time: ask the session"));
+    return refuse("command.error.needs_session"_msg);
   }
 
  private:
@@ -347,14 +347,14 @@ class Execute {
   }
 
   template <class F>
-  Ok link(NodeId a, NodeId b, const char* title, std::string value, F f) {
+  Ok link(NodeId a, NodeId b, TextId title, std::string value, F f) {
     // The broker that is the controller now: the next one has its own way to ZooKeeper.
     for (NodeId* end : {&a, &b})
       if (world_.zookeeper.exists && *end == kControllerNode && (a == kZookeeperNode || b == kZookeeperNode) && world_.zookeeper.controller.v >= 0)
         *end = node(world_.zookeeper.controller);
     for (NodeId n : {a, b})
       if (Status fine = check_node(world_, n); !fine) return fine.error();
-    if (a == b) return refuse(HW_WORDS("a link joins two different nodes"));
+    if (a == b) return refuse("link.error.same_node"_msg);
     wake_between(a, b);
     f(world_.links.fault(a, b));
     world_.link_events[{a, b}] = tell_link(world_, a, b, title, {node_name(world_, a), node_name(world_, b), std::move(value)});
@@ -372,7 +372,7 @@ class Execute {
     // Given its replica a moment ago, the broker may not know of it yet: the fault waits for it there.
     if ((r == nullptr || !r->hosted) && contains(replicas, id)) r = &replica::expect(world_, *b.value(), slot.value());
     else if (r == nullptr || !r->hosted)
-      return refuse(fmt::format(HW_WORDS("broker {} has no replica of {}-{} (Replicas: {})"), id.v, name.topic, name.partition, join(replicas)));
+      return refuse(Text::of("replica.error.not_on_broker"_msg, id.v, name.topic, name.partition, join(replicas)));
     touch(world_, r->tp);
     f(*b.value(), *r);
     return said("");
@@ -390,7 +390,7 @@ msg::Message* find_message(World& world, MessageId id) {
   return nullptr;
 }
 
-Error no_such_packet(MessageId id) { return refuse(fmt::format(HW_WORDS("packet {} is not on its way (any more)"), id.v)); }
+Error no_such_packet(MessageId id) { return refuse(Text::of("packet.error.not_in_flight"_msg, id.v)); }
 
 Ok Execute::operator()(const cmd::HoldPacket& c) {
   idle::wake_sender(world_, c.message);
@@ -398,7 +398,7 @@ Ok Execute::operator()(const cmd::HoldPacket& c) {
   msg::Message* found = find_message(world_, c.message);
   // One that has arrived may still wait for a disk, or for a process that hangs.
   if (found == nullptr || (!found->held && found->arrives <= world_.now())) return no_such_packet(c.message);
-  if (found->held) return refuse(fmt::format(HW_WORDS("packet {} stands at a cut: heal the link first"), c.message.v));
+  if (found->held) return refuse(Text::of("packet.error.blocked_by_cut_link"_msg, c.message.v));
   const NodeId from = found->from, to = found->to;
   // Its own time to arrive, when it comes, sends it on to the new one (Cluster::deliver); those behind it follow in their order.
   const auto place = [](const msg::Message& m) { return std::tuple(m.arrives, m.sent, m.id); };
@@ -414,7 +414,7 @@ Ok Execute::operator()(const cmd::HoldPacket& c) {
   }
   sim::LinkFault& link = world_.links.fault(from, to);
   link.last_arrival = std::max(link.last_arrival, at);
-  world_.link_events[{from, to}] = tell_link(world_, from, to, "Packet {0} from {1} to {2} is held back for {3}",
+  world_.link_events[{from, to}] = tell_link(world_, from, to, "packet.delayed"_msg,
                                              {std::to_string(c.message.v), node_name(world_, from), node_name(world_, to), shown(c.delay)});
   return said("");
 }
@@ -435,7 +435,7 @@ Ok Execute::operator()(const cmd::DropPacket& c) {
     }
     // Not before here: sending may move the table of messages.
     world_.link_events[{asker, target}] =
-        tell_link(world_, asker, target, "Packet {0} from {1} to {2} was dropped, and its connection with it",
+        tell_link(world_, asker, target, "packet.dropped"_msg,
                   {std::to_string(c.message.v), node_name(world_, asker), node_name(world_, target)});
     if (!was_answer && (asker.kind != NodeKind::controller || world_.zookeeper.exists)) answer(world_, target, asker, corr, msg::Disconnected{});
     return said("");

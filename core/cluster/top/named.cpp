@@ -12,15 +12,15 @@ Result<Slot> find_partition(const World& world, const cmd::PartitionName& name) 
     return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("Topic '{}' does not exist as expected", name.topic)};
   if (name.partition < 0 || name.partition >= static_cast<std::int32_t>(topic->slots.size()))
     return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION,
-                 fmt::format(HW_WORDS("topic {} has partitions 0 to {}, not {}"), name.topic, topic->slots.size() - 1, name.partition)};
+                 Text::of("topic.error.partition_out_of_range"_msg, name.topic, topic->slots.size() - 1, name.partition)};
   return topic->slots[static_cast<std::size_t>(name.partition)];
 }
 
-std::string node_name(const World& world, NodeId n) {
+Text node_name(const World& world, NodeId n) {
   const auto at = static_cast<std::size_t>(n.id);
-  if (n == kControllerNode) return HW_WORDS("controller");
+  if (n == kControllerNode) return "node.controller"_msg;
   if (n == kZookeeperNode) return "ZooKeeper";
-  if (n.kind == NodeKind::controller) return fmt::format(HW_WORDS("controller {}"), controller_id_of(n));
+  if (n.kind == NodeKind::controller) return Text::of("node.controller_with_id"_msg, controller_id_of(n));
   if (n.kind == NodeKind::producer && at < world.producers.size()) return world.producers[at].name;
   if (n.kind == NodeKind::consumer && at < world.consumers.size()) return world.consumers[at].name;
   if (n.kind != NodeKind::external) return std::to_string(n.id);

@@ -11,6 +11,6 @@ namespace hw {
 /// Errors: there is no such topic, or it has no such partition.
 Result<Slot> find_partition(const World& world, const cmd::PartitionName& name);
 /// A broker by its number, a client by its name: both are counted from 0.
-std::string node_name(const World& world, NodeId n);
+Text node_name(const World& world, NodeId n);
 
 }  // namespace hw

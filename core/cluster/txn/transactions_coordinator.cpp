@@ -58,8 +58,8 @@ ErrorCode check_producer(const Transaction* t, std::int64_t producer_id, std::in
 }
 
 void tell_fenced(World& world, const Broker& broker, const std::string& id, const Place& at, std::int16_t epoch) {
-  tell(world, broker, EventKind::produce_error, EventTone::trouble, "A producer of transactional id {0} is fenced",
-       "it has epoch {1}, and a newer one began with epoch {2}", {id, std::to_string(epoch), std::to_string(at.transaction->now.epoch)}, {},
+  tell(world, broker, EventKind::produce_error, EventTone::trouble, "txn.transactional_id_producer_fenced"_msg,
+       "txn.producer_fenced.newer_producer"_msg, {id, std::to_string(epoch), std::to_string(at.transaction->now.epoch)}, {},
        client_of(world, at.partition, *at.transaction));
 }
 
@@ -83,8 +83,8 @@ void init_producer_id(World& world, Broker& broker, const std::string& id, Durat
   if (!known_producer(t, expected)) return go_on(world, broker, then, {ErrorCode::PRODUCER_FENCED});
   if (t.now.state == TransactionState::ongoing) {
     // The open transaction is aborted first. The client comes again, and then gets an epoch of its own.
-    const EventSeq seq = tell(world, broker, EventKind::warning, EventTone::notice, "Transaction {0} is aborted",
-                              "a producer of the same transactional id began anew", {id});
+    const EventSeq seq = tell(world, broker, EventKind::warning, EventTone::notice, "txn.aborted"_msg,
+                              "txn.aborted.producer_restarted"_msg, {id});
     CauseScope scope(world, seq);
     return fence_and_abort(world, broker, at.partition, *at.home, t, std::move(then));
   }

@@ -180,8 +180,8 @@ void end_transaction(World& world, Broker& broker, const std::string& id, std::i
   if (client_version < 2 && t.now.producer_id != producer_id) return go_on(world, broker, then, {ErrorCode::INVALID_PRODUCER_ID_MAPPING});
   const Decision what = client_version < 2 ? decide_old(t, producer_epoch, commit) : decide_new(t, producer_id, producer_epoch, commit);
   if (what.error == ErrorCode::PRODUCER_FENCED)
-    tell(world, broker, EventKind::produce_error, EventTone::trouble, "A producer of transactional id {0} is fenced",
-         "it ends a transaction with epoch {1}, and epoch {2} is in force", {id, std::to_string(producer_epoch), std::to_string(t.now.epoch)}, {},
+    tell(world, broker, EventKind::produce_error, EventTone::trouble, "txn.transactional_id_producer_fenced"_msg,
+         "txn.producer_fenced.stale_epoch"_msg, {id, std::to_string(producer_epoch), std::to_string(t.now.epoch)}, {},
          client_of(world, at.partition, t));
   if (what.error != ErrorCode::NONE) return go_on(world, broker, then, {what.error});
   if (!what.write) return go_on(world, broker, then, {ErrorCode::NONE, t.now.producer_id, t.now.epoch});

@@ -47,8 +47,8 @@ void abort_timed_out(World& world, Broker& broker) {
       if (timed_out(world, t) && !t.pending) over.push_back(id);
     for (const std::string& id : over) {
       Transaction& t = home.transactions.at(id);
-      const EventSeq seq = tell(world, broker, EventKind::warning, EventTone::trouble, "Transaction {0} is aborted",
-                                "it was not ended within {1} (transaction.timeout.ms)", {id, shown(t.now.timeout)}, {}, client_of(world, partition, t));
+      const EventSeq seq = tell(world, broker, EventKind::warning, EventTone::trouble, "txn.aborted"_msg,
+                                "txn.aborted.timeout"_msg, {id, shown(t.now.timeout)}, {}, client_of(world, partition, t));
       CauseScope scope(world, seq);
       fence_and_abort(world, broker, partition, home, t, Nothing{});
     }
@@ -132,8 +132,8 @@ EventSeq client_of(const World& world, std::int32_t partition, const Transaction
   return home.v < 0 ? EventSeq{0} : world.meta.partition(home).leader_event;
 }
 
-EventSeq tell(World& world, const Broker& broker, EventKind kind, EventTone tone, const char* title, const char* because,
-              std::vector<std::string> args, TopicPartition tp, EventSeq cause) {
+EventSeq tell(World& world, const Broker& broker, EventKind kind, EventTone tone, TextId title, TextId because,
+              Texts args, TopicPartition tp, EventSeq cause) {
   Event e;
   e.cause = cause;
   e.kind = kind;

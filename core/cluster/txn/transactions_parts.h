@@ -78,7 +78,7 @@ void watch(World& world, Broker& broker);
 /// The event of the client that began it last; where another broker was its coordinator then, what made this one it.
 EventSeq client_of(const World& world, std::int32_t partition, const Transaction& t);
 /// One line of the event log about a transaction.
-EventSeq tell(World& world, const Broker& broker, EventKind kind, EventTone tone, const char* title, const char* because,
-              std::vector<std::string> args, TopicPartition tp = {}, EventSeq cause = EventSeq{0});
+EventSeq tell(World& world, const Broker& broker, EventKind kind, EventTone tone, TextId title, TextId because,
+              Texts args, TopicPartition tp = {}, EventSeq cause = EventSeq{0});
 
 }  // namespace hw::txn

@@ -88,8 +88,8 @@ void report_moved(World& world, const Broker& broker, const Home& home, const Re
   if (home.transactions.empty()) return;
   const EventSeq seq = world.meta.partition(r.slot).leader_event;
   CauseScope scope(world, seq);
-  tell(world, broker, EventKind::coordinator_moved, EventTone::notice, "Broker {0} coordinates the transactions of {1} transactional id(s) now",
-       "broker {0} leads {2}, which holds their state",
+  tell(world, broker, EventKind::coordinator_moved, EventTone::notice, "txn.coordinator_elected"_msg,
+       "txn.coordinator_elected.leads_state_partition"_msg,
        {std::to_string(broker.id.v), std::to_string(home.transactions.size()), world.meta.name_of(r.tp)}, r.tp);
 }
 

@@ -38,7 +38,7 @@ fact::Loss loss_of(const std::vector<LostRun>& runs, bool unconfirmed) {
 }
 
 void report_change(World& world, const Broker& leader, const Replica& r, const Ledger::Change& change, EventSeq why) {
-  const auto tell = [&](EventKind kind, std::int64_t n, const char* title, const char* because, bool unconfirmed) {
+  const auto tell = [&](EventKind kind, std::int64_t n, TextId title, TextId because, bool unconfirmed) {
     if (n == 0) return;
     Event e;
     e.kind = kind;
@@ -57,11 +57,11 @@ void report_change(World& world, const Broker& leader, const Replica& r, const L
     }
     report(world, std::move(e));
   };
-  tell(EventKind::records_lost, change.lost, "{0} lost {1} acknowledged record(s)",
-       "the leader's log on broker {2} does not have offsets {3}", false);
-  tell(EventKind::records_lost, change.lost_unconfirmed, "{0} lost {1} record(s) sent with acks=0",
-       "the leader's log on broker {2} does not have offsets {3}", true);
-  tell(EventKind::records_back, change.back, "{0} has {1} lost record(s) again", "the new leader, broker {2}, has them", false);
+  tell(EventKind::records_lost, change.lost, "records.lost.acknowledged"_msg,
+       "records.lost.missing_on_leader"_msg, false);
+  tell(EventKind::records_lost, change.lost_unconfirmed, "records.lost.acks_0"_msg,
+       "records.lost.missing_on_leader"_msg, true);
+  tell(EventKind::records_back, change.back, "records.recovered"_msg, "records.recovered.on_new_leader"_msg, false);
 }
 
 // The election that began an epoch. A newer one may have been held before its leader heard of it.
@@ -119,8 +119,8 @@ void acked(World& world, std::int64_t batch, const Acked& how, std::optional<std
   e.broker = how.by;
   e.count = lost->count;
   e.cause = lost->election;
-  e.title = "{0}: what broker {1} acknowledged from offset {2} on is lost";
-  e.because = "broker {3} leads since epoch {4}, and does not have it";
+  e.title = "records.lost.acknowledged_by_old_leader"_msg;
+  e.because = "records.lost.missing_on_new_leader"_msg;
   e.args = {world.meta.name_of(lost->tp), std::to_string(how.by.v), std::to_string(lost->first.v), std::to_string(p.last_leader.v),
             std::to_string(p.last_leader_epoch.v)};
   report(world, std::move(e));

@@ -15,7 +15,7 @@ void reply_with(World& world, const Caller& caller, std::shared_ptr<const void> 
   send_answer(world, caller, Answer{caller.request, std::move(body), false, {}});
 }
 void reply_nothing(World& world, const Caller& caller) { send_answer(world, caller, Answer{caller.request, nullptr, false, {}}); }
-void reply_close(World& world, const Caller& caller, std::string why) {
+void reply_close(World& world, const Caller& caller, Text why) {
   send_answer(world, caller, Answer{caller.request, nullptr, true, std::move(why)});
 }
 

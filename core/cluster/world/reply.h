@@ -25,7 +25,7 @@ void reply_with(World& world, const Caller& caller, std::shared_ptr<const void> 
 /// The request has no answer (acks=0), and the connection may send its next.
 void reply_nothing(World& world, const Caller& caller);
 /// The connection is to be closed. `why`: a sentence for the event log where it is the client's fault.
-void reply_close(World& world, const Caller& caller, std::string why = {});
+void reply_close(World& world, const Caller& caller, Text why = {});
 
 template <class Response>
 void reply(World& world, const Caller& caller, Response response) {

@@ -44,8 +44,8 @@ void end_session(World& world, ZookeeperSession& s, bool expired) {
   s.ended = world.now();
   const bool controlled = world.zookeeper.controller == s.broker;
   s.event = !expired ? process.state_event
-                     : tell(world, EventKind::broker_fenced, EventTone::trouble, s.broker, controlled ? "ZooKeeper ended the session of broker {0}, the controller" : "ZooKeeper ended the session of broker {0}",
-                            "no sign of it for {1} (zookeeper.session.timeout.ms)",
+                     : tell(world, EventKind::broker_fenced, EventTone::trouble, s.broker, controlled ? "zookeeper.session_expired_controller"_msg : "zookeeper.session_expired"_msg,
+                            "zookeeper.session_expired.no_heartbeat"_msg,
                             {std::to_string(s.broker.v), shown(world.now() - world.meta.broker(s.broker)->last_contact)}, causes::silence(world, process));
   if (controlled) {
     world.zookeeper.controller = kNoBroker;
@@ -64,8 +64,8 @@ void on_register(World& world, const msg::Message& m, const msg::RegisterBroker&
   }
   const bool fresh = !s.alive;
   if (fresh) {
-    const char* because = s.incarnation == r.incarnation ? "it has a new session: the old one had ended" : r.clean_start ? "it started" : "it started after an unclean shutdown";
-    s.event = tell(world, EventKind::broker_registered, EventTone::quiet, s.broker, "Broker {0} registered", because, {std::to_string(s.broker.v)},
+    TextId because = s.incarnation == r.incarnation ? "zookeeper.broker_registered.new_session"_msg : r.clean_start ? "broker.registered.started"_msg : "broker.registered.unclean_restart"_msg;
+    s.event = tell(world, EventKind::broker_registered, EventTone::quiet, s.broker, "broker.registered"_msg, because, {std::to_string(s.broker.v)},
                    causes::return_of(world, *world.broker(s.broker)));
     s.alive = true;
     s.incarnation = r.incarnation;
@@ -94,8 +94,8 @@ void on_claim(World& world, const msg::Message& m) {
   if (z.controller.v < 0 && s.alive) {
     ++z.epoch;
     z.controller = s.broker;
-    z.event = tell(world, EventKind::controller, EventTone::notice, s.broker, "Broker {0} won /controller, epoch {1}",
-                   "there was none any more, and it was the first to notice", {std::to_string(s.broker.v), std::to_string(z.epoch)}, std::max(z.event, s.event));
+    z.event = tell(world, EventKind::controller, EventTone::notice, s.broker, "zookeeper.controller_elected"_msg,
+                   "zookeeper.controller_elected.created_znode"_msg, {std::to_string(s.broker.v), std::to_string(z.epoch)}, std::max(z.event, s.event));
   }
   answer(world, m, msg::ClaimAnswer{z.controller.v, z.epoch});
 }
@@ -147,7 +147,7 @@ bool reaches_zookeeper(const World& world, BrokerId broker) {
   return world.zookeeper.runs && !is_cut(world, node(broker), kZookeeperNode) && !is_cut(world, kZookeeperNode, node(broker));
 }
 
-EventSeq tell(World& world, EventKind kind, EventTone tone, BrokerId broker, const char* title, const char* because, std::vector<std::string> args, EventSeq cause) {
+EventSeq tell(World& world, EventKind kind, EventTone tone, BrokerId broker, TextId title, TextId because, Texts args, EventSeq cause) {
   Event e;
   e.kind = kind;
   e.tone = tone;
@@ -205,15 +205,15 @@ void on_timer(World& world, timer::FenceCheck) {
 
 Status act(World& world, bool start) {
   Zookeeper& z = world.zookeeper;
-  const auto refused = [](const char* text) { return Error{ErrorCode::INVALID_REQUEST, text}; };
-  if (!z.exists) return refused(HW_WORDS("this cluster has no ZooKeeper: presets up to 2.8 have one"));
-  if (z.runs == start) return refused(start ? HW_WORDS("ZooKeeper is running already") : HW_WORDS("ZooKeeper is not running"));
+  const auto refused = [](Text text) { return Error{ErrorCode::INVALID_REQUEST, text}; };
+  if (!z.exists) return refused("zookeeper.error.not_in_cluster"_msg);
+  if (z.runs == start) return refused(start ? "zookeeper.error.already_running"_msg : "zookeeper.error.not_running"_msg);
   z.runs = start;
   if (!start) {
-    z.event = tell(world, EventKind::controller, EventTone::loss, kNoBroker, "ZooKeeper has stopped", "all of it, by a stop", {}, EventSeq{0});
+    z.event = tell(world, EventKind::controller, EventTone::loss, kNoBroker, "zookeeper.stopped"_msg, "zookeeper.stopped.by_command"_msg, {}, EventSeq{0});
     return Done{};
   }
-  z.event = tell(world, EventKind::controller, EventTone::good, kNoBroker, "ZooKeeper runs again", "it knows what it knew, and gives each session its whole time", {}, EventSeq{0});
+  z.event = tell(world, EventKind::controller, EventTone::good, kNoBroker, "zookeeper.restarted"_msg, "zookeeper.restarted.state_kept"_msg, {}, EventSeq{0});
   for (const ZookeeperSession& s : z.sessions)
     if (s.alive) world.meta.broker(s.broker)->last_contact = world.now();
   for (const MessagePlace at : std::exchange(z.inbox, {})) {

@@ -32,11 +32,11 @@ void follow_sessions(World& world, ZookeeperSession& host, EventSeq read) {
     if (!r.registered || r.fenced || (s.alive && s.epoch == r.epoch)) continue;
     controller::Gone one;
     one.broker = s.broker;
-    one.because = "broker {0} has no session in ZooKeeper any more";
+    one.because = "zookeeper.broker_down.no_session"_msg;
     one.args = {std::to_string(s.broker.v)};
     one.cause = s.event;
     if (read.v > 0) {
-      one.because = "broker {0} is gone, and for {1} nobody could elect: the controller was gone too";
+      one.because = "zookeeper.broker_down.no_controller"_msg;
       one.args.push_back(shown(world.now() - (s.alive ? world.now() : s.ended)));
       one.cause = read;
     }
@@ -56,8 +56,8 @@ void take_over(World& world, ZookeeperSession& host) {
   HostedController& h = host.hosted;
   h.ready = kNever;
   if (controllers::hosting(world) != &host) return;  // another has won since
-  const EventSeq read = tell(world, EventKind::controller, EventTone::good, host.broker, "Broker {0} is ready as the controller: it has read the state of {1} partition(s)",
-                             "what is not decided yet is decided now", {std::to_string(host.broker.v), std::to_string(partitions_there(world))}, world.zookeeper.event);
+  const EventSeq read = tell(world, EventKind::controller, EventTone::good, host.broker, "zookeeper.controller_ready"_msg,
+                             "zookeeper.controller_ready.pending_changes"_msg, {std::to_string(host.broker.v), std::to_string(partitions_there(world))}, world.zookeeper.event);
   world.zookeeper.event = read;
   world.zookeeper.unheard = MetadataOffset{-1};
   h.upto = MetadataOffset{0};
@@ -80,8 +80,8 @@ void on_won(World& world, ZookeeperSession& host, const msg::ClaimAnswer& a) {
   wake_at(world, host, host.hosted.ready);
 }
 
-void resign(World& world, ZookeeperSession& host, const char* because) {
-  tell(world, EventKind::controller, EventTone::notice, host.broker, "Broker {0} is the controller no more, epoch {1}", because,
+void resign(World& world, ZookeeperSession& host, TextId because) {
+  tell(world, EventKind::controller, EventTone::notice, host.broker, "zookeeper.controller_resigned"_msg, because,
        {std::to_string(host.broker.v), std::to_string(host.hosted.epoch)}, world.zookeeper.event);
   host.hosted = {};
 }
@@ -110,7 +110,7 @@ bool on_request(World& world, ZookeeperSession& host, msg::Message& m, MessagePl
     return false;
   }
   if (controllers::hosting(world) != &host) {
-    resign(world, host, "ZooKeeper refused what it wrote: there is a newer one");
+    resign(world, host, "zookeeper.controller_resigned.write_rejected"_msg);
     answer(world, m, msg::NotController{-1, -1});
     return true;
   }
@@ -177,11 +177,11 @@ void on_timer(World& world, timer::UncleanCheck) {
 
 Status can_decide(const World& world) {
   if (!world.zookeeper.exists) return Done{};
-  const auto refused = [](const char* text) { return Error{ErrorCode::REQUEST_TIMED_OUT, text}; };
-  if (!world.zookeeper.runs) return refused(HW_WORDS("nobody can decide that: ZooKeeper is stopped"));
+  const auto refused = [](Text text) { return Error{ErrorCode::REQUEST_TIMED_OUT, text}; };
+  if (!world.zookeeper.runs) return refused("zookeeper.error.stopped"_msg);
   const ZookeeperSession* host = controllers::hosting(world);
   if (host == nullptr || !acts(*world.broker(host->broker)) || !reaches_zookeeper(world, host->broker))
-    return refused(HW_WORDS("no broker is the controller just now: ask again when another one has won, after zookeeper.session.timeout.ms at most"));
+    return refused("zookeeper.error.no_controller_retry"_msg);
   return Done{};
 }
 
@@ -198,7 +198,7 @@ void follow_brokers(World& world) {
     if (s.hosted.epoch < 0) continue;
     const Broker& b = *world.broker(s.broker);
     if (!b.process_alive() || b.generation != s.incarnation) s.hosted = {};  // what it knew is gone with it
-    else if (b.state != ProcessState::paused && b.epoch != s.hosted.session) resign(world, s, "its session had ended, and it has heard of it only now");
+    else if (b.state != ProcessState::paused && b.epoch != s.hosted.session) resign(world, s, "zookeeper.controller_resigned.session_expired"_msg);
     else if (acts(b)) wake_at(world, s, next_due(s.hosted));
   }
 }

@@ -189,7 +189,7 @@ Result<std::string> show_log(const World& world, const cmd::PartitionName& name)
     return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("Topic '{}' does not exist as expected", name.topic)};
   if (name.partition < 0 || static_cast<std::size_t>(name.partition) >= topic->slots.size())
     return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION,
-                 fmt::format(HW_WORDS("Topic '{}' has no partition {}: it has {}"), name.topic, name.partition, topic->slots.size())};
+                 Text::of("describe.error.unknown_partition"_msg, name.topic, name.partition, topic->slots.size())};
   const Slot slot = topic->slots[static_cast<std::size_t>(name.partition)];
   const Partition& partition = world.meta.partition(slot);
   std::string out;
@@ -210,7 +210,7 @@ Result<std::string> show_ledger(const World& world, const cmd::Ledger& what) {
     for (const OddRun& run : world.ledger.odd_runs())
       if (run.producer == producer.index && world.ledger.holds(run)) out += odd_line(world, run);
   }
-  if (what.producer && !found) return Error{ErrorCode::INVALID_REQUEST, fmt::format(HW_WORDS("There is no producer '{}'"), *what.producer)};
+  if (what.producer && !found) return Error{ErrorCode::INVALID_REQUEST, Text::of("describe.error.unknown_producer"_msg, *what.producer)};
   for (const Broker& broker : world.brokers)
     for (const bookkeeping::Doubt& doubt : bookkeeping::in_doubt(world, broker)) out += doubt_line(world, broker, doubt);
   drop_last_newline(out);
@@ -265,7 +265,7 @@ std::string show_zookeeper(const World& world) {
   if (!z.runs) out += "\nZooKeeper is stopped";
   else if (z.controller.v < 0) out += "\nno broker is the controller";
   for (const Broker& b : world.brokers)
-    if (const std::int64_t behind = world.meta.offset().v - b.applied.v; b.working() && behind > 0) out += fmt::format("\nbroker {} has not heard of the last {} changes", b.id.v, behind);
+    if (const std::int64_t behind = world.meta.offset().v - b.applied.v; b.working() && behind > 0) out += english("console.zookeeper.describe.broker_behind"_msg, b.id.v, behind);
   return out;
 }
 
@@ -273,7 +273,7 @@ std::string show_zookeeper(const World& world) {
 
 std::string show_quorum(const World& world) {
   if (world.zookeeper.exists) return show_zookeeper(world);
-  if (world.quorum.controllers.empty()) return HW_WORDS("One controller decides, and never fails. With controllers=3 a cluster has several that may.");
+  if (world.quorum.controllers.empty()) return render("describe.quorum.single_controller"_msg);
   const msg::QuorumLog& log = controllers::newest_log(world);
   std::vector<std::vector<std::string>> rows{{"NODE", "PROCESS", "ROLE", "EPOCH", "LEADER", "LOG-END", "HIGH-WATERMARK", "SNAPSHOT", "DIRECTORY", "FAULTS"}};
   for (const ControllerNode& c : world.quorum.controllers) {
@@ -287,7 +287,7 @@ std::string show_quorum(const World& world) {
   }
   std::string out = table(rows);
   for (const Broker& b : world.brokers)
-    if (const std::int64_t behind = world.meta.offset().v - b.applied.v; b.working() && behind > 0) out += fmt::format("\nbroker {} has not heard of the last {} changes", b.id.v, behind);
+    if (const std::int64_t behind = world.meta.offset().v - b.applied.v; b.working() && behind > 0) out += english("console.zookeeper.describe.broker_behind"_msg, b.id.v, behind);
   return out;
 }
 

@@ -169,7 +169,7 @@ Result<std::string> one_group(const World& world, const std::string& id, const s
   const bool has_topic = world.meta.find(coordinator::kOffsetsTopic) != nullptr;
   if (home.coordinator == nullptr && has_topic)
     return Error{ErrorCode::COORDINATOR_NOT_AVAILABLE,
-                 fmt::format("{} ({}-{} has no leader that can answer)", error_text(ErrorCode::COORDINATOR_NOT_AVAILABLE),
+                 english("console.group.describe.offsets_leader_unavailable"_msg, error_text(ErrorCode::COORDINATOR_NOT_AVAILABLE),
                              coordinator::kOffsetsTopic,
                              home.partition)};
   if (home.group == nullptr) return Error{ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} not found.", id)};

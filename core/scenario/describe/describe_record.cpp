@@ -51,11 +51,11 @@ std::string show_record(const protocol::RecordView& record, LeaderEpoch epoch) {
 Result<std::string> show_record(const World& world, const cmd::Record& what) {
   const Topic* topic = world.meta.find(what.partition.topic);
   if (topic == nullptr || what.partition.partition < 0 || static_cast<std::size_t>(what.partition.partition) >= topic->slots.size())
-    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format(HW_WORDS("there is no partition {}-{}"), what.partition.topic, what.partition.partition)};
+    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("partition.error.not_found"_msg, what.partition.topic, what.partition.partition)};
   const Slot slot = topic->slots[static_cast<std::size_t>(what.partition.partition)];
   const Broker* leader = world.broker(world.meta.partition(slot).now().leader);
   const Replica* replica = leader == nullptr ? nullptr : leader->replica(slot);
-  if (replica == nullptr) return Error{ErrorCode::LEADER_NOT_AVAILABLE, fmt::format(HW_WORDS("{}-{} has no leader"), what.partition.topic, what.partition.partition)};
+  if (replica == nullptr) return Error{ErrorCode::LEADER_NOT_AVAILABLE, Text::of("partition.error.no_leader"_msg, what.partition.topic, what.partition.partition)};
   std::string out;
   if (what.offset >= replica->log.start().v && what.offset < replica->log.end().v)
     replica->log.visit_from(Offset{what.offset}, [&](const LogEntry& entry) {
@@ -72,7 +72,7 @@ Result<std::string> show_record(const World& world, const cmd::Record& what) {
 }
 
 Error no_record(const cmd::Record& what) {
-  return {ErrorCode::OFFSET_OUT_OF_RANGE, fmt::format(HW_WORDS("{}-{} has no record at offset {}"), what.partition.topic, what.partition.partition, what.offset)};
+  return {ErrorCode::OFFSET_OUT_OF_RANGE, Text::of("describe.error.no_record_at_offset"_msg, what.partition.topic, what.partition.partition, what.offset)};
 }
 
 std::string show_transactions(const World& world) {

@@ -16,7 +16,9 @@ namespace {
 constexpr std::size_t kPartitionsShown = 6;
 
 std::string label_of(const history::WhyStep& step) {
-  if (step.role == history::WhyRole::remedy) return "instead";
+  if (step.role == history::WhyRole::remedy) return render("console.why.role.fix"_msg);
+  if (step.role == history::WhyRole::told) return render("console.why.role.response"_msg);
+  if (step.role == history::WhyRole::copy) return render("console.why.role.replica"_msg);
   if (step.role == history::WhyRole::event && step.event.v > 0) return fmt::format("event {}", step.event.v);
   return history::role_name(step.role);
 }
@@ -58,7 +60,7 @@ std::string show_what_if(const history::WhatIfTable& found) {
   for (const history::IfDiedRow& row : found.rows) {
     const std::string who = row.broker.v >= 0 ? fmt::format("broker {}", row.broker.v) : "rack " + row.rack;
     if (!row.alive) {
-      rows.push_back({who, "-", "-", "-", "-", "-", "no process of it runs"});
+      rows.push_back({who, "-", "-", "-", "-", "-", wording_of("console.whatif.not_running"_msg)});
     } else if (row.clean == row.unclean) {
       rows.push_back(row_of(who, "off or on", row.clean));
     } else {
@@ -71,19 +73,18 @@ std::string show_what_if(const history::WhatIfTable& found) {
 
 std::string show_if_controller_died(const history::IfControllerDied& found) {
   const std::string who = fmt::format("controller {}: ", found.controller);
-  if (!found.runs) return who + "it does not run, so nothing more would happen";
-  if (!found.votes) return who + "it does not vote: nothing changes";
+  if (!found.runs) return who + wording_of("console.whatif.controller.not_running"_msg);
+  if (!found.votes) return who + wording_of("console.whatif.controller.not_voter"_msg);
   if (!found.decides)
-    return who + fmt::format("{} of {} voters would be left, and it takes {}: nothing is decided any more. Records go on flowing; a dead broker keeps its leaders, ISRs stay as they "
-                             "are, and no topic is made, until a controller returns", found.left, found.voters, found.voters / 2 + 1);
-  return who + (found.led ? fmt::format("another leads {:.1f} s later; no client notices", found.undecided.seconds()) : std::string("the one that leads goes on leading"));
+    return who + english("console.whatif.controller.quorum_lost"_msg, found.left, found.voters, found.voters / 2 + 1);
+  return who + (found.led ? english("console.whatif.controller.failover"_msg, fmt::format("{:.1f}", found.undecided.seconds())) : std::string(wording_of("console.whatif.controller.leader_unchanged"_msg)));
 }
 
 std::string show_future(const history::Future& future) {
-  if (*future.unknown != '\0') return future.unknown;
+  if (!future.unknown.empty()) return render(future.unknown);
   std::string out;
   for (const history::Coming& c : future.coming) out += fmt::format("{:>9}  {}\n", format_moment(c.at), history::sentence_of(c));
-  return out + fmt::format("{} until {}", future.coming.empty() ? "nothing happens" : "nothing else", format_moment(future.until));
+  return out + fmt::format("{} until {}", future.coming.empty() ? wording_of("console.forecast.no_changes"_msg) : wording_of("console.forecast.no_further_changes"_msg), format_moment(future.until));
 }
 
 std::string show_doubled_racks(const World& world, const cmd::WhatIf& question) {
@@ -103,7 +104,7 @@ std::string show_doubled_racks(const World& world, const cmd::WhatIf& question) 
   for (const auto& [rack, names] : doubled) {
     if (question.rack && *question.rack != rack) continue;
     const std::size_t shown = std::min(names.size(), kPartitionsShown);
-    out += fmt::format("\nrack {} holds more than one copy of {}", rack, fmt::join(names.begin(), names.begin() + static_cast<std::ptrdiff_t>(shown), ", "));
+    out += english("console.whatif.rack_has_several_replicas"_msg, rack, fmt::join(names.begin(), names.begin() + static_cast<std::ptrdiff_t>(shown), ", "));
     if (names.size() > shown) out += fmt::format(" and {} more", names.size() - shown);
   }
   return out;

@@ -56,9 +56,9 @@ std::string topic_command(const Error& error) { return "Error while executing to
 
 std::string config_command(const Command& command, const Error& error) {
   // Taking away what is not set is refused by the tool itself, not by the cluster.
-  if (error.text.starts_with("Invalid config(s): ")) return error.text;
+  if (error.text.english().starts_with("Invalid config(s): ")) return error.text;
   // Kafka's exception for a topic that is not there has no text.
-  const std::string text = error.code == ErrorCode::UNKNOWN_TOPIC_OR_PARTITION ? std::string() : error.text;
+  const std::string text = error.code == ErrorCode::UNKNOWN_TOPIC_OR_PARTITION ? std::string() : error.text.english();
   return fmt::format("Error while executing config command with args '{}'\nCaused by: {}: {}", config_arguments(command),
                      exception_class(error.code), text);
 }

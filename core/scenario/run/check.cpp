@@ -31,7 +31,7 @@ class Run {
   std::optional<std::string> go() {
     Result<Cluster> made = Cluster::create(how_);
     note(Command{how_});
-    if (!made) return "the cluster could not be made: " + made.error().text;
+    if (!made) return "could not create the cluster: " + made.error().text;
     Cluster& cluster = made.value();
     cluster.check_after_every_event(true);
     cluster.keep_violations(true);
@@ -46,7 +46,7 @@ class Run {
       if (random_.chance(0.1))
         if (auto found = cluster.find_violation()) return found;
       if (cluster.now() < end) tell(cluster, random_fault(cluster));
-      if (differs_) return "what was known of quiet followers without being played is not what they would have done";
+      if (differs_) return "the state computed for idle followers differs from their fully simulated state";
     }
     steps_ = cluster.world().steps;
     if (cluster.violation()) return cluster.violation();
@@ -295,7 +295,7 @@ class Run {
     const World& world = cluster.world();
     for (const Partition& p : world.meta.partitions())
       if (!p.deleted && p.now().untold)
-        return fmt::format("ZooKeeper says that broker {} leads {} in epoch {}, and no broker has heard of it", p.now().leader.v, world.meta.name_of(p.tp), p.now().leader_epoch.v);
+        return fmt::format("ZooKeeper records broker {} as the leader of {} in epoch {}, but no broker was notified", p.now().leader.v, world.meta.name_of(p.tp), p.now().leader_epoch.v);
     return std::nullopt;
   }
 
@@ -307,7 +307,8 @@ class Run {
       if (p.unclean_elections > 0) return std::nullopt;
     for (const LostRun& run : world.ledger.lost_runs()) {
       if (run.acks != -1) continue;
-      return fmt::format("{} of {} from offset {} (epoch {}) acknowledged with acks=all and lost, by clean elections only",
+      return fmt::format("{} of {} from offset {} (epoch {}) acknowledged with acks=all but lost, although all elections were "
+                         "clean",
                          counted(static_cast<std::uint64_t>(run.count), "record"), world.meta.name_of(run.tp), run.first.v, run.epoch.v);
     }
     return std::nullopt;
@@ -331,7 +332,7 @@ int run_check(const CheckOptions& options, std::ostream& out) {
     return 2;
   }
   if (options.preset && !find_preset(*options.preset)) {
-    out << "check: there is no preset '" << *options.preset << "' (there are " << fmt::format("{}", fmt::join(preset_names(), ", ")) << ")\n";
+    out << "check: unknown preset '" << *options.preset << "' (expected: " << fmt::format("{}", fmt::join(preset_names(), ", ")) << ")\n";
     return 2;
   }
   const ChecksThrow throwing;  // a failed check is a finding of the run, with its seed

@@ -87,7 +87,7 @@ struct Combination {
 
 struct Ran {
   Fared fared;
-  std::string refused;
+  Text refused;
   bool has_cluster = false;
 };
 
@@ -119,7 +119,7 @@ Ran run(const Scenario& scenario, const Combination& how, std::uint64_t seed, Co
                             : goes_on                                ? session.begin(command, &client)
                                                                      : session.execute(command);
       if (!answer.ok && !step.expected && out.refused.empty())
-        out.refused = fmt::format("{}:{}: {}", scenario.name, step.line, answer.error.text);
+        out.refused = Text::of("{0}:{1}: {2}"_msg, scenario.name, step.line, answer.error.text);
     }
   out.has_cluster = session.has_cluster();
   if (out.has_cluster) out.fared = fared(session.cluster().world(), no_writes);
@@ -163,13 +163,13 @@ std::string number(double value) {
 }
 
 Status check_vary(const Vary& vary) {
-  const auto refused = [&](const std::string& why) { return Error{ErrorCode::INVALID_REQUEST, why}; };
+  const auto refused = [&](const Text& why) { return Error{ErrorCode::INVALID_REQUEST, why}; };
   if (vary.values.empty()) return refused("no value is given");
   for (const std::string& value : vary.values) {
     if (vary.name != kReplication) {
       if (Status fine = check_settings({{vary.name, value}}); !fine) return fine;
     } else if (value.empty() || value.size() > 3 || value.find_first_not_of("0123456789") != std::string::npos || std::stoul(value) == 0) {
-      return refused(fmt::format("{} is no number of replicas", value));
+      return refused(fmt::format("{} is not a valid replication factor", value));
     }
   }
   return Done{};
@@ -178,9 +178,9 @@ Status check_vary(const Vary& vary) {
 }  // namespace
 
 Result<Vary> read_vary(const std::string& text) {
-  const auto refused = [&](const std::string& why) { return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: {}", text, why)}; };
+  const auto refused = [&](const Text& why) { return Error{ErrorCode::INVALID_REQUEST, Text::of("{0}: {1}"_msg, text, why)}; };
   const std::size_t equals = text.find('=');
-  if (equals == std::string::npos || equals == 0) return refused("expected a setting and its values, as in acks=0,1,all");
+  if (equals == std::string::npos || equals == 0) return refused("expected a setting and its values, such as acks=0,1,all");
   Vary out{text.substr(0, equals), split_config_list(text.substr(equals + 1))};
   if (const Status fine = check_vary(out); !fine) return refused(fine.error().text);
   return out;
@@ -190,10 +190,10 @@ Result<Comparison> Comparison::begin(Scenario scenario, std::vector<Vary> settin
   std::int64_t combinations = 1;
   for (const Vary& v : settings)
     if ((combinations *= static_cast<std::int64_t>(v.values.size())) * seeds > kComparedRunsMax)
-      return Error{ErrorCode::INVALID_REQUEST, fmt::format("these would be more than {} runs", kComparedRunsMax)};
+      return Error{ErrorCode::INVALID_REQUEST, fmt::format("the comparison would need more than {} runs", kComparedRunsMax)};
   const Ran as_it_is = run(scenario, {}, 0, produce);
   if (!as_it_is.refused.empty()) return Error{ErrorCode::INVALID_REQUEST, as_it_is.refused};
-  if (!as_it_is.has_cluster) return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: no command of it makes a cluster", scenario.name)};
+  if (!as_it_is.has_cluster) return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: the scenario does not create a cluster", scenario.name)};
   Comparison out;
   for (const Vary& v : settings) out.now_.push_back(value_now(scenario, v.name));
   out.table_ = {scenario.name, std::move(settings), seeds, combinations, {}};
@@ -252,7 +252,7 @@ std::string show_compared(const CompareTable& compared) {
       columns.push_back(&c);
   std::vector<std::vector<std::string>> rows(1);
   for (const Vary& v : compared.settings) rows[0].push_back(v.name);
-  for (const api::FaredColumn* c : columns) rows[0].emplace_back(c->title);
+  for (const api::FaredColumn* c : columns) rows[0].push_back(render(c->title));
   rows[0].emplace_back("");
   for (const Compared& r : compared.rows) {
     std::vector<std::string> line = r.values;
@@ -260,7 +260,7 @@ std::string show_compared(const CompareTable& compared) {
       const std::string mean = number(r.mean.*c->field), worst = number(r.worst.*c->field);
       line.push_back(mean == worst ? mean : fmt::format("{} (worst {})", mean, worst));
     }
-    line.push_back(!r.refused.empty() ? "refused: " + r.refused : r.present ? "<- as it is now" : "");
+    line.push_back(!r.refused.empty() ? "refused: " + r.refused : r.present ? "<- current settings" : "");
     rows.push_back(std::move(line));
   }
   return table(rows);

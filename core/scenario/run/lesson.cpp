@@ -114,21 +114,21 @@ std::size_t LessonReader::directive(std::size_t line) {
   }
   if (!scenario_.lesson) {
     // One sentence for the file is enough: the rest is read as if it had been there.
-    say_(line, fmt::format("'{}' stands before @lesson, with which a lesson begins", word));
+    say_(line, fmt::format("'{}' appears before @lesson. A lesson must begin with @lesson", word));
     scenario_.lesson.emplace();
   }
   if (word != "@show" && word != "@speed" && word != "@choice" && !rest.empty())
     say_(line, fmt::format(
-        "nothing may follow '{}' on its line; its words stand indented below, after the names of their languages", word));
+        "unexpected text after '{}'. Put the text on indented lines below, each starting with a language code", word));
   if (word == "@step") {
     read_step(line, end);
   } else if (word == "@chapter" || word == "@take") {
     const bool chapter = word == "@chapter";
     if (std::exchange(chapter ? has_chapter_ : has_take_, true) || part_ != Part::head)
-      say_(line, fmt::format("{} stands once, between @lesson and the first @step", word));
+      say_(line, fmt::format("{} must appear only once, between @lesson and the first @step", word));
     (chapter ? scenario_.lesson->chapter : scenario_.lesson->take) = read_text(line, word, end);
   } else if (part_ == Part::head) {
-    say_(line, fmt::format("'{}' stands before the first @step", word));
+    say_(line, fmt::format("'{}' must come after the first @step", word));
   } else if (word == "@show") {
     no_words(line, word, end);
     read_show(line, rest);
@@ -148,25 +148,25 @@ std::size_t LessonReader::directive(std::size_t line) {
 }
 
 void LessonReader::no_words(std::size_t line, std::string_view directive, std::size_t end) {
-  if (end > line + 1) say_(line + 1, fmt::format("'{}' takes no indented words", directive));
+  if (end > line + 1) say_(line + 1, fmt::format("'{}' takes no indented text", directive));
 }
 
 void LessonReader::command() {
   if (!scenario_.lesson || told_early_command_) return;
   const std::size_t line = scenario_.steps.back().line - 1;
   if (part_ == Part::head) {
-    say_(line, "this command stands before the first @step");
+    say_(line, "this command must come after the first @step");
     told_early_command_ = true;
   } else if (part_ == Part::asked) {
-    say_(line, "this command stands between @ask and @reveal; commands lead to a question or follow its @reveal");
+    say_(line, "commands are not allowed between @ask and @reveal. Move this one before @ask or after @reveal");
   }
 }
 
 void LessonReader::read_lesson(std::size_t line, std::string_view rest, std::size_t end) {
-  if (scenario_.lesson) return say_(line, fmt::format("a file holds one lesson; the other @lesson is in line {}", first_ + 1));
+  if (scenario_.lesson) return say_(line, fmt::format("a file can contain only one lesson. The other @lesson is on line {}", first_ + 1));
   if (!rest.empty())
-    say_(line, "nothing may follow '@lesson' on its line; its title stands indented below, after the names of its languages");
-  if (!scenario_.steps.empty()) say_(scenario_.steps.front().line - 1, "this command stands before @lesson");
+    say_(line, "unexpected text after '@lesson'. Put the title on indented lines below, each starting with a language code");
+  if (!scenario_.steps.empty()) say_(scenario_.steps.front().line - 1, "this command must come after @lesson");
   first_ = line;
   scenario_.lesson.emplace();
   scenario_.lesson->title = read_text(line, "@lesson", end);
@@ -183,7 +183,7 @@ void LessonReader::read_step(std::size_t line, std::size_t end) {
 }
 
 void LessonReader::read_show(std::size_t line, std::string_view rest) {
-  if (rest.empty()) return say_(line, fmt::format("'@show' names nothing ({})", kShowable));
+  if (rest.empty()) return say_(line, fmt::format("'@show' needs a target ({})", kShowable));
   while (!rest.empty()) {
     const std::size_t comma = std::min(rest.find(','), rest.size());
     const std::string_view item = trimmed(rest.substr(0, comma));
@@ -220,14 +220,14 @@ void LessonReader::read_speed(std::size_t line, std::string_view rest) {
   double speed = 0;
   const auto [end, error] = std::from_chars(rest.data(), rest.data() + rest.size(), speed);
   if (rest.empty() || error != std::errc() || end != rest.data() + rest.size() || !(speed >= 0.01 && speed <= 1000))
-    return say_(line, fmt::format("'{}' is no speed (expected: 0.01 to 1000 virtual seconds a real second)", rest));
+    return say_(line, fmt::format("'{}' is not a valid speed (expected: 0.01 to 1000 virtual seconds per real second)", rest));
   scenario_.lesson->steps.back().speed = speed;
 }
 
 void LessonReader::read_ask(std::size_t line, std::size_t end) {
   LessonStep& step = scenario_.lesson->steps.back();
-  if (step.turn) return say_(line, "a question comes before the turn: @ask, its choices, @turn, @reveal");
-  if (step.question) return say_(line, fmt::format("a step asks one question; the other @ask is in line {}", step.question->line));
+  if (step.turn) return say_(line, "@ask must come before @turn. The order is @ask, its choices, @turn, @reveal");
+  if (step.question) return say_(line, fmt::format("a step can have only one question. The other @ask is on line {}", step.question->line));
   LessonQuestion question;
   question.line = line + 1;
   question.text = read_text(line, "@ask", end);
@@ -242,15 +242,15 @@ void LessonReader::read_choice(std::size_t line, std::string_view rest, std::siz
   choice.right = rest == "right";
   if (!rest.empty() && !choice.right) say_(line, fmt::format("'@choice {}': only 'right' may follow '@choice'", rest));
   choice.text = read_text(line, "@choice", end);
-  if (part_ != Part::asked) return say_(line, "'@choice' stands between @ask and @reveal");
+  if (part_ != Part::asked) return say_(line, "'@choice' must be between @ask and @reveal");
   scenario_.lesson->steps.back().question->choices.push_back(std::move(choice));
 }
 
 void LessonReader::read_turn(std::size_t line, std::size_t end) {
   LessonStep& step = scenario_.lesson->steps.back();
   LessonTurn turn{line + 1, read_text(line, "@turn", end)};
-  if (step.turn) return say_(line, fmt::format("a step has one turn; the other @turn is in line {}", step.turn->line));
-  if (part_ == Part::revealed) return say_(line, "'@turn' stands before @reveal, whose commands begin with what is to be done");
+  if (step.turn) return say_(line, fmt::format("a step can have only one @turn. The other is on line {}", step.turn->line));
+  if (part_ == Part::revealed) return say_(line, "'@turn' must come before @reveal, whose first command is the learner's action");
   step.turn = std::move(turn);
   if (part_ == Part::asked) return;
   step.reveal = scenario_.steps.size();
@@ -259,15 +259,15 @@ void LessonReader::read_turn(std::size_t line, std::size_t end) {
 
 void LessonReader::read_reveal(std::size_t line, std::size_t end) {
   LessonText text = read_text(line, "@reveal", end);
-  if (part_ == Part::revealed) return say_(line, "this step has a @reveal already");
-  if (part_ != Part::asked) return say_(line, "'@reveal' stands after an @ask and its choices");
+  if (part_ == Part::revealed) return say_(line, "this step already has a @reveal");
+  if (part_ != Part::asked) return say_(line, "'@reveal' must come after an @ask and its choices");
   LessonQuestion& question = *scenario_.lesson->steps.back().question;
   question.reveal = std::move(text);
   const auto right = std::count_if(question.choices.begin(), question.choices.end(), [](const LessonChoice& c) { return c.right; });
   if (question.choices.size() < 2)
-    say_(question.line - 1, fmt::format("this question has {}; at least two are needed", counted(question.choices.size(), "choice")));
+    say_(question.line - 1, fmt::format("this question has {}, but needs at least 2", counted(question.choices.size(), "choice")));
   else if (right == 0) say_(question.line - 1, "none of this question's choices is marked right (@choice right)");
-  else if (right > 1) say_(question.line - 1, fmt::format("{} of this question's choices are marked right; one is", right));
+  else if (right > 1) say_(question.line - 1, fmt::format("{} of this question's choices are marked right, but only one is allowed", right));
   part_ = Part::revealed;
 }
 
@@ -279,7 +279,7 @@ void LessonReader::end_step() {
   if (step.turn) {
     const bool acts = step.reveal < step.end && !scenario_.steps[step.reveal].commands.empty() &&
                       cmd::sort_of(scenario_.steps[step.reveal].commands.front()) == cmd::Sort::act;
-    if (!acts) say_(step.turn->line - 1, "the first command after @turn is what the person is to do: an act, not a wait or a question");
+    if (!acts) say_(step.turn->line - 1, "the first command after @turn must be the learner's action, not a wait or a query");
   }
   if (part_ == Part::asked) say_(step.question->line - 1, "this question has no @reveal");
 }
@@ -289,10 +289,10 @@ void LessonReader::finish() {
   end_step();
   if (scenario_.lesson->steps.empty()) return say_(first_, "this lesson has no @step");
   if (scenario_.steps.empty())
-    return say_(first_, "this lesson has no commands; it begins with a cluster of its own (cluster brokers=3)");
+    return say_(first_, "this lesson has no commands. It must begin by creating a cluster (cluster brokers=3)");
   const ScenarioStep& first = scenario_.steps.front();
   if (!first.commands.empty() && !holds_alternative<cmd::CreateCluster>(first.commands.front()))
-    say_(first.line - 1, "a lesson begins with a cluster of its own (cluster brokers=3)");
+    say_(first.line - 1, "a lesson must begin by creating a cluster (cluster brokers=3)");
 }
 
 LessonText LessonReader::read_text(std::size_t line, std::string_view directive, std::size_t end) {
@@ -310,14 +310,14 @@ LessonText LessonReader::read_text(std::size_t line, std::string_view directive,
       const std::size_t place = language_place(tag);
       text = &ignored;
       if (place == kLessonLanguages.size())
-        say_(i, fmt::format("'{}' is no language of lessons (expected: {})", tag, language_list()));
+        say_(i, fmt::format("'{}' is not a supported lesson language (expected: {})", tag, language_list()));
       else if (seen[place]) say_(i, fmt::format("'{}' is given twice for this {}", tag, directive));
       else text = &out.in[place];
       if (place < seen.size()) seen[place] = true;
       words = trimmed(words.substr(tag.size() + 1));
       if (words.empty()) continue;
     } else if (text == nullptr) {
-      say_(i, fmt::format("these words of {} stand behind no language (expected: {}, each followed by a colon)", directive,
+      say_(i, fmt::format("this text of {} has no language code (expected: {}, each followed by a colon)", directive,
           language_list()));
       text = &ignored;
     }
@@ -329,7 +329,7 @@ LessonText LessonReader::read_text(std::size_t line, std::string_view directive,
       const std::string_view word = std::string_view(in).substr(at + 1, end_of_word - at - 1);
       const bool known = std::find(kLessonNumbers.begin(), kLessonNumbers.end(), word) != kLessonNumbers.end();
       if (!known || close == std::string::npos || close <= end_of_word + 1)
-        say_(line, fmt::format("'{}' names no number of the run (expected: {{{} NAME}})", in.substr(at, 24), fmt::join(kLessonNumbers, " NAME}, {")));
+        say_(line, fmt::format("'{}' is not a valid placeholder (expected: {{{} NAME}})", in.substr(at, 24), fmt::join(kLessonNumbers, " NAME}, {")));
     }
   for (std::size_t place = 0; place < seen.size(); ++place) {
     while (out.in[place].ends_with('\n')) out.in[place].pop_back();

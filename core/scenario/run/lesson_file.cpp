@@ -26,7 +26,7 @@ Result<LessonFile> read_script(std::string name, std::string_view text) {
 Result<LessonFile> read_lesson(std::string name, std::string_view text) {
   Result<LessonFile> read = read_script(std::move(name), text);
   if (!read.ok() || !read.value().lesson.steps.empty()) return read;
-  return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: this scenario is no lesson; a lesson begins with @lesson", read.value().name)};
+  return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: this scenario is not a lesson. A lesson must begin with @lesson", read.value().name)};
 }
 
 }  // namespace hw::api

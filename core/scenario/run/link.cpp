@@ -15,7 +15,7 @@ constexpr std::string_view kScheme = "highwater:", kLinkVersion = "1";
 /// What people and their programs put around a link, and into it.
 constexpr std::string_view kAroundLinks = " \t\r\n\"'`<>().,";
 
-Error bad_link(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+Error bad_link(Text text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 }  // namespace
 
@@ -30,18 +30,18 @@ Result<std::string> make_link(std::string_view file_text) {
       if (c != '=') out += c == '+' ? '-' : c == '/' ? '_' : c;
     if (out.size() <= kLinkLengthMax) return out;
   }
-  return bad_link(fmt::format(HW_WORDS("this run does not fit into a link of {} characters: hand it on as a file"), kLinkLengthMax));
+  return bad_link(Text::of("link.uri.too_long"_msg, kLinkLengthMax));
 }
 
 Result<std::string> read_link(std::string_view link) {
-  const Error damaged = bad_link(HW_WORDS("this link is not whole: a part of it is missing, or was changed on its way"));
+  const Error damaged = bad_link("link.uri.corrupt"_msg);
   if (!is_link(link)) return damaged;
   std::string text(link);
   std::erase_if(text, [](char c) { return kAroundLinks.find(c) != std::string_view::npos; });
   const std::size_t slash = text.find_first_not_of("0123456789", kScheme.size());
   if (slash == std::string::npos || slash == kScheme.size() || text[slash] != '/' || text.size() > kLinkLengthMax) return damaged;
   if (const std::string version = text.substr(kScheme.size(), slash - kScheme.size()); version != kLinkVersion)
-    return bad_link(fmt::format(HW_WORDS("this link is of version {}, which takes a newer Highwater"), version));
+    return bad_link(Text::of("link.uri.newer_version"_msg, version));
   text.erase(0, slash + 1);
   if (text.size() % 4 == 1) return damaged;  // no bytes end so; OpenSSL would make up a zero
   for (char& c : text) c = c == '-' ? '+' : c == '_' ? '/' : c;

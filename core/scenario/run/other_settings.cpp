@@ -63,14 +63,14 @@ Command with_settings(const Command& command, const OtherSettings& settings) {
 }
 
 Status check_settings(const OtherSettings& settings) {
-  if (settings.empty()) return Error{ErrorCode::INVALID_REQUEST, "no setting is named that should be another"};
+  if (settings.empty()) return Error{ErrorCode::INVALID_REQUEST, wording_of("console.compare.error.no_setting"_msg)};
   for (const auto& setting : settings) {
     const std::optional<Sorted> one = sort({setting});
     const std::size_t colon = setting.first.find(':');
     if (!one && colon == std::string::npos)
-      return Error{ErrorCode::INVALID_CONFIG, fmt::format("{} is no setting of a producer, a topic or a broker", setting.first)};
+      return Error{ErrorCode::INVALID_CONFIG, english("console.compare.error.unknown_setting"_msg, setting.first)};
     if (!one)
-      return Error{ErrorCode::INVALID_CONFIG, fmt::format("{} is no setting of the {} (there are producers, topics and brokers)",
+      return Error{ErrorCode::INVALID_CONFIG, english("console.compare.error.unknown_setting_in_scope"_msg,
                                                           setting.first.substr(colon + 1), setting.first.substr(0, colon))};
     for (const auto& [key, value] : one->topics)
       if (const Status fine = check_topic_config(key, value); !fine) return fine;

@@ -12,6 +12,7 @@
 
 #include "core/api/link.h"
 #include "core/base/check.h"
+#include "core/scenario/run/former_output.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::scenario {
@@ -62,7 +63,7 @@ std::vector<std::vector<std::uint32_t>> common_lengths(const std::vector<std::st
 nlohmann::json error_json(const Answer& answer) {
   if (answer.ok) return nullptr;
   return {{"code", static_cast<int>(answer.error.code)}, {"name", std::string(error_name(answer.error.code))},
-          {"text", answer.error.text}};
+          {"text", answer.error.text.english()}};
 }
 
 /// Without sockets: virtual time runs as fast as it can, and the invariants are checked after every event.
@@ -103,6 +104,7 @@ class Player {
       : scenario_(std::move(scenario)), options_(options), out_(out), err_(err), executor_(executor_for(scenario_, options)) {}
 
   int run() {
+    FormerOutput former(scenario_);
     for (ScenarioStep& step : scenario_.steps) {
       if (options_.seed)
         for (Command& command : step.commands)
@@ -116,14 +118,14 @@ class Player {
         complain(fmt::format("{}:{}: {}\n", scenario_.name, step.line, answer.error.text));
         return kFaulty;
       }
-      const bool matches = !step.expected || options_.record || *step.expected == answer.output;
+      const bool matches = !step.expected || options_.record || *step.expected == answer.output || former.printed(outputs_.size() - 1, *step.expected);
       if (options_.json) print_json(step, answer, matches);
       else if (!step.expected && !answer.output.empty()) out_ << answer.output << '\n';
       if (!answer.ok && !known_form) refuse(step, answer);
       out_.flush();  // whoever waits for the ports of a `listen` reads them from a pipe
       if (!matches) {
         code_ = std::max<int>(code_, kDiffers);
-        complain(fmt::format("{}:{}: the output of `{}` is not as expected (- expected, + given):\n{}", scenario_.name, step.line,
+        complain(fmt::format("{}:{}: the output of `{}` is not as expected (- expected, + actual):\n{}", scenario_.name, step.line,
                             step.text,
                             diff_lines(*step.expected, answer.output)));
       }
@@ -144,7 +146,7 @@ class Player {
   /// The file goes on, as a person at the console would.
   void refuse(const ScenarioStep& step, const Answer& answer) {
     code_ = kFaulty;
-    complain(fmt::format("{}:{}: `{}` was refused{}\n", scenario_.name, step.line, step.text,
+    complain(fmt::format("{}:{}: `{}` was rejected{}\n", scenario_.name, step.line, step.text,
                         answer.output.empty() || options_.json ? ": " + answer.error.text : ""));
   }
 
@@ -248,7 +250,7 @@ int play(const std::vector<std::string>& paths, const PlayOptions& options, std:
   int worst = kAsExpected;
   for (const std::string& path : paths) {
     Result<Scenario> scenario = load_scenario(path);
-    if (options.record && api::is_link(path)) scenario = Error{ErrorCode::INVALID_REQUEST, "--record writes into files, and a link is none"};
+    if (options.record && api::is_link(path)) scenario = Error{ErrorCode::INVALID_REQUEST, "--record needs a file and cannot write to a link"};
     int code = kFaulty;
     std::string why;
     if (scenario.ok()) {
@@ -281,7 +283,7 @@ Result<Session> run_scenario(const Scenario& scenario, std::optional<Time> until
     }
   }
   if (!session.has_cluster())
-    return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: no command of it makes a cluster", scenario.name)};
+    return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: the scenario does not create a cluster", scenario.name)};
   if (until && session.cluster().now() < *until) session.cluster().advance_to(*until);
   return session;
 }

@@ -57,7 +57,7 @@ auto rank(const RemedySearch::Fared& f) { return std::tuple(f.offline, f.refusin
 history::Remedy told(const std::string& line, const RemedySearch::Fared& alone, const RemedySearch::Fared& then, std::int64_t lost_by_now) {
   history::Remedy out{line, {}, {}};
   struct Words {
-    const char *one, *many;
+    TextId one, many;
   };
   const auto add = [](std::vector<history::Coming::Phrase>& to, std::int64_t n, Words words) {
     if (n == 1) to.push_back({words.one, {}});
@@ -67,25 +67,25 @@ history::Remedy told(const std::string& line, const RemedySearch::Fared& alone, 
     add(out.saves, before - after, saves);
     add(out.costs, after - before, costs);
   };
-  compare(alone.offline, then.offline, {HW_WORDS("1 partition has a leader again"), HW_WORDS("{0} partitions have a leader again")},
-          {HW_WORDS("1 partition goes offline"), HW_WORDS("{0} partitions go offline")});
+  compare(alone.offline, then.offline, {"fix.effect.online.one"_msg, "fix.effect.online.many"_msg},
+          {"fix.effect.offline.one"_msg, "forecast.partitions_offline"_msg});
   compare(alone.refusing, then.refusing,
-          {HW_WORDS("1 partition takes writes of acks=all again"), HW_WORDS("{0} partitions take writes of acks=all again")},
-          {HW_WORDS("1 partition refuses writes of acks=all"), HW_WORDS("{0} partitions refuse writes of acks=all")});
-  compare(alone.undecided, then.undecided, {HW_WORDS("controllers decide again"), ""}, {HW_WORDS("no controller decides any more"), ""});
-  compare(alone.lost, then.lost, {HW_WORDS("1 record is not lost"), HW_WORDS("{0} records are not lost")},
-          {HW_WORDS("1 record is lost"), HW_WORDS("{0} records are lost")});
+          {"fix.effect.accepts_writes.one"_msg, "fix.effect.accepts_writes.many"_msg},
+          {"fix.effect.rejects_writes.one"_msg, "fix.effect.rejects_writes.many"_msg});
+  compare(alone.undecided, then.undecided, {"fix.effect.controller_active"_msg, ""}, {"fix.effect.no_active_controller"_msg, ""});
+  compare(alone.lost, then.lost, {"fix.effect.fewer_lost.one"_msg, "fix.effect.fewer_lost.many"_msg},
+          {"fix.effect.lost.one"_msg, "fix.effect.lost.many"_msg});
   if (then.lost <= alone.lost)
-    add(out.costs, then.lost - lost_by_now, {HW_WORDS("1 record is lost all the same"), HW_WORDS("{0} records are lost all the same")});
-  compare(alone.failed, then.failed, {HW_WORDS("1 record fails no more"), HW_WORDS("{0} records fail no more")},
-          {HW_WORDS("1 record more fails"), HW_WORDS("{0} records more fail")});
+    add(out.costs, then.lost - lost_by_now, {"fix.effect.still_lost.one"_msg, "fix.effect.still_lost.many"_msg});
+  compare(alone.failed, then.failed, {"fix.effect.fewer_failed.one"_msg, "fix.effect.fewer_failed.many"_msg},
+          {"fix.effect.more_failed.one"_msg, "fix.effect.more_failed.many"_msg});
   // A faster recovery is not offered as a fix when it still loses records.
   if (!out.saves.empty() || then.lost > lost_by_now) return out;
   if (then.short_of_replicas < alone.short_of_replicas)
     add(out.saves, alone.short_of_replicas - then.short_of_replicas,
-        {HW_WORDS("1 partition has all replicas in sync again"), HW_WORDS("{0} partitions have all replicas in sync again")});
+        {"fix.effect.in_sync.one"_msg, "fix.effect.in_sync.many"_msg});
   else if (alone.no_writes_s - then.no_writes_s >= 1)
-    out.saves.push_back({HW_WORDS("writes are taken {0} s sooner"), {fmt::format("{:.0f}", alone.no_writes_s - then.no_writes_s)}});
+    out.saves.push_back({"fix.effect.writes_resume_sooner"_msg, {fmt::format("{:.0f}", alone.no_writes_s - then.no_writes_s)}});
   return out;
 }
 

@@ -21,7 +21,7 @@ constexpr std::size_t kMostLines = 1000000;
 // So many faults are shown, and so many looked for: whatever has more is no scenario.
 constexpr std::size_t kMostFaults = 20, kFaultsLookedFor = 1000;
 
-Error fault(std::string text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; }
+Error fault(Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 /// The place of the first byte that is not UTF-8, or npos.
 std::size_t find_invalid_utf8(std::string_view text) {
@@ -56,7 +56,7 @@ class FileParser {
         continue;
       }
       if (line == kRule) {
-        say(i, "---- stands under no command");
+        say(i, "---- must follow a command");
         i = end_of_block(i + 1);
         continue;
       }
@@ -81,7 +81,7 @@ class FileParser {
     step.text = lines_[i];
     Result<std::vector<Command>> commands = parse_line(step.text);
     if (commands.ok()) step.commands = std::move(commands.value());
-    else say(i, commands.error().text);
+    else say(i, commands.error().text.english());
     ++i;
     if (i < lines_.size() && lines_[i] == kRule) i = read_block(i + 1, step);
     scenario_.steps.push_back(std::move(step));
@@ -95,7 +95,7 @@ class FileParser {
       first = begin + 1;
       for (last = first; last + 1 < lines_.size() && !(lines_[last] == kRule && lines_[last + 1] == kRule);) ++last;
       if (last + 1 >= lines_.size()) {
-        say(begin, "this doubled ---- is not closed by another one");
+        say(begin, "this double ---- has no closing double ----");
         return lines_.size();
       }
       step.block_end = last + 2;
@@ -119,24 +119,24 @@ class FileParser {
 Result<std::string> read_text_file(const std::string& path) {
   std::error_code error;
   const std::filesystem::file_status status = std::filesystem::status(path, error);
-  if (status.type() == std::filesystem::file_type::not_found) return fault(fmt::format(HW_WORDS("{}: there is no such file"), path));
-  if (std::filesystem::is_directory(status)) return fault(fmt::format(HW_WORDS("{}: this is a directory, not a scenario file"), path));
+  if (status.type() == std::filesystem::file_type::not_found) return fault(Text::of("scenario.file.not_found"_msg, path));
+  if (std::filesystem::is_directory(status)) return fault(Text::of("scenario.file.is_directory"_msg, path));
   if (std::filesystem::is_regular_file(status)) {
     const std::uintmax_t size = std::filesystem::file_size(path, error);
     if (!error && size > kLargestFile)
-      return fault(fmt::format(HW_WORDS("{}: the file has {} bytes; at most {} are read"), path, size, kLargestFile));
+      return fault(Text::of("scenario.file.too_large"_msg, path, size, kLargestFile));
   }
   errno = 0;
   std::ifstream file(path, std::ios::binary);
-  if (!file) return fault(fmt::format(HW_WORDS("{}: the file cannot be opened: {}"), path, std::strerror(errno)));
+  if (!file) return fault(Text::of("scenario.file.cannot_open"_msg, path, std::strerror(errno)));
   std::string text;
   std::string buffer(1 << 16, '\0');
   while (file.read(buffer.data(), static_cast<std::streamsize>(buffer.size())), file.gcount() > 0) {
     text.append(buffer, 0, static_cast<std::size_t>(file.gcount()));
     // A pipe or a device tells no size beforehand.
-    if (text.size() > kLargestFile) return fault(fmt::format(HW_WORDS("{}: the file has more than {} bytes"), path, kLargestFile));
+    if (text.size() > kLargestFile) return fault(Text::of("scenario.file.exceeds_limit"_msg, path, kLargestFile));
   }
-  if (file.bad()) return fault(fmt::format(HW_WORDS("{}: the file cannot be read: {}"), path, std::strerror(errno)));
+  if (file.bad()) return fault(Text::of("scenario.file.cannot_read"_msg, path, std::strerror(errno)));
   return text;
 }
 
@@ -151,7 +151,7 @@ Status write_text_file(const std::string& path, const std::string& text) {
       const int why = errno;
       std::error_code ignored;
       std::filesystem::remove(beside, ignored);
-      return fault(fmt::format(HW_WORDS("{}: it cannot be written: {}"), path, why != 0 ? std::strerror(why) : "unknown reason"));
+      return fault(Text::of("file.error.cannot_write_reason"_msg, path, why != 0 ? std::strerror(why) : "unknown reason"));
     }
   }
   std::error_code error;
@@ -161,7 +161,7 @@ Status write_text_file(const std::string& path, const std::string& text) {
   if (!error) return Done{};
   std::error_code ignored;
   std::filesystem::remove(beside, ignored);
-  return fault(fmt::format(HW_WORDS("{}: it cannot be written: {}"), path, error.message()));
+  return fault(Text::of("file.error.cannot_write_reason"_msg, path, error.message()));
 }
 
 Result<Scenario> parse_scenario(std::string name, std::string_view text) {
@@ -172,7 +172,7 @@ Result<Scenario> parse_scenario(std::string name, std::string_view text) {
     text.remove_prefix(3);
   }
   if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF"))
-    return fault(fmt::format(HW_WORDS("{}:1: the file is UTF-16; scenario files are UTF-8"), scenario.name));
+    return fault(Text::of("scenario.file.utf16"_msg, scenario.name));
   const std::size_t bad = std::min(text.find('\0'), find_invalid_utf8(text));
   if (bad != std::string_view::npos) {
     const auto line = std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(bad), '\n') + 1;
@@ -182,7 +182,7 @@ Result<Scenario> parse_scenario(std::string name, std::string_view text) {
   }
   while (!text.empty()) {
     if (scenario.lines.size() == kMostLines)
-      return fault(fmt::format(HW_WORDS("{}:{}: the file goes on after this line; at most {} lines are read"), scenario.name, kMostLines, kMostLines));
+      return fault(Text::of("scenario.file.too_many_lines"_msg, scenario.name, kMostLines, kMostLines));
     const std::size_t end = text.find('\n');
     std::string_view line = text.substr(0, end);
     if (line.ends_with('\r')) {
@@ -197,7 +197,7 @@ Result<Scenario> parse_scenario(std::string name, std::string_view text) {
   const std::size_t more = faults.size() > kMostFaults ? faults.size() - kMostFaults : 0;
   faults.resize(faults.size() - more);
   if (more > 0)
-    faults.push_back(fmt::format("{}: {}{} more faults", scenario.name, more + kMostFaults >= kFaultsLookedFor ? "at least " : "", more));
+    faults.push_back(fmt::format("{}: {}{} more errors", scenario.name, more + kMostFaults >= kFaultsLookedFor ? "at least " : "", more));
   return fault(fmt::format("{}", fmt::join(faults, "\n")));
 }
 
@@ -207,7 +207,8 @@ Result<Scenario> load_scenario(const std::string& path) {
   Result<std::string> text = read_file_or_link(path);
   if (!text.ok()) return text.error();
   const std::string name = api::is_link(path) ? "link" : path;
-  if (api::holds_session(text.value())) return fault(fmt::format("{}:1: this is no scenario; if it is a session, the window opens it, and can save it as one", name));
+  if (api::holds_session(text.value())) return fault(fmt::format("{}:1: this file is not a scenario. If it is a session, open it in the window, "
+                                                                 "which can save it as a scenario", name));
   return parse_scenario(name, text.value());
 }
 

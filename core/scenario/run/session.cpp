@@ -75,7 +75,7 @@ struct Answering {
   template <class Other>
     requires(Other::sort != cmd::Sort::question)
   Answer operator()(const Other& c) const {
-    return refusal(c, Error{ErrorCode::INVALID_REQUEST, "this is no question"});
+    return refusal(c, Error{ErrorCode::INVALID_REQUEST, wording_of("console.error.not_a_query"_msg)});
   }
 };
 
@@ -149,13 +149,13 @@ Answer Session::begin(const Command& given, std::optional<ProducerIndex>* waitin
     return answered("");
   }
   if (!cluster_)
-    return refusal(given, Error{ErrorCode::INVALID_REQUEST, HW_WORDS("there is no cluster yet (make one with: cluster brokers=3)")});
+    return refusal(given, Error{ErrorCode::INVALID_REQUEST, "session.error.no_cluster"_msg});
   if (holds_alternative<cmd::Listen>(given))
-    return refusal(given, Error{ErrorCode::INVALID_REQUEST, HW_WORDS("ports are opened by the window, by `highwater serve` and by `highwater play`")});
+    return refusal(given, Error{ErrorCode::INVALID_REQUEST, "session.error.listen_unavailable"_msg});
   if (holds_alternative<cmd::Unlock>(given) || holds_alternative<cmd::Lock>(given))
-    return refusal(given, Error{ErrorCode::INVALID_REQUEST, HW_WORDS("this is a simulation: nobody has to unlock it")});
+    return refusal(given, Error{ErrorCode::INVALID_REQUEST, "session.error.no_lock_in_simulation"_msg});
   if (is_time(given))
-    return refusal(given, Error{ErrorCode::INVALID_REQUEST, HW_WORDS("time is moved by the time controls here, not by this command")});
+    return refusal(given, Error{ErrorCode::INVALID_REQUEST, "session.error.use_time_controls"_msg});
   if (is_question(given)) return ask(*cluster_, given);
   const Command command = resolve(given);
   cluster_->advance_to(cluster_->now());  // what is due comes first

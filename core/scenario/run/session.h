@@ -26,6 +26,7 @@ struct Answer {
   std::vector<history::WhyStep> why;  // of a `why`: the same as values
   std::vector<api::FoundRecord> found;  // and of a `find`
   std::shared_ptr<const api::Imported> imported;  // and of texts about a real cluster
+  Text remark{};  // `output` as a message, where it is one
 };
 
 /// The answer to a command that was refused.

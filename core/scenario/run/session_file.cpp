@@ -21,7 +21,7 @@ namespace {
 
 using nlohmann::json;
 
-Error bad_session(std::string text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; }
+Error bad_session(Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 json place_json(const history::Place& p) { return json::array({p.at.us, p.steps, p.inputs}); }
 
@@ -66,8 +66,8 @@ struct InputJson {
     // Without the size in front of it.
     return {{"sent", in.request->connection}, {"frame", hex(frame.value().flat().substr(4))}};
   }
-  json operator()(const external::Closed& in) const { return {{"closed", in.connection}, {"why", in.why}}; }
-  json operator()(const external::Warned& in) const { return {{"warned", in.because}}; }
+  json operator()(const external::Closed& in) const { return {{"closed", in.connection}, {"why", in.why.english()}}; }
+  json operator()(const external::Warned& in) const { return {{"warned", in.because.english()}}; }
 };
 
 std::string line_of(const json& value) { return value.dump(-1, ' ', false, json::error_handler_t::replace) + "\n"; }
@@ -87,7 +87,7 @@ std::optional<std::string> session_text(const history::Timeline& timeline, const
     const Cluster* newest = id == timeline.current() ? &tip : b.tip.get();
     // Not in the middle of a moment: who comes there again comes to its end.
     if (newest != nullptr && history::place_of(newest->world()) == b.end && newest->world().timers.next_time() > newest->now())
-      head["end_state"] = fmt::format("{:016x}", history::state_hash(newest->world()));
+      head["end_state"] = fmt::format("{:016x}", history::state_hash_without_texts(newest->world()));
     out += line_of(head);
     for (const history::Entry& e : b.journal) out += line_of(json::array({e.before.at.us, e.before.steps, visit(InputJson{}, e.input)}));
   }
@@ -96,7 +96,7 @@ std::optional<std::string> session_text(const history::Timeline& timeline, const
 
 Status save_session(const std::string& path, const history::Timeline& timeline, const cmd::CreateCluster& made_by, const Cluster& tip) {
   if (const std::optional<std::string> text = session_text(timeline, made_by, tip)) return write_text_file(path, *text);
-  return bad_session(fmt::format(HW_WORDS("{}: real clients have sent so much that the beginning of this run is no longer kept; it cannot be saved whole"), path));
+  return bad_session(Text::of("session.file.history_discarded"_msg, path));
 }
 
 // --- reading --------------------------------------------------------------------------------------------------------------
@@ -143,7 +143,7 @@ class Opening {
     try {
       return run_all(text);
     } catch (const Stopped&) {
-      return here(fmt::format(HW_WORDS("opening was given up here after {} events: the run in this file is too long"), run_));
+      return here(Text::of("session.file.run_too_long"_msg, run_));
     }
   }
 
@@ -155,34 +155,34 @@ class Opening {
       text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
       ++line_;
       if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
-      if (!is_flat(line)) return here(fmt::format(HW_WORDS("more than {} values in one line, or nested too deeply"), kValuesMax));
+      if (!is_flat(line)) return here(Text::of("session.file.line_too_complex"_msg, kValuesMax));
       const json value = json::parse(line, nullptr, false);
-      if (value.is_discarded()) return here(HW_WORDS("this line is not JSON"));
+      if (value.is_discarded()) return here("session.file.invalid_json"_msg);
       Status taken = Done{};
       try {
         taken = line_ == 1 ? begin(value) : value.is_object() ? begin_branch(value) : input(value);
       } catch (const Unbelievable&) {
-        return here(fmt::format(HW_WORDS("a moment that no run has come to: it is counted from 0, and at most {} events"), kStepsMax));
+        return here(Text::of("session.file.position_out_of_range"_msg, kStepsMax));
       } catch (const OtherKind&) {
-        return here(HW_WORDS("a number is not whole, or does not fit"));
+        return here("session.file.invalid_number"_msg);
       } catch (const json::exception&) {
-        return here(HW_WORDS("a value is missing here, or of another kind than it should be"));
+        return here("session.file.invalid_value"_msg);
       }
       if (!taken) return taken.error();
     }
-    if (!out_.timeline) return here(HW_WORDS("this is no session file: its first line does not say so"));
+    if (!out_.timeline) return here("session.file.missing_header"_msg);
     return finish();
   }
 
-  Error here(std::string text) const { return bad_session(fmt::format("{}:{}: {}", path_, std::max<std::size_t>(line_, 1), text)); }
+  Error here(const Text& text) const { return bad_session(Text::of("{0}:{1}: {2}"_msg, path_, std::max<std::size_t>(line_, 1), text)); }
   void may_differ(const std::string& text) {
     if (differs_++ == 0) first_difference_ = fmt::format("line {}: {}", line_, text);
   }
 
   Status begin(const json& head) {
-    if (!head.is_object() || head.value("format", "") != "hwsession") return here(HW_WORDS("this is no session file: its first line does not say so"));
+    if (!head.is_object() || head.value("format", "") != "hwsession") return here("session.file.missing_header"_msg);
     if (head.at("version") != 1)
-      return here(fmt::format(HW_WORDS("version {} of session files is not known here"), head.at("version").dump()));
+      return here(Text::of("session.file.unsupported_version"_msg, head.at("version").dump()));
     program_ = head.value("program", "unknown");
     const Result<cmd::CreateCluster> command = cluster_of(head);
     if (!command) return command.error();
@@ -198,7 +198,7 @@ class Opening {
     Result<Command> command = parse_command(head.at("cluster").get<std::string>());
     if (!command) return here(command.error().text);
     const auto* made_by = get_if<cmd::CreateCluster>(&command.value());
-    if (made_by == nullptr) return here(HW_WORDS("\"cluster\" is not a cluster command"));
+    if (made_by == nullptr) return here("session.file.invalid_cluster_command"_msg);
     return *made_by;
   }
 
@@ -206,7 +206,7 @@ class Opening {
     const history::Place fork = place(head.at("fork"));
     history::Replay replay = out_.timeline->replay(ids_[parent], fork);
     while (!replay.run_to(fork, kEventsBetweenLooks)) look(kEventsBetweenLooks);
-    if (replay.place() != fork) may_differ("the branch leaves its parent somewhere else");
+    if (replay.place() != fork) may_differ(wording_of("console.session.file.mismatch.fork_point"_msg));
     ids_[id] = out_.timeline->fork(ids_[parent], replay.cluster(), cluster_);
     cluster_ = replay.cluster();
     return Done{};
@@ -226,13 +226,13 @@ class Opening {
   Status begin_branch(const json& head) {
     if (const Status ended = end_branch(); !ended) return ended;
     const BranchId id{number(head.at("branch"))}, parent{number(head.at("parent"))};
-    if (ids_.contains(id)) return here(fmt::format(HW_WORDS("branch {} stands twice"), id.v));
-    if (ids_.size() >= kBranchesMax) return here(fmt::format(HW_WORDS("more than {} branches"), kBranchesMax));
+    if (ids_.contains(id)) return here(Text::of("session.file.duplicate_branch"_msg, id.v));
+    if (ids_.size() >= kBranchesMax) return here(Text::of("session.file.too_many_branches"_msg, kBranchesMax));
     if (parent.v < 0) {
-      if (!ids_.empty()) return here(HW_WORDS("only the first branch has no parent"));
+      if (!ids_.empty()) return here("session.file.branch_without_parent"_msg);
       ids_[id] = out_.timeline->current();
     } else {
-      if (!ids_.contains(parent)) return here(fmt::format(HW_WORDS("the parent of branch {} does not stand before it"), id.v));
+      if (!ids_.contains(parent)) return here(Text::of("session.file.parent_not_defined"_msg, id.v));
       if (const Status begun = head.contains("cluster") ? begin_again(head, id) : leave(parent, head, id); !begun) return begun;
     }
     out_.timeline->rename(ids_[id], head.value("name", ""));
@@ -245,13 +245,13 @@ class Opening {
   }
 
   Status input(const json& row) {
-    if (!open_) return here(HW_WORDS("an input stands before the first branch"));
+    if (!open_) return here("session.file.input_before_branch"_msg);
     const history::Place before = place(row, 0u);
     Result<history::Input> what = read(row.at(2));
     if (!what) return what.error();
     go(before);
     const history::Place at = history::place_of(cluster_.world());
-    if (at.steps != before.steps || at.at != before.at) may_differ("the cluster does not come by here as it did");
+    if (at.steps != before.steps || at.at != before.at) may_differ(wording_of("console.session.file.mismatch.position"_msg));
     if (const auto* command = get_if<Command>(&what.value())) {
       const Result<Outcome> outcome = cluster_.execute(*command);
       if (!outcome.ok()) {
@@ -280,18 +280,18 @@ class Opening {
     }
     if (value.contains("opened")) {
       external::Opened in{number(value.at("opened")), BrokerId{number(value.at("broker"))}, value.at("peer").get<std::string>()};
-      if (cluster_.world().broker(in.broker) == nullptr) return here(HW_WORDS("it connects to a broker that does not exist"));
+      if (cluster_.world().broker(in.broker) == nullptr) return here("session.file.unknown_broker"_msg);
       return history::Input{external::Input{std::move(in)}};
     }
     if (value.contains("closed"))
       return history::Input{external::Input{external::Closed{number(value.at("closed")), value.value("why", "")}}};
     if (value.contains("warned")) return history::Input{external::Input{external::Warned{value.at("warned").get<std::string>()}}};
-    if (!value.contains("sent")) return here(HW_WORDS("an input of a kind that is not known"));
+    if (!value.contains("sent")) return here("session.file.unknown_input_type"_msg);
     const std::optional<std::string> bytes = unhex(value.at("frame").get<std::string>());
-    if (!bytes) return here(HW_WORDS("the bytes of a frame are not hexadecimal"));
+    if (!bytes) return here("session.file.frame_not_hexadecimal"_msg);
     Result<wire::ReadFrame> frame = wire::read_frame(std::make_shared<const std::string>(*bytes), number(value.at("sent")));
     if (!frame) return here(frame.error().text);
-    if (!frame.value().request) return here(HW_WORDS("a frame that is no request of the cluster"));
+    if (!frame.value().request) return here("session.file.frame_not_request"_msg);
     return history::Input{external::Input{external::Received{std::move(frame.value().request)}}};
   }
 
@@ -341,25 +341,27 @@ class Opening {
 
   Status end_branch() {
     if (!open_) return Done{};
-    if (end_.at < cluster_.now()) return here(HW_WORDS("a branch ends before its last input"));
+    if (end_.at < cluster_.now()) return here("session.file.branch_ends_early"_msg);
     // How far it goes was said where it began.
     const std::size_t now = std::exchange(line_, head_line_);
     go(end_);
     line_ = now;
-    if (!state_.empty() && state_ != fmt::format("{:016x}", history::state_hash(cluster_.world())))
-      may_differ("the branch before this line ends in another state");
-    if (counted_ && cluster_.world().steps != end_.steps) may_differ("the branch before this line ends after another number of events");
+    const auto is_saved = [&](std::uint64_t hash) { return state_ == fmt::format("{:016x}", hash); };
+    // Release 0.1.0 saved the hash with texts.
+    if (!state_.empty() && !is_saved(history::state_hash_without_texts(cluster_.world())) && !is_saved(history::state_hash(cluster_.world())))
+      may_differ(wording_of("console.session.file.mismatch.end_state"_msg));
+    if (counted_ && cluster_.world().steps != end_.steps) may_differ(wording_of("console.session.file.mismatch.event_count"_msg));
     open_ = false;
     return Done{};
   }
 
   Result<OpenedSession> finish() {
     if (const Status ended = end_branch(); !ended) return ended.error();
-    if (ids_.empty()) return here(HW_WORDS("there is no branch in it"));
-    if (!ids_.contains(current_)) return here(fmt::format(HW_WORDS("the branch that goes on, {}, is not in it"), current_.v));
+    if (ids_.empty()) return here("session.file.no_branches"_msg);
+    if (!ids_.contains(current_)) return here(Text::of("session.file.current_branch_missing"_msg, current_.v));
     out_.session.go_on_from(out_.timeline->switch_to(ids_[current_], cluster_));
     if (differs_ > 0)
-      out_.warning = fmt::format("This session was made by Highwater {}; {} places differ now from what was saved, the first at {}", program_,
+      out_.warning = english("console.session.file.warning.replay_differs"_msg, program_,
                                  differs_, first_difference_);
     return std::move(out_);
   }
@@ -416,7 +418,7 @@ std::string scenario_of(const history::Timeline& timeline, const cmd::CreateClus
     out += format_command(*command) + "\n";
   });
   advance_to(upto.at);
-  if (clients) out = "# Real clients were connected; what they sent is not in here.\n" + out;
+  if (clients) out = wording_of("console.session.file.export.real_clients_omitted"_msg) + out;
   return out;
 }
 

@@ -30,11 +30,11 @@ Wait::Wait(Command command, const Cluster& cluster) : command_(std::move(command
 Wait::Wait(Command command, ProducerIndex client) : command_(std::move(command)), client_(client) {}
 
 std::optional<Answer> Wait::over(const Cluster& cluster) const {
-  const auto gone_by = [&](ErrorCode code, std::string text) { return refusal(command_, Error{code, std::move(text)}); };
+  const auto gone_by = [&](ErrorCode code, Text text) { return refusal(command_, Error{code, std::move(text)}); };
   if (client_) {
     if (std::optional<std::string> output = cluster.produce_output(*client_)) return Answer{true, std::move(*output), {}};
     if (cluster.world().timers.empty())
-      return gone_by(ErrorCode::REQUEST_TIMED_OUT, HW_WORDS("nothing is left to happen, and the records have no answer"));
+      return gone_by(ErrorCode::REQUEST_TIMED_OUT, "scenario.wait.no_response"_msg);
     return std::nullopt;
   }
   if (holds_alternative<cmd::Advance>(command_)) return ran_ && cluster.now() >= until_ ? std::optional(Answer{}) : std::nullopt;
@@ -43,10 +43,10 @@ std::optional<Answer> Wait::over(const Cluster& cluster) const {
     if (is_settled(cluster.world(), until_ + (secs(1) - settle->limit))) return Answer{};
     if (cluster.now() < until_) return std::nullopt;
     return gone_by(ErrorCode::REQUEST_TIMED_OUT,
-                   fmt::format(HW_WORDS("the cluster has not settled within {}"), format_duration(settle->limit)));
+                   Text::of("scenario.wait.not_settled"_msg, format_duration(settle->limit)));
   }
   if (cluster.world().steps >= steps_) return Answer{};
-  if (cluster.world().timers.empty()) return gone_by(ErrorCode::INVALID_REQUEST, HW_WORDS("nothing is left to happen"));
+  if (cluster.world().timers.empty()) return gone_by(ErrorCode::INVALID_REQUEST, "scenario.wait.no_pending_events"_msg);
   return std::nullopt;
 }
 

@@ -20,15 +20,21 @@ void read_command(Reader& reader, Commands& out) {
   else plain::read<T>(reader, out);
 }
 
+std::string meaning_of(const Syntax& syntax) {
+  std::string out;
+  for (const TextId meaning : syntax.meanings) out += render(meaning);
+  return out;
+}
+
 /// Adds the forms of one command: a new word, or more forms of one that others began.
 template <class T>
 void add_rows(std::vector<Syntax>& table) {
   for (const cmd::Row& row : T::rows) {
     const std::string_view word = first_word(row);
     auto found = std::find_if(table.begin(), table.end(), [&](const Syntax& syntax) { return syntax.word == word; });
-    if (found == table.end()) found = table.insert(table.end(), Syntax{word, "", "", {}});
+    if (found == table.end()) found = table.insert(table.end(), Syntax{word, "", {}, {}});
     found->usage += (found->usage.empty() ? "" : "\n") + std::string(row.forms);
-    found->meaning += row.meaning;
+    if (!row.meaning.empty()) found->meanings.push_back(row.meaning);
     for (const std::string& line : split_list(row.forms, '\n')) {
       plain::Form form(row.forms.substr(row.forms.find(line), line.size()));
       form.next();
@@ -85,10 +91,10 @@ std::string_view verb_word(cmd::BrokerVerb verb) {
 Result<std::vector<Command>> parse_line(std::string_view line) {
   constexpr std::size_t kLongest = 1 << 20;
   if (line.size() > kLongest)
-    return Error{ErrorCode::INVALID_REQUEST, fmt::format("the line has {} bytes; at most {} are read", line.size(), kLongest)};
+    return Error{ErrorCode::INVALID_REQUEST, english("console.error.line_too_long"_msg, line.size(), kLongest)};
   Result<std::vector<Word>> words = split_words(line);
   if (!words.ok()) return words.error();
-  if (words.value().empty()) return Error{ErrorCode::INVALID_REQUEST, "the line holds no command"};
+  if (words.value().empty()) return Error{ErrorCode::INVALID_REQUEST, wording_of("console.error.empty_line"_msg)};
   try {
     if (is_tool_line(words.value())) return parse_tool_line(std::move(words.value()));
     Reader reader(std::move(words.value()));
@@ -114,7 +120,7 @@ Result<Command> parse_command(std::string_view line) {
   Result<std::vector<Command>> commands = parse_line(line);
   if (!commands.ok()) return commands.error();
   if (commands.value().size() != 1)
-    return Error{ErrorCode::INVALID_REQUEST, fmt::format("the line is {} commands; give them one at a time",
+    return Error{ErrorCode::INVALID_REQUEST, english("console.error.several_commands"_msg,
                                                          commands.value().size())};
   return std::move(commands.value().front());
 }
@@ -133,16 +139,16 @@ std::string_view usage_of(std::string_view word) {
 std::string help_text(std::string_view word) {
   std::string out;
   if (word.empty()) {
-    for (const Syntax& syntax : all_syntax()) out += fmt::format("{:<19} {}\n", syntax.word, syntax.meaning);
-    return out + "`help COMMAND` shows its forms. The command lines of Kafka's own tools are understood too.";
+    for (const Syntax& syntax : all_syntax()) out += fmt::format("{:<19} {}\n", syntax.word, meaning_of(syntax));
+    return out + wording_of("console.help.footer"_msg);
   }
   const Syntax* syntax = find_syntax(word);
   if (syntax == nullptr) {
-    out = fmt::format("no command '{}'", word);
+    out = english("console.help.unknown_command"_msg, word);
     if (const std::string guess = nearest(word, command_words()); !guess.empty()) out += fmt::format("; did you mean '{}'?", guess);
     return out;
   }
-  return fmt::format("{}\n{}", syntax->usage, syntax->meaning);
+  return fmt::format("{}\n{}", syntax->usage, meaning_of(*syntax));
 }
 
 }  // namespace hw::scenario

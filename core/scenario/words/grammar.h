@@ -24,7 +24,7 @@ struct Syntax {
   };
   std::string_view word;
   std::string usage;    // one form a line
-  std::string meaning;  // a sentence
+  std::vector<TextId> meanings;  // of each command that begins with the word
   std::vector<Form> forms;
 
   void read(Reader& reader, Commands& out) const;

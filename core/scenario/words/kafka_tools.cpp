@@ -37,11 +37,11 @@ class Options {
     for (std::size_t i = 0; i < words.size(); ++i) {
       const Word& word = words[i];
       if (!word.text.starts_with("--"))
-        throw ParseFault{fmt::format("unknown word '{}' for {} (expected: an option that begins with --)", word.text, tool_)};
+        throw ParseFault{fmt::format("unexpected argument '{}' for {} (expected: an option that begins with --)", word.text, tool_)};
       std::string name = word.key().substr(2);
       const bool is_flag = std::find(flags.begin(), flags.end(), name) != flags.end();
       if (!is_flag && std::find(valued.begin(), valued.end(), name) == valued.end()) {
-        std::string text = fmt::format("{} is not a recognized option of {} here (known: --{})", name, tool_,
+        std::string text = fmt::format("{} is not a recognized option of {} in Highwater (supported: --{})", name, tool_,
                                        fmt::join(known, ", --"));
         if (const std::string guess = nearest(name, known); !guess.empty()) text += fmt::format("; did you mean '--{}'?", guess);
         throw ParseFault{std::move(text)};
@@ -152,7 +152,7 @@ Commands topics(const std::vector<Word>& words) {
                                                                    {"unavailable-partitions", cmd::DescribeFilter::unavailable}};
     for (const auto& [name, filter] : filters) {
       if (!options.has(name)) continue;
-      if (describe.filter != cmd::DescribeFilter::all) throw ParseFault{"only one of the --...-partitions options at a time"};
+      if (describe.filter != cmd::DescribeFilter::all) throw ParseFault{"use only one of the --...-partitions options at a time"};
       describe.filter = filter;
     }
     return {std::move(describe)};
@@ -177,13 +177,13 @@ Commands configs(const std::vector<Word>& words) {
   const std::string action = options.action({"alter", "describe"}, "Command must include exactly one action: --describe, --alter");
   std::string type = options.has("topic") ? "topics" : options.has("broker") ? "brokers" : options.required("entity-type");
   if (type != "topics" && type != "brokers" && type != "groups")
-    throw ParseFault{fmt::format("entity type '{}' is not known here (expected: topics, brokers, groups)", type)};
+    throw ParseFault{fmt::format("entity type '{}' is not supported (expected: topics, brokers, groups)", type)};
   const bool of_topic = type == "topics", of_group = type == "groups";
   std::string name = options.value(of_topic ? "topic" : "broker").value_or(options.value("entity-name").value_or(""));
   const bool is_default = options.has("entity-default");
-  if (is_default && (of_topic || of_group || !name.empty())) throw ParseFault{"--entity-default stands alone, with --entity-type brokers"};
+  if (is_default && (of_topic || of_group || !name.empty())) throw ParseFault{"--entity-default requires --entity-type brokers and no entity name"};
   if (!of_topic && !of_group && !name.empty()) read_broker(name);
-  if (of_group && action == "describe") throw ParseFault{"settings of groups are told by `groups G`"};
+  if (of_group && action == "describe") throw ParseFault{"use `groups G` to show the settings of a group"};
   if (action == "describe") return {cmd::Configs{of_topic ? "topic" : "broker", is_default ? "default" : name}};
   if (name.empty() && !is_default)
     throw ParseFault{"an entity name must be specified with --alter: --entity-name or --entity-default"};
@@ -246,7 +246,7 @@ std::vector<cmd::Reassign> read_plan(const std::string& text) {
     reassign.partition = {part["topic"].get<std::string>(), part["partition"].get<std::int32_t>()};
     for (const nlohmann::json& id : part["replicas"]) {
       if (!number(id))
-        throw ParseFault{fmt::format("entry {} of the reassignment: a replica is not a broker's number", out.size() + 1)};
+        throw ParseFault{fmt::format("entry {} of the reassignment: a replica is not a valid broker id", out.size() + 1)};
       reassign.replicas.emplace_back(id.get<std::int32_t>());
     }
     out.push_back(std::move(reassign));
@@ -264,7 +264,7 @@ Commands reassign(const std::vector<Word>& words) {
   std::optional<std::string> plan_text = options.value("reassignment-json");
   if (const auto file = options.value("reassignment-json-file")) {
     if (!file->starts_with('{'))
-      throw ParseFault{"no file can be read here: give the plan itself with --reassignment-json '{...}'"};
+      throw ParseFault{"files cannot be read here: pass the plan inline with --reassignment-json '{...}'"};
     plan_text = file;
   }
   if (!plan_text) options.required("reassignment-json");
@@ -296,7 +296,7 @@ Commands consumer_groups(const std::vector<Word>& words) {
   cmd::Groups groups;
   groups.group = options.value("group");
   if (groups.group.has_value() == options.has("all-groups")) throw ParseFault{"--describe needs --group or --all-groups"};
-  if (options.has("members") && options.has("state")) throw ParseFault{"only one of --members and --state at a time"};
+  if (options.has("members") && options.has("state")) throw ParseFault{"use only one of --members and --state at a time"};
   groups.view = options.has("members") ? "members" : options.has("state") ? "state" : "";
   return {std::move(groups)};
 }
@@ -322,7 +322,7 @@ bool is_tool_line(const std::vector<Word>& words) {
 Commands parse_tool_line(std::vector<Word> words) {
   if (words.front().text == "kt") {
     words.erase(words.begin());
-    if (words.empty()) throw ParseFault{"the line ends after 'kt' (expected: the name of a tool, like topics)"};
+    if (words.empty()) throw ParseFault{"the line ends after 'kt' (expected: a tool name, such as topics)"};
   }
   bool prefixed = false;
   const std::string tool = tool_name(words.front().text, &prefixed);
@@ -333,7 +333,7 @@ Commands parse_tool_line(std::vector<Word> words) {
   if (tool == "reassign-partitions") return reassign(words);
   if (tool == "get-offsets") return get_offsets(words);
   if (tool == "consumer-groups") return consumer_groups(words);
-  std::string text = fmt::format("the tool kafka-{} is not known here (known: {})", tool, fmt::join(tool_names(), ", "));
+  std::string text = fmt::format("the tool kafka-{} is not supported (supported: {})", tool, fmt::join(tool_names(), ", "));
   if (const std::string guess = nearest(tool, tool_names()); !guess.empty())
     text += fmt::format("; did you mean 'kafka-{}'?", guess);
   throw ParseFault{std::move(text)};

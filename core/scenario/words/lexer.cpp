@@ -10,7 +10,7 @@ namespace {
 bool is_blank(char c) { return c == ' ' || c == '\t'; }
 bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; }
 
-Error bad_line(std::string text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; }
+Error bad_line(Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 /// Reads one line; `at` is the next character.
 class Lexer {

@@ -60,16 +60,16 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::TopicCreate>) {
     else create.settings[key] = word.value();
   }
   if (!create.state.empty() && create.state.size() != create.assignment.size())
-    throw ParseFault{fmt::format("state= has {}, assignment= has {}", counted(create.state.size(), "partition"), create.assignment.size())};
+    throw ParseFault{fmt::format("state= has {}, but assignment= has {}", counted(create.state.size(), "partition"), create.assignment.size())};
   if (!create.assignment.empty()) {
     // The assignment says both already; said twice, they must agree.
     const auto partitions = static_cast<std::int64_t>(create.assignment.size()),
         replicas = static_cast<std::int64_t>(create.assignment.front().size());
     if (create.partitions.value_or(partitions) != partitions)
-      throw ParseFault{fmt::format("partitions={} does not agree with assignment=, which names {}", *create.partitions,
+      throw ParseFault{fmt::format("partitions={} conflicts with assignment=, which has {}", *create.partitions,
                                    counted(static_cast<std::uint64_t>(partitions), "partition"))};
     if (create.replication.value_or(replicas) != replicas)
-      throw ParseFault{fmt::format("replication={} does not agree with assignment=, which names {}", *create.replication,
+      throw ParseFault{fmt::format("replication={} conflicts with assignment=, which has {}", *create.replication,
                                    counted(static_cast<std::uint64_t>(replicas), "replica"))};
     create.partitions.reset();
     create.replication.reset();
@@ -83,7 +83,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::ControllerAction>) {
   cmd::ControllerAction action{verb, std::nullopt};
   const bool named = verb == cmd::BrokerVerb::resume || verb == cmd::BrokerVerb::start;  // one that leads runs
   if (named || !reader.at_end())
-    action.controller = static_cast<std::int32_t>(read_integer(reader.next("the controller's number").text, "controller", 0, std::numeric_limits<std::int32_t>::max() - 1));
+    action.controller = static_cast<std::int32_t>(read_integer(reader.next("a controller id").text, "controller", 0, std::numeric_limits<std::int32_t>::max() - 1));
   reader.finish();
   out.emplace_back(action);
 }
@@ -93,7 +93,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::BrokerAction>) {
   const cmd::BrokerVerb verb = read_verb(reader);
   std::vector<BrokerId> ids;
   if (reader.keyword({"broker N", "all"}) == 0) {
-    ids = read_brokers(reader.next("the broker's number").text);
+    ids = read_brokers(reader.next("a broker id").text);
     std::set<BrokerId> seen;
     for (const BrokerId id : ids)
       if (!seen.insert(id).second) throw ParseFault{fmt::format("broker {} is given twice", id.v)};
@@ -134,7 +134,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::CreateCluster>) {
     } else if (key == "down") {
       create.down = read_brokers(value);
     } else if (key == "controllers" || key == "combined") {
-      if (create.controllers != 0) throw ParseFault{"controllers= and combined= exclude each other: give one of them"};
+      if (create.controllers != 0) throw ParseFault{"controllers= and combined= are mutually exclusive: use only one"};
       create.controllers = static_cast<std::int32_t>(read_integer(value, key, 1, kMostBrokers));
       create.combined = key == "combined";
     } else {
@@ -142,7 +142,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::CreateCluster>) {
     }
     return true;
   }, "brokers=N or ids=1,2,3, preset=4.1, seed=N, racks=a,b,c, down=3, controllers=3, key=value");
-  if (counted && listed) throw ParseFault{"brokers= and ids= exclude each other: give one of them"};
+  if (counted && listed) throw ParseFault{"brokers= and ids= are mutually exclusive: use only one"};
   out.emplace_back(std::move(create));
 }
 
@@ -157,7 +157,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::SetTopic>) {
 void by_hand::read(Reader& reader, Commands& out, As<cmd::SetBroker>) {
   reader.keyword({"broker N"});
   std::optional<BrokerId> broker;
-  if (!reader.take("default")) broker = read_broker(reader.next("the broker's number, or default").text);
+  if (!reader.take("default")) broker = read_broker(reader.next("a broker id, or default").text);
   each_setting(reader, [&](std::string key, std::optional<std::string> value) {
     out.emplace_back(cmd::SetBroker{broker, std::move(key), std::move(value)});
   });
@@ -207,7 +207,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Reassign>) {
   }, "replicas=2,3, throttle=BYTES");
   if (!others.empty())
     throw ParseFault{fmt::format("unknown setting '{}' (expected: replicas=2,3, throttle=BYTES)", others.begin()->first)};
-  if (reassign.replicas.empty()) throw ParseFault{"replicas= is missing (like replicas=2,3)"};
+  if (reassign.replicas.empty()) throw ParseFault{"replicas= is missing (for example, replicas=2,3)"};
   out.emplace_back(std::move(reassign));
 }
 

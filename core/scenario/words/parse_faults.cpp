@@ -11,10 +11,10 @@ bool plain::read_link(Reader& reader, Link& out) {
   std::size_t arrow = text.find("<->");
   const bool both = arrow != std::string::npos;
   if (!both) arrow = text.find("->");
-  if (arrow == std::string::npos) throw ParseFault{fmt::format("'{}' is no link (expected: FROM->TO or A<->B, like 1->2)", text)};
+  if (arrow == std::string::npos) throw ParseFault{fmt::format("'{}' is not a link (expected: FROM->TO or A<->B, such as 1->2)", text)};
   out.first = read_node(std::string_view(text).substr(0, arrow));
   out.second = read_node(std::string_view(text).substr(arrow + (both ? 3 : 2)));
-  if (out.first == out.second) throw ParseFault{fmt::format("'{}' leads from a node to itself", text)};
+  if (out.first == out.second) throw ParseFault{fmt::format("'{}' links a node to itself", text)};
   return both;
 }
 
@@ -30,7 +30,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::ReplicaFreeze>) {
   reader.keyword({"replica TOPIC-N BROKER"});
   cmd::ReplicaFreeze freeze;
   freeze.partition = reader.partition();
-  freeze.broker = read_broker(reader.next("the broker that has the replica").text);
+  freeze.broker = read_broker(reader.next("the id of the replica's broker").text);
   freeze.frozen = reader.first().is("freeze");
   reader.finish();
   out.emplace_back(std::move(freeze));

@@ -48,8 +48,9 @@ void check(const cmd::ResetOffsets& command) {
 void check(const cmd::Events& command) {
   for (const std::string& kind : command.kinds) {
     if (std::find(kind_names().begin(), kind_names().end(), kind) != kind_names().end()) continue;
-    std::string text = fmt::format("kind: '{}' is no kind of event", kind);
+    std::string text = fmt::format("kind: '{}' is not an event kind", kind);
     if (const std::string guess = nearest(kind, kind_names()); !guess.empty()) text += fmt::format("; did you mean '{}'?", guess);
+    else text += fmt::format(" (expected: {})", fmt::join(kind_names(), ", "));
     throw ParseFault{std::move(text)};
   }
 }
@@ -111,9 +112,9 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::WhatIf>) {
   cmd::WhatIf what;
   if (!reader.at_end()) {
     switch (reader.keyword({"broker N", "rack NAME", "controller N"})) {
-      case 0: what.broker = read_broker(reader.next("the broker's number").text); break;
+      case 0: what.broker = read_broker(reader.next("a broker id").text); break;
       case 1: what.rack = reader.name("the rack's name"); break;
-      default: what.controller = static_cast<std::int32_t>(read_integer(reader.next("the controller's number").text, "controller", 0, std::numeric_limits<std::int32_t>::max() - 1));
+      default: what.controller = static_cast<std::int32_t>(read_integer(reader.next("a controller id").text, "controller", 0, std::numeric_limits<std::int32_t>::max() - 1));
     }
   }
   reader.finish();
@@ -128,7 +129,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Configs>) {
   } else if (reader.take("default")) {
     configs.name = "default";
   } else if (!reader.at_end()) {
-    configs.name = std::to_string(read_broker(reader.next("the broker's number, or default").text).v);
+    configs.name = std::to_string(read_broker(reader.next("a broker id, or default").text).v);
   }
   reader.finish();
   out.emplace_back(std::move(configs));

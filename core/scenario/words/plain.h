@@ -159,17 +159,17 @@ bool read_link(Reader& reader, Link& out);
 
 // A field by its place in the line. `what` is for the sentence where it is wrong.
 inline void read_field(Reader& reader, std::string_view, const std::string&, BrokerId& out) {
-  out = read_broker(reader.next("the broker's number").text);
+  out = read_broker(reader.next("a broker id").text);
 }
 inline void read_field(Reader& reader, std::string_view, const std::string&, cmd::PartitionName& out) { out = reader.partition(); }
 inline void read_field(Reader& reader, std::string_view, const std::string&, MessageId& out) {
   out = MessageId{read_integer(reader.next("the packet's number").text, "packet", 1, std::numeric_limits<std::int64_t>::max())};
 }
 inline void read_field(Reader& reader, std::string_view part, const std::string& what, Duration& out) {
-  out = read_duration(reader.next(fmt::format("how long, like {}", part)).text, what);
+  out = read_duration(reader.next(fmt::format("a duration, such as {}", part)).text, what);
 }
 inline void read_field(Reader& reader, std::string_view, const std::string&, double& out) {
-  out = read_percent(reader.next("a percentage, like 10%").text);
+  out = read_percent(reader.next("a percentage, such as 10%").text);
 }
 inline void read_field(Reader& reader, std::string_view, const std::string& what, std::string& out) {
   out = reader.name(fmt::format("the {}'s name", what));
@@ -246,7 +246,7 @@ void read_options(Reader& reader, T& command) {
       if (others.empty() && !may_be_left_out(part)) reader.next("key=value");
       field = std::move(others);
     } else if (is_option(part) && !may_be_left_out(part) && !given.contains(part)) {
-      throw ParseFault{fmt::format("{}= is missing (like {})", option_name(part), part.substr(0, part.find('[')))};
+      throw ParseFault{fmt::format("{}= is missing (for example, {})", option_name(part), part.substr(0, part.find('[')))};
     }
   });
   if (!keeps_others && !others.empty())

@@ -22,7 +22,7 @@ struct Unit {
 constexpr Unit kUnits[] = {{"us", 1}, {"ms", 1000}, {"s", 1000000}, {"m", 60000000}, {"h", 3600000000}};
 
 Error bad_duration(std::string_view text, std::string_view why) {
-  return Error{ErrorCode::INVALID_REQUEST, fmt::format("'{}' is not a span of time: {} (like 10s, 800ms, 1.5s, 2m, 250us)", text,
+  return Error{ErrorCode::INVALID_REQUEST, fmt::format("'{}' is not a duration: {} (examples: 10s, 800ms, 1.5s, 2m, 250us)", text,
                                                        why)};
 }
 
@@ -35,16 +35,16 @@ Result<Duration> parse_duration(std::string_view text) {
   if (number.empty()) return bad_duration(text, "it does not begin with a number");
   if (split == std::string_view::npos) {
     if (number == "0") return Duration{0};
-    return bad_duration(text, "its unit is missing");
+    return bad_duration(text, "the unit is missing");
   }
   const std::string_view name = text.substr(split);
   const Unit* unit = std::find_if(std::begin(kUnits), std::end(kUnits), [&](const Unit& u) { return u.name == name; });
-  if (unit == std::end(kUnits)) return bad_duration(text, fmt::format("'{}' is no unit", name));
+  if (unit == std::end(kUnits)) return bad_duration(text, fmt::format("'{}' is not a time unit", name));
   const std::size_t dot = number.find('.');
   const std::string_view whole = number.substr(0, dot);
   const std::string_view fraction = dot == std::string_view::npos ? std::string_view() : number.substr(dot + 1);
   if (!all_digits(whole) || (dot != std::string_view::npos && !all_digits(fraction)))
-    return bad_duration(text, "its number cannot be read");
+    return bad_duration(text, "the number is invalid");
   std::int64_t units = 0;
   const auto read = std::from_chars(whole.data(), whole.data() + whole.size(), units);
   if (read.ec != std::errc() || units > std::numeric_limits<std::int64_t>::max() / 4 / unit->us)
@@ -56,7 +56,7 @@ Result<Duration> parse_duration(std::string_view text) {
     denominator *= 10;
   }
   const bool finer = fraction.size() > 9 && fraction.find_first_not_of('0', 9) != std::string_view::npos;
-  if (finer || numerator * unit->us % denominator != 0) return bad_duration(text, "it is finer than a microsecond");
+  if (finer || numerator * unit->us % denominator != 0) return bad_duration(text, "the smallest unit is 1 microsecond");
   const std::int64_t us = units * unit->us + numerator * unit->us / denominator;
   return Duration{us};
 }
@@ -120,7 +120,7 @@ std::vector<std::optional<cmd::GivenState>> read_states(std::string_view text) {
     state.emplace();
     std::vector<BrokerId>* const lists[] = {&state->isr, &state->elr, &state->last_known_elr, &state->adding, &state->removing};
     if (pieces.size() < 2 || pieces.size() > 1 + std::size(lists))
-      throw ParseFault{fmt::format("state: '{}' is not LEADER/ISR, like 1/1:2 or none/3", part)};
+      throw ParseFault{fmt::format("state: '{}' is not LEADER/ISR, such as 1/1:2 or none/3", part)};
     if (pieces[0] != "none") state->leader = read_broker(pieces[0]);
     for (std::size_t i = 1; i < pieces.size(); ++i)
       if (!pieces[i].empty()) *lists[i - 1] = read_brokers(pieces[i], ':');
@@ -155,7 +155,7 @@ std::pair<std::string, std::optional<std::int32_t>> split_partition(std::string_
 
 cmd::PartitionName read_partition(std::string_view text) {
   auto [topic, partition] = split_partition(text);
-  if (!partition) throw ParseFault{fmt::format("'{}' does not name a partition (expected: TOPIC-NUMBER, like test_repli-0)", text)};
+  if (!partition) throw ParseFault{fmt::format("'{}' is not a partition (expected: TOPIC-NUMBER, such as test_repli-0)", text)};
   return cmd::PartitionName{std::move(topic), *partition};
 }
 
@@ -171,7 +171,8 @@ NodeId read_node(std::string_view text) {
                                                                  std::numeric_limits<std::int32_t>::max()))};
   }
   if (!all_digits(text) && !text.starts_with('-'))
-    throw ParseFault{fmt::format("'{}' is no end of a link (expected: a broker's number, controller, controller-101, or zookeeper)", text)};
+    throw ParseFault{fmt::format("'{}' is not a link endpoint (expected: a broker id, controller, controller-101, zookeeper, "
+                                 "producer:N, consumer:N or external:N)", text)};
   return node(read_broker(text));
 }
 
@@ -187,7 +188,7 @@ double read_percent(std::string_view text) {
   double value = 0;
   const auto [end, error] = std::from_chars(number.data(), number.data() + number.size(), value);
   if (!text.ends_with('%') || number.empty() || error != std::errc() || end != number.data() + number.size())
-    throw ParseFault{fmt::format("'{}' is not a percentage (like 10%)", text)};
+    throw ParseFault{fmt::format("'{}' is not a percentage (for example, 10%)", text)};
   if (!(value >= 0 && value <= 100)) throw ParseFault{fmt::format("{} is out of range (0% to 100%)", text)};
   return value / 100;
 }
@@ -250,7 +251,7 @@ std::string Reader::name(std::string_view needed) {
   const Word& word = next(needed);
   if (word.is_setting() || word.is_option()) {
     --at_;
-    throw ParseFault{fmt::format("'{}' stands where {} should (after '{}')", word.text, needed, so_far())};
+    throw ParseFault{fmt::format("found '{}' instead of {} (after '{}')", word.text, needed, so_far())};
   }
   return word.text;
 }

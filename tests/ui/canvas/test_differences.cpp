@@ -98,8 +98,8 @@ class TestDifferences : public QObject {
     const Differences d = compare(*fake::article(), *fake::broken());
     QCOMPARE(d.brokers.size(), 1u);
     QCOMPARE(d.brokers[0].id, BrokerId{2});
-    QVERIFY2(differenceSentence(d.brokers[0], Side::here).contains(QStringLiteral("Up here")), qPrintable(differenceSentence(d.brokers[0], Side::here)));
-    QVERIFY(differenceSentence(d.brokers[0], Side::beside).contains(QStringLiteral("Killed here")));
+    QVERIFY2(differenceSentence(d.brokers[0], Side::here).contains(QStringLiteral("Up in this run")), qPrintable(differenceSentence(d.brokers[0], Side::here)));
+    QVERIFY(differenceSentence(d.brokers[0], Side::beside).contains(QStringLiteral("Killed in this run")));
   }
 
   // A branch may have made other topics: the third of one is not the third of the other.
@@ -212,13 +212,13 @@ class TestDifferences : public QObject {
     beside.apply(b);
     here.setCompared(compared(*a, *b));
     beside.setCompared(compared(*a, *b, Side::beside));
-    const QString left = QStringLiteral("leader: %1 here, %2 on the other side").arg(old_leader).arg(new_leader);
-    const QString right = QStringLiteral("leader: %1 here, %2 on the other side").arg(new_leader).arg(old_leader);
+    const QString left = QStringLiteral("leader: %1 in this run, %2 in the other run").arg(old_leader).arg(new_leader);
+    const QString right = QStringLiteral("leader: %1 in this run, %2 in the other run").arg(new_leader).arg(old_leader);
     QVERIFY2(here.controlName(cell).contains(left), qPrintable(here.controlName(cell)));
     QVERIFY2(here.controlTip(cell).contains(left), qPrintable(here.controlTip(cell)));
     QVERIFY2(beside.controlName(cell).contains(right), qPrintable(beside.controlName(cell)));
     QVERIFY(here.controlName(QStringLiteral("partition/test_repli-2")).contains(left));
-    QVERIFY(!here.controlName(QStringLiteral("cell/test_repli-1/0")).contains(QStringLiteral("other side")));
+    QVERIFY(!here.controlName(QStringLiteral("cell/test_repli-1/0")).contains(QStringLiteral("other run")));
     auto* pane = QAccessible::queryAccessibleInterface(&here);
     bool told = false;
     for (int i = 0; i < pane->childCount(); ++i) told = told || pane->child(i)->text(QAccessible::Name).contains(left);

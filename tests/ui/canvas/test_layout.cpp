@@ -316,7 +316,7 @@ class TestLayout : public QObject {
     QCOMPARE(rows[0].boxes.size(), std::size_t{5});
     QCOMPARE(rows[0].boxes[4].text.text, QStringLiteral("available"));
     QCOMPARE(rows[0].boxes[0].text.text, QStringLiteral("done"));
-    QCOMPARE(rows[0].boxes[1].text.text, QStringLiteral("held by w1 ×2"));
+    QCOMPARE(rows[0].boxes[1].text.text, QStringLiteral("acquired by w1 ×2"));
     std::vector<Box> all;
     add(all, QStringLiteral("group"), rows[0].texts);
     for (const SharedBox& b : rows[0].boxes) {
@@ -325,8 +325,8 @@ class TestLayout : public QObject {
     }
     QCOMPARE(overlapIn(all), QString());
     QCOMPARE(rows[0].start_x, 260.0);
-    QCOMPARE(sharesSentence(seen.shares[0]), QStringLiteral("Share group work: start offset 2; 2 to 6 held by w1, delivery 2 of 5; 7 acknowledged; 8 archived: never given out again"));
-    QCOMPARE(sharedLine(seen.shares[0], Offset{1}), QStringLiteral("group work: below its start offset: done"));
+    QCOMPARE(sharesSentence(seen.shares[0]), QStringLiteral("Share group work: start offset 2; 2 to 6 acquired by w1, delivery 2 of 5; 7 acknowledged; 8 archived: will not be redelivered"));
+    QCOMPARE(sharedLine(seen.shares[0], Offset{1}), QStringLiteral("group work: done (below the start offset)"));
   }
 };
 

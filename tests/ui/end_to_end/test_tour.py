@@ -50,7 +50,7 @@ def follow_tour(desktop):
     desktop.find("All replicas are in sync.")
 
     desktop.click("Show or hide the Console panel")
-    desktop.find("Console line")
+    desktop.find("Console input")
     xdotool("type", "kafka-topics.sh --create --topic tour --partitions 1 --replication-factor 3")
     xdotool("key", "Return")
     desktop.find("Topic tour")

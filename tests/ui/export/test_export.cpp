@@ -112,7 +112,7 @@ class TestExport : public QObject {
   void run(const char* line) {
     bool done = false;
     bridge_->submitLine(QString::fromLatin1(line), this, [&](const api::CommandResult& r) {
-      QVERIFY2(r.ok, r.error.c_str());
+      QVERIFY2(r.ok, r.error.english().c_str());
       done = true;
     });
     QVERIFY2(becomes([&](const Snapshot&) { return done; }), line);
@@ -310,12 +310,12 @@ class TestExport : public QObject {
     run("advance 6s");
     const auto unwritable = film(twoSeconds(), path("no such folder/a.gif"));
     QVERIFY(!unwritable.first);
-    QVERIFY2(unwritable.second.contains(QStringLiteral("no such folder/a.gif cannot be written")), qPrintable(unwritable.second));
+    QVERIFY2(unwritable.second.contains(QStringLiteral("Cannot write ") + path("no such folder/a.gif")), qPrintable(unwritable.second));
     AnimationOptions o = twoSeconds();
     o.speed = 0.01;
     QVERIFY(film(o, path("a.gif")).second.contains(QStringLiteral("1,000 frames")));
     std::swap(o.from, o.to);
-    QVERIFY(film(o, path("a.gif")).second.contains(QStringLiteral("after the beginning")));
+    QVERIFY(film(o, path("a.gif")).second.contains(QStringLiteral("after the start time")));
     QVERIFY(QDir(dir_.path()).isEmpty());
   }
 
@@ -383,10 +383,10 @@ class TestExport : public QObject {
     const QString html = report();
     const qsizetype steps = html.indexOf(QStringLiteral("<ol class=\"steps\">"));
     QVERIFY(steps > 0);
-    QVERIFY(html.lastIndexOf(QStringLiteral("steady: 105 records of d1-0 from offset 57 on"), steps) > 0);
+    QVERIFY(html.lastIndexOf(QStringLiteral("steady: 105 records in d1-0, starting at offset 57"), steps) > 0);
     const QString told = html.mid(steps, html.indexOf(QStringLiteral("</ol>"), steps) - steps);
     QVERIFY2(told.contains(QStringLiteral(">rule</span>")), qPrintable(told));
-    QVERIFY2(told.contains(QStringLiteral(">instead</span>")), qPrintable(told));
+    QVERIFY2(told.contains(QStringLiteral(">fix</span>")), qPrintable(told));
     QVERIFY2(!QRegularExpression(QStringLiteral("\\{\\d\\}")).match(told).hasMatch(), "all places are filled");
   }
 
@@ -455,8 +455,8 @@ class TestExport : public QObject {
     e.seq = EventSeq{1};
     e.tone = EventTone::loss;
     e.kind = EventKind::records_lost;
-    e.title = "{0} lost a record";
-    e.because = "{1}";
+    e.title = "{0} lost a record"_msg;
+    e.because = "{1}"_msg;
     e.args = {producer.name, "]]>&amp;<!-- \xed\xa0\x80"};
     events.append({e});
     const QString html = Report(snapshot, events, QStringLiteral("topic create <x>\nadvance 1s\n"), {}).html();
@@ -487,7 +487,7 @@ class TestExport : public QObject {
     QVERIFY2(xmlError(html).isEmpty(), qPrintable(xmlError(html)));
     QCOMPARE(html.count(QStringLiteral("class=\"lane shown\"")), 1);
     QCOMPARE(html.count(QStringLiteral("class=\"lane\"")), 2);  // the other branch, and where this one left it
-    QVERIFY(html.contains(QStringLiteral("on the branch “kill broker 1”")));
+    QVERIFY(html.contains(QStringLiteral("on branch “kill broker 1”")));
   }
 
   void aReportSpeaksTheWindowsLanguage() {
@@ -497,7 +497,7 @@ class TestExport : public QObject {
       const QString html = report();
       QVERIFY2(xmlError(html).isEmpty(), qPrintable(xmlError(html)));
       QVERIFY(html.contains(QStringLiteral("<html lang=\"%1\">").arg(QString(language).replace(QLatin1Char('_'), QLatin1Char('-')))));
-      QVERIFY(!html.contains(QStringLiteral(">Timeline<")) && !html.contains(QStringLiteral(">Events<")) && !html.contains(QStringLiteral("acknowledged and then lost")));
+      QVERIFY(!html.contains(QStringLiteral(">Timeline<")) && !html.contains(QStringLiteral(">Events<")) && !html.contains(QStringLiteral("acked but lost")));
     }
   }
 
@@ -522,10 +522,10 @@ class TestExport : public QObject {
     const auto [code, said] = program({path("s.hwsession")});
     QVERIFY2(code == 0, qPrintable(said));
     QVERIFY2(xmlError(read("s.html")).isEmpty(), qPrintable(xmlError(read("s.html"))));
-    QVERIFY(read("s.html").contains(QStringLiteral("Broker 2 was killed")) && read("s.html").contains(QStringLiteral("00:16.000")));
+    QVERIFY(read("s.html").contains(QStringLiteral("Broker 2 killed")) && read("s.html").contains(QStringLiteral("00:16.000")));
     const auto [early, words] = program({path("s.hwsession"), QStringLiteral("--at"), QStringLiteral("3s"), QStringLiteral("--out"), path("t.html")});
     QVERIFY2(early == 0, qPrintable(words));
-    QVERIFY(!read("t.html").contains(QStringLiteral("Broker 2 was killed")) && read("t.html").contains(QStringLiteral("00:03.000")));
+    QVERIFY(!read("t.html").contains(QStringLiteral("Broker 2 killed")) && read("t.html").contains(QStringLiteral("00:03.000")));
     const QString scenario = QStringLiteral(HW_TESTS_DIR "/scenarios/golden-d1-acks1-loss.hw");
     const auto [third, text] = program({scenario, QStringLiteral("--at"), QStringLiteral("12s"), QStringLiteral("-o"), path("u.html"), QStringLiteral("--title"), QStringLiteral("d1")});
     QVERIFY2(third == 0, qPrintable(text));
@@ -550,7 +550,7 @@ class TestExport : public QObject {
     ReportDialog bad(*bridge_, *events_, nullptr);
     bad.show();
     bad.write(path("no such folder/f.html"));
-    QTRY_VERIFY2_WITH_TIMEOUT(bad.error().contains(QStringLiteral("cannot be written")), qPrintable(bad.error()), 20000);
+    QTRY_VERIFY2_WITH_TIMEOUT(bad.error().contains(QStringLiteral("Cannot write")), qPrintable(bad.error()), 20000);
   }
 };
 

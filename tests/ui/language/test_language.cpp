@@ -1,6 +1,7 @@
 // The window in its languages: chosen by the desktop or by hand, changed while it is open, whole in each.
 #include "tests/ui/hand_window.h"
 
+#include "core/base/catalog.h"
 #include "core/history/why.h"
 #include "core/scenario/run/play.h"
 
@@ -9,6 +10,7 @@
 #include <QDialogButtonBox>
 #include <QDir>
 #include <QDockWidget>
+#include <QFile>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -23,7 +25,6 @@
 #include <QTranslator>
 
 #include <algorithm>
-#include <set>
 
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/events_panel.h"
@@ -202,21 +203,21 @@ class TestLanguage : public QObject, private HandWindow {
     const QStringList english = everything(*window_);
     const QImage before = window_->canvas().grab().toImage();
     QVERIFY(menuTexts().contains(QStringLiteral("menu &Quit")));
-    QVERIFY(logHas(QStringLiteral("Broker 0 was killed")));
+    QVERIFY(logHas(QStringLiteral("Broker 0 killed")));
 
     choose(QStringLiteral("zh_TW"));
     QVERIFY(menuTexts().contains(QStringLiteral("menu 結束(&Q)")));
     QCOMPARE(dock("events")->windowTitle(), QStringLiteral("事件"));
     QCOMPARE(window_->topBar().demoButton(Demo::min_isr)->accessibleName(), QStringLiteral("最小 ISR"));
     QCOMPARE(window_->canvas().controlName(QStringLiteral("broker/1/kill")), QStringLiteral("強制終止 broker 1"));
-    QVERIFY(logHas(QStringLiteral("Broker 0 被強制終止")));
+    QVERIFY(logHas(QStringLiteral("Broker 0 已被強制終止")));
     QVERIFY2(window_->canvas().grab().toImage() != before, "the picture kept its words");
 
     choose(QStringLiteral("zh_CN"));
     QVERIFY(menuTexts().contains(QStringLiteral("menu 退出(&Q)")));
-    QCOMPARE(dock("ledger")->windowTitle(), QStringLiteral("账本"));
+    QCOMPARE(dock("ledger")->windowTitle(), QStringLiteral("发送报告"));
     QCOMPARE(window_->canvas().controlName(QStringLiteral("broker/1/kill")), QStringLiteral("强制终止 broker 1"));
-    QVERIFY(logHas(QStringLiteral("Broker 0 被强制终止")));
+    QVERIFY(logHas(QStringLiteral("Broker 0 已被强制终止")));
 
     choose(QStringLiteral("en"));
     QCOMPARE(everything(*window_), english);
@@ -300,11 +301,15 @@ class TestLanguage : public QObject, private HandWindow {
   }
 
   // Each event of each scenario, and each sentence about why, is one that the window knows, so that it has a translation
-  // (tests/lint/translations.py).
+  // (tests/lint/messages.py).
   void knowsEveryEvent() {
-    std::set<std::string> known;
-    for (const CoreWord& word : coreWords()) known.insert(word.text);
-    const QRegularExpression place(QStringLiteral("\\{\\d+\\}")), words(QStringLiteral("[A-Za-z]{2}"));
+    std::vector<Catalog> catalogs;
+    for (const char* path : {":/messages/zh_TW.txt", ":/messages/zh_CN.txt"}) {
+      QFile file(QString::fromLatin1(path));
+      QVERIFY2(file.open(QIODevice::ReadOnly), path);
+      catalogs.emplace_back(file.readAll().toStdString());
+    }
+    const QRegularExpression letter(QStringLiteral("[A-Za-z]"));
     QStringList files;
     for (const char* folder : {"/tests/scenarios", "/resources/lessons"}) {
       const QDir dir(QStringLiteral(HW_ROOT) + QLatin1String(folder));
@@ -312,10 +317,12 @@ class TestLanguage : public QObject, private HandWindow {
     }
     QVERIFY(files.size() > 20);
     int events = 0, reasons = 0;
-    const auto know = [&](const QString& file, std::initializer_list<const char*> texts) {
-      for (const char* text : texts)
-        if (QString::fromUtf8(text).remove(place).contains(words))
-          QVERIFY2(known.contains(text), qPrintable(file + QStringLiteral(": ") + QString::fromUtf8(text)));
+    const auto know = [&](const QString& file, std::initializer_list<TextId> ids) {
+      for (const TextId id : ids) {
+        const QString name = QString::fromStdString(std::string(id.name()));
+        if (!name.contains(letter)) continue;  // "{0}: {1}" is its own wording in every language
+        for (const Catalog& catalog : catalogs) QVERIFY2(catalog.find(id) != nullptr, qPrintable(file + QStringLiteral(": ") + name));
+      }
     };
     choose(QStringLiteral("zh_TW"));
     for (const QString& file : files) {
@@ -335,6 +342,8 @@ class TestLanguage : public QObject, private HandWindow {
         ++events;
         know(file, {event->title, event->because});
         QVERIFY(!text::title(*event).isEmpty());
+        QCOMPARE(text::title(*event), QString::fromStdString(render(event->title, event->args, catalogs.front())));
+        QCOMPARE(text::because(*event), QString::fromStdString(render(event->because, event->args, catalogs.front())));
         if (event->kind == EventKind::produce_error) knowSteps(history::why_event(world, event->seq));
       }
       for (const auto& run : world.ledger.lost_runs()) {
@@ -348,39 +357,51 @@ class TestLanguage : public QObject, private HandWindow {
 
   void saysWhatTheCoreFilledIn() {
     Event e;
-    e.title = "Group {0}: generation {1}, {2} member(s)";
-    e.because = "{3}";
-    e.args = {"idle", "2", "1", "c1: no heartbeat for 45 s (session.timeout.ms)"};
+    e.title = "group.new_generation"_msg;
+    e.because = "{3}"_msg;
+    e.args = {"idle", "2", "1", Text::of("group.rebalance.classic_session_timeout"_msg, "c1", "45 s")};
     QCOMPARE(text::because(e), QStringLiteral("c1: no heartbeat for 45 s (session.timeout.ms)"));
     choose(QStringLiteral("zh_TW"));
     QCOMPARE(text::title(e), QStringLiteral("群組 idle：第 2 世代，1 個成員"));  // a name stays, also where it is a word
-    QCOMPARE(text::because(e), QStringLiteral("c1：45 s 沒有心跳（session.timeout.ms）"));
-    e.title = "{3}: ISR {4} \xE2\x86\x92 {5}";
-    e.args = {"", "", "", "none-0", "0,1", "none"};
+    QCOMPARE(text::because(e), QStringLiteral("c1：45 s 未收到心跳（session.timeout.ms）"));
+    e.title = "isr.changed"_msg;
+    e.args = {"", "", "", "none-0", "0,1", Text("broker.list.none"_msg)};
     QCOMPARE(text::title(e), QStringLiteral("none-0：ISR 0,1 → 無"));
-    QCOMPARE(coreSaid("looks like an SSH client (the first bytes are \"SSH-\", a size of 5 to Kafka)"),
-             QStringLiteral("看起來像是SSH 用戶端（開頭的位元組是 \"SSH-\"，在 Kafka 看來是長度 5）"));
+    const Text ssh = Text::of("protocol.frame.other_protocol"_msg, "protocol.detected.ssh"_msg, "\"SSH-\"", 5);
+    QCOMPARE(coreSaid(ssh), QStringLiteral("看起來像是SSH 用戶端（開頭的位元組是 \"SSH-\"，Kafka 會解讀為長度 5）"));
     QCOMPARE(coreSaid("Expiring 3 record(s) for orders-0"), QStringLiteral("Expiring 3 record(s) for orders-0"));
-    QCOMPARE(coreSaid("idle"), QStringLiteral("閒置"));
+    const Text idle("consumer.state.idle"_msg);
+    QCOMPARE(coreSaid(idle), QStringLiteral("閒置"));
+    QCOMPARE(coreSaid(idle.english()), QStringLiteral("idle"));
+  }
+
+  // Console messages have no translation.
+  void fallsBackToEnglish() {
+    choose(QStringLiteral("zh_TW"));
+    const Text untranslated("console.error.empty_line"_msg);
+    QCOMPARE(coreSaid(untranslated), QStringLiteral("the line contains no command"));
+    const Text mixed = Text::of("{0}: {1}"_msg, "consumer.state.idle"_msg, untranslated);
+    QCOMPARE(coreSaid(mixed), QStringLiteral("閒置: the line contains no command"));
   }
 
   // What Highwater refuses is said in the window's language; what Kafka's tools say stays as they say it.
   void saysWhyItRefuses() {
     choose(QStringLiteral("zh_TW"));
-    QCOMPARE(coreSaid("broker 2 is not running"), QStringLiteral("broker 2 沒有在執行"));
-    QCOMPARE(coreSaid("a-b-3 has no leader"), QStringLiteral("a-b-3 沒有首領"));
-    QCOMPARE(coreSaid("/tmp/my run.hwsession:3: branch 4 stands twice"), QStringLiteral("/tmp/my run.hwsession:3: 分支 4 出現了兩次"));
+    QCOMPARE(coreSaid(Text::of("broker.error.not_running"_msg, 2)), QStringLiteral("broker 2 未在執行"));
+    QCOMPARE(coreSaid(Text::of("partition.error.no_leader"_msg, "a-b", 3)), QStringLiteral("a-b-3 沒有 Leader"));
+    const Text twice = Text::of("{0}:{1}: {2}"_msg, "/tmp/my run.hwsession", 3, Text::of("session.file.duplicate_branch"_msg, 4));
+    QCOMPARE(coreSaid(twice), QStringLiteral("/tmp/my run.hwsession:3: 分支 4 出現了兩次"));
     QCOMPARE(coreSaid("Topic 'a' already exists."), QStringLiteral("Topic 'a' already exists."));
     open(scenario::Session::article());
     window_->run(cmd::BrokerAction{cmd::BrokerVerb::kill, BrokerId{2}, 0});
     window_->run(cmd::BrokerAction{cmd::BrokerVerb::kill, BrokerId{2}, 0});
-    QTRY_COMPARE(window_->statusBar()->currentMessage(), QStringLiteral("kill broker 2: broker 2 沒有在執行"));
+    QTRY_COMPARE(window_->statusBar()->currentMessage(), QStringLiteral("kill broker 2: broker 2 未在執行"));
     auto* dialog = new StartProducerDialog(window_->bridge(), window_.get());
     const auto guard = qScopeGuard([&] { delete dialog; });
     dialog->show();
     dialog->findChild<QLineEdit*>()->setText(QStringLiteral("orders"));  // its name
     dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok)->click();
-    QTRY_COMPARE(dialog->error(), QStringLiteral("生產者「orders」已經在執行"));
+    QTRY_COMPARE(dialog->error(), QStringLiteral("生產者「orders」已在執行中"));
   }
 
   void isChosenInTheMenuAndKept() {

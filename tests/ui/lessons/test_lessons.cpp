@@ -15,7 +15,7 @@ class TestLessons : public LessonWindow {
     QTRY_VERIFY(panel().isVisible());
     QListWidget* list = panel().list();
     QVERIFY(list->count() >= 19 + 2);
-    QCOMPARE(list->item(0)->text(), QStringLiteral("The article, statement by statement"));
+    QCOMPARE(list->item(0)->text(), QStringLiteral("Replication basics"));
     QVERIFY2(list->item(1)->text().startsWith(QLatin1String("1. ")), qPrintable(list->item(1)->text()));
     QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(list->item(0)).center());
     QVERIFY2(!panel().active(), "a chapter is no lesson");
@@ -42,7 +42,7 @@ class TestLessons : public LessonWindow {
     QVERIFY(idle());
     QCOMPARE(page().choices()[0]->verdict(), Verdict::wrong);
     QCOMPARE(page().choices()[1]->verdict(), Verdict::right);
-    QVERIFY(page().choices()[1]->accessibleName().contains(QLatin1String("Right")));
+    QVERIFY(page().choices()[1]->accessibleName().contains(QLatin1String("Correct")));
     QTRY_VERIFY(page().reveal()->isVisible());
     QTRY_COMPARE(first(*now()).leader, BrokerId{1});
     QVERIFY2(page().outputs()->toPlainText().contains(QLatin1String("Leader: 1")), qPrintable(page().outputs()->toPlainText()));
@@ -130,7 +130,7 @@ class TestLessons : public LessonWindow {
     panel().start(3);
     QVERIFY(idle());
     panel().leave();
-    QVERIFY2(said(4).contains(QLatin1String("begun")), qPrintable(said(4)));
+    QVERIFY2(said(4).contains(QLatin1String("started")), qPrintable(said(4)));
     panel().start(1);
     QVERIFY(idle());
     while (!player().isLast() || player().phase() != Phase::done) {
@@ -138,14 +138,14 @@ class TestLessons : public LessonWindow {
       QVERIFY(idle());
     }
     panel().leave();
-    QVERIFY2(said(2).contains(QLatin1String("to the end")), qPrintable(said(2)));
+    QVERIFY2(said(2).contains(QLatin1String("completed")), qPrintable(said(2)));
     panel().start(1);
     QVERIFY(idle());
     panel().leave();
     window_.reset();
     anew();
-    QVERIFY2(said(2).contains(QLatin1String("to the end")), "also when it is begun again, and in the next window");
-    QVERIFY(said(4).contains(QLatin1String("begun")));
+    QVERIFY2(said(2).contains(QLatin1String("completed")), "also when it is begun again, and in the next window");
+    QVERIFY(said(4).contains(QLatin1String("started")));
     QVERIFY2(!said(5).contains(QLatin1Char('(')), qPrintable(said(5)));
     QVERIFY(!panel().forgetButton()->isHidden());
     panel().forgetButton()->click();
@@ -180,9 +180,9 @@ class TestLessons : public LessonWindow {
     window_->panels().toggleLessons();
     QVERIFY(inspector->isVisible());
     QVERIFY2(!events->visibleRegion().isEmpty() && !brokers->isHidden() && brokers->visibleRegion().isEmpty(), "the tab that was in front is so again");
-    QVERIFY2(panel().farewell()->text().contains(QLatin1String("is back")), qPrintable(panel().farewell()->text()));
+    QVERIFY2(panel().farewell()->text().contains(QLatin1String("is restored")), qPrintable(panel().farewell()->text()));
     Language::instance().choose(QStringLiteral("zh_TW"));
-    QVERIFY2(panel().farewell()->text().contains(QStringLiteral("課程結束")), qPrintable(panel().farewell()->text()));
+    QVERIFY2(panel().farewell()->text().contains(QStringLiteral("課程已結束")), qPrintable(panel().farewell()->text()));
     Language::instance().choose(QStringLiteral("en"));
     QTRY_COMPARE(now()->topics.front()->partitions.size(), partitions);
     QVERIFY(now()->now >= before);
@@ -233,7 +233,7 @@ class TestLessons : public LessonWindow {
     QVERIFY(!page().words()->text().contains(QLatin1String("(TW)")));
     Language::instance().choose(QStringLiteral("zh_TW"));
     QVERIFY(page().words()->text().contains(QLatin1String("(TW)")));
-    QVERIFY2(panel().list()->item(0)->text().contains(QStringLiteral("文章")), qPrintable(panel().list()->item(0)->text()));
+    QVERIFY2(panel().list()->item(0)->text().contains(QStringLiteral("複寫基礎")), qPrintable(panel().list()->item(0)->text()));
     Language::instance().choose(QStringLiteral("zh_CN"));
     QVERIFY(page().words()->text().contains(QLatin1String("(CN)")));
   }

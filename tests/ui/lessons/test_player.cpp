@@ -213,7 +213,7 @@ class TestPlayer : public QObject {
                          "topic create u partitions=1\n"));
     QVERIFY(idle());
     QCOMPARE(complaints.count(), 1);
-    QVERIFY2(complaints[0][0].toString().contains(QLatin1String("broker 1 is running already")), qPrintable(complaints[0][0].toString()));
+    QVERIFY2(complaints[0][0].toString().contains(QLatin1String("broker 1 is already running")), qPrintable(complaints[0][0].toString()));
     QCOMPARE(shown().topics.size(), std::size_t{1});
   }
 

@@ -70,7 +70,7 @@ class TestAttached : public QObject {
   void itSaysWhichClusterItIsAndWhatCannotBeDone() {
     QVERIFY(window_->source().isVisible());
     QVERIFY2(window_->source().said().contains(QStringLiteral("shop")), qPrintable(window_->source().said()));
-    QVERIFY(window_->source().said().contains(QStringLiteral("only looked at")));
+    QVERIFY(window_->source().said().contains(QStringLiteral("read-only")));
     for (const char* id : {"file.new_cluster", "cluster.start_producer", "cluster.heal", "accident.leader_dies", "time.undo", "broker.kill"})
       QVERIFY2(!action(id)->isEnabled(), id);
     for (const char* id : {"file.attach", "file.break_copy", "file.unlock", "time.step_back"}) QVERIFY2(action(id)->isEnabled(), id);
@@ -85,7 +85,7 @@ class TestAttached : public QObject {
     window_->bridge().host().step_back();
     QTRY_VERIFY_WITH_TIMEOUT(!now().time.live, 60000);
     window_->showAll();
-    QVERIFY2(window_->source().said().contains(QStringLiteral("as it was at")), qPrintable(window_->source().said()));
+    QVERIFY2(window_->source().said().contains(QStringLiteral("as of ")), qPrintable(window_->source().said()));
     window_->bridge().host().go_live();
     QTRY_VERIFY_WITH_TIMEOUT(now().time.live, 60000);
   }
@@ -127,10 +127,10 @@ class TestAttached : public QObject {
     QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), 60000);
     QVERIFY(!answer->ok);
     QCOMPARE(now().topics.size(), std::size_t{2});
-    answerWith(QStringLiteral("Change it"));
+    answerWith(QStringLiteral("Change"));
     submit();
     QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), 60000);
-    QVERIFY2(answer->ok, answer->error.c_str());
+    QVERIFY2(answer->ok, answer->error.english().c_str());
     QTRY_VERIFY_WITH_TIMEOUT(now().topics.size() == 1, 60000);
   }
 
@@ -191,7 +191,7 @@ class TestAttached : public QObject {
     cluster_.reset();
     QTRY_VERIFY_WITH_TIMEOUT(!now().source->trouble.empty(), 60000);
     window_->showAll();
-    QVERIFY2(window_->source().said().contains(QStringLiteral("No answer")), qPrintable(window_->source().said()));
+    QVERIFY2(window_->source().said().contains(QStringLiteral("Unreachable: ")), qPrintable(window_->source().said()));
     QCOMPARE(now().brokers.size(), std::size_t{3});
     QCOMPARE(now().topics.size(), std::size_t{2});
   }

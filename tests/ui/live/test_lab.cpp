@@ -40,7 +40,7 @@ class TestLab : public QObject {
     options.port = 0;
     std::ostringstream said;
     Result<attach::HostOptions> started = lab::start(options, said);
-    QVERIFY2(started.ok(), started.ok() ? "" : started.error().text.c_str());
+    QVERIFY2(started.ok(), started.ok() ? "" : started.error().text.english().c_str());
     host_ = std::make_unique<attach::AttachedHost>(std::move(started.value()));
     window_ = std::make_unique<MainWindow>(*host_);
     window_->resize(1440, 900);

@@ -213,7 +213,7 @@ class TestLive : public QObject, private HandWindow {
     QVERIFY(packet != s->packets.end());
     click(QStringLiteral("packet/%1").arg(packet->id.v));
     QTRY_COMPARE_WITH_TIMEOUT(window_->selection().kind, Selection::Kind::packet, 5000);
-    button("Drop it");
+    button("Drop");
     QVERIFY(becomes([&](const Snapshot& x) {
       return std::none_of(x.packets.begin(), x.packets.end(), [&](const api::PacketView& p) { return p.id == packet->id && p.records > 0 && !p.delivered; });
     }));

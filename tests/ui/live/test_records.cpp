@@ -129,8 +129,8 @@ class TestRecords : public QObject, private HandWindow {
     api::Coming what;
     what.kind = EventKind::records_lost;
     what.partition = partition().id;
-    what.phrases = {{"{0} records of {1} are lost", {"10", "a0, a1"}}};
-    what.because = {"no heartbeat for {0} s", {"9"}};
+    what.phrases = {{"forecast.records_lost"_msg, {"10", "a0, a1"}}};
+    what.because = {"no heartbeat for {0} s"_msg, {"9"}};
     told->caption = std::make_shared<const api::Caption>(api::Caption{what, true, 0, 0});
     const Fonts f(QGuiApplication::font());
     bool whole = false, brief = false;
@@ -218,8 +218,8 @@ class TestRecords : public QObject, private HandWindow {
     const auto& producers = shown().producers;
     const QString said = canvas().controlName("records/gone");
     QCOMPARE(producers[0].ledger.unconfirmed_lost, std::int64_t{5});
-    QVERIFY2(said.contains(QStringLiteral("%1 of acks=0 lost").arg(producers[0].ledger.unconfirmed_lost)), qPrintable(said));
-    QVERIFY2(said.contains(QStringLiteral("%1 of acks=1 lost though acknowledged").arg(producers[1].ledger.acked_then_lost)), qPrintable(said));
+    QVERIFY2(said.contains(QStringLiteral("%1 with acks=0 lost").arg(producers[0].ledger.unconfirmed_lost)), qPrintable(said));
+    QVERIFY2(said.contains(QStringLiteral("%1 with acks=1 acked but lost").arg(producers[1].ledger.acked_then_lost)), qPrintable(said));
     QVERIFY2(said.startsWith(QStringLiteral("%1 missing").arg(shown().records->left_out->records)), qPrintable(said));
     run("advance 20s");
     QVERIFY(!canvas().controlRect("records/gone").isEmpty());
@@ -230,13 +230,13 @@ class TestRecords : public QObject, private HandWindow {
   // What a broker is for the controller, where clients find it gone.
   void rowsSayWhy() {
     openRecords(accident());
-    QVERIFY2(canvas().controlName("records/1").contains(QStringLiteral("of 30 s")), qPrintable(canvas().controlName("records/1")));
-    QVERIFY2(canvas().controlName("records/0").contains(QStringLiteral("records that only broker 0 has, 5 of them acknowledged")), qPrintable(canvas().controlName("records/0")));
+    QVERIFY2(canvas().controlName("records/1").contains(QStringLiteral("limit 30 s")), qPrintable(canvas().controlName("records/1")));
+    QVERIFY2(canvas().controlName("records/0").contains(QStringLiteral("records only on broker 0, 5 of them acknowledged")), qPrintable(canvas().controlName("records/0")));
     run("kill broker 0");
-    QVERIFY(canvas().controlName("records/0").contains(QStringLiteral("still leader for the controller, gone for clients")));
+    QVERIFY(canvas().controlName("records/0").contains(QStringLiteral("unreachable leader, not yet fenced")));
     run("advance 9s");
     QVERIFY(canvas().controlName("records/1").contains(QStringLiteral("leader")));
-    QVERIFY(canvas().controlName("records/0").contains(QStringLiteral("cut off when it returns")));
+    QVERIFY(canvas().controlName("records/0").contains(QStringLiteral("truncated when it returns")));
     QVERIFY(canvas().controlName("records/head").contains(QStringLiteral("ISR 1,2 without 0")));
   }
 

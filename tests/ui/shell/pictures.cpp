@@ -226,8 +226,8 @@ api::Snapshot troubledSnapshot() {
 
 std::vector<Event> troubledEvents() {
   std::vector<Event> out;
-  const auto add = [&](std::int64_t us, EventKind kind, EventTone tone, std::int64_t cause, const char* title, const char* because,
-                       std::vector<std::string> args) -> Event& {
+  const auto add = [&](std::int64_t us, EventKind kind, EventTone tone, std::int64_t cause, TextId title, TextId because,
+                       Texts args) -> Event& {
     Event e;
     e.seq = EventSeq{static_cast<std::int64_t>(out.size()) + 1};
     e.time = Time{us};
@@ -241,22 +241,22 @@ std::vector<Event> troubledEvents() {
     return out.back();
   };
   const TopicPartition p2{TopicIndex{0}, PartitionIndex{2}};
-  add(38'100'000, EventKind::broker_state, EventTone::trouble, 0, "Broker {0} was killed", "by you", {"2"}).broker = BrokerId{2};
-  add(38'104'000, EventKind::connection, EventTone::quiet, 1, "{0} fetches to broker {1} failed", "because it was killed", {"3", "2"}).broker =
+  add(38'100'000, EventKind::broker_state, EventTone::trouble, 0, "Broker {0} was killed"_msg, "by you"_msg, {"2"}).broker = BrokerId{2};
+  add(38'104'000, EventKind::connection, EventTone::quiet, 1, "{0} fetches to broker {1} failed"_msg, "because it was killed"_msg, {"3", "2"}).broker =
       BrokerId{2};
-  add(47'100'000, EventKind::broker_fenced, EventTone::trouble, 1, "Controller fenced broker {0}",
-      "no heartbeat for {1} (broker.session.timeout.ms)", {"2", "9.0 s"})
+  add(47'100'000, EventKind::broker_fenced, EventTone::trouble, 1, "Controller fenced broker {0}"_msg,
+      "no heartbeat for {1} (broker.session.timeout.ms)"_msg, {"2", "9.0 s"})
       .broker = BrokerId{2};
-  add(47'100'000, EventKind::leader_changed, EventTone::notice, 3, "{0}: leader {1} → {2}, epoch {3}",
-      "first in-sync replica still up, of Replicas {4}", {"test_repli-2", "2", "0", "5", "2,0,1"})
+  add(47'100'000, EventKind::leader_changed, EventTone::notice, 3, "{0}: leader {1} → {2}, epoch {3}"_msg,
+      "first in-sync replica still up, of Replicas {4}"_msg, {"test_repli-2", "2", "0", "5", "2,0,1"})
       .partition = p2;
-  add(47'100'000, EventKind::isr_shrunk, EventTone::notice, 3, "{0}: ISR {1} → {2}", "2 was fenced; 1 left at 00:40.200, 800 ms behind",
+  add(47'100'000, EventKind::isr_shrunk, EventTone::notice, 3, "{0}: ISR {1} → {2}"_msg, "2 was fenced; 1 left at 00:40.200, 800 ms behind"_msg,
       {"test_repli-2", "2,0,1", "0"})
       .partition = p2;
-  add(47'230'000, EventKind::records_lost, EventTone::loss, 4, "{0} records of {1} are gone",
-      "acknowledged by broker 2 with acks=1, never fetched by broker 0", {"14", "orders"})
+  add(47'230'000, EventKind::records_lost, EventTone::loss, 4, "{0} records of {1} are gone"_msg,
+      "acknowledged by broker 2 with acks=1, never fetched by broker 0"_msg, {"14", "orders"})
       .client = ProducerIndex{0};
-  add(47'301'000, EventKind::produce_error, EventTone::trouble, 5, "{0}: NOT_ENOUGH_REPLICAS", "ISR 1 < min.insync.replicas 2", {"payments"}).client =
+  add(47'301'000, EventKind::produce_error, EventTone::trouble, 5, "{0}: NOT_ENOUGH_REPLICAS"_msg, "ISR 1 < min.insync.replicas 2"_msg, {"payments"}).client =
       ProducerIndex{1};
   return out;
 }

@@ -89,7 +89,7 @@ class TestBridge : public QObject {
     QCOMPARE(got, QStringList{"__consumer_offsets\ntest_repli"});
     QCOMPARE(unanswered.count(), 1);
     QCOMPARE(unanswered[0][0].value<api::CommandResult>().id, third);
-    QCOMPARE(unanswered[0][0].value<api::CommandResult>().error, std::string("broker 1 is running already"));
+    QCOMPARE(unanswered[0][0].value<api::CommandResult>().error.english(), std::string("broker 1 is already running"));
   }
 
   void eventsComeInOrderAndAllOfThem() {

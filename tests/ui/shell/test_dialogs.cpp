@@ -120,7 +120,7 @@ class TestDialogs : public QObject {
     auto* open = dialog->findChild<QDialogButtonBox*>()->buttons().back();
     for (QAbstractButton* b : dialog->findChild<QDialogButtonBox*>()->buttons())
       if (dialog->findChild<QDialogButtonBox*>()->buttonRole(b) == QDialogButtonBox::AcceptRole) open = b;
-    auto* remarks = named<QTreeWidget>(dialog, "Remarks");
+    auto* remarks = named<QTreeWidget>(dialog, "Findings");
     auto* choice = dialog->findChild<QComboBox*>();
     const auto look = [&](const char* text) {
       dialog->setText(QString::fromLatin1(text));
@@ -165,7 +165,7 @@ class TestDialogs : public QObject {
         if (b->text().remove(QLatin1Char('&')) == QLatin1String(text)) return b;
       return static_cast<QPushButton*>(nullptr);
     };
-    QVERIFY(!button("Simulate it")->isEnabled());
+    QVERIFY(!button("Simulate")->isEnabled());
     dialog->findChild<QTabWidget*>()->setCurrentIndex(1);
     auto* drain = dialog->findChild<ImportPlan*>()->findChild<QLineEdit*>();
     drain->setText(QStringLiteral("3"));
@@ -184,10 +184,10 @@ class TestDialogs : public QObject {
     QVERIFY(QGuiApplication::clipboard()->text().contains(QLatin1String(" --execute --throttle 20000000\n")));
     drain->setText(QStringLiteral("9"));  // there is none
     look();
-    QVERIFY(!button("Simulate it")->isEnabled());
+    QVERIFY(!button("Simulate")->isEnabled());
     drain->setText(QStringLiteral("3"));
     look();
-    button("Simulate it")->click();
+    button("Simulate")->click();
     bridge.poll();
     QCOMPARE(bridge.current()->topics.front()->partitions.front()->adding, std::vector<BrokerId>{BrokerId{2}});
     QTRY_VERIFY(!there);
@@ -205,7 +205,7 @@ class TestDialogs : public QObject {
     api::Imported::Place place;
     std::uint64_t cluster = 0;
     connect(dialog, &ImportDialog::placeWanted, this, [&](const api::Imported::Place& p, std::uint64_t c) { place = p, cluster = c; });
-    auto* remarks = named<QTreeWidget>(dialog, "Remarks");
+    auto* remarks = named<QTreeWidget>(dialog, "Findings");
     const auto activate = [&](const char* words) {
       for (int i = 0; i < remarks->topLevelItemCount(); ++i)
         if (remarks->topLevelItem(i)->text(1).contains(QLatin1String(words))) emit remarks->itemActivated(remarks->topLevelItem(i), 1);
@@ -227,7 +227,7 @@ class TestDialogs : public QObject {
     named<QLineEdit>(&dialog, "Racks")->setText("a,b,c,d");
     dialog.show();
     dialog.send();
-    QVERIFY(dialog.error().contains("Brokers: 3, racks: 4"));
+    QVERIFY(dialog.error().contains("more racks (4) than brokers (3)"));
     named<QLineEdit>(&dialog, "Racks")->setText("a,b,c");
     named<QPlainTextEdit>(&dialog, "Settings")->setPlainText("broken");
     dialog.send();
@@ -275,7 +275,7 @@ class TestDialogs : public QObject {
     replicas->setText("2,0,1");
     QVERIFY(dialog.previewText().contains("broker 2 becomes the preferred leader"));
     replicas->setText("0,3");
-    QVERIFY(dialog.previewText().contains("Copied to: 3"));
+    QVERIFY(dialog.previewText().contains("Adding replicas: 3"));
     QVERIFY(dialog.previewText().contains("1,2"));
     QVERIFY(dialog.previewText().contains("from 3 to 2"));
     const auto r = get<cmd::Reassign>(dialog.commands()[0]);

@@ -224,7 +224,7 @@ class TestDocks : public QObject {
     std::vector<Event> many(200);
     for (std::size_t i = 0; i < many.size(); ++i) {
       many[i].seq = EventSeq{static_cast<std::int64_t>(i + 1)};
-      many[i].title = "something";
+      many[i].title = "something"_msg;
     }
     model.append(many);
     auto* bar = panel.table()->verticalScrollBar();

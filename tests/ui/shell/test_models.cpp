@@ -237,7 +237,7 @@ class TestModels : public QObject {
         Event e;
         e.seq = EventSeq{++seq};
         e.cause = EventSeq{seq - 1};
-        e.title = "Number {0}";
+        e.title = "Number {0}"_msg;
         e.args = {std::to_string(seq)};
         out.push_back(e);
       }

@@ -135,9 +135,9 @@ class TestRunner : public QObject {
   void filesThatHoldNothingAreRefused() {
     QString error;
     QVERIFY(!runner_->start(folder_.filePath("none.hw"), &error));
-    QVERIFY2(error.contains("cannot be read"), qPrintable(error));
+    QVERIFY2(error.contains("Cannot read"), qPrintable(error));
     QVERIFY(!runner_->start(write("# only words\n"), &error));
-    QVERIFY2(error.contains("holds no commands"), qPrintable(error));
+    QVERIFY2(error.contains("contains no commands"), qPrintable(error));
   }
 };
 

@@ -291,9 +291,9 @@ class TestWindow : public QObject, private HandWindow {
   void aRemarkOfAnImportIsSelectedInTheClusterThatItOpens() {
     open(test::calm());
     const std::pair<const char*, std::function<Selection()>> cases[] = {
-        {"min.insync.replicas is the replication factor", [this] { return Selection::ofPartition(shown().topics.back()->partitions.front()->id); }},
+        {"min.insync.replicas equals the replication factor", [this] { return Selection::ofPartition(shown().topics.back()->partitions.front()->id); }},
         {"1 of 2 partitions", [this] { return Selection::ofTopic(shown().topics.back()->index); }},
-        {"stands twice", [] { return Selection::ofBroker(BrokerId{6}); }}};
+        {"is set twice", [] { return Selection::ofBroker(BrokerId{6}); }}};
     for (const auto& [words, expected] : cases) {
       window_->files().askImport();
       auto* dialog = window_->findChild<ImportDialog*>();
@@ -348,9 +348,9 @@ class TestWindow : public QObject, private HandWindow {
       }
     };
     walk(window_->menu());
-    for (const char* word : {"New cluster…", "Open scenario…", "Save picture…", "Quit", "Create topic…", "Start producer…", "Start consumer…",
-                             "Light", "Dark", "Like the desktop", "Zoom in", "Controller traffic", "Internal topics",
-                             "Fold identical partitions", "Large text", "Full screen", "Keys", "About Highwater", "Reset layout"})
+    for (const char* word : {"New cluster…", "Open scenario…", "Save screenshot…", "Quit", "Create topic…", "Start producer…", "Start consumer…",
+                             "Light", "Dark", "System default", "Zoom in", "Controller traffic", "Internal topics",
+                             "Fold identical partitions", "Large text", "Full screen", "Keyboard shortcuts", "About Highwater", "Reset layout"})
       QVERIFY2(words.contains(QString::fromUtf8(word)), word);
     QSet<QString> keys;
     for (auto* a : window_->findChildren<QAction*>())

@@ -131,7 +131,7 @@ class TestWork : public QObject, private HandWindow {
     open();
     run("kill broker 1");
     QSignalSpy said(&window_->files(), &Files::messageRequested);
-    for (const auto& [pasted, why] : std::map<std::string, const char*>{{"", "no run to paste"}, {"Dear all,", "no run to paste"}, {"highwater:1/H4sI", "not whole"}, {"highwater:2/x", "newer Highwater"}}) {
+    for (const auto& [pasted, why] : std::map<std::string, const char*>{{"", "Nothing to paste"}, {"Dear all,", "Nothing to paste"}, {"highwater:1/H4sI", "link is damaged"}, {"highwater:2/x", "newer version of Highwater"}}) {
       QGuiApplication::clipboard()->setText(QString::fromStdString(pasted));
       window_->files().sharing().paste();
       QVERIFY2(said.size() == 1 && said.takeFirst().at(0).toString().contains(QLatin1String(why)), pasted.c_str());

@@ -89,9 +89,9 @@ class TestBeside : public QObject, private TimeWindow {
     QCOMPARE(here().selection(), Selection::ofBroker(BrokerId{1}));
     QCOMPARE(beside().selection(), Selection::ofBroker(BrokerId{1}));
     // What the marks say is what the brokers are.
-    QVERIFY2(here().controlName(QStringLiteral("broker/1")).contains(QStringLiteral("Broker 1: Killed here, Up on the other side")),
+    QVERIFY2(here().controlName(QStringLiteral("broker/1")).contains(QStringLiteral("Broker 1: Killed in this run, Up in the other run")),
              qPrintable(here().controlName(QStringLiteral("broker/1"))));
-    QVERIFY(beside().controlName(QStringLiteral("broker/1")).contains(QStringLiteral("Broker 1: Up here, Killed on the other side")));
+    QVERIFY(beside().controlName(QStringLiteral("broker/1")).contains(QStringLiteral("Broker 1: Up in this run, Killed in the other run")));
   }
 
   void aCellSelectedOnOneSideIsSelectedOnTheOther() {
@@ -121,7 +121,7 @@ class TestBeside : public QObject, private TimeWindow {
     core_->compare_with(BranchId{-1});
     QVERIFY(becomes([](const Snapshot& s) { return s.beside == nullptr; }));
     QTRY_VERIFY(!sides().differenceList()->isVisible());
-    QVERIFY(!here().controlName(QStringLiteral("broker/1")).contains(QStringLiteral("other side")));
+    QVERIFY(!here().controlName(QStringLiteral("broker/1")).contains(QStringLiteral("other run")));
   }
 
   void oneActionShowsTheSameClicksWithAcksAll() {
@@ -144,7 +144,7 @@ class TestBeside : public QObject, private TimeWindow {
     const auto lost = [](const Snapshot& s) { return s.producers[0].ledger.acked_then_lost; };
     QCOMPARE(lost(shown()), std::int64_t{0});
     QVERIFY(lost(*shown().beside) > 0);
-    QTRY_VERIFY2(sides().differenceLabel()->text().contains(QStringLiteral("acknowledged and lost: 0 here")), qPrintable(sides().differenceLabel()->text()));
+    QTRY_VERIFY2(sides().differenceLabel()->text().contains(QStringLiteral("acked but lost: 0 here")), qPrintable(sides().differenceLabel()->text()));
     const int row = rowOf("partition/test_repli-0");
     QVERIFY(row >= 0);
     QCOMPARE(sides().differenceModel()->row(row).tone, Tone::loss);

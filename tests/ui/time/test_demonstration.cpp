@@ -58,11 +58,11 @@ class TestDemonstration : public QObject, private TimeWindow {
     clickCaption();
     QVERIFY(until([&] { return !window_->demonstration().running(); }));
     settle();
-    QCOMPARE(cell(QStringLiteral("acks=0"), QStringLiteral("never acknowledged, lost")), QStringLiteral("5"));
-    QCOMPARE(cell(QStringLiteral("acks=1"), QStringLiteral("acknowledged, lost")), QStringLiteral("5"));
-    QCOMPARE(cell(QStringLiteral("acks=all"), QStringLiteral("acknowledged, lost")), QStringLiteral("0"));
+    QCOMPARE(cell(QStringLiteral("acks=0"), QStringLiteral("unacked and lost")), QStringLiteral("5"));
+    QCOMPARE(cell(QStringLiteral("acks=1"), QStringLiteral("acked but lost")), QStringLiteral("5"));
+    QCOMPARE(cell(QStringLiteral("acks=all"), QStringLiteral("acked but lost")), QStringLiteral("0"));
     QCOMPARE(cell(QStringLiteral("acks=all"), QStringLiteral("acknowledged")), QStringLiteral("25"));
-    QVERIFY(window_->outcome().lesson().contains(QStringLiteral("only acks=all")));
+    QVERIFY(window_->outcome().lesson().contains(QStringLiteral("Only acks=all")));
     // What is lost can still be pointed at.
     QVERIFY(!window_->canvas().controlRect(QStringLiteral("records/gone")).isEmpty());
     QVERIFY2(!shown().stops, "the switch is as it was");
@@ -145,7 +145,7 @@ class TestDemonstration : public QObject, private TimeWindow {
       QCoreApplication::sendEvent(&window_->canvas(), &help);
       said = QToolTip::text();
     }
-    QVERIFY2(said.contains(QStringLiteral("orders")) && said.contains(QStringLiteral("lost, though it was acknowledged")), qPrintable(said));
+    QVERIFY2(said.contains(QStringLiteral("orders")) && said.contains(QStringLiteral("acked but lost")), qPrintable(said));
   }
 
   void oneRecordIsFollowedStepByStep() {
@@ -201,7 +201,7 @@ class TestDemonstration : public QObject, private TimeWindow {
     settle();  // panels refresh by a real clock
     QCOMPARE(panel.model()->rowCount(), 2);
     QCOMPARE(panel.model()->index(0, 0).data().toString(), QStringLiteral("acks=0"));
-    QVERIFY(panel.model()->index(1, 0).data().toString().contains(QStringLiteral("as it is now")));
+    QVERIFY(panel.model()->index(1, 0).data().toString().contains(QStringLiteral("(current)")));
     QVERIFY(!panel.chart()->points().empty());
     run("cluster brokers=2");
     settle();

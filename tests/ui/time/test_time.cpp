@@ -160,7 +160,7 @@ class TestTime : public QObject, private TimeWindow {
     const EventModel* events = qobject_cast<const EventModel*>(window_->events().proxy()->sourceModel());
     QVERIFY(events != nullptr && events->rowCount() > 0);
     for (int i = 0; i < events->rowCount(); ++i)
-      QVERIFY2(!text::title(events->event(i)).contains(QStringLiteral("Broker 0 was killed")), qPrintable(text::title(events->event(i))));
+      QVERIFY2(!text::title(events->event(i)).contains(QStringLiteral("Broker 0 killed")), qPrintable(text::title(events->event(i))));
     // A click on the old lane goes back to the old future.
     QTest::mouseClick(&track(), Qt::LeftButton, {}, point(Time{9000000}, 0));
     QVERIFY(becomes([](const Snapshot& s) { return s.time.branch == BranchId{0} && !s.time.live && s.now > Time{8000000}; }));
@@ -168,7 +168,7 @@ class TestTime : public QObject, private TimeWindow {
     // The menu of the other one shows it beside.
     std::unique_ptr<QMenu> menu(bar().makeBranchMenu(BranchId{1}));
     for (QAction* a : menu->actions())
-      if (a->text().contains(QStringLiteral("beside"))) a->trigger();
+      if (a->text().contains(QStringLiteral("by side"))) a->trigger();
     QVERIFY(becomes([](const Snapshot& s) { return s.beside != nullptr; }));
     QTRY_VERIFY(window_->sideBySide().other() != nullptr && window_->sideBySide().other()->isVisible());
     QVERIFY2(window_->sideBySide().differenceLabel()->text().contains(QStringLiteral("leader")),

@@ -73,14 +73,14 @@ class TestWhy : public QObject, private HandWindow {
   void aLostRecordTellsWhoTookItAndWhatWouldHaveKeptIt() {
     open(kLoss);
     raise(QStringLiteral("ledger"));
-    auto* lost = table(QStringLiteral("Records acknowledged and then lost"));
+    auto* lost = table(QStringLiteral("Records acked but lost"));
     QVERIFY(lost != nullptr);
     QTRY_COMPARE_WITH_TIMEOUT(lost->model()->rowCount(), 1, 10000);
     QTest::mouseClick(lost->viewport(), Qt::LeftButton, {}, lost->visualRect(lost->model()->index(0, 1)).center());
-    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Broker 1, leader of d1-0 in epoch 0, acknowledged 105 records of producer steady")), 10000);
-    QVERIFY2(says(QStringLiteral("the ISR was 1,2,3")), qPrintable(said().join('\n')));
-    QVERIFY(says(QStringLiteral("Broker 2 is paused")));
-    QVERIFY(says(QStringLiteral("Broker 2 was chosen: of Replicas 1,2,3 the first that was alive")));
+    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Broker 1, leader of d1-0 in epoch 0, acknowledged 105 records from producer steady")), 10000);
+    QVERIFY2(says(QStringLiteral("did not wait for the followers in ISR 1,2,3")), qPrintable(said().join('\n')));
+    QVERIFY(says(QStringLiteral("Broker 2 paused")));
+    QVERIFY(says(QStringLiteral("Broker 2 was elected as the first live replica in the replica list [1,2,3]")));
     QVERIFY(says(QStringLiteral("acks=all instead of acks=1")));
     picture(QStringLiteral("why-lost"));
   }
@@ -88,7 +88,7 @@ class TestWhy : public QObject, private HandWindow {
   void aStepIsAPlaceInTime() {
     open(kLoss);
     raise(QStringLiteral("ledger"));
-    auto* lost = table(QStringLiteral("Records acknowledged and then lost"));
+    auto* lost = table(QStringLiteral("Records acked but lost"));
     QTRY_COMPARE_WITH_TIMEOUT(lost->model()->rowCount(), 1, 10000);
     QTest::mouseClick(lost->viewport(), Qt::LeftButton, {}, lost->visualRect(lost->model()->index(0, 1)).center());
     QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("acks=all instead of acks=1")), 10000);
@@ -114,7 +114,7 @@ class TestWhy : public QObject, private HandWindow {
     events->scrollTo(events->model()->index(row, 2));
     QTest::mouseClick(events->viewport(), Qt::LeftButton, {}, events->visualRect(events->model()->index(row, 2)).center());
     QTRY_COMPARE_WITH_TIMEOUT(window_->why().shown(), 3, 5000);
-    QVERIFY(says(QStringLiteral("Broker 0 was killed")));
+    QVERIFY(says(QStringLiteral("Broker 0 killed")));
   }
 
   void aProducersErrorTellsItsRule() {
@@ -125,11 +125,11 @@ class TestWhy : public QObject, private HandWindow {
     settle();
     QPushButton* why = nullptr;
     for (auto* b : window_->inspector().findChildren<QPushButton*>())
-      if (b->accessibleName() == QStringLiteral("Why its last error?")) why = b;
+      if (b->accessibleName() == QStringLiteral("Explain last error")) why = b;
     QVERIFY(why != nullptr && why->isVisible());
     QTest::mouseClick(why, Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("has fewer members than min.insync.replicas = 2")), 10000);
-    QVERIFY(says(QStringLiteral("Bring brokers 1,2 back")));
+    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("has fewer replicas than min.insync.replicas = 2")), 10000);
+    QVERIFY(says(QStringLiteral("Restore brokers 1,2")));
   }
 
   void theCardIsCurrentAndNamesTheWorst() {
@@ -191,7 +191,7 @@ class TestWhy : public QObject, private HandWindow {
     std::unique_ptr<QMenu> menu(window_->canvas().makeMenu(window_->selection()));
     QMenu* copies = nullptr;
     for (auto* sub : menu->findChildren<QMenu*>())
-      if (sub->title() == QStringLiteral("Copy the command of a real cluster")) copies = sub;
+      if (sub->title() == QStringLiteral("Copy the equivalent Kafka command")) copies = sub;
     QVERIFY(copies != nullptr && copies->actions().size() > 3);
     picture(QStringLiteral("inspector"));
     for (QAction* a : copies->actions()) QVERIFY2(!a->toolTip().isEmpty() && a->toolTip() != a->text(), qPrintable(a->text()));

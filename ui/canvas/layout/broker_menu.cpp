@@ -19,7 +19,7 @@ MenuEntry rackMenu(const api::Snapshot& snapshot, const std::string& rack) {
         entry.command = command;
       }
     }
-    if (!entry.command) entry.why_not = CanvasText::tr("It applies to no broker in this rack.");
+    if (!entry.command) entry.why_not = CanvasText::tr("This does not apply to any broker in this rack.");
     return entry;
   };
   return {.text = CanvasText::tr("Rack %1").arg(QString::fromStdString(rack)),

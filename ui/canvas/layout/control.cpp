@@ -36,15 +36,15 @@ Html cellTip(const api::Snapshot& s, const Control& c) {
   out += brokerList(ids);
   if (!p->elr.empty()) out += QStringLiteral(" \u00a0 Elr: ") + brokerList(p->elr);
   if (r->leader && p->last_stable.v >= 0) out += lineBreak()
-    + CanvasText::tr("A transaction is open since offset %1 (last stable offset, LSO): consumers with isolation.level=read_committed stop there.").arg(p->last_stable.v);
-  if (r->frozen) out += lineBreak() + CanvasText::tr("Its fetcher is frozen.");
+    + CanvasText::tr("A transaction has been open since offset %1, the last stable offset (LSO). Consumers with isolation.level=read_committed read only below that offset.").arg(p->last_stable.v);
+  if (r->frozen) out += lineBreak() + CanvasText::tr("The replica fetcher is frozen.");
   if (r->slow.us > 0) out += lineBreak()
-    + CanvasText::tr("Its fetcher waits %1 before each fetch.").arg(durationText(r->slow));
+    + CanvasText::tr("The replica fetcher waits %1 before each fetch.").arg(durationText(r->slow));
   if (knowsItsHighWatermarkLate(*r)) out += lineBreak()
-    + CanvasText::tr("A new leader: its high watermark is what it heard as a follower, and rises when the others have fetched.");
+    + CanvasText::tr("This new leader still has the high watermark that it received as a follower. The high watermark advances after the followers fetch.");
   if (r->leader && p->would_lose > 0) out += lineBreak()
     + CanvasText::tr("If this leader died now, %n acknowledged record(s) would be lost.", nullptr, pluralOf(p->would_lose));
-  return out + lineBreak() + CanvasText::tr("Drag to another broker to move it; right click for more.");
+  return out + lineBreak() + CanvasText::tr("Drag to another broker to reassign this replica. Right-click for more options.");
 }
 
 QString partitionTip(const api::Snapshot& s, const Control& c) {
@@ -55,7 +55,7 @@ QString partitionTip(const api::Snapshot& s, const Control& c) {
   out += p->leader.v < 0 ? CanvasText::tr("no leader") : CanvasText::tr("leader %1, epoch %2").arg(p->leader.v).arg(p->leader_epoch.v);
   out += QStringLiteral(", Isr: %1, min ISR %2").arg(brokerList(p->isr)).arg(p->min_isr);
   if (t != RowTrouble::none) out += QStringLiteral(". ") + rowTroubleWord(t);
-  if (t == RowTrouble::not_preferred) out += QStringLiteral(": ") + CanvasText::tr("broker %1 is preferred").arg(p->preferred.v);
+  if (t == RowTrouble::not_preferred) out += QStringLiteral(": ") + CanvasText::tr("the preferred leader is broker %1").arg(p->preferred.v);
   return out;
 }
 
@@ -71,21 +71,21 @@ Html ledgerTip(const api::ProducerView& p) {
   Html out = CanvasText::tr("%1 writes to %2").arg(QString::fromStdString(p.name), QString::fromStdString(p.topic));
   out += lineBreak()
       + CanvasText::tr("sent %1, in flight %2, acknowledged %3, failed %4").arg(l.sent).arg(l.in_flight).arg(l.acked).arg(l.failed);
-  out += lineBreak() + CanvasText::tr("acknowledged, then lost: %1").arg(l.acked_then_lost);
+  out += lineBreak() + CanvasText::tr("acked but lost: %1").arg(l.acked_then_lost);
   out += lineBreak()
-      + CanvasText::tr("kept, though not acknowledged: %1; duplicated: %2").arg(l.kept_unacked).arg(l.duplicated);
+      + CanvasText::tr("written but not acked: %1, duplicated: %2").arg(l.kept_unacked).arg(l.duplicated);
   if (l.out_of_order > 0) out += lineBreak() + CanvasText::tr("out of order: %1").arg(l.out_of_order);
   if (l.unconfirmed > 0)
-    out += lineBreak() + CanvasText::tr("sent with acks=0 and never acknowledged: %1; lost: %2").arg(l.unconfirmed).arg(l.unconfirmed_lost);
+    out += lineBreak() + CanvasText::tr("sent with acks=0 (never acknowledged): %1, lost: %2").arg(l.unconfirmed).arg(l.unconfirmed_lost);
   if (!p.last_error.empty()) out += lineBreak() + CanvasText::tr("last error: %1").arg(QString::fromStdString(p.last_error));
   return out;
 }
 
 QString acksTip(int value) {
   switch (value) {
-    case 0: return CanvasText::tr("acks=0: sends and does not wait. Highest throughput, most loss.");
-    case 1: return CanvasText::tr("acks=1: the leader has written it. Lost if the leader dies before a follower fetched it.");
-    default: return CanvasText::tr("acks=all: every in-sync replica has it. Refused while the ISR is smaller than min.insync.replicas.");
+    case 0: return CanvasText::tr("acks=0: the producer does not wait for a response. Highest throughput, highest risk of data loss.");
+    case 1: return CanvasText::tr("acks=1: the producer waits for the leader only. A record is lost if the leader fails before a follower fetches it.");
+    default: return CanvasText::tr("acks=all: the producer waits for all in-sync replicas. Writes are rejected while the ISR is smaller than min.insync.replicas.");
   }
 }
 
@@ -107,12 +107,12 @@ QString controlName(const api::Snapshot& s, const Control& c) {
       const auto* v = findBroker(s, c.target.broker);
       if (!v) return {};
       const QString controls = controlsWord(s, *v);
-      return CanvasText::tr("Broker %1, %2, leads %3 of %4").arg(b).arg(brokerStateWord(*v)).arg(v->leads).arg(v->replicas) + (controls.isEmpty() ? QString() : QStringLiteral(", ") + controls);
+      return CanvasText::tr("Broker %1, %2, leader replicas: %3 of %4").arg(b).arg(brokerStateWord(*v)).arg(v->leads).arg(v->replicas) + (controls.isEmpty() ? QString() : QStringLiteral(", ") + controls);
     }
     case ControlKind::power: return c.on ? CanvasText::tr("Stop broker %1 (controlled shutdown)").arg(b)
         : CanvasText::tr("Start broker %1").arg(b);
     case ControlKind::kill: return CanvasText::tr("Kill broker %1").arg(b);
-    case ControlKind::pause: return c.on ? CanvasText::tr("Resume broker %1").arg(b) : CanvasText::tr("Pause broker %1 (it hangs)").arg(b);
+    case ControlKind::pause: return c.on ? CanvasText::tr("Resume broker %1").arg(b) : CanvasText::tr("Pause broker %1 (SIGSTOP)").arg(b);
     case ControlKind::lag: return CanvasText::tr("Replication lag of broker %1").arg(b);
     case ControlKind::topic: return selectionTitle(s, c.target);
     case ControlKind::partition: return partitionTip(s, c);
@@ -155,22 +155,22 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
         out += lineBreak() + CanvasText::tr("rack %1").arg(QString::fromStdString(v->rack));
       if (brokerIsDown(*v) || v->state == api::BrokerState::paused)
         out += lineBreak()
-            + CanvasText::tr("The controller fences it when it heard no heartbeat for %1.").arg(durationText(v->session_timeout));
+            + CanvasText::tr("The controller fences a broker after %1 without a heartbeat.").arg(durationText(v->session_timeout));
       return out;
     }
     case ControlKind::power:
-      return name + lineBreak() + (c.on ? CanvasText::tr("Hands its leaders over first, then ends.")
-          : CanvasText::tr("Its log was kept; it catches up before it is in sync."));
+      return name + lineBreak() + (c.on ? CanvasText::tr("The broker moves its leaders to other brokers, then shuts down.")
+          : CanvasText::tr("The broker keeps its logs. Its replicas rejoin the ISR after they catch up."));
     case ControlKind::kill:
       return name + lineBreak()
-          + CanvasText::tr("As kill -9: the controller notices when the session timeout has passed.");
+          + CanvasText::tr("Equivalent to kill -9. The controller detects the failure after the session timeout.");
     case ControlKind::pause:
       return name + lineBreak()
-          + CanvasText::tr("A process that hangs is not one that died: its connections stay open.");
+          + CanvasText::tr("Unlike a killed process, a paused process keeps its connections open.");
     case ControlKind::lag:
       return name + lineBreak()
-          + CanvasText::tr("Each of its replication fetches takes that much longer.") + QStringLiteral(" ")
-          + CanvasText::tr("Beyond the mark (%1, replica.lag.time.max.ms) it leaves the ISR.").arg(durationText(s.lag_time_max));
+          + CanvasText::tr("Adds this delay to each of the broker's replica fetches.") + QStringLiteral(" ")
+          + CanvasText::tr("Above the mark (%1, replica.lag.time.max.ms), its followers leave the ISR.").arg(durationText(s.lag_time_max));
     case ControlKind::cell: return cellTip(s, c);
     case ControlKind::partition: return partitionWords(s, c);
     case ControlKind::producer: {
@@ -183,8 +183,8 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       Html out = name + lineBreak()
           + CanvasText::tr("state %1, records read: %2, lag %3").arg(coreSaid(v->state)).arg(v->records_read).arg(v->lag);
       if (!v->assigned.empty()) out += lineBreak() + CanvasText::tr("partitions %1").arg(assignedText(*v));
-      if (v->share) return out + lineBreak() + CanvasText::tr("Of a share group: each record goes to one member, which holds it until it is done.");
-      return out + lineBreak() + CanvasText::tr("It never reads past the high watermark.");
+      if (v->share) return out + lineBreak() + CanvasText::tr("Share group member. Each record is delivered to one member, which locks it while processing it.");
+      return out + lineBreak() + CanvasText::tr("A consumer never reads past the high watermark.");
     }
     case ControlKind::acks: return acksTip(c.value);
     case ControlKind::min_isr: return name + lineBreak() + CanvasText::tr("With fewer in-sync replicas, acks=all writes are rejected.");
@@ -192,14 +192,16 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       return name + lineBreak() + CanvasText::tr("If no in-sync replica is running, an out-of-sync replica may be elected. That loses records.");
     case ControlKind::controller:
       if (s.zookeeper)
-        return name + lineBreak() + CanvasText::tr("Brokers have sessions here, and one of them is the controller: the first to write /controller when there is none. If it dies, its session has to end "
-                                                   "before another can win, and nobody elects leaders until that one has read the state of all partitions.")
-            + lineBreak() + CanvasText::tr("Click to stop it or to kill the controller.");
-      return name + lineBreak() + CanvasText::tr("One of the controllers leads and decides who leads partitions, who is in an ISR and which topics there are. What it decides holds "
-                                                 "once a majority of them has written it down.")
-          + lineBreak() + CanvasText::tr("Click to stop, kill or pause it.");
+        return name + lineBreak() + CanvasText::tr("Each broker has a ZooKeeper session. The first broker to create /controller "
+                                                   "becomes the controller. If it fails, another broker can take over only after "
+                                                   "its session expires. No leaders are elected until the new controller has loaded "
+                                                   "the state of all partitions.")
+            + lineBreak() + CanvasText::tr("Click to stop ZooKeeper or kill the controller.");
+      return name + lineBreak() + CanvasText::tr("The active controller manages partition leaders, ISRs and topics. A metadata "
+                                                 "change is committed once a majority of the controllers has written it.")
+          + lineBreak() + CanvasText::tr("Click to stop, kill or pause this controller.");
     case ControlKind::died: return name + lineBreak()
-        + CanvasText::tr("Found from the state of this moment. Select another broker to see its cost.");
+        + CanvasText::tr("Calculated from the current state. Select another broker to see the impact of losing it.");
     default: return name;
   }
 }

@@ -20,18 +20,18 @@ QString stateWord(const api::ControllerView& c) {
     case S::paused: return CanvasText::tr("paused");
     default: break;
   }
-  if (c.role == api::ControllerRole::leader) return CanvasText::tr("leads, epoch %1").arg(c.epoch);
-  if (c.loading) return CanvasText::tr("loads a snapshot");
-  if (!c.voter) return c.joins ? CanvasText::tr("catches up, then votes") : CanvasText::tr("observes");
-  if (c.role == api::ControllerRole::undecided) return CanvasText::tr("votes, epoch %1").arg(c.epoch);
-  return CanvasText::tr("follows");
+  if (c.role == api::ControllerRole::leader) return CanvasText::tr("leader, epoch %1").arg(c.epoch);
+  if (c.loading) return CanvasText::tr("loading snapshot");
+  if (!c.voter) return c.joins ? CanvasText::tr("joining as voter") : CanvasText::tr("observer");
+  if (c.role == api::ControllerRole::undecided) return CanvasText::tr("voting, epoch %1").arg(c.epoch);
+  return CanvasText::tr("follower");
 }
 
 /// How far its copy of the metadata log goes: "log 118, 5 behind", "log 40 to 118, in force to 117".
 QString logText(const api::ControllerView& c) {
   QString out = c.log_start > 0 ? CanvasText::tr("log %1 to %2").arg(c.log_start).arg(c.log_end) : CanvasText::tr("log to %1").arg(c.log_end);
   if (c.behind > 2) out += QStringLiteral(", ") + CanvasText::tr("%1 behind").arg(c.behind);
-  else if (isAlive(c)) out += QStringLiteral(", ") + CanvasText::tr("in force to %1").arg(c.high_watermark);
+  else if (isAlive(c)) out += QStringLiteral(", ") + CanvasText::tr("committed %1").arg(c.high_watermark);
   return out;
 }
 
@@ -56,10 +56,10 @@ LaneVerdict laneVerdict(const api::Snapshot& s) {
   const auto voters = std::count_if(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.voter; }), needed = voters / 2 + 1;
   const auto alive = std::count_if(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.voter && isAlive(c); });
   if (alive < needed)
-    return {{CanvasText::tr("No majority of controllers: no new leaders, no ISR changes, no new topics"), CanvasText::tr("No majority: nothing is decided")}, Tone::loss};
-  if (s.controller < 0) return {{CanvasText::tr("They vote. Until one leads, nothing is decided"), CanvasText::tr("They vote")}, Tone::trouble};
-  if (alive > needed) return {{CanvasText::tr("%n more may fail", nullptr, static_cast<int>(alive - needed)), QString()}, Tone::text_dim};
-  return {{CanvasText::tr("If one more fails, nothing is decided any more"), CanvasText::tr("One more failure, and nothing is decided"), CanvasText::tr("None may fail now")}, Tone::trouble};
+    return {{CanvasText::tr("No controller quorum: no new leaders, ISR changes or new topics"), CanvasText::tr("No quorum: metadata is frozen")}, Tone::loss};
+  if (s.controller < 0) return {{CanvasText::tr("Electing a controller: no metadata changes"), CanvasText::tr("Electing")}, Tone::trouble};
+  if (alive > needed) return {{CanvasText::tr("Tolerates %n failure(s)", nullptr, static_cast<int>(alive - needed)), QString()}, Tone::text_dim};
+  return {{CanvasText::tr("One more failure stops all metadata changes"), CanvasText::tr("One more failure loses the quorum"), CanvasText::tr("Quorum at risk")}, Tone::trouble};
 }
 
 }  // namespace
@@ -67,7 +67,7 @@ LaneVerdict laneVerdict(const api::Snapshot& s) {
 QString controllerSentence(const api::ControllerView& c) {
   QString out = CanvasText::tr("Controller %1: %2").arg(c.id).arg(stateWord(c));
   if (c.disk_delay.us > 0) out += QStringLiteral(", ") + CanvasText::tr("slow disk: %1").arg(durationText(c.disk_delay));
-  if (c.inside.v >= 0) out += QStringLiteral(" (") + CanvasText::tr("inside broker %1").arg(c.inside.v) + QLatin1Char(')');
+  if (c.inside.v >= 0) out += QStringLiteral(" (") + CanvasText::tr("combined with broker %1").arg(c.inside.v) + QLatin1Char(')');
   return out;
 }
 
@@ -86,7 +86,7 @@ std::optional<Tone> crownOf(const api::Snapshot& s, const api::BrokerView& b) {
 
 QString controlsWord(const api::Snapshot& s, const api::BrokerView& b) {
   if (!s.zookeeper || b.controls < 0) return {};
-  return s.controller == b.id.v ? CanvasText::tr("the controller, epoch %1").arg(b.controls) : CanvasText::tr("believes that it is the controller, epoch %1").arg(b.controls);
+  return s.controller == b.id.v ? CanvasText::tr("controller, epoch %1").arg(b.controls) : CanvasText::tr("stale controller, epoch %1").arg(b.controls);
 }
 
 QString zookeeperSentence(const api::ZookeeperView& z) {
@@ -97,9 +97,9 @@ namespace {
 
 LaneVerdict zookeeperVerdict(const api::Snapshot& s) {
   const api::ZookeeperView& z = *s.zookeeper;
-  if (!z.runs) return {{CanvasText::tr("No new leaders, no ISR changes, and no session ends"), CanvasText::tr("Nothing is decided")}, Tone::loss};
-  if (z.controller < 0) return {{CanvasText::tr("No broker is the controller: until another has won, nobody elects leaders"), CanvasText::tr("No controller")}, Tone::loss};
-  if (z.ready) return {{CanvasText::tr("Broker %1 won, and reads the state of all partitions first").arg(z.controller), CanvasText::tr("Broker %1 reads").arg(z.controller)}, Tone::trouble};
+  if (!z.runs) return {{CanvasText::tr("No leader elections, ISR changes or session expiry"), CanvasText::tr("Metadata is frozen")}, Tone::loss};
+  if (z.controller < 0) return {{CanvasText::tr("No controller: leader elections wait until a broker takes over"), CanvasText::tr("No controller")}, Tone::loss};
+  if (z.ready) return {{CanvasText::tr("New controller (broker %1) is loading partition state").arg(z.controller), CanvasText::tr("Broker %1 loading").arg(z.controller)}, Tone::trouble};
   return {{CanvasText::tr("Broker %1 is the controller, epoch %2").arg(z.controller).arg(z.epoch), CanvasText::tr("Controller: %1").arg(z.controller)}, Tone::text_dim};
 }
 

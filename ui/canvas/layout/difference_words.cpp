@@ -13,7 +13,7 @@ QString isrWord(const std::vector<BrokerId>& isr) { return isr.empty() ? CanvasT
 QString offsetWord(Offset o) { return o.v < 0 ? CanvasText::tr("none") : offsetText(o.v); }
 
 QString twoSides(const QString& what, const QString& here, const QString& there) {
-  return CanvasText::tr("%1: %2 here, %3 on the other side").arg(what, here, there);
+  return CanvasText::tr("%1: %2 in this run, %3 in the other run").arg(what, here, there);
 }
 
 }  // namespace
@@ -23,7 +23,7 @@ QStringList differenceWords(std::uint8_t what) {
   if (what & differs::lost) out << CanvasText::tr("lost");
   if (what & differs::leader) out << CanvasText::tr("leader");
   if (what & differs::isr) out << CanvasText::tr("ISR");
-  if (what & differs::one_side) out << CanvasText::tr("one side");
+  if (what & differs::one_side) out << CanvasText::tr("one run");
   if (what & differs::log_end) out << CanvasText::tr("LEO");
   if (what & differs::high_watermark) out << CanvasText::tr("HW");
   return out;
@@ -33,7 +33,7 @@ QStringList differenceSentences(const PartitionDifference& d, std::uint8_t what,
   const std::size_t me = at(side), you = at(other(side));
   QStringList out;
   if (what & differs::lost)
-    out << twoSides(CanvasText::tr("acknowledged and lost"), countText(d.lost[me]), countText(d.lost[you]));
+    out << twoSides(CanvasText::tr("acked but lost"), countText(d.lost[me]), countText(d.lost[you]));
   if (what & differs::leader) out << twoSides(CanvasText::tr("leader"), brokerWord(d.leader[me]), brokerWord(d.leader[you]));
   if (what & differs::isr) out << twoSides(CanvasText::tr("ISR"), isrWord(d.isr[me]), isrWord(d.isr[you]));
   return out;
@@ -43,7 +43,7 @@ QStringList differenceSentences(const PartitionDifference& d, const ReplicaDiffe
   const std::size_t me = at(side), you = at(other(side));
   QStringList out = differenceSentences(d, r.what, side);
   if (r.what & differs::one_side)
-    out << (r.log_end[me].v >= 0 ? CanvasText::tr("It exists on this side only.") : CanvasText::tr("It exists on the other side only."));
+    out << (r.log_end[me].v >= 0 ? CanvasText::tr("This replica exists only in this run.") : CanvasText::tr("This replica exists only in the other run."));
   if (r.what & differs::log_end)
     out << twoSides(CanvasText::tr("log end offset"), offsetWord(r.log_end[me]), offsetWord(r.log_end[you]));
   if (r.what & differs::high_watermark)

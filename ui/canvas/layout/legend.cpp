@@ -21,13 +21,13 @@ QString termText(Term term) {
     case Term::error: return CanvasText::tr("error");
     case Term::new_leader: return CanvasText::tr("new leader");
     case Term::lagging: return CanvasText::tr("lagging");
-    case Term::differs: return CanvasText::tr("not the same on the other side");
+    case Term::differs: return CanvasText::tr("differs from the other run");
     case Term::producer: return CanvasText::tr("producer");
     case Term::record_committed: return CanvasText::tr("committed");
-    case Term::record_alone: return CanvasText::tr("only one broker has it");
-    case Term::record_compacted: return CanvasText::tr("gone by compaction");
+    case Term::record_alone: return CanvasText::tr("on one broker only");
+    case Term::record_compacted: return CanvasText::tr("compacted away");
     case Term::shared_available: return CanvasText::tr("available");
-    case Term::shared_held: return CanvasText::tr("held by a member");
+    case Term::shared_held: return CanvasText::tr("acquired");
     case Term::shared_done: return CanvasText::tr("done");
     case Term::shared_archiving: return CanvasText::tr("archiving");
     case Term::shared_archived: return CanvasText::tr("archived");
@@ -41,40 +41,40 @@ QString termText(Term term) {
 
 QString termMeaning(Term term) {
   switch (term) {
-    case Term::leader: return CanvasText::tr("Takes all writes to the partition; the others copy from it.");
-    case Term::in_sync: return CanvasText::tr("In the ISR: it keeps up with the leader. It may lead next, and acks=all waits for it.");
-    case Term::out_of_sync: return CanvasText::tr("Not in the ISR: it still copies, but is behind, and acks=all does not wait for it.");
-    case Term::offline: return CanvasText::tr("Its broker is gone. What it has written stays on its disk.");
+    case Term::leader: return CanvasText::tr("The leader accepts all writes to the partition. Followers replicate from it.");
+    case Term::in_sync: return CanvasText::tr("The replica is in the ISR and keeps up with the leader. It can be elected leader, and acks=all waits for it.");
+    case Term::out_of_sync: return CanvasText::tr("The replica still fetches, but it lags and is not in the ISR. acks=all does not wait for it.");
+    case Term::offline: return CanvasText::tr("The replica's broker is down. Its log remains on disk.");
     case Term::high_watermark:
-      return CanvasText::tr("The records before it are committed: every in-sync replica has them. Consumers read no further.");
+      return CanvasText::tr("Records below the high watermark are committed: every in-sync replica has them. Consumers read only these records.");
     case Term::uncommitted:
     case Term::record_uncommitted:
-      return CanvasText::tr("Written by the leader, not yet by every in-sync replica. No consumer sees it, and it can still be lost.");
+      return CanvasText::tr("The record is on the leader, but not yet on every in-sync replica. Consumers cannot read it, and it can still be lost.");
     case Term::divergent:
-      return CanvasText::tr("Records that the leader's log does not have. They are cut off when this replica follows it again.");
-    case Term::epoch: return CanvasText::tr("Each new leader begins a new epoch. A record keeps the colour of the one it was written in.");
-    case Term::request: return CanvasText::tr("A message on its way to a broker: records, or the question for them.");
-    case Term::answer: return CanvasText::tr("What a broker sends back.");
-    case Term::ack: return CanvasText::tr("The answer to a producer: its records are written, as far as its acks asked for.");
-    case Term::error: return CanvasText::tr("An answer that says no. Point at it to see which error it is.");
+      return CanvasText::tr("Records that are not in the leader's log. They are truncated when this replica follows the leader again.");
+    case Term::epoch: return CanvasText::tr("Each new leader starts a new epoch. A record's colour shows the epoch in which it was written.");
+    case Term::request: return CanvasText::tr("A produce or fetch request in flight to a broker.");
+    case Term::answer: return CanvasText::tr("A broker's response to a request.");
+    case Term::ack: return CanvasText::tr("A successful produce response: the records are written as the producer's acks setting requires.");
+    case Term::error: return CanvasText::tr("An error response. Hover over it to see the error.");
     case Term::new_leader: return CanvasText::tr("This replica was elected since your last action.");
     case Term::lagging: return CanvasText::tr("The follower is still in the ISR, but its fetches are slow. acks=all waits for it.");
-    case Term::differs: return CanvasText::tr("Two runs are shown beside each other, and here they are not alike.");
-    case Term::producer: return CanvasText::tr("Its records have this colour. acks says what it waits for before it takes a record as written.");
-    case Term::record_committed: return CanvasText::tr("Every in-sync replica has it. Consumers may read it.");
-    case Term::record_alone: return CanvasText::tr("If this broker is lost, or another one leads, the record is gone.");
-    case Term::record_compacted: return CanvasText::tr("There is a newer record of its key. In a compacted topic only that one stays; offsets do not change.");
-    case Term::shared_available: return CanvasText::tr("The next member of the share group that asks may get it.");
-    case Term::shared_held: return CanvasText::tr("One member of the share group works on it. No other gets it until that one answers or its lock is over.");
-    case Term::shared_done: return CanvasText::tr("The share group has finished with it. It stays in the log, for other groups.");
-    case Term::shared_archiving: return CanvasText::tr("The share group has given it up. Its start offset waits here until the leader has written a dead letter, or has failed to.");
-    case Term::shared_archived: return CanvasText::tr("It was rejected, or given out too often: the share group never gets it again.");
+    case Term::differs: return CanvasText::tr("This item differs between the two runs shown side by side.");
+    case Term::producer: return CanvasText::tr("The producer's records have this colour. Its acks setting determines when a write counts as successful.");
+    case Term::record_committed: return CanvasText::tr("Every in-sync replica has the record, so consumers can read it.");
+    case Term::record_alone: return CanvasText::tr("The record is lost if this broker is lost or another broker becomes the leader.");
+    case Term::record_compacted: return CanvasText::tr("A newer record has the same key. Compaction keeps only the newest record of each key and does not change offsets.");
+    case Term::shared_available: return CanvasText::tr("The record can be delivered to the next share group member that fetches.");
+    case Term::shared_held: return CanvasText::tr("One share group member is processing the record. No other member receives it until that member responds or the acquisition lock expires.");
+    case Term::shared_done: return CanvasText::tr("The share group has finished with the record. It stays in the log for other groups.");
+    case Term::shared_archiving: return CanvasText::tr("The share group gave up on the record. The start offset stays here until the leader writes a dead letter or that write fails.");
+    case Term::shared_archived: return CanvasText::tr("The record was rejected or reached the delivery limit. It is never delivered to this share group again.");
     case Term::isr:
-      return CanvasText::tr("In-sync replicas: the leader and those that keep up with it. Whoever has not caught up for replica.lag.time.max.ms leaves.");
-    case Term::min_isr: return CanvasText::tr("min.insync.replicas: with fewer in the ISR, writes with acks=all are refused.");
+      return CanvasText::tr("In-sync replicas: the leader and the followers that keep up with it. A follower is removed if it does not catch up within replica.lag.time.max.ms.");
+    case Term::min_isr: return CanvasText::tr("min.insync.replicas: with fewer in-sync replicas, acks=all writes are rejected.");
     case Term::elr:
-      return CanvasText::tr("Eligible leader replicas: they left the ISR when it was already too small, have every committed record, and may lead without loss.");
-    case Term::log_end: return CanvasText::tr("The offset that the next record will get.");
+      return CanvasText::tr("Eligible leader replicas: replicas that left the ISR while it was below min ISR. They have every committed record, so they can be elected without data loss.");
+    case Term::log_end: return CanvasText::tr("The offset of the next record to be appended.");
   }
   return {};
 }

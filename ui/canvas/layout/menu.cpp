@@ -31,10 +31,10 @@ Entries brokerMenu(const api::Snapshot& s, const api::BrokerView& b) {
   using V = cmd::BrokerVerb;
   Entries e;
   e.push_back(entry(CanvasText::tr("Stop (controlled shutdown)"), cmd::BrokerAction{V::stop, b.id}, b.can_stop));
-  e.push_back(entry(CanvasText::tr("Kill (as kill -9)"), cmd::BrokerAction{V::kill, b.id}, b.can_kill));
+  e.push_back(entry(CanvasText::tr("Kill (SIGKILL)"), cmd::BrokerAction{V::kill, b.id}, b.can_kill));
   e.push_back(entry(CanvasText::tr("Power loss: kill and lose the last 3 unflushed records of each log"),
       cmd::BrokerAction{V::kill, b.id, 3}, b.can_kill));
-  e.push_back(entry(CanvasText::tr("Pause the process (it hangs)"), cmd::BrokerAction{V::pause, b.id}, b.can_pause));
+  e.push_back(entry(CanvasText::tr("Pause the process (SIGSTOP)"), cmd::BrokerAction{V::pause, b.id}, b.can_pause));
   e.push_back(entry(CanvasText::tr("Resume the process"), cmd::BrokerAction{V::resume, b.id}, b.can_resume));
   e.push_back(entry(CanvasText::tr("Start"), cmd::BrokerAction{V::start, b.id}, b.can_start));
   e.push_back(separator());
@@ -60,13 +60,13 @@ Entries brokerMenu(const api::Snapshot& s, const api::BrokerView& b) {
     cuts.push_back(entry(CanvasText::tr("%1 → ZooKeeper").arg(b.id.v), cmd::LinkCut{node(b.id), kZookeeperNode}));
     cuts.push_back(entry(CanvasText::tr("ZooKeeper → %1").arg(b.id.v), cmd::LinkCut{kZookeeperNode, node(b.id)}));
   }
-  e.push_back(submenu(CanvasText::tr("Cut one way"), std::move(cuts)));
+  e.push_back(submenu(CanvasText::tr("Cut link in one direction"), std::move(cuts)));
   e.push_back(separator());
   if (!b.rack.empty()) e.push_back(rackMenu(s, b.rack));
   e.push_back(entry(CanvasText::tr("Add a broker"), newBroker(s)));
   e.push_back(entryUnless(CanvasText::tr("Remove this broker"), cmd::BrokerRemove{b.id}, b.replicas > 0 || !brokerIsDown(b),
       b.replicas > 0 ? CanvasText::tr("Reassign its replicas first.") : CanvasText::tr("Stop it first.")));
-  e.push_back(entry(CanvasText::tr("Bring everything back"), cmd::BringBack{}, s.can_bring_back));
+  e.push_back(entry(CanvasText::tr("Bring all back"), cmd::BringBack{}, s.can_bring_back));
   return e;
 }
 
@@ -81,7 +81,7 @@ Entries zookeeperMenu(const api::Snapshot& s) {
     e.push_back(entry(CanvasText::tr("Pause the controller (broker %1)").arg(z.controller), cmd::ControllerAction{cmd::BrokerVerb::pause, std::nullopt}, b->can_pause));
   }
   e.push_back(separator());
-  e.push_back(entry(CanvasText::tr("Bring everything back"), cmd::BringBack{}, s.can_bring_back));
+  e.push_back(entry(CanvasText::tr("Bring all back"), cmd::BringBack{}, s.can_bring_back));
   return e;
 }
 
@@ -92,15 +92,15 @@ Entries controllerMenu(const api::Snapshot& s, NodeId of) {
   for (const api::ControllerView& c : s.controllers) {
     if (controller_node(c.id) != of) continue;
     const auto act = [&](V verb) { return Command{cmd::ControllerAction{verb, c.id}}; };
-    e.push_back(entry(CanvasText::tr("Stop (names who shall lead next)"), act(V::stop), c.can_stop));
-    e.push_back(entry(CanvasText::tr("Kill (as kill -9)"), act(V::kill), c.can_kill));
-    e.push_back(entry(CanvasText::tr("Pause the process (it hangs)"), act(V::pause), c.can_pause));
+    e.push_back(entry(CanvasText::tr("Stop (resign and name a successor)"), act(V::stop), c.can_stop));
+    e.push_back(entry(CanvasText::tr("Kill (SIGKILL)"), act(V::kill), c.can_kill));
+    e.push_back(entry(CanvasText::tr("Pause the process (SIGSTOP)"), act(V::pause), c.can_pause));
     e.push_back(entry(CanvasText::tr("Resume the process"), act(V::resume), c.can_resume));
     e.push_back(entry(CanvasText::tr("Start"), act(V::start), c.can_start));
     e.push_back(separator());
-    if (c.voter) e.push_back(entry(CanvasText::tr("Let it vote no more"), cmd::ControllerRemove{c.id}, c.can_remove));
-    else e.push_back(entry(CanvasText::tr("Let it vote"), cmd::ControllerAdd{c.id, "voter"}, c.can_join));
-    if (!c.voter) e.push_back(entry(CanvasText::tr("Take it out of the cluster"), cmd::ControllerRemove{c.id}, c.can_remove));
+    if (c.voter) e.push_back(entry(CanvasText::tr("Remove from the voters"), cmd::ControllerRemove{c.id}, c.can_remove));
+    else e.push_back(entry(CanvasText::tr("Add to the voters"), cmd::ControllerAdd{c.id, "voter"}, c.can_join));
+    if (!c.voter) e.push_back(entry(CanvasText::tr("Remove from the cluster"), cmd::ControllerRemove{c.id}, c.can_remove));
     Entries disk;
     for (const std::int64_t ms : {0, 100, 1000, 3000})
       disk.push_back(checkedEntry(ms == 0 ? CanvasText::tr("None") : durationText(millis(ms)), cmd::SlowController{c.id, millis(ms)}, c.disk_delay == millis(ms)));
@@ -117,9 +117,9 @@ Entries controllerMenu(const api::Snapshot& s, NodeId of) {
     cuts.push_back(entry(CanvasText::tr("%1 → %2").arg(controller_id_of(of)).arg(o.id), cmd::LinkCut{of, controller_node(o.id)}));
     cuts.push_back(entry(CanvasText::tr("%1 → %2").arg(o.id).arg(controller_id_of(of)), cmd::LinkCut{controller_node(o.id), of}));
   }
-  e.push_back(submenu(CanvasText::tr("Cut one way"), std::move(cuts)));
+  e.push_back(submenu(CanvasText::tr("Cut link in one direction"), std::move(cuts)));
   e.push_back(separator());
-  e.push_back(entry(CanvasText::tr("Bring everything back"), cmd::BringBack{}, s.can_bring_back));
+  e.push_back(entry(CanvasText::tr("Bring all back"), cmd::BringBack{}, s.can_bring_back));
   return e;
 }
 
@@ -127,11 +127,11 @@ void addPartitionEntries(Entries& e, const api::Snapshot& s, const api::Partitio
   const cmd::PartitionName name = partitionName(s, p.id);
   e.push_back(entry(CanvasText::tr("Kill the leader now"), cmd::KillLeader{name}, p.can_kill_leader));
   e.push_back(entry(CanvasText::tr("Drop below min ISR"), cmd::DropBelowMinIsr{name}, p.can_drop_below_min_isr));
-  e.push_back(entry(CanvasText::tr("Drop below min ISR with a kill (noticed late)"), cmd::DropBelowMinIsr{name, "kill"}, p.can_drop_below_min_isr));
+  e.push_back(entry(CanvasText::tr("Drop below min ISR with SIGKILL (delayed detection)"), cmd::DropBelowMinIsr{name, "kill"}, p.can_drop_below_min_isr));
   e.push_back(separator());
   e.push_back(entry(CanvasText::tr("Elect the preferred leader"), cmd::Elect{cmd::ElectionKind::preferred, name.topic, name.partition},
       p.can_elect_preferred));
-  e.push_back(entry(CanvasText::tr("Elect uncleanly (may lose records)"),
+  e.push_back(entry(CanvasText::tr("Run an unclean election (may lose records)"),
       cmd::Elect{cmd::ElectionKind::unclean, name.topic, name.partition}, p.can_elect_unclean));
   if (!p.adding.empty() || !p.removing.empty())
     e.push_back(entry(CanvasText::tr("Cancel the reassignment"), cmd::Reassign{name, {}, {}}));
@@ -140,14 +140,14 @@ void addPartitionEntries(Entries& e, const api::Snapshot& s, const api::Partitio
 Entries replicaMenu(const api::Snapshot& s, const api::PartitionView& p, const api::ReplicaView& r) {
   const cmd::PartitionName name = partitionName(s, p.id);
   Entries e;
-  const QString leads = CanvasText::tr("It is the leader; only followers fetch.");
-  if (r.frozen) e.push_back(entry(CanvasText::tr("Thaw its fetcher"), cmd::ReplicaFreeze{name, r.broker, false}));
-  else e.push_back(entryUnless(CanvasText::tr("Freeze its fetcher"), cmd::ReplicaFreeze{name, r.broker, true}, r.leader, leads));
+  const QString leads = CanvasText::tr("This replica is the leader. Only followers fetch.");
+  if (r.frozen) e.push_back(entry(CanvasText::tr("Thaw the fetcher"), cmd::ReplicaFreeze{name, r.broker, false}));
+  else e.push_back(entryUnless(CanvasText::tr("Freeze the fetcher"), cmd::ReplicaFreeze{name, r.broker, true}, r.leader, leads));
   Entries slow;
   for (std::int64_t ms : {0, 500, 2000, 10000})
-    slow.push_back(checkedEntry(ms == 0 ? CanvasText::tr("Not slowed") : durationText(millis(ms)),
+    slow.push_back(checkedEntry(ms == 0 ? CanvasText::tr("No delay") : durationText(millis(ms)),
         cmd::ReplicaSlow{name, r.broker, millis(ms)}, r.slow == millis(ms)));
-  MenuEntry slower = submenu(CanvasText::tr("Slow its fetcher"), std::move(slow));
+  MenuEntry slower = submenu(CanvasText::tr("Slow down the fetcher"), std::move(slow));
   if (r.leader && r.slow.us == 0) slower.why_not = leads;
   e.push_back(std::move(slower));
   Entries moves;
@@ -155,7 +155,7 @@ Entries replicaMenu(const api::Snapshot& s, const api::PartitionView& p, const a
     if (findReplica(p, b->id)) continue;
     moves.push_back(entryUnless(CanvasText::tr("broker %1").arg(b->id.v), cmd::Reassign{name, movedReplicas(p, r.broker, b->id), {}},
         brokerIsDown(*b),
-                                CanvasText::tr("It is not running.")));
+                                CanvasText::tr("The broker is not running.")));
     if (moves.size() >= 40) break;
   }
   MenuEntry move = submenu(CanvasText::tr("Move this replica to"), std::move(moves));
@@ -176,23 +176,23 @@ Entries topicMenu(const api::Snapshot& s, const api::TopicView& t) {
     e.push_back(checkedEntry(QStringLiteral("%1 = %2").arg(QLatin1String(setting::kMinIsr)).arg(n),
         cmd::SetTopic{t.name, setting::kMinIsr, std::to_string(n)}, n == now));
   e.push_back(separator());
-  e.push_back(checkedEntry(CanvasText::tr("Unclean leader election on"),
+  e.push_back(checkedEntry(CanvasText::tr("Enable unclean leader election"),
       cmd::SetTopic{t.name, setting::kUncleanElection, "true"}, t.unclean_enabled));
-  e.push_back(checkedEntry(CanvasText::tr("Unclean leader election off"),
+  e.push_back(checkedEntry(CanvasText::tr("Disable unclean leader election"),
       cmd::SetTopic{t.name, setting::kUncleanElection, "false"}, !t.unclean_enabled));
   e.push_back(separator());
   e.push_back(entry(CanvasText::tr("Elect preferred leaders of all partitions"), cmd::Elect{cmd::ElectionKind::preferred, t.name, {}}));
   const auto more = static_cast<std::int64_t>(t.partitions.size()) + 1;
   e.push_back(entryUnless(CanvasText::tr("Add a partition"), cmd::TopicAlter{t.name, more}, t.internal,
-      CanvasText::tr("It is an internal topic.")));
+      CanvasText::tr("This is an internal topic.")));
   e.push_back(separator());
   if (auto p = newProducer(s, tr8(t.name)))
-    e.push_back(entryUnless(CanvasText::tr("Start another producer"), *p, t.internal, CanvasText::tr("It is an internal topic.")));
+    e.push_back(entryUnless(CanvasText::tr("Start another producer"), *p, t.internal, CanvasText::tr("This is an internal topic.")));
   if (auto c = newConsumer(s, tr8(t.name)))
-    e.push_back(entryUnless(CanvasText::tr("Start another consumer"), *c, t.internal, CanvasText::tr("It is an internal topic.")));
+    e.push_back(entryUnless(CanvasText::tr("Start another consumer"), *c, t.internal, CanvasText::tr("This is an internal topic.")));
   e.push_back(separator());
   e.push_back(entryUnless(CanvasText::tr("Delete the topic"), cmd::TopicDelete{t.name}, t.internal,
-      CanvasText::tr("It is an internal topic.")));
+      CanvasText::tr("This is an internal topic.")));
   return e;
 }
 
@@ -200,7 +200,7 @@ Entries topicMenu(const api::Snapshot& s, const api::TopicView& t) {
 Entries realMenu(const QString& name) {
   Entries e;
   e.push_back(entryUnless(CanvasText::tr("%1 is a real client").arg(name), cmd::Help{}, true,
-                          CanvasText::tr("It is a real client: change it where it runs.")));
+                          CanvasText::tr("This is a real client. Configure it in its own application.")));
   return e;
 }
 
@@ -210,18 +210,18 @@ Entries whyMenu(const api::Snapshot& s, const std::string& client, const std::st
   cmd::Why question;
   question.about = cmd::Why::About::error;
   question.client = client;
-  e.push_back(entryUnless(CanvasText::tr("Why its last error?"), question, error.empty(), CanvasText::tr("It was told no error.")));
+  e.push_back(entryUnless(CanvasText::tr("Explain last error"), question, error.empty(), CanvasText::tr("This client has not received an error.")));
   if (lost == nullptr || lost->empty()) return e;
   question.about = cmd::Why::About::lost;
   question.partition = partitionName(s, lost->back().partition);
   question.offset = lost->back().first;
-  e.push_back(entry(CanvasText::tr("Why were its records lost?"), question));
+  e.push_back(entry(CanvasText::tr("Explain the lost records"), question));
   return e;
 }
 
 Entries producerMenu(const api::Snapshot& s, const api::ProducerView& p) {
   Entries e;
-  if (!p.real) e.push_back(entry(CanvasText::tr("Send one record, and watch its way"), cmd::ProducerSend{p.name, {}}));
+  if (!p.real) e.push_back(entry(CanvasText::tr("Send and trace one record"), cmd::ProducerSend{p.name, {}}));
   for (MenuEntry& why : whyMenu(s, p.name, p.last_error, &p.lost)) e.push_back(std::move(why));
   e.push_back(separator());
   if (p.real) {
@@ -230,8 +230,8 @@ Entries producerMenu(const api::Snapshot& s, const api::ProducerView& p) {
   }
   if (!p.transactional_id.empty()) {
     const QString none = CanvasText::tr("No transaction is open.");
-    e.push_back(entryUnless(CanvasText::tr("Commit its transaction"), cmd::ProducerCommit{p.name}, !p.transaction_since, none));
-    e.push_back(entryUnless(CanvasText::tr("Abort its transaction"), cmd::ProducerAbort{p.name}, !p.transaction_since, none));
+    e.push_back(entryUnless(CanvasText::tr("Commit the transaction"), cmd::ProducerCommit{p.name}, !p.transaction_since, none));
+    e.push_back(entryUnless(CanvasText::tr("Abort the transaction"), cmd::ProducerAbort{p.name}, !p.transaction_since, none));
     e.push_back(separator());
   }
   Entries rates, keys;
@@ -252,7 +252,7 @@ Entries producerMenu(const api::Snapshot& s, const api::ProducerView& p) {
   } else {
     cmd::Settings settings{{"acks", acksWord(p.acks).toStdString()}, {"rate", std::to_string(p.rate_per_s) + "/s"}};
     if (p.partition >= 0) settings["partition"] = std::to_string(p.partition);
-    e.push_back(entry(CanvasText::tr("Start the producer again"), cmd::ProducerStart{p.name, p.topic, settings}));
+    e.push_back(entry(CanvasText::tr("Restart the producer"), cmd::ProducerStart{p.name, p.topic, settings}));
   }
   return e;
 }
@@ -264,16 +264,16 @@ Entries consumerMenu(const api::Snapshot& s, const api::ConsumerView& c) {
     for (MenuEntry& real : realMenu(QString::fromStdString(c.name))) e.push_back(std::move(real));
     return e;
   }
-  const QString gone = CanvasText::tr("It is not running.");
-  e.push_back(entryUnless(CanvasText::tr("Stop (leaves its group)"), cmd::ConsumerStop{c.name, false}, !c.running, gone));
-  e.push_back(entryUnless(CanvasText::tr("Kill (the group notices by session timeout)"), cmd::ConsumerStop{c.name, true}, !c.running,
+  const QString gone = CanvasText::tr("The broker is not running.");
+  e.push_back(entryUnless(CanvasText::tr("Stop (leave the group)"), cmd::ConsumerStop{c.name, false}, !c.running, gone));
+  e.push_back(entryUnless(CanvasText::tr("Kill (detected after the session timeout)"), cmd::ConsumerStop{c.name, true}, !c.running,
       gone));
   std::string topic;
   for (const auto& a : c.assigned) topic = partitionName(s, a.partition).topic;
   if (!c.running) {
     if (auto again = newConsumer(s, tr8(topic), tr8(c.group))) {
       get<cmd::ConsumerStart>(*again).name = c.name;
-      e.push_back(entry(CanvasText::tr("Start again"), *again));
+      e.push_back(entry(CanvasText::tr("Restart"), *again));
     }
   }
   e.push_back(separator());
@@ -290,7 +290,7 @@ Entries linkMenu(const api::Snapshot& s, NodeId from, NodeId to) {
       if (l.from == a && l.to == b) f = &l;
     const QString way = nodeWord(a, s) + QStringLiteral(" → ") + nodeWord(b, s);
     Entries one, delays, losses;
-    one.push_back(entryUnless(CanvasText::tr("Cut"), cmd::LinkCut{a, b}, f && f->cut, CanvasText::tr("It is cut.")));
+    one.push_back(entryUnless(CanvasText::tr("Cut"), cmd::LinkCut{a, b}, f && f->cut, CanvasText::tr("The link is already cut.")));
     for (std::int64_t ms : {0, 50, 200, 1000})
       delays.push_back(checkedEntry(ms == 0 ? CanvasText::tr("None") : durationText(millis(ms)), cmd::LinkDelay{a, b, millis(ms)},
           (f ? f->delay : Duration{}) == millis(ms)));
@@ -299,8 +299,8 @@ Entries linkMenu(const api::Snapshot& s, NodeId from, NodeId to) {
           std::abs((f ? f->loss : 0) - percent / 100.0) < 1e-9));
     one.push_back(submenu(CanvasText::tr("Delay"), std::move(delays)));
     one.push_back(entry(CanvasText::tr("Jitter up to 100 ms"), cmd::LinkJitter{a, b, millis(100)}));
-    one.push_back(submenu(CanvasText::tr("Loss"), std::move(losses)));
-    one.push_back(entryUnless(CanvasText::tr("Heal"), cmd::Heal{std::pair{a, b}}, !f, CanvasText::tr("It has no fault.")));
+    one.push_back(submenu(CanvasText::tr("Packet loss"), std::move(losses)));
+    one.push_back(entryUnless(CanvasText::tr("Heal"), cmd::Heal{std::pair{a, b}}, !f, CanvasText::tr("The link has no fault.")));
     e.push_back(submenu(way, std::move(one)));
   };
   both(from, to);
@@ -314,12 +314,12 @@ Entries packetMenu(const api::Snapshot& s, MessageId id) {
   Entries e;
   const api::PacketView* p = findPacket(s, id);
   const bool gone = !p || p->delivered;
-  e.push_back(entryUnless(CanvasText::tr("Drop this packet (its connection breaks)"), cmd::DropPacket{id}, gone,
-      CanvasText::tr("It has already arrived.")));
-  const QString why = gone ? CanvasText::tr("It has already arrived.") : CanvasText::tr("It stands at a cut.");
-  e.push_back(entryUnless(CanvasText::tr("Hold it back for 1 s"), cmd::HoldPacket{id, secs(1)}, gone || p->held, why));
-  e.push_back(entryUnless(CanvasText::tr("Go on until it arrives"), cmd::Advance{gone || p->held ? Duration{} : p->arrives - s.now}, gone || p->held, why));
-  e.push_back(entryUnless(CanvasText::tr("Show its fields"), cmd::Packet{id}, gone, CanvasText::tr("It has already arrived.")));
+  e.push_back(entryUnless(CanvasText::tr("Drop this packet (breaks the connection)"), cmd::DropPacket{id}, gone,
+      CanvasText::tr("The packet has already arrived.")));
+  const QString why = gone ? CanvasText::tr("The packet has already arrived.") : CanvasText::tr("The packet is blocked by a cut link.");
+  e.push_back(entryUnless(CanvasText::tr("Delay by 1 s"), cmd::HoldPacket{id, secs(1)}, gone || p->held, why));
+  e.push_back(entryUnless(CanvasText::tr("Run until it arrives"), cmd::Advance{gone || p->held ? Duration{} : p->arrives - s.now}, gone || p->held, why));
+  e.push_back(entryUnless(CanvasText::tr("Show fields"), cmd::Packet{id}, gone, CanvasText::tr("The packet has already arrived.")));
   if (p) {
     e.push_back(separator());
     Entries link = linkMenu(s, p->from, p->to);
@@ -448,7 +448,7 @@ Entries entriesFor(const api::Snapshot& s, const Selection& of) {
     case K::controller: return controllerMenu(s, of.from);
     case K::none: break;
   }
-  return {entry(CanvasText::tr("Bring everything back"), cmd::BringBack{}, s.can_bring_back)};
+  return {entry(CanvasText::tr("Bring all back"), cmd::BringBack{}, s.can_bring_back)};
 }
 
 }  // namespace

@@ -161,8 +161,8 @@ class RecordsBuilder {
         const QString name = QString::fromStdString(with_group ? c.name + " (" + c.group + ")" : c.name), reads = offsetText(a.position.v);
         const bool lags = a.committed.v >= 0 && a.committed < a.position;
         // Both are told at the left one, where there is room.
-        if (lags) add(c, a.committed, true, CanvasText::tr("%1 committed up to %2, reads on at %3").arg(name, offsetText(a.committed.v), reads));
-        add(c, a.position, false, lags ? QString() : CanvasText::tr("%1 reads on at %2").arg(name, reads));
+        if (lags) add(c, a.committed, true, CanvasText::tr("%1: committed offset %2, position %3").arg(name, offsetText(a.committed.v), reads));
+        add(c, a.position, false, lags ? QString() : CanvasText::tr("%1: position %2").arg(name, reads));
       }
     if (l_.marks.empty()) return y;
     l_.readers = QRectF(l_.area.left(), y, l_.area.width(), line_ + 5);
@@ -261,7 +261,7 @@ class RecordsBuilder {
     placeMarks(row, r, strip > 0);
     placeBrace(row, plan);
     if (static_cast<double>(r.leo.v) <= l_.scale.from && r.leo.v < l_.end)
-      row.texts.push_back(textAt(f_, FontRole::small, Tone::text_dim, CanvasText::tr("its log ends at %1").arg(offsetText(r.leo.v)), row.lane.left() + 12,
+      row.texts.push_back(textAt(f_, FontRole::small, Tone::text_dim, CanvasText::tr("log ends at %1").arg(offsetText(r.leo.v)), row.lane.left() + 12,
                                  row.lane.center().y() - line_ / 2, row.lane.width() - 12, line_));
     l_.rows.push_back(std::move(row));
   }
@@ -342,8 +342,9 @@ class RecordsBuilder {
     std::vector<QRectF> taken;
     if (inSight(hw)) row.hw_x = hw;
     QStringList names{CanvasText::tr("high watermark %1")};
-    if (knowsItsHighWatermarkLate(r)) names = {CanvasText::tr("high watermark %1, as the new leader last heard it: it rises when the others have fetched"),
-                                               CanvasText::tr("high watermark %1, as the new leader last heard it"), names.back()};
+    if (knowsItsHighWatermarkLate(r)) names = {CanvasText::tr("high watermark %1, last known to the new leader: advances after the followers fetch"),
+                                               CanvasText::tr("high watermark %1, last known to the new leader"), names.back()};
+    else if (!r.online) names.prepend(CanvasText::tr("high watermark %1 (last checkpoint)"));
     else if (r.hw.v >= committed_) names.prepend(CanvasText::tr("high watermark %1: consumers read up to here"));
     if (named && row.hw_x >= 0)
       for (const QString& words : names) {
@@ -375,7 +376,7 @@ class RecordsBuilder {
     if (plan.flat) return;
     const double right = l_.area.right() - kInset;
     const std::int64_t n = plan.replica->leo - plan.close->only_from;
-    const QString words = f_.first(FontRole::small_bold, {plan.alone, CanvasText::tr("%n record(s) that only broker %1 has", nullptr, pluralOf(n)).arg(plan.replica->broker.v),
+    const QString words = f_.first(FontRole::small_bold, {plan.alone, CanvasText::tr("%n record(s) only on broker %1", nullptr, pluralOf(n)).arg(plan.replica->broker.v),
                                                           CanvasText::tr("%n only here", nullptr, pluralOf(n))}, right - l_.scale.left);
     const double x = std::max(l_.scale.left, std::min(a, right - std::ceil(f_.width(FontRole::small_bold, words))));
     row.texts.push_back(textAt(f_, FontRole::small_bold, Tone::loss, words, x, row.lane.bottom() + 7, right - x, line_));

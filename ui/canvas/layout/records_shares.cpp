@@ -26,15 +26,15 @@ SharedWords wordsOfRun(const api::SharedRun& run) {
     case Shared::held: {
       // The first time is nothing to tell.
       const QString member = memberOf(run), times = run.deliveries > 1 ? QStringLiteral(" ×%1").arg(run.deliveries) : QString();
-      return {Icon::hourglass, Tone::packet_consume, true, CanvasText::tr("held by %1").arg(member) + times, member + times};
+      return {Icon::hourglass, Tone::packet_consume, true, CanvasText::tr("acquired by %1").arg(member) + times, member + times};
     }
     case Shared::acknowledged: return {Icon::tick, Tone::good, false, CanvasText::tr("acknowledged"), CanvasText::tr("done")};
-    case Shared::archiving: return {Icon::swap, Tone::trouble, false, CanvasText::tr("waits for its dead letter"), CanvasText::tr("archiving")};
+    case Shared::archiving: return {Icon::swap, Tone::trouble, false, CanvasText::tr("dead letter pending"), CanvasText::tr("archiving")};
     case Shared::archived: return {Icon::cross, Tone::loss, false, CanvasText::tr("archived"), CanvasText::tr("archived")};
     case Shared::available: break;
   }
   if (run.deliveries == 0) return {Icon::ring, Tone::text_dim, false, CanvasText::tr("available"), {}};
-  return {Icon::ring, Tone::text, false, CanvasText::tr("available again, given out ×%1").arg(run.deliveries), CanvasText::tr("again")};
+  return {Icon::ring, Tone::text, false, CanvasText::tr("available again, delivered ×%1").arg(run.deliveries), CanvasText::tr("retry")};
 }
 
 SharedBox boxOf(const SharedWords& words, double first, double end, const LogScale& k, const QRectF& lane, const Fonts& f) {
@@ -93,10 +93,10 @@ QString deliveriesText(const api::ShareGroupView& g, const api::SharedRun& run) 
 QString stateText(const api::ShareGroupView& g, const api::SharedRun& run) {
   const QString times = deliveriesText(g, run);
   switch (run.state) {
-    case Shared::held: return CanvasText::tr("held by %1, %2").arg(memberOf(run), times);
+    case Shared::held: return CanvasText::tr("acquired by %1, %2").arg(memberOf(run), times);
     case Shared::acknowledged: return CanvasText::tr("acknowledged");
-    case Shared::archiving: return CanvasText::tr("given up: waits until its dead letter is in %1").arg(QString::fromStdString(g.letters_topic));
-    case Shared::archived: return CanvasText::tr("archived: never given out again");
+    case Shared::archiving: return CanvasText::tr("archiving: waiting for the dead letter to be written to %1").arg(QString::fromStdString(g.letters_topic));
+    case Shared::archived: return CanvasText::tr("archived: will not be redelivered");
     case Shared::available: break;
   }
   return times.isEmpty() ? CanvasText::tr("available") : CanvasText::tr("available again after %1").arg(times);
@@ -130,8 +130,8 @@ QString sharesSentence(const api::ShareGroupView& g) {
 
 QString sharedLine(const api::ShareGroupView& g, Offset record) {
   QString state;
-  if (record < g.start) state = CanvasText::tr("below its start offset: done");
-  else if (record >= g.next) state = CanvasText::tr("not given out yet");
+  if (record < g.start) state = CanvasText::tr("done (below the start offset)");
+  else if (record >= g.next) state = CanvasText::tr("not delivered yet");
   for (const api::SharedRun& run : g.runs)
     if (run.first <= record && record <= run.last) state = stateText(g, run);
   return state.isEmpty() ? QString() : CanvasText::tr("group %1: %2").arg(QString::fromStdString(g.group), state);

@@ -32,9 +32,9 @@ QString inOneSentence(const QStringList& parts) {
 ReplicaWords unnoticedWords(const api::Snapshot& s, const api::BrokerView& b, const api::ReplicaView& r) {
   ReplicaWords w{brokerStateWord(b), {}, b.state == api::BrokerState::paused ? Icon::pause : Icon::cross, Tone::loss};
   QStringList why;
-  if (r.leader) why << CanvasText::tr("still leader for the controller, gone for clients");
-  else if (r.in_isr) why << CanvasText::tr("still in sync for the controller");
-  why << CanvasText::tr("last heartbeat %1 ago, limit %2").arg(durationText(s.now - b.last_heartbeat), durationText(b.session_timeout));
+  if (r.leader) why << CanvasText::tr("unreachable leader, not yet fenced");
+  else if (r.in_isr) why << CanvasText::tr("in the ISR, not yet fenced");
+  why << CanvasText::tr("last heartbeat %1 ago, timeout %2").arg(durationText(s.now - b.last_heartbeat), durationText(b.session_timeout));
   w.why = inOneSentence(why);
   return w;
 }
@@ -43,10 +43,10 @@ ReplicaWords goneWords(const api::BrokerView& b, const api::PartitionView& p, co
   ReplicaWords w{brokerStateWord(b), {}, Icon::cross, brokerStateTone(b)};
   if (b.state == api::BrokerState::paused) w.icon = Icon::pause;
   if (b.state == api::BrokerState::starting) w.icon = Icon::hourglass;
-  if (p.leader.v < 0 && (r.in_isr || r.in_elr)) w.why = CanvasText::tr("has all that was committed: leads again when it returns");
+  if (p.leader.v < 0 && (r.in_isr || r.in_elr)) w.why = CanvasText::tr("has all committed records: can lead when it returns");
   else if (r.in_isr) w.why = CanvasText::tr("still in the ISR");
-  else if (b.state == api::BrokerState::starting) w.why = CanvasText::tr("not in the ISR until it has caught up");
-  else w.why = CanvasText::tr("noticed by the controller: out of the ISR");
+  else if (b.state == api::BrokerState::starting) w.why = CanvasText::tr("rejoins the ISR after catching up");
+  else w.why = CanvasText::tr("fenced and removed from the ISR");
   return w;
 }
 
@@ -57,7 +57,7 @@ ReplicaWords leaderWords(const api::Snapshot& s, const api::PartitionView& p) {
   // Kafka elects the first of Replicas that is alive and in the ISR.
   const auto first = std::find_if(p.replicas.begin(), p.replicas.end(), [](const api::ReplicaView& r) { return r.in_isr && r.online; });
   if (p.leader != p.preferred && !p.recovering && first != p.replicas.end() && first->leader)
-    w.why = inOneSentence({w.why, CanvasText::tr("the first of Replicas that is in sync")});
+    w.why = inOneSentence({w.why, CanvasText::tr("first in-sync replica in the list")});
   return w;
 }
 
@@ -72,19 +72,19 @@ ReplicaWords followerWords(const api::Snapshot& s, const api::PartitionView& p, 
   const QString behind = CanvasText::tr("%1 behind").arg(r.behind);
   QStringList why;
   if (p.leader.v < 0) {
-    why << (r.in_isr || r.in_elr ? CanvasText::tr("may lead") : CanvasText::tr("may lead only by an unclean election"));
+    why << (r.in_isr || r.in_elr ? CanvasText::tr("can lead") : CanvasText::tr("can lead only by unclean election"));
   } else if (r.in_isr && r.behind > 0 && !led) {
-    why << CanvasText::tr("%1, but still counted: there is no leader alive to check it").arg(behind);
+    why << CanvasText::tr("%1, still in the ISR: no running leader to remove it").arg(behind);
   } else if (r.in_isr && r.behind > 0 && timed && late > kFetchedInTime) {
     w.tone = Tone::notice;
-    why << (late <= s.lag_time_max ? CanvasText::tr("%1, but only for %2 of %3") : CanvasText::tr("%1 for %2, limit %3: out at the next check"))
+    why << (late <= s.lag_time_max ? CanvasText::tr("%1 for %2, limit %3") : CanvasText::tr("%1 for %2, limit %3: removed at next check"))
                .arg(behind, durationText(late), durationText(s.lag_time_max));
   } else if (!r.in_isr) {
     if (r.behind > 0) why << behind;
-    why << (r.adding ? CanvasText::tr("being added") : CanvasText::tr("returns when it has caught up"));
+    why << (r.adding ? CanvasText::tr("being added") : CanvasText::tr("rejoins after catching up"));
   }
-  if (r.frozen) why << CanvasText::tr("does not fetch (frozen)");
-  else if (r.slow.us > 0) why << CanvasText::tr("fetches %1 late").arg(durationText(r.slow));
+  if (r.frozen) why << CanvasText::tr("not fetching (frozen)");
+  else if (r.slow.us > 0) why << CanvasText::tr("fetch delay %1").arg(durationText(r.slow));
   w.why = inOneSentence(why);
   return w;
 }
@@ -93,23 +93,23 @@ QString acksName(api::Acks acks) { return QStringLiteral("acks=") + acksWord(ack
 
 QString fateText(const api::RecordSum& sum) {
   const QString n = countText(sum.records), acks = acksName(sum.acks);
-  if (sum.told == Told::nothing) return CanvasText::tr("%1 of the cluster's own").arg(n);
-  if (sum.held) return CanvasText::tr("%1 of %2 were sent again and are safe").arg(n, acks);
+  if (sum.told == Told::nothing) return CanvasText::tr("%1 internal").arg(n);
+  if (sum.held) return CanvasText::tr("%1 with %2 retried successfully").arg(n, acks);
   switch (sum.told) {
-    case Told::acked: return CanvasText::tr("%1 of %2 lost though acknowledged").arg(n, acks);
-    case Told::waiting: return CanvasText::tr("%1 of %2 are sent again").arg(n, acks);
-    case Told::failed: return CanvasText::tr("%1 of %2 given up, as their producer knows").arg(n, acks);
-    default: return CanvasText::tr("%1 of %2 lost").arg(n, acks);
+    case Told::acked: return CanvasText::tr("%1 with %2 acked but lost").arg(n, acks);
+    case Told::waiting: return CanvasText::tr("%1 with %2 being retried").arg(n, acks);
+    case Told::failed: return CanvasText::tr("%1 with %2 failed with a producer error").arg(n, acks);
+    default: return CanvasText::tr("%1 with %2 lost").arg(n, acks);
   }
 }
 
 QString toldWord(Told told, bool held) {
   switch (told) {
     case Told::nothing: return {};
-    case Told::waiting: return held ? CanvasText::tr("not acknowledged yet") : CanvasText::tr("not acknowledged: it is sent again");
-    case Told::acked: return held ? CanvasText::tr("acknowledged to its producer") : CanvasText::tr("lost, though it was acknowledged to its producer");
-    case Told::unconfirmed: return held ? CanvasText::tr("acks=0: nobody acknowledges it") : CanvasText::tr("lost; with acks=0 its producer does not know");
-    case Told::failed: return CanvasText::tr("its producer gave it up");
+    case Told::waiting: return held ? CanvasText::tr("not acknowledged yet") : CanvasText::tr("not acknowledged: being retried");
+    case Told::acked: return held ? CanvasText::tr("acknowledged to the producer") : CanvasText::tr("acked but lost");
+    case Told::unconfirmed: return held ? CanvasText::tr("acks=0: no acknowledgement") : CanvasText::tr("lost, undetected by the producer (acks=0)");
+    case Told::failed: return CanvasText::tr("the producer reported a failed send");
   }
   return {};
 }
@@ -134,7 +134,7 @@ const api::RecordsView* recordsOf(const api::Snapshot& s, const api::PartitionVi
 }
 
 QString isrText(const api::PartitionView& p) {
-  return p.isr.empty() ? CanvasText::tr("ISR none") : QStringLiteral("ISR ") + brokerList(p.isr);
+  return p.isr.empty() ? CanvasText::tr("ISR empty") : QStringLiteral("ISR ") + brokerList(p.isr);
 }
 
 QString missingList(const api::PartitionView& p) {
@@ -165,10 +165,10 @@ bool hasAlone(const api::Snapshot& s, const api::ReplicaView& r, const api::Clos
 
 QString aloneText(const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica& close) {
   const std::int64_t n = r.leo - close.only_from;
-  const QString text = CanvasText::tr("%n record(s) that only broker %1 has", nullptr, pluralOf(n)).arg(r.broker.v);
+  const QString text = CanvasText::tr("%n record(s) only on broker %1", nullptr, pluralOf(n)).arg(r.broker.v);
   // Another leads without them.
   if (p.leader.v >= 0 && !r.leader)
-    return (r.online ? CanvasText::tr("%1: cut off as soon as it fetches") : CanvasText::tr("%1: cut off when it returns")).arg(text);
+    return (r.online ? CanvasText::tr("%1: truncated on its next fetch") : CanvasText::tr("%1: truncated when it returns")).arg(text);
   std::int64_t acked = 0;
   for (const api::RecordSum& sum : close.only)
     if (sum.told == Told::acked) acked += sum.records;
@@ -176,7 +176,7 @@ QString aloneText(const api::PartitionView& p, const api::ReplicaView& r, const 
 }
 
 QString leftOutCause(const api::LeftOutView& v) {
-  if (v.cut.v >= 0) return CanvasText::tr("cut off broker %1 at %2: the leader does not have them").arg(v.cut.v).arg(clockText(v.cut_at));
+  if (v.cut.v >= 0) return CanvasText::tr("truncated on broker %1 at %2: not in the leader's log").arg(v.cut.v).arg(clockText(v.cut_at));
   if (v.leader == v.before || v.leader.v < 0) return CanvasText::tr("not in the leader's log since %1").arg(clockText(v.at));
   if (v.unclean) return CanvasText::tr("broker %1 was elected without them at %2 (unclean)").arg(v.leader.v).arg(clockText(v.at));
   return CanvasText::tr("broker %1 was elected without them at %2").arg(v.leader.v).arg(clockText(v.at));
@@ -235,22 +235,22 @@ QString recordsControlName(const api::Snapshot& s, const Control& c) {
 Html recordTip(const api::Snapshot& s, const api::PartitionView& p, const api::RecordView& v) {
   const api::RecordCell& c = v.cell;
   const auto line = [](const QString& name, const std::string& value) { return value.empty() ? QString() : name.arg(QString::fromStdString(value)); };
-  const QString value = c.compacted ? CanvasText::tr("gone: the topic is compacted, and only the newest record of a key stays")
-                        : c.tombstone ? CanvasText::tr("a tombstone: it has no value and deletes its key") : line(CanvasText::tr("value %1"), c.value);
+  const QString value = c.compacted ? CanvasText::tr("removed by compaction, which keeps only the newest record of each key")
+                        : c.tombstone ? CanvasText::tr("tombstone: a null value that deletes the key") : line(CanvasText::tr("value %1"), c.value);
   QStringList others{line(CanvasText::tr("key %1"), c.key), value, line(CanvasText::tr("headers %1"), v.headers),
                 producerLine(s, c.producer), CanvasText::tr("leader epoch %1, written %2").arg(c.epoch.v).arg(clockText(v.written)),
                 toldWord(v.told, true),
                 std::any_of(p.replicas.begin(), p.replicas.end(), [&](const api::ReplicaView& r) { return r.leader && c.offset < r.hw; })
-                    ? CanvasText::tr("below the high watermark: consumers may read it")
-                    : CanvasText::tr("not below the leader's high watermark: no consumer sees it")};
+                    ? CanvasText::tr("below the high watermark: visible to consumers")
+                    : CanvasText::tr("not below the leader's high watermark: not visible to consumers")};
   if (const api::RecordsView* seen = recordsOf(s, p))
     for (const api::ShareGroupView& g : seen->shares) others << sharedLine(g, c.offset);
   return tipOf(CanvasText::tr("offset %1").arg(offsetText(c.offset.v)), others);
 }
 
 Html goneTip(const api::Snapshot& s, const api::GoneRecord& g) {
-  return tipOf(CanvasText::tr("was offset %1").arg(offsetText(g.offset.v)),
-               {producerLine(s, g.producer), g.held ? CanvasText::tr("was sent again, and is safe") : toldWord(g.told, false)});
+  return tipOf(CanvasText::tr("former offset %1").arg(offsetText(g.offset.v)),
+               {producerLine(s, g.producer), g.held ? CanvasText::tr("retried successfully") : toldWord(g.told, false)});
 }
 
 }  // namespace hw::ui::canvas

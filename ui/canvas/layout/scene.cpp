@@ -112,7 +112,7 @@ std::vector<LabelLine> labelLines(const api::PartitionView& p, const Row& r, Row
   QString name = wide ? CanvasText::tr("Partition %1").arg(number) : number;
   // Cut short, every row would have the same name: the number alone tells them apart.
   if (f.width(FontRole::small_bold, name) > room - (quiet ? 0 : sign - 4)) name = number;
-  if (r.count > 1) name = wide && fit < 4 ? CanvasText::tr("%1 alike").arg(r.count) : wide ? name : name + QStringLiteral(" ×%1").arg(r.count);
+  if (r.count > 1) name = wide && fit < 4 ? CanvasText::tr("%1 similar").arg(r.count) : wide ? name : name + QStringLiteral(" ×%1").arg(r.count);
   std::vector<LabelLine> out{{name, FontRole::small_bold, Tone::text, false}};
   if (!wide) {
     out[0].marked = !quiet;
@@ -135,7 +135,7 @@ std::vector<LabelLine> labelLines(const api::PartitionView& p, const Row& r, Row
   if (trouble == RowTrouble::under_replicated && !missing.isEmpty()) words = QStringList{missing};
   else if (!quiet) words = wrapTwo(f, rowTroubleWord(trouble), room - sign);
   if (trouble == RowTrouble::not_preferred && !fits(FontRole::small, words.front(), true)) words = wrapTwo(f, CanvasText::tr("not preferred"), room - sign);
-  if (r.count > 1 && fit >= 4) out.push_back({CanvasText::tr("and %1 alike").arg(r.count - 1)});
+  if (r.count > 1 && fit >= 4) out.push_back({CanvasText::tr("+%1 similar").arg(r.count - 1)});
   // The sign stands beside the words, never on them: where several missing brokers leave it no room, it stands at the name.
   const bool crowded = words.contains(missing) && !fits(loud, missing, true);
   const bool told = !crowded && words.size() + 1 + static_cast<qsizetype>(out.size()) <= fit;
@@ -146,7 +146,7 @@ std::vector<LabelLine> labelLines(const api::PartitionView& p, const Row& r, Row
     for (qsizetype i = 0; i < words.size(); ++i) out.push_back({words[i], loud, tone, i == 0});
   // Of a real cluster: a broker that has not heard the newest, or is cut off.
   if (!p.told_otherwise.empty() && static_cast<qsizetype>(out.size()) < fit)
-    out.push_back({CanvasText::tr("broker %1 says otherwise").arg(p.told_otherwise.front().by.v), FontRole::small_bold, Tone::notice, quiet});
+    out.push_back({CanvasText::tr("broker %1 disagrees").arg(p.told_otherwise.front().by.v), FontRole::small_bold, Tone::notice, quiet});
   return out;
 }
 

@@ -136,7 +136,7 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
     place(Counters::usual, std::min(l.view.left_scroll, out.max_left_scroll));
   }
   if (s.producers.empty())
-    out.titles.push_back(textAt(f, FontRole::small, Tone::text_dim, !mayStart(s) ? CanvasText::tr("not told by clusters") : CanvasText::tr("none yet"), x + 2, out.left_clip.top(), w));
+    out.titles.push_back(textAt(f, FontRole::small, Tone::text_dim, !mayStart(s) ? CanvasText::tr("not reported") : CanvasText::tr("none yet"), x + 2, out.left_clip.top(), w));
 }
 
 ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double y, double w, const Fonts& f) {
@@ -164,12 +164,12 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
     c.texts.push_back(textAt(f, FontRole::small, Tone::text, words, left, y, right - left, line));
   } else {
     QStringList words{CanvasText::tr("no partition")};
-    if (c.idle) words.prepend(CanvasText::tr("idle: no partition left"));
+    if (c.idle) words.prepend(CanvasText::tr("idle: no free partition"));
     c.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, f.first(FontRole::small, words, right - left), left, y, right - left, line));
   }
   y += line;
   if (!v.assigned.empty() && v.share) {
-    const QString holds = CanvasText::tr("holds %n record(s)", nullptr, pluralOf(v.held));
+    const QString holds = CanvasText::tr("%n record(s) acquired", nullptr, pluralOf(v.held));
     c.texts.push_back(textAt(f, FontRole::small_bold, v.held > 0 ? Tone::packet_consume : Tone::text_dim, holds, left, y, right - left, line));
     y += line;
   } else if (!v.assigned.empty() && v.running) {  // A consumer that is not running does not know its lag; its group does.
@@ -260,7 +260,7 @@ DiedCard layoutDied(const api::Snapshot& s, const Selection& selection, bool det
     y += line;
   };
   if (!c.known) {
-    put(CanvasText::tr("being found out"), false);
+    put(CanvasText::tr("calculating…"), false);
     return c;
   }
   put(c.already_bad ? CanvasText::tr("%1 more offline").arg(d.partitions_offline) : CanvasText::tr("%n partition(s) offline", nullptr, d.partitions_offline), d.partitions_offline > 0);
@@ -268,8 +268,8 @@ DiedCard layoutDied(const api::Snapshot& s, const Selection& selection, bool det
   if (s.source) return c;  // a real cluster does not tell who was told what
   const QString n = countText(d.acked_records_lost);
   QStringList lost{CanvasText::tr("%1 acknowledged record(s) lost", nullptr, pluralOf(d.acked_records_lost)).arg(n)};
-  if (more) lost = {CanvasText::tr("%1 more acknowledged lost").arg(n)};
-  lost << CanvasText::tr("%1 acknowledged lost").arg(n) << CanvasText::tr("%1 lost").arg(n);
+  if (more) lost = {CanvasText::tr("%1 more acked but lost").arg(n)};
+  lost << CanvasText::tr("%1 acked but lost").arg(n) << CanvasText::tr("%1 lost").arg(n);
   put(f.first(FontRole::small_bold, lost, room), d.acked_records_lost > 0);
   return c;
 }
@@ -300,6 +300,12 @@ void layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, const
       for (std::size_t i = 0; i < s.consumers.size(); ++i)
         if (s.consumers[i].group == g.id) put(i);
       y += 6;
+    }
+    // Without a heading of their own, these would seem to belong to the last group.
+    const auto has_no_id = [](const api::GroupView& g) { return g.id.empty(); };
+    if (!s.groups.empty() && std::none_of(s.groups.begin(), s.groups.end(), has_no_id) && std::count(placed.begin(), placed.end(), false) > 0) {
+      out.groups.push_back(layoutGroup({}, x, y, w, f));
+      y = out.groups.back().rect.bottom() + 5;
     }
     for (std::size_t i = 0; i < s.consumers.size(); ++i)
       if (!placed[i]) put(i);

@@ -65,7 +65,8 @@ RecordInk inkOf(const api::ReplicaView& r, std::int64_t offset, bool offline) {
   } else {
     epoch = epochAt(r, offset);
   }
-  ink.committed = offset < r.hw.v;
+  // A broker that is down has only its checkpoint of the high watermark, which would make committed records look uncommitted.
+  ink.committed = offline || offset < r.hw.v;
   ink.divergent = r.divergent_from.v >= 0 && offset >= r.divergent_from.v;
   QColor base = Theme::instance().epochColor(std::max(0, epoch));
   const QColor panel = toneColor(offline ? Tone::offline_fill : Tone::panel);

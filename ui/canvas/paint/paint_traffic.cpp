@@ -84,7 +84,7 @@ QString faultText(const api::LinkView& f) {
   if (f.cut) parts << CanvasText::tr("cut");
   if (f.delay.us > 0) parts << QStringLiteral("+") + durationText(f.delay);
   if (f.jitter.us > 0) parts << QStringLiteral("±") + durationText(f.jitter);
-  if (f.loss > 0) parts << CanvasText::tr("%1 % lost").arg(std::lround(f.loss * 100));
+  if (f.loss > 0) parts << CanvasText::tr("%1 % loss").arg(std::lround(f.loss * 100));
   return parts.join(QStringLiteral(" "));
 }
 

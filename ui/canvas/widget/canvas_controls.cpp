@@ -13,7 +13,7 @@ QString CanvasImpl::nameOf(const Control& c) const {
   const QString name = canvas::controlName(*snapshot, c);
   const bool tells = c.kind == ControlKind::broker || c.kind == ControlKind::partition || c.kind == ControlKind::cell;
   const QStringList differing = tells ? differenceSentences(compared, c.target) : QStringList();
-  return differing.isEmpty() ? name : CanvasText::tr("%1. Not the same on the other side: %2").arg(name, differing.join(QStringLiteral("; ")));
+  return differing.isEmpty() ? name : CanvasText::tr("%1. Differs from the other run: %2").arg(name, differing.join(QStringLiteral("; ")));
 }
 
 Html CanvasImpl::tipOf(const Control& c) const {
@@ -21,7 +21,7 @@ Html CanvasImpl::tipOf(const Control& c) const {
   const bool tells = c.kind == ControlKind::broker || c.kind == ControlKind::partition || c.kind == ControlKind::cell;
   const QStringList differing = tells ? differenceSentences(compared, c.target) : QStringList();
   if (differing.isEmpty()) return tip;
-  Html out = tip + lineBreak() + element("b", CanvasText::tr("Not the same on the other side:"));
+  Html out = tip + lineBreak() + element("b", CanvasText::tr("Differs from the other run:"));
   for (const QString& sentence : differing) out += lineBreak() + sentence;
   return out;
 }

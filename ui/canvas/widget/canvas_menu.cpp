@@ -28,9 +28,9 @@ Html CanvasImpl::tipAt(QPointF at) {
         + QString::fromStdString(part->name);
       if (p.records > 0) out += lineBreak() + CanvasText::tr("%n record(s)", nullptr, pluralOf(p.records));
       if (p.error != 0) out += lineBreak() + CanvasText::tr("error %1").arg(p.error);
-      if (p.held) out += lineBreak() + CanvasText::tr("Held at a cut.");
+      if (p.held) out += lineBreak() + CanvasText::tr("Blocked by a cut link.");
       if (p.kind == api::PacketKind::disconnect) return out + lineBreak() + afterDisconnect(p, *snapshot);
-      return out + lineBreak() + CanvasText::tr("Click for its fields; right click to hold it back or to drop it.");
+      return out + lineBreak() + CanvasText::tr("Click to show the packet's fields. Right-click to delay or drop it.");
     }
   }
   for (const LegendEntry& e : scene.legend)
@@ -47,7 +47,7 @@ Html CanvasImpl::tipAt(QPointF at) {
       if (k.jitter.us > 0) out += CanvasText::tr("jitter %1 ").arg(durationText(k.jitter));
       if (k.loss > 0) out += CanvasText::tr("loss %1 % ").arg(k.loss * 100);
     }
-    return out + lineBreak() + CanvasText::tr("Right click: delay, loss, cut.");
+    return out + lineBreak() + CanvasText::tr("Right-click to add delay or packet loss, or to cut the link.");
   }
   if (const Control* c = scene.at(at)) return tipOf(*c);
   // Far away a mark is no control, but it still says what it is.
@@ -122,7 +122,7 @@ QMenu* ClusterCanvas::makeMenu(const Selection& of) {
   const std::vector<MenuEntry> entries = menuFor(*d_->snapshot, of);
   fill(menu, entries, [this](const Command& c) { d_->send(c); });
   if (d_->tool_line) {
-    auto* copies = new QMenu(CanvasText::tr("Copy the command of a real cluster"), menu);
+    auto* copies = new QMenu(CanvasText::tr("Copy the equivalent Kafka command"), menu);
     copies->setToolTipsVisible(true);
     fillCopies(copies, entries, {}, d_->tool_line, [this](const QString& line) {
       QGuiApplication::clipboard()->setText(line);

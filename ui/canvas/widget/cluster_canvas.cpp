@@ -139,7 +139,7 @@ ClusterCanvas::ClusterCanvas(QWidget* parent) : QWidget(parent), d_(std::make_un
   setAttribute(Qt::WA_OpaquePaintEvent);
   inEveryLanguage(this, [this] {
     setAccessibleName(tr("Cluster"));
-    setAccessibleDescription(tr("Brokers are columns, partitions are rows, a cell is one replica."));
+    setAccessibleDescription(tr("Columns are brokers, rows are partitions, and each cell is a replica."));
   });
   installCanvasAccessibility(this);
 }

@@ -25,7 +25,7 @@ class ClusterPage : public InspectorPage {
     remedies_ = new RemedyList(this);
     box()->addWidget(remedies_);
     QObject::connect(remedies_, &RemedyList::lineRequested, this, &ClusterPage::consoleRequested);
-    auto* hint = roleLabel(tr("Click a broker, a replica, a record, a client, a link or a packet to see it here."), "small", this);
+    auto* hint = roleLabel(tr("Click a broker, replica, record, client, link or packet to inspect it."), "small", this);
     hint->setWordWrap(true);
     box()->addWidget(hint);
   }
@@ -60,15 +60,15 @@ class ClusterPage : public InspectorPage {
     // A quiet 0 would read as "all is well" where nobody is left to notice a dead leader.
     if (offline == 0 && no_answer > 0) form_->set(tr("offline"), tr("0 known"), Tone::trouble);
     else count(tr("offline"), offline, Tone::loss);
-    form_->setOrHide(tr("leader gives no answer"), no_answer > 0 ? text::number(no_answer) : QString(), Tone::loss);
+    form_->setOrHide(tr("leader unreachable"), no_answer > 0 ? text::number(no_answer) : QString(), Tone::loss);
     const auto simulated = [&](const QString& key, const QString& value) { form_->setOrHide(key, s.source ? QString() : value); };
     simulated(tr("preset"), text::qs(s.preset));
     simulated(tr("seed"), QString::number(s.seed));
     simulated(tr("ELR"), s.elr ? tr("on") : tr("off"));
     if (s.source) {
-      form_->set(tr("controller"), s.source->controller < 0 ? tr("not told") : QString::number(s.source->controller));
+      form_->set(tr("controller"), s.source->controller < 0 ? tr("unknown") : QString::number(s.source->controller));
       form_->set(tr("cluster id"), text::qs(s.source->cluster_id));
-      form_->set(tr("asked of it"), tr("%1 requests a minute").arg(s.source->requests_per_minute));
+      form_->set(tr("polling"), tr("%1 requests/min").arg(s.source->requests_per_minute));
     }
     form_->set(tr("unclean election"), unclean > 0 ? tr("on for %n topic(s)", nullptr, unclean) : tr("off"),
                unclean > 0 ? Tone::notice : Tone::text);
@@ -99,12 +99,12 @@ class BrokerPage : public InspectorPage {
     kill_ = action(tr("&Kill (kill -9)"), verb(cmd::BrokerVerb::kill), true);
     power_loss_ = action(
         tr("Power loss (last 3 records)"), [this] { return Command{cmd::BrokerAction{cmd::BrokerVerb::kill, id_, 3}}; }, true);
-    power_loss_->button()->setToolTip(tr("Kills it; the last 3 unflushed records of each of its logs are gone when it returns"));
-    pause_ = action(tr("&Pause (the process hangs)"), verb(cmd::BrokerVerb::pause));
+    power_loss_->button()->setToolTip(tr("Kills the broker. Each of its logs loses its last 3 unflushed records."));
+    pause_ = action(tr("&Pause (SIGSTOP)"), verb(cmd::BrokerVerb::pause));
     resume_ = action(tr("&Resume"), verb(cmd::BrokerVerb::resume));
     start_ = action(tr("S&tart"), verb(cmd::BrokerVerb::start));
     section(tr("Faults"));
-    lag_ = new SpanSlider(tr("lag of its fetches"), secs(60), this);
+    lag_ = new SpanSlider(tr("fetch delay"), secs(60), this);
     disk_ = new SpanSlider(tr("disk delay"), secs(10), this);
     box()->addWidget(lag_);
     box()->addWidget(disk_);
@@ -124,7 +124,7 @@ class BrokerPage : public InspectorPage {
     form_->set(tr("process"), text::state(*b), text::stateTone(*b));
     form_->set(tr("since"), text::clock(b->state_since));
     form_->setOrHide(tr("rack"), text::qs(b->rack));
-    form_->set(tr("leads"), text::number(b->leads));
+    form_->set(tr("leaders"), text::number(b->leads));
     form_->set(tr("preferred"), text::number(b->preferred));
     form_->set(tr("replicas"), text::number(b->replicas));
     form_->set(tr("out of sync"), text::number(b->out_of_sync), b->out_of_sync > 0 ? Tone::notice : Tone::text_dim);
@@ -162,7 +162,7 @@ class BrokerPage : public InspectorPage {
     alarm_->setProperty("role", "alarm");
     auto* inner = new QVBoxLayout(alarm_);
     inner->setContentsMargins(scaled(10), scaled(8), scaled(10), scaled(8));
-    auto* head = new QLabel(tr("If it died now"), alarm_);
+    auto* head = new QLabel(tr("If it fails now"), alarm_);
     setTone(head, Tone::loss);
     QFont bold = head->font();
     bold.setBold(true);

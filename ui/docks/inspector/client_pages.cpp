@@ -18,7 +18,7 @@ cmd::Why whyError(const std::string& client) {
   return question;
 }
 
-QString transcriptWords() { return QCoreApplication::translate("ClientPages", "What it asked, and was &told"); }
+QString transcriptWords() { return QCoreApplication::translate("ClientPages", "Request &transcript"); }
 
 /// Makes the button show the transcript of whom `name` names then.
 ReasonButton* transcriptButton(QWidget& page, ReasonButton* made, HostBridge& bridge, const std::string& name) {
@@ -32,19 +32,19 @@ class ProducerPage : public InspectorPage {
   ProducerPage(ProducerIndex index, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), index_(index) {
     form_ = new KeyValueForm(this);
     box()->addWidget(form_);
-    why_error_ = why(tr("&Why its last error?"), [this] { return whyError(name_); });
-    why_lost_ = why(tr("Why were records &lost?"), [this] {
+    why_error_ = why(tr("&Explain last error"), [this] { return whyError(name_); });
+    why_lost_ = why(tr("Explain &lost records"), [this] {
       cmd::Why question;
       question.about = cmd::Why::About::lost;
       question.partition = lost_in_;
       question.offset = lost_first_;
       return question;
     });
-    again_ = button(tr("See the same with acks=&all"));
+    again_ = button(tr("Replay with acks=&all"));
     QObject::connect(again_, &ReasonButton::clicked, this, [this] {
       bridge().replayWith(QStringLiteral("acks"), QStringLiteral("all"), this, [this](const api::CommandResult& r) { refused_ = r.ok ? QString() : coreSaid(r.error); });
     });
-    own_ = section(tr("Settings, from the next batch on"));
+    own_ = section(tr("Settings (from the next batch)"));
     settings_ = new ProducerForm(this);
     box()->addWidget(settings_);
     apply_ = button(tr("&Apply"));
@@ -59,7 +59,7 @@ class ProducerPage : public InspectorPage {
   }
   void refresh(const api::Snapshot& s) override {
     const auto* p = findProducer(s, index_);
-    if (!present(p != nullptr, tr("The producer is gone."))) return;
+    if (!present(p != nullptr, tr("The producer no longer exists."))) return;
     name_ = p->name;
     running_ = p->running;
     setTitle(tr("Producer %1").arg(text::qs(p->name)));
@@ -71,15 +71,15 @@ class ProducerPage : public InspectorPage {
     form_->set(tr("acknowledged"), text::number(l.acked));
     const auto loud = [this](const QString& key, std::int64_t n, Tone tone) { form_->set(key, text::number(n), n > 0 ? tone : Tone::text_dim); };
     loud(tr("failed"), l.failed, Tone::trouble);
-    loud(tr("acknowledged, lost"), l.acked_then_lost, Tone::loss);
-    loud(tr("failed, yet kept"), l.kept_unacked, Tone::notice);
+    loud(tr("acked but lost"), l.acked_then_lost, Tone::loss);
+    loud(tr("failed but written"), l.kept_unacked, Tone::notice);
     loud(tr("duplicated"), l.duplicated, Tone::notice);
     if (p->order_known())
       loud(tr("out of order"), l.out_of_order, Tone::notice);
     else
-      form_->set(tr("out of order"), tr("not known"), Tone::text_dim);
+      form_->set(tr("out of order"), tr("unknown"), Tone::text_dim);
     form_->setOrHide(tr("never acknowledged"), l.unconfirmed > 0 ? text::number(l.unconfirmed) : QString(), Tone::text);
-    form_->setOrHide(tr("of them lost"), l.unconfirmed_lost > 0 ? text::number(l.unconfirmed_lost) : QString(), Tone::loss);
+    form_->setOrHide(tr("unacked, lost"), l.unconfirmed_lost > 0 ? text::number(l.unconfirmed_lost) : QString(), Tone::loss);
     form_->setOrHide(tr("last error"), text::qs(p->last_error), Tone::trouble);
     why_error_->setVisible(!p->last_error.empty());
     why_lost_->setVisible(!p->lost.empty());
@@ -91,7 +91,7 @@ class ProducerPage : public InspectorPage {
       lost_first_ = p->lost.back().first;
     }
     showSettings(*p);
-    stop_->setReason(p->running ? QString() : tr("It has stopped; its ledger stays."));
+    stop_->setReason(p->running ? QString() : tr("The producer is stopped. Its delivery report is kept."));
   }
 
  private:
@@ -105,8 +105,8 @@ class ProducerPage : public InspectorPage {
     for (QWidget* w : std::initializer_list<QWidget*>{own_, settings_, apply_, stop_}) w->setVisible(!p.real);
     transcript_->setVisible(p.real);
     form_->setOrHide(tr("software"), text::qs(p.software), Tone::text);
-    form_->setOrHide(tr("acks of its requests"), p.real ? text::acks(p.acks) : QString(), Tone::text);
-    form_->setOrHide(tr("idempotent"), !p.real ? QString() : p.idempotent ? tr("yes, as far as was seen") : tr("no"), Tone::text);
+    form_->setOrHide(tr("request acks"), p.real ? text::acks(p.acks) : QString(), Tone::text);
+    form_->setOrHide(tr("idempotent"), !p.real ? QString() : p.idempotent ? tr("yes (observed)") : tr("no"), Tone::text);
     form_->setOrHide(tr("delivery.timeout.ms"), p.real ? QString() : text::number(p.delivery_timeout_ms), Tone::text);
     form_->setOrHide(tr("record size"), p.real ? QString() : tr("%1 byte(s)", nullptr, text::plural(p.record_size)).arg(text::number(p.record_size)), Tone::text);
     form_->setOrHide(tr("transaction"), transactionText(p), p.transaction_since ? Tone::notice : Tone::text);
@@ -116,8 +116,8 @@ class ProducerPage : public InspectorPage {
     fitApply();
   }
   void fitApply() {
-    apply_->setReason(!running_                       ? tr("It has stopped; its ledger stays.")
-                      : settings_->changes().empty() ? tr("Nothing is changed.")
+    apply_->setReason(!running_                       ? tr("The producer is stopped. Its delivery report is kept.")
+                      : settings_->changes().empty() ? tr("No changes to apply.")
                                                       : QString());
   }
   ProducerIndex index_;
@@ -145,16 +145,16 @@ class ConsumerPage : public InspectorPage {
     none_ = roleLabel({}, "small", this);
     none_->setWordWrap(true);
     box()->addWidget(none_);
-    why_error_ = why(tr("&Why its last error?"), [this] { return whyError(name_); });
-    stop_ = action(tr("&Stop (leaves its group)"), [this] { return Command{cmd::ConsumerStop{name_, false}}; });
-    kill_ = action(tr("&Kill (vanishes)"), [this] { return Command{cmd::ConsumerStop{name_, true}}; }, true);
+    why_error_ = why(tr("&Explain last error"), [this] { return whyError(name_); });
+    stop_ = action(tr("&Stop (leaves group)"), [this] { return Command{cmd::ConsumerStop{name_, false}}; });
+    kill_ = action(tr("&Kill (crash)"), [this] { return Command{cmd::ConsumerStop{name_, true}}; }, true);
     transcript_ = transcriptButton(*this, button(transcriptWords()), b, name_);
     auto* group = button(tr("Go to the &group"));
     QObject::connect(group, &ReasonButton::clicked, this, [this] { emit selectRequested(Selection::ofGroup(text::qs(group_))); });
   }
   void refresh(const api::Snapshot& s) override {
     const auto* c = findConsumer(s, index_);
-    if (!present(c != nullptr, tr("The consumer is gone."))) return;
+    if (!present(c != nullptr, tr("The consumer no longer exists."))) return;
     name_ = c->name;
     group_ = c->group;
     setTitle(tr("Consumer %1").arg(text::qs(c->name)));
@@ -174,18 +174,18 @@ class ConsumerPage : public InspectorPage {
                           .arg(a.position.v < 0 ? QStringLiteral("?") : QString::number(a.position.v),
                                a.high_watermark.v < 0 ? QStringLiteral("?") : QString::number(a.high_watermark.v), QString::number(a.lag));
       if (c->share) where = tr("shared with the group's other members");
-      if (a.last_stable.v >= 0) where += tr("; an open transaction begins at %1").arg(a.last_stable.v);
+      if (a.last_stable.v >= 0) where += tr("; open transaction from offset %1").arg(a.last_stable.v);
       assigned_->set(text::qs(a.name), where, a.lag > 0 && !c->share ? Tone::notice : Tone::text);
     }
     none_->setVisible(c->assigned.empty());
-    none_->setText(!c->running                                           ? tr("None: the consumer is not running. Its group shows the lag.")
+    none_->setText(!c->running                                           ? tr("None: the consumer is not running. See its group for the lag.")
                    : c->standing == api::ConsumerState::no_coordinator ? tr("None: the group has no coordinator.")
                    : c->standing == api::ConsumerState::idle           ? tr("None: the group has more consumers than partitions.")
                                                                        : tr("None: the group is rebalancing."));
     form_->setOrHide(tr("software"), text::qs(c->software), Tone::text);
     for (ReasonButton* w : {stop_, kill_}) w->setVisible(!c->real);
     transcript_->setVisible(c->real);
-    const QString gone = c->running ? QString() : tr("It has stopped.");
+    const QString gone = c->running ? QString() : tr("The consumer is stopped.");
     stop_->setReason(gone);
     kill_->setReason(gone);
   }
@@ -193,8 +193,8 @@ class ConsumerPage : public InspectorPage {
  private:
   /// A member of a share group has records, and no place in a partition.
   void showShare(const api::ConsumerView& c) {
-    about_assigned_->setText(c.share ? tr("Its partitions") : tr("Its partitions: position of high watermark, lag"));
-    form_->setOrHide(tr("holds"), c.share ? tr("%1 record(s)", nullptr, text::plural(c.held)).arg(text::number(c.held)) : QString(), Tone::text);
+    about_assigned_->setText(c.share ? tr("Assignment") : tr("Assignment: position of high watermark, lag"));
+    form_->setOrHide(tr("acquired"), c.share ? tr("%1 record(s)", nullptr, text::plural(c.held)).arg(text::number(c.held)) : QString(), Tone::text);
     const bool counted = c.share && !c.real;
     form_->setOrHide(tr("accepted"), counted ? text::number(c.accepted) : QString(), Tone::text);
     form_->setOrHide(tr("released"), counted ? text::number(c.released) : QString(), Tone::text);
@@ -215,7 +215,7 @@ class GroupPage : public InspectorPage {
     setTitle(tr("Group %1").arg(id));
     form_ = new KeyValueForm(this);
     box()->addWidget(form_);
-    section(tr("Members and what they own"));
+    section(tr("Members and assignments"));
     members_ = new KeyValueForm(this);
     box()->addWidget(members_);
     auto* show = button(tr("Describe &offsets"));
@@ -228,19 +228,18 @@ class GroupPage : public InspectorPage {
     const api::GroupView* g = nullptr;
     for (const auto& each : s.groups)
       if (text::qs(each.id) == id_) g = &each;
-    if (!present(g != nullptr, tr("There is no such group now."))) return;
+    if (!present(g != nullptr, tr("The group does not exist."))) return;
     coordinator_ = g->coordinator;
     form_->set(tr("state"), g->state.empty() ? tr("No coordinator") : text::qs(g->state), g->standing == api::GroupState::stable ? Tone::good : Tone::notice);
     form_->setOrHide(tr("stuck"), coreSaid(g->stuck), Tone::trouble);
-    form_->setOrHide(tr("type"), text::qs(g->type));
+    form_->setOrHide(tr("type"), g->share ? tr("share group: members consume from the same partitions") : text::qs(g->type));
     form_->set(tr("assignor"), text::qs(g->assignor));
     form_->set(tr("generation"), text::number(g->generation));
     form_->set(tr("coordinator"), g->coordinator == kNoBroker ? tr("none available") : tr("broker %1").arg(g->coordinator.v),
                g->coordinator == kNoBroker ? Tone::trouble : Tone::text);
     form_->setOrHide(tr("offsets partition"), g->offsets_partition < 0 ? QString() : QStringLiteral("__consumer_offsets-%1").arg(g->offsets_partition));
     form_->set(tr("lag"), g->coordinator == kNoBroker ? tr("unknown") : text::number(g->lag));
-    form_->setOrHide(tr("type"), g->share ? tr("share group: its members take records of the same partitions") : QString(), Tone::text);
-    form_->setOrHide(tr("held by members"), g->share ? tr("%1 record(s)", nullptr, text::plural(g->held)).arg(text::number(g->held)) : QString(), Tone::text);
+    form_->setOrHide(tr("acquired"), g->share ? tr("%1 record(s)", nullptr, text::plural(g->held)).arg(text::number(g->held)) : QString(), Tone::text);
     QStringList names;
     for (const auto& [name, owned] : g->members) names << text::qs(name);
     if (names != shown_) members_->clear();
@@ -265,10 +264,10 @@ class GroupPage : public InspectorPage {
       return out.join(QStringLiteral(", "));
     };
     QStringList out;
-    if (!m.active.empty()) out << tr("tasks %1").arg(named(m.active));
-    if (!m.standby.empty()) out << tr("copies of %1").arg(named(m.standby));
-    if (!m.warmup.empty()) out << tr("prepares %1").arg(named(m.warmup));
-    if (!m.awaited.empty()) out << tr("waits for %1").arg(named(m.awaited));
+    if (!m.active.empty()) out << tr("active %1").arg(named(m.active));
+    if (!m.standby.empty()) out << tr("standby %1").arg(named(m.standby));
+    if (!m.warmup.empty()) out << tr("warm-up %1").arg(named(m.warmup));
+    if (!m.awaited.empty()) out << tr("waiting for %1").arg(named(m.awaited));
     return out.isEmpty() ? tr("none: idle") : out.join(QStringLiteral("; "));
   }
 

@@ -16,14 +16,14 @@ class ControllerPage : public InspectorPage {
     form_ = new KeyValueForm(this);
     box()->addWidget(form_);
     const auto verb = [this](cmd::BrokerVerb v) { return [this, v] { return Command{cmd::ControllerAction{v, id_}}; }; };
-    stop_ = action(tr("&Stop (names who shall lead next)"), verb(cmd::BrokerVerb::stop));
+    stop_ = action(tr("&Stop (hands over leadership)"), verb(cmd::BrokerVerb::stop));
     kill_ = action(tr("&Kill (kill -9)"), verb(cmd::BrokerVerb::kill), true);
-    pause_ = action(tr("&Pause (the process hangs)"), verb(cmd::BrokerVerb::pause));
+    pause_ = action(tr("&Pause (SIGSTOP)"), verb(cmd::BrokerVerb::pause));
     resume_ = action(tr("&Resume"), verb(cmd::BrokerVerb::resume));
     start_ = action(tr("S&tart"), verb(cmd::BrokerVerb::start));
     section(tr("Voters"));
-    join_ = action(tr("Let it &vote"), [this] { return Command{cmd::ControllerAdd{id_, "voter"}}; });
-    remove_ = action(tr("Take it &out"), [this] { return Command{cmd::ControllerRemove{id_}}; }, true);
+    join_ = action(tr("Add as &voter"), [this] { return Command{cmd::ControllerAdd{id_, "voter"}}; });
+    remove_ = action(tr("Rem&ove"), [this] { return Command{cmd::ControllerRemove{id_}}; }, true);
     section(tr("Faults"));
     disk_ = new SpanSlider(tr("disk delay"), secs(10), this);
     box()->addWidget(disk_);
@@ -35,15 +35,15 @@ class ControllerPage : public InspectorPage {
     for (const api::ControllerView& one : s.controllers)
       if (one.id == id_) c = &one;
     if (!present(c != nullptr, tr("Controller %1 is not in the cluster.").arg(id_))) return;
-    form_->set(tr("role"), !c->voter ? tr("observer") : c->role == api::ControllerRole::leader ? tr("voter, leads") : tr("voter"));
+    form_->set(tr("role"), !c->voter ? tr("observer") : c->role == api::ControllerRole::leader ? tr("voter, leader") : tr("voter"));
     form_->set(tr("epoch"), QString::number(c->epoch));
     form_->set(tr("log end"), text::number(c->log_end));
     form_->set(tr("high watermark"), text::number(c->high_watermark));
-    form_->set(tr("behind"), text::number(c->behind), c->behind > 2 ? Tone::trouble : Tone::text_dim);
+    form_->set(tr("lag"), text::number(c->behind), c->behind > 2 ? Tone::trouble : Tone::text_dim);
     form_->setOrHide(tr("log start"), c->log_start > 0 ? text::number(c->log_start) : QString());
-    form_->setOrHide(tr("snapshot up to"), c->snapshot > 0 ? text::number(c->snapshot) : QString());
+    form_->setOrHide(tr("snapshot offset"), c->snapshot > 0 ? text::number(c->snapshot) : QString());
     form_->setOrHide(tr("directory id"), text::qs(c->directory));
-    form_->setOrHide(tr("if it died now"), c->needed ? tr("no majority: nothing is decided any more") : QString(), Tone::loss);
+    form_->setOrHide(tr("if it fails now"), c->needed ? tr("quorum lost: metadata cannot change") : QString(), Tone::loss);
     stop_->setWhy(c->can_stop);
     kill_->setWhy(c->can_kill);
     pause_->setWhy(c->can_pause);

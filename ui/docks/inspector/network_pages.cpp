@@ -79,8 +79,8 @@ class Direction : public QWidget {
       loss_->setValue(static_cast<int>(link.loss * 100 + 0.5));
       loss_text_->setText(QStringLiteral("%1 %").arg(loss_->value()));
     }
-    cut_->setReason(link.cut ? tr("It is cut; heal it.") : QString());
-    heal_->setReason(faulty ? QString() : tr("It has no fault."));
+    cut_->setReason(link.cut ? tr("The link is already cut.") : QString());
+    heal_->setReason(faulty ? QString() : tr("The link has no faults."));
   }
 
  private:
@@ -109,7 +109,7 @@ class LinkPage : public InspectorPage {
       emit commandRequested(cmd::LinkCut{from_, to_});
       emit commandRequested(cmd::LinkCut{to_, from_});
     });
-    action(tr("&Heal every link"), [] { return Command{cmd::Heal{}}; });
+    action(tr("&Heal all links"), [] { return Command{cmd::Heal{}}; });
   }
   void refresh(const api::Snapshot& s) override {
     setTitle(QStringLiteral("%1 ↔ %2").arg(text::nodeName(from_, s), text::nodeName(to_, s)));
@@ -127,20 +127,20 @@ class PacketPage : public InspectorPage {
   Q_DECLARE_TR_FUNCTIONS(PacketPage)
  public:
   PacketPage(MessageId id, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), id_(id) {
-    setTitle(tr("Message %1").arg(id.v));
+    setTitle(tr("Packet %1").arg(id.v));
     form_ = new KeyValueForm(this);
     box()->addWidget(form_);
-    hold_ = action(tr("&Hold it back for 1 s"), [this] { return Command{cmd::HoldPacket{id_, secs(1)}}; });
-    drop_ = action(tr("&Drop it"), [this] { return Command{cmd::DropPacket{id_}}; }, true);
+    hold_ = action(tr("&Hold for 1 s"), [this] { return Command{cmd::HoldPacket{id_, secs(1)}}; });
+    drop_ = action(tr("&Drop"), [this] { return Command{cmd::DropPacket{id_}}; }, true);
     then_ = roleLabel({}, "dim", this);
     then_->setWordWrap(true);
     box()->addWidget(then_);
-    section(tr("Its fields"));
+    section(tr("Fields"));
     fields_ = new QPlainTextEdit(this);
     fields_->setReadOnly(true);
     fields_->setProperty("role", "code");
     fields_->setFont(Theme::instance().mono());
-    fields_->setAccessibleName(tr("Fields of the message"));
+    fields_->setAccessibleName(tr("Packet fields"));
     fields_->setTabChangesFocus(true);
     fields_->setMinimumHeight(scaled(160));
     fields_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -154,23 +154,23 @@ class PacketPage : public InspectorPage {
     for (const auto& each : s.packets)
       if (each.id == id_) p = &each;
     if (!p) {
-      form_->set(tr("state"), tr("arrived, or lost"), Tone::text_dim);
-      for (auto* b : {hold_, drop_}) b->setReason(tr("It is not on its way any more."));
+      form_->set(tr("state"), tr("delivered or lost"), Tone::text_dim);
+      for (auto* b : {hold_, drop_}) b->setReason(tr("The packet is no longer in flight."));
       return;
     }
     setTitle(text::packetKind(p->kind));
-    form_->set(tr("state"), p->held ? tr("held at a cut") : p->delivered ? tr("arrived") : tr("on its way"),
+    form_->set(tr("state"), p->held ? tr("blocked: link cut") : p->delivered ? tr("delivered") : tr("in flight"),
                p->held ? Tone::trouble : Tone::text);
     form_->set(tr("from"), text::nodeName(p->from, s));
     form_->set(tr("to"), text::nodeName(p->to, s));
     form_->set(tr("sent"), text::clock(p->sent));
-    form_->set(tr("arrives"), p->held ? tr("never, while cut") : text::clock(p->arrives));
+    form_->set(tr("arrives"), p->held ? tr("not while link is cut") : text::clock(p->arrives));
     if (const auto part = findPartition(s, p->partition)) form_->set(tr("partition"), text::qs(part->name));
     form_->setOrHide(tr("records"), p->records > 0 ? text::number(p->records) : QString());
     form_->setOrHide(tr("error code"), p->error != 0 ? QString::number(p->error) : QString(), Tone::trouble);
-    const QString arrived = p->delivered ? tr("It has arrived already.") : QString();
+    const QString arrived = p->delivered ? tr("The packet was already delivered.") : QString();
     drop_->setReason(arrived);
-    hold_->setReason(p->held ? tr("It stands at a cut.") : arrived);
+    hold_->setReason(p->held ? tr("The packet is blocked by a cut link.") : arrived);
     then_->setVisible(p->kind == api::PacketKind::disconnect);
     then_->setText(then_->isHidden() ? QString() : canvas::afterDisconnect(*p, s));
   }

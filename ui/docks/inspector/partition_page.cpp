@@ -76,7 +76,7 @@ class TopicSettings : public QWidget {
                                     [this, page](int n) { emit page->commandRequested(cmd::TopicAlter{name_, n}); }, this);
     unclean_ = new QCheckBox(QString::fromLatin1(setting::kUncleanElection), this);
     unclean_->setAccessibleName(QString::fromLatin1(setting::kUncleanElection));
-    unclean_->setToolTip(tr("On: any live replica may lead when no in-sync one is alive; acknowledged records may be lost"));
+    unclean_->setToolTip(tr("When enabled, any live replica can become leader if no in-sync replica is alive. Acknowledged records may be lost."));
     box->addWidget(min_isr_);
     box->addWidget(unclean_);
     box->addWidget(partitions_);
@@ -153,7 +153,7 @@ class PartitionPage : public InspectorPage {
       return [this, kind] { return Command{cmd::Elect{kind, name().topic, name().partition}}; };
     };
     preferred_ = action(tr("&Elect preferred leader"), elect(cmd::ElectionKind::preferred));
-    unclean_ = action(tr("Elect &uncleanly"), elect(cmd::ElectionKind::unclean), true);
+    unclean_ = action(tr("&Unclean election"), elect(cmd::ElectionKind::unclean), true);
     auto* reassign = button(tr("&Reassign…"));
     QObject::connect(reassign, &ReasonButton::clicked, this, [this] { emit reassignRequested(id_); });
     kill_ = action(tr("&Kill the leader now"), [this] { return Command{cmd::KillLeader{name()}}; }, true);
@@ -168,13 +168,13 @@ class PartitionPage : public InspectorPage {
     });
     auto* log = button(tr("Open &log"));
     QObject::connect(log, &ReasonButton::clicked, this, [this] { emit consoleRequested(QStringLiteral("log ") + text::qs(full_)); });
-    history_section_ = section(tr("What happened to it"));
+    history_section_ = section(tr("History"));
     history_ = new QLabel(this);
     history_->setWordWrap(true);
     history_->setTextFormat(Qt::PlainText);
     letCopy(history_);
     box()->addWidget(history_);
-    why_ = why(tr("&Why is it so?"), [this] {
+    why_ = why(tr("E&xplain this state"), [this] {
       cmd::Why question;
       question.event = newest_;
       return question;
@@ -187,7 +187,7 @@ class PartitionPage : public InspectorPage {
   void refresh(const api::Snapshot& s) override {
     const auto p = findPartition(s, id_);
     const auto t = findTopic(s, id_.topic);
-    if (!present(p && t, tr("The partition is gone."))) return;
+    if (!present(p && t, tr("The partition no longer exists."))) return;
     topic_ = t->name;
     full_ = p->name;
     setTitle(text::qs(p->name));
@@ -209,15 +209,15 @@ class PartitionPage : public InspectorPage {
     if (const auto* lead = findReplica(*p, p->leader)) {
       form_->set(tr("log end offset"), text::number(lead->leo.v));
       form_->set(tr("high watermark"), text::number(lead->hw.v), lead->hw < lead->leo ? Tone::high_watermark : Tone::text);
-      form_->setOrHide(tr("taken by compaction"), p->compacted == 0 ? QString() : text::number(p->compacted));
+      form_->setOrHide(tr("compacted records"), p->compacted == 0 ? QString() : text::number(p->compacted));
       form_->setOrHide(tr("last stable offset"), p->last_stable.v < 0 ? QString() : tr("%1: a transaction is open").arg(p->last_stable.v), Tone::notice);
     }
     QStringList otherwise;
     for (const api::ToldOtherwise& o : p->told_otherwise)
       otherwise << tr("broker %1: leader %2, Isr %3").arg(o.by.v).arg(text::broker(o.leader), canvas::brokerList(o.isr));
-    form_->setOrHide(tr("told otherwise by"), otherwise.join(QLatin1Char('\n')), Tone::notice);
-    form_->setOrHide(tr("recovery"), p->recovering ? tr("elected uncleanly") : QString(), Tone::loss);
-    form_->setOrHide(tr("lost if the leader died now"), p->would_lose > 0 ? tr("%1 acknowledged").arg(text::number(p->would_lose)) : QString(),
+    form_->setOrHide(tr("other views"), otherwise.join(QLatin1Char('\n')), Tone::notice);
+    form_->setOrHide(tr("recovery"), p->recovering ? tr("unclean election") : QString(), Tone::loss);
+    form_->setOrHide(tr("lost if the leader fails now"), p->would_lose > 0 ? tr("%1 acknowledged").arg(text::number(p->would_lose)) : QString(),
                      Tone::loss);
     preferred_->setWhy(p->can_elect_preferred);
     unclean_->setWhy(p->can_elect_unclean);
@@ -259,7 +259,7 @@ class PartitionPage : public InspectorPage {
     for (const BrokerId id : replicas)
       if (const auto broker = findBroker(s, id); broker && !broker->rack.empty()) ++copies[broker->rack];
     for (const auto& [rack, count] : copies)
-      if (count > 1) return tr("%n copies in rack %1", nullptr, count).arg(text::qs(rack));
+      if (count > 1) return tr("%n replica(s) in rack %1", nullptr, count).arg(text::qs(rack));
     return {};
   }
   cmd::PartitionName name() const { return {topic_, id_.partition.v}; }

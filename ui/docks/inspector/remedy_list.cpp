@@ -30,7 +30,7 @@ RemedyList::RemedyList(QWidget* parent) : QWidget(parent) {
   box_->setSpacing(scaled(3));
   head_ = roleLabel(tr("Suggested fixes (simulated)"), "section", this);
   head_->setWordWrap(true);
-  none_ = roleLabel(tr("Nothing that was tried helps."), "small", this);
+  none_ = roleLabel(tr("None of the simulated fixes helps."), "small", this);
   none_->setWordWrap(true);
   box_->addWidget(head_);
   box_->addWidget(none_);
@@ -78,7 +78,7 @@ void RemedyList::rebuild() {
     rows_[i].act->setText(QString(line).replace(QLatin1Char('&'), QStringLiteral("&&")));
     rows_[i].act->setProperty("line", line);
     rows_[i].act->setAccessibleName(line);
-    const QString told = costs.isEmpty() ? tr("tried: %1").arg(saves) : tr("tried: %1; but %2").arg(saves, costs);
+    const QString told = costs.isEmpty() ? tr("Result: %1").arg(saves) : tr("Result: %1, but %2").arg(saves, costs);
     rows_[i].tried->setText(told);
     rows_[i].act->setAccessibleDescription(told);
   }

@@ -20,14 +20,14 @@ class ReplicaPage : public InspectorPage {
       : InspectorPage(b, parent), partition_(partition), broker_(broker) {
     form_ = new KeyValueForm(this);
     box()->addWidget(form_);
-    section(tr("Faults of its fetcher"));
+    section(tr("Fetcher faults"));
     freeze_ = action(tr("&Freeze"), [this] { return Command{cmd::ReplicaFreeze{name(), broker_, true}}; });
     thaw_ = action(tr("&Thaw"), [this] { return Command{cmd::ReplicaFreeze{name(), broker_, false}}; });
-    slow_ = new SpanSlider(tr("slow: wait before each fetch"), secs(60), this);
+    slow_ = new SpanSlider(tr("delay before each fetch"), secs(60), this);
     box()->addWidget(slow_);
     QObject::connect(slow_, &SpanSlider::chosen, this,
                      [this](Duration d) { emit commandRequested(cmd::ReplicaSlow{name(), broker_, d}); });
-    section(tr("Leader epochs of its log"));
+    section(tr("Leader epochs"));
     epochs_ = new KeyValueForm(this);
     box()->addWidget(epochs_);
     auto* log = button(tr("Open &log"));
@@ -42,7 +42,7 @@ class ReplicaPage : public InspectorPage {
     const auto p = findPartition(s, partition_);
     const auto t = findTopic(s, partition_.topic);
     const auto* r = p ? findReplica(*p, broker_) : nullptr;
-    if (!present(r && t, tr("Broker %1 has no replica of this partition any more.").arg(broker_.v))) return;
+    if (!present(r && t, tr("Broker %1 no longer has a replica of this partition.").arg(broker_.v))) return;
     topic_ = t->name;
     full_ = p->name;
     setTitle(tr("%1 on broker %2").arg(text::qs(p->name)).arg(broker_.v));
@@ -52,14 +52,14 @@ class ReplicaPage : public InspectorPage {
     form_->setOrHide(tr("reassignment"), r->adding ? tr("being added") : r->removing ? tr("being removed") : QString(), Tone::adding);
     form_->set(tr("log start offset"), text::number(r->log_start.v));
     form_->set(tr("log end offset"), text::number(r->leo.v));
-    form_->set(tr("size of the log"), tr("%1 bytes").arg(text::number(r->size_bytes)));
+    form_->set(tr("log size"), tr("%1 bytes").arg(text::number(r->size_bytes)));
     form_->set(tr("high watermark"), text::number(r->hw.v), Tone::high_watermark);
-    form_->set(tr("behind the leader"), text::number(r->behind), r->behind > 0 ? Tone::notice : Tone::text_dim);
-    form_->setOrHide(tr("divergent from"), r->divergent_from.v >= 0 ? text::number(r->divergent_from.v) : QString(), Tone::divergent);
+    form_->set(tr("replica lag"), text::number(r->behind), r->behind > 0 ? Tone::notice : Tone::text_dim);
+    form_->setOrHide(tr("diverges at"), r->divergent_from.v >= 0 ? text::number(r->divergent_from.v) : QString(), Tone::divergent);
     freeze_->setReason(r->leader       ? tr("A leader does not fetch.")
-                       : r->frozen     ? tr("It is frozen.")
+                       : r->frozen     ? tr("The replica is already frozen.")
                                        : QString());
-    thaw_->setReason(r->frozen ? QString() : tr("It is not frozen."));
+    thaw_->setReason(r->frozen ? QString() : tr("The replica is not frozen."));
     slow_->setSpan(r->slow);
     if (epochs_shown_ != r->epochs.size() || (!r->epochs.empty() && newest_ != r->epochs.back().epoch)) epochs_->clear();
     epochs_shown_ = r->epochs.size();
@@ -94,7 +94,7 @@ class RecordPage : public InspectorPage {
     section(tr("On each replica"));
     where_ = new KeyValueForm(this);
     box()->addWidget(where_);
-    why_ = why(tr("&Why is it lost?"), [this] {
+    why_ = why(tr("&Why was it lost?"), [this] {
       cmd::Why question;
       question.about = cmd::Why::About::lost;
       question.partition = {topic_, partition_.partition.v};
@@ -110,7 +110,7 @@ class RecordPage : public InspectorPage {
   void refresh(const api::Snapshot& s) override {
     const auto p = findPartition(s, partition_);
     const auto* r = p ? findReplica(*p, broker_) : nullptr;
-    if (!present(r != nullptr, tr("The replica is gone."))) return;
+    if (!present(r != nullptr, tr("The replica no longer exists."))) return;
     setTitle(tr("%1, offset %2").arg(text::qs(p->name)).arg(offset_.v));
     if (const auto topic = findTopic(s, partition_.topic)) topic_ = topic->name;
     why_->setVisible(isLost(s));
@@ -125,9 +125,9 @@ class RecordPage : public InspectorPage {
       epoch_ = cell->epoch;
       seen_ = true;
     } else if (r->leo <= offset_) {
-      form_->set(tr("state"), tr("not in this log (any more)"), Tone::divergent);
+      form_->set(tr("state"), tr("not in this log"), Tone::divergent);
     } else if (!seen_) {
-      form_->set(tr("state"), tr("zoom in to see it"), Tone::text_dim);
+      form_->set(tr("state"), tr("zoom in to view"), Tone::text_dim);
     }
     for (const auto& other : p->replicas) {
       QString what;
@@ -136,7 +136,7 @@ class RecordPage : public InspectorPage {
         what = tr("missing");
         tone = Tone::out_of_sync;
       } else if (const auto* cell = find(other); cell && seen_ && cell->epoch != epoch_) {
-        what = tr("another record, epoch %1").arg(cell->epoch.v);
+        what = tr("different record, epoch %1").arg(cell->epoch.v);
         tone = Tone::divergent;
       } else if (other.divergent_from.v >= 0 && other.divergent_from <= offset_) {
         what = tr("divergent");

@@ -36,7 +36,7 @@ struct Wanted {
   std::vector<Change> changes;
 };
 
-Error refuse(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+Error refuse(Text text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 Status check_shape(const Wanted& w) {
   std::set<std::string> names;

@@ -173,7 +173,7 @@ std::vector<ShownConfig> shown_defaults(const World& world) {
 }
 
 Result<std::vector<ShownConfig>> shown(World& world, const Broker& broker, const DescribeConfigsRequest::Resource& asked) {
-  auto refuse = [](std::string text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
+  auto refuse = [](Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
   const std::string& name = asked.resource_name;
   auto check_id = [&](const char* or_empty) -> Status {
     std::int32_t id = -1;

@@ -21,7 +21,7 @@ using protocol::ElectLeadersResponse;
 using protocol::ListPartitionReassignmentsRequest;
 using protocol::ListPartitionReassignmentsResponse;
 
-Error unknown(std::string text) { return {ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, std::move(text)}; }
+Error unknown(Text text) { return {ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, std::move(text)}; }
 
 ElectLeadersResponse::ElectTopic::Partition elected(std::int32_t partition, const Error& error) {
   ElectLeadersResponse::ElectTopic::Partition row;

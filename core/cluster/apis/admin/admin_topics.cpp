@@ -25,7 +25,7 @@ using protocol::Uuid;
 // ReplicationControlManager.MAX_PARTITIONS_PER_BATCH
 constexpr std::int64_t kPartitionsPerRequest = 10000;
 
-Error invalid(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+Error invalid(Text text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 Result<cmd::Settings> settings_of(const CreateTopicsRequest::Topic& topic) {
   cmd::Settings out;

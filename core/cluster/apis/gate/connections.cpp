@@ -1,4 +1,5 @@
 // The life of a real client's connection inside the cluster.
+#include "core/base/catalog.h"
 #include "core/cluster/apis/gate/external.h"
 
 #include <algorithm>
@@ -26,10 +27,10 @@ std::string name_of(const ExternalConnection& c) { return c.client_id.empty() ? 
 /// "rdkafka (librdkafka 2.0.2)": of several programs with one client id the software tells which one it was.
 std::string name_and_software(const ExternalConnection& c) { return name_of(c) + (c.software.empty() ? "" : " (" + c.software + ")"); }
 
-EventSeq tell(World& world, const ExternalConnection& c, const char* title, const char* because, std::string who, const std::string& why) {
+EventSeq tell(World& world, const ExternalConnection& c, TextId title, TextId because, std::string who, const Text& why) {
   Event e;
   e.kind = EventKind::connection;
-  e.tone = because[0] != '\0' ? EventTone::trouble : EventTone::quiet;
+  e.tone = !because.empty() ? EventTone::trouble : EventTone::quiet;
   e.broker = c.broker;
   e.client = c.producer.v >= 0 ? ClientIndex{c.producer} : ClientIndex{c.consumer};
   e.title = title;
@@ -50,10 +51,10 @@ bool told_lately(World& world, const std::string& why) {
 }
 
 // Something on the way from or to a connection that is no longer there. Whoever resets many connections is told of now and then.
-void tell_dropped(World& world, std::int32_t connection, BrokerId broker, const char* title, const char* because, std::string what) {
+void tell_dropped(World& world, std::int32_t connection, BrokerId broker, TextId title, TextId because, std::string what) {
   auto gone = world.external.gone.find(connection);
   const Event* connected = gone == world.external.gone.end() ? nullptr : world.event(gone->second);
-  if (connected == nullptr || connected->args.empty() || told_lately(world, title + connected->args.front())) return;
+  if (connected == nullptr || connected->args.empty() || told_lately(world, former_wording_of(title) + connected->args.front())) return;
   Event e;
   e.kind = EventKind::connection;
   e.tone = EventTone::notice;
@@ -134,17 +135,17 @@ void received(World& world, std::shared_ptr<const wire::Request> request) {
   ExternalConnection& c = *there;
   if (c.client_id.empty() && request->client_id) c.client_id = *request->client_id;
   OutsideScope outside(world);
-  if (c.event.v == 0) c.event = tell(world, c, "{0} connected to broker {1}", "", name_of(c), "");
+  if (c.event.v == 0) c.event = tell(world, c, "connection.opened"_msg, "", name_of(c), "");
   c.queue.push_back(std::move(request));
   send_next(world, id, c);
 }
 
-void closed(World& world, std::int32_t connection, const std::string& why) {
+void closed(World& world, std::int32_t connection, const Text& why) {
   auto it = world.external.connections.find(connection);
   if (it == world.external.connections.end()) return;
   ExternalConnection& c = it->second;
   OutsideScope outside(world);
-  if (!why.empty() && !told_lately(world, why)) tell(world, c, "{0}: connection to broker {1} ended", "{2}", name_and_software(c), why);
+  if (!why.empty() && !told_lately(world, why)) tell(world, c, "connection.closed"_msg, "{2}"_msg, name_and_software(c), why);
   note_told(world, connection, c, Exchange::End::closed);
   wire::clients::note_gone(world, c);
   if (c.corr > 0) {
@@ -173,8 +174,8 @@ bool is_void(World& world, const msg::Message& m) {
   if (request == nullptr) return false;
   // A request counts as long as its connection waits for the answer to it.
   if (const ExternalConnection* c = find(world.external, m.from.id); c != nullptr && c->corr == m.corr) return false;
-  tell_dropped(world, m.from.id, BrokerId{m.to.id}, "A request of {0} to broker {1} is dropped",
-               "its connection ended while {2} was on its way", api_of(*request->request));
+  tell_dropped(world, m.from.id, BrokerId{m.to.id}, "connection.request_dropped"_msg,
+               "connection.request_dropped.closed_in_flight"_msg, api_of(*request->request));
   return true;
 }
 
@@ -182,8 +183,8 @@ void on_message(World& world, const msg::Message& m) {
   ExternalConnection* there = find(world.external, m.to.id);
   if (there == nullptr) {
     if (std::string what = answered_api(m); !what.empty())
-      tell_dropped(world, m.to.id, BrokerId{m.from.id}, "An answer of broker {1} to {0} is dropped",
-                   "its connection ended before the answer to {2} came", std::move(what));
+      tell_dropped(world, m.to.id, BrokerId{m.from.id}, "connection.response_dropped"_msg,
+                   "connection.response_dropped.closed_first"_msg, std::move(what));
     return;
   }
   ExternalConnection& c = *there;
@@ -228,8 +229,8 @@ struct Apply {
     Event e;
     e.kind = EventKind::warning;
     e.tone = EventTone::trouble;
-    e.title = "Real clients cannot connect to this cluster";
-    e.because = "{0}";
+    e.title = "connection.real_clients_unavailable"_msg;
+    e.because = "{0}"_msg;
     e.args = {in.because};
     report(world, std::move(e));
   }

@@ -42,7 +42,7 @@ std::optional<protocol::VersionRange> served_versions(const protocol::ApiInfo& a
 
 void AnswerRoom::refuse(World& world, const Caller& caller) {
   const protocol::ApiInfo* api = protocol::find_api(static_cast<std::int16_t>(caller.request->api));
-  reply_close(world, caller, fmt::format(HW_WORDS("the answer to its {} request would take more than {} MiB"), api->name, kBytesMax >> 20));
+  reply_close(world, caller, Text::of("connection.closed.response_too_large"_msg, api->name, kBytesMax >> 20));
 }
 
 namespace {

@@ -20,7 +20,7 @@ void opened(World& world, std::int32_t connection, BrokerId broker, std::string 
 /// It sent a request: worked on when those before it are answered.
 void received(World& world, std::shared_ptr<const wire::Request> request);
 /// It is gone. `why` is empty for an orderly end between frames, else a sentence for the event log.
-void closed(World& world, std::int32_t connection, const std::string& why);
+void closed(World& world, std::int32_t connection, const Text& why);
 /// A request has arrived whose connection has ended, or was told that it broke, while it was on its way. Then it goes no further, and
 /// the event log says so; not again and again.
 bool is_void(World& world, const msg::Message& message);

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "core/base/choice.h"
+#include "core/base/text.h"
 #include "core/cluster/apis/gate/external.h"
 
 namespace hw::external {
@@ -28,11 +29,11 @@ struct Received {
 };
 struct Closed {
   std::int32_t connection = 0;
-  std::string why;
+  Text why;
 };
 /// No ports could be opened for this cluster.
 struct Warned {
-  std::string because;
+  Text because;
 };
 
 struct Inputs : Types<Ports, Opened, Received, Closed, Warned> {};

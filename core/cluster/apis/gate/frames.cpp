@@ -32,7 +32,7 @@ Result<ReadFrame> read_frame(protocol::Frame frame, std::int32_t connection) {
     return out;
   }
   if (wire::find_row(in.api->key) == nullptr)
-    return Error{ErrorCode::UNSUPPORTED_VERSION, fmt::format("{} is not served", in.api->name)};
+    return Error{ErrorCode::UNSUPPORTED_VERSION, english("console.protocol.error.api_not_supported"_msg, in.api->name)};
   auto request = std::make_shared<wire::Request>();
   request->api = in.api->key;
   request->version = in.version;
@@ -58,7 +58,7 @@ Result<ReadFrame> read_frame(protocol::Frame frame, std::int32_t connection) {
 }
 
 Result<protocol::WireBytes> write_frame(const wire::Request& request) {
-  Result<protocol::WireBytes> out = Error{ErrorCode::UNSUPPORTED_VERSION, "a request of an API that is not in the schema"};
+  Result<protocol::WireBytes> out = Error{ErrorCode::UNSUPPORTED_VERSION, wording_of("console.protocol.error.request_not_in_schema"_msg)};
   protocol::with_api(static_cast<std::int16_t>(request.api), [&]<class Message, class Response>() {
     out = protocol::request_frame(request.as<Message>(), request.version, request.correlation_id, request.client_id);
   });
@@ -66,7 +66,7 @@ Result<protocol::WireBytes> write_frame(const wire::Request& request) {
 }
 
 Result<protocol::WireBytes> write_frame(const wire::Answer& answer) {
-  Result<protocol::WireBytes> out = Error{ErrorCode::UNSUPPORTED_VERSION, "an answer of an API that is not in the schema"};
+  Result<protocol::WireBytes> out = Error{ErrorCode::UNSUPPORTED_VERSION, wording_of("console.protocol.error.response_not_in_schema"_msg)};
   protocol::with_api(static_cast<std::int16_t>(answer.request->api), [&]<class Request, class Response>() {
     out = protocol::response_frame(answer.as<Response>(), answer.request->version, answer.request->correlation_id);
     if (!out) out = failure_frame(answer.as<Response>(), *answer.request);

@@ -19,12 +19,12 @@ namespace {
 // Clients that come and go with ever new ids would fill the window; the rest count on the oldest real one.
 constexpr std::size_t kDrawnMax = 200;
 
-EventSeq tell_start(World& world, const ExternalConnection& c, ClientIndex index, const char* title) {
+EventSeq tell_start(World& world, const ExternalConnection& c, ClientIndex index, TextId title) {
   Event e;
   e.kind = EventKind::client_started;
   e.client = index;
   e.title = title;
-  e.because = c.software.empty() ? "" : "it is {1}";
+  e.because = c.software.empty() ? "" : "client.software"_msg;
   e.args = {name_of(c), c.software};
   e.cause = c.event;
   return report(world, std::move(e));
@@ -43,7 +43,7 @@ Client* find_drawn(std::vector<Client>& all, const std::string& name) {
 
 // The drawn client of a connection: `index` is the connection's own note of it.
 template <class Client, class Index>
-Client& drawn(World& world, ExternalConnection& c, std::vector<Client>& all, Index& index, const char* title) {
+Client& drawn(World& world, ExternalConnection& c, std::vector<Client>& all, Index& index, TextId title) {
   if (index.v >= 0) return all[static_cast<std::size_t>(index.v)];
   Client* found = find_drawn(all, name_of(c));
   const bool fresh = found == nullptr;
@@ -70,7 +70,7 @@ const Preset& newest() {
 }
 
 Producer& drawn_producer(World& world, ExternalConnection& c) {
-  Producer& p = drawn(world, c, world.producers, c.producer, "Client {0} produces");
+  Producer& p = drawn(world, c, world.producers, c.producer, "client.started_producing"_msg);
   if (p.settings != nullptr) return p;
   p.started = world.now();
   ProducerSettings settings = default_producer_settings(newest());
@@ -80,7 +80,7 @@ Producer& drawn_producer(World& world, ExternalConnection& c) {
 }
 
 Consumer& drawn_consumer(World& world, ExternalConnection& c) {
-  Consumer& x = drawn(world, c, world.consumers, c.consumer, "Client {0} consumes");
+  Consumer& x = drawn(world, c, world.consumers, c.consumer, "client.started_consuming"_msg);
   if (x.settings.assignors.empty()) x.settings = default_consumer_settings(newest());
   x.phase = ConsumerPhase::stable;
   return x;
@@ -179,8 +179,8 @@ void note_error(World& world, ProducerIndex producer, TopicPartition tp, BrokerI
     e.partition = tp;
     e.broker = broker;
     e.cause = causes::produce_error(world, p, tp, broker);
-    e.title = "Client {0} is told {1}";
-    e.because = "{2}";
+    e.title = "client.received_error"_msg;
+    e.because = "{2}"_msg;
     const std::string said = text.empty() ? std::string(error_text(error)) : text;
     e.args = {p.name, std::string(error_name(error)), said};
     e.facts = fact::Refusal{error, said};

@@ -1,0 +1,27 @@
+// What release 0.1.0 printed for a scenario. Users keep scenario files as tests, so output that was recorded then must still match.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "core/scenario/run/play.h"
+#include "core/scenario/run/session.h"
+
+namespace hw::scenario {
+
+/// Runs the scenario a second time, in the former wording of its messages. It runs only as far as it is asked, so a file in the
+/// current wording costs nothing.
+class FormerOutput {
+ public:
+  explicit FormerOutput(const Scenario& scenario) : scenario_(scenario) {}
+
+  /// Whether step `index` prints `expected`. Ask for steps in ascending order.
+  bool printed(std::size_t index, const std::string& expected);
+
+ private:
+  const Scenario& scenario_;
+  Session session_;
+  std::size_t next_ = 0;
+};
+
+}  // namespace hw::scenario
