@@ -1,0 +1,26 @@
+// Small operations on ASCII text that do not depend on the locale. Any thread.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace hw {
+
+/// Removes white space and control characters from both ends, as Java's String.trim does.
+constexpr std::string_view trim(std::string_view text) {
+  while (!text.empty() && static_cast<unsigned char>(text.front()) <= ' ') text.remove_prefix(1);
+  while (!text.empty() && static_cast<unsigned char>(text.back()) <= ' ') text.remove_suffix(1);
+  return text;
+}
+
+inline std::string to_lower(std::string_view text) {
+  std::string out(text);
+  for (char& c : out) {
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  }
+  return out;
+}
+
+constexpr bool has_substring(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
+
+}  // namespace hw
