@@ -28,7 +28,7 @@ inline std::vector<BrokerId> three_brokers() {
 }
 struct CreateCluster {
   static constexpr Sort sort = Sort::session;
-  static constexpr Row rows[] = {{"cluster brokers=3 | ids=1,2,3 [preset=4.4|4.1|3.9|2.8|0.11|0.8] [seed=N] [racks=a,b,c] [down=3] [controllers=3 | combined=3] [key=value ...]",
+  static constexpr Row rows[] = {{"cluster brokers=3 | ids=1,2,3 [preset=4.4|4.1|3.9|2.8|0.11|0.8] [seed=N] [racks=a,b,c] [down=3] [controllers=3 | combined=3 | voters=1,2,3] [controller-racks=a,b,c] [key=value ...]",
                                   "help.cluster"_msg}};
   std::vector<BrokerId> ids = three_brokers();
   std::vector<std::string> racks;  // of the brokers, in turn; none for none
@@ -38,6 +38,8 @@ struct CreateCluster {
   std::vector<BrokerId> down;      // known to the controller, and stopped
   std::int32_t controllers = 0;    // that vote; 0: one that never fails
   bool combined = false;           // they are the first brokers
+  std::vector<BrokerId> voters;    // Node ids of the controllers, in place of `controllers`. One that is also in `ids` is combined.
+  std::vector<std::string> controller_racks;  // The racks of the dedicated controllers, in turn.
 };
 
 // --- topics ---------------------------------------------------------------------------------------------------------
@@ -62,14 +64,13 @@ struct TopicCreate {
 };
 struct TopicAlter {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"topic alter NAME partitions=8", "",
-                                  "kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic {} --partitions {}"}};
+  static constexpr Row rows[] = {{"topic alter NAME partitions=8", ""}};
   std::string name;
   std::int64_t partitions = 0;
 };
 struct TopicDelete {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"topic delete NAME", "", "kafka-topics.sh --bootstrap-server localhost:9092 --delete --topic {}"}};
+  static constexpr Row rows[] = {{"topic delete NAME", ""}};
   std::string name;
 };
 struct SetTopic {
@@ -107,10 +108,16 @@ struct DeleteRecords {
 struct ResetOffsets {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"reset-offsets GROUP topic=NAME [to=earliest]",
-                                  "help.reset_offsets"_msg,
-                                  "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --reset-offsets --group {} --topic {} --to-{} --execute"}};
+                                  "help.reset_offsets"_msg}};
   std::string group, topic;
-  std::string to = "earliest";  // or "latest"
+  std::string to = "earliest";  // or "latest", an offset, or an ISO 8601 date and time
+};
+/// Shows what ResetOffsets would commit, as `kafka-consumer-groups --reset-offsets --dry-run` does.
+struct PreviewOffsets {
+  static constexpr Sort sort = Sort::question;
+  static constexpr Row rows[] = {{"preview-offsets GROUP topic=NAME [to=earliest]", "help.preview_offsets"_msg}};
+  std::string group, topic;
+  std::string to = "earliest";
 };
 
 // --- brokers --------------------------------------------------------------------------------------------------------
@@ -422,7 +429,7 @@ struct Commands
             KillLeader, Drain, BringBack, DropBelowMinIsr, LagBroker, SlowDisk, SlowController, LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, ReplicaFreeze, ReplicaSlow,
             DropPacket, HoldPacket, Produce, ProducerStart, ProducerSet, ProducerSend, ProducerCommit, ProducerAbort, ProducerStop, ConsumerStart, ConsumerStop, Elect, Reassign,
             ReassignList, Advance, Listen, Settle, Step, Describe, Topics, Offsets, Log, Groups, Ledger, Events, Why, WhatIf, Future, Brokers, Health, Quorum, Configs,
-            Packet, Transcript, Record, Transactions, Find, Unlock, Lock, Help> {};
+            Packet, Transcript, Record, Transactions, Find, PreviewOffsets, Unlock, Lock, Help> {};
 using Command = Choice<Commands>;
 
 inline Sort sort_of(const Command& command) {

@@ -250,8 +250,13 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(msg::NotController, epoch, leader)
   HW_FIELDS(QuorumFollower, id, end, high_watermark, heard, caught_up, waits)
   HW_FIELDS(QuorumSnapshot, end, written)
-  HW_FIELDS(ControllerNode, id, combined, state, generation, state_event, role, epoch, leader, voted, log, high_watermark, patience, wake, fetch, hears, votes,
-            followers, next_record, inbox, joins, left, next_join, lost, refusals, fault_event, disk_delay, disk_free, writing, start, snapshots, loads, fetched)
+  void struct_(const ControllerNode& c) {
+    const auto& [id, combined, state, generation, state_event, role, epoch, leader, voted, log, high_watermark, patience, wake, fetch, hears, votes, followers,
+                 next_record, inbox, joins, left, next_join, lost, refusals, fault_event, disk_delay, disk_free, writing, start, snapshots, loads, fetched, rack] = c;
+    (void)rack;  // No rule reads it, and the hashes in saved sessions do not include it.
+    all(id, combined, state, generation, state_event, role, epoch, leader, voted, log, high_watermark, patience, wake, fetch, hears, votes, followers,
+        next_record, inbox, joins, left, next_join, lost, refusals, fault_event, disk_delay, disk_free, writing, start, snapshots, loads, fetched);
+  }
   HW_FIELDS(msg::EndSession, epoch)
   HW_FIELDS(msg::Watched, what)
   HW_FIELDS(msg::ClaimAnswer, controller, epoch)

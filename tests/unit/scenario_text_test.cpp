@@ -164,6 +164,8 @@ class Draw {
     c.settings = settings();
     c.controllers = static_cast<std::int32_t>(number(5));
     c.combined = c.controllers > 0 && coin();
+    if (c.controllers == 0 && coin()) c.voters = brokers();
+    if (coin()) c.controller_racks = {"a", "rack b"};
   }
   void draw(cmd::ControllerAction& c) {
     c.verb = static_cast<cmd::BrokerVerb>(number(4));
@@ -179,6 +181,7 @@ class Draw {
     c.topic = name();
     if (coin()) c.to = "latest";
   }
+  void draw(cmd::PreviewOffsets& c) { c = {name(), name(), coin() ? "earliest" : "latest"}; }
   void draw(cmd::TopicCreate& c) {
     c.name = name();
     if (coin()) {

@@ -203,16 +203,21 @@ EventSeq tell(World& world, EventTone tone, TextId title, TextId because, Texts 
   return report(world, std::move(e));
 }
 
-void begin(World& world, const std::vector<std::int32_t>& ids, bool inside) {
+void begin(World& world, const std::vector<std::int32_t>& ids, const std::vector<std::string>& racks, const std::vector<BrokerId>& down) {
   Quorum& q = world.quorum;
   q.random = Random{world.seed * 0xd1342543de82ef95ULL + 0x71756f72ULL};
-  q.active = ids.front();
+  const auto is_up = [&](std::int32_t id) { return !contains(down, BrokerId{id}); };
+  const auto first_up = std::find_if(ids.begin(), ids.end(), is_up);
+  HW_CHECK(first_up != ids.end(), "every voter is down");
+  q.active = *first_up;
   q.in_force = 1;
+  std::size_t dedicated = 0;
   for (const std::int32_t id : ids) {
     ControllerNode c;
     c.id = id;
-    c.combined = inside;
-    c.leader = ids.front();
+    c.combined = world.broker(BrokerId{id}) != nullptr;
+    if (!c.combined && !racks.empty()) c.rack = racks[dedicated++ % racks.size()];
+    c.leader = q.active;
     c.high_watermark = c.log.end = 1;
     c.log.epochs = {{1, 0}};
     c.log.voters = c.log.voters_before = ids;
@@ -221,13 +226,18 @@ void begin(World& world, const std::vector<std::int32_t>& ids, bool inside) {
     c.next_record = world.now() + kFetchWait;
     q.controllers.push_back(std::move(c));
   }
-  ControllerNode& first = q.controllers.front();
+  ControllerNode& first = *find(world, q.active);
   first.role = QuorumRole::leader;
-  for (std::size_t i = 1; i < ids.size(); ++i) first.followers.push_back({ids[i], 1, 1, world.now(), world.now(), 0});
+  for (const std::int32_t id : ids)
+    if (id != first.id) first.followers.push_back({id, 1, 1, world.now(), world.now(), 0});
   wake_at(world, first, first.next_record);
-  for (std::size_t i = 1; i < q.controllers.size(); ++i) {
-    fetch(world, q.controllers[i], first.id);
-    wake_at(world, q.controllers[i], q.controllers[i].patience);
+  for (ControllerNode& c : q.controllers) {
+    if (!is_up(c.id)) {
+      end_process(world, c, ProcessState::stopped);
+    } else if (c.id != first.id) {
+      fetch(world, c, first.id);
+      wake_at(world, c, c.patience);
+    }
   }
   for (Broker& b : world.brokers) {
     b.controller = first.id;

@@ -13,8 +13,9 @@
 
 namespace hw::quorum {
 
-/// At the beginning of a cluster that has its brokers: the first controller leads. `inside`: each is part of the broker of its id.
-void begin(World& world, const std::vector<std::int32_t>& ids, bool inside);
+/// At the beginning of a cluster that has its brokers: the first controller that is not `down` leads. A controller with a broker's id is
+/// part of that broker. The others take `racks` in turn.
+void begin(World& world, const std::vector<std::int32_t>& ids, const std::vector<std::string>& racks, const std::vector<BrokerId>& down);
 /// False: the message's place must be kept, since the process is paused.
 bool on_message(World& world, const msg::Message& message, MessagePlace place);
 void on_timer(World& world, timer::ControllerTurn turn);

@@ -41,7 +41,11 @@ Status check_shape(const cmd::CreateCluster& how) {
     if (std::count(how.ids.begin(), how.ids.end(), id) > 1) return bad(Text::of("cluster.error.duplicate_broker_id"_msg, id.v));
   }
   for (BrokerId id : how.down)
-    if (!contains(how.ids, id)) return bad(Text::of("cluster.error.down_unknown_broker"_msg, id.v));
+    if (!contains(how.ids, id) && !contains(how.voters, id)) return bad(Text::of("cluster.error.down_unknown_broker"_msg, id.v));
+  for (BrokerId id : how.voters)
+    if (std::count(how.voters.begin(), how.voters.end(), id) > 1) return bad(Text::of("cluster.error.duplicate_voter_id"_msg, id.v));
+  const auto voters_down = std::count_if(how.voters.begin(), how.voters.end(), [&](BrokerId id) { return contains(how.down, id); });
+  if (voters_down > 0 && voters_down * 2 >= std::ssize(how.voters)) return bad("cluster.error.majority_of_voters_down"_msg);
   if (how.racks.size() > how.ids.size())
     return bad(Text::of("cluster.error.too_many_racks"_msg, how.racks.size(), how.ids.size()));
   return Done{};
@@ -49,6 +53,7 @@ Status check_shape(const cmd::CreateCluster& how) {
 
 std::vector<std::int32_t> controller_ids(const cmd::CreateCluster& how) {
   std::vector<std::int32_t> out;
+  for (const BrokerId id : how.voters) out.push_back(id.v);
   for (std::int32_t id = kFirstControllerId; !how.combined && out.size() < static_cast<std::size_t>(how.controllers); ++id)
     if (!contains(how.ids, BrokerId{id})) out.push_back(id);
   for (std::size_t i = 0; how.combined && i < static_cast<std::size_t>(how.controllers); ++i) out.push_back(how.ids[i].v);
@@ -113,8 +118,9 @@ Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
   if (!fine) return fine.error();
   std::optional<Preset> preset = find_preset(how.preset);
   if (!preset) return bad(Text::of("cluster.error.unknown_preset"_msg, how.preset, fmt::join(preset_names(), ", ")));
-  if (how.controllers > 0 && !preset->has(Rule::kraft)) return bad(Text::of("cluster.error.controllers_need_kraft"_msg, preset->name));
-  if (how.controllers < 0 || how.controllers > kControllersMax) return bad(Text::of("quorum.error.too_many_controllers"_msg, kControllersMax));
+  const bool has_quorum = how.controllers > 0 || !how.voters.empty();
+  if (has_quorum && !preset->has(Rule::kraft)) return bad(Text::of("cluster.error.controllers_need_kraft"_msg, preset->name));
+  if (how.controllers < 0 || how.controllers + std::ssize(how.voters) > kControllersMax) return bad(Text::of("quorum.error.too_many_controllers"_msg, kControllersMax));
   if (how.combined && static_cast<std::size_t>(how.controllers) > how.ids.size()) return bad("cluster.error.combined_exceeds_brokers"_msg);
   if (how.combined && !how.down.empty()) return bad("cluster.error.down_with_combined"_msg);
   Cluster cluster;
@@ -158,7 +164,7 @@ Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
   controller::refresh_defaults(world);
   begin(world, how.down);
   if (!world.preset.has(Rule::kraft)) zookeeper::begin(world);
-  if (how.controllers > 0) quorum::begin(world, controller_ids(how), how.combined);
+  if (has_quorum) quorum::begin(world, controller_ids(how), how.controller_racks, how.down);
   return cluster;
 }
 

@@ -70,6 +70,7 @@ struct Answering {
     out.found = std::move(found);
     return out;
   }
+  Answer operator()(const cmd::PreviewOffsets& c) const { return refusal(c, Error{ErrorCode::INVALID_REQUEST, "group.error.reset_offsets_simulated"_msg}); }
   Answer operator()(const cmd::ReassignList&) const { return answered(list_reassignments(world)); }
 
   template <class Other>

@@ -29,6 +29,8 @@ std::string text(const cmd::CreateCluster& c) {
   if (!c.racks.empty()) out += ' ' + quoted_setting("racks", plain::value_text(c.racks));
   if (!c.down.empty()) out += " down=" + format_brokers(c.down);
   if (c.controllers > 0) out += fmt::format(" {}={}", c.combined ? "combined" : "controllers", c.controllers);
+  if (!c.voters.empty()) out += " voters=" + format_brokers(c.voters);
+  if (!c.controller_racks.empty()) out += ' ' + quoted_setting("controller-racks", plain::value_text(c.controller_racks));
   return out + quoted_settings(c.settings);
 }
 

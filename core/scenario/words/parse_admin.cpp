@@ -137,12 +137,17 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::CreateCluster>) {
       if (create.controllers != 0) throw ParseFault{"controllers= and combined= are mutually exclusive: use only one"};
       create.controllers = static_cast<std::int32_t>(read_integer(value, key, 1, kMostBrokers));
       create.combined = key == "combined";
+    } else if (key == "voters") {
+      create.voters = read_brokers(value);
+    } else if (key == "controller-racks") {
+      if (!value.empty()) create.controller_racks = split_list(value);
     } else {
       return false;
     }
     return true;
   }, "brokers=N or ids=1,2,3, preset=4.1, seed=N, racks=a,b,c, down=3, controllers=3, key=value");
   if (counted && listed) throw ParseFault{"brokers= and ids= are mutually exclusive: use only one"};
+  if (create.controllers != 0 && !create.voters.empty()) throw ParseFault{"voters= replaces controllers= and combined=: use only one"};
   out.emplace_back(std::move(create));
 }
 

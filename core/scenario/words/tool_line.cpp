@@ -241,6 +241,11 @@ std::string line_of(const Command& command) {
           [](const cmd::ConsumerStop& c) {
             return (c.kill ? "kill -s KILL <pid of consumer " : "kill -s TERM <pid of consumer ") + c.name + ">";
           },
+          [](const cmd::TopicAlter& c) { return tool("topics") + " --alter --topic " + shell(c.name) + fmt::format(" --partitions {}", c.partitions); },
+          [](const cmd::TopicDelete& c) { return tool("topics") + " --delete --topic " + shell(c.name); },
+          [](const cmd::ResetOffsets& c) {
+            return tool("consumer-groups") + " --reset-offsets --group " + shell(c.group) + " --topic " + shell(c.topic) + " --to-" + c.to + " --execute";
+          },
           [](const cmd::TopicCreate& c) { return tool_text(c); },
           [](const cmd::BrokerAction& c) { return tool_text(c); },
           [](const cmd::ControllerAction& c) { return tool_text(c); },
