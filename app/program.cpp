@@ -26,11 +26,14 @@ namespace {
 constexpr std::string_view kKafka = "kafka:";
 const auto kAnEngine = [](const std::string& text) { return text.starts_with(kKafka) ? std::string() : std::string("expected kafka:DIR"); };
 
+constexpr const char* kTokenCommandHelp = "Shell command that prints a token for SASL OAUTHBEARER, such as a signer for MSK IAM";
+
 void add_import_options(CLI::App& import, importer::ToolOptions& options) {
   import.add_option("FILE", options.files, "Files that describe one cluster, such as the output of kafka-topics --describe or "
                                            "kcat -L, reassignment JSON or server.properties. Use - for standard input");
   import.add_option("--from", options.from, "Reads a running cluster at HOST:PORT[,...] instead of files. Does not modify the cluster");
   import.add_option("--config", options.config, "Kafka client.properties file with the TLS and SASL settings for --from");
+  import.add_option("--token-command", options.token_command, kTokenCommandHelp);
   import.add_option("--lose", options.lose, "Simulates the loss of brokers or racks: broker=3, rack=a, or a comma-separated "
                                             "list that fails together. any=1 tries each broker and any=2 each pair, and they list "
                                             "the worst 20. Repeatable");
@@ -50,6 +53,7 @@ void add_import_options(CLI::App& import, importer::ToolOptions& options) {
 void add_attach_options(CLI::App& attach, attach::ToolOptions& options) {
   attach.add_option("BOOTSTRAP", options.bootstrap, "Bootstrap servers, HOST:PORT[,...] (default: bootstrap.servers from --config)");
   attach.add_option("--config", options.config, "Kafka client.properties file with TLS and SASL settings");
+  attach.add_option("--token-command", options.token_command, kTokenCommandHelp);
   attach.add_option("--map", options.map, "Maps advertised broker addresses to reachable ones: ADVERTISED=ACTUAL[,...], such "
                                           "as broker1:9092=localhost:19092. *=HOST maps all brokers");
   attach.add_option("--name", options.name, "Display name of the cluster, which `unlock` asks for (default: its addresses)");

@@ -15,6 +15,7 @@
 #include "core/api/snapshot.h"
 #include "core/api/source.h"
 #include "core/api/why_step.h"
+#include "core/base/result.h"
 
 namespace hw::api {
 
@@ -66,6 +67,11 @@ class Host {
   /// The same by text: a line of the console. A line that cannot be read answers with an error. Also takes the command lines of
   /// Kafka's own tools (`kafka-topics.sh --describe --topic x`).
   virtual CommandId submit_line(std::string line) = 0;
+  /// The commands that submit_line() would carry out on a real cluster, or the reason why it would refuse the line. The window
+  /// confirms them first. A simulation needs no confirmation and returns none.
+  virtual Result<std::vector<Command>> read_line(const std::string& /*line*/) { return std::vector<Command>(); }
+  /// Ends the `find` that SourceView::search reports. It then answers with what it has found so far.
+  virtual void cancel_search() {}
 
   /// Carries out a line of a scenario (api/lesson.h reads them) as `highwater play` does: time stands still but for what the line itself takes,
   /// and stands again when it answers, so that the next one finds the same cluster. `watched`: spans of time and records on their way
@@ -155,6 +161,10 @@ class Host {
   /// The command line of Kafka's tools that does the same on a real cluster; empty where there is none. `bootstrap`: the address it
   /// is to name, as of Snapshot::listeners; empty: Kafka's own default.
   virtual std::string tool_line(const Command& command, const std::string& bootstrap = {}) const = 0;
+  /// The same for the commands of one console line, which Kafka's tool may take in one call. Secrets are redacted.
+  virtual std::string tool_lines(const std::vector<Command>& line, const std::string& bootstrap) const {
+    return line.empty() ? std::string() : tool_line(line.front(), bootstrap);
+  }
   /// Completion: what may take the place of the last word of a console line, but for the names of the cluster's own things.
   virtual std::vector<std::string> next_words(const std::string& line) const = 0;
 };

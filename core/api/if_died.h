@@ -46,6 +46,11 @@ struct IfDied {
   std::int64_t acked_records_lost = 0;
   bool settled = true;                      // false: the copy was still changing when it was given up
   SharedList<IfDiedPartition> partitions;   // worst first, at most kIfDiedPartitionsMax
+  bool quorum_lost = false;                 // The remaining controllers are no majority of the voters.
+  std::int32_t internal_offline = 0;        // Partitions of internal topics that go offline. The counts above leave them out.
+  // Partitions that elect an out-of-sync replica while the simulation holds none of their records, as after an import. How many
+  // records they would lose is unknown.
+  SharedList<std::string> possible_loss;
   bool operator==(const IfDied&) const = default;
 };
 inline constexpr std::size_t kIfDiedPartitionsMax = 500;

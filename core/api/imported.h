@@ -16,6 +16,7 @@ struct ImportWanted {
   std::vector<std::string> files;  // and these
   std::string from;                // and a running cluster that is asked: "host:9092"; that changes nothing of it
   std::string config;              // path of the client.properties that it takes; empty: no login, plain text
+  std::string token_command;       // A shell command that prints an OAUTHBEARER token. It never comes from a file.
   std::size_t take = 0;            // of texts that differ the one that counts: Imported::Choice::number; 0: nobody chose
   bool as_meant = false;           // racks without a comment or a blank that became a part of them
   std::vector<std::string> goals;  // of a reassignment, each after the one before: "drain=3,4", "racks", "rf=3"
@@ -35,7 +36,7 @@ struct Imported {
     bool operator==(const Place&) const = default;
   };
   struct Remark {
-    enum class Kind : std::uint8_t { error, differs, warning, missing, advice, plan, ignored } kind = Kind::ignored;
+    enum class Kind : std::uint8_t { error, differs, problem, missing, warning, assumption, advice, plan, ignored } kind = Kind::ignored;
     std::string where;  // "file:12", "t-1"; empty: about the whole
     Text text;
     Place about{};
@@ -71,6 +72,7 @@ struct Imported {
   std::vector<Choice> choices;  // texts that differ; until one is chosen nothing can be opened
   Plan plan;                    // what the texts have of one, and what the goals take
   bool can_be_opened = false;
+  bool complete = true;         // False if part of the input is damaged or unread. No what-if result is then an all-clear.
 };
 
 }  // namespace hw::api

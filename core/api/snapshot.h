@@ -288,6 +288,7 @@ struct ConsumerView {
   bool share = false;               // of a share group: it holds records, and has no place of its own
   std::int64_t held = 0;            // records that it has not answered for yet
   std::int64_t accepted = 0, released = 0, rejected = 0;  // of a simulated one
+  bool lag_known = true;            // False if a real cluster has not returned every high watermark. `lag` is then a lower bound.
 };
 
 /// What GroupView::state says in Kafka's words.
@@ -315,6 +316,7 @@ struct GroupView {
   bool share = false;                // its members take records of the same partitions (KIP-932)
   std::int64_t held = 0;             // records that its members have not answered for yet
   Text stuck;                        // why it cannot go on, where that lies with its coordinator; empty: it can
+  bool lag_known = true;             // See ConsumerView::lag_known.
 };
 
 enum class PacketKind : std::uint8_t { produce, produce_answer, fetch, fetch_answer, consume, consume_answer, metadata, group, heartbeat, control, vote, disconnect, other };

@@ -18,6 +18,15 @@ enum class EngineKind : std::uint8_t {
   lab        // real brokers that were started here
 };
 
+/// How far a `find` on a real cluster has come.
+struct SearchProgress {
+  std::int64_t partitions_searched = 0;
+  std::int64_t partitions = 0;
+  std::int64_t records_searched = 0;
+  std::int64_t records = 0;  // The sum of the partitions' offset ranges, so compaction makes it an upper bound.
+  bool operator==(const SearchProgress&) const = default;
+};
+
 /// The real cluster that a picture is of, and how well it is known.
 struct SourceView {
   EngineKind kind = EngineKind::attached;
@@ -36,6 +45,7 @@ struct SourceView {
   Texts untold;                     // what it does not tell, each with the reason, a sentence
   std::string other_addresses;      // where brokers whose own addresses lead nowhere may be, as --map takes it: "broker1:9092=localhost:9092"; a guess
   std::int64_t requests_per_minute = 0;  // asked of it by this window
+  std::optional<SearchProgress> search;  // Set while a `find` is running.
   bool operator==(const SourceView&) const = default;
 };
 /// A real cluster that was started elsewhere: nobody breaks its brokers from here or knows how one ended, and a change of it is no game.

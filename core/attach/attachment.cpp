@@ -133,6 +133,7 @@ std::shared_ptr<const api::SourceView> Attachment::source() const {
   out->software = options_.software;
   out->began_unix_ms = course_.began_unix_ms();
   out->unlocked = unlocked_;
+  out->search = search_.progress;
   return out;
 }
 
@@ -199,7 +200,7 @@ awaitable<scenario::Answer> Attachment::answer_to(std::string text, std::vector<
     out.output = scenario::help_text(help->topic);
     co_return out;
   }
-  if (const auto* find = get_if<cmd::Find>(&command)) co_return co_await find_records(*watcher_, course_, *find);
+  if (const auto* find = get_if<cmd::Find>(&command)) co_return co_await find_records(*watcher_, course_, *find, search_);
   if (const auto* record = get_if<cmd::Record>(&command)) {
     const Result<std::string> said = co_await show_record(*watcher_, course_, *record);
     co_return in_words(command, said);
@@ -368,6 +369,10 @@ void Attachment::step(bool back) {
 
 void Attachment::look_at(std::vector<TopicPartition> partitions) {
   post([this, partitions = std::move(partitions)] { watcher_->look_at(partitions); });
+}
+
+void Attachment::cancel_search() {
+  post([this] { search_.cancelled = search_.progress.has_value(); });
 }
 
 void Attachment::look_at_records(const api::RecordsWanted& wanted) {

@@ -42,6 +42,7 @@ class Attachment {
   void step(bool back);
   void look_at(std::vector<TopicPartition> partitions);
   void look_at_records(const api::RecordsWanted& wanted);
+  void cancel_search();
 
  private:
   void run();
@@ -98,6 +99,7 @@ class Attachment {
   int frames_since_ = 0;
   std::shared_ptr<std::vector<api::Sample>> samples_ = std::make_shared<std::vector<api::Sample>>();
   Records records_;
+  SearchState search_;
   std::shared_ptr<const api::WhatIfTable> what_if_;  // of the state that was looked at last
   std::int64_t what_if_event_ = -1;                  // events then
   std::thread thread_;                               // it uses all of the above

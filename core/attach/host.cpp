@@ -194,6 +194,9 @@ void AttachedHost::set_detail(std::vector<TopicPartition> partitions) {
 void AttachedHost::look_at_records(const api::RecordsWanted& wanted) {
   impl_->tell([&](Attachment& a) { a.look_at_records(wanted); });
 }
+void AttachedHost::cancel_search() {
+  impl_->tell([](Attachment& a) { a.cancel_search(); });
+}
 
 std::string AttachedHost::text_of(const Command& command) const { return scenario::format_command(command); }
 std::string AttachedHost::tool_line(const Command& command, const std::string& bootstrap) const { return scenario::tool_line(command, bootstrap); }

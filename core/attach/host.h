@@ -55,6 +55,7 @@ class AttachedHost final : public api::Host {
   api::CommandId save_scenario(std::string path) override;
   void set_detail(std::vector<TopicPartition> partitions) override;
   void look_at_records(const api::RecordsWanted& wanted) override;
+  void cancel_search() override;
   void look_first(BrokerId, std::string) override {}
   std::string text_of(const Command& command) const override;
   std::string tool_line(const Command& command, const std::string& bootstrap = {}) const override;

@@ -168,7 +168,7 @@ awaitable<Result<std::string>> show_record(Watcher& watcher, const Course& cours
   co_return out;
 }
 
-awaitable<scenario::Answer> find_records(Watcher& watcher, const Course& course, cmd::Find what) {
+awaitable<scenario::Answer> find_records(Watcher& watcher, const Course& course, cmd::Find what, SearchState& /*state*/) {
   scenario::Answer out;
   std::map<BrokerId, std::shared_ptr<remote::Connection>> leaders;
   std::vector<TopicPartition> all;

@@ -31,7 +31,13 @@ class Records {
 /// Errors: OFFSET_OUT_OF_RANGE where no record has that offset.
 boost::asio::awaitable<Result<std::string>> show_record(Watcher& watcher, const Course& course, cmd::Record what);
 
+/// Shared between a running `find` and the attachment that shows and cancels it.
+struct SearchState {
+  std::optional<api::SearchProgress> progress;  // Set while a search runs.
+  bool cancelled = false;
+};
+
 /// The newest records of each partition are gone through, of as many partitions as can be waited for.
-boost::asio::awaitable<scenario::Answer> find_records(Watcher& watcher, const Course& course, cmd::Find what);
+boost::asio::awaitable<scenario::Answer> find_records(Watcher& watcher, const Course& course, cmd::Find what, SearchState& state);
 
 }  // namespace hw::attach

@@ -72,12 +72,10 @@ struct Typed {
 Result<HostOptions> host_options(const ToolOptions& options) {
   HostOptions out;
   std::string bootstrap = options.bootstrap;
-  if (!options.config.empty()) {
-    const Result<remote::ClientProperties> properties = remote::load_client_properties(options.config);
-    if (!properties.ok()) return properties.error();
-    out.watch.security = properties.value().security;
-    if (bootstrap.empty()) bootstrap = properties.value().bootstrap;
-  }
+  const Result<remote::ClientProperties> properties = remote::load_client_properties(options.config, options.token_command);
+  if (!properties.ok()) return properties.error();
+  out.watch.security = properties.value().security;
+  if (bootstrap.empty()) bootstrap = properties.value().bootstrap;
   const Result<std::vector<remote::Address>> addresses = remote::read_addresses(bootstrap);
   if (!addresses.ok()) return addresses.error();
   const Result<remote::AddressMap> map = remote::AddressMap::read(options.map);

@@ -13,6 +13,7 @@ namespace hw::attach {
 struct ToolOptions {
   std::string bootstrap;     // "host:9092,..."; empty: as the properties say
   std::string config;        // path of a client.properties
+  std::string token_command; // See remote::load_client_properties.
   std::string map;           // see remote::AddressMap
   std::string name;          // empty: the bootstrap addresses
   bool read_only = false;

@@ -11,6 +11,7 @@ struct ToolOptions {
   std::vector<std::string> files;  // "-": standard input
   std::string from;                // a running cluster that is asked: "host:9092,..."
   std::string config;              // path of the client.properties for it; empty: no login, plain text
+  std::string token_command;       // See api::ImportWanted.
   std::vector<std::string> lose;   // "broker=3", "rack=a,broker=4", "any=2"
   std::string plan;                // a reassignment that is carried out first
   std::vector<std::string> goals;  // or one that is made: "drain=3", "racks", "rf=3"

@@ -28,6 +28,7 @@ class Connection {
     std::int64_t timeout_ms = 5000;  // for connecting, and for each answer
     std::string client_id = "highwater";
     SecurityRef security;            // null: plain text, no login
+    std::string server_name;         // The name that TLS verifies and sends as SNI. Empty means the host of the address.
   };
 
   Connection(boost::asio::any_io_executor on, Address address, Options options);
@@ -47,6 +48,8 @@ class Connection {
   /// What the broker serves of it at most; -1: nothing.
   std::int16_t newest_served(std::int16_t api) const;
   std::int64_t asked() const { return asked_; }
+  /// Sets how long later requests wait for their response.
+  void set_timeout(std::int64_t timeout_ms) { options_.timeout_ms = timeout_ms; }
 
   /// Opens it if need be. One at a time. Errors: UNSUPPORTED_VERSION where the broker does not serve it; else the connection is closed, and the
   /// sentence says why.

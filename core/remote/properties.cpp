@@ -235,7 +235,8 @@ Text Security::shown() const {
 
 Result<ClientProperties> client_properties(const std::map<std::string, std::string>& values) { return Reader(values).read(); }
 
-Result<ClientProperties> load_client_properties(const std::string& path) {
+Result<ClientProperties> load_client_properties(const std::string& path, const std::string& /*token_command*/) {
+  if (path.empty()) return ClientProperties{};
   const Result<std::string> text = whole_file("--config", path);
   return text.ok() ? client_properties(read_properties(text.value())) : Result<ClientProperties>(text.error());
 }

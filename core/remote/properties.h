@@ -44,6 +44,8 @@ struct ClientProperties {
 /// security.protocol, ssl.* and sasl.* by Kafka's names. Files that it names are read: PEM and PKCS12, as trust stores and key stores are.
 /// Errors: a sentence that names the setting, also for what is not there (OAUTHBEARER, GSSAPI, JKS).
 Result<ClientProperties> client_properties(const std::map<std::string, std::string>& values);
-Result<ClientProperties> load_client_properties(const std::string& path);
+/// `path` may be empty. `token_command` is a shell command that prints an OAUTHBEARER token. It is an argument because a file must never
+/// be able to run a command.
+Result<ClientProperties> load_client_properties(const std::string& path, const std::string& token_command = {});
 
 }  // namespace hw::remote

@@ -30,8 +30,9 @@ struct SeenPartition {
 struct SeenTopic {
   std::string name, id;
   bool internal = false;
-  std::map<std::string, std::string> settings;  // its own, and min.insync.replicas wherever it comes from
+  std::map<std::string, std::string> settings;  // its own, and min.insync.replicas and unclean.leader.election.enable wherever they come from
   std::vector<SeenPartition> partitions;
+  bool settings_known = true;  // False until DescribeConfigs has answered for this topic.
   bool operator==(const SeenTopic&) const = default;
 };
 using SeenTopicRef = std::shared_ptr<const SeenTopic>;
@@ -43,6 +44,7 @@ struct Seen {
   std::int32_t controller = -1;     // who leads the quorum; -1: not told
   BrokerId changes_by = kNoBroker;  // the broker that takes changes: the controller, or one that hands them on
   std::vector<std::int32_t> voters; // empty: not told
+  std::vector<std::int32_t> silent_voters;  // Voters that have stopped fetching from the quorum's leader.
 };
 
 /// Null: there is none.

@@ -183,7 +183,9 @@ void ImportDialog::tellRemarks(const api::Imported& found) {
     switch (k) {
       case Kind::error: return tr("Error");
       case Kind::differs: return tr("Conflict");
+      case Kind::problem: return tr("Problem");
       case Kind::warning: return tr("Warning");
+      case Kind::assumption: return tr("Assumption");
       case Kind::missing: return tr("Missing");
       case Kind::advice: return tr("Advice");
       case Kind::plan: return tr("Plan");
