@@ -26,6 +26,14 @@ constexpr std::int64_t kCopyPerPartition = 1;
 
 bool is_victim(const IfDiedRow& row, const Broker& b) { return row.broker.v >= 0 ? b.id == row.broker : b.rack == row.rack; }
 
+/// The dedicated controllers that run in the row's rack.
+std::vector<std::int32_t> controllers_in(const IfDiedRow& row, const World& world) {
+  std::vector<std::int32_t> out;
+  for (const ControllerNode& c : world.quorum.controllers)
+    if (row.broker.v < 0 && !c.rack.empty() && c.rack == row.rack && !c.left && c.state != ProcessState::stopped && c.state != ProcessState::killed) out.push_back(c.id);
+  return out;
+}
+
 /// Members of the ISR above what min ISR asks for; below 0: acks=all is refused.
 std::int32_t to_spare(const World& world, const Partition& p) {
   const PartitionState& s = p.now();
@@ -97,6 +105,8 @@ void WhatIf::make_rows(const World& world) {
     if (!b.rack.empty()) ++racks[b.rack];
   }
   std::sort(ids.begin(), ids.end());
+  for (const ControllerNode& c : world.quorum.controllers)
+    if (!c.rack.empty() && !c.left) ++racks[c.rack];
   std::vector<IfDiedRow> rows;
   for (BrokerId id : ids) {
     IfDiedRow row;
@@ -169,7 +179,8 @@ bool WhatIf::begin(Cluster& base) {
   const std::size_t row = choose_row(base);
   found_ = rows_[row];
   found_.alive = std::any_of(base.world().brokers.begin(), base.world().brokers.end(),
-                             [&](const Broker& b) { return is_victim(found_, b) && b.process_alive(); });
+                             [&](const Broker& b) { return is_victim(found_, b) && b.process_alive(); }) ||
+                 !controllers_in(found_, base.world()).empty();
   if (found_.alive) return start_run(base, row, Rule::clean);
   found_.known = true;
   found_.as_of = base.now();
@@ -213,6 +224,7 @@ bool WhatIf::start_run(Cluster& base, std::size_t row, Rule rule) {
   }
   for (BrokerId victim : victims)
     if (world.broker(victim)->process_alive()) (void)copy.cluster.execute(cmd::BrokerAction{cmd::BrokerVerb::kill, victim, 0});
+  for (const std::int32_t id : controllers_in(found_, world)) (void)copy.cluster.execute(cmd::ControllerAction{cmd::BrokerVerb::kill, id});
   run_.emplace(Run{row, rule, Course(std::move(copy.cluster), {}, kNever), std::move(copy.slots), std::move(before), base.now(), base.now(),
                    base.now(), MetadataOffset{-1}});
   return false;
@@ -249,11 +261,13 @@ void WhatIf::count_partition(const World& base, std::size_t i, std::int64_t& eve
   const Slot slot = r.slots[i];
   const World& world = r.course.cluster().world();
   const Partition& p = world.meta.partition(slot);
+  const bool offline = p.now().leader.v < 0 || is_victim(found_, *world.broker(p.now().leader));  // Without a controller, a dead broker stays the leader.
+  if (world.meta.topic(p.tp.topic).internal) r.result.internal_offline += offline && base.meta.partition(slot).now().leader.v >= 0;
   if (was.leader.v < 0) return;
+  if (!offline && was.end.v == 0 && p.unclean_elections > was.unclean_elections) r.possible_loss.push_back(world.meta.name_of(p.tp));
   IfDiedPartition out;
   out.partition = p.tp;
-  // Where no controller decides, who died goes on leading on paper.
-  out.offline = p.now().leader.v < 0 || is_victim(found_, *world.broker(p.now().leader));
+  out.offline = offline;
   const std::int32_t spare = out.offline ? 0 : to_spare(world, p);
   out.under_min_isr = !out.offline && was.to_spare >= 0 && spare < 0;
   out.at_min_isr = !out.offline && was.to_spare > 0 && spare == 0;
@@ -281,6 +295,8 @@ bool WhatIf::finish(Cluster& base) {
     if (fate != nullptr && fate->taken_as_written()) r.result.acked_records_lost += fate->count;
   }
   r.result.settled = r.settled;
+  r.result.quorum_lost = quorum::can_elect(world) && !quorum::can_elect(r.course.cluster().world());
+  r.result.possible_loss = std::move(r.possible_loss);
   std::sort(r.partitions.begin(), r.partitions.end(), worse);
   if (r.partitions.size() > kIfDiedPartitionsMax) r.partitions.resize(kIfDiedPartitionsMax);
   r.result.partitions = std::move(r.partitions);
@@ -320,10 +336,10 @@ Result<WhatIfTable> what_if(const Cluster& cluster, const cmd::WhatIf& question)
     if (search.rows_.empty()) return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, Text::of("broker.error.no_such_broker"_msg, question.broker->v)};
   } else if (question.rack) {
     const auto& brokers = own.world().brokers;
-    if (std::none_of(brokers.begin(), brokers.end(), [&](const Broker& b) { return b.rack == *question.rack; }))
-      return Error{ErrorCode::INVALID_REQUEST, Text::of("broker.error.no_broker_in_rack"_msg, *question.rack)};
     IfDiedRow row;
     row.rack = *question.rack;
+    if (std::none_of(brokers.begin(), brokers.end(), [&](const Broker& b) { return b.rack == *question.rack; }) && controllers_in(row, own.world()).empty())
+      return Error{ErrorCode::INVALID_REQUEST, Text::of("broker.error.no_broker_in_rack"_msg, *question.rack)};
     search.rows_ = {std::move(row)};
   }
   while (!search.up_to_date(own)) search.work(own, 100000);

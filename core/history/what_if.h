@@ -58,6 +58,7 @@ class WhatIf {
     IfDied result;
     std::vector<IfDiedPartition> partitions;  // of `result`
     std::vector<Heir> heirs;
+    std::vector<std::string> possible_loss;
   };
 
   void make_rows(const World& world);

@@ -6,6 +6,7 @@
 
 #include "ui/docks/table_panel.h"
 #include "ui/language/language.h"
+#include "ui/shared/other_failures.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/controls.h"
@@ -86,6 +87,8 @@ void WhatIfPanel::refresh(const api::Snapshot& s) {
   QString text = tr("No results yet.");
   if (row >= 0) text = tr("Partitions affected by losing %1").arg(model_->index(row, WhatIfModel::who).data().toString());
   if (row >= 0 && partitions_->rowCount() == 0) text = tr("No partitions affected by losing %1").arg(model_->index(row, WhatIfModel::who).data().toString());
+  if (const QStringList others = row < 0 ? QStringList() : otherFailures(model_->row(row).found.as_set); !others.isEmpty())
+    text = tr("Losing %1: %2").arg(model_->index(row, WhatIfModel::who).data().toString(), others.join(QStringLiteral(", ")));
   if (heading_->text() != text) heading_->setText(text);
 }
 

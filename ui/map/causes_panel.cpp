@@ -5,6 +5,7 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "ui/shared/other_failures.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/controls.h"
@@ -141,7 +142,7 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
 bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
   if (!s.what_if) return false;
   const auto worse = [](const api::IfDiedRow& a, const api::IfDiedRow& b) {
-    const auto key = [](const api::IfDiedRow& r) { return std::tuple(r.as_set.partitions_offline, r.as_set.partitions_under_min_isr, r.as_set.acked_records_lost); };
+    const auto key = [](const api::IfDiedRow& r) { return std::tuple(otherFailures(r.as_set).size(), r.as_set.partitions_offline, r.as_set.partitions_under_min_isr, r.as_set.acked_records_lost); };
     return key(a) < key(b);
   };
   const api::IfDiedRow *broker = nullptr, *rack = nullptr;
@@ -160,10 +161,10 @@ bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
     QString out = tr("%1 more offline, %2 more under min ISR").arg(r.as_set.partitions_offline).arg(r.as_set.partitions_under_min_isr);
     if (r.as_set.acked_records_lost > 0)
       out += tr(", %1 acknowledged record(s) lost", nullptr, canvas::pluralOf(r.as_set.acked_records_lost)).arg(canvas::countText(r.as_set.acked_records_lost));
-    return out;
+    return (QStringList{out} + otherFailures(r.as_set)).join(QStringLiteral(", "));
   };
   QStringList words{tr("Losing broker %1: %2.").arg(broker->broker.v).arg(cost(*broker))};
-  const auto harmless = [](const api::IfDiedRow& r) { return r.as_set.partitions_offline == 0 && r.as_set.partitions_under_min_isr == 0 && r.as_set.acked_records_lost == 0; };
+  const auto harmless = [](const api::IfDiedRow& r) { return r.as_set.partitions_offline == 0 && r.as_set.partitions_under_min_isr == 0 && r.as_set.acked_records_lost == 0 && otherFailures(r.as_set).isEmpty(); };
   if (waiting == 0 && harmless(*broker)) words = QStringList{tr("No single broker takes more partitions offline or under min ISR.")};
   if (rack) words << tr("Losing rack %1: %2.").arg(text::qs(rack->rack), cost(*rack));
   if (waiting > 0) words << tr("Not simulated yet: %1.").arg(waiting);

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "ui/models/cluster_models.h"
+#include "ui/shared/other_failures.h"
 #include "ui/shared/text.h"
 
 namespace hw::ui {
@@ -23,9 +24,11 @@ QVariant loud(int role, std::int64_t n, Tone tone, bool known) {
   return {};
 }
 
-std::tuple<std::int64_t, int, int> costOf(const api::IfDiedRow& row) {
+using Cost = std::tuple<std::int64_t, qsizetype, int, int>;
+
+Cost costOf(const api::IfDiedRow& row) {
   const auto& d = row.as_set;
-  return {d.acked_records_lost, d.partitions_offline, d.partitions_under_min_isr};
+  return {d.acked_records_lost, otherFailures(d).size(), d.partitions_offline, d.partitions_under_min_isr};
 }
 
 }  // namespace
@@ -44,7 +47,7 @@ WhatIfModel::WhatIfModel(QObject* parent) : KeyedModel(parent) {
 
 void WhatIfModel::apply(const api::Snapshot& snapshot) {
   std::vector<WhatIfRow> next;
-  std::tuple<std::int64_t, int, int> most{0, 0, 0};
+  Cost most;
   if (snapshot.what_if) {
     for (const auto& found : snapshot.what_if->rows) {
       if (found.known && found.alive) most = std::max(most, costOf(found));
@@ -56,7 +59,7 @@ void WhatIfModel::apply(const api::Snapshot& snapshot) {
       next.push_back(std::move(row));
     }
   }
-  for (auto& row : next) row.worst = row.found.known && row.found.alive && costOf(row.found) == most && most > std::tuple<std::int64_t, int, int>{0, 0, 0};
+  for (auto& row : next) row.worst = row.found.known && row.found.alive && costOf(row.found) == most && most > Cost{};
   setRows(std::move(next));
 }
 
@@ -71,16 +74,19 @@ QVariant WhatIfModel::cell(int at, int column, int role) const {
       const QString name = f.broker.v >= 0 ? tr("broker %1").arg(f.broker.v) : tr("rack %1").arg(qs(f.rack));
       if (role == Qt::DisplayRole) return r.worst ? QStringLiteral("▲ ") + tr("%1 (worst)").arg(name) : name;
       if (role == SortRole) return f.broker.v >= 0 ? f.broker.v : 1000000 + r.place;
-      if (role == ToneRole && r.worst) return static_cast<int>(Tone::loss);
+      if (role == ToneRole && (r.worst || !otherFailures(f.as_set).isEmpty())) return static_cast<int>(Tone::loss);
       if (role == BoldRole) return r.worst;
-      if (role == Qt::ToolTipRole) return f.alive ? QString() : tr("No broker process is running here, so a failure would change nothing.");
+      if (role == Qt::ToolTipRole) return f.alive ? otherFailures(f.as_set).join(QStringLiteral(", ")) : tr("No broker process is running here, so a failure would change nothing.");
       return {};
     }
     case offline: return loud(role, f.clean.partitions_offline, Tone::trouble, known);
     case under: return loud(role, f.clean.partitions_under_min_isr, Tone::notice, known);
     case lost: return loud(role, f.clean.acked_records_lost, Tone::loss, known);
     case unclean_offline: return loud(role, f.unclean.partitions_offline, Tone::trouble, known);
-    case unclean_lost: return loud(role, f.unclean.acked_records_lost, Tone::loss, known);
+    case unclean_lost:
+      // The simulation holds none of these partitions' records, so it cannot count them.
+      if (known && f.unclean.acked_records_lost == 0 && !f.unclean.possible_loss.empty()) return role == Qt::DisplayRole ? tr("possible") : loud(role, 1, Tone::loss, true);
+      return loud(role, f.unclean.acked_records_lost, Tone::loss, known);
     case as_of:
       if (role == SortRole) return static_cast<qlonglong>(r.age_us);
       if (role == DimRole) return true;
@@ -111,6 +117,7 @@ void IfDiedPartitionModel::show(const api::IfDiedRow* row) {
   for (auto& [id, entry] : all) {
     entry.id = id;
     entry.name = entry.clean.name.empty() ? entry.unclean.name : entry.clean.name;
+    entry.possible_loss = std::find(row->unclean.possible_loss.begin(), row->unclean.possible_loss.end(), entry.name) != row->unclean.possible_loss.end();
     next.push_back(std::move(entry));
   }
   setRows(std::move(next));
@@ -121,9 +128,11 @@ QVariant IfDiedPartitionModel::cell(int at, int column, int role) const {
   if (role == SubjectRole) return partitionKey(r.id);
   if (column == name) return role == BoldRole ? QVariant(true) : role == Qt::DisplayRole ? QVariant(qs(r.name)) : QVariant();
   const auto& p = column == clean ? r.clean : r.unclean;
-  if (role == ToneRole) return static_cast<int>(p.lost > 0 || p.offline ? Tone::loss : p.under_min_isr ? Tone::notice : Tone::text_dim);
+  const bool at_risk = column == unclean && r.possible_loss;
+  if (role == ToneRole) return static_cast<int>(p.lost > 0 || p.offline || at_risk ? Tone::loss : p.under_min_isr ? Tone::notice : Tone::text_dim);
   if (role != Qt::DisplayRole) return {};
   QStringList what;
+  if (at_risk) what << tr("possible data loss");
   if (p.offline) what << tr("offline");
   if (p.under_min_isr) what << tr("under min ISR");
   if (p.at_min_isr) what << tr("at min ISR: one more failure blocks acks=all");

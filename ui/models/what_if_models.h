@@ -34,6 +34,7 @@ struct IfDiedPartitionRow {
   api::IfDiedPartition clean, unclean;  // the same partition; empty name: not touched
   TopicPartition id;
   std::string name;
+  bool possible_loss = false;  // with unclean elections; see api::IfDiedNow::possible_loss
   bool operator==(const IfDiedPartitionRow&) const = default;
 };
 class IfDiedPartitionModel : public KeyedModel<qint64, IfDiedPartitionRow> {

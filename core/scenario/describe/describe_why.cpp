@@ -43,6 +43,18 @@ std::vector<std::string> row_of(const std::string& who, const char* unclean, con
           std::to_string(died.partitions_at_min_isr), std::to_string(died.acked_records_lost), partitions_of(died)};
 }
 
+/// The failures that the table has no column for. Each message begins a new line, and is empty in the wording of 0.1.0.
+std::string notes_on(const std::string& who, const history::IfDied& died) {
+  std::string out;
+  if (died.quorum_lost) out += english("console.whatif.quorum_lost"_msg, who);
+  if (died.internal_offline > 0) out += english("console.whatif.internal_offline"_msg, who, died.internal_offline);
+  if (const std::size_t count = died.possible_loss.size(); count > 0) {
+    const std::string names = fmt::format("{}", fmt::join(died.possible_loss.begin(), died.possible_loss.begin() + std::min(count, kPartitionsShown), ", "));
+    out += english("console.whatif.possible_loss"_msg, who, count > kPartitionsShown ? fmt::format("{} and {} more", names, count - kPartitionsShown) : names);
+  }
+  return out;
+}
+
 }  // namespace
 
 std::string show_why(const std::vector<history::WhyStep>& steps) {
@@ -57,8 +69,10 @@ std::string show_why(const std::vector<history::WhyStep>& steps) {
 
 std::string show_what_if(const history::WhatIfTable& found) {
   std::vector<std::vector<std::string>> rows{{"IF IT DIED", "UNCLEAN ELECTION", "OFFLINE", "UNDER MIN ISR", "AT MIN ISR", "ACKNOWLEDGED AND LOST", "PARTITIONS"}};
+  std::string notes;
   for (const history::IfDiedRow& row : found.rows) {
     const std::string who = row.broker.v >= 0 ? fmt::format("broker {}", row.broker.v) : "rack " + row.rack;
+    notes += notes_on(who, row.as_set);
     if (!row.alive) {
       rows.push_back({who, "-", "-", "-", "-", "-", wording_of("console.whatif.not_running"_msg)});
     } else if (row.clean == row.unclean) {
@@ -68,7 +82,7 @@ std::string show_what_if(const history::WhatIfTable& found) {
       rows.push_back(row_of(who, "on", row.unclean));
     }
   }
-  return table(rows);
+  return table(rows) + notes;
 }
 
 std::string show_if_controller_died(const history::IfControllerDied& found) {

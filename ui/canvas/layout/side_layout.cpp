@@ -8,6 +8,7 @@
 #include "core/api/source.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
+#include "ui/shared/other_failures.h"
 
 namespace hw::ui::canvas {
 
@@ -234,7 +235,8 @@ DiedCard layoutDied(const api::Snapshot& s, const Selection& selection, bool det
     if (coming->kind == EventKind::records_lost) lost_anyway += coming->records;
   d.acked_records_lost = std::max<std::int64_t>(0, d.acked_records_lost - lost_anyway);
   const bool more = lost_anyway > 0 || !s.lost.empty();
-  c.bad = d.partitions_offline > 0 || d.partitions_under_min_isr > 0 || d.acked_records_lost > 0;
+  const QStringList others = otherFailures(d);
+  c.bad = d.partitions_offline > 0 || d.partitions_under_min_isr > 0 || d.acked_records_lost > 0 || !others.isEmpty();
   c.known = d.settled || c.bad;
   if (!c.known && !s.what_if) return {};  // nobody finds it out
   // "Nothing more would happen" is no news in a healthy cluster, and no comfort in a broken one.
@@ -244,7 +246,7 @@ DiedCard layoutDied(const api::Snapshot& s, const Selection& selection, bool det
       c.already_bad = c.already_bad || (!topic->internal && rowTrouble(*partition) >= RowTrouble::under_min_isr);
   const double line = f.height(FontRole::small) + 2, head = f.height(FontRole::body_bold) + 3;
   const double left = x + kPad, room = w - 2 * kPad;
-  const double height = 9 + head + (s.source ? 2 : 3) * line + 8;
+  const double height = 9 + head + static_cast<double>((s.source ? 2 : 3) + others.size()) * line + 8;
   double y = bottom - height;
   c.rect = QRectF(x, y, w, height);
   y += 9;
@@ -263,6 +265,7 @@ DiedCard layoutDied(const api::Snapshot& s, const Selection& selection, bool det
     put(CanvasText::tr("calculating…"), false);
     return c;
   }
+  for (const QString& failure : others) put(failure, true);
   put(c.already_bad ? CanvasText::tr("%1 more offline").arg(d.partitions_offline) : CanvasText::tr("%n partition(s) offline", nullptr, d.partitions_offline), d.partitions_offline > 0);
   put((c.already_bad ? CanvasText::tr("%1 more under min ISR") : CanvasText::tr("%1 under min ISR")).arg(d.partitions_under_min_isr), d.partitions_under_min_isr > 0);
   if (s.source) return c;  // a real cluster does not tell who was told what
@@ -325,7 +328,7 @@ BrokerId worstToLose(const api::Snapshot& s) {
   for (const auto& b : s.brokers) {
     if (brokerIsDown(*b)) continue;
     const auto& d = b->if_died;
-    const std::tuple c{d.acked_records_lost, d.partitions_offline, d.partitions_under_min_isr, 0};
+    const std::tuple c{d.acked_records_lost, static_cast<std::int32_t>(otherFailures(d).size()), d.partitions_offline, d.partitions_under_min_isr};
     if (c > cost) {
       cost = c;
       worst = b->id;

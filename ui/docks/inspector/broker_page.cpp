@@ -5,6 +5,7 @@
 #include "ui/canvas/layout/controllers_layout.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/docks/inspector/remedy_list.h"
+#include "ui/shared/other_failures.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
@@ -129,7 +130,9 @@ class BrokerPage : public InspectorPage {
     form_->set(tr("replicas"), text::number(b->replicas));
     form_->set(tr("out of sync"), text::number(b->out_of_sync), b->out_of_sync > 0 ? Tone::notice : Tone::text_dim);
     const auto& d = b->if_died;
-    alarm_->setVisible(d.partitions_offline > 0 || d.partitions_under_min_isr > 0 || d.acked_records_lost > 0);
+    const QString others = otherFailures(d).join(QStringLiteral(", "));
+    alarm_->setVisible(d.partitions_offline > 0 || d.partitions_under_min_isr > 0 || d.acked_records_lost > 0 || !others.isEmpty());
+    died_->setOrHide(tr("risk"), others, Tone::loss);
     died_->setOrHide(tr("offline"), d.partitions_offline > 0 ? tr("%n partition(s)", nullptr, d.partitions_offline) : QString(), Tone::loss);
     died_->setOrHide(tr("under min ISR"), d.partitions_under_min_isr > 0 ? tr("%n partition(s)", nullptr, d.partitions_under_min_isr) : QString(),
                      Tone::trouble);
