@@ -34,7 +34,7 @@ void add_import_options(CLI::App& import, importer::ToolOptions& options) {
   import.add_option("--from", options.from, "Reads a running cluster at HOST:PORT[,...] instead of files. Does not modify the cluster");
   import.add_option("--config", options.config, "Kafka client.properties file with the TLS and SASL settings for --from");
   import.add_option("--token-command", options.token_command, kTokenCommandHelp);
-  import.add_option("--lose", options.lose, "Simulates the loss of brokers or racks: broker=3, rack=a, or a comma-separated "
+  import.add_option("--lose", options.lose, "Simulates the loss of brokers or racks: broker=3, controller=101, rack=a, or a comma-separated "
                                             "list that fails together. any=1 tries each broker and any=2 each pair, and they list "
                                             "the worst 20. Repeatable");
   import.add_option("--plan", options.plan, "Reassignment JSON file to apply before the analysis");
@@ -46,7 +46,7 @@ void add_import_options(CLI::App& import, importer::ToolOptions& options) {
   import.add_option("--as", options.as, "Prints only the cluster, after --plan and --goal, in its original format or in the "
                                         "format of a Kafka tool")->check(CLI::IsMember({"original", "describe", "reassignment", "kcat"}));
   import.add_option("--take", options.take, "Selects the input to use when inputs conflict, by its number in the conflict report")->check(CLI::Range(1, 100000));
-  import.add_flag("--as-meant", options.as_meant, "Strips trailing comments and whitespace from broker.rack");
+  import.add_flag("--as-meant", options.as_meant, "Strips trailing comments from broker.rack");
   import.add_flag("--json", options.json, "Prints the result as JSON");
 }
 

@@ -12,6 +12,7 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include "core/api/metrics.h"
 #include "core/attach/deaths.h"
 #include "core/attach/hands.h"
 #include "core/attach/records.h"

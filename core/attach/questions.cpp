@@ -5,8 +5,10 @@
 #include <fmt/format.h>
 
 #include "core/api/answers.h"
+#include "core/attach/asked.h"
 #include "core/base/words.h"
 #include "core/cluster/groups/coordinator.h"
+#include "core/importer/join_parts.h"
 #include "core/importer/layout.h"
 #include "core/importer/read_live.h"
 #include "core/importer/session.h"
@@ -154,6 +156,18 @@ Answer answer(const Command& question, const remote::Seen& seen, const Course& c
   Result<scenario::Session> copy = copy_of(seen, topic);
   if (!copy.ok()) return refused(question, copy.error().text);
   Answer out = copy.value().ask(copy.value().cluster(), question);
+  if (out.ok && holds_alternative<cmd::WhatIf>(question)) {
+    importer::Layout layout = layout_of(seen);
+    const bool of_rack = !get_if<cmd::WhatIf>(&question)->broker;
+    importer::add_quorum_assumption(layout, of_rack);
+    std::string problems;
+    for (const importer::Remark& r : layout.remarks) {
+      if (r.kind == importer::Remark::Kind::problem) problems += "Existing problem: " + r.text + "\n";
+      if (r.kind == importer::Remark::Kind::assumption) out.output += "\nAssumption: " + r.text;
+      if (r.is_damage()) out.output += "\nIncomplete: " + r.text;
+    }
+    out.output = problems + out.output;
+  }
   // The copy's topics have ids of their own, which it leaves out.
   if (holds_alternative<cmd::Describe>(question))
     for (const auto& [name, t] : seen.topics) {

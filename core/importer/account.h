@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -35,11 +36,23 @@ struct Remark {
     warning,  // taken, and probably not what was meant
     missing,  // the text says that there is more
     error,    // a tool's own error, or a text that ends in the middle
+    assumption,  // A fact that the input never contained, and what is used in its place.
+    problem,     // Something that is wrong with the cluster already.
   } kind = Kind::ignored;
   Line line;
   hw::Text text;
   Place about{};
+
+  /// Whether something in the input was damaged or not read. No result is an all-clear then.
+  bool is_damage() const { return kind == Kind::missing || kind == Kind::error; }
 };
+
+enum class Format : std::uint8_t {
+  describe, kcat, kcat_json, assignment, proposed_assignment, log_dirs, server_properties, compose, kafka_configs, metadata_quorum,
+  consumer_groups, zookeeper_ids, rpk, broker_table, kafka_topic, strimzi_cluster, topicctl, running_cluster,
+};
+/// The name that users know, such as "kafka-topics --describe". It is for display only.
+std::string_view name_of(Format format);
 
 struct PartitionAccount {
   std::int32_t number = 0;
@@ -60,6 +73,8 @@ struct TopicAccount {
   std::vector<std::vector<BrokerId>> replicas_wanted;  // by partition, where the strategy is static
   std::vector<std::string> racks_wanted;               // and where it is static-in-rack
   Line line;
+  bool settings_known = false;  // `settings` has everything that differs from the defaults.
+  bool marked_for_deletion = false;
 };
 
 struct BrokerAccount {
@@ -68,6 +83,18 @@ struct BrokerAccount {
   std::optional<std::string> rack;
   std::string rack_meant;  // where the literal value is probably a slip
   cmd::Settings settings;  // of server.properties
+  Line line;
+};
+
+/// A KafkaNodePool of Strimzi.
+struct NodePool {
+  std::string name;
+  std::int64_t replicas = 0;
+  bool brokers = false;
+  bool controllers = false;
+  std::vector<BrokerId> ids;  // Empty unless the resource includes its status.
+  std::string rack;
+  Line line;
 };
 
 struct GroupAccount {
@@ -78,25 +105,32 @@ struct GroupAccount {
 
 /// One piece: what one call of one tool printed, or one file.
 struct Account {
-  std::string source;  // "kafka-topics --describe"
+  Format format = Format::describe;
   Line line;
   std::vector<BrokerAccount> brokers;
   std::vector<TopicAccount> topics;
   std::vector<GroupAccount> groups;
   std::map<std::pair<std::string, std::int32_t>, std::int64_t> bytes;  // of partitions: their largest replica
   bool live_brokers_known = false;  // `brokers` has all that run
-  std::vector<BrokerId> also_alive; // and these, if they are brokers
+  bool lists_all_brokers = false;   // A running broker that is not in `brokers` shows that the list is incomplete.
+  std::vector<BrokerId> voters;     // The controller quorum, as the cluster reported it.
+  std::vector<BrokerId> silent;     // Nodes that have stopped fetching the metadata log.
+  std::vector<NodePool> pools;
+  cmd::Settings defaults;           // Broker settings of the whole cluster.
+  std::vector<Remark> refusals;     // Why kafka-reassign-partitions would reject this as a plan.
   bool is_plan = false;             // a reassignment that is wanted
 };
 
 /// A text as it came, each byte.
 struct Source {
   std::string file, text;
+  std::optional<std::string> decoded;  // Set if the text needed more than a change of line ends, so that its lines cannot be edited in place.
 };
 
 struct Found {
   std::vector<Source> texts;
   std::vector<Account> accounts;
+  std::string strimzi_cluster;  // The name in the first Strimzi resource. A namespace may hold several clusters.
   std::vector<Remark> remarks;
 };
 

@@ -6,7 +6,6 @@
 
 #include <fmt/format.h>
 
-#include "core/api/settings.h"
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
 
@@ -20,7 +19,6 @@ class Adviser {
   std::vector<Advice> all() {
     for (const LayoutTopic& t : layout_.topics) look_at(t);
     look_at_ids();
-    look_at_plan();
     look_at_balance();
     std::vector<Advice> out;
     for (auto& [about, advice] : found_) out.push_back(std::move(advice));
@@ -33,19 +31,13 @@ class Adviser {
     if (!fresh) ++it->second.count;
   }
 
-  std::int64_t min_isr(const LayoutTopic& t) const {
-    for (const cmd::Settings* settings : {&t.settings, &layout_.settings})
-      if (const auto it = settings->find(setting::kMinIsr); it != settings->end()) return std::atoll(it->second.c_str());
-    return 1;
-  }
-
   void look_at(const LayoutTopic& t) {
-    const std::int64_t least = min_isr(t);
+    const std::int64_t least = layout_.min_isr(t);
     const bool internal = t.name.starts_with("__");
     for (std::size_t i = 0; i < t.partitions.size(); ++i) {
       const LayoutPartition& p = t.partitions[i];
       const Place name = place_of(t.name, static_cast<std::int32_t>(i));
-      const auto rf = static_cast<std::int64_t>(p.replicas.size());
+      const auto rf = static_cast<std::int64_t>(p.target().size());
       if (least > rf)
         add(Advice::About::rf_below_min_isr, name, hw::Text::of("import.advice.min_isr_above_replication_factor"_msg, least, rf, rf));
       else if (least == rf && rf > 1)
@@ -91,18 +83,6 @@ class Adviser {
     }
     if (alive.empty() || gone.empty()) return;
     add(Advice::About::other_ids, place_of(gone.front()), hw::Text::of("import.advice.broker_ids_changed"_msg, hw::join(alive), hw::join(gone)));
-  }
-
-  void look_at_plan() {
-    for (const cmd::Reassign& one : layout_.plan) {
-      const Place name = place_of(one.partition.topic, one.partition.partition);
-      std::set<BrokerId> seen;
-      for (const BrokerId id : one.replicas) {
-        if (!seen.insert(id).second) add(Advice::About::plan, name, hw::Text::of("import.advice.plan_duplicate_broker"_msg, id.v));
-        const LayoutBroker* b = layout_.broker(id);
-        if (b != nullptr && b->down) add(Advice::About::plan, name, hw::Text::of("import.advice.plan_broker_down"_msg, id.v));
-      }
-    }
   }
 
   void look_at_balance() {

@@ -9,17 +9,33 @@
 namespace hw::importer {
 namespace {
 
+std::string rack_word(std::string rack) {
+  std::replace(rack.begin(), rack.end(), ',', ';');  // the language parts racks by commas
+  return rack;
+}
+
+void add_voters(const Layout& layout, cmd::CreateCluster& out) {
+  for (const LayoutVoter& voter : layout.voters) {
+    out.voters.push_back(voter.id);
+    if (layout.broker(voter.id) != nullptr) continue;
+    out.controller_racks.push_back(rack_word(voter.rack));
+    if (voter.down) out.down.push_back(voter.id);
+  }
+  if (std::all_of(out.controller_racks.begin(), out.controller_racks.end(), [](const std::string& rack) { return rack.empty(); })) out.controller_racks.clear();
+  // Topics cannot be created without a quorum, so these voters are killed after that.
+  if (layout.is_without_quorum()) std::erase_if(out.down, [&](BrokerId id) { return contains(out.voters, id); });
+}
+
 cmd::CreateCluster cluster_of(const Layout& layout) {
   cmd::CreateCluster out;
   out.ids.clear();
   const bool racks = std::any_of(layout.brokers.begin(), layout.brokers.end(), [](const LayoutBroker& b) { return !b.rack.empty(); });
   for (const LayoutBroker& b : layout.brokers) {
     out.ids.push_back(b.id);
-    std::string rack = b.rack;
-    std::replace(rack.begin(), rack.end(), ',', ';');  // the language parts racks by commas
-    if (racks) out.racks.push_back(std::move(rack));
+    if (racks) out.racks.push_back(rack_word(b.rack));
     if (b.down) out.down.push_back(b.id);
   }
+  add_voters(layout, out);
   out.settings = layout.settings;
   for (const LayoutTopic& t : layout.topics) {
     // Coordinators find their partition by the number of all.
@@ -83,13 +99,13 @@ cmd::TopicCreate topic_of(const Layout& layout, const LayoutTopic& t) {
   return out;
 }
 
-/// A broker that runs and is not in the ISR lags; here nothing would keep it from catching up within a second.
+/// A broker that runs and is not in the ISR lags, or is still being added; here nothing would keep it from catching up within a second.
 void hold_back(const Layout& layout, const LayoutTopic& t, std::vector<Command>& out) {
   for (std::size_t i = 0; i < t.partitions.size(); ++i) {
     const LayoutPartition& p = t.partitions[i];
     if (!p.isr || p.isr->empty()) continue;
     for (const BrokerId id : p.replicas)
-      if (!contains(*p.isr, id) && !layout.broker(id)->down && !contains(p.adding, id))
+      if (!contains(*p.isr, id) && !layout.broker(id)->down)
         out.emplace_back(cmd::ReplicaFreeze{{t.name, static_cast<std::int32_t>(i)}, id, true});
   }
 }
@@ -111,6 +127,8 @@ std::vector<Command> commands_of(const Layout& layout) {
       out.emplace_back(std::move(c));
     }
   if (layout.plan_begins) out.insert(out.end(), layout.plan.begin(), layout.plan.end());
+  for (const LayoutVoter& voter : layout.voters)
+    if (voter.down && layout.is_without_quorum()) out.emplace_back(cmd::ControllerAction{cmd::BrokerVerb::kill, voter.id.v});
   return out;
 }
 

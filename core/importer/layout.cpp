@@ -5,10 +5,15 @@
 
 #include <fmt/format.h>
 
+#include "core/api/settings.h"
+#include "core/base/secrets.h"
 #include "core/base/words.h"
 #include "core/cluster/model/metadata.h"
 #include "core/cluster/settings/config.h"
 #include "core/cluster/world/world.h"
+#include "core/importer/join_parts.h"
+#include "core/importer/pieces.h"
+#include "core/importer/plan.h"
 #include "core/importer/strategy.h"
 
 namespace hw::importer {
@@ -40,11 +45,18 @@ class Joining {
 
   Layout join() {
     // The one that counts comes last, over the others.
+    std::vector<const Account*> accounts;
     for (std::size_t i = 0; i < found_.accounts.size(); ++i)
-      if (options_.take != i + 1) add(found_.accounts[i]);
-    if (options_.take > 0 && options_.take <= found_.accounts.size()) add(found_.accounts[options_.take - 1]);
+      if (options_.take != i + 1) accounts.push_back(&found_.accounts[i]);
+    if (options_.take > 0 && options_.take <= found_.accounts.size()) accounts.push_back(&found_.accounts[options_.take - 1]);
+    for (const Account* account : accounts) add(*account);
     for (const auto& [name, topic] : topics_) finish(name, topic);
-    add_brokers();
+    for (auto& [order, topic] : ordered_) out_.topics.push_back(std::move(topic));
+    std::erase_if(accounts, [](const Account* account) { return account->is_plan; });
+    join_nodes(accounts, evidence_, options_, out_);
+    join_broker_settings(accounts, evidence_, out_);
+    report_problems(evidence_, out_);
+    place_wanted();
     return std::move(out_);
   }
 
@@ -53,17 +65,12 @@ class Joining {
     std::size_t order = 0;
     TopicAccount last;
     std::map<std::int32_t, PartitionAccount> rows;
+    std::int64_t announced = 0;       // partitions, by a header without rows
+    bool has_header = false;
+    bool beside_headers = false;      // its rows stand among topics that have one
   };
 
   void add(const Account& account) {
-    for (const BrokerAccount& b : account.brokers) add_broker(b);
-    if (account.live_brokers_known) {
-      // A later look at who runs takes the place of the one before.
-      live_.clear();
-      lives_known_ = true;
-      for (const BrokerAccount& b : account.brokers) live_.insert(b.id);
-      live_.insert(account.also_alive.begin(), account.also_alive.end());
-    }
     for (const auto& [name, bytes] : account.bytes) bytes_[name] = bytes;
     for (const GroupAccount& g : account.groups) {
       const auto same = std::find_if(out_.groups.begin(), out_.groups.end(), [&](const GroupAccount& old) { return old.name == g.name; });
@@ -71,17 +78,8 @@ class Joining {
       else out_.groups.push_back(g);
     }
     if (account.is_plan) return add_plan(account);
-    // Only kafka-topics tells of settings.
-    min_isr_unknown_ = min_isr_unknown_ && (account.topics.empty() || account.source.starts_with("kcat"));
-    for (const TopicAccount& t : account.topics) add_topic(t);
-  }
-
-  void add_broker(const BrokerAccount& b) {
-    LayoutBroker& out = brokers_[b.id];
-    out.id = b.id;
-    if (!b.host.empty()) out.host = b.host;
-    if (b.rack) out.rack = options_.as_meant && !b.rack_meant.empty() ? b.rack_meant : *b.rack;
-    for (const auto& [key, value] : b.settings) out.settings[key] = value;
+    const bool headers = account.format == Format::describe && std::any_of(account.topics.begin(), account.topics.end(), [](const TopicAccount& t) { return t.partition_count && !t.partitions.empty(); });
+    for (const TopicAccount& t : account.topics) add_topic(t, headers);
   }
 
   void add_plan(const Account& account) {
@@ -91,30 +89,39 @@ class Joining {
         one.partition = {t.name, p.number};
         one.replicas = p.replicas;
         out_.plan.push_back(std::move(one));
-        for (const BrokerId id : p.replicas) brokers_[id].id = id;
       }
   }
 
-  void add_topic(const TopicAccount& t) {
+  void add_topic(const TopicAccount& t, bool beside_headers) {
     const auto [it, fresh] = topics_.try_emplace(t.name);
     Topic& topic = it->second;
     if (fresh) topic.order = topics_.size();
     cmd::Settings settings = topic.last.settings;
-    for (const auto& [key, value] : t.settings) settings[key] = value;
-    const std::optional<std::int64_t> count = t.partition_count ? t.partition_count : topic.last.partition_count;
+    // What the cluster reported counts before what a definition of the topic asks for.
+    if (t.placement.empty() || !topic.last.settings_known)
+      for (const auto& [key, value] : t.settings) settings[key] = value;
+    const TopicAccount before = std::move(topic.last);
+    if (t.placement.empty() && t.partitions.empty()) topic.announced = std::max(topic.announced, t.partition_count.value_or(0));
+    topic.has_header = topic.has_header || t.partition_count;
+    topic.beside_headers = topic.beside_headers || beside_headers;
     for (const PartitionAccount& p : t.partitions) {
       PartitionAccount row = p;
       // What only the other account speaks of stays.
       if (const auto old = topic.rows.find(p.number); old != topic.rows.end() && old->second.replicas == p.replicas) {
         if (!row.leader) row.leader = old->second.leader;
         if (!row.isr) row.isr = old->second.isr;
+        // Only kafka-topics shows the ELR and a reassignment in progress.
+        if (row.adding.empty() && row.removing.empty()) row.adding = old->second.adding, row.removing = old->second.removing;
+        if (row.elr.empty() && !differ(row, old->second)) row.elr = old->second.elr, row.last_known_elr = old->second.last_known_elr;
       }
       topic.rows.insert_or_assign(p.number, std::move(row));
     }
-    topic.last = t;
+    topic.last = t.placement.empty() && !before.placement.empty() ? before : t;
     topic.last.partitions.clear();
     topic.last.settings = std::move(settings);
-    topic.last.partition_count = count;
+    if (!topic.last.partition_count) topic.last.partition_count = before.partition_count;
+    topic.last.settings_known = before.settings_known || t.settings_known;
+    topic.last.marked_for_deletion = before.marked_for_deletion || t.marked_for_deletion;
   }
 
   void remark(Remark::Kind kind, const Line& line, hw::Text text, Place about = {}) { out_.remarks.push_back({kind, line, std::move(text), std::move(about)}); }
@@ -128,20 +135,20 @@ class Joining {
         return remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.topic_header_only"_msg, name));
       out.wanted = topic.last.partition_count;
       out.wanted_rf = topic.last.replication;
-      for (const auto& list : topic.last.replicas_wanted) for (const BrokerId id : list) brokers_[id].id = id;
+      for (const auto& list : topic.last.replicas_wanted) evidence_.with_replicas.insert(list.begin(), list.end());
     }
-    std::int32_t next = 0;
+    evidence_.add_topic(topic.last, topic.rows);
     for (const auto& [number, row] : topic.rows) {
-      if (number != next++) {
-        remark(Remark::Kind::missing, row.line, hw::Text::of("import.partition_missing"_msg, name, next - 1), place_of(name));
+      if (number != std::ssize(out.partitions)) {
+        remark(Remark::Kind::missing, row.line, hw::Text::of("import.partition_missing"_msg, name, out.partitions.size()), place_of(name));
         break;
       }
-      for (const auto* list : {&row.replicas, &row.elr, &row.last_known_elr}) for (const BrokerId id : *list) brokers_[id].id = id;
-      if (row.leader && row.leader->v >= 0) seen_alive_.insert(*row.leader);
-      if (row.isr && row.leader && row.leader->v >= 0) seen_alive_.insert(row.isr->begin(), row.isr->end());
-      state_known_ = state_known_ || row.isr.has_value();
       out.partitions.push_back({row.replicas, row.leader, row.isr, row.elr, row.last_known_elr, row.adding, row.removing, bytes_of(name, number)});
     }
+    if (std::ssize(topic.rows) < topic.announced)
+      remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.partition_count_mismatch"_msg, name, topic.rows.size(), topic.announced), place_of(name));
+    if (topic.beside_headers && !topic.has_header) remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.no_header"_msg, name), place_of(name));
+    if (topic.rows.empty() && !out.wanted) out.wanted = 1;  // Kafka's default for num.partitions
     if (out.partitions.empty() && !out.wanted) return;
     ordered_[topic.order] = std::move(out);
   }
@@ -155,28 +162,10 @@ class Joining {
     for (const auto& [key, value] : t.settings) {
       const Result<TopicConfig> fine = read_topic_config({{key, value}}, {});
       if (fine.ok()) out.settings[key] = value;
-      else if (unknown_.insert(key).second) remark(Remark::Kind::warning, t.line, hw::Text::of("import.setting_skipped"_msg, t.name, key, value, fine.error().text), place_of(t.name));
+      else if (decides_verdict(key) || unknown_.insert(key).second)
+        remark(decides_verdict(key) ? Remark::Kind::missing : Remark::Kind::warning, t.line,
+               hw::Text::of("import.setting_skipped"_msg, t.name, key, is_secret_key(key) ? std::string(kHiddenValue) : value, fine.error().text), place_of(t.name));
     }
-  }
-
-  void add_brokers() {
-    for (auto& [order, topic] : ordered_) out_.topics.push_back(std::move(topic));
-    std::vector<BrokerId> guessed;
-    for (auto& [id, broker] : brokers_) {
-      // Who leads or is in sync with a leader runs; who is nowhere, though others are, does not.
-      broker.down = lives_known_ ? !live_.contains(id) && !seen_alive_.contains(id) : state_known_ && !seen_alive_.contains(id) && has_replica(id);
-      if (broker.down && !lives_known_) guessed.push_back(id);
-      out_.brokers.push_back(std::move(broker));
-    }
-    if (!guessed.empty())
-      remark(Remark::Kind::warning, {}, hw::Text::of("import.brokers_assumed_down"_msg, list_of(guessed)), place_of(guessed.front()));
-    const auto without = std::count_if(out_.brokers.begin(), out_.brokers.end(), [](const LayoutBroker& b) { return b.rack.empty(); });
-    if (without > 0 && without < static_cast<std::ptrdiff_t>(out_.brokers.size()))
-      remark(Remark::Kind::warning, {}, hw::Text::of("import.brokers_without_rack"_msg, without, out_.brokers.size()));
-    if (min_isr_unknown_ && state_known_)
-      remark(Remark::Kind::missing, {}, "import.min_isr_defaulted"_msg);
-    take_common_settings();
-    place_wanted();
   }
 
   /// What topicctl would do with a topic once it is there.
@@ -193,40 +182,29 @@ class Joining {
     }
   }
 
-  bool has_replica(BrokerId id) const {
-    return std::any_of(out_.topics.begin(), out_.topics.end(), [&](const LayoutTopic& t) {
-      return std::any_of(t.partitions.begin(), t.partitions.end(), [&](const LayoutPartition& p) { return contains(p.replicas, id); });
-    });
-  }
-
-  /// What all files of brokers say alike, and the simulation knows.
-  void take_common_settings() {
-    if (out_.brokers.empty()) return;
-    for (const auto& setting : out_.brokers.front().settings) {
-      const auto &key = setting.first, &value = setting.second;  // older compilers keep the names of a binding out of a lambda
-      const bool all = std::all_of(out_.brokers.begin(), out_.brokers.end(), [&](const LayoutBroker& b) {
-        const auto own = b.settings.find(key);
-        return own != b.settings.end() && own->second == value;
-      });
-      BrokerConfig scratch;
-      // Cordoned brokers could not be given the replicas that they have.
-      if (all && key != setting::kCordoned && is_known_broker_config(key) && set_broker_config(scratch, Preset{}, key, value).ok()) out_.settings[key] = value;
-    }
-  }
-
   const Found& found_;
   const JoinOptions& options_;
   Layout out_;
-  std::map<BrokerId, LayoutBroker> brokers_;
+  TopicEvidence evidence_;
   std::map<std::string, Topic> topics_;
   std::map<std::size_t, LayoutTopic> ordered_;
   std::map<std::pair<std::string, std::int32_t>, std::int64_t> bytes_;
-  std::set<BrokerId> live_, seen_alive_;
   std::set<std::string> unknown_;
-  bool lives_known_ = false, state_known_ = false, min_isr_unknown_ = true;
 };
 
 }  // namespace
+
+std::vector<BrokerId> LayoutPartition::target() const { return without(replicas, removing); }
+
+std::int64_t Layout::min_isr(const LayoutTopic& topic) const {
+  for (const cmd::Settings* from : {&topic.settings, &settings})
+    if (const auto it = from->find(setting::kMinIsr); it != from->end()) return std::atoll(it->second.c_str());
+  return 1;
+}
+
+bool Layout::is_without_quorum() const {
+  return !voters.empty() && 2 * std::count_if(voters.begin(), voters.end(), [](const LayoutVoter& v) { return v.down; }) >= std::ssize(voters);
+}
 
 std::size_t Layout::partition_count() const {
   std::size_t out = 0;
@@ -264,6 +242,15 @@ std::vector<Difference> differences(const Found& found) {
           out.push_back({place_of(t.name, p.number), said(*other), said(p), {account, i}});
       }
   }
+  return out;
+}
+
+std::vector<Remark> remarks_of(const Found& found, const Layout& layout) {
+  using Kind = Remark::Kind;
+  std::vector<Remark> out;
+  for (const Kind kind : {Kind::problem, Kind::error, Kind::missing, Kind::warning, Kind::assumption, Kind::ignored})
+    for (const auto* remarks : {&found.remarks, &layout.remarks})
+      std::copy_if(remarks->begin(), remarks->end(), std::back_inserter(out), [&](const Remark& r) { return r.kind == kind; });
   return out;
 }
 

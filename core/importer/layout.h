@@ -19,6 +19,9 @@ struct LayoutPartition {
   std::vector<BrokerId> elr, last_known_elr, adding, removing;
   std::optional<std::int64_t> bytes;         // where an account says it
   bool operator==(const LayoutPartition&) const = default;
+
+  /// The replicas once a reassignment in progress is complete.
+  std::vector<BrokerId> target() const;
 };
 
 struct LayoutTopic {
@@ -35,8 +38,17 @@ struct LayoutBroker {
   cmd::Settings settings;
 };
 
+/// A voter of the controller quorum. It is combined if a broker has the same id.
+struct LayoutVoter {
+  BrokerId id;
+  std::string rack;
+  bool down = false;
+};
+
 struct Layout {
   std::vector<LayoutBroker> brokers;  // rising
+  std::vector<LayoutVoter> voters;    // By id. Empty if the input does not name them.
+  std::vector<BrokerId> dedicated_controllers;  // Nodes that can hold no replicas, whether or not they vote.
   std::vector<LayoutTopic> topics;    // as they came
   std::vector<GroupAccount> groups;
   std::vector<cmd::Reassign> plan;
@@ -46,6 +58,10 @@ struct Layout {
 
   std::size_t partition_count() const;
   const LayoutBroker* broker(BrokerId id) const;
+  /// The topic's own min.insync.replicas, or the one that it inherits.
+  std::int64_t min_isr(const LayoutTopic& topic) const;
+  /// Whether half of the voters or more are down already.
+  bool is_without_quorum() const;
 };
 
 /// Partitions by name, while the layout stays as it is.
@@ -74,6 +90,9 @@ struct JoinOptions {
 };
 /// Accounts that say the same of something, or of which only one speaks of it, are one. Of those that differ the one to take counts, else the last.
 Layout join(const Found& found, const JoinOptions& options = {});
+
+/// Every remark about the input and the cluster: problems first, then damage, and ignored lines last.
+std::vector<Remark> remarks_of(const Found& found, const Layout& layout);
 
 /// The layout as the language has it: cluster, topics as they stand, replicas that are held back though their broker runs, consumers.
 std::vector<Command> commands_of(const Layout& layout);

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 
 #include <fmt/format.h>
 
+#include "core/cluster/world/controllers.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/history/what_if_copy.h"
 #include "core/scenario/words/reader.h"
@@ -40,21 +42,67 @@ std::map<BrokerId, Loss::Counts> counts_of(const World& world) {
 /// The controller has heard of all who are gone, and the ISRs of what they led or followed have shrunk.
 bool is_over(const World& world, const std::vector<BrokerId>& lost) {
   for (const BrokerId id : lost)
-    if (const BrokerRegistration* r = world.meta.broker(id); r->registered && !r->fenced) return false;
+    if (const BrokerRegistration* r = world.meta.broker(id); r != nullptr && r->registered && !r->fenced) return false;
   return std::all_of(world.brokers.begin(), world.brokers.end(), [&](const Broker& b) { return b.state != ProcessState::running || b.applied == world.meta.offset(); });
 }
 
+/// Without a quorum nobody elects a leader or changes an ISR, so there is nothing to simulate.
+void lose_without_quorum(const World& world, Loss& out) {
+  out.settled = true;
+  for (const Partition& p : world.meta.partitions()) {
+    const PartitionState& s = p.now();
+    if (p.deleted || s.leader.v < 0) continue;
+    if (contains(out.lost, s.leader)) out.offline.push_back(world.meta.name_of(p.tp));
+    else if (std::any_of(s.isr.begin(), s.isr.end(), [&](BrokerId id) { return contains(out.lost, id); })) out.blocked.push_back(world.meta.name_of(p.tp));
+  }
+  for (const auto& [id, then] : counts_of(world)) out.brokers.emplace_back(id, std::pair(then, Loss::Counts{contains(out.lost, id) ? 0 : then.leaders, then.replicas}));
+}
+
+bool is_controller(const World& world, BrokerId id) {
+  return std::any_of(world.quorum.controllers.begin(), world.quorum.controllers.end(), [&](const ControllerNode& c) { return c.id == id.v; });
+}
+
 }  // namespace
+
+std::pair<std::size_t, std::size_t> voters_without(const World& world, const std::vector<BrokerId>& lost) {
+  std::pair<std::size_t, std::size_t> out;
+  for (const ControllerNode& c : world.quorum.controllers) {
+    if (!controllers::votes(controllers::newest_log(world), c.id)) continue;
+    ++out.first;
+    out.second += c.state == ProcessState::running && !contains(lost, BrokerId{c.id});
+  }
+  return out;
+}
+
+std::string names_of_nodes(const World& world, const std::vector<BrokerId>& ids) {
+  std::string out;
+  for (const bool brokers : {true, false}) {
+    std::vector<std::int32_t> some;
+    for (const BrokerId id : ids)
+      if ((world.broker(id) != nullptr) == brokers) some.push_back(id.v);
+    if (some.empty()) continue;
+    out += fmt::format("{}{}", out.empty() ? "" : " and ", brokers ? "broker" : "controller");
+    out += some.size() == 1 ? fmt::format(" {}", some.front()) : fmt::format("s {} and {}", fmt::join(some.begin(), some.end() - 1, ", "), some.back());
+  }
+  return out;
+}
 
 Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what) {
   Loss out;
   out.lost = std::move(brokers);
   out.what = std::move(what);
+  std::tie(out.voters, out.voters_left) = voters_without(cluster.world(), out.lost);
+  if (out.quorum_lost()) {
+    lose_without_quorum(cluster.world(), out);
+    return out;
+  }
   const auto counts = counts_of(cluster.world());
   history::BranchCopy part = history::copy_for(cluster, out.lost);
   Cluster& copy = part.cluster;
-  for (const BrokerId id : out.lost)
-    if (copy.world().broker(id)->process_alive()) (void)copy.execute(cmd::BrokerAction{cmd::BrokerVerb::kill, id, 0});
+  for (const BrokerId id : out.lost) {
+    if (copy.world().broker(id) == nullptr) (void)copy.execute(cmd::ControllerAction{cmd::BrokerVerb::kill, id.v});
+    else if (copy.world().broker(id)->process_alive()) (void)copy.execute(cmd::BrokerAction{cmd::BrokerVerb::kill, id, 0});
+  }
   const Time end = copy.now() + kLongest;
   while (!out.settled && copy.now() < end) {
     copy.advance_to(copy.now() + kLook);
@@ -67,14 +115,16 @@ Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what) {
     const State before = state_of(cluster.world(), slot), after = state_of(world, slot);
     if (before.leader.v < 0) continue;
     const std::string name = world.meta.name_of(world.meta.partition(slot).tp);
+    const bool unclean = world.meta.partition(slot).unclean_elections > cluster.world().meta.partition(slot).unclean_elections;
     if (after.leader.v < 0) out.offline.push_back(name);
+    else if (unclean) out.unclean.push_back(name);
     else if (after.to_spare < 0 && before.to_spare >= 0) out.refuse.push_back(name);
     else if (after.to_spare == 0 && before.to_spare > 0) out.at_floor.push_back(name);
     if (after.leader == before.leader) continue;
     --now[before.leader].leaders;
     if (after.leader.v < 0) continue;
     ++now[after.leader].leaders;
-    out.moved.push_back({name, before.leader, after.leader});
+    if (!unclean) out.moved.push_back({name, before.leader, after.leader});
   }
   for (const auto& [id, then] : counts) out.brokers.emplace_back(id, std::pair(then, now.at(id)));
   return out;
@@ -92,47 +142,20 @@ Result<std::vector<BrokerId>> read_victims(const World& world, const std::string
         if (b.rack == rack) out.push_back(b.id);
         if (!b.rack.empty()) racks.insert(b.rack);
       }
+      for (const ControllerNode& c : world.quorum.controllers) {
+        if (!c.rack.empty() && c.rack == rack) out.emplace_back(c.id);
+        if (!c.rack.empty()) racks.insert(c.rack);
+      }
       if (out.size() == before) return refuse(fmt::format("no broker is in rack '{}' (known racks: {})", rack, racks.empty() ? "none" : fmt::format("{}", fmt::join(racks, ", "))));
       continue;
     }
-    if (word.starts_with("broker=")) word = word.substr(7);
+    if (word.starts_with("broker=") || word.starts_with("controller=")) word = word.substr(word.find('=') + 1);
     const bool number = !word.empty() && word.size() < 10 && word.find_first_not_of("0123456789") == std::string::npos;
     const BrokerId id{number ? std::atoi(word.c_str()) : -1};
-    if (world.broker(id) == nullptr) return refuse(fmt::format("unknown broker '{}' (expected: broker=ID, rack=NAME, any=1 or any=2)", word));
+    if (world.broker(id) == nullptr && !is_controller(world, id)) return refuse(fmt::format("unknown broker '{}' (expected: broker=ID, controller=ID, rack=NAME, any=1 or any=2)", word));
     out.push_back(id);
   }
   return out;
-}
-
-static std::vector<Loss> worst_of(std::vector<Loss> losses, std::size_t most) {
-  std::stable_sort(losses.begin(), losses.end(), [](const Loss& x, const Loss& y) { return x.weight() > y.weight(); });
-  if (losses.size() > most) losses.resize(most);
-  return losses;
-}
-
-std::vector<Loss> lose_each(Cluster& cluster, std::size_t most) {
-  std::vector<Loss> out;
-  for (const Broker& b : cluster.world().brokers)
-    if (b.process_alive()) out.push_back(lose(cluster, {b.id}, fmt::format("broker {}", b.id.v)));
-  return worst_of(std::move(out), most);
-}
-
-std::vector<Loss> lose_pairs(Cluster& cluster, std::size_t most) {
-  const World& world = cluster.world();
-  std::set<std::pair<BrokerId, BrokerId>> pairs;
-  for (const Partition& p : world.meta.partitions()) {
-    if (p.deleted) continue;
-    const auto& isr = p.now().isr;
-    for (const BrokerId a : isr)
-      for (const BrokerId b : isr)
-        if (a < b) pairs.emplace(a, b);
-  }
-  std::vector<Loss> out;
-  for (const auto& [a, b] : pairs) {
-    if (!world.broker(a)->process_alive() || !world.broker(b)->process_alive()) continue;
-    out.push_back(lose(cluster, {a, b}, fmt::format("brokers {} and {}", a.v, b.v)));
-  }
-  return worst_of(std::move(out), most);
 }
 
 }  // namespace hw::importer

@@ -2,13 +2,14 @@
 #pragma once
 
 #include <string>
-#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "core/cluster/top/cluster.h"
 
 namespace hw::importer {
+
+inline bool is_quorum_lost(std::size_t voters, std::size_t running) { return voters > 0 && running <= voters / 2; }
 
 struct Moved {
   std::string partition;
@@ -18,27 +19,32 @@ struct Moved {
 /// What a loss changes, each partition once, under the worst that befalls it.
 struct Loss {
   std::vector<BrokerId> lost;
-  std::string what;                      // "broker 3", "rack a"
+  std::string what;                      // "broker 3", "rack=a"
+  std::string heading;                   // For people, where it differs from `what`: "rack a (brokers 1 and 2)".
   std::vector<std::string> offline;      // no leader, and had one
   std::vector<std::string> refuse;       // under min ISR: acks=all is refused, and was not
   std::vector<std::string> at_floor;     // one more loss refuses writes, and before it did not
+  std::vector<std::string> unclean;      // An out-of-sync replica is elected, so acknowledged records can be lost.
+  std::vector<std::string> blocked;      // Without a quorum the ISR cannot shrink, so acks=all writes time out.
+  std::size_t voters = 0, voters_left = 0;  // Both are 0 if the controllers are not known.
   std::vector<Moved> moved;              // leaders
   struct Counts {
     std::int64_t leaders = 0, replicas = 0;
   };
   std::vector<std::pair<BrokerId, std::pair<Counts, Counts>>> brokers;  // before, after; by id
   bool settled = false;                  // false: it still changed after 90 virtual seconds
-  /// Worse ones are greater.
-  std::tuple<std::size_t, std::size_t, std::size_t> weight() const { return {offline.size(), refuse.size(), at_floor.size()}; }
+  bool quorum_lost() const { return is_quorum_lost(voters, voters_left); }
+  /// Whether `import` exits with status 1.
+  bool is_failure() const { return quorum_lost() || !offline.empty() || !unclean.empty(); }
 };
 
 /// They are killed at the same moment, in a copy of what they have to do with. `cluster` is as it was afterwards.
 Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what);
-/// "broker=3", "rack=a", "3"; several by commas. Errors: a sentence that names what there is.
+/// "broker=3", "controller=101", "rack=a", "3"; several by commas. Errors: a sentence that names what there is.
 Result<std::vector<BrokerId>> read_victims(const World& world, const std::string& text);
-/// Each broker that runs, worst first. At most `most`.
-std::vector<Loss> lose_each(Cluster& cluster, std::size_t most);
-/// Each pair of brokers that runs, worst first; pairs that share no partition are left out, as they are no worse together. At most `most`.
-std::vector<Loss> lose_pairs(Cluster& cluster, std::size_t most);
+/// "broker 3", "brokers 1 and 2", "broker 1 and controller 101"
+std::string names_of_nodes(const World& world, const std::vector<BrokerId>& ids);
+/// Counts the voters, and those of them that run and are not in `lost`.
+std::pair<std::size_t, std::size_t> voters_without(const World& world, const std::vector<BrokerId>& lost);
 
 }  // namespace hw::importer

@@ -9,6 +9,7 @@
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/pieces.h"
+#include "core/importer/reassign_tool.h"
 
 namespace hw::importer {
 namespace {
@@ -20,7 +21,7 @@ class Planner {
       if (!b.down && !contains(goal.drain, b.id)) load_[b.id] = 0;
     for (const LayoutTopic& t : layout.topics)
       for (const LayoutPartition& p : t.partitions)
-        for (const BrokerId id : p.replicas)
+        for (const BrokerId id : p.target())
           if (const auto it = load_.find(id); it != load_.end()) ++it->second;
   }
 
@@ -32,15 +33,16 @@ class Planner {
 
  private:
   void look_at(const LayoutTopic& t, std::size_t i) {
-    std::vector<BrokerId> now = t.partitions[i].replicas;
+    std::vector<BrokerId> now = t.partitions[i].target();
     const std::vector<BrokerId> before = now;
     const auto stuck = [&](TextId why) { out_.impossible.push_back({place_of(t.name, static_cast<std::int32_t>(i)), why}); };
-    if (!drain(now) || !resize(now)) return stuck("import.plan.no_broker_available"_msg);
+    if (!drain(now) || !resize(now, t.partitions[i])) return stuck("import.plan.no_broker_available"_msg);
     if (goal_.spread) spread(now);
     if (now == before) return;
     const auto copies = static_cast<std::int64_t>(without(now, before).size());
     const std::optional<BrokerId>& leader = t.partitions[i].leader;
     if (copies > 0 && leader && leader->v < 0) return stuck("import.plan.no_leader"_msg);
+    if (std::any_of(now.begin(), now.end(), [&](BrokerId id) { return layout_.broker(id)->down; })) return stuck("import.plan.keeps_down_broker"_msg);
     out_.copies += copies;
     cmd::Reassign move;
     move.partition = {t.name, static_cast<std::int32_t>(i)};
@@ -82,13 +84,15 @@ class Planner {
     return true;
   }
 
-  bool resize(std::vector<BrokerId>& replicas) {
+  bool resize(std::vector<BrokerId>& replicas, const LayoutPartition& p) {
     if (!goal_.replicas) return true;
     const auto wanted = static_cast<std::size_t>(*goal_.replicas);
     while (replicas.size() > wanted) {
-      // The last one that shares its rack, else the last.
+      // One that is out of sync, else the last one that shares its rack, else the last.
       auto goes = std::find_if(replicas.rbegin(), replicas.rend() - 1, [&](BrokerId id) { return shares(replicas, rack_of(id), id) > 0; });
       if (goes == replicas.rend() - 1) goes = replicas.rbegin();
+      const auto lags = [&](BrokerId id) { return layout_.broker(id)->down || (p.isr && !contains(*p.isr, id)); };
+      if (const auto behind = std::find_if(replicas.rbegin(), replicas.rend(), lags); behind != replicas.rend()) goes = behind;
       if (const auto it = load_.find(*goes); it != load_.end()) --it->second;
       replicas.erase(std::next(goes).base());
     }
@@ -126,7 +130,7 @@ LayoutPartition moved(const LayoutPartition& now, const std::vector<BrokerId>& r
     for (const BrokerId id : *now.isr)
       if (contains(replicas, id)) out.isr->push_back(id);
     for (const BrokerId id : replicas)
-      if (!contains(now.replicas, id)) out.isr->push_back(id);
+      if (!contains(now.replicas, id) || (contains(now.adding, id) && !contains(*now.isr, id))) out.isr->push_back(id);
   }
   if (now.leader && contains(replicas, *now.leader)) {
     out.leader = now.leader;
@@ -147,15 +151,6 @@ std::map<BrokerId, api::Imported::Count> counts_of(const Layout& layout) {
       for (const BrokerId id : p.replicas) ++out[id].replicas;
     }
   return out;
-}
-
-/// As a shell takes it for one word.
-std::string quoted(const std::string& word) {
-  const bool plain = !word.empty() && word.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./:,[]~") == std::string::npos;
-  if (plain) return word;
-  std::string out = "'";
-  for (const char c : word) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return out + "'";
 }
 
 }  // namespace
@@ -211,6 +206,9 @@ Result<std::vector<Plan::Stuck>> add_goals(Layout& layout, const std::vector<std
     if (!goal.ok()) return goal.error();
     for (const BrokerId id : goal.value().drain)
       if (layout.broker(id) == nullptr) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("broker.error.no_such_broker"_msg, id.v)};
+    if (const auto unknown = std::find_if(layout.brokers.begin(), layout.brokers.end(), [](const LayoutBroker& b) { return b.rack.empty() && !b.down; });
+        goal.value().spread && unknown != layout.brokers.end())
+      return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("import.plan.rack_unknown"_msg, unknown->id.v)};
     Plan plan = plan_for(now, goal.value());
     out.insert(out.end(), std::make_move_iterator(plan.impossible.begin()), std::make_move_iterator(plan.impossible.end()));
     now = after(std::move(now), plan.moves);
@@ -226,12 +224,6 @@ Result<std::vector<Plan::Stuck>> add_goals(Layout& layout, const std::vector<std
 std::string numbered(const std::string& path, std::size_t n) {
   const std::size_t dot = path.rfind('.'), at = dot == std::string::npos || dot < path.find_last_of('/') + 1 ? path.size() : dot;
   return fmt::format("{}-{}{}", path.substr(0, at), n, path.substr(at));
-}
-
-std::string reassign_command(const std::string& file, const std::string& server, const std::string& config, std::string_view what, std::int64_t throttle_bytes_per_s) {
-  return fmt::format("kafka-reassign-partitions.sh --bootstrap-server {}{} --reassignment-json-file {} --{}{}", quoted(server.empty() ? "localhost:9092" : server),
-                     config.empty() ? "" : " --command-config " + quoted(config), quoted(file), what,
-                     throttle_bytes_per_s > 0 ? fmt::format(" --throttle {}", throttle_bytes_per_s) : std::string());
 }
 
 void tell_plan(const Layout& layout, const api::ImportWanted& wanted, api::Imported& out) {
@@ -255,8 +247,8 @@ void tell_plan(const Layout& layout, const api::ImportWanted& wanted, api::Impor
     const std::string file = layout.plan.size() <= batch ? "plan.json" : numbered("plan.json", from / batch + 1);
     api::Imported::Part part;
     part.json = reassignment_json(layout.plan, from, batch);
-    part.commands = fmt::format("cat > {} <<'JSON'\n{}\nJSON\n{}\n{}\n", file, part.json, reassign_command(file, wanted.from, wanted.config, "execute", wanted.throttle_bytes_per_s),
-                                reassign_command(file, wanted.from, wanted.config, "verify"));
+    const ReassignTool tool{wanted.from, wanted.config, wanted.throttle_bytes_per_s, is_reassigning(layout)};
+    part.commands = fmt::format("cat > {} <<'JSON'\n{}\nJSON\n{}\n{}\n", file, part.json, tool.execute(file, from == 0 ? "" : numbered("plan.json", from / batch)), tool.wait_for(file));
     out.plan.parts.push_back(std::move(part));
   }
 }

@@ -41,9 +41,6 @@ Result<std::vector<Plan::Stuck>> add_goals(Layout& layout, const std::vector<std
 /// The layout's plan for people: its size, its files of at most `batch` partitions (0: one), and who has what before and after. `wanted` says how
 /// the cluster is reached.
 void tell_plan(const Layout& layout, const api::ImportWanted& wanted, api::Imported& out);
-/// What a shell is told to carry out the file: "kafka-reassign-partitions.sh ... --execute".
-std::string reassign_command(const std::string& file, const std::string& server, const std::string& config, std::string_view what,
-                             std::int64_t throttle_bytes_per_s = 0);
 /// "plan.json", 2 -> "plan-2.json"
 std::string numbered(const std::string& path, std::size_t n);
 

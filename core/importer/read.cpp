@@ -8,7 +8,9 @@
 #include <system_error>
 
 #include <fmt/format.h>
+#include <re2/re2.h>
 
+#include "core/base/decode.h"
 #include "core/base/words.h"
 #include "core/importer/pieces.h"
 
@@ -16,8 +18,6 @@ namespace hw::importer {
 namespace {
 
 constexpr std::size_t kBytesMax = std::size_t{1} << 30;
-// Longer lists of what was passed over help nobody.
-constexpr std::size_t kIgnoredMax = 50;
 
 /// What browsers and word processors leave of tabs and blanks.
 std::string plain(std::string_view line) {
@@ -41,34 +41,23 @@ std::string plain(std::string_view line) {
   return out;
 }
 
-bool is_empty_talk(std::string_view line) {
-  const std::string_view text = trimmed(line);
-  return text.empty() || text.starts_with("```") || text.starts_with("$ ") || std::all_of(text.begin(), text.end(), [](char c) { return c == '-' || c == '=' || c == '*' || c == '_'; });
+/// Removes the time that `kubectl logs --timestamps` and CI systems put in front of each line.
+std::string_view without_timestamp(std::string_view line) {
+  static const RE2 kTimestamp(R"(\[?\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[.,\d]*(?:Z|[+-]\d\d:?\d\d)?\]?(?: |$))");
+  if (!line.starts_with('2') && !line.starts_with("[2")) return line;
+  re2::StringPiece rest(line.data(), line.size());
+  return !is_log_line(line) && RE2::Consume(&rest, kTimestamp) ? line.substr(line.size() - rest.size()) : line;
 }
 
-/// A tool that failed says what is wrong with the cluster, too.
-TextId meaning_of_error(std::string_view line) {
-  if (line.find("larger than available brokers: 0") != std::string_view::npos) return "import.tool_failed.no_brokers"_msg;
-  if (line.find("larger than available brokers") != std::string_view::npos) return "import.tool_failed.replication_factor"_msg;
-  if (line.starts_with("Error while executing")) return "import.tool_failed.other"_msg;
-  return {};
-}
-
-void tell_rest(const Text& text, Found& found) {
-  std::size_t told = 0, more = 0;
-  for (std::size_t i = 0; i < text.lines.size(); ++i) {
-    if (text.taken[i] || is_empty_talk(text.lines[i])) continue;
-    const std::string_view line = trimmed(text.lines[i]);
-    if (const TextId meaning = meaning_of_error(line); !meaning.empty()) {
-      found.remarks.push_back({Remark::Kind::error, text.at(i), meaning});
-      found.remarks.push_back({Remark::Kind::ignored, text.at(i), std::string(line.substr(0, 200))});
-    } else if (++told <= kIgnoredMax) {
-      found.remarks.push_back({Remark::Kind::ignored, text.at(i), std::string(line.substr(0, 120))});
-    } else {
-      ++more;
-    }
+/// Whether decoding removed only the byte order mark and the CR of each CRLF.
+bool is_editable_in_place(std::string_view raw, std::string_view decoded) {
+  if (raw.starts_with("\xEF\xBB\xBF")) raw.remove_prefix(3);
+  for (std::size_t i = 0; i < raw.size(); ++i) {
+    if (raw.substr(i, 2) == "\r\n") continue;
+    if (!decoded.starts_with(raw[i])) return false;
+    decoded.remove_prefix(1);
   }
-  if (more > 0) found.remarks.push_back({Remark::Kind::ignored, {text.file, 0}, hw::Text::of("import.more_lines_ignored"_msg, more)});
+  return decoded.empty();
 }
 
 }  // namespace
@@ -83,14 +72,11 @@ std::string shown(const Place& place) {
   return place.partition < 0 ? place.topic : fmt::format("{}-{}", place.topic, place.partition);
 }
 
-Text::Text(std::string_view raw, std::string name) : file(std::move(name)) {
-  if (raw.starts_with("\xEF\xBB\xBF")) raw.remove_prefix(3);
-  while (!raw.empty()) {
-    const std::size_t end = raw.find('\n');
-    std::string_view line = raw.substr(0, end);
-    while (line.ends_with('\r')) line.remove_suffix(1);
-    lines.push_back(plain(line));
-    raw.remove_prefix(end == std::string_view::npos ? raw.size() : end + 1);
+Text::Text(std::string_view decoded, std::string name) : file(std::move(name)), ends_with_newline(decoded.ends_with('\n')) {
+  while (!decoded.empty()) {
+    const std::size_t end = decoded.find('\n');
+    lines.push_back(plain(without_timestamp(decoded.substr(0, end))));
+    decoded.remove_prefix(end == std::string_view::npos ? decoded.size() : end + 1);
   }
   taken.resize(lines.size());
 }
@@ -127,34 +113,25 @@ std::optional<std::vector<BrokerId>> read_ids(std::string_view text) {
   return out;
 }
 
-Account& account_for(Found& found, const char* source, const Line& line) {
-  if (found.accounts.empty() || found.accounts.back().source != source || found.accounts.back().line.file != line.file) {
-    Account fresh;
-    fresh.source = source;
-    fresh.line = line;
-    found.accounts.push_back(std::move(fresh));
-  }
-  return found.accounts.back();
-}
-
 void read_text(std::string_view raw, const std::string& file, Found& found) {
   if (raw.size() > kBytesMax) {
     found.remarks.push_back({Remark::Kind::error, {file, 0}, "import.error.too_large"_msg});
     return;
   }
-  if (trimmed(raw).empty() || raw.find_first_not_of(" \t\r\n") == std::string_view::npos) {
-    found.remarks.push_back({Remark::Kind::error, {file, 0}, "import.error.empty"_msg});
+  const Result<std::string> decoded = decode_text(raw);
+  if (!decoded.ok() || decoded.value().find_first_not_of(" \t\f\v\n") == std::string::npos) {
+    found.remarks.push_back({Remark::Kind::error, {file, 0}, decoded.ok() ? hw::Text("import.error.empty"_msg) : decoded.error().text});
     return;
   }
   found.texts.push_back({file, std::string(raw)});
-  Text text(raw, file);
-  read_json_documents(text, found);
-  read_yaml(text, found);
-  read_properties(text, found);
-  read_kcat(text, found);
-  read_quorum_and_groups(text, found);
-  read_describe(text, found);
-  tell_rest(text, found);
+  if (!is_editable_in_place(raw, decoded.value())) found.texts.back().decoded = decoded.value();
+  Text text(decoded.value(), file);
+  const std::size_t known = found.accounts.size() + found.remarks.size();
+  // The formats with the strictest shape come first, because nearly any line is valid YAML or a valid property.
+  for (const auto reader : {read_quorum_and_groups, read_json_documents, read_kafka_configs, read_kcat, read_describe, read_quorum_replication, read_rpk,
+                            read_broker_tables, read_yaml, read_properties})
+    reader(text, found);
+  report_unread(text, found.accounts.size() + found.remarks.size() > known, found);
 }
 
 void read_file(const std::string& path, Found& found) {

@@ -1,59 +1,18 @@
 // kafka-topics --describe in every form since 0.8: with and without blanks behind "Topic:", ELR columns, -1 or none for no leader, wrapped lines.
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 
 #include <fmt/format.h>
 
 #include "core/base/words.h"
+#include "core/importer/describe_fields.h"
 #include "core/importer/pieces.h"
+#include "core/importer/wrapped.h"
 #include "core/scenario/words/reader.h"
 
 namespace hw::importer {
 namespace {
-
-constexpr const char* kSource = "kafka-topics --describe";
-
-enum Label { in_topic, in_topic_id, in_partition_count, in_replication, in_configs, in_partition, in_leader, in_replicas, in_isr, in_elr, in_last_known_elr, in_adding, in_removing, in_deletion, in_other, kLabels };
-struct Named {
-  std::string_view text;
-  Label label;
-};
-// Longer ones first where one ends as another does.
-constexpr Named kNames[] = {{"TopicId:", in_topic_id}, {"Topic:", in_topic}, {"PartitionCount:", in_partition_count}, {"ReplicationFactor:", in_replication},
-                            {"Configs:", in_configs}, {"Partition:", in_partition}, {"Leader:", in_leader}, {"Adding Replicas:", in_adding},
-                            {"Removing Replicas:", in_removing}, {"Replicas:", in_replicas}, {"LastKnownElr:", in_last_known_elr}, {"Isr:", in_isr},
-                            {"ISR:", in_isr}, {"Elr:", in_elr}, {"MarkedForDeletion:", in_deletion}, {"Observers:", in_other}, {"LiveObservers:", in_other},
-                            {"Offline:", in_other}, {"OfflineReplicas:", in_other}};
-
-using Fields = std::array<std::optional<std::string>, kLabels>;
-
-/// The values of a line by their labels; false where it has none.
-bool read_fields(std::string_view line, Fields& out) {
-  struct Place {
-    std::size_t from, value;
-    Label label;
-  };
-  std::vector<Place> places;
-  for (std::size_t colon = line.find(':'); colon != std::string_view::npos; colon = line.find(':', colon + 1)) {
-    for (const Named& name : kNames) {
-      if (colon + 1 < name.text.size()) continue;
-      const std::size_t from = colon + 1 - name.text.size();
-      if (line.substr(from, name.text.size()) != name.text) continue;
-      if (from > 0 && line[from - 1] != ' ' && line[from - 1] != '\t' && line[from - 1] != '|') continue;
-      places.push_back({from, colon + 1, name.label});
-      break;
-    }
-  }
-  for (std::size_t i = 0; i < places.size(); ++i) {
-    const std::size_t end = i + 1 < places.size() ? places[i + 1].from : line.size();
-    std::string_view value = trimmed(line.substr(places[i].value, end - places[i].value));
-    while (value.ends_with('|')) value = trimmed(value.substr(0, value.size() - 1));
-    out[places[i].label] = std::string(value);
-  }
-  return !places.empty();
-}
 
 void add_settings(std::string_view text, cmd::Settings& out) {
   // A value may have commas of its own: "cleanup.policy=compact,delete".
@@ -75,89 +34,109 @@ class Describe {
   void read() {
     for (std::size_t i = 0; i < text_.lines.size(); ++i) {
       if (text_.taken[i]) continue;
-      const std::string& line = text_.lines[i];
-      if (take_rows(line, i))
-        text_.taken[i] = true;
-      else if (goes_on(line) || is_list_of_live_brokers(i))
-        text_.taken[i] = true;
-      else if (const std::string_view rest = trimmed(line); !rest.empty()) {
-        if (topic_ != nullptr && (rest == "..." || rest == "\xE2\x80\xA6")) text_.taken[i] = true;
-        settings_go_on_ = false;
-      }
+      const std::string_view line = trimmed(text_.lines[i]);
+      if (line.empty()) continue;
+      if (find_topic_label(line) != std::string_view::npos) take_record(i);
+      else if (is_list_of_live_brokers(i) || (topic_ != nullptr && (line == "..." || line == "\xE2\x80\xA6"))) text_.taken[i] = true;
+      else look_for_fragment(line, i);
     }
+    for (const Line& line : rows_ending_in_isr_)
+      if (has_elr_column_) add_damage(found_, line, "import.row_may_be_cut"_msg);
     tell_gaps();
   }
 
  private:
+  enum class Last : std::uint8_t { other, header, row };
+
+  /// A header or row, with the lines that it was wrapped onto.
+  void take_record(std::size_t i) {
+    constexpr std::size_t kHeaderLinesMax = 200;
+    const bool header = text_.lines[i].find("Partition:") == std::string::npos;
+    const Rejoined whole = rejoin(text_, i, {.starts_record = [](std::string_view line) { return find_topic_label(line) != std::string_view::npos; },
+                                             .is_whole = is_whole_describe_record,
+                                             .lines_max = header ? kHeaderLinesMax : Wrapping().lines_max});
+    last_line_ = i + std::max<std::size_t>(whole.lines, 1) - 1;
+    if (whole.lines > 1 ? take(read_describe_fields(whole.text, true), i) : take_rows(text_.lines[i], i)) text_.take(i, last_line_ - i + 1);
+  }
+
   /// One row a line, or several where the ends of lines were lost on the way.
   bool take_rows(std::string_view line, std::size_t i) {
-    bool any = false;
-    for (std::size_t next = 0; !line.empty(); line.remove_prefix(next)) {
-      next = line.size();
-      for (std::size_t at = line.find("Topic:", 1); at != std::string_view::npos && next == line.size(); at = line.find("Topic:", at + 1))
-        if ((line[at - 1] == ' ' || line[at - 1] == '\t') && !trimmed(line.substr(0, at)).empty()) next = at;
-      Fields fields;
-      any = (read_fields(line.substr(0, next), fields) && take(fields, i)) || any;
+    bool any = false, all = true;
+    for (std::size_t at = find_topic_label(line), next = 0; at != std::string_view::npos; at = next) {
+      next = find_topic_label(line, at + 1);
+      const bool taken = take(read_describe_fields(line.substr(at, next - at), false), i);
+      any = any || taken;
+      all = all && taken;
     }
+    const std::string_view before = trimmed(line.substr(0, find_topic_label(line)));
+    if (any && (!all || before.starts_with(',') || read_describe_fields(before, false).isr)) add_damage(found_, text_.at(i), "import.describe.fragment"_msg);
     return any;
   }
 
-  bool take(const Fields& fields, std::size_t i) {
-    if (fields[in_partition] && fields[in_topic] && (fields[in_leader] || fields[in_replicas])) return take_row(fields, i);
-    if (fields[in_topic] && (fields[in_partition_count] || fields[in_replication] || fields[in_configs])) return take_header(fields, i);
-    // The rest of a header that was too long for its line.
-    if (topic_ == nullptr || !fields[in_configs] || fields[in_partition]) return false;
-    add_settings(*fields[in_configs], topic().settings);
-    settings_go_on_ = fields[in_configs]->ends_with(',');
-    return true;
+  /// What remains of a wrapped header or row that could not be rejoined.
+  void look_for_fragment(std::string_view line, std::size_t i) {
+    if (is_log_line(line)) return;
+    const bool in_header = last_ == Last::header && line.find('=') != std::string_view::npos;
+    const bool in_list = last_ != Last::other && line.find_first_not_of("0123456789, \t") == std::string_view::npos;
+    const bool in_label = topic_ != nullptr && text_.may_be_cut_at(i) && std::string_view("Topic:").starts_with(line);
+    last_ = Last::other;
+    if (!in_header && !in_list && !in_label) return;
+    add_damage(found_, text_.at(i), "import.describe.fragment"_msg);
+    text_.taken[i] = true;
   }
 
-  bool take_header(const Fields& fields, std::size_t i) {
+  bool take(const DescribeFields& fields, std::size_t i) {
+    if (fields.partition && (fields.leader || fields.replicas)) return take_row(fields, i);
+    return (fields.partition_count || fields.replication_factor || fields.configs) && take_header(fields, i);
+  }
+
+  bool take_header(const DescribeFields& fields, std::size_t i) {
     // The same topic once more: another look at the cluster.
-    begin_topic(*fields[in_topic], i, true);
+    begin_topic(*fields.topic, i, true);
     TopicAccount& t = topic();
     std::int64_t number = 0;
-    if (fields[in_partition_count] && read_number(*fields[in_partition_count], number)) t.partition_count = number;
-    if (fields[in_replication] && read_number(*fields[in_replication], number)) t.replication = number;
-    if (fields[in_configs]) add_settings(*fields[in_configs], t.settings);
-    settings_go_on_ = fields[in_configs] && fields[in_configs]->ends_with(',');
+    if (fields.partition_count && read_number(*fields.partition_count, number)) t.partition_count = number;
+    if (fields.replication_factor && read_number(*fields.replication_factor, number)) t.replication = number;
+    if (fields.configs) add_settings(*fields.configs, t.settings);
+    if ((fields.partition_count && !t.partition_count) || (fields.configs && has_cut_config(*fields.configs)))
+      add_damage(found_, text_.at(i), hw::Text::of("import.describe.header_damaged"_msg, t.name), place_of(t.name));
+    t.settings_known = fields.configs.has_value();
+    t.marked_for_deletion = fields.marked_for_deletion == "true";
+    last_ = Last::header;
     return true;
   }
 
-  bool take_row(const Fields& fields, std::size_t i) {
-    std::int64_t number = 0;
-    if (!read_number(*fields[in_partition], number) || number < 0 || number > INT32_MAX) return refuse(i, "import.describe.no_partition_number"_msg);
-    PartitionAccount row;
-    row.number = static_cast<std::int32_t>(number);
+  bool take_row(const DescribeFields& fields, std::size_t i) {
+    last_ = Last::row;
+    Result<PartitionAccount> read = read_describe_row(fields, true);
+    if (!read.ok()) {
+      add_damage(found_, text_.at(i), hw::Text::of("import.describe.row_skipped"_msg, read.error().text));
+      return true;
+    }
+    PartitionAccount& row = read.value();
     row.line = text_.at(i);
-    const auto lists = {std::pair{in_replicas, &row.replicas}, std::pair{in_elr, &row.elr}, std::pair{in_last_known_elr, &row.last_known_elr},
-                        std::pair{in_adding, &row.adding}, std::pair{in_removing, &row.removing}};
-    for (const auto& [label, list] : lists) {
-      if (!fields[label] || *fields[label] == "N/A") continue;  // where ELR is off
-      std::optional<std::vector<BrokerId>> ids = read_ids(*fields[label]);
-      if (!ids) return refuse(i, "import.describe.invalid_replicas"_msg);
-      *list = std::move(*ids);
-    }
-    if (row.replicas.empty()) return refuse(i, "import.describe.no_replicas"_msg);
-    if (fields[in_isr]) row.isr = read_ids(*fields[in_isr]);
-    if (fields[in_leader]) {
-      const std::string& who = *fields[in_leader];
-      BrokerId id = kNoBroker;
-      if (who != "none" && who != "-1" && !who.empty() && !read_id(who, id)) return refuse(i, "import.describe.invalid_leader"_msg);
-      row.leader = id;
-    }
-    const std::string& name = *fields[in_topic];
+    const std::string& name = *fields.topic;
     if (topic_ == nullptr || topic().name != name) begin_topic(name, i, false);
     if (numbers().contains(row.number)) begin_topic(name, i, true);
     numbers().insert(row.number);
+    topic().marked_for_deletion = topic().marked_for_deletion || fields.marked_for_deletion == "true";
+    check_row_end(fields, row, place_of(name, row.number));
     topic().partitions.push_back(std::move(row));
-    settings_go_on_ = false;
     return true;
   }
 
-  bool refuse(std::size_t i, TextId why) {
-    found_.remarks.push_back({Remark::Kind::warning, text_.at(i), hw::Text::of("import.describe.row_skipped"_msg, why)});
-    return true;
+  /// A row that is cut inside its ISR is still well formed, so only its surroundings show the cut.
+  void check_row_end(const DescribeFields& fields, const PartitionAccount& row, const Place& place) {
+    has_elr_column_ = has_elr_column_ || fields.last_known_elr;
+    if (!row.isr) {
+      add_damage(found_, row.line, hw::Text::of("import.describe.no_isr"_msg, shown(place)), place);
+    } else if (text_.may_be_cut_at(last_line_) && topic().partition_count && fields.ends_with_list_of_brokers && row.isr->size() < row.replicas.size()) {
+      add_damage(found_, row.line, "import.row_may_be_cut"_msg, place);
+    } else if (!fields.last_known_elr && (text_.may_be_cut_at(last_line_) || row.isr->size() < row.replicas.size())) {
+      rows_ending_in_isr_.push_back(row.line);
+    }
+    if (fields.offline_replicas && !fields.offline_replicas->empty())
+      found_.remarks.push_back({Remark::Kind::problem, row.line, hw::Text::of("import.problem.offline_replicas"_msg, shown(place), *fields.offline_replicas), place});
   }
 
   void begin_topic(const std::string& name, std::size_t i, bool anew) {
@@ -180,20 +159,8 @@ class Describe {
 
   std::size_t begin_account(std::size_t i) {
     names_.clear();
-    Account fresh;
-    fresh.source = kSource;
-    fresh.line = text_.at(i);
-    found_.accounts.push_back(std::move(fresh));
+    add_account(found_, Format::describe, text_.at(i));
     return found_.accounts.size() - 1;
-  }
-
-  /// Settings that were wrapped onto the next line.
-  bool goes_on(std::string_view line) {
-    const std::string_view rest = trimmed(line);
-    if (!settings_go_on_ || rest.find('=') == std::string_view::npos || rest.find(' ') != std::string_view::npos) return false;
-    add_settings(rest, topic().settings);
-    settings_go_on_ = rest.ends_with(',');
-    return true;
   }
 
   /// `zkCli.sh ls /brokers/ids`, and below it [1, 2, 3]
@@ -207,22 +174,17 @@ class Describe {
     const auto ids = read_ids(line.substr(1, line.size() - 2));
     if (!ids) return false;
     asked_for_ids_ = false;
-    Account live;
-    live.source = "/brokers/ids";
-    live.line = text_.at(i);
+    Account& live = add_account(found_, Format::zookeeper_ids, text_.at(i));
     live.live_brokers_known = true;
     for (const BrokerId id : *ids) live.brokers.emplace_back().id = id;
-    found_.accounts.push_back(std::move(live));
     return true;
   }
 
   void tell_gaps() {
     for (const Account& account : found_.accounts) {
-      if (account.source != kSource || account.line.file != text_.file) continue;
+      if (account.format != Format::describe || account.line.file != text_.file) continue;
       for (const TopicAccount& t : account.topics) {
-        const auto rows = static_cast<std::int64_t>(t.partitions.size());
-        if (t.partition_count && rows < *t.partition_count)
-          found_.remarks.push_back({Remark::Kind::missing, t.line, hw::Text::of("import.describe.partition_count_mismatch"_msg, t.name, rows, *t.partition_count), place_of(t.name)});
+        check_row_count(t, found_);
         const auto differs = std::find_if(t.partitions.begin(), t.partitions.end(), [&](const PartitionAccount& p) {
           return t.replication && static_cast<std::int64_t>(p.replicas.size()) != *t.replication && p.adding.empty() && p.removing.empty();
         });
@@ -248,7 +210,10 @@ class Describe {
   std::map<std::string, Known> names_;  // topics of the account
   Known* known_ = nullptr;
   TopicAccount* topic_ = nullptr;
-  bool settings_go_on_ = false, asked_for_ids_ = false;
+  Last last_ = Last::other;       // what the previous line was
+  std::size_t last_line_ = 0;     // of the record that is being read
+  std::vector<Line> rows_ending_in_isr_;
+  bool has_elr_column_ = false, asked_for_ids_ = false;
 };
 
 }  // namespace

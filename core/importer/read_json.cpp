@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/base/secrets.h"
 #include "core/base/words.h"
 #include "core/importer/pieces.h"
 
@@ -37,11 +38,26 @@ std::size_t end_of(std::string_view text, std::size_t from) {
   return std::string_view::npos;
 }
 
+/// -1 for anything else, which get<int>() would round or wrap.
+std::int32_t int32_of(const Json& value) { return value.is_number_unsigned() && value <= INT32_MAX ? value.get<std::int32_t>() : -1; }
+
 std::vector<BrokerId> ids_of(const Json& list) {
   std::vector<BrokerId> out;
   for (const Json& item : list)
-    if (const auto id = (item.is_object() ? item.at("id") : item).get<std::int32_t>(); id >= 0) out.push_back(BrokerId{id});
+    out.push_back(BrokerId{int32_of(item.is_object() ? item.at("id") : item)});
   return out;
+}
+
+/// Adds the row, or says why it cannot be what Kafka printed or would accept.
+void add_row(PartitionAccount row, TopicAccount& topic, Found& found) {
+  const bool valid_ids = std::all_of(row.replicas.begin(), row.replicas.end(), [](BrokerId id) { return id.v >= 0; });
+  const TextId why = row.number < 0         ? "import.describe.no_partition_number"_msg
+                     : row.replicas.empty() ? "import.describe.no_replicas"_msg
+                     : !valid_ids           ? "import.describe.invalid_replicas"_msg
+                     : !is_consistent(row)  ? "import.describe.inconsistent"_msg
+                                            : TextId();
+  if (why.empty()) topic.partitions.push_back(std::move(row));
+  else add_damage(found, row.line, hw::Text::of("{0}: {1}"_msg, shown(place_of(topic.name, row.number)), hw::Text::of("import.describe.row_skipped"_msg, why)), place_of(topic.name));
 }
 
 TopicAccount& topic_of(Account& account, std::map<std::string, std::size_t>& places, const std::string& name, const Line& line) {
@@ -53,9 +69,9 @@ TopicAccount& topic_of(Account& account, std::map<std::string, std::size_t>& pla
   return account.topics[it->second];
 }
 
-Account metadata(const Json& doc, const Line& line) {
+Account metadata(const Json& doc, const Line& line, Found& found) {
   Account out;
-  out.source = "kcat -L -J";
+  out.format = Format::kcat_json;
   out.line = line;
   out.live_brokers_known = true;
   for (const Json& b : doc.at("brokers")) {
@@ -70,12 +86,12 @@ Account metadata(const Json& doc, const Line& line) {
     topic.line = line;
     for (const Json& p : t.at("partitions")) {
       PartitionAccount row;
-      row.number = p.at("partition").get<std::int32_t>();
+      row.number = int32_of(p.at("partition"));
       row.leader = BrokerId{std::max(-1, p.value("leader", -1))};
       row.replicas = ids_of(p.at("replicas"));
       row.isr = ids_of(p.at("isrs"));
       row.line = line;
-      if (row.number >= 0 && !row.replicas.empty()) topic.partitions.push_back(std::move(row));
+      add_row(std::move(row), topic, found);
     }
     out.topics.push_back(std::move(topic));
   }
@@ -84,36 +100,42 @@ Account metadata(const Json& doc, const Line& line) {
 
 Account assignment(const Json& doc, const Line& line, bool is_plan, Found& found) {
   Account out;
-  out.source = is_plan ? "proposed reassignment" : "partition assignment";
+  out.format = is_plan ? Format::proposed_assignment : Format::assignment;
   out.line = line;
   out.is_plan = is_plan;
   std::map<std::string, std::size_t> places;
   bool told = false;
+  if (doc.value("version", Json(1)) != 1) out.refusals.push_back({Remark::Kind::error, line, "import.plan.unsupported_version"_msg});
+  if (doc.at("partitions").empty()) out.refusals.push_back({Remark::Kind::error, line, "import.plan.empty"_msg});
   for (const Json& p : doc.at("partitions")) {
     TopicAccount& topic = topic_of(out, places, p.at("topic").get<std::string>(), line);
     PartitionAccount row;
-    row.number = p.at("partition").get<std::int32_t>();
+    row.number = int32_of(p.at("partition"));
     row.replicas = ids_of(p.at("replicas"));
     row.line = line;
-    if (row.number < 0 || row.replicas.empty()) continue;
     if (!told && p.contains("log_dirs") && p.at("log_dirs").size() != row.replicas.size()) {
       told = true;
       found.remarks.push_back({Remark::Kind::warning, line, hw::Text::of("import.json.log_dirs_mismatch"_msg,
                                                                         topic.name, row.number, row.replicas.size(), p.at("log_dirs").size()),
                                place_of(topic.name, row.number)});
+      out.refusals.push_back({Remark::Kind::error, line, "import.plan.log_dirs_mismatch"_msg, place_of(topic.name, row.number)});
     }
-    topic.partitions.push_back(std::move(row));
+    add_row(std::move(row), topic, found);
   }
   return out;
 }
 
-Account log_dirs(const Json& doc, const Line& line) {
+Account log_dirs(const Json& doc, const Line& line, Found& found) {
   Account out;
-  out.source = "kafka-log-dirs";
+  out.format = Format::log_dirs;
   out.line = line;
   for (const Json& b : doc.at("brokers")) {
     out.brokers.emplace_back().id = BrokerId{b.at("broker").get<std::int32_t>()};
-    for (const Json& dir : b.value("logDirs", Json::array()))
+    for (const Json& dir : b.value("logDirs", Json::array())) {
+      if (const Json error = dir.value("error", Json()); error.is_string())
+        found.remarks.push_back({Remark::Kind::problem, line,
+                                 hw::Text::of("import.problem.log_dir_failed"_msg, out.brokers.back().id.v, dir.value("logDir", ""), error.get<std::string>()),
+                                 place_of(out.brokers.back().id)});
       for (const Json& p : dir.value("partitions", Json::array())) {
         // "t-1"; one that is on its way to another directory is there twice.
         const std::string name = p.at("partition").get<std::string>();
@@ -123,43 +145,26 @@ Account log_dirs(const Json& doc, const Line& line) {
         std::int64_t& bytes = out.bytes[{name.substr(0, dash), static_cast<std::int32_t>(number)}];
         bytes = std::max(bytes, p.value("size", std::int64_t{0}));
       }
+    }
   }
   return out;
 }
 
-std::string setting_text(const Json& value) { return value.is_string() ? value.get<std::string>() : value.dump(); }
-
-void strimzi(const Json& doc, const Line& line, Account& out, bool inner = false) {
-  if (!inner && doc.contains("items")) {
-    for (const Json& item : doc.at("items")) strimzi(item, line, out, true);
-    return;
-  }
-  const Json spec = doc.value("spec", Json::object());
-  TopicAccount topic;
-  topic.name = spec.value("topicName", doc.at("metadata").at("name").get<std::string>());
-  topic.line = line;
-  topic.placement = "any";
-  if (spec.contains("partitions")) topic.partition_count = spec.at("partitions").get<std::int64_t>();
-  if (spec.contains("replicas")) topic.replication = spec.at("replicas").get<std::int64_t>();
-  const Json config = spec.value("config", Json::object());
-  for (const auto& [key, value] : config.items()) topic.settings[key] = setting_text(value);
-  out.topics.push_back(std::move(topic));
+/// Kafka's tools print a document as one line, which a terminal wraps anywhere, also inside a string or a number.
+Json parse_document(std::string text) {
+  Json out = Json::parse(text, nullptr, false);
+  if (!out.is_discarded()) return out;
+  std::erase(text, '\n');
+  return Json::parse(text);
 }
 
 bool take(const Json& doc, const Line& line, bool is_plan, Found& found) {
   if (!doc.is_object()) return false;
-  if (doc.contains("brokers") && doc.contains("topics")) found.accounts.push_back(metadata(doc, line));
-  else if (doc.contains("partitions") && doc.contains("version")) found.accounts.push_back(assignment(doc, line, is_plan, found));
-  else if (doc.contains("brokers") && doc.contains("version")) found.accounts.push_back(log_dirs(doc, line));
-  else if (const std::string kind = doc.value("kind", ""); kind == "KafkaTopic" || kind == "KafkaTopicList" || (kind == "List" && doc.contains("items"))) {
-    Account out;
-    out.source = "KafkaTopic";
-    out.line = line;
-    strimzi(doc, line, out);
-    found.accounts.push_back(std::move(out));
-  } else {
-    return false;
-  }
+  if (doc.contains("brokers") && doc.contains("topics")) found.accounts.push_back(metadata(doc, line, found));
+  // A topic inside kcat's output has "partitions" too, and is no reassignment.
+  else if (doc.contains("partitions") && doc.at("partitions").is_array() && !doc.contains("topic")) found.accounts.push_back(assignment(doc, line, is_plan, found));
+  else if (doc.contains("brokers") && doc.contains("version")) found.accounts.push_back(log_dirs(doc, line, found));
+  else return doc.contains("kind") && read_resources(doc.dump(), line, found);
   return true;
 }
 
@@ -176,11 +181,12 @@ void read_json_documents(Text& text, Found& found) {
   }
   for (std::size_t i = 0; i < text.lines.size(); ++i) {
     const std::string_view line = trimmed(text.lines[i]);
+    const bool read_before = text.taken[i];
     if (line.find("roposed partition reassignment") != std::string_view::npos || line.find("urrent partition replica assignment") != std::string_view::npos) {
       is_plan = line.find("roposed") != std::string_view::npos;
       text.taken[i] = true;
     }
-    if (!line.starts_with('{') && !line.starts_with("[{")) continue;
+    if (read_before || (!line.starts_with('{') && !line.starts_with("[{"))) continue;
     std::size_t from = whole.find_first_of("{[", starts[i]), end = end_of(whole, from);
     if (end == kTooDeep) {
       found.remarks.push_back({Remark::Kind::error, text.at(i), hw::Text::of("import.json.unexpected_format"_msg, "nested too deeply")});
@@ -188,7 +194,7 @@ void read_json_documents(Text& text, Found& found) {
     }
     if (end == std::string_view::npos) {
       // Half a document is no document; what looks like one and is something else is left for the others.
-      if (line.find('"') == std::string_view::npos) {
+      if (const std::size_t next = whole.find_first_not_of("{[ \t\n", from); next != std::string::npos && whole[next] != '"') {
         if (++lost > kLostStartsMax) return;
         continue;
       }
@@ -202,16 +208,19 @@ void read_json_documents(Text& text, Found& found) {
       const Line place = text.at(i);
       bool taken = true;
       try {
-        taken = take(Json::parse(whole.substr(from, end - from)), place, is_plan, found);
+        taken = take(parse_document(whole.substr(from, end - from)), place, is_plan, found);
       } catch (const Json::exception& fault) {
-        found.remarks.push_back({Remark::Kind::error, place, hw::Text::of("import.json.unexpected_format"_msg, fault.what())});
+        found.remarks.push_back({Remark::Kind::error, place, hw::Text::of("import.json.unexpected_format"_msg, redact_secrets(fault.what()))});
       }
       for (std::size_t n = i; taken && n <= last; ++n) text.taken[n] = true;
       i = last;
       from = whole.find_first_not_of(" \t,", end);
       if (from == std::string::npos || whole[from] != '{') break;
       end = end_of(whole, from);
-      if (end == std::string_view::npos || end == kTooDeep) break;
+      if (end == std::string_view::npos || end == kTooDeep) {
+        add_damage(found, text.at(i), hw::Text::of("import.json.incomplete"_msg, text.lines.size()));
+        break;
+      }
     }
   }
 }

@@ -1,19 +1,28 @@
 // kcat -L: what one broker has in its memory, brokers and partitions in no order.
-#include <fmt/format.h>
+#include <re2/re2.h>
 
 #include "core/importer/pieces.h"
+#include "core/importer/wrapped.h"
 
 namespace hw::importer {
 namespace {
 
-/// The text between two marks; nothing where one of them is not there.
-std::optional<std::string_view> between(std::string_view line, std::string_view from, std::string_view upto) {
-  const std::size_t begin = line.find(from);
-  if (begin == std::string_view::npos) return std::nullopt;
-  line.remove_prefix(begin + from.size());
-  const std::size_t end = upto.empty() ? line.size() : line.find(upto);
-  if (end == std::string_view::npos) return std::nullopt;
-  return trimmed(line.substr(0, end));
+bool starts_kcat_record(std::string_view line) {
+  static const RE2 kStart(R"(^\s*(Metadata for |\d+ (brokers|topics):|broker \d+ at|topic "|partition \d))");
+  return RE2::PartialMatch(std::string(line), kStart);
+}
+
+std::optional<PartitionAccount> read_kcat_row(const std::string& line) {
+  // A broker's error stands behind the list.
+  static const RE2 kRow(R"(\s*partition\s*(\d+),\s*leader\s*(-?\d+),\s*replicas:\s*([\d,]*\d),\s*isrs:\s*([\d,]*\d)?(?:,\s*(?:Broker|Local):[a-zA-Z .]*)?\s*)");
+  PartitionAccount row;
+  std::int32_t leader = -1;
+  std::string replicas, isr;
+  if (!RE2::FullMatch(line, kRow, &row.number, &leader, &replicas, &isr)) return std::nullopt;
+  row.leader = BrokerId{std::max(-1, leader)};
+  row.replicas = read_ids(replicas).value_or(std::vector<BrokerId>());
+  row.isr = read_ids(isr);
+  return !row.replicas.empty() && row.isr && is_consistent(row) ? std::optional(row) : std::nullopt;
 }
 
 class Kcat {
@@ -22,77 +31,74 @@ class Kcat {
 
   void read() {
     for (std::size_t i = 0; i < text_.lines.size(); ++i)
-      if (!text_.taken[i]) text_.taken[i] = take(trimmed(text_.lines[i]), i);
+      if (!text_.taken[i]) text_.take(i, take(trimmed(text_.lines[i]), i));
+    check_counts();
   }
 
  private:
-  bool take(std::string_view line, std::size_t i) {
-    if (line.starts_with("Metadata for ") && line.find("(from broker ") != std::string_view::npos) {
-      Account fresh;
-      fresh.source = "kcat -L";
-      fresh.line = text_.at(i);
-      fresh.live_brokers_known = true;
-      found_.accounts.push_back(std::move(fresh));
+  /// Each of these returns the number of lines that it read.
+  std::size_t take(std::string_view line, std::size_t i) {
+    if (line.starts_with("Metadata for ")) {
+      const Rejoined whole = rejoin(text_, i, {starts_kcat_record, [](const std::string& text) { return RE2::FullMatch(text, R"(.*\(from\s*broker.*\):\s*)"); }});
+      if (whole.lines == 0 && line.find("(from broker ") == std::string_view::npos) return 0;
+      check_counts();
+      add_account(found_, Format::kcat, text_.at(i)).live_brokers_known = true;
       open_ = true;
-      return true;
+      brokers_ = topics_ = -1;
+      return std::max<std::size_t>(whole.lines, 1);
     }
-    if (!open_) return false;
-    std::int64_t number = 0;
-    if (line.ends_with(" brokers:") || line.ends_with(" topics:")) return read_number(line.substr(0, line.find(' ')), number);
+    if (!open_) return 0;
+    if (line.ends_with(" brokers:") || line.ends_with(" topics:")) return read_number(line.substr(0, line.find(' ')), line.ends_with(" topics:") ? topics_ : brokers_) ? 1 : 0;
     if (line.starts_with("broker ")) return take_broker(line);
-    if (line.starts_with("topic \"")) return take_topic(line, i);
-    if (line.starts_with("partition ")) return take_partition(line, i);
-    return false;
+    if (line.starts_with("topic \"")) return take_topic(i);
+    if (line.starts_with("partition ")) return take_partition(i);
+    return 0;
   }
 
-  bool take_broker(std::string_view line) {
+  std::size_t take_broker(std::string_view line) {
+    static const RE2 kBroker(R"(^broker (\d+) at\s*(\S*))");
     BrokerAccount b;
-    const auto id = between(line, "broker ", " at ");
-    if (!id || !read_id(*id, b.id)) return false;
-    b.host = std::string(line.substr(line.find(" at ") + 4));
-    if (const std::size_t mark = b.host.find(" ("); mark != std::string::npos) b.host.resize(mark);
+    if (!RE2::PartialMatch(std::string(line), kBroker, &b.id.v, &b.host)) return 0;
     found_.accounts.back().brokers.push_back(std::move(b));
-    return true;
+    return 1;
   }
 
-  bool take_topic(std::string_view line, std::size_t i) {
-    const auto name = between(line, "topic \"", "\"");
-    if (!name) return false;
+  std::size_t take_topic(std::size_t i) {
+    static const RE2 kTopic(R"re(^\s*topic\s*"([^"\s]+)"\s*with\s*(\d+)\s*partitions:)re");
     TopicAccount t;
-    t.name = std::string(*name);
-    t.line = text_.at(i);
     std::int64_t count = 0;
-    if (const auto partitions = between(line, "\" with ", " partitions"); partitions && read_number(*partitions, count)) t.partition_count = count;
+    const Rejoined whole = rejoin(text_, i, {starts_kcat_record, [&](const std::string& text) { return RE2::PartialMatch(text, kTopic, &t.name, &count); }, Wrapping::Choose::shortest});
+    if (whole.lines == 0) return 0;
+    t.line = text_.at(i);
+    t.partition_count = count;
     found_.accounts.back().topics.push_back(std::move(t));
-    return true;
+    return whole.lines;
   }
 
-  bool take_partition(std::string_view line, std::size_t i) {
-    if (found_.accounts.back().topics.empty()) return false;
-    PartitionAccount row;
+  std::size_t take_partition(std::size_t i) {
+    const Rejoined whole = rejoin(text_, i, {starts_kcat_record, [](const std::string& text) { return read_kcat_row(text).has_value(); }});
+    if (whole.lines == 0 || found_.accounts.back().topics.empty()) return 0;
+    PartitionAccount row = *read_kcat_row(whole.text);
     row.line = text_.at(i);
-    std::int64_t number = 0;
-    const auto which = between(line, "partition ", ","), leader = between(line, "leader ", ", replicas"), replicas = between(line, "replicas: ", ", isrs");
-    auto isrs = between(line, "isrs: ", "");
-    if (!which || !read_number(*which, number) || !leader || !replicas || !isrs) return false;
-    // A broker's error stands behind the list.
-    if (const std::size_t error = isrs->find_first_not_of("0123456789,"); error != std::string_view::npos) *isrs = isrs->substr(0, error);
-    while (isrs->ends_with(',')) isrs->remove_suffix(1);
-    row.number = static_cast<std::int32_t>(number);
-    BrokerId id = kNoBroker;
-    (void)read_id(*leader, id);
-    row.leader = id;
-    const auto all = read_ids(*replicas);
-    row.isr = read_ids(*isrs);
-    if (!all || all->empty() || !row.isr) return false;
-    row.replicas = *all;
+    const std::size_t next = i + whole.lines;
+    const bool list_goes_on = next < text_.lines.size() && RE2::FullMatch(text_.lines[next], R"(\s*[\d,]+\s*)");
+    if (row.isr->size() < row.replicas.size() && (list_goes_on || text_.may_be_cut_at(next - 1))) add_damage(found_, row.line, "import.row_may_be_cut"_msg);
     found_.accounts.back().topics.back().partitions.push_back(std::move(row));
-    return true;
+    return whole.lines;
+  }
+
+  /// kcat announces how many brokers, topics and partitions follow.
+  void check_counts() {
+    if (!open_) return;
+    const Account& account = found_.accounts.back();
+    if (brokers_ != std::ssize(account.brokers) || topics_ != std::ssize(account.topics)) add_damage(found_, account.line, "import.kcat.incomplete"_msg);
+    for (const TopicAccount& t : account.topics) check_row_count(t, found_);
   }
 
   Text& text_;
   Found& found_;
   bool open_ = false;
+  std::int64_t brokers_ = -1, topics_ = -1;  // as announced
 };
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/base/words.h"
+#include "core/importer/pieces.h"
 #include "core/remote/client.h"
 #include "core/remote/survey.h"
 
@@ -10,7 +11,9 @@ namespace hw::importer {
 
 Account account_of(const remote::Seen& seen, const std::string& source) {
   Account out;
-  out.source = "running cluster";
+  out.format = Format::running_cluster;
+  for (const std::int32_t id : seen.voters) out.voters.emplace_back(id);
+  for (const std::int32_t id : seen.silent_voters) out.silent.emplace_back(id);
   out.line = {source, 0};
   out.live_brokers_known = true;
   for (const auto& [id, b] : seen.brokers) {
@@ -26,6 +29,8 @@ Account account_of(const remote::Seen& seen, const std::string& source) {
     topic.name = name;
     topic.line = out.line;
     topic.settings = t->settings;
+    topic.settings_known = t->settings_known;
+    topic.partition_count = std::ssize(t->partitions);
     for (std::size_t i = 0; i < t->partitions.size(); ++i) {
       const remote::SeenPartition& p = t->partitions[i];
       if (!p.replicas.empty())
@@ -36,13 +41,10 @@ Account account_of(const remote::Seen& seen, const std::string& source) {
   return out;
 }
 
-Status read_cluster(const std::string& bootstrap, const std::string& config, Found& found) {
-  remote::SecurityRef security;
-  if (!config.empty()) {
-    const Result<remote::ClientProperties> properties = remote::load_client_properties(config);
-    if (!properties.ok()) return properties.error();
-    security = properties.value().security;
-  }
+Status read_cluster(const std::string& bootstrap, const std::string& config, Found& found, const std::string& token_command) {
+  const Result<remote::ClientProperties> properties = remote::load_client_properties(config, token_command);
+  if (!properties.ok()) return properties.error();
+  const remote::SecurityRef security = properties.value().security;
   const Result<std::vector<remote::Address>> addresses = remote::read_addresses(bootstrap);
   if (!addresses.ok()) return addresses.error();
   Result<remote::Client> client = remote::Client::connect(addresses.value(), {.security = security});
@@ -52,12 +54,27 @@ Status read_cluster(const std::string& bootstrap, const std::string& config, Fou
   if (const Status fine = client.value().wait(see_cluster(broker, std::nullopt, seen)); !fine.ok()) return fine;
   const std::string source = shown(client.value().address());
   const auto missing = [&](TextId what, const Status& asked) {
-    if (!asked.ok()) found.remarks.push_back({Remark::Kind::missing, {source, 0}, hw::Text::of("import.live.not_returned"_msg, what, asked.error().text)});
+    if (asked.ok()) return;
+    // What this Kafka version or these credentials never show is a limit of the input. A request that failed is damage.
+    const ErrorCode code = asked.error().code;
+    const bool withheld = code == ErrorCode::UNSUPPORTED_VERSION || code == ErrorCode::CLUSTER_AUTHORIZATION_FAILED || code == ErrorCode::TOPIC_AUTHORIZATION_FAILED;
+    found.remarks.push_back({withheld ? Remark::Kind::assumption : Remark::Kind::missing, {source, 0}, hw::Text::of("import.live.not_returned"_msg, what, asked.error().text)});
   };
   missing("import.live.topic_settings"_msg, client.value().wait(see_settings(broker, names_in(seen), seen)));
   missing("import.live.eligible_leader_replicas"_msg, client.value().wait(see_eligible(broker, seen)));
-  missing("import.live.reassignments"_msg, client.value().wait(see_moving(broker, seen)));
+  Status moving = client.value().wait(see_moving(broker, seen));
+  // With ZooKeeper only the controller knows of reassignments.
+  if (const auto controller = seen.brokers.find(seen.changes_by); !moving.ok() && moving.error().code == ErrorCode::NOT_CONTROLLER && controller != seen.brokers.end()) {
+    Result<remote::Client> other = remote::Client::connect({controller->second.told}, {.security = security});
+    moving = other.ok() ? other.value().wait(see_moving(other.value().connection(), seen)) : Status(other.error());
+  }
+  missing("import.live.reassignments"_msg, moving);
+  if (const Result<remote::QuorumPulse> quorum = client.value().wait(see_quorum(broker, seen)); !quorum.ok() && quorum.error().code != ErrorCode::UNSUPPORTED_VERSION)
+    missing("import.live.quorum"_msg, quorum.error());
+  for (const auto& [id, count] : seen.offline_replicas)
+    found.remarks.push_back({Remark::Kind::problem, {source, 0}, hw::Text::of("import.problem.broker_has_offline_replicas"_msg, id.v, count), place_of(id)});
   found.accounts.push_back(account_of(seen, source));
+  for (const TopicAccount& topic : found.accounts.back().topics) check_row_count(topic, found);
   return Done{};
 }
 

@@ -14,6 +14,6 @@ Account account_of(const remote::Seen& seen, const std::string& source);
 
 /// `bootstrap`: "host:9092,other:9092"; `config`: path of a client.properties, or empty. Blocks, with a limit; any thread. Asks nothing that would change the cluster: no topic
 /// comes into being. Adds an account, and a remark for each question that the cluster did not answer. Errors: nobody answers.
-Status read_cluster(const std::string& bootstrap, const std::string& config, Found& found);
+Status read_cluster(const std::string& bootstrap, const std::string& config, Found& found, const std::string& token_command = {});
 
 }  // namespace hw::importer

@@ -3,55 +3,50 @@
 #include <map>
 #include <set>
 
+#include <re2/re2.h>
+
 #include "core/importer/pieces.h"
+#include "core/importer/wrapped.h"
 
 namespace hw::importer {
 namespace {
 
-std::vector<std::string> columns(std::string_view line) {
-  std::vector<std::string> out;
-  std::string_view rest = trimmed(line);
-  while (!rest.empty()) {
-    const std::size_t end = rest.find_first_of(" \t");
-    out.emplace_back(rest.substr(0, end));
-    rest = end == std::string_view::npos ? std::string_view() : trimmed(rest.substr(end));
-  }
-  return out;
-}
+constexpr std::string_view kObservers = "CurrentObservers:", kVoters = "CurrentVoters:";
 
 /// "CurrentObservers: [0,1,2]", or since 3.9 [{"id": 0, ...}]
-bool take_observers(std::string_view line, const Line& place, Found& found) {
-  constexpr std::string_view kObservers = "CurrentObservers:", kVoters = "CurrentVoters:";
+std::optional<std::vector<BrokerId>> read_nodes(const std::string& line) {
+  const std::string_view list = trimmed(std::string_view(line).substr(line.find(':') + 1));
+  if (!list.starts_with('[') || !list.ends_with(']')) return std::nullopt;
+  if (list.find('{') == std::string_view::npos) return read_ids(list.substr(1, list.size() - 2));
+  if (!list.ends_with("}]")) return std::nullopt;
+  static const RE2 kId(R"(\{\s*"id"\s*:\s*(\d+)\s*[,}])");
+  std::vector<BrokerId> out;
+  re2::StringPiece rest(list.data(), list.size());
+  for (BrokerId id; RE2::FindAndConsume(&rest, kId, &id.v);) out.push_back(id);
+  return std::ssize(out) == std::count(list.begin(), list.end(), '{') ? std::optional(out) : std::nullopt;
+}
+
+/// Returns the number of lines that it read.
+std::size_t take_nodes(const Text& text, std::size_t i, Found& found) {
+  const std::string_view line = trimmed(text.lines[i]);
   const bool voters = line.starts_with(kVoters);
-  if (!voters && !line.starts_with(kObservers)) return false;
-  line = trimmed(line.substr(voters ? kVoters.size() : kObservers.size()));
-  Account account;
-  account.source = "kafka-metadata-quorum";
-  account.line = place;
-  account.live_brokers_known = true;
-  if (line.find("\"id\"") != std::string_view::npos) {
-    for (std::size_t at = line.find("\"id\""); at != std::string_view::npos; at = line.find("\"id\"", at + 1)) {
-      const std::string_view rest = trimmed(line.substr(std::min(line.size(), line.find(':', at) + 1)));
-      BrokerId id;
-      if (read_id(rest.substr(0, rest.find_first_of(",} ")), id)) account.brokers.emplace_back().id = id;
-    }
-  } else if (line.size() >= 2) {
-    const auto ids = read_ids(line.substr(1, line.size() - 2));
-    if (!ids) return false;
-    for (const BrokerId id : *ids) account.brokers.emplace_back().id = id;
+  if (!voters && !line.starts_with(kObservers)) return 0;
+  constexpr std::size_t kLinesMax = 2000;
+  const Rejoined whole = rejoin(text, i, {[](std::string_view next) { return trimmed(next).starts_with(kObservers); },
+                                          [](const std::string& joined) { return read_nodes(joined).has_value(); }, Wrapping::Choose::shortest, kLinesMax});
+  if (whole.lines == 0) {
+    add_damage(found, text.at(i), "import.quorum.unreadable"_msg);
+    return 1;
   }
-  if (!voters) {
-    const auto& before = found.accounts;
-    if (!before.empty() && before.back().source == account.source && before.back().brokers.empty()) account.also_alive = before.back().also_alive;
-    found.accounts.push_back(std::move(account));
-    return true;
+  const std::vector<BrokerId> ids = *read_nodes(whole.text);
+  Account& account = voters ? add_account(found, Format::metadata_quorum, text.at(i)) : account_for(found, Format::metadata_quorum, text.at(i));
+  if (voters) {
+    account.voters = ids;
+  } else {
+    account.live_brokers_known = true;
+    for (const BrokerId id : ids) account.brokers.emplace_back().id = id;
   }
-  // A voter may be a broker too, or a controller alone: that is for other texts to say.
-  for (const BrokerAccount& b : account.brokers) account.also_alive.push_back(b.id);
-  account.brokers.clear();
-  account.live_brokers_known = false;
-  found.accounts.push_back(std::move(account));
-  return true;
+  return whole.lines;
 }
 
 class Groups {
@@ -59,7 +54,8 @@ class Groups {
   explicit Groups(Found& found) : found_(found) {}
 
   bool take(std::string_view line, const Line& place) {
-    const std::vector<std::string> words = columns(line);
+    if (columns_.empty() && !line.starts_with("GROUP")) return false;
+    const std::vector<std::string> words = columns_of(line);
     if (words.size() > 3 && words[0] == "GROUP" && words[1] == "TOPIC") {
       columns_.clear();
       for (std::size_t i = 0; i < words.size(); ++i) columns_[words[i]] = i;
@@ -80,7 +76,8 @@ class Groups {
 
  private:
   GroupAccount& group_of(const std::string& name, const Line& place) {
-    Account& account = account_for(found_, "kafka-consumer-groups", place);
+    Account& account = account_for(found_, Format::consumer_groups, place);
+    if (account.groups.empty()) places_.clear();
     const auto [it, fresh] = places_.try_emplace(name, account.groups.size());
     if (fresh) account.groups.emplace_back().name = name;
     return account.groups[it->second];
@@ -95,12 +92,16 @@ class Groups {
 void read_quorum_and_groups(Text& text, Found& found) {
   static constexpr std::string_view kStatus[] = {"ClusterId:", "LeaderId:", "LeaderEpoch:", "HighWatermark:", "MaxFollowerLag:", "MaxFollowerLagTimeMs:"};
   Groups groups(found);
+  std::optional<Line> without_voters;  // where a status begins whose voters have not come yet
   for (std::size_t i = 0; i < text.lines.size(); ++i) {
     if (text.taken[i]) continue;
     const std::string_view line = trimmed(text.lines[i]);
     const bool status = std::any_of(std::begin(kStatus), std::end(kStatus), [&](std::string_view label) { return line.starts_with(label); });
-    text.taken[i] = status || take_observers(line, text.at(i), found) || groups.take(line, text.at(i));
+    if (line.starts_with("LeaderId:") || line.starts_with("ClusterId:")) without_voters = text.at(i);
+    if (line.starts_with(kVoters)) without_voters.reset();
+    text.take(i, status || groups.take(line, text.at(i)) ? 1 : take_nodes(text, i, found));
   }
+  if (without_voters) add_damage(found, *without_voters, "import.quorum.unreadable"_msg);
 }
 
 }  // namespace hw::importer

@@ -1,21 +1,14 @@
-// topicctl's topics and Strimzi's KafkaTopic: topics that are wanted, not the state of any.
+// YAML documents anywhere in a text. Of these, topicctl's topics and Strimzi's KafkaTopic are topics that are wanted, not the state of any.
 #include <algorithm>
 
-#include <fmt/format.h>
 #include <yaml-cpp/yaml.h>
 
 #include "core/base/words.h"
 #include "core/importer/pieces.h"
+#include "core/importer/yaml_nodes.h"
 
 namespace hw::importer {
 namespace {
-
-std::string text_of(const YAML::Node& node) { return node && node.IsScalar() ? node.as<std::string>() : std::string(); }
-
-std::optional<std::int64_t> number_of(const YAML::Node& node) {
-  std::int64_t out = 0;
-  return read_number(text_of(node), out) ? std::optional(out) : std::nullopt;
-}
 
 void take_placement(const YAML::Node& placement, TopicAccount& topic) {
   if (!placement.IsMap()) return;
@@ -38,10 +31,17 @@ bool take(const YAML::Node& doc, const Line& line, Found& found, bool inner = fa
     for (const YAML::Node& item : doc["items"]) any = take(item, line, found, true) || any;
     return any;
   }
-  const YAML::Node spec = doc["spec"];
-  if (!spec || !spec.IsMap()) return false;
-  const bool strimzi = text_of(doc["kind"]) == "KafkaTopic", topicctl = doc["meta"] && spec["placement"];
-  if (!strimzi && !topicctl) return false;
+  if (doc["services"]) return read_compose(doc, line, found);
+  const std::string kind = text_of(doc["kind"]);
+  if (kind == "Kafka" || kind == "KafkaNodePool") return read_strimzi_cluster(doc, line, found);
+  const YAML::Node spec = child_of(doc, {"spec"});
+  const bool strimzi = kind == "KafkaTopic", topicctl = doc["meta"] && spec.IsMap() && spec["placement"];
+  if (!strimzi && !topicctl && !kind.empty() && doc["apiVersion"]) {
+    // Another Kubernetes resource. Its lines are not shown, because it may be a Secret.
+    found.remarks.push_back({Remark::Kind::ignored, line, "kind: " + kind});
+    return true;
+  }
+  if ((!strimzi && !topicctl) || !spec.IsMap()) return false;
   TopicAccount topic;
   topic.line = line;
   topic.partition_count = number_of(spec["partitions"]);
@@ -59,37 +59,52 @@ bool take(const YAML::Node& doc, const Line& line, Found& found, bool inner = fa
     if (const auto minutes = number_of(spec["retentionMinutes"])) topic.settings["retention.ms"] = std::to_string(*minutes * 60000);
   }
   if (topic.name.empty()) return false;
-  account_for(found, strimzi ? "KafkaTopic" : "topicctl", line).topics.push_back(std::move(topic));
+  if ((spec["partitions"] && !topic.partition_count) || (spec[strimzi ? "replicas" : "replicationFactor"] && !topic.replication))
+    add_damage(found, line, hw::Text::of("import.yaml.invalid_count"_msg, topic.name), place_of(topic.name));
+  account_for(found, strimzi ? Format::kafka_topic : Format::topicctl, line).topics.push_back(std::move(topic));
   return true;
 }
 
-bool is_beginning(const std::string& line) {
-  return line.starts_with("apiVersion:") || line.starts_with("kind:") || line.starts_with("meta:") || line.starts_with("metadata:") || line.starts_with("items:") || line.starts_with("spec:");
+bool is_beginning(std::string_view line) {
+  static constexpr std::string_view kKeys[] = {"apiVersion:", "kind:", "meta:", "metadata:", "items:", "spec:", "services:", "version:", "x-", "networks:", "volumes:"};
+  return std::any_of(std::begin(kKeys), std::end(kKeys), [&](std::string_view key) { return trimmed(line).starts_with(key); });
+}
+
+bool ends_document(std::string_view line, std::size_t indent) {
+  const std::string_view text = trimmed(line);
+  return line.substr(std::min(indent, line.size())).starts_with("---") || text.starts_with("```") || (!text.empty() && !text.starts_with('#') && line.find_first_not_of(' ') < indent);
 }
 
 }  // namespace
 
+bool read_resources(const std::string& document, const Line& line, Found& found) {
+  try {
+    const YAML::Node doc = YAML::Load(document);
+    if (const Status sound = check_document(doc, document.size()); !sound.ok()) {
+      found.remarks.push_back({Remark::Kind::error, line, hw::Text::of("import.yaml.invalid"_msg, sound.error().text)});
+      return true;
+    }
+    return take(doc, line, found);
+  } catch (const YAML::Exception& fault) {
+    // Its lines are left for other readers.
+    found.remarks.push_back({Remark::Kind::error, {line.file, line.number + std::max(0, fault.mark.line)}, hw::Text::of("import.yaml.invalid"_msg, fault.msg)});
+    return false;
+  }
+}
+
 void read_yaml(Text& text, Found& found) {
-  const bool likely = std::any_of(text.lines.begin(), text.lines.end(), [](const std::string& l) { return l.starts_with("spec:") || l.starts_with("items:"); });
+  const bool likely = std::any_of(text.lines.begin(), text.lines.end(), [](const std::string& l) { return trimmed(l).starts_with("spec:") || trimmed(l).starts_with("items:") || trimmed(l) == "services:"; });
   if (!likely) return;
-  std::size_t first = 0;
-  while (first < text.lines.size()) {
+  for (std::size_t first = 0; first < text.lines.size(); ++first) {
     // Other texts may stand before it.
-    while (first < text.lines.size() && !text.lines[first].starts_with("---") && !is_beginning(text.lines[first])) ++first;
+    if (text.taken[first] || !is_beginning(text.lines[first])) continue;
+    const std::size_t indent = text.lines[first].find_first_not_of(' ');
     std::string document;
     std::size_t end = first;
-    for (; end < text.lines.size() && !text.lines[end].starts_with("---"); ++end) (document += text.taken[end] ? "" : text.lines[end]) += '\n';
-    const Line line = text.at(first);
-    try {
-      if (take(YAML::Load(document), line, found))
-        for (std::size_t i = first; i < end; ++i) text.taken[i] = true;
-    } catch (const YAML::Exception& fault) {
-      // Its lines are left for other readers.
-      const Line where{text.file, line.number + std::max(0, fault.mark.line)};
-      found.remarks.push_back({Remark::Kind::error, where, hw::Text::of("import.yaml.invalid"_msg, fault.msg)});
-    }
-    if (end < text.lines.size()) text.taken[end] = true;
-    first = end + 1;
+    for (; end < text.lines.size() && !ends_document(text.lines[end], indent); ++end)
+      (document += text.taken[end] || text.lines[end].find_first_not_of(' ') < indent ? "" : text.lines[end].substr(std::min(indent, text.lines[end].size()))) += '\n';
+    if (read_resources(document, text.at(first), found)) text.take(first, end - first);
+    first = end - 1;
   }
 }
 

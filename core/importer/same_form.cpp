@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "core/importer/pieces.h"
+#include "core/importer/read.h"
 #include "core/importer/rows_in_json.h"
 
 namespace hw::importer {
@@ -22,9 +23,9 @@ struct Change {
 
 bool is_of(const Account& account, std::string_view form) {
   if (form == "original") return true;
-  if (form == "kcat") return account.source.starts_with("kcat");
-  if (form == "describe") return account.source == "kafka-topics --describe";
-  return account.source == "partition assignment" || account.source == "proposed reassignment";
+  if (form == "kcat") return account.format == Format::kcat || account.format == Format::kcat_json;
+  if (form == "describe") return account.format == Format::describe;
+  return account.format == Format::assignment || account.format == Format::proposed_assignment;
 }
 
 bool tells(const PartitionAccount& row, const LayoutPartition& p) {
@@ -59,21 +60,22 @@ class Edits {
 /// One text with its accounts.
 class Rewriter {
  public:
-  Rewriter(const Source& source, const std::map<Name, Change>& changes, std::set<Name>& told) : text_(source.text), changes_(changes), told_(told), edits_(source.text) {
+  Rewriter(const std::string& text, const std::map<Name, Change>& changes) : text_(text), changes_(changes), edits_(text) {
     lines_.push_back(0);
     for (std::size_t at = text_.find('\n'); at != std::string::npos; at = text_.find('\n', at + 1)) lines_.push_back(at + 1);
   }
 
   void look_at(const Account& account) {
     if (account.is_plan) return;
-    const bool json = account.source == "kcat -L -J" || account.source == "partition assignment";
+    const bool json = account.format == Format::kcat_json || account.format == Format::assignment;
     if (json) return in_json(account);
+    if (account.format != Format::describe && account.format != Format::kcat) return;
     for (const TopicAccount& topic : account.topics) {
-      if (account.source.starts_with("kafka-topics")) header(topic);
+      if (account.format == Format::describe) header(topic);
       for (const PartitionAccount& row : topic.partitions) {
         const Change* change = change_of(topic.name, row);
         if (change == nullptr) continue;
-        if (account.source == "kcat -L") kcat(row.line, *change);
+        if (account.format == Format::kcat) kcat(row.line, *change);
         else describe(topic.name, row, *change);
       }
     }
@@ -85,7 +87,6 @@ class Rewriter {
   const Change* change_of(const std::string& topic, const PartitionAccount& row) {
     const auto it = changes_.find({topic, row.number});
     if (it == changes_.end() || !tells(row, *it->second.before)) return nullptr;
-    told_.insert(it->first);
     return &it->second;
   }
 
@@ -212,7 +213,6 @@ class Rewriter {
 
   const std::string& text_;
   const std::map<Name, Change>& changes_;
-  std::set<Name>& told_;
   Edits edits_;
   std::vector<std::size_t> lines_;
   std::set<int> documents_;
@@ -228,6 +228,16 @@ std::map<Name, Change> changes_of(const Layout& before, const Layout& after) {
       if (p != nullptr && !(*p == t.partitions[i])) out[{t.name, number}] = {&t.partitions[i], p};
     }
   return out;
+}
+
+/// Reads the edited text again, because an edit misses a row that is wrapped or otherwise unusual.
+void collect_changed(const std::string& edited, const std::map<Name, Change>& changes, std::set<Name>& told) {
+  Found again;
+  read_text(edited, "", again);
+  for (const Account& account : again.accounts)
+    for (const TopicAccount& topic : account.topics)
+      for (const PartitionAccount& row : topic.partitions)
+        if (const auto it = changes.find({topic.name, row.number}); !account.is_plan && it != changes.end() && tells(row, *it->second.after)) told.insert(it->first);
 }
 
 }  // namespace
@@ -248,14 +258,17 @@ std::optional<std::string> in_same_form(const Found& found, std::string_view for
   for (const Source& source : found.texts) {
     if (form != "original" && !files.contains(source.file)) continue;
     any = true;
+    const std::string& text = source.decoded && (form != "original" || !changes.empty()) ? *source.decoded : source.text;
     if (changes.empty()) {
-      out += source.text;
+      out += text;
       continue;
     }
-    Rewriter rewriter(source, changes, told);
+    Rewriter rewriter(text, changes);
     for (const Account& account : found.accounts)
       if (account.line.file == source.file) rewriter.look_at(account);
-    out += rewriter.done();
+    const std::string edited = rewriter.done();
+    collect_changed(edited, changes, told);
+    out += edited;
   }
   return any && told.size() == changes.size() ? std::optional(out) : std::nullopt;
 }

@@ -8,9 +8,11 @@
 
 #include "core/base/words.h"
 #include "core/importer/advice.h"
+#include "core/importer/join_parts.h"
 #include "core/importer/plan.h"
 #include "core/importer/read.h"
 #include "core/importer/read_live.h"
+#include "core/importer/reassign_tool.h"
 #include "core/importer/told.h"
 #include "core/scenario/words/command_text.h"
 
@@ -24,6 +26,8 @@ Kind kind_of(Remark::Kind kind) {
     case Remark::Kind::error: return Kind::error;
     case Remark::Kind::warning: return Kind::warning;
     case Remark::Kind::missing: return Kind::missing;
+    case Remark::Kind::assumption: return Kind::assumption;
+    case Remark::Kind::problem: return Kind::problem;
     case Remark::Kind::ignored: break;
   }
   return Kind::ignored;
@@ -35,7 +39,7 @@ void add_differences(const Found& found, api::Imported& out) {
     out.remarks.push_back({Kind::differs, shown(d.partition), fmt::format("{} \xE2\x89\xA0 {}", d.first, d.second), d.partition});
     for (const std::size_t i : d.accounts) {
       if (told.insert(i).second)
-        out.choices.push_back({i + 1, fmt::format("{}, {}", shown(found.accounts[i].line), found.accounts[i].source)});
+        out.choices.push_back({i + 1, fmt::format("{}, {}", shown(found.accounts[i].line), name_of(found.accounts[i].format))});
     }
   }
   std::sort(out.choices.begin(), out.choices.end(), [](const auto& a, const auto& b) { return a.number < b.number; });
@@ -50,16 +54,22 @@ Looked look(const api::ImportWanted& wanted) {
   if (!wanted.text.empty() || (wanted.files.empty() && wanted.from.empty())) read_text(wanted.text, "", out.found);
   for (const std::string& file : wanted.files) read_file(file, out.found);
   if (!wanted.from.empty())
-    if (const Status asked = read_cluster(wanted.from, wanted.config, out.found); !asked) out.found.remarks.push_back({Remark::Kind::error, {}, asked.error().text});
+    if (const Status asked = read_cluster(wanted.from, wanted.config, out.found, wanted.token_command); !asked) out.found.remarks.push_back({Remark::Kind::error, {}, asked.error().text});
   out.layout = join(out.found, {wanted.take, wanted.as_meant});
   api::Imported& told = out.told;
   told.brokers = out.layout.brokers.size();
   told.down = static_cast<std::size_t>(std::count_if(out.layout.brokers.begin(), out.layout.brokers.end(), [](const LayoutBroker& b) { return b.down; }));
   told.topics = out.layout.topics.size();
   told.partitions = out.layout.partition_count();
-  for (const auto* remarks : {&out.found.remarks, &out.layout.remarks})
-    for (const Remark& r : *remarks) told.remarks.push_back({kind_of(r.kind), r.line.number == 0 && r.line.file.empty() ? shown(r.about) : shown(r.line), r.text, r.about});
+  add_quorum_assumption(out.layout, false);
+  for (const Remark& r : remarks_of(out.found, out.layout)) {
+    told.remarks.push_back({kind_of(r.kind), r.line.number == 0 && r.line.file.empty() ? shown(r.about) : shown(r.line), r.text, r.about});
+    told.complete = told.complete && !r.is_damage();
+  }
   for (const Advice& a : advice_on(out.layout)) told.remarks.push_back({Kind::advice, shown(a.place), a.text, a.place});
+  const std::vector<Remark> refusals = plan_refusals(out.found, out.layout);
+  for (const Remark& r : refusals) add_about(r.about, Kind::error, r.text, told.plan.impossible);
+  if (!refusals.empty()) out.layout.plan.clear();
   const Result<std::vector<Plan::Stuck>> stuck = add_goals(out.layout, wanted.goals);
   if (!stuck.ok()) add_about({}, Kind::error, stuck.error().text, told.plan.impossible);
   else
@@ -67,6 +77,10 @@ Looked look(const api::ImportWanted& wanted) {
   if (wanted.throttle_bytes_per_s > 0)
     for (cmd::Reassign& one : out.layout.plan) one.throttle_bytes_per_s = wanted.throttle_bytes_per_s;
   tell_plan(out.layout, wanted, told);
+  if (!told.complete && !wanted.goals.empty()) {
+    told.plan.parts.clear();
+    told.plan.impossible.insert(told.plan.impossible.begin(), {Kind::error, {}, "import.plan.input_incomplete"_msg});
+  }
   out.layout.plan_begins = wanted.under_way;
   for (const cmd::Reassign& one : out.layout.plan)
     add_about(place_of(one.partition.topic, one.partition.partition), Kind::plan, hw::Text::of("import.plan.target_replicas"_msg, hw::join(one.replicas)), told.remarks);

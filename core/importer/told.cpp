@@ -27,13 +27,10 @@ const char* word(Remark::Kind kind) {
     case Remark::Kind::warning: return "warning";
     case Remark::Kind::missing: return "missing";
     case Remark::Kind::error: return "error";
+    case Remark::Kind::assumption: return "assumption";
+    case Remark::Kind::problem: return "problem";
   }
   return "";
-}
-
-void add(std::string& out, const std::vector<Remark>& remarks, Remark::Kind kind) {
-  for (const Remark& r : remarks)
-    if (r.kind == kind) out += fmt::format("{}: {}: {}\n", shown(r.line), word(kind), r.text);
 }
 
 }  // namespace
@@ -42,15 +39,19 @@ std::string told(const Found& found, const Layout& layout) {
   std::vector<BrokerId> down;
   for (const LayoutBroker& b : layout.brokers)
     if (b.down) down.push_back(b.id);
-  std::string out = fmt::format("{}{}, {}, {}\n", counted(layout.brokers.size(), "broker"), down.empty() ? "" : fmt::format(" ({} down: {})", down.size(), hw::join(down)),
-                                counted(layout.topics.size(), "topic"), counted(layout.partition_count(), "partition"));
-  for (const Account& a : found.accounts) out += fmt::format("{}: {}\n", shown(a.line), a.source);
-  for (const Remark::Kind kind : {Remark::Kind::error, Remark::Kind::warning, Remark::Kind::missing, Remark::Kind::ignored}) {
-    add(out, found.remarks, kind);
-    add(out, layout.remarks, kind);
+  std::string out = fmt::format("{}{}, {}, {}{}\n", counted(layout.brokers.size(), "broker"), down.empty() ? "" : fmt::format(" ({} down: {})", down.size(), hw::join(down)),
+                                counted(layout.topics.size(), "topic"), counted(layout.partition_count(), "partition"),
+                                layout.voters.empty() ? "" : ", " + counted(layout.voters.size(), "controller"));
+  std::string problems, rest;
+  for (const Account& a : found.accounts) rest += fmt::format("{}: {}\n", shown(a.line), name_of(a.format));
+  for (const Remark& r : remarks_of(found, layout)) {
+    if (r.kind == Remark::Kind::problem) problems += fmt::format("  {}\n", r.text);
+    else rest += told(r);
   }
-  return out;
+  return out + (problems.empty() ? "" : "Existing problems:\n" + problems) + rest;
 }
+
+std::string told(const Remark& remark) { return fmt::format("{}: {}: {}\n", shown(remark.line), word(remark.kind), remark.text); }
 
 std::string told(const std::vector<Difference>& differences, const Found& found) {
   if (differences.empty()) return {};
@@ -58,7 +59,7 @@ std::string told(const std::vector<Difference>& differences, const Found& found)
   for (const Difference& d : differences) {
     const Account &a = found.accounts[d.accounts[0]], &b = found.accounts[d.accounts[1]];
     const std::string name = shown(d.partition);
-    out += fmt::format("  {}: {} ({}, {})\n  {}  {} ({}, {})\n", name, d.first, a.source, shown(a.line), std::string(name.size(), ' '), d.second, b.source, shown(b.line));
+    out += fmt::format("  {}: {} ({}, {})\n  {}  {} ({}, {})\n", name, d.first, name_of(a.format), shown(a.line), std::string(name.size(), ' '), d.second, name_of(b.format), shown(b.line));
   }
   out += "Each broker responds from its own metadata cache, and the inputs may have been captured at different times. Choose "
          "which one to use:\n";
@@ -66,7 +67,7 @@ std::string told(const std::vector<Difference>& differences, const Found& found)
   for (const Difference& d : differences) accounts.insert(accounts.end(), std::begin(d.accounts), std::end(d.accounts));
   std::sort(accounts.begin(), accounts.end());
   accounts.erase(std::unique(accounts.begin(), accounts.end()), accounts.end());
-  for (const std::size_t i : accounts) out += fmt::format("  --take {}  {}, {}\n", i + 1, found.accounts[i].source, shown(found.accounts[i].line));
+  for (const std::size_t i : accounts) out += fmt::format("  --take {}  {}, {}\n", i + 1, name_of(found.accounts[i].format), shown(found.accounts[i].line));
   return out;
 }
 
@@ -78,13 +79,23 @@ std::string told(const std::vector<Advice>& advice) {
   return out;
 }
 
-std::string told(const Loss& loss) {
-  std::string out = fmt::format("Without {}:\n", loss.what);
+std::string told(const LossSearch& search) {
+  const std::string what = counted(search.checked, search.at_once == 1 ? "broker" : "pair");
+  return fmt::format("Checked {}. {} of them would take a partition offline, risk data loss or lose the quorum.{}\n", what, search.failing,
+                     search.simulated < search.checked ? fmt::format(" The worst {} follow.", search.simulated) : "");
+}
+
+std::string told(const Loss& loss, bool complete) {
+  std::string out = fmt::format("Without {}:\n", loss.heading.empty() ? loss.what : loss.heading);
+  if (loss.quorum_lost())
+    out += fmt::format("Controller quorum lost: {} of {} left, {} needed. No leader can be elected.\n", loss.voters_left, counted(loss.voters, "voter"), loss.voters / 2 + 1);
   std::vector<std::vector<std::string>> effects{{"EFFECT", "COUNT", "PARTITIONS"}};
   const auto add_effect = [&](std::string effect, const std::vector<std::string>& list) {
     if (!list.empty()) effects.push_back({std::move(effect), std::to_string(list.size()), names(list)});
   };
   add_effect("Offline", loss.offline);
+  add_effect("Unclean election (possible data loss)", loss.unclean);
+  add_effect("ISR cannot shrink (acks=all writes time out)", loss.blocked);
   add_effect("Under min ISR (rejects acks=all writes)", loss.refuse);
   add_effect("At min ISR", loss.at_floor);
   std::map<std::pair<BrokerId, BrokerId>, std::vector<std::string>> moves;
@@ -96,7 +107,8 @@ std::string told(const Loss& loss) {
     else other_moves.insert(other_moves.end(), list.begin(), list.end());
   }
   add_effect("Leader moves between other brokers", other_moves);
-  out += effects.size() > 1 ? scenario::table(effects) + '\n' : "No partitions are affected.\n";
+  if (effects.size() > 1) out += scenario::table(effects) + '\n';
+  else if (!loss.quorum_lost()) out += complete ? "No partitions are affected.\n" : "None of the partitions that were read is affected.\n";
   std::vector<std::vector<std::string>> leaders{{"BROKER", "LEADERS BEFORE", "LEADERS AFTER"}};
   std::size_t more = 0;
   for (const auto& [id, counts] : loss.brokers) {
@@ -128,18 +140,29 @@ std::string told_plan(const Layout& layout) {
   return layout.plan.empty() ? "" : fmt::format("The plan adds {}:\n{}", copies == 1 ? "1 replica" : fmt::format("{} replicas", copies), out);
 }
 
-std::string as_json(const Layout& layout, const std::vector<Advice>& advice, const std::vector<Loss>& losses) {
+std::string as_json(const Layout& layout, const std::vector<Remark>& remarks, const std::vector<Loss>& losses, const std::vector<LossSearch>& searches) {
   using Json = nlohmann::ordered_json;
   Json out;
+  out["complete"] = std::none_of(remarks.begin(), remarks.end(), [](const Remark& r) { return r.is_damage(); });
+  for (const char* list : {"problems", "errors", "warnings", "assumptions", "ignored"}) out[list] = Json::array();
+  for (const Remark& r : remarks)
+    out[r.is_damage() ? "errors" : r.kind == Remark::Kind::ignored ? "ignored" : word(r.kind) + std::string("s")].push_back({{"file", r.line.file}, {"line", r.line.number}, {"text", r.text}});
+  out["voters"] = Json::array();
+  for (const LayoutVoter& v : layout.voters) out["voters"].push_back({{"id", v.id.v}, {"rack", v.rack}, {"combined", layout.broker(v.id) != nullptr}, {"down", v.down}});
   out["brokers"] = Json::array();
   for (const LayoutBroker& b : layout.brokers) out["brokers"].push_back({{"id", b.id.v}, {"rack", b.rack}, {"host", b.host}, {"down", b.down}});
   out["topics"] = layout.topics.size();
   out["partitions"] = layout.partition_count();
   out["advice"] = Json::array();
-  for (const Advice& a : advice) out["advice"].push_back({{"text", a.text}, {"partition", a.place.topic.empty() ? "" : shown(a.place)}, {"partitions", a.count}});
+  for (const Advice& a : advice_on(layout)) out["advice"].push_back({{"text", a.text}, {"partition", a.place.topic.empty() ? "" : shown(a.place)}, {"partitions", a.count}});
+  out["searches"] = Json::array();
+  for (const LossSearch& s : searches) out["searches"].push_back({{"any", s.at_once}, {"checked", s.checked}, {"failing", s.failing}, {"listed", s.simulated}});
   out["losses"] = Json::array();
   for (const Loss& l : losses) {
     Json one{{"without", l.what}, {"brokers", Json::array()}, {"offline", l.offline}, {"under_min_isr", l.refuse}, {"at_min_isr", l.at_floor}, {"leaders_moved", Json::array()}};
+    one["possible_data_loss"] = l.unclean;
+    one["quorum_lost"] = l.quorum_lost();
+    one["writes_time_out"] = l.blocked;
     for (const BrokerId id : l.lost) one["brokers"].push_back(id.v);
     for (const Moved& m : l.moved) one["leaders_moved"].push_back({{"partition", m.partition}, {"from", m.from.v}, {"to", m.to.v}});
     one["counts"] = Json::array();
@@ -147,7 +170,7 @@ std::string as_json(const Layout& layout, const std::vector<Advice>& advice, con
       one["counts"].push_back({{"broker", id.v}, {"leaders_before", c.first.leaders}, {"leaders_after", c.second.leaders}, {"replicas", c.first.replicas}});
     out["losses"].push_back(std::move(one));
   }
-  return out.dump(2);
+  return out.dump(2, ' ', false, Json::error_handler_t::replace);  // a file name need not be UTF-8
 }
 
 }  // namespace hw::importer

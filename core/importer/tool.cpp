@@ -4,12 +4,15 @@
 #include <fstream>
 #include <iostream>
 #include <iterator>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "core/importer/join_parts.h"
 #include "core/importer/plan.h"
 #include "core/importer/read.h"
 #include "core/importer/read_live.h"
+#include "core/importer/reassign_tool.h"
 #include "core/importer/same_form.h"
 #include "core/importer/session.h"
 #include "core/importer/told.h"
@@ -19,7 +22,8 @@ namespace hw::importer {
 namespace {
 
 constexpr int kNotGood = 1, kFaulty = 2;
-constexpr std::size_t kPairsTold = 20;
+constexpr std::size_t kWorstLossesListed = 20;
+constexpr std::size_t kProgressFromCombinations = 100;
 
 class Tool {
  public:
@@ -28,39 +32,26 @@ class Tool {
   int run() {
     read();
     if (!options_.from.empty())
-      if (const Status asked = read_cluster(options_.from, options_.config, found_); !asked) return fail("--from " + asked.error().text);
-    const std::vector<Difference> differ = differences(found_);
+      if (const Status asked = read_cluster(options_.from, options_.config, found_, options_.token_command); !asked) return fail("--from " + asked.error().text);
     layout_ = join(found_, {options_.take, options_.as_meant});
-    const bool quiet = options_.json || !options_.as.empty();
-    if (quiet)
-      for (const Remark& r : found_.remarks)
-        if (r.kind == Remark::Kind::error) errors_ << fmt::format("highwater: {}: {}\n", shown(r.line), r.text);
-    if (!options_.as.empty() && options_.out.empty() && !is_planned())
-      if (const std::optional<std::string> same = in_same_form(found_, options_.as, layout_, layout_)) {
-        // As it came: nothing has to be understood or chosen for that.
-        out_ << *same;
-        const auto unread = [](const Remark& r) { return r.kind == Remark::Kind::error && r.line.number == 0; };
-        return std::any_of(found_.remarks.begin(), found_.remarks.end(), unread) ? kFaulty : 0;
-      }
-    if (!quiet) out_ << told(found_, layout_);
-    if (!differ.empty() && options_.take == 0) {
-      (quiet ? errors_ : out_) << '\n' << told(differ, found_);
-      return kFaulty;
-    }
-    if (const int fault = make_plan(); fault != 0) return fault;
-    if (!quiet) out_ << told_plan(layout_) << told(advice_on(layout_));
-    Result<scenario::Session> session = session_of(layout_);
-    if (!session.ok()) return fail(session.error().text);
-    if (!options_.out.empty() && !keep()) return fail(options_.out + " cannot be written");
-    int code = 0;
-    if (!options_.as.empty()) code = print();
-    else if (!options_.lose.empty() || options_.json) code = lose_all(session.value().cluster());
-    return std::max(code, goal_missed_ ? kNotGood : 0);
+    if (!options_.lose.empty()) add_loss_assumptions();
+    remarks_ = remarks_of(found_, layout_);
+    const std::size_t damage = report_input();
+    const int code = analyse(damage == 0);
+    if (options_.json && options_.as.empty()) out_ << as_json(layout_, remarks_, losses_, searches_) << '\n';
+    if (damage == 0) return code;
+    const Remark& first = *std::find_if(remarks_.begin(), remarks_.end(), [](const Remark& r) { return r.is_damage(); });
+    const std::string cause = is_quiet() ? "" : fmt::format(" ({}: {}{})", shown(first.line), first.text, damage > 1 ? fmt::format(", and {} more", damage - 1) : "");
+    errors_ << "highwater: the result is incomplete, because part of the input is damaged or was not read" << cause << '\n';
+    return kFaulty;
   }
 
  private:
+  bool is_quiet() const { return options_.json || !options_.as.empty(); }
+
   int fail(const std::string& sentence) {
     errors_ << "highwater: " << sentence << '\n';
+    remarks_.push_back({Remark::Kind::error, {}, sentence});
     return kFaulty;
   }
 
@@ -69,42 +60,107 @@ class Tool {
       if (file == "-") read_text(std::string{std::istreambuf_iterator<char>(in_), {}}, "", found_);
       else read_file(file, found_);
     }
-    const std::size_t before = found_.accounts.size();
-    if (!options_.plan.empty()) read_file(options_.plan, found_);
-    for (std::size_t i = before; i < found_.accounts.size(); ++i) found_.accounts[i].is_plan = true;
-    if (!options_.plan.empty() && !found_.texts.empty() && found_.texts.back().file == options_.plan) found_.texts.pop_back();  // a plan is no text about the cluster
+    if (options_.plan.empty()) return;
+    Found plan;
+    read_file(options_.plan, plan);
+    // `--generate` prints the current assignment before the proposed one.
+    if (std::any_of(plan.accounts.begin(), plan.accounts.end(), [](const Account& a) { return a.is_plan; }))
+      std::erase_if(plan.accounts, [](const Account& a) { return !a.is_plan; });
+    has_plan_ = std::any_of(plan.accounts.begin(), plan.accounts.end(), [](const Account& a) { return !a.topics.empty() || !a.refusals.empty(); });
+    if (has_plan_) std::erase_if(found_.accounts, [](const Account& a) { return a.is_plan; });
+    for (Account& account : plan.accounts) found_.accounts.emplace_back(std::move(account)).is_plan = true;
+    found_.remarks.insert(found_.remarks.end(), plan.remarks.begin(), plan.remarks.end());
+  }
+
+  void add_loss_assumptions() {
+    const bool of_rack = std::any_of(options_.lose.begin(), options_.lose.end(), [](const std::string& what) { return what.find("rack=") != std::string::npos; });
+    add_quorum_assumption(layout_, of_rack);
+    if (of_rack) add_rack_assumption(layout_);
+  }
+
+  /// Returns the number of things that are damaged or unread. Where the output is for programs, remarks go to the error stream.
+  std::size_t report_input() {
+    if (!is_quiet()) out_ << told(found_, layout_);
+    for (const Remark& r : remarks_) {
+      const bool matters = r.is_damage() || (!options_.as.empty() && (r.kind == Remark::Kind::warning || r.kind == Remark::Kind::problem));
+      if (is_quiet() && matters) errors_ << "highwater: " << told(r);
+    }
+    return static_cast<std::size_t>(std::count_if(remarks_.begin(), remarks_.end(), [](const Remark& r) { return r.is_damage(); }));
+  }
+
+  int analyse(bool complete) {
+    if (!options_.as.empty() && options_.out.empty() && !is_planned() && !(options_.as == "reassignment" && is_reassigning(layout_)))
+      if (const std::optional<std::string> same = in_same_form(found_, options_.as, layout_, layout_)) {
+        // As it came: nothing has to be chosen for that.
+        out_ << *same;
+        return 0;
+      }
+    if (const std::vector<Difference> differ = differences(found_); !differ.empty() && options_.take == 0) {
+      (is_quiet() ? errors_ : out_) << '\n' << told(differ, found_);
+      remarks_.push_back({Remark::Kind::error, {}, told(differ, found_)});
+      return kFaulty;
+    }
+    if (const int fault = make_plan(); fault != 0) return fault;
+    if (!is_quiet()) out_ << told_plan(layout_) << told(advice_on(layout_));
+    if (!options_.plan_out.empty() && !write_plan(complete)) return kFaulty;
+    const Layout then = is_planned() ? after(layout_, layout_.plan) : layout_;
+    Result<scenario::Session> session = session_of(then);
+    if (!session.ok()) return fail(session.error().text);
+    if (!options_.out.empty() && !keep(complete)) return fail(options_.out + " cannot be written");
+    const int code = options_.as.empty() ? lose_all(session.value().cluster(), complete) : print(then, session.value());
+    return std::max(code, goal_missed_ ? kNotGood : 0);
   }
 
   bool is_planned() const { return !options_.plan.empty() || !options_.goals.empty(); }
 
   int make_plan() {
     // Losses without it would be the answer to another question.
-    if (!options_.plan.empty() && std::none_of(found_.accounts.begin(), found_.accounts.end(), [](const auto& a) { return a.is_plan; }))
-      return fail("--plan " + options_.plan + ": the file contains no readable reassignment");
+    if (!options_.plan.empty() && !has_plan_) return fail("--plan " + options_.plan + ": the file contains no readable reassignment");
+    const std::vector<Remark> refusals = plan_refusals(found_, layout_);
+    for (const Remark& r : refusals) fail(fmt::format("the plan cannot be applied: {}{}{}", shown(r.about), r.about.is_any() ? ": " : "", r.text));
+    if (!refusals.empty()) return kFaulty;
     const Result<std::vector<Plan::Stuck>> stuck = add_goals(layout_, options_.goals);
     if (!stuck.ok()) return fail("--goal " + stuck.error().text);
-    for (const Plan::Stuck& one : stuck.value()) errors_ << fmt::format("highwater: {}: {}\n", shown(one.partition), one.why);
-    goal_missed_ = !stuck.value().empty();
-    if (options_.plan_out.empty()) return 0;
-    const std::size_t batch = options_.batch == 0 ? std::max<std::size_t>(1, layout_.plan.size()) : options_.batch;
-    for (std::size_t from = 0, n = 1; from == 0 || from < layout_.plan.size(); from += batch, ++n) {
-      const std::string path = options_.batch == 0 ? options_.plan_out : numbered(options_.plan_out, n);
-      if (!(std::ofstream(path) << reassignment_json(layout_.plan, from, batch) << '\n')) return fail(path + " cannot be written");
-      if (!options_.json && options_.as.empty()) out_ << reassign_command(path, options_.from, options_.config, "execute") << '\n';
+    for (const Plan::Stuck& one : stuck.value()) {
+      errors_ << fmt::format("highwater: {}: {}\n", shown(one.partition), one.why);
+      remarks_.push_back({Remark::Kind::warning, {}, fmt::format("{}: {}", shown(one.partition), one.why)});
     }
+    goal_missed_ = !stuck.value().empty();
     return 0;
   }
 
-  bool keep() const {
+  bool write_plan(bool complete) {
+    // A drain that misses partitions would leave them on a broker that is about to be removed.
+    if (!complete) {
+      fail(options_.plan_out + " was not written, because the plan would miss what was not read");
+      return false;
+    }
+    const ReassignTool tool{options_.from, options_.config, 0, is_reassigning(layout_)};
+    const std::size_t batch = options_.batch == 0 ? std::max<std::size_t>(1, layout_.plan.size()) : options_.batch;
+    std::string commands, previous;
+    for (std::size_t from = 0, n = 1; from == 0 || from < layout_.plan.size(); from += batch, ++n) {
+      const std::string path = options_.batch == 0 ? options_.plan_out : numbered(options_.plan_out, n);
+      if (!(std::ofstream(path) << reassignment_json(layout_.plan, from, batch) << '\n' << std::flush)) {
+        fail(path + " cannot be written");
+        return false;
+      }
+      commands += tool.execute(path, std::exchange(previous, path)) + '\n';
+    }
+    if (!is_quiet()) out_ << (layout_.plan.empty() ? "No replica needs to move, so there is nothing to apply.\n" : "The cluster has not been changed. To apply the plan, run:\n" + commands);
+    return true;
+  }
+
+  bool keep(bool complete) const {
     std::ofstream file(options_.out);
+    if (!complete) file << "# Incomplete: part of the imported input was damaged or was not read.\n";
     for (const Command& command : commands_of(layout_)) file << scenario::format_command(command) << '\n';
     return static_cast<bool>(file);
   }
 
   /// What there is, or would be after the plan: in the form it came in where that can be.
-  int print() {
-    const Layout then = is_planned() ? after(layout_, layout_.plan) : layout_;
-    if (const std::optional<std::string> same = in_same_form(found_, options_.as, layout_, then)) {
+  int print(const Layout& then, scenario::Session& session) {
+    const bool only_targets = options_.as == "reassignment" && is_reassigning(then);
+    if (const std::optional<std::string> same = only_targets ? std::nullopt : in_same_form(found_, options_.as, layout_, then)) {
       out_ << *same;
     } else if (options_.as == "original") {
       return fail("--as original: the input format cannot express every change. Use --as describe, kcat or reassignment");
@@ -116,44 +172,45 @@ class Tool {
         for (std::size_t i = 0; i < t.partitions.size(); ++i) {
           cmd::Reassign one;
           one.partition = {t.name, static_cast<std::int32_t>(i)};
-          one.replicas = t.partitions[i].replicas;
+          one.replicas = t.partitions[i].target();
           all.push_back(std::move(one));
         }
       out_ << reassignment_json(all) << '\n';
     } else {
-      Result<scenario::Session> session = session_of(then);
-      if (!session.ok()) return fail(session.error().text);
-      out_ << session.value().execute(Command{cmd::Describe{}}).output << '\n';
+      out_ << session.execute(Command{cmd::Describe{}}).output << '\n';
     }
     return 0;
   }
 
-  /// The plan in the cluster, until it is done or nothing moves any more.
-  void carry_out(Cluster& cluster) {
-    for (const cmd::Reassign& one : layout_.plan)
-      if (const auto done = cluster.execute(one); !done.ok())
-        errors_ << fmt::format("highwater: {}-{}: {}\n", one.partition.topic, one.partition.partition, done.error().text);
-    const Time end = cluster.now() + secs(60);
-    while (!cluster.settled() && cluster.now() < end) cluster.advance_to(cluster.now() + millis(500));
+  int lose_all(Cluster& cluster, bool complete) {
+    if (options_.lose.empty()) return 0;
+    if (layout_.topics.empty()) return fail("--lose: the input describes no topics. Add the output of kafka-topics --describe");
+    cluster.advance_to(cluster.now() + secs(2));  // every broker has its replicas
+    std::string report;
+    for (const std::string& what : options_.lose) {
+      const std::size_t first = losses_.size();
+      if (what == "any=1" || what == "any=2") {
+        searches_.push_back(find_worst_losses(cluster, what == "any=1" ? 1 : 2, kWorstLossesListed, losses_, [this](const LossSearch& s, std::size_t done) { show_progress(s, done); }));
+        if (searches_.back().checked == 0) return fail("--lose " + what + ": too few brokers are running");
+        report += '\n' + told(searches_.back());
+      } else {
+        const Result<std::vector<BrokerId>> victims = read_victims(cluster.world(), what);
+        if (!victims.ok()) return fail("--lose " + what + ": " + victims.error().text);
+        losses_.push_back(lose(cluster, victims.value(), what));
+        const std::string nodes = names_of_nodes(cluster.world(), victims.value());
+        losses_.back().heading = what.starts_with("rack=") && what.find(',') == std::string::npos ? fmt::format("rack {} ({})", what.substr(5), nodes) : nodes;
+      }
+      for (std::size_t i = first; i < losses_.size(); ++i) report += '\n' + told(losses_[i], complete);
+    }
+    if (!options_.json) out_ << report;
+    if (std::any_of(losses_.begin(), losses_.end(), [](const Loss& l) { return !l.settled; })) return fail("the simulation did not settle, so the result is not reliable");
+    return std::any_of(losses_.begin(), losses_.end(), [](const Loss& l) { return l.is_failure(); }) ? kNotGood : 0;
   }
 
-  int lose_all(Cluster cluster) {
-    cluster.advance_to(cluster.now() + secs(2));  // every broker has its replicas
-    if (!options_.plan.empty() || !options_.goals.empty()) carry_out(cluster);
-    std::vector<Loss> losses;
-    for (const std::string& what : options_.lose) {
-      if (what == "any=1" || what == "any=2") {
-        for (Loss& loss : what == "any=1" ? lose_each(cluster, kPairsTold) : lose_pairs(cluster, kPairsTold)) losses.push_back(std::move(loss));
-        continue;
-      }
-      const Result<std::vector<BrokerId>> victims = read_victims(cluster.world(), what);
-      if (!victims.ok()) return fail("--lose " + what + ": " + victims.error().text);
-      losses.push_back(lose(cluster, victims.value(), what));
-    }
-    if (options_.json) out_ << as_json(layout_, advice_on(layout_), losses) << '\n';
-    else
-      for (const Loss& loss : losses) out_ << '\n' << told(loss);
-    return std::any_of(losses.begin(), losses.end(), [](const Loss& l) { return !l.offline.empty(); }) ? kNotGood : 0;
+  void show_progress(const LossSearch& search, std::size_t done) {
+    if (search.checked < kProgressFromCombinations) return;
+    out_.flush();
+    errors_ << fmt::format("\rRanked {} losses. Simulating the worst: {} of {}", search.checked, done, search.simulated) << (done == search.simulated ? "\n" : "") << std::flush;
   }
 
   const ToolOptions& options_;
@@ -161,7 +218,10 @@ class Tool {
   std::ostream &out_, &errors_;
   Found found_;
   Layout layout_;
-  bool goal_missed_ = false;
+  std::vector<Remark> remarks_;
+  std::vector<Loss> losses_;
+  std::vector<LossSearch> searches_;
+  bool has_plan_ = false, goal_missed_ = false;
 };
 
 }  // namespace

@@ -23,7 +23,8 @@ struct ToolOptions {
   bool json = false, as_meant = false;
 };
 
-/// The exit code: 0, 1 where a loss takes a partition offline or a goal cannot be reached, 2 where a text or an option is faulty, or texts differ and nobody chose.
+/// The exit code: 0, 1 where a loss is a failure (Loss::is_failure) or a goal cannot be reached, 2 where the input is damaged, unread or in conflict,
+/// an option is faulty, or Kafka would refuse the plan.
 int run_tool(const ToolOptions& options, std::istream& in, std::ostream& out, std::ostream& errors);
 
 }  // namespace hw::importer

@@ -8,6 +8,7 @@
 
 #include "core/cluster/settings/rules.h"
 #include "core/lab/host.h"
+#include "core/lab/shared.h"
 #include "core/lab/tool.h"
 #include "core/scenario/words/command_text.h"
 

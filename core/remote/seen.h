@@ -12,6 +12,9 @@
 
 namespace hw::remote {
 
+/// A node that has not fetched the metadata log for this long is taken to be down. It is just over broker.session.timeout.ms.
+inline constexpr std::int64_t kSilentAfterMs = 10000;
+
 struct SeenBroker {
   BrokerId id;
   Address told;       // as clients are told; empty host: not known
@@ -44,6 +47,7 @@ struct Seen {
   std::int32_t controller = -1;     // who leads the quorum; -1: not told
   BrokerId changes_by = kNoBroker;  // the broker that takes changes: the controller, or one that hands them on
   std::vector<std::int32_t> voters; // empty: not told
+  std::map<BrokerId, std::int64_t> offline_replicas;  // By running broker. Its log directory has failed.
   std::vector<std::int32_t> silent_voters;  // Voters that have stopped fetching from the quorum's leader.
 };
 

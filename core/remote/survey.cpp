@@ -34,6 +34,7 @@ void put(Seen& seen, SeenTopic topic) {
 
 SeenTopic topic_of(const MetadataResponse::Topic& t, const SeenTopic* before, std::string id) {
   SeenTopic out;
+  out.settings_known = false;
   if (before != nullptr) out = *before;
   out.name = t.name.value_or("");
   if (before == nullptr || !id.empty()) out.id = std::move(id);
@@ -51,6 +52,11 @@ SeenTopic topic_of(const MetadataResponse::Topic& t, const SeenTopic* before, st
     if (row.isr.size() >= row.replicas.size()) row.elr.clear(), row.last_known_elr.clear();
   }
   return out;
+}
+
+/// Whether a value that a topic inherits from its brokers changes what the loss of a broker does.
+bool decides_failover(const std::string& key, const std::string& value) {
+  return (key == "min.insync.replicas" && value != "1") || (key == "unclean.leader.election.enable" && value != "false");
 }
 
 /// Whoever answers with the same place again would be asked without end.
@@ -71,6 +77,11 @@ void follow_brokers(const MetadataResponse& answer, Seen& seen) {
     b.id = id;
     b.alive = alive.contains(id);
   }
+  seen.offline_replicas.clear();
+  for (const auto& t : answer.topics)
+    for (const auto& p : t.partitions)
+      for (const std::int32_t id : p.offline_replicas)
+        if (alive.contains(BrokerId{id})) ++seen.offline_replicas[BrokerId{id}];
   std::erase_if(seen.brokers, [&](const auto& b) { return !alive.contains(b.first) && !named.contains(b.first); });
 }
 
@@ -136,8 +147,9 @@ awaitable<Status> see_settings(Connection& broker, std::vector<std::string> name
       if (place == seen.topics.end() || resource.error_code != 0) continue;
       SeenTopic topic = *place->second;
       topic.settings.clear();
+      topic.settings_known = true;
       for (const auto& config : resource.configs)
-        if (config.value && (config.config_source == kOfTopic || (config.name == "min.insync.replicas" && *config.value != "1"))) topic.settings[config.name] = *config.value;
+        if (config.value && (config.config_source == kOfTopic || decides_failover(config.name, *config.value))) topic.settings[config.name] = *config.value;
       put(seen, std::move(topic));
     }
   }
@@ -219,6 +231,12 @@ awaitable<Result<QuorumPulse>> see_quorum(Connection& broker, Seen& seen) {
   seen.voters.clear();
   for (const auto& voter : p.current_voters) seen.voters.push_back(voter.replica_id);
   std::sort(seen.voters.begin(), seen.voters.end());
+  std::int64_t newest_fetch_ms = -1;  // stays so before Kafka 3.4, which reports no times
+  for (const auto& voter : p.current_voters) newest_fetch_ms = std::max(newest_fetch_ms, voter.last_fetch_timestamp);
+  seen.silent_voters.clear();
+  for (const auto& voter : p.current_voters)
+    if (voter.replica_id != p.leader_id && newest_fetch_ms >= 0 && (voter.last_fetch_timestamp < 0 || newest_fetch_ms - voter.last_fetch_timestamp > kSilentAfterMs))
+      seen.silent_voters.push_back(voter.replica_id);
   co_return QuorumPulse{p.high_watermark};
 }
 

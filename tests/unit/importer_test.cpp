@@ -12,6 +12,7 @@
 #include "core/importer/read.h"
 #include "core/importer/session.h"
 #include "core/importer/tool.h"
+#include "core/importer/worst_losses.h"
 #include "core/scenario/words/command_text.h"
 #include "where.h"
 
@@ -170,7 +171,7 @@ TEST(Import, PropertiesAreReadAsKafkaReadsThem) {
   const Names names{"19-server.properties", "19-server-trailing-space.properties", "19-server-no-rack.properties"};
   const Looked literal = look_at(names), meant = look_at(names, 0, true);
   EXPECT_EQ(literal.layout.broker(BrokerId{4})->rack, "rack-1                # rack for replica spreading");
-  EXPECT_EQ(literal.layout.broker(BrokerId{5})->rack, "rack-1 ");
+  EXPECT_EQ(literal.layout.broker(BrokerId{5})->rack, "rack-1") << "ConfigDef trims every value";
   EXPECT_EQ(literal.layout.broker(BrokerId{6})->rack, "");
   EXPECT_EQ(literal.layout.broker(BrokerId{4})->settings.at("min.insync.replicas"), "1");
   EXPECT_EQ(literal.layout.broker(BrokerId{4})->settings.at("unclean.leader.election.enable"), "false");
@@ -320,7 +321,8 @@ TEST(ImportTool, LoseAnyOneTriesEachRunningBrokerOnceWorstFirst) {
   EXPECT_EQ(headings, (Names{"Without broker 3:", "Without broker 2:", "Without broker 1:"})) << out.str();
 
   Cluster cluster = cluster_of(pasted(text));
-  const std::vector<Loss> worst = lose_each(cluster, 2);
+  std::vector<Loss> worst;
+  EXPECT_EQ(find_worst_losses(cluster, 1, 2, worst).checked, 3u);
   ASSERT_EQ(worst.size(), 2u) << "the limit drops the mildest loss";
   EXPECT_EQ(worst[0].lost, (std::vector<BrokerId>{BrokerId{3}}));
   EXPECT_EQ(worst[0].offline, (Names{"t-1", "t-3"}));
@@ -371,10 +373,11 @@ TEST(ImportForm, WhatHasNotChangedComesOutByteForByte) {
   for (const auto& [name, as] : samples) {
     const std::string text = content(name);
     ASSERT_FALSE(text.empty()) << name;
-    EXPECT_EQ(printed(text, as), text) << name;
-    EXPECT_EQ(printed(text, "original"), text) << name;
+    const int status = name == std::string("07-offsets-ids-changed.txt") || name == std::string("10-overrides-only.txt") ? 2 : 0;  // rows are missing
+    EXPECT_EQ(printed(text, as, {}, status), text) << name;
+    EXPECT_EQ(printed(text, "original", {}, status), text) << name;
     const std::string dos = "\xEF\xBB\xBF" + replaced(text, "\n", "\r\n");
-    EXPECT_EQ(printed(dos, as), dos) << name;
+    EXPECT_EQ(printed(dos, as, {}, status), dos) << name;
   }
   EXPECT_NE(printed(content("11-kcat-L.txt"), "describe").find("Topic: infra.install-check\t"), std::string::npos) << "another form is made anew";
 }

@@ -59,7 +59,7 @@ void ImportDialog::buildInput() {
   text_->setAccessibleName(tr("Cluster description"));
   text_->setPlaceholderText(tr("Paste the output or contents of one of these, or drop a file here:\n"
                                "kafka-topics --describe, kcat -L, kafka-reassign-partitions --generate,\n"
-                               "kafka-consumer-groups --describe, server.properties, KafkaTopic"));
+                               "kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, Strimzi"));
   text_->setAcceptDrops(false);  // a file that is dropped is read, not named
   auto* row = new QHBoxLayout;
   auto* add = new QPushButton(tr("&Add files…"), this);
@@ -115,7 +115,7 @@ void ImportDialog::buildFound() {
   which_ = new QLabel(tr("The inputs conflict. S&ource to use:"), this);
   choice_ = new QComboBox(this);
   which_->setBuddy(choice_);
-  meant_ = new QCheckBox(tr("Strip t&railing comments and spaces from broker.rack"), this);
+  meant_ = new QCheckBox(tr("Strip t&railing comments from broker.rack"), this);
   which_->hide();
   choice_->hide();
   meant_->hide();
@@ -213,7 +213,8 @@ void ImportDialog::tell(const api::Imported& found) {
                                    : tr("%n broker(s)", nullptr, static_cast<int>(found.brokers)) + QStringLiteral("  ·  ") +
                                          (found.down > 0 ? tr("%n down", nullptr, static_cast<int>(found.down)) + QStringLiteral("  ·  ") : QString()) +
                                          tr("%n topic(s)", nullptr, static_cast<int>(found.topics)) + QStringLiteral("  ·  ") +
-                                         tr("%n partition(s)", nullptr, static_cast<int>(found.partitions)));
+                                         tr("%n partition(s)", nullptr, static_cast<int>(found.partitions)) +
+                                         (found.complete ? QString() : QStringLiteral("\n") + tr("Part of the input is damaged or was not read. What-if results may miss a failure.")));
   tellRemarks(found);
   plan_->tell(found);
   QStringList sources;
@@ -243,7 +244,8 @@ void ImportDialog::openIt(bool under_way, const api::Imported::Place& place) {
         sum_->setText(coreSaid(answer.error));
         return;
       }
-      emit opened(tr("Cluster imported. Click a broker to stop it, or press Play."));
+      emit opened(answer.imported && !answer.imported->complete ? tr("Part of the input is damaged or was not read. What-if results may miss a failure.")
+                                                                : tr("Cluster imported. Click a broker to stop it, or press Play."));
       if (place.is_any()) emit placeWanted(place, answer.moment.cluster);
       accept();
     });

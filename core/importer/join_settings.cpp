@@ -1,0 +1,110 @@
+// Decides which broker settings an imported cluster runs with. The simulation has one set for all brokers.
+#include <algorithm>
+
+#include "core/api/settings.h"
+#include "core/base/strings.h"
+#include "core/cluster/settings/config.h"
+#include "core/cluster/world/world.h"
+#include "core/importer/join_parts.h"
+#include "core/importer/pieces.h"
+
+namespace hw::importer {
+namespace {
+
+using NodeSettings = std::map<BrokerId, cmd::Settings>;
+
+bool is_simulated_setting(const std::string& key, const std::string& value) {
+  BrokerConfig scratch;
+  // Cordoned brokers could not be given the replicas that they have.
+  return key != setting::kCordoned && is_known_broker_config(key) && set_broker_config(scratch, Preset{}, key, value).ok();
+}
+
+/// Copies settings over `to`, and reports an unreadable value of the two that decide a failover.
+void merge_settings(const cmd::Settings& from, const Line& line, cmd::Settings& to, Layout& layout) {
+  for (const auto& [key, value] : from) {
+    const bool decisive = key == setting::kMinIsr || key == setting::kUncleanElection;
+    if (decisive && !is_simulated_setting(key, to_lower(value))) {
+      layout.remarks.push_back({Remark::Kind::missing, line, hw::Text::of("import.invalid_value"_msg, key, value)});
+    } else {
+      to[key] = decisive ? to_lower(value) : value;
+    }
+  }
+}
+
+/// Takes the settings on which all brokers agree.
+void take_common_settings(const NodeSettings& nodes, Layout& layout) {
+  if (layout.brokers.empty() || !nodes.contains(layout.brokers.front().id)) return;
+  for (const auto& setting : nodes.at(layout.brokers.front().id)) {
+    const bool common = std::all_of(layout.brokers.begin(), layout.brokers.end(), [&](const LayoutBroker& broker) {
+      const auto own = broker.settings.find(setting.first);
+      return own != broker.settings.end() && own->second == setting.second;
+    });
+    if (common && is_simulated_setting(setting.first, setting.second)) layout.settings[setting.first] = setting.second;
+  }
+}
+
+/// Any node may become the leader or the active controller, so the value that risks most is the one to simulate.
+void take_riskiest(const char* key, const NodeSettings& nodes, Layout& layout) {
+  // The values are either booleans or whole numbers, of which the longer is the greater.
+  const auto is_safer = [](const std::string& a, const std::string& b) {
+    return a == "false" || b == "false" ? a == "false" && b != "false" : std::pair(a.size(), a) < std::pair(b.size(), b);
+  };
+  std::set<std::string, decltype(is_safer)> values(is_safer);
+  for (const auto& [id, settings] : nodes) {
+    if (const auto own = settings.find(key); own != settings.end()) values.insert(own->second);
+  }
+  if (values.empty()) return;
+  layout.settings[key] = *values.rbegin();
+  if (values.size() > 1)
+    layout.remarks.push_back({Remark::Kind::warning, {}, hw::Text::of("import.brokers_disagree"_msg, key, *values.rbegin())});
+}
+
+/// With ELR, Kafka 4 stores the active controller's min.insync.replicas as the cluster default, which outranks the brokers' files.
+void check_min_isr_in_force(const NodeSettings& files, const TopicEvidence& evidence, Layout& layout) {
+  const auto in_files = layout.settings.find(setting::kMinIsr);
+  if (in_files == layout.settings.end() || in_files->second == "1") return;
+  if (evidence.reported_min_isr == std::set<std::string>{"1"}) {
+    layout.remarks.push_back({Remark::Kind::warning, {}, hw::Text::of("import.min_isr_not_in_force"_msg, in_files->second)});
+  }
+  for (const BrokerId id : layout.dedicated_controllers) {
+    if (!files.contains(id) || files.at(id).contains(setting::kMinIsr)) continue;
+    layout.remarks.push_back(
+        {Remark::Kind::warning, {}, hw::Text::of("import.min_isr_not_on_controller"_msg, in_files->second, id.v)});
+    return;
+  }
+}
+
+}  // namespace
+
+void join_broker_settings(const std::vector<const Account*>& accounts, const TopicEvidence& evidence, Layout& layout) {
+  NodeSettings nodes;
+  cmd::Settings shared;
+  cmd::Settings dynamic_defaults;
+  bool min_isr_reported = false;
+  // kafka-configs shows what is in force, so it comes after the files.
+  for (const bool in_force : {false, true}) {
+    for (const Account* account : accounts) {
+      if ((account->format == Format::kafka_configs) != in_force) continue;
+      merge_settings(account->defaults, account->line, in_force ? dynamic_defaults : shared, layout);
+      for (const BrokerAccount& broker : account->brokers) {
+        if (!broker.settings.empty()) merge_settings(broker.settings, broker.line, nodes[broker.id], layout);
+        min_isr_reported = min_isr_reported || (in_force && broker.settings.contains(setting::kMinIsr));
+      }
+    }
+  }
+  for (LayoutBroker& broker : layout.brokers) {
+    if (nodes.contains(broker.id)) broker.settings = nodes.at(broker.id);
+  }
+  for (const auto& [key, value] : shared) {
+    if (is_simulated_setting(key, value)) layout.settings[key] = value;
+  }
+  take_common_settings(nodes, layout);
+  take_riskiest(setting::kMinIsr, nodes, layout);
+  take_riskiest(setting::kUncleanElection, nodes, layout);
+  if (!min_isr_reported && !dynamic_defaults.contains(setting::kMinIsr)) check_min_isr_in_force(nodes, evidence, layout);
+  for (const auto& [key, value] : dynamic_defaults) {
+    if (is_simulated_setting(key, value)) layout.settings[key] = value;
+  }
+}
+
+}  // namespace hw::importer

@@ -1,0 +1,107 @@
+// What is wrong with an imported cluster before anything is lost, and what has to be assumed about it.
+#include <algorithm>
+
+#include "core/api/settings.h"
+#include "core/cluster/world/world.h"
+#include "core/importer/join_parts.h"
+
+namespace hw::importer {
+namespace {
+
+void remark_on(const std::vector<Place>& places, Remark::Kind kind, TextId text, Layout& layout) {
+  if (!places.empty()) layout.remarks.push_back({kind, {}, hw::Text::of(text, places.size(), some_of(places)), places.front()});
+}
+
+std::vector<Place> under_min_isr(const Layout& layout) {
+  std::vector<Place> out;
+  for (const LayoutTopic& topic : layout.topics) {
+    for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
+      const LayoutPartition& p = topic.partitions[i];
+      const bool online = p.isr && p.leader && p.leader->v >= 0;
+      if (online && std::ssize(*p.isr) < std::min<std::int64_t>(layout.min_isr(topic), std::ssize(p.replicas))) {
+        out.push_back(place_of(topic.name, static_cast<std::int32_t>(i)));
+      }
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+hw::Text some_of(const std::vector<Place>& places) {
+  constexpr std::size_t kPlacesShown = 6;
+  std::string names;
+  for (std::size_t i = 0; i < std::min(places.size(), kPlacesShown); ++i) names += (i == 0 ? "" : ", ") + shown(places[i]);
+  return places.size() > kPlacesShown ? hw::Text::of("import.and_more"_msg, names, places.size() - kPlacesShown) : hw::Text(names);
+}
+
+void TopicEvidence::add_topic(const TopicAccount& topic, const std::map<std::int32_t, PartitionAccount>& rows) {
+  const auto min_isr = topic.settings.find(setting::kMinIsr);
+  if (topic.marked_for_deletion) marked_for_deletion.push_back(place_of(topic.name));
+  if (rows.empty()) not_running.push_back(place_of(topic.name));
+  if (!topic.settings_known && min_isr == topic.settings.end()) settings_unknown.push_back(place_of(topic.name));
+  if (topic.settings_known && min_isr != topic.settings.end() && !topic.name.starts_with("__"))
+    reported_min_isr.insert(min_isr->second);
+  for (const auto& [number, row] : rows) {
+    const Place place = place_of(topic.name, number);
+    for (const auto* list : {&row.replicas, &row.elr, &row.last_known_elr}) with_replicas.insert(list->begin(), list->end());
+    const bool online = row.leader && row.leader->v >= 0;
+    if (online) alive.insert(*row.leader);
+    if (online && row.isr) alive.insert(row.isr->begin(), row.isr->end());
+    if (!row.adding.empty() || !row.removing.empty()) reassigning.push_back(place);
+    if (!row.isr) without_isr.push_back(place);
+    // The controller takes the leaders of a topic away before it deletes the topic.
+    if (topic.marked_for_deletion) continue;
+    if (row.leader && !online) offline.push_back(place);
+    for (const BrokerId id : row.replicas) {
+      if (row.isr && !contains(row.adding, id)) expected_in_isr.insert(id);
+    }
+  }
+}
+
+void report_problems(const TopicEvidence& evidence, Layout& layout) {
+  using Kind = Remark::Kind;
+  std::vector<BrokerId> voters_down;
+  for (const LayoutVoter& voter : layout.voters) {
+    if (voter.down) voters_down.push_back(voter.id);
+  }
+  if (!voters_down.empty()) {
+    const TextId text = layout.is_without_quorum() ? "import.problem.no_quorum"_msg : "import.problem.voters_down"_msg;
+    layout.remarks.push_back({Kind::problem, {}, hw::Text::of(text, hw::join(voters_down), layout.voters.size())});
+  }
+  remark_on(evidence.offline, Kind::problem, "import.problem.offline"_msg, layout);
+  remark_on(under_min_isr(layout), Kind::problem, "import.problem.under_min_isr"_msg, layout);
+  remark_on(evidence.marked_for_deletion, Kind::problem, "import.problem.marked_for_deletion"_msg, layout);
+  remark_on(evidence.reassigning, Kind::warning, "import.reassignment_in_progress"_msg, layout);
+  remark_on(evidence.without_isr, Kind::assumption, "import.assumption.isr"_msg, layout);
+  remark_on(evidence.not_running, Kind::assumption, "import.assumption.placement"_msg, layout);
+  if (!layout.settings.contains(setting::kMinIsr))
+    remark_on(evidence.settings_unknown, Kind::assumption, "import.assumption.min_isr"_msg, layout);
+}
+
+void add_quorum_assumption(Layout& layout, bool of_rack) {
+  if (layout.brokers.empty()) return;
+  if (layout.voters.empty()) layout.remarks.push_back({Remark::Kind::assumption, {}, "import.assumption.quorum"_msg});
+  std::vector<BrokerId> without_rack;
+  for (const LayoutVoter& voter : layout.voters) {
+    if (voter.rack.empty() && layout.broker(voter.id) == nullptr) without_rack.push_back(voter.id);
+  }
+  const bool has_racks =
+      std::any_of(layout.brokers.begin(), layout.brokers.end(), [](const LayoutBroker& b) { return !b.rack.empty(); });
+  if (of_rack && has_racks && !without_rack.empty()) {
+    layout.remarks.push_back(
+        {Remark::Kind::assumption, {}, hw::Text::of("import.assumption.controller_racks"_msg, hw::join(without_rack))});
+  }
+}
+
+void add_rack_assumption(Layout& layout) {
+  std::vector<BrokerId> without_rack;
+  for (const LayoutBroker& broker : layout.brokers) {
+    if (broker.rack.empty() && !broker.down) without_rack.push_back(broker.id);
+  }
+  if (without_rack.empty() || without_rack.size() == layout.brokers.size()) return;
+  layout.remarks.push_back(
+      {Remark::Kind::assumption, {}, hw::Text::of("import.assumption.broker_racks"_msg, hw::join(without_rack))});
+}
+
+}  // namespace hw::importer

@@ -1,0 +1,101 @@
+// Sorts the lines that no reader took into those that matter to a verdict and those that do not.
+#include <re2/re2.h>
+
+#include "core/base/secrets.h"
+#include "core/base/strings.h"
+#include "core/importer/pieces.h"
+
+namespace hw::importer {
+namespace {
+
+// Longer lists of skipped lines help nobody.
+constexpr std::size_t kUnreadLinesShown = 50;
+constexpr std::size_t kUnreadLineLength = 120;
+
+bool is_decoration(std::string_view line) {
+  return line.starts_with("```") || line.starts_with("$ ") || line.find_first_not_of("-=*_") == std::string_view::npos;
+}
+
+/// A tool that failed also says what is wrong with the cluster.
+TextId tool_failure(std::string_view line) {
+  if (has_substring(line, "larger than available brokers: 0")) return "import.tool_failed.no_brokers"_msg;
+  if (has_substring(line, "larger than available brokers")) return "import.tool_failed.replication_factor"_msg;
+  if (line.starts_with("Error while executing") || line.starts_with("% ERROR: Failed to acquire metadata"))
+    return "import.tool_failed.other"_msg;
+  return {};
+}
+
+/// Whether the line has the marks of a supported format. A command line that names a setting is no description of a cluster.
+bool describes_cluster(const std::string& line) {
+  static const RE2 kMarks(
+      R"re(\b(?:Partition|PartitionCount|ReplicationFactor|Leader|Replicas|Isr|ISR|isrs|replicas):\s*(?:-?\d|none|$))re"
+      R"re(|^\W*Topic:\s*[\w.-]*\s*(?:$|Topic|Part)|Elr:|Configs:|^partition \d+,|"(?:replicas|isrs|partitions?)"\s*:|CurrentVoters)re"
+      R"re(|sensitive=|synonyms=|kind:\s*Kafka|KAFKA_(?:CFG_)?(?:NODE_ID|BROKER_ID|BROKER_RACK|PROCESS_ROLES|MIN_INSYNC|UNCLEAN))re"
+      R"re(|(?:min\.insync\.replicas|unclean\.leader\.election\.enable|broker\.rack|process\.roles|quorum\.voters)"?\s*[=:])re");
+  static const RE2 kCommand(R"((?:^|\s)--[a-z]|^#)");
+  return RE2::PartialMatch(line, kMarks) && !RE2::PartialMatch(line, kCommand) && !is_log_line(line);
+}
+
+/// Shows unread lines without their secrets. A secret may go on over several lines, of which only the first names it.
+class SecretFilter {
+ public:
+  std::string shown_line(const std::string& line) {
+    static const RE2 kNamesSecret(R"((?i)passw|secret|jaas|token|private key|keystore\.key|key\.pem)");
+    static const RE2 kNewEntry(R"(^\s*(?:- )?[A-Za-z][\w.-]*(?:\s*=|:\s))");
+    const std::string_view text = trimmed(line);
+    const std::size_t indent = line.find_first_not_of(" \t");
+    // A line of base64 that ends in padding looks like an entry too.
+    const bool new_entry = RE2::PartialMatch(line, kNewEntry) && !text.starts_with("value:") && !text.ends_with('=');
+    const bool inside = in_secret_ && !text.empty() && !is_log_line(line) && (continued_ || indent > indent_ || !new_entry);
+    continued_ = text.ends_with('\\');
+    if (inside) return std::string(kHiddenValue);
+    in_secret_ = RE2::PartialMatch(line, kNamesSecret);
+    indent_ = indent;
+    std::string out = redact_secrets(text);
+    std::size_t end = std::min(out.size(), kUnreadLineLength);
+    while (end < out.size() && (static_cast<unsigned char>(out[end]) & 0xC0U) == 0x80) --end;
+    out.resize(end);
+    return out;
+  }
+
+ private:
+  bool in_secret_ = false;
+  bool continued_ = false;
+  std::size_t indent_ = 0;
+};
+
+}  // namespace
+
+void report_unread(const Text& text, bool recognized, Found& found) {
+  SecretFilter filter;
+  std::size_t ignored = 0;
+  std::size_t damaged = 0;
+  bool has_log_lines = false;
+  for (std::size_t i = 0; i < text.lines.size(); ++i) {
+    if (text.taken[i]) continue;
+    const std::string line(trimmed(text.lines[i]));
+    const bool may_be_shown = ignored < kUnreadLinesShown;
+    const std::string visible = may_be_shown ? filter.shown_line(text.lines[i]) : "...";
+    if (is_decoration(line)) continue;
+    has_log_lines = has_log_lines || is_log_line(line);
+    if (const TextId failure = tool_failure(line); !failure.empty()) {
+      found.remarks.push_back({Remark::Kind::error, text.at(i), failure});
+      found.remarks.push_back({Remark::Kind::ignored, text.at(i), visible});
+      recognized = true;
+    } else if (describes_cluster(line)) {
+      if (++damaged <= kUnreadLinesShown) add_damage(found, text.at(i), hw::Text::of("import.line_not_read"_msg, visible));
+    } else if (++ignored <= kUnreadLinesShown) {
+      found.remarks.push_back({Remark::Kind::ignored, text.at(i), visible});
+    }
+  }
+  const Line whole{text.file, 0};
+  if (damaged > kUnreadLinesShown)
+    add_damage(found, whole, hw::Text::of("import.more_lines_not_read"_msg, damaged - kUnreadLinesShown));
+  if (ignored > kUnreadLinesShown) {
+    found.remarks.push_back(
+        {Remark::Kind::ignored, whole, hw::Text::of("import.more_lines_ignored"_msg, ignored - kUnreadLinesShown)});
+  }
+  if (!recognized && damaged == 0 && !has_log_lines) add_damage(found, whole, "import.format_unknown"_msg);
+}
+
+}  // namespace hw::importer

@@ -1,0 +1,85 @@
+#include "core/importer/yaml_nodes.h"
+
+#include <vector>
+
+#include "core/importer/pieces.h"
+
+namespace hw::importer {
+namespace {
+
+/// The maps that a map merges with `<<`. Earlier ones take precedence.
+std::vector<YAML::Node> merged_maps(const YAML::Node& map) {
+  const YAML::Node merged = map["<<"];
+  std::vector<YAML::Node> out;
+  if (merged && merged.IsMap()) out.push_back(merged);
+  if (merged && merged.IsSequence()) {
+    for (const YAML::Node& one : merged) out.push_back(one);
+  }
+  return out;
+}
+
+YAML::Node entry_of(const YAML::Node& map, const char* key) {
+  if (!map || !map.IsMap()) return {};
+  if (map[key]) return map[key];
+  for (const YAML::Node& merged : merged_maps(map)) {
+    if (YAML::Node inherited = entry_of(merged, key); !inherited.IsNull()) return inherited;
+  }
+  return {};
+}
+
+/// Takes the nodes that a reader would visit from `budget`. An alias may refer to a node that contains it.
+bool fits_budget(const YAML::Node& node, int depth, std::int64_t& budget) {
+  constexpr int kDepthMax = 64;
+  if (--budget < 0 || depth > kDepthMax) return false;
+  if (!node.IsMap() && !node.IsSequence()) return true;
+  for (const auto& item : node) {
+    if (!fits_budget(node.IsMap() ? item.second : static_cast<const YAML::Node&>(item), depth + 1, budget)) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+std::string text_of(const YAML::Node& node) {
+  return node && node.IsScalar() ? std::string(trimmed(node.Scalar())) : std::string();
+}
+
+std::optional<std::int64_t> number_of(const YAML::Node& node) {
+  std::int64_t out = 0;
+  return read_number(text_of(node), out) ? std::optional(out) : std::nullopt;
+}
+
+YAML::Node child_of(const YAML::Node& node, std::initializer_list<const char*> keys) {
+  YAML::Node out = node;
+  // Assigning to a node would overwrite what it refers to.
+  for (const char* key : keys) out.reset(entry_of(out, key));
+  return out;
+}
+
+cmd::Settings entries_of(const YAML::Node& node) {
+  cmd::Settings out;
+  if (!node || !node.IsMap()) return out;
+  for (const auto& entry : node) {
+    if (text_of(entry.first) != "<<") out[text_of(entry.first)] = text_of(entry.second);
+  }
+  for (const YAML::Node& merged : merged_maps(node)) out.merge(entries_of(merged));
+  return out;
+}
+
+Status check_document(const YAML::Node& document, std::size_t bytes) {
+  // A document without aliases has fewer nodes than bytes.
+  constexpr std::int64_t kAliasedNodesMax = 100000;
+  std::int64_t budget = static_cast<std::int64_t>(bytes) + kAliasedNodesMax;
+  if (!fits_budget(document, 0, budget))
+    return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("import.yaml.too_many_aliases"_msg, kAliasedNodesMax)};
+  if (!document.IsMap()) return Done{};
+  for (const auto& entry : document) {
+    // yaml-cpp reads a last line without a colon as a key that has no value.
+    const std::string key = text_of(entry.first);
+    const bool may_be_empty = key == "networks" || key == "volumes" || key == "spec" || key == "status";
+    if (entry.second.IsNull() && !may_be_empty) return Error{ErrorCode::INVALID_REQUEST, "import.yaml.stray_line"_msg};
+  }
+  return Done{};
+}
+
+}  // namespace hw::importer

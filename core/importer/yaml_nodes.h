@@ -1,0 +1,31 @@
+// Safe access to parsed YAML, and the readers of documents that describe brokers. Only for core/importer.
+#pragma once
+
+#include <yaml-cpp/yaml.h>
+
+#include <cstdint>
+#include <initializer_list>
+#include <optional>
+#include <string>
+
+#include "core/base/result.h"
+#include "core/importer/account.h"
+
+namespace hw::importer {
+
+/// Empty unless the node is a scalar.
+std::string text_of(const YAML::Node& node);
+std::optional<std::int64_t> number_of(const YAML::Node& node);
+/// Follows the keys, also through merge keys (`<<`). The result is a null node if one is absent.
+YAML::Node child_of(const YAML::Node& node, std::initializer_list<const char*> keys);
+/// The scalar entries of a map, including merged ones.
+cmd::Settings entries_of(const YAML::Node& node);
+
+/// Refuses a document whose aliases expand to far more than its `bytes`, or that contains the rest of a wrapped line.
+Status check_document(const YAML::Node& document, std::size_t bytes);
+
+bool read_compose(const YAML::Node& document, const Line& line, Found& found);
+/// Reads a Kafka or KafkaNodePool resource.
+bool read_strimzi_cluster(const YAML::Node& resource, const Line& line, Found& found);
+
+}  // namespace hw::importer
