@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "core/base/secrets.h"
+#include "core/base/strings.h"
 #include "core/base/words.h"
 
 namespace hw::remote {
@@ -13,28 +15,33 @@ std::vector<std::string> parts_of(const std::string& text) {
   std::vector<std::string> out;
   for (std::size_t from = 0, end = 0; end != std::string::npos; from = end + 1) {
     end = text.find(',', from);
-    out.push_back(text.substr(from, end == std::string::npos ? end : end - from));
+    out.emplace_back(trim(text.substr(from, end == std::string::npos ? end : end - from)));
   }
   return out;
 }
 
 }  // namespace
 
-Result<Address> read_address(const std::string& text) {
+Result<Address> read_address(const std::string& written) {
+  std::string text(trim(written));
+  // Kafka ignores a listener name before the host, as in SASL_SSL://host:9092.
+  if (const std::size_t name_end = text.find("://"); name_end != std::string::npos && text.find_first_of(": ") == name_end) text.erase(0, name_end + 3);
   const std::size_t colon = text.rfind(':');
   Address out;
   const std::string number = colon == std::string::npos ? "" : text.substr(colon + 1);
   const auto [stop, error] = std::from_chars(number.data(), number.data() + number.size(), out.port);
   out.host = text.substr(0, colon);
   if (out.host.starts_with('[') && out.host.ends_with(']')) out.host = out.host.substr(1, out.host.size() - 2);
-  if (colon == std::string::npos || out.host.empty() || error != std::errc() || stop != number.data() + number.size() || out.port == 0)
-    return Error{ErrorCode::INVALID_REQUEST, Text::of("attach.error.invalid_address"_msg, text)};
+  if (colon == std::string::npos || out.host.empty() || out.host.find_first_of(" \t/=") != std::string::npos || error != std::errc() || stop != number.data() + number.size() || out.port == 0)
+    return Error{ErrorCode::INVALID_REQUEST, Text::of("attach.error.invalid_address"_msg, redact_secrets(written))};
   return out;
 }
 
 Result<std::vector<Address>> read_addresses(const std::string& text) {
   std::vector<Address> out;
-  for (const std::string& part : parts_of(text)) {
+  std::vector<std::string> parts = parts_of(text);
+  if (parts.size() > 1 && parts.back().empty()) parts.pop_back();
+  for (const std::string& part : parts) {
     Result<Address> one = read_address(part);
     if (!one.ok()) return one.error();
     out.push_back(std::move(one.value()));
@@ -51,8 +58,8 @@ Result<AddressMap> AddressMap::read(const std::string& text) {
     const std::size_t sign = part.find('=');
     if (sign == std::string::npos || sign + 1 == part.size())
       return Error{ErrorCode::INVALID_REQUEST, Text::of("attach.error.invalid_address_mapping"_msg, part)};
-    if (part.substr(0, sign) == "*") {
-      out.host_ = part.substr(sign + 1);
+    if (trim(part.substr(0, sign)) == "*") {
+      out.host_ = trim(part.substr(sign + 1));
       continue;
     }
     const Result<Address> told = read_address(part.substr(0, sign)), reached = read_address(part.substr(sign + 1));

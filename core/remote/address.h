@@ -17,9 +17,9 @@ struct Address {
   auto operator<=>(const Address&) const = default;
 };
 
-/// "host:9092", "[::1]:9092". Errors: a sentence that names the text.
+/// "host:9092", "[::1]:9092", "SASL_SSL://host:9092". Errors: a sentence that names the text.
 Result<Address> read_address(const std::string& text);
-/// "a:9092,b:9092".
+/// "a:9092,b:9092", with or without spaces.
 Result<std::vector<Address>> read_addresses(const std::string& text);
 std::string shown(const Address& address);
 

@@ -12,6 +12,7 @@
 #include "core/base/words.h"
 #include "core/protocol/frame_splitter.h"
 #include "core/protocol/generated/access.h"
+#include "core/remote/tls_client.h"
 
 namespace hw::remote {
 namespace {
@@ -24,16 +25,6 @@ constexpr std::int32_t kLargestAnswer = 1 << 30;
 constexpr auto kAwait = asio::as_tuple(asio::use_awaitable);
 
 Error broken(Text text) { return {ErrorCode::NETWORK_EXCEPTION, std::move(text)}; }
-
-Text tls_sentence(const error_code& error) {
-  if (error.category() == asio::error::get_ssl_category()) {
-    const int reason = ERR_GET_REASON(static_cast<unsigned long>(error.value()));
-    if (reason == SSL_R_WRONG_VERSION_NUMBER) return "tls.error.server_not_tls"_msg;
-    if (reason == SSL_R_CERTIFICATE_VERIFY_FAILED) return "tls.error.server_certificate_untrusted"_msg;
-    return Text::of("tls.error.failed"_msg, error.message());
-  }
-  return Text::of("tls.error.closed_during_handshake"_msg, error.message());
-}
 
 }  // namespace
 
@@ -67,36 +58,20 @@ struct Connection::Stream {
     socket.close(ignored);
   }
   Status begin_tls(const Tls& tls, const std::string& host);
-  std::string why_untrusted() {
-    const long verdict = SSL_get_verify_result(secure->native_handle());
-    return verdict == X509_V_OK ? std::string() : X509_verify_cert_error_string(verdict);
-  }
 
   Tcp socket;
-  std::optional<asio::ssl::context> context;
+  std::shared_ptr<asio::ssl::context> context;
   std::optional<asio::ssl::stream<Tcp&>> secure;  // none: plain text
   protocol::FrameSplitter splitter{{.most_bytes = kLargestAnswer, .least_bytes = 4}};
+  bool accepted = false;  // It is true once the broker is known or assumed to serve more than ApiVersions.
 };
 
 Status Connection::Stream::begin_tls(const Tls& tls, const std::string& host) {
-  context.emplace(asio::ssl::context::tls_client);
-  error_code error;
-  const auto said = [&](TextId what) { return broken(Text::of("{0}: {1}"_msg, what, error.message())); };
-  if (tls.trusted.empty()) context->set_default_verify_paths(error);
-  else context->add_certificate_authority(asio::buffer(tls.trusted), error);
-  if (error) return said("tls.error.trusted_certificates_unreadable"_msg);
-  if (!tls.certificate.empty()) context->use_certificate_chain(asio::buffer(tls.certificate), error);
-  if (error) return said("tls.error.client_certificate_unreadable"_msg);
-  context->set_password_callback([password = tls.key_password](std::size_t, asio::ssl::context::password_purpose) { return password; });
-  if (!tls.key.empty()) context->use_private_key(asio::buffer(tls.key), asio::ssl::context::pem, error);
-  if (error) return said("tls.error.client_key_unreadable"_msg);
+  const auto made = make_tls_client_context(tls);
+  if (!made.ok()) return made.error();
+  context = made.value();
   secure.emplace(socket, *context);
-  secure->set_verify_mode(asio::ssl::verify_peer);
-  if (tls.check_host) secure->set_verify_callback(asio::ssl::host_name_verification(host));
-  error_code no_name;
-  asio::ip::make_address(host, no_name);
-  if (no_name) SSL_set_tlsext_host_name(secure->native_handle(), host.c_str());
-  return Done{};
+  return set_tls_server_name(secure->native_handle(), tls, host);
 }
 
 Error told(std::int16_t code, const std::optional<std::string>& text) {
@@ -113,10 +88,13 @@ void Connection::close() {
 }
 
 asio::awaitable<Status> Connection::open() {
-  if (is_open()) co_return Done{};
-  Status fine = co_await connect();
-  if (fine.ok()) fine = co_await agree_on_versions();
-  if (fine.ok() && options_.security && options_.security->login) fine = co_await log_in();
+  Status fine = Done{};
+  if (!is_open()) {
+    fine = co_await connect();
+    if (fine.ok()) fine = co_await agree_on_versions();
+    if (fine.ok() && options_.security && options_.security->login) fine = co_await log_in();
+  }
+  if (fine.ok() && !is_ready()) fine = co_await become_ready();
   if (!fine.ok()) close();
   co_return fine;
 }
@@ -124,6 +102,8 @@ asio::awaitable<Status> Connection::open() {
 asio::awaitable<Status> Connection::connect() {
   stream_ = std::make_unique<Stream>(on_);
   served_.clear();
+  reauthenticate_at_.reset();
+  reauthenticated_at_.reset();
   asio::ip::tcp::resolver resolver(on_);
   auto [unknown_host, found] = co_await resolver.async_resolve(address_.host, std::to_string(address_.port), kAwait);
   if (unknown_host) co_return broken("attach.error.unknown_host"_msg);
@@ -134,14 +114,12 @@ asio::awaitable<Status> Connection::connect() {
   error_code ignored;
   stream_->socket.set_option(asio::ip::tcp::no_delay(true), ignored);
   if (!options_.security || !options_.security->tls) co_return Done{};
-  const Status ready = stream_->begin_tls(*options_.security->tls, address_.host);
+  const std::string name = options_.server_name.empty() ? address_.host : options_.server_name;
+  const Status ready = stream_->begin_tls(*options_.security->tls, name);
   if (!ready.ok()) co_return ready.error();
   auto [failed] = co_await stream_->secure->async_handshake(asio::ssl::stream_base::client, kAwait);
   if (deadline.over()) co_return too_late();
-  if (failed) {
-    const std::string why = stream_->why_untrusted();
-    co_return broken(why.empty() ? tls_sentence(failed) : Text::of("{0}: {1}"_msg, tls_sentence(failed), why));
-  }
+  if (failed) co_return broken(tls_handshake_failure(stream_->secure->native_handle(), failed, name));
   co_return Done{};
 }
 
@@ -169,13 +147,11 @@ asio::awaitable<Status> Connection::agree_on_versions() {
   co_return broken("attach.error.no_common_api_versions"_msg);
 }
 
-asio::awaitable<Status> Connection::log_in() {
+asio::awaitable<Status> Connection::agree_on_mechanism(const char* mechanism) {
   using protocol::SaslHandshakeRequest;
   using protocol::SaslHandshakeResponse;
-  const Login& login = *options_.security->login;
-  const ScramHash hash = login.by == Login::By::scram_sha512 ? ScramHash::sha512 : ScramHash::sha256;
   SaslHandshakeRequest request;
-  request.mechanism = login.by == Login::By::plain ? "PLAIN" : std::string(name_of(hash));
+  request.mechanism = mechanism;
   const protocol::ApiInfo* api = protocol::find_api(SaslHandshakeRequest::kMessage.api_key);
   const std::int16_t version = version_of(SaslHandshakeRequest::kMessage.api_key);
   if (version < 1) co_return broken("sasl.error.handshake_unsupported"_msg);
@@ -188,6 +164,16 @@ asio::awaitable<Status> Connection::log_in() {
   if (refused == ErrorCode::ILLEGAL_SASL_STATE) co_return Error{refused, "sasl.error.port_without_sasl"_msg};
   if (refused != ErrorCode::NONE)
     co_return Error{refused, Text::of("sasl.error.mechanism_not_enabled"_msg, request.mechanism, fmt::join(body.value().mechanisms, ", "))};
+  co_return Done{};
+}
+
+asio::awaitable<Status> Connection::log_in() {
+  const Login& login = *options_.security->login;
+  if (login.by == Login::By::oauthbearer) co_return co_await log_in_with_token();
+  const ScramHash hash = login.by == Login::By::scram_sha512 ? ScramHash::sha512 : ScramHash::sha256;
+  const std::string mechanism = login.by == Login::By::plain ? "PLAIN" : std::string(name_of(hash));
+  const Status agreed = co_await agree_on_mechanism(mechanism.c_str());
+  if (!agreed.ok()) co_return agreed;
 
   if (login.by == Login::By::plain) {
     const std::string zero(1, '\0');
@@ -216,6 +202,7 @@ asio::awaitable<Result<std::string>> Connection::authenticate(std::string token)
   if (version < 0) co_return unknown(*api);
   SaslAuthenticateRequest request;
   request.auth_bytes.data = std::move(token);
+  const Clock::time_point sent_at = Clock::now();
   Result<protocol::WireBytes> frame = protocol::request_frame(request, version, ++next_, options_.client_id);
   const Result<protocol::OpenedResponse> answer = co_await exchange(std::move(frame), api, version);
   if (!answer.ok()) co_return answer.error();
@@ -226,6 +213,7 @@ asio::awaitable<Result<std::string>> Connection::authenticate(std::string token)
     const std::string why = body.value().error_message.value_or("");
     co_return Error{code, Text::of("sasl.error.authentication_failed"_msg, why.empty() ? std::string(error_text(code)) : why)};
   }
+  note_session(sent_at, body.value().session_lifetime_ms);
   co_return body.value().auth_bytes.data;
 }
 
@@ -260,6 +248,11 @@ Error Connection::lost(const protocol::ApiInfo& api, const error_code& error, bo
   if (time_over) return broken(Text::of("attach.error.request_timeout"_msg, api.name, options_.timeout_ms));
   const bool silent = error == asio::error::eof || error == asio::error::connection_reset || error == asio::ssl::error::stream_truncated;
   if (!silent) return broken(error.message());
+  const bool has_login = options_.security && options_.security->login;
+  // A SASL port responds to ApiVersions from any client, and closes the connection at the first other request.
+  if (!served_.empty() && !stream_->accepted && !has_login)
+    return broken(Text::of("attach.error.closed_may_require_sasl"_msg, secure ? "SASL_SSL" : "SASL_PLAINTEXT"));
+  if (api.key == protocol::ApiKey::sasl_authenticate) return broken("sasl.error.closed_during_authentication"_msg);
   if (!served_.empty()) return broken("attach.error.closed_by_broker"_msg);
   // What expects TLS or a login closes without a word.
   return broken(secure ? "attach.error.closed_without_response"_msg
@@ -267,6 +260,8 @@ Error Connection::lost(const protocol::ApiInfo& api, const error_code& error, bo
 }
 
 asio::awaitable<Status> Connection::write(Result<protocol::WireBytes> frame, const protocol::ApiInfo* api) {
+  // No response will tell whether the broker accepts this client, so a later disconnect says nothing about SASL.
+  stream_->accepted = true;
   const Deadline deadline(stream_->socket, options_.timeout_ms);
   co_return co_await write(std::move(frame), api, deadline);
 }
@@ -275,7 +270,7 @@ asio::awaitable<Status> Connection::write(Result<protocol::WireBytes> frame, con
   if (!frame.ok()) co_return frame.error();
   const std::string bytes = frame.value().flat();
   Stream& s = *stream_;
-  ++asked_;
+  if (!reauthenticating_) ++asked_;
   error_code failed;
   if (s.secure) std::tie(failed, std::ignore) = co_await asio::async_write(*s.secure, asio::buffer(bytes), kAwait);
   else std::tie(failed, std::ignore) = co_await asio::async_write(s.socket, asio::buffer(bytes), kAwait);
@@ -293,6 +288,7 @@ asio::awaitable<Result<protocol::OpenedResponse>> Connection::exchange(Result<pr
   for (;;) {
     if (std::optional<protocol::Frame> whole = s.splitter.next()) {
       Result<protocol::OpenedResponse> answer = protocol::open_response(std::move(*whole), *api, version);
+      if (api->key != protocol::ApiKey::api_versions) s.accepted = true;
       if (answer.ok() && answer.value().header.correlation_id == next_) co_return answer;
       close();
       co_return answer.ok() ? broken("attach.error.response_mismatch"_msg) : answer.error();

@@ -2,6 +2,7 @@
 // other. Nothing it does by itself changes a cluster.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -38,7 +39,8 @@ class Connection {
 
   const Address& address() const { return address_; }
   bool is_open() const;
-  /// Nothing where it is open. Errors: a sentence, without the address.
+  /// Connects and authenticates unless it is open. Then it waits for a throttle to end (KIP-219) and renews a SASL session that is about to expire
+  /// (KIP-368). Errors: a sentence, without the address.
   boost::asio::awaitable<Status> open();
   /// Ends what is asked, too.
   void close();
@@ -60,11 +62,21 @@ class Connection {
   boost::asio::awaitable<Status> tell(Request request);
 
  private:
+  using Clock = std::chrono::steady_clock;
   struct Stream;
   class Deadline;
   boost::asio::awaitable<Status> connect();
   boost::asio::awaitable<Status> agree_on_versions();
   boost::asio::awaitable<Status> log_in();
+  boost::asio::awaitable<Status> agree_on_mechanism(const char* mechanism);
+  boost::asio::awaitable<Status> log_in_with_token();
+  /// Whether a request may be sent without become_ready().
+  bool is_ready() const;
+  boost::asio::awaitable<Status> become_ready();
+  /// Fails if the connection is closed meanwhile.
+  boost::asio::awaitable<Status> wait_until(Clock::time_point time);
+  void note_throttle(std::int32_t throttle_time_ms);
+  void note_session(Clock::time_point start, std::int64_t lifetime_ms);
   boost::asio::awaitable<Result<std::string>> authenticate(std::string token);
   boost::asio::awaitable<Status> write(Result<protocol::WireBytes> frame, const protocol::ApiInfo* api, const Deadline& deadline);
   boost::asio::awaitable<Status> write(Result<protocol::WireBytes> frame, const protocol::ApiInfo* api);
@@ -82,6 +94,10 @@ class Connection {
   std::map<std::int16_t, protocol::VersionRange> served_;
   std::int32_t next_ = 0;
   std::int64_t asked_ = 0;
+  Clock::time_point throttled_until_;                    // Reconnecting does not reset it.
+  std::optional<Clock::time_point> reauthenticate_at_;   // It is unset if the SASL session does not expire.
+  std::optional<Clock::time_point> reauthenticated_at_;  // It is unset until this socket has re-authenticated.
+  bool reauthenticating_ = false;
 };
 
 template <class Response, class Request>
@@ -94,7 +110,11 @@ boost::asio::awaitable<Result<Response>> Connection::ask(Request request) {
   Result<protocol::WireBytes> frame = protocol::request_frame(request, version, ++next_, options_.client_id);
   Result<protocol::OpenedResponse> answer = co_await exchange(std::move(frame), api, version);
   if (!answer.ok()) co_return answer.error();
-  co_return protocol::decode<Response>(answer.value().body, version, answer.value().frame.owner);
+  Result<Response> response = protocol::decode<Response>(answer.value().body, version, answer.value().frame.owner);
+  if constexpr (requires { response.value().throttle_time_ms; }) {
+    if (response.ok()) note_throttle(response.value().throttle_time_ms);
+  }
+  co_return response;
 }
 
 template <class Request>

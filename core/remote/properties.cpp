@@ -1,244 +1,103 @@
 #include "core/remote/properties.h"
 
-#include <cerrno>
-#include <cstring>
-#include <fstream>
-#include <sstream>
+#include <algorithm>
 
-#include <fmt/format.h>
-#include <openssl/bio.h>
-#include <openssl/pem.h>
-#include <openssl/pkcs12.h>
-
-#include "core/base/words.h"
+#include "core/base/decode.h"
+#include "core/base/java_properties.h"
+#include "core/base/strings.h"
+#include "core/remote/client_config.h"
+#include "core/remote/sasl_config.h"
+#include "core/remote/tls_config.h"
 
 namespace hw::remote {
 namespace {
 
-constexpr std::size_t kLargestFile = 16 << 20;
-
-Error wrong(Text text) { return {ErrorCode::INVALID_CONFIG, std::move(text)}; }
-
-/// One value with its escapes taken away: \n, \t, \u00e9, and \ before any other sign.
-std::string unescaped(std::string_view text) {
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '\\' || i + 1 == text.size()) {
-      out += text[i];
-      continue;
-    }
-    const char c = text[++i];
-    if (c == 'u' && i + 4 < text.size() + 0 && text.substr(i + 1, 4).find_first_not_of("0123456789abcdefABCDEF") == std::string_view::npos) {
-      const auto code = static_cast<std::uint32_t>(std::stoul(std::string(text.substr(i + 1, 4)), nullptr, 16));
-      if (code < 0x80) out += static_cast<char>(code);
-      else if (code < 0x800) out += {static_cast<char>(0xC0 | code >> 6), static_cast<char>(0x80 | (code & 0x3F))};
-      else out += {static_cast<char>(0xE0 | code >> 12), static_cast<char>(0x80 | (code >> 6 & 0x3F)), static_cast<char>(0x80 | (code & 0x3F))};
-      i += 4;
-    } else {
-      out += c == 'n' ? '\n' : c == 't' ? '\t' : c == 'r' ? '\r' : c == 'f' ? '\f' : c;
-    }
+/// Kafka defaults to PLAINTEXT. That default is refused if the file shows that its author expects a secure connection.
+Status check_plaintext_default(const ClientConfig& config, const std::string& bootstrap) {
+  if (has_substring(to_lower(bootstrap), "ssl://") || has_substring(to_lower(bootstrap), "sasl_plaintext://"))
+    return invalid_config(Text::of("attach.config.no_security_protocol"_msg, "bootstrap.servers"));
+  for (const std::string& key : config.unread()) {
+    // Frameworks and containers write the setting as spring.kafka.security.protocol or KAFKA_SECURITY_PROTOCOL.
+    std::string dotted = key;
+    std::replace_if(dotted.begin(), dotted.end(), [](char c) { return c == '_' || c == '-'; }, '.');
+    const bool holds_credentials = dotted.ends_with(".location") || dotted.ends_with(".pem") || dotted.ends_with(".certificates") ||
+                                   dotted.ends_with(".key") || dotted.ends_with(".jaas.config") || dotted.ends_with(".password") ||
+                                   dotted.ends_with(".url");
+    if (dotted.ends_with("security.protocol") || (holds_credentials && (dotted.starts_with("ssl.") || dotted.starts_with("sasl."))))
+      return invalid_config(Text::of("attach.config.no_security_protocol"_msg, key));
   }
-  return out;
+  return Done{};
 }
 
-/// Whether a line goes on: it ends with an odd number of backslashes.
-bool goes_on(std::string_view line) {
-  std::size_t count = 0;
-  while (count < line.size() && line[line.size() - 1 - count] == '\\') ++count;
-  return count % 2 == 1;
+/// Returns the protocol in lowercase.
+Result<std::string> read_security_protocol(ClientConfig& config, const std::string& bootstrap, bool has_token_command) {
+  const ClientSetting setting = config.take({"security.protocol"});
+  config.take({"security.providers", "security.inter.broker.protocol"});
+  const Status understood = config.reject_unread({"security."});
+  if (!understood.ok()) return understood.error();
+  // A bearer token travels in plaintext only if the file asks for that.
+  if (!setting && has_token_command) return std::string("sasl_ssl");
+  if (!setting) {
+    const Status intended = check_plaintext_default(config, bootstrap);
+    return intended.ok() ? Result<std::string>("plaintext") : Result<std::string>(intended.error());
+  }
+  const std::string protocol = to_lower(setting.value);
+  if (protocol != "plaintext" && protocol != "ssl" && protocol != "sasl_plaintext" && protocol != "sasl_ssl")
+    return unexpected_value(setting, "PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL");
+  if (has_token_command && !protocol.starts_with("sasl")) return invalid_config(Text::of("attach.config.token_command_conflict"_msg, setting.shown()));
+  return protocol;
 }
 
-Result<std::string> whole_file(const std::string& key, const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  if (!file) return wrong(Text::of("attach.config.file_unreadable"_msg, key, path, std::strerror(errno)));
-  std::ostringstream text;
-  text << file.rdbuf();
-  if (text.str().size() > kLargestFile) return wrong(Text::of("attach.config.file_too_large"_msg, key, path));
-  return text.str();
+Result<ClientProperties> read_client_properties(const std::map<std::string, std::string>& values, const std::string& token_command) {
+  Result<ClientConfig> config = ClientConfig::from(values);
+  if (!config.ok()) return config.error();
+  const std::string bootstrap = config.value().take({"bootstrap.servers", "metadata.broker.list"}).value;
+  const Result<std::string> protocol = read_security_protocol(config.value(), bootstrap, !token_command.empty());
+  if (!protocol.ok()) return protocol.error();
+  auto security = std::make_shared<Security>();
+  if (protocol.value().ends_with("ssl")) {
+    Result<Tls> tls = read_tls_config(config.value());
+    if (!tls.ok()) return tls.error();
+    security->tls = std::move(tls.value());
+  }
+  if (protocol.value().starts_with("sasl")) {
+    Result<Login> login = read_sasl_config(config.value(), token_command);
+    if (!login.ok()) return login.error();
+    security->login = std::move(login.value());
+  }
+  return ClientProperties{bootstrap, std::move(security)};
 }
-
-template <class Thing, int (*write)(BIO*, const Thing*)>
-std::string pem_of(const Thing* thing) {
-  BIO* bio = BIO_new(BIO_s_mem());
-  write(bio, thing);
-  char* data = nullptr;
-  const long size = BIO_get_mem_data(bio, &data);
-  std::string out(data, static_cast<std::size_t>(size));
-  BIO_free(bio);
-  return out;
-}
-int write_certificate(BIO* bio, const X509* certificate) { return PEM_write_bio_X509(bio, certificate); }
-int write_key(BIO* bio, const EVP_PKEY* key) { return PEM_write_bio_PKCS8PrivateKey(bio, key, nullptr, nullptr, 0, nullptr, nullptr); }
-
-/// A store as Java has them: certificates, and a key with its own.
-struct Store {
-  std::string certificates, own, key;
-};
-
-Result<Store> read_store(const std::string& key, const std::string& bytes, const std::string& password) {
-  if (bytes.find("-----BEGIN") != std::string::npos) return Store{bytes, bytes, bytes};
-  if (bytes.starts_with("\xFE\xED\xFE\xED"))
-    return wrong(Text::of("attach.config.jks_unsupported"_msg, key));
-  const auto* at = reinterpret_cast<const unsigned char*>(bytes.data());
-  PKCS12* box = d2i_PKCS12(nullptr, &at, static_cast<long>(bytes.size()));
-  if (box == nullptr) return wrong(Text::of("attach.config.unknown_store_format"_msg, key));
-  EVP_PKEY* private_key = nullptr;
-  X509* own = nullptr;
-  STACK_OF(X509)* others = nullptr;
-  const int fine = PKCS12_parse(box, password.c_str(), &private_key, &own, &others);
-  PKCS12_free(box);
-  if (fine != 1) return wrong(Text::of("attach.config.wrong_store_password"_msg, key));
-  Store out;
-  if (own != nullptr) out.own = pem_of<X509, write_certificate>(own);
-  for (int i = 0; others != nullptr && i < sk_X509_num(others); ++i) out.certificates += pem_of<X509, write_certificate>(sk_X509_value(others, i));
-  out.own += out.certificates;
-  if (private_key != nullptr) out.key = pem_of<EVP_PKEY, write_key>(private_key);
-  EVP_PKEY_free(private_key);
-  X509_free(own);
-  sk_X509_pop_free(others, X509_free);
-  return out;
-}
-
-class Reader {
- public:
-  explicit Reader(const std::map<std::string, std::string>& values) : values_(values) {}
-
-  Result<ClientProperties> read() {
-    ClientProperties out{get("bootstrap.servers"), nullptr};
-    const std::string protocol = get("security.protocol", "PLAINTEXT");
-    auto security = std::make_shared<Security>();
-    if (protocol != "PLAINTEXT" && protocol != "SSL" && protocol != "SASL_PLAINTEXT" && protocol != "SASL_SSL")
-      return wrong(Text::of("attach.config.invalid_security_protocol"_msg, protocol));
-    if (protocol.ends_with("SSL")) {
-      Result<Tls> tls = read_tls();
-      if (!tls.ok()) return tls.error();
-      security->tls = std::move(tls.value());
-    }
-    if (protocol.starts_with("SASL")) {
-      Result<Login> login = read_login();
-      if (!login.ok()) return login.error();
-      security->login = std::move(login.value());
-    }
-    out.security = std::move(security);
-    return out;
-  }
-
- private:
-  std::string get(const std::string& key, const std::string& otherwise = {}) const {
-    const auto found = values_.find(key);
-    return found == values_.end() ? otherwise : found->second;
-  }
-
-  Result<Tls> read_tls() {
-    Tls out;
-    out.check_host = !get("ssl.endpoint.identification.algorithm", "https").empty();
-    out.trusted = get("ssl.truststore.certificates");
-    if (const std::string path = get("ssl.truststore.location"); out.trusted.empty() && !path.empty()) {
-      const Result<Store> store = load("ssl.truststore.location", path, get("ssl.truststore.password"));
-      if (!store.ok()) return store.error();
-      out.trusted = store.value().certificates;
-      if (out.trusted.empty()) return wrong(Text::of("attach.config.no_certificate"_msg, "ssl.truststore.location", path));
-    }
-    out.certificate = get("ssl.keystore.certificate.chain");
-    out.key = get("ssl.keystore.key");
-    out.key_password = get("ssl.key.password");
-    if (const std::string path = get("ssl.keystore.location"); out.key.empty() && !path.empty()) {
-      const Result<Store> store = load("ssl.keystore.location", path, get("ssl.keystore.password"));
-      if (!store.ok()) return store.error();
-      out.certificate = store.value().own;
-      out.key = store.value().key;
-      if (out.key.empty()) return wrong(Text::of("attach.config.no_key"_msg, "ssl.keystore.location", path));
-    }
-    return out;
-  }
-
-  static Result<Store> load(const std::string& key, const std::string& path, const std::string& password) {
-    const Result<std::string> bytes = whole_file(key, path);
-    return bytes.ok() ? read_store(key, bytes.value(), password) : Result<Store>(bytes.error());
-  }
-
-  /// `module required username="alice" password="secret";`
-  static std::string jaas_value(const std::string& text, const std::string& name) {
-    for (std::size_t at = text.find(name); at != std::string::npos; at = text.find(name, at + 1)) {
-      std::size_t i = text.find_first_not_of(" \t", at + name.size());
-      if ((at > 0 && std::isspace(static_cast<unsigned char>(text[at - 1])) == 0) || i == std::string::npos || text[i] != '=') continue;
-      i = text.find_first_not_of(" \t", i + 1);
-      if (i == std::string::npos) return {};
-      if (text[i] != '"') return text.substr(i, text.find_first_of(" \t;", i) - i);
-      std::string out;
-      for (++i; i < text.size() && text[i] != '"'; ++i) out += text[i] == '\\' && i + 1 < text.size() ? text[++i] : text[i];
-      return out;
-    }
-    return {};
-  }
-
-  Result<Login> read_login() {
-    const std::string by = get("sasl.mechanism", "GSSAPI"), jaas = get("sasl.jaas.config");
-    Login out;
-    if (by == "PLAIN") out.by = Login::By::plain;
-    else if (by == "SCRAM-SHA-256") out.by = Login::By::scram_sha256;
-    else if (by == "SCRAM-SHA-512") out.by = Login::By::scram_sha512;
-    else return wrong(Text::of("attach.config.mechanism_unsupported"_msg, by));
-    out.user = jaas_value(jaas, "username");
-    out.password = jaas_value(jaas, "password");
-    if (out.user.empty()) return wrong("attach.config.no_username"_msg);
-    return out;
-  }
-
-  const std::map<std::string, std::string>& values_;
-};
 
 }  // namespace
 
 std::map<std::string, std::string> read_properties(const std::string& text) {
   std::map<std::string, std::string> out;
-  std::istringstream lines(text);
-  std::string line, whole;
-  const auto take = [&] {
-    const std::size_t begin = whole.find_first_not_of(" \t\f");
-    if (begin != std::string::npos && whole[begin] != '#' && whole[begin] != '!') {
-      std::size_t end = begin;
-      while (end < whole.size() && std::strchr("=: \t\f", whole[end]) == nullptr) end += whole[end] == '\\' ? 2 : 1;
-      end = std::min(end, whole.size());
-      std::size_t value = std::min(whole.find_first_not_of(" \t\f", end), whole.size());
-      if (value < whole.size() && (whole[value] == '=' || whole[value] == ':')) value = std::min(whole.find_first_not_of(" \t\f", value + 1), whole.size());
-      out[unescaped(std::string_view(whole).substr(begin, end - begin))] = unescaped(std::string_view(whole).substr(value));
-    }
-    whole.clear();
-  };
-  while (std::getline(lines, line)) {
-    if (line.ends_with('\r')) line.pop_back();
-    if (!whole.empty()) line.erase(0, std::min(line.find_first_not_of(" \t\f"), line.size()));
-    const std::size_t first = line.find_first_not_of(" \t\f");
-    const bool comment = whole.empty() && first != std::string::npos && (line[first] == '#' || line[first] == '!');
-    whole += line;
-    if (!comment && goes_on(whole)) {
-      whole.pop_back();
-      if (whole.empty()) whole = " ";  // the next line is a part of this one all the same
-      continue;
-    }
-    take();
-  }
-  take();
+  for (JavaProperty& property : parse_java_properties(text)) out[property.key] = std::move(property.value);
   return out;
 }
 
 Text Security::shown() const {
   Text out;
-  if (login) {
+  if (login && login->by == Login::By::oauthbearer) {
+    out = "OAUTHBEARER";
+  } else if (login) {
     const std::string_view by = login->by == Login::By::plain ? "PLAIN" : name_of(login->by == Login::By::scram_sha256 ? ScramHash::sha256 : ScramHash::sha512);
     out = Text::of("sasl.user_and_mechanism"_msg, login->user, by);
   }
   if (!tls) return out;
-  return out.empty() ? Text("TLS") : Text::of("sasl.over_tls"_msg, out);
+  out = out.empty() ? Text("TLS") : Text::of("sasl.over_tls"_msg, out);
+  return tls->check_certificate ? out : Text::of("tls.certificate_not_verified"_msg, out);
 }
 
-Result<ClientProperties> client_properties(const std::map<std::string, std::string>& values) { return Reader(values).read(); }
+Result<ClientProperties> client_properties(const std::map<std::string, std::string>& values) { return read_client_properties(values, {}); }
 
-Result<ClientProperties> load_client_properties(const std::string& path, const std::string& /*token_command*/) {
-  if (path.empty()) return ClientProperties{};
-  const Result<std::string> text = whole_file("--config", path);
-  return text.ok() ? client_properties(read_properties(text.value())) : Result<ClientProperties>(text.error());
+Result<ClientProperties> load_client_properties(const std::string& path, const std::string& token_command) {
+  if (path.empty()) return token_command.empty() ? ClientProperties{} : read_client_properties({}, token_command);
+  const Result<std::string> bytes = read_setting_file({"--config", path});
+  if (!bytes.ok()) return bytes.error();
+  const Result<std::string> text = decode_text(bytes.value());
+  if (!text.ok()) return invalid_config(Text::of("attach.config.file_unreadable"_msg, "--config", path, text.error().text));
+  return read_client_properties(read_properties(text.value()), token_command);
 }
 
 }  // namespace hw::remote

@@ -11,7 +11,9 @@
 
 namespace hw::remote {
 
-/// As java.util.Properties reads them: comments, lines that go on behind a backslash, escapes; the last of two counts.
+class TokenSource;
+
+/// The result of parse_java_properties() as a map. The last value of a repeated key wins.
 std::map<std::string, std::string> read_properties(const std::string& text);
 
 struct Tls {
@@ -20,11 +22,18 @@ struct Tls {
   std::string key;          // in PEM
   std::string key_password;
   bool check_host = true;   // ssl.endpoint.identification.algorithm
+  bool check_certificate = true;  // This is enable.ssl.certificate.verification. If it is false, the host is not checked either.
+  bool allow_tls12 = true;
+  bool allow_tls13 = true;
+  std::string tls12_ciphers;  // An OpenSSL cipher string. Empty means OpenSSL's default.
+  std::string tls13_ciphers;  // Names separated by colons. Empty means OpenSSL's default.
 };
 
 struct Login {
-  enum class By : std::uint8_t { plain, scram_sha256, scram_sha512 } by = By::plain;
+  enum class By : std::uint8_t { plain, scram_sha256, scram_sha512, oauthbearer } by = By::plain;
   std::string user, password;
+  std::shared_ptr<TokenSource> tokens;            // It is set for OAUTHBEARER, and only then.
+  std::map<std::string, std::string> extensions;  // The SASL extensions of OAUTHBEARER.
 };
 
 /// What it takes to be let in. Passwords are in here alone: nothing writes them.
@@ -41,8 +50,8 @@ struct ClientProperties {
   SecurityRef security;
 };
 
-/// security.protocol, ssl.* and sasl.* by Kafka's names. Files that it names are read: PEM and PKCS12, as trust stores and key stores are.
-/// Errors: a sentence that names the setting, also for what is not there (OAUTHBEARER, GSSAPI, JKS).
+/// security.protocol, ssl.* and sasl.* by Kafka's or librdkafka's names. Files that it names are read: PEM and PKCS12, as trust stores and key stores are.
+/// Errors: a sentence that names the setting, also for a security setting that is unknown or not supported (GSSAPI, JKS).
 Result<ClientProperties> client_properties(const std::map<std::string, std::string>& values);
 /// `path` may be empty. `token_command` is a shell command that prints an OAUTHBEARER token. It is an argument because a file must never
 /// be able to run a command.

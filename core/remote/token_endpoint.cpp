@@ -1,0 +1,210 @@
+#include "core/remote/token_endpoint.h"
+
+#include <algorithm>
+#include <array>
+#include <boost/asio/connect.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/ssl.hpp>
+#include <boost/asio/write.hpp>
+#include <boost/beast/http/parser.hpp>
+#include <boost/beast/http/string_body.hpp>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <string_view>
+#include <tuple>
+
+#include "core/base/strings.h"
+#include "core/remote/coroutines.h"
+#include "core/remote/scram.h"
+#include "core/remote/tls_client.h"
+
+namespace hw::remote {
+namespace {
+
+constexpr std::uint32_t kMaxTokenResponseBytes = 1U << 20U;
+
+/// Encodes a form value. The characters in `keep` stay as they are.
+std::string form_encode(std::string_view text, std::string_view keep = {}) {
+  std::string out;
+  for (const char c : text) {
+    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+                       has_substring("-._*", {&c, 1}) || has_substring(keep, {&c, 1});
+    out += plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
+  }
+  return out;
+}
+
+std::string basic_credentials(const TokenEndpoint& endpoint) {
+  if (endpoint.urlencode) return to_base64(form_encode(endpoint.client_id) + ":" + form_encode(endpoint.client_secret));
+  return to_base64(endpoint.client_id + ":" + endpoint.client_secret);
+}
+
+std::string format_token_request(const TokenEndpoint& endpoint) {
+  std::string body = "grant_type=client_credentials";
+  // By default Kafka sends the scope as it is written, so it may be encoded already.
+  if (!endpoint.scope.empty()) body += "&scope=" + form_encode(endpoint.scope, endpoint.urlencode ? "" : "%+");
+  std::string host = shown(endpoint.address);
+  if (endpoint.address.port == (endpoint.tls ? 443 : 80)) host.erase(host.rfind(':'));
+  return fmt::format(
+      "POST {} HTTP/1.1\r\nHost: {}\r\nAuthorization: Basic {}\r\nAccept: application/json\r\nUser-Agent: highwater\r\n"
+      "Content-Type: application/x-www-form-urlencoded\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{}",
+      endpoint.target, host, basic_credentials(endpoint), body.size(), body);
+}
+
+/// The fields of an error response (RFC 6749, section 5.2). The rest of a body is never shown, because it may repeat the request.
+std::string oauth_error_of(const TokenEndpoint& endpoint, const std::string& body) {
+  nlohmann::json json = nlohmann::json::parse(body, nullptr, false);
+  if (!json.is_object() || !json["error"].is_string()) return {};
+  std::string text = json["error"].get<std::string>();
+  if (json["error_description"].is_string()) text += " (" + json["error_description"].get<std::string>() + ")";
+  for (const std::string& secret : {basic_credentials(endpoint), endpoint.client_secret, form_encode(endpoint.client_secret)})
+    text = hide_secret(text, secret);
+  return sanitize_diagnostic(text);
+}
+
+/// One HTTP exchange. It uses only Beast's parser, because Beast's stream algorithms take long to compile.
+class TokenRequest {
+ public:
+  explicit TokenRequest(const TokenEndpoint& endpoint) : endpoint_(endpoint) {
+    parser_.eager(true);
+    parser_.header_limit(kMaxTokenResponseBytes);
+    parser_.body_limit(kMaxTokenResponseBytes);
+  }
+
+  Result<BearerToken> run(const std::atomic<bool>& cancelled) {
+    const auto deadline = std::chrono::steady_clock::now() + endpoint_.timeout;
+    spawn(loop_.get_executor(), exchange());
+    while (!status_ && !cancelled && std::chrono::steady_clock::now() < deadline) loop_.run_for(std::chrono::milliseconds(20));
+    if (!status_) {
+      // The coroutine must end before the members that it uses are destroyed.
+      abandoned_ = true;
+      boost::system::error_code ignored;
+      socket_.close(ignored);
+      loop_.run();
+      return token_error(Text::of("attach.error.timeout"_msg, endpoint_.timeout.count()));
+    }
+    if (!status_->ok()) return status_->error();
+    const unsigned code = parser_.get().result_int();
+    if (code != 200 && code != 201) {
+      const std::string cause = oauth_error_of(endpoint_, parser_.get().body());
+      const Text status = Text::of("sasl.token.http_status"_msg, code);
+      return token_error(cause.empty() ? status : Text::of("{0}: {1}"_msg, status, cause));
+    }
+    const std::optional<BearerToken> token = parse_token_response(parser_.get().body());
+    if (!token) return token_error("sasl.token.response_without_token"_msg);
+    return *token;
+  }
+
+ private:
+  static constexpr auto kAsTuple = boost::asio::as_tuple(boost::asio::use_awaitable);
+
+  boost::asio::awaitable<void> exchange() {
+    Status status = co_await connect();
+    if (status.ok() && endpoint_.tls) status = co_await handshake();
+    if (status.ok()) status = co_await send();
+    while (status.ok() && !parser_.is_done()) status = co_await receive();
+    status_ = status;
+  }
+
+  boost::asio::awaitable<Status> connect() {
+    boost::asio::ip::tcp::resolver resolver(loop_);
+    const std::string port = std::to_string(endpoint_.address.port);
+    auto [unresolved, addresses] = co_await resolver.async_resolve(endpoint_.address.host, port, kAsTuple);
+    if (unresolved || abandoned_) co_return token_error("attach.error.unknown_host"_msg);
+    auto [error, address] = co_await boost::asio::async_connect(socket_, addresses, kAsTuple);
+    if (error) co_return token_error(error.message());
+    co_return Done{};
+  }
+
+  boost::asio::awaitable<Status> handshake() {
+    const auto context = make_tls_client_context(*endpoint_.tls);
+    if (!context.ok()) co_return context.error();
+    context_ = context.value();
+    tls_.emplace(socket_, *context_);
+    const Status named = set_tls_server_name(tls_->native_handle(), *endpoint_.tls, endpoint_.address.host);
+    if (!named.ok()) co_return named;
+    auto [error] = co_await tls_->async_handshake(boost::asio::ssl::stream_base::client, kAsTuple);
+    if (error) co_return token_error(tls_handshake_failure(tls_->native_handle(), error, endpoint_.address.host));
+    co_return Done{};
+  }
+
+  boost::asio::awaitable<Status> send() {
+    const std::string request = format_token_request(endpoint_);
+    boost::system::error_code error;
+    if (tls_) {
+      std::tie(error, std::ignore) = co_await boost::asio::async_write(*tls_, boost::asio::buffer(request), kAsTuple);
+    } else {
+      std::tie(error, std::ignore) = co_await boost::asio::async_write(socket_, boost::asio::buffer(request), kAsTuple);
+    }
+    if (error) co_return token_error(error.message());
+    co_return Done{};
+  }
+
+  boost::asio::awaitable<Status> receive() {
+    const auto buffer = boost::asio::buffer(block_.data(), block_.size());
+    boost::system::error_code error;
+    std::size_t count = 0;
+    if (tls_) {
+      std::tie(error, count) = co_await tls_->async_read_some(buffer, kAsTuple);
+    } else {
+      std::tie(error, count) = co_await socket_.async_read_some(buffer, kAsTuple);
+    }
+    const bool closed = error == boost::asio::error::eof || error == boost::asio::ssl::error::stream_truncated;
+    if (error && !closed) co_return token_error(error.message());
+    co_return parse(count, closed);
+  }
+
+  Status parse(std::size_t count, bool closed) {
+    boost::system::error_code error;
+    unparsed_.append(block_.data(), count);
+    if (closed && !parser_.got_some()) return token_error("attach.error.closed_without_response"_msg);
+    if (closed) parser_.put_eof(error);
+    while (!error && !unparsed_.empty() && !parser_.is_done())
+      unparsed_.erase(0, parser_.put(boost::asio::buffer(unparsed_), error));
+    const bool incomplete = error == boost::beast::http::error::need_more && unparsed_.size() <= kMaxTokenResponseBytes;
+    if (error && !incomplete) return token_error(Text::of("sasl.token.invalid_http"_msg, error.message()));
+    return Done{};
+  }
+
+  const TokenEndpoint& endpoint_;
+  boost::asio::io_context loop_;
+  boost::asio::ip::tcp::socket socket_{loop_};
+  std::shared_ptr<boost::asio::ssl::context> context_;
+  std::optional<boost::asio::ssl::stream<boost::asio::ip::tcp::socket&>> tls_;
+  std::array<char, 4096> block_{};
+  std::string unparsed_;
+  boost::beast::http::response_parser<boost::beast::http::string_body> parser_;
+  /// It is set when the exchange has ended.
+  std::optional<Status> status_;
+  bool abandoned_ = false;
+};
+
+}  // namespace
+
+Result<TokenEndpoint> parse_token_endpoint_url(const std::string& url) {
+  const Error invalid = invalid_config("attach.config.invalid_token_url"_msg);
+  const bool secure = to_lower(url).starts_with("https://");
+  if (!secure && !to_lower(url).starts_with("http://")) return invalid;
+  if (std::any_of(url.begin(), url.end(), [](char c) { return c <= ' ' || c > '~'; })) return invalid;
+  const std::string rest = url.substr(0, url.find('#')).substr(url.find("//") + 2);
+  const std::size_t path = std::min(rest.find_first_of("/?"), rest.size());
+  std::string authority = rest.substr(0, path);
+  if (!has_substring(authority, ":") || authority.ends_with(']')) authority += secure ? ":443" : ":80";
+  const Result<Address> address = read_address(authority);
+  if (!address.ok() || has_substring(authority, "@")) return invalid;
+  TokenEndpoint endpoint;
+  endpoint.address = address.value();
+  endpoint.target = rest.substr(path);
+  if (!endpoint.target.starts_with('/')) endpoint.target.insert(0, 1, '/');
+  if (secure) endpoint.tls.emplace();
+  return endpoint;
+}
+
+Result<BearerToken> request_token(const TokenEndpoint& endpoint, const std::atomic<bool>& cancelled) {
+  Result<BearerToken> token = TokenRequest(endpoint).run(cancelled);
+  if (token.ok()) return token;
+  return token_error(Text::of("sasl.token.endpoint_failed"_msg, shown(endpoint.address), token.error().text));
+}
+
+}  // namespace hw::remote
