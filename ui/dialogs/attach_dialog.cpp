@@ -40,6 +40,10 @@ AttachDialog::AttachDialog(QSettings* settings, QWidget* parent) : QDialog(paren
   auto* row = new QHBoxLayout;
   row->addWidget(config_, 1);
   row->addWidget(file);
+  token_command_ = new QLineEdit(this);
+  token_command_->setObjectName(QStringLiteral("token_command"));
+  token_command_->setPlaceholderText(tr("Optional: prints a token for SASL OAUTHBEARER"));
+  token_command_->setToolTip(tr("A shell command, such as a signer for Amazon MSK IAM. It is not saved with the recent clusters."));
   map_ = new QLineEdit(this);
   map_->setPlaceholderText(QStringLiteral("broker1:9092=localhost:19092"));
   map_->setToolTip(tr("For tunnels: maps a broker's advertised address to an address that is reachable from this computer"));
@@ -50,6 +54,7 @@ AttachDialog::AttachDialog(QSettings* settings, QWidget* parent) : QDialog(paren
   auto* login = new QLabel(tr("C&lient config:"), this);
   login->setBuddy(config_);
   form->addRow(login, row);
+  form->addRow(tr("&Token command:"), token_command_);
   form->addRow(tr("Address &mapping:"), map_);
   form->addRow(QString(), read_only_);
   form->addRow(note);
@@ -66,6 +71,7 @@ AttachDialog::AttachDialog(QSettings* settings, QWidget* parent) : QDialog(paren
   connect(address_, &QComboBox::activated, this, [this](int at) {
     const QString one = address_->itemData(at).toString();
     config_->setText(one.section(kBetween, 1, 1));
+    token_command_->clear();  // A token for one cluster must not be sent to another.
     map_->setText(one.section(kBetween, 2, 2));
   });
   if (address_->count() > 0) emit address_->activated(0);
@@ -91,6 +97,7 @@ void AttachDialog::askForFile() {
 QStringList AttachDialog::arguments() const {
   QStringList out{QStringLiteral("attach"), address_->currentText().trimmed()};
   if (!config_->text().trimmed().isEmpty()) out << QStringLiteral("--config") << config_->text().trimmed();
+  if (!token_command_->text().trimmed().isEmpty()) out << QStringLiteral("--token-command") << token_command_->text().trimmed();
   if (!map_->text().trimmed().isEmpty()) out << QStringLiteral("--map") << map_->text().trimmed();
   if (read_only_->isChecked()) out << QStringLiteral("--read-only");
   return out;

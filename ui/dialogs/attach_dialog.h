@@ -19,7 +19,7 @@ class AttachDialog : public QDialog {
  public:
   /// `settings`: where addresses that were used are kept (no passwords: those stand in the file that is named); may be null.
   AttachDialog(QSettings* settings, QWidget* parent);
-  /// As the command line has it: attach ADDRESS [--config FILE] [--map ...] [--read-only].
+  /// As the command line has it: attach ADDRESS [--config FILE] [--token-command COMMAND] [--map ...] [--read-only].
   QStringList arguments() const;
   /// That cluster, if it was used before with the login file of then, and where its brokers may be.
   void propose(const QString& address, const QString& map);
@@ -33,7 +33,7 @@ class AttachDialog : public QDialog {
 
   QSettings* settings_;
   QComboBox* address_;
-  QLineEdit *config_, *map_;
+  QLineEdit *config_, *token_command_, *map_;
   QCheckBox* read_only_;
   QPushButton* open_;
 };
