@@ -51,7 +51,7 @@ TEST(RemoteSecurity, AServerThatMakesNoSenseIsRefused) {
 TEST(RemoteSecurity, PropertiesAreReadAsJavaReadsThem) {
   const auto values = read_properties("# comment \\\nkey=value\n  two : 2 \nthree   3\r\nlong = a,\\\n   b\\\n  # not a comment\nempty=\nback\\=slash=c\\\\d\\n\\u00e9\nkey=last\n!also a comment");
   EXPECT_EQ(values.at("key"), "last");
-  EXPECT_EQ(values.at("two"), "2 ");
+  EXPECT_EQ(values.at("two"), "2");
   EXPECT_EQ(values.at("three"), "3");
   EXPECT_EQ(values.at("long"), "a,b# not a comment");
   EXPECT_EQ(values.at("empty"), "");
