@@ -247,6 +247,8 @@ Error Connection::lost(const protocol::ApiInfo& api, const error_code& error, bo
   close();
   if (time_over) return broken(Text::of("attach.error.request_timeout"_msg, api.name, options_.timeout_ms));
   const bool silent = error == asio::error::eof || error == asio::error::connection_reset || error == asio::ssl::error::stream_truncated;
+  // With TLS 1.3, a server rejects a client certificate after the client has finished its handshake.
+  if (secure && error.category() == asio::error::get_ssl_category()) return broken(tls_handshake_failure(stream_->secure->native_handle(), error, address_.host));
   if (!silent) return broken(error.message());
   const bool has_login = options_.security && options_.security->login;
   // A SASL port responds to ApiVersions from any client, and closes the connection at the first other request.

@@ -38,7 +38,7 @@ Result<std::shared_ptr<boost::asio::ssl::context>> make_tls_client_context(const
   SSL_CTX* native = context->native_handle();
   boost::system::error_code error;
   if (tls.trusted.empty()) {
-    context->set_default_verify_paths(error);
+    if (tls.check_certificate) context->set_default_verify_paths(error);
   } else {
     context->add_certificate_authority(boost::asio::buffer(tls.trusted), error);
     // Java trusts every certificate in a trust store. Without this flag, OpenSSL trusts only self-signed ones.
@@ -75,6 +75,9 @@ Text tls_handshake_failure(const SSL* session, const boost::system::error_code& 
     return Text::of("tls.error.closed_during_handshake"_msg, error.message());
   const int reason = ERR_GET_REASON(static_cast<unsigned long>(error.value()));
   if (reason == SSL_R_WRONG_VERSION_NUMBER) return "tls.error.server_not_tls"_msg;
+  if (reason == SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED || reason == SSL_R_SSLV3_ALERT_BAD_CERTIFICATE ||
+      reason == SSL_R_SSLV3_ALERT_CERTIFICATE_UNKNOWN || reason == SSL_R_TLSV1_ALERT_UNKNOWN_CA)
+    return Text::of("tls.error.client_certificate_rejected"_msg, error.message());
   if (reason != SSL_R_CERTIFICATE_VERIFY_FAILED) return Text::of("tls.error.failed"_msg, error.message());
   const long result = SSL_get_verify_result(session);
   const bool wrong_name = result == X509_V_ERR_HOSTNAME_MISMATCH || result == X509_V_ERR_IP_ADDRESS_MISMATCH;

@@ -141,7 +141,10 @@ Result<Tls> read_tls_config(ClientConfig& config) {
                "ssl.allow.san.changes"});
   const Status understood = config.reject_unread({"ssl.", "enable.ssl."});
   if (!understood.ok()) return understood.error();
-  const auto context = make_tls_client_context(tls);
+  // A trial finds unusable keys now. It skips the system's certificates, which are slow to load.
+  Tls trial = tls;
+  trial.check_certificate = false;
+  const auto context = make_tls_client_context(trial);
   if (!context.ok()) return invalid_config(context.error().text);
   return tls;
 }

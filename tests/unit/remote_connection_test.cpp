@@ -147,6 +147,12 @@ TEST(RemoteConnection, TheServerNameIsVerifiedAndSentAsSni) {
   EXPECT_THAT(server.log(), ElementsAre("SNI broker.test"));
 }
 
+TEST(RemoteConnection, AMissingClientCertificateIsNamed) {
+  const server::CertificateMaker maker = server::CertificateMaker::make().value();
+  const Server server(broker(), server::PortTls{maker.for_server({"127.0.0.1"}).value(), maker.ca()});
+  EXPECT_THAT(error_of(connect(server, trusting(maker.ca()))), HasSubstr("requires a client certificate that it trusts"));
+}
+
 TEST(RemoteConnection, OnlyADisconnectAtTheFirstRequestSuggestsSasl) {
   const Server server(broker({.metadata_responses = 1}));
   Result<Client> client = connect(server);

@@ -132,7 +132,12 @@ class Server {
       if (context_) {
         boost::system::error_code error;
         peer.tls.emplace(peer.socket, *context_).handshake(boost::asio::ssl::stream_base::server, error);
-        if (error) continue;
+        if (error) {
+          // Closing with unread data would send a reset, which can overtake the TLS alert.
+          std::string rest(1U << 16U, '\0');
+          boost::asio::read(peer.socket, boost::asio::buffer(rest), error);
+          continue;
+        }
         if (const char* name = SSL_get_servername(peer.tls->native_handle(), TLSEXT_NAMETYPE_host_name))
           record(std::string("SNI ") + name);
       }
