@@ -98,6 +98,12 @@ Status ClientConfig::reject_unread(std::initializer_list<std::string_view> prefi
   return Done{};
 }
 
+void ClientConfig::warn_of_unread(std::initializer_list<std::string_view> prefixes) {
+  for (const std::string& key : unread()) {
+    if (has_any_prefix(key, prefixes)) warnings.push_back(Text::of("attach.config.setting_ignored"_msg, key));
+  }
+}
+
 Error unexpected_value(const ClientSetting& setting, const char* expected) {
   return invalid_config(Text::of("attach.config.unexpected_value"_msg, setting.shown(), expected));
 }

@@ -12,8 +12,8 @@
 namespace hw::remote {
 namespace {
 
-/// Kafka defaults to PLAINTEXT. That default is refused if the file shows that its author expects a secure connection.
-Status check_plaintext_default(const ClientConfig& config, const std::string& bootstrap) {
+/// Kafka defaults to PLAINTEXT. The user is told if the file shows that its author expects a secure connection.
+Status check_plaintext_default(ClientConfig& config, const std::string& bootstrap) {
   if (has_substring(to_lower(bootstrap), "ssl://") || has_substring(to_lower(bootstrap), "sasl_plaintext://"))
     return invalid_config(Text::of("attach.config.no_security_protocol"_msg, "bootstrap.servers"));
   for (const std::string& key : config.unread()) {
@@ -23,8 +23,10 @@ Status check_plaintext_default(const ClientConfig& config, const std::string& bo
     const bool holds_credentials = dotted.ends_with(".location") || dotted.ends_with(".pem") || dotted.ends_with(".certificates") ||
                                    dotted.ends_with(".key") || dotted.ends_with(".jaas.config") || dotted.ends_with(".password") ||
                                    dotted.ends_with(".url");
-    if (dotted.ends_with("security.protocol") || (holds_credentials && (dotted.starts_with("ssl.") || dotted.starts_with("sasl."))))
-      return invalid_config(Text::of("attach.config.no_security_protocol"_msg, key));
+    if (dotted.ends_with("security.protocol") || (holds_credentials && (dotted.starts_with("ssl.") || dotted.starts_with("sasl.")))) {
+      config.warnings.push_back(Text::of("attach.config.no_security_protocol"_msg, key));
+      break;
+    }
   }
   return Done{};
 }
@@ -33,8 +35,7 @@ Status check_plaintext_default(const ClientConfig& config, const std::string& bo
 Result<std::string> read_security_protocol(ClientConfig& config, const std::string& bootstrap, bool has_token_command) {
   const ClientSetting setting = config.take({"security.protocol"});
   config.take({"security.providers", "security.inter.broker.protocol"});
-  const Status understood = config.reject_unread({"security."});
-  if (!understood.ok()) return understood.error();
+  config.warn_of_unread({"security."});
   // A bearer token travels in plaintext only if the file asks for that.
   if (!setting && has_token_command) return std::string("sasl_ssl");
   if (!setting) {
@@ -65,6 +66,7 @@ Result<ClientProperties> read_client_properties(const std::map<std::string, std:
     if (!login.ok()) return login.error();
     security->login = std::move(login.value());
   }
+  security->warnings = std::move(config.value().warnings);
   return ClientProperties{bootstrap, std::move(security)};
 }
 

@@ -40,6 +40,7 @@ struct Login {
 struct Security {
   std::optional<Tls> tls;
   std::optional<Login> login;
+  Texts warnings;  // About settings of the file that have no effect.
   /// "alice by SCRAM-SHA-256 over TLS"; empty: neither.
   Text shown() const;
 };

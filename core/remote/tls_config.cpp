@@ -139,8 +139,7 @@ Result<Tls> read_tls_config(ClientConfig& config) {
   config.take({"ssl.protocol", "ssl.provider", "ssl.providers", "ssl.keymanager.algorithm", "ssl.trustmanager.algorithm",
                "ssl.secure.random.implementation", "ssl.client.auth", "ssl.principal.mapping.rules", "ssl.allow.dn.changes",
                "ssl.allow.san.changes"});
-  const Status understood = config.reject_unread({"ssl.", "enable.ssl."});
-  if (!understood.ok()) return understood.error();
+  config.warn_of_unread({"ssl.", "enable.ssl."});
   // A trial finds unusable keys now. It skips the system's certificates, which are slow to load.
   Tls trial = tls;
   trial.check_certificate = false;

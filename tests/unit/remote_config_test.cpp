@@ -73,6 +73,23 @@ TEST(RemoteConfig, AddressesMayHaveSpacesAndAListenerName) {
   EXPECT_EQ(shown(AddressMap::read("a:1 = b:2, * = c").value()({"x", 3})), "c:3");
 }
 
+TEST(RemoteConfig, ASettingWithoutEffectIsAWarningAsInKafka) {
+  const std::string login = kPlain + "sasl.username=alice\nsasl.password=MARKER\n";
+  const std::vector<std::pair<std::string, std::string>> cases = {
+      {login + "ssl.truststore.locaton=/x", "ssl.truststore.locaton is ignored"},
+      {login + "ssl.crl.location=/x", "ssl.crl.location"},
+      {login + "sasl.pasword=MARKER", "sasl.pasword"},
+      {"security.protocl=SSL", "security.protocl"},
+      {"sasl.mechanism=PLAIN\nsasl.username=a\nsasl.password=MARKER", "security.protocol is not set"},
+      {"KAFKA_SECURITY_PROTOCOL=SSL", "security.protocol is not set"}};
+  for (const auto& [text, cause] : cases) {
+    const Texts warnings = security_of(text).warnings;
+    ASSERT_EQ(warnings.size(), 1U) << text;
+    EXPECT_THAT(warnings[0].english(), AllOf(HasSubstr(cause), Not(HasSubstr("MARKER"))));
+  }
+  EXPECT_TRUE(security_of(login).warnings.empty());
+}
+
 TEST(RemoteConfig, AnErrorNamesItsCauseAndNoSecret) {
   const std::string login = kPlain + "sasl.username=alice\nsasl.password=MARKER\n";
   const std::string endpoint = kOauth + "sasl.oauthbearer.client.secret=MARKER\nsasl.oauthbearer.token.endpoint.url=";
@@ -89,9 +106,6 @@ TEST(RemoteConfig, AnErrorNamesItsCauseAndNoSecret) {
       {login + kJaas + "username=alice password=other;", "sasl.jaas.config and sasl.password"},
       {login + "sasl.mechanisms=SCRAM-SHA-512", "sasl.mechanism and sasl.mechanisms"},
       {login + "Security.Protocol=PLAINTEXT", "security.protocol is set twice"},
-      {login + "ssl.truststore.locaton=/x", "ssl.truststore.locaton: this security setting is unknown"},
-      {login + "ssl.crl.location=/x", "ssl.crl.location"},
-      {login + "sasl.pasword=MARKER", "sasl.pasword"},
       {login + "ssl.keystore.type=PKCS11", "ssl.keystore.type=PKCS11"},
       {login + "ssl.enabled.protocols=TLSv1.1", "ssl.enabled.protocols"},
       {login + "ssl.cipher.suites=TLS_NONSENSE", "ssl.cipher.suites"},
@@ -104,9 +118,6 @@ TEST(RemoteConfig, AnErrorNamesItsCauseAndNoSecret) {
       {login + "ssl.key.location=-----BEGIN PRIVATE KEY----- MARKER -----END PRIVATE KEY-----", "ssl.key.location: cannot read"},
       {login + "ssl.keystore.location=/no/such\\\nssl.keystore.password=MARKER", "ssl.keystore.location: cannot read"},
       {"security.protocol=SASL_SSL\\\nsasl.password=MARKER", "security.protocol=SASL_SSL"},
-      {"security.protocl=SSL", "security.protocl"},
-      {"sasl.mechanism=PLAIN\nsasl.username=a\nsasl.password=MARKER", "security.protocol is not set"},
-      {"KAFKA_SECURITY_PROTOCOL=SSL", "security.protocol is not set"},
       {"bootstrap.servers=SASL_SSL://a:1", "security.protocol is not set"},
       {std::string("\x01\x02\0\0\0\x03MARKER", 12), "--config: cannot read"},
       {kMsk, "--token-command"},
