@@ -7,8 +7,10 @@
 
 #include <fmt/format.h>
 
+#include "core/base/secrets.h"
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
+#include "core/system/private_files.h"
 
 namespace hw::attach {
 namespace {
@@ -22,11 +24,26 @@ Text listed(const std::vector<BrokerId>& ids) { return ids.empty() ? Text("broke
 
 std::string span_text(Duration d) { return d < secs(1) ? fmt::format("{} ms", d.ms()) : d < secs(120) ? fmt::format("{:.1f} s", d.seconds()) : fmt::format("{} min", d.us / 60000000); }
 
+/// Only a command brings a secret into the history. The answer to it may repeat the setting.
+Change redacted_change(Change change) {
+  auto* asked = get_if<Asked>(&change);
+  if (asked == nullptr) return change;
+  std::string command = redact_secrets(asked->command);
+  if (command == asked->command) return change;
+  asked->command = std::move(command);
+  // An answer that stays the same keeps its message id, so that it can still be translated.
+  if (std::string answer = redact_secrets(asked->answer.english()); answer != asked->answer.english()) asked->answer = std::move(answer);
+  return change;
+}
+
 }  // namespace
 
 Result<std::int64_t> Course::keep_in(const std::string& path) {
   std::error_code none;
   if (std::filesystem::file_size(path, none) > kLongestFile && !none) std::filesystem::rename(path, path + ".old", none);
+  // Earlier versions wrote passwords to these files. The folder's mode also protects the files of clusters that are not attached again.
+  (void)os::make_folder_private(std::filesystem::path(path).parent_path().string());
+  if (std::filesystem::exists(path + ".old", none)) (void)os::make_file_private(path + ".old");
   std::int64_t unread = 0;
   std::ifstream old(path);
   std::vector<Line> lines;
@@ -38,11 +55,12 @@ Result<std::int64_t> Course::keep_in(const std::string& path) {
   if (!lines.empty()) began_unix_ms_ = std::min(began_unix_ms_, lines.front().unix_ms);
   std::vector<Change> together;
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    together.push_back(std::move(lines[i].change));
+    together.push_back(redacted_change(std::move(lines[i].change)));
     if (i + 1 < lines.size() && lines[i + 1].unix_ms == lines[i].unix_ms) continue;
     take(time_of(lines[i].unix_ms), millis(lines[i].between_ms), std::exchange(together, {}));
   }
-  std::filesystem::create_directories(std::filesystem::path(path).parent_path(), none);
+  if (const Status made = os::make_file_private(path); !made)
+    return Error{ErrorCode::UNKNOWN_SERVER_ERROR, Text::of("file.error.cannot_write_reason"_msg, path, made.error().text)};
   file_.open(path, std::ios::app);
   if (!file_) return Error{ErrorCode::UNKNOWN_SERVER_ERROR, Text::of("file.error.cannot_write_reason"_msg, path, std::strerror(errno))};
   return unread;
@@ -52,6 +70,7 @@ bool Course::look(Time at, Duration between, const remote::Seen& now) {
   std::vector<Change> changes = differences(seen_, now);
   seen_.cluster_id = now.cluster_id;
   seen_.changes_by = now.changes_by;
+  seen_.silent_voters = now.silent_voters;
   if (changes.empty()) return false;
   for (const Change& change : changes) write(at, between, change);
   if (file_) file_.flush();
@@ -60,6 +79,7 @@ bool Course::look(Time at, Duration between, const remote::Seen& now) {
 }
 
 void Course::note(Time at, Change change) {
+  change = redacted_change(std::move(change));
   write(at, {}, change);
   if (file_) file_.flush();
   take(at, {}, {std::move(change)});
@@ -101,6 +121,7 @@ remote::Seen Course::at(Time when) const {
   for (std::size_t i = key->entry; i < count; ++i) changes.push_back(past_[i - forgotten_].change);
   replay(changes, out);
   out.cluster_id = seen_.cluster_id;
+  out.silent_voters.clear();  // They are known only for the present and are not part of the history.
   return out;
 }
 

@@ -12,6 +12,7 @@
 #include "core/server/address.h"
 #include "core/server/login.h"
 #include "core/server/tls.h"
+#include "core/system/private_files.h"
 #include "core/system/system.h"
 
 namespace hw::server {
@@ -122,7 +123,8 @@ Result<std::string> with_logins(const SecureOptions& options, ListenOptions& lis
 }  // namespace
 
 Status write_file(const std::string& option, const std::string& path, const std::string& text, bool secret) {
-  const Status written = os::write_file(path, text, secret);
+  Status written = secret ? os::make_file_private(path) : Status(Done{});
+  if (written) written = os::write_file(path, text, secret);
   if (!written) return faulty(option, fmt::format("{} cannot be written: {}", path, written.error().text));
   return Done{};
 }
