@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/base/secrets.h"
 #include "core/remote/address.h"
 #include "core/scenario/run/play.h"
 #include "core/server/desk.h"
@@ -49,7 +50,7 @@ int send_line(boost::asio::ip::tcp::iostream& stream, const std::string& line, c
   stream << line + '\n' << std::flush;
   std::string text;
   if (!std::getline(stream, text)) {
-    err << english("console.ctl.error.no_response"_msg, line, stream.error().message());
+    err << english("console.ctl.error.no_response"_msg, redact_secrets(line), stream.error().message());
     return 2;
   }
   auto answer = nlohmann::ordered_json::parse(text, nullptr, false);

@@ -3,6 +3,7 @@
 #include <boost/asio/post.hpp>
 #include <nlohmann/json.hpp>
 
+#include "core/base/secrets.h"
 #include "core/system/system.h"
 
 namespace hw::server {
@@ -33,6 +34,13 @@ Desk::~Desk() { core_.set_wakeup({}); }
 
 void Desk::ask(std::string line, Answered answered) {
   if (line.ends_with('\r')) line.pop_back();
+  // An error may quote the line, and the output of `serve` and `ctl` often ends up in a CI log.
+  if (redact_secrets(line) != line)
+    answered = [then = std::move(answered)](api::CommandResult result) {
+      if (!result.ok) result.output = redact_secrets(result.output);
+      result.error = redact_secrets(result.error.english());
+      then(result);
+    };
   waiting_.emplace(core_.submit_line(std::move(line)), std::move(answered));
 }
 

@@ -86,6 +86,11 @@ Error refused(Text text) { return {ErrorCode::SASL_AUTHENTICATION_FAILED, std::m
 
 std::span<const Mechanism> mechanisms() { return kMechanisms; }
 
+bool is_user_and_password(std::string_view text) {
+  const std::size_t colon = text.find(':');
+  return colon != 0 && colon != std::string_view::npos && colon + 1 != text.size();
+}
+
 Result<LoginsRef> make_logins(const std::vector<std::string>& users, const std::vector<std::string>& names) {
   auto out = std::make_shared<Logins>();
   for (const std::string& name : names)
@@ -95,8 +100,8 @@ Result<LoginsRef> make_logins(const std::vector<std::string>& users, const std::
     if (names.empty() || std::find(names.begin(), names.end(), m.name) != names.end()) out->mechanisms.push_back(&m);
   for (const std::string& user : users) {
     const std::size_t colon = user.find(':');
-    if (colon == 0 || colon == std::string::npos || colon + 1 == user.size())
-      return Error{ErrorCode::INVALID_CONFIG, fmt::format("{}: expected USER:PASSWORD", user.substr(0, colon))};
+    // The error does not repeat the argument, because any part of a malformed one may be the password.
+    if (!is_user_and_password(user)) return Error{ErrorCode::INVALID_CONFIG, "console.sasl.error.expected_user_and_password"_msg};
     out->passwords[user.substr(0, colon)] = user.substr(colon + 1);
   }
   for (const Mechanism* m : out->mechanisms)

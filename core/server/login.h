@@ -34,7 +34,10 @@ struct Logins {
 };
 using LoginsRef = std::shared_ptr<const Logins>;
 
-/// `users`: "NAME:PASSWORD" each, the last of a name counts; `names`: mechanisms, none: all. Errors: a sentence that names the text. Takes some
+/// Whether `text` has the form USER:PASSWORD, with neither part empty.
+bool is_user_and_password(std::string_view text);
+
+/// `users`: "NAME:PASSWORD" each, the last of a name counts; `names`: mechanisms, none: all. Errors: a sentence without the password. Takes some
 /// milliseconds for each user, as SCRAM is meant to.
 Result<LoginsRef> make_logins(const std::vector<std::string>& users, const std::vector<std::string>& names);
 

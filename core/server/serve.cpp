@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/secrets.h"
 #include "core/scenario/words/command_text.h"
 #include "core/system/system.h"
 
@@ -69,15 +70,16 @@ Result<std::vector<std::string>> serve_lines(const ServeOptions& options) {
   for (std::int32_t i = 1; i <= options.brokers; ++i) ids += (i > 1 ? "," : "") + std::to_string(i);
   for (const std::string& rack : options.racks) racks += (racks.empty() ? " racks=" : ",") + rack;
   if (options.controllers > 0) racks += fmt::format(" controllers={}", options.controllers);
-  for (const std::string& setting : options.settings) settings += " " + setting;
+  // The simulation has no secret settings and refuses them, so their values could only end up in an error message.
+  for (const std::string& setting : options.settings) settings += " " + redact_secrets(setting);
   std::vector<std::string> lines{fmt::format("cluster ids={} preset={} seed={}{}{}", ids, options.preset, options.seed, racks, settings)};
   for (const std::string& topic : options.topics) {
     const std::vector<std::string> parts = split(topic, ':', 4);
     if (parts.size() < 3)
-      return Error{ErrorCode::INVALID_REQUEST, fmt::format("--topic {}: expected NAME:PARTITIONS:RF[:key=value,...]", topic)};
+      return Error{ErrorCode::INVALID_REQUEST, fmt::format("--topic {}: expected NAME:PARTITIONS:RF[:key=value,...]", redact_secrets(topic))};
     std::string line = fmt::format("topic create {} partitions={} replication={}", parts[0], parts[1], parts[2]);
     if (parts.size() == 4)
-      for (const std::string& setting : split(parts[3], ',', SIZE_MAX)) line += " " + setting;
+      for (const std::string& setting : split(redact_secrets(parts[3]), ',', SIZE_MAX)) line += " " + setting;
     lines.push_back(std::move(line));
   }
   for (const std::string& line : lines)

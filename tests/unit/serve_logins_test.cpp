@@ -466,7 +466,7 @@ TEST_F(Secured, AFaultNamesItsOption) {
   };
   SecureOptions options;
   options.users = {"alice"};
-  EXPECT_EQ(why(options), "--sasl: alice: expected USER:PASSWORD");
+  EXPECT_EQ(why(options), "--sasl: expected USER:PASSWORD");
   options.users = {"alice:secret"};
   options.mechanisms = {"GSSAPI"};
   EXPECT_THAT(why(options), HasSubstr("--sasl-mechanism: GSSAPI: unknown mechanism"));
