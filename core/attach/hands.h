@@ -25,6 +25,8 @@ class Hands {
   virtual std::vector<Command> instead_of(const Command& command, const remote::Seen& seen) const = 0;
   /// Why real brokers cannot be asked for what can_do() refuses.
   virtual Text refusal(const Command& command) const = 0;
+  /// Whether the command may reach these brokers. It is asked for every command of a line before any of them is sent.
+  virtual Status allows(const Command& /*command*/) const { return Done{}; }
 };
 
 struct HostOptions;

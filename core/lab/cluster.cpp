@@ -11,12 +11,15 @@
 
 #include <fmt/format.h>
 
+#include "core/base/secrets.h"
 #include "core/lab/shared.h"
 #include "core/protocol/wire_types.h"
 #include "core/remote/client.h"
 #include "core/remote/survey.h"
+#include "core/server/login.h"
 #include "core/server/secure.h"
 #include "core/server/tls.h"
+#include "core/system/private_files.h"
 
 namespace hw::lab {
 namespace {
@@ -49,6 +52,7 @@ Result<std::string> find_java() {
 }
 
 Status write_file(const std::string& path, const std::string& text) {
+  if (const Status made = os::make_file_private(path); !made) return refuse(Text::of("file.error.cannot_write_reason"_msg, path, made.error().text));
   std::ofstream file(path);
   file << text;
   file.flush();
@@ -149,8 +153,11 @@ Status LabCluster::take_ports() {
       place->second.login.emplace(std::move(login.value()));
     }
   }
-  for (BrokerId id{kFirstControllerId}; !options_.combined && std::ssize(controllers_) < options_.controllers; ++id.v) {
-    if (nodes_.contains(id)) continue;
+  std::vector<BrokerId> dedicated = options_.controller_ids;
+  for (BrokerId id{kFirstControllerId}; std::ssize(dedicated) < options_.controllers; ++id.v)
+    if (!nodes_.contains(id)) dedicated.push_back(id);
+  if (options_.combined) dedicated.clear();
+  for (const BrokerId id : dedicated) {
     const Result<HeldPort> port = HeldPort::take(0);
     if (!port.ok()) return port.error();
     controllers_.emplace(id, Node{port.value(), port.value(), port.value(), {}});
@@ -167,6 +174,7 @@ Status LabCluster::write_login() {
   wanted.mechanisms = {kLoginBy};
   // Kafka's own tool is told them in a list of its own making.
   if (options_.login.find_first_of(",]\"\\") != std::string::npos) return refuse("--login: the user name and password must not contain , ] \" or \\");
+  if (!server::is_user_and_password(options_.login)) return refuse("--login: " + english("console.sasl.error.expected_user_and_password"_msg));
   server::ListenOptions port;
   const Result<std::string> client = server::secure(wanted, port);
   if (!client.ok()) return client.error();
@@ -234,6 +242,8 @@ std::string LabCluster::listeners_of(const Node& node, std::uint16_t internal) c
 Status LabCluster::write_files() {
   std::error_code error;
   const auto put = [&](const std::string& name, const std::string& text) -> Status {
+    // Kafka writes the SCRAM credentials of --login into its metadata log with the default file mode.
+    if (const Status made = os::make_folder_private(path(name, "")); !made) return refuse(fmt::format("{}: {}", path(name, ""), made.error().text));
     fs::create_directories(path(name, "data"), error);
     return write_file(path(name, "server.properties"), text);
   };
@@ -383,10 +393,14 @@ Status LabCluster::act(BrokerVerb verb, BrokerId id) {
 }
 
 std::string LabCluster::end_of_log(const std::string& name) const {
-  const std::string all = read_file(path(name, "log.txt"));
+  std::string all = read_file(path(name, "log.txt"));
+  // The password of --login may contain blanks, where redact_secrets() would take it to end.
+  const std::string password = "password=" + options_.login.substr(options_.login.find(':') + 1) + "]";
+  for (std::size_t at = all.find(password); at != std::string::npos; at = all.find(password, at + 1))
+    all.replace(at, password.size(), fmt::format("password={}]", kHiddenValue));
   std::size_t from = all.size();
   for (int lines = 0; from > 0 && lines <= kLogLines; --from) lines += all[from - 1] == '\n';
-  return from == 0 ? all : all.substr(from + 1);
+  return redact_secrets(from == 0 ? all : all.substr(from + 1));
 }
 
 }  // namespace hw::lab

@@ -23,10 +23,11 @@ struct ClusterOptions {
   std::vector<std::string> racks;  // of the brokers, in turn; none for none
   bool combined = false;           // each broker is a controller too; else controllers stand apart
   std::int32_t controllers = 1;    // so many, with the ids that a simulation gives them
+  std::vector<BrokerId> controller_ids;  // The node ids of the dedicated controllers. If there are any, `controllers` is their number.
   std::string folder;              // for data and logs; empty: one that goes with the cluster
   std::uint16_t port = 9092;       // of the first broker for clients, then the next free ones; 0: any
   std::string login;               // USER:PASSWORD; each broker has one more port, with TLS, where this user logs in by SCRAM. Empty: no such port
-  std::map<std::string, std::string> settings;  // of every broker, by Kafka's names
+  std::map<std::string, std::string> settings;  // of every broker, by Kafka's names. They are written unchecked: options_for() checks those of a command.
 };
 
 /// What was found in a folder.

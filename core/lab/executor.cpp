@@ -1,12 +1,15 @@
 #include "core/lab/executor.h"
 
+#include <algorithm>
 #include <chrono>
 #include <ostream>
 #include <thread>
 
 #include <fmt/format.h>
 
+#include "core/base/secrets.h"
 #include "core/cluster/settings/rules.h"
+#include "core/lab/allowed_settings.h"
 #include "core/lab/host.h"
 #include "core/lab/shared.h"
 #include "core/lab/tool.h"
@@ -49,7 +52,7 @@ scenario::Answer LabExecutor::execute(const scenario::ScenarioStep& step) {
   }
   if (left_out_ || comparison_.agree(first, expected, given)) return expected;
   ++differences_;
-  errors_ << fmt::format("line {}: `{}` gives different output on real brokers (- simulated, + real):\n{}", step.line, step.text,
+  errors_ << fmt::format("line {}: `{}` gives different output on real brokers (- simulated, + real):\n{}", step.line, redact_secrets(step.text),
                          scenario::diff_lines(without_chance(shown(expected)), without_chance(shown(given))));
   given.output = without_chance(std::move(given.output));
   return given;
@@ -65,9 +68,10 @@ scenario::Answer LabExecutor::beside(const scenario::ScenarioStep& step, const s
   // A cluster that real brokers cannot be is left to the simulation; one that they failed to become is a failure.
   const auto* made = get_if<cmd::CreateCluster>(&first);
   const bool cannot = made != nullptr ? !options_for(*made).ok() : api::can_do(source().get(), first) != api::WhyNot::possible;
-  if (cannot && expected.ok && !given.ok) {
+  const bool allowed = std::all_of(step.commands.begin(), step.commands.end(), [](const Command& c) { return check_allowed_settings(c).ok(); });
+  if ((cannot || !allowed) && expected.ok && !given.ok) {
     left_out_ = true;
-    errors_ << fmt::format("line {}: `{}`: continuing with the simulation only: {}\n", step.line, step.text, given.error.text);
+    errors_ << fmt::format("line {}: `{}`: continuing with the simulation only: {}\n", step.line, redact_secrets(step.text), given.error.text);
   }
   return given;
 }

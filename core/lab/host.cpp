@@ -12,6 +12,7 @@
 #include "core/base/words.h"
 #include "core/cluster/model/metadata.h"
 #include "core/cluster/world/world.h"
+#include "core/lab/allowed_settings.h"
 #include "core/lab/consumers.h"
 #include "core/lab/producers.h"
 #include "core/lab/shared.h"
@@ -123,6 +124,8 @@ class LabHands final : public attach::Hands {
     if (holds_alternative<cmd::CreateCluster>(command)) return "lab.error.cluster_from_file"_msg;
     return "lab.error.simulation_only"_msg;
   }
+
+  Status allows(const Command& command) const override { return check_allowed_settings(command); }
 
  private:
   bool has(BrokerId id) const { return contains(cluster_->brokers(), id); }

@@ -1,5 +1,6 @@
 #include "core/lab/tool.h"
 
+#include <algorithm>
 #include <atomic>
 #include <csignal>
 #include <ostream>
@@ -10,13 +11,46 @@
 #include <fmt/format.h>
 
 #include "core/attach/tool.h"
+#include "core/base/strings.h"
 #include "core/base/words.h"
+#include "core/cluster/model/metadata.h"
 #include "core/cluster/settings/rules.h"
+#include "core/lab/allowed_settings.h"
 #include "core/lab/shared.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::lab {
+namespace {
+
+/// The lab runs either dedicated controllers or one controller in every broker.
+Status assign_voters(const cmd::CreateCluster& command, ClusterOptions& cluster) {
+  if (!command.controller_racks.empty()) return refuse("lab.error.controller_racks"_msg);
+  const std::vector<BrokerId>& voters = command.voters;
+  if (voters.empty()) return Done{};
+  for (const BrokerId id : voters)
+    if (std::count(voters.begin(), voters.end(), id) > 1) return refuse(Text::of("cluster.error.duplicate_voter_id"_msg, id.v));
+  cluster.combined = std::any_of(voters.begin(), voters.end(), [&](BrokerId id) { return contains(command.ids, id); });
+  if (cluster.combined && !std::is_permutation(voters.begin(), voters.end(), command.ids.begin(), command.ids.end())) return refuse("lab.error.voters_mixed"_msg);
+  cluster.controllers = static_cast<std::int32_t>(voters.size());
+  if (!cluster.combined) cluster.controller_ids = voters;
+  return Done{};
+}
+
+/// Finds a refused setting before any broker starts. A step that expects this very error stays, and is refused when it runs.
+Status check_scenario_settings(const scenario::Scenario& scenario) {
+  for (const scenario::ScenarioStep& step : scenario.steps)
+    for (const Command& command : step.commands) {
+      const Status allowed = check_allowed_settings(command);
+      if (allowed || (step.expected && has_substring(*step.expected, allowed.error().text.english()))) continue;
+      return Error{allowed.error().code, fmt::format("{}:{}: {}", scenario.name, step.line, allowed.error().text)};
+    }
+  return Done{};
+}
+
+}  // namespace
+
 Result<ClusterOptions> options_for(const cmd::CreateCluster& command) {
+  if (const Status allowed = check_allowed_settings(command); !allowed) return allowed.error();
   if (const std::optional<Preset> age = find_preset(command.preset); !age || !age->has(Rule::kraft))
     return refuse(fmt::format("preset={}: real brokers run the installed Kafka version and cannot use this preset", command.preset));
   if (!command.down.empty()) return refuse("down=: real brokers must start once to register. Create the cluster, then stop them");
@@ -24,6 +58,7 @@ Result<ClusterOptions> options_for(const cmd::CreateCluster& command) {
   ClusterOptions out;
   out.combined = command.combined;
   out.controllers = std::max(1, command.controllers);
+  if (const Status assigned = assign_voters(command, out); !assigned) return assigned.error();
   out.brokers = command.ids;
   out.racks = command.racks;
   for (const auto& [name, value] : command.settings)
@@ -62,6 +97,7 @@ Result<attach::HostOptions> start(const ToolOptions& options, std::ostream& erro
   if (!options.file.empty()) {
     const Result<scenario::Scenario> scenario = scenario::load_scenario(options.file);
     if (!scenario.ok()) return scenario.error();
+    if (const Status allowed = check_scenario_settings(scenario.value()); !allowed) return allowed.error();
     for (const scenario::ScenarioStep& step : scenario.value().steps) {
       const auto* made = get_if<cmd::CreateCluster>(&step.commands.front());
       if (made == nullptr || !first.empty()) {
