@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/attach/list_offsets.h"
 #include "core/cluster/model/consumer_protocol.h"
 #include "core/cluster/model/metadata.h"
 #include "core/protocol/generated/cluster.h"
@@ -88,7 +89,16 @@ api::GroupTable::Share share_of(const auto& topics) {
   return {out.begin(), out.end()};
 }
 
-awaitable<Status> describe_classic(remote::Connection& broker, std::map<std::string, GroupTold>& groups) {
+/// Returns whether the code is an error, and then marks the group as incomplete.
+bool has_group_error(std::int16_t code, GroupTold& group, Omissions& omitted) {
+  if (code == 0) return false;
+  // A group that was deleted after ListGroups is gone at the next poll.
+  if (group.complete && code != static_cast<std::int16_t>(ErrorCode::GROUP_ID_NOT_FOUND)) omitted.add(group.view.id, told(code).text);
+  group.complete = false;
+  return true;
+}
+
+awaitable<Status> describe_classic(remote::Connection& broker, std::map<std::string, GroupTold>& groups, Omissions& omitted) {
   DescribeGroupsRequest request;
   for (const auto& [id, group] : groups) request.groups.push_back(id);
   if (request.groups.empty()) co_return Done{};
@@ -96,12 +106,15 @@ awaitable<Status> describe_classic(remote::Connection& broker, std::map<std::str
   if (!answer.ok()) co_return answer.error();
   for (const auto& g : answer.value().groups) {
     const auto place = groups.find(g.group_id);
-    if (place == groups.end() || g.error_code != 0) continue;
+    if (place == groups.end() || has_group_error(g.error_code, place->second, omitted)) continue;
     place->second.view.state = g.group_state;
     place->second.view.standing = standing_of(g.group_state);
     place->second.view.assignor = g.protocol_data;
     for (const auto& m : g.members) {
-      api::GroupTable::Share share = consumer_protocol::decode_assignment(m.member_assignment.data).value_or(consumer_protocol::Partitions());
+      const auto assignment = consumer_protocol::decode_assignment(m.member_assignment.data);
+      // During a rebalance, members have no assignment.
+      if (!assignment && !m.member_assignment.data.empty()) has_group_error(static_cast<std::int16_t>(ErrorCode::CORRUPT_MESSAGE), place->second, omitted);
+      api::GroupTable::Share share = assignment.value_or(consumer_protocol::Partitions());
       std::sort(share.begin(), share.end());
       add_member(place->second, {m.member_id, m.client_host, m.client_id, std::move(share), {}, -1});
     }
@@ -109,7 +122,7 @@ awaitable<Status> describe_classic(remote::Connection& broker, std::map<std::str
   co_return Done{};
 }
 
-awaitable<Status> describe_new(remote::Connection& broker, std::map<std::string, GroupTold>& groups) {
+awaitable<Status> describe_new(remote::Connection& broker, std::map<std::string, GroupTold>& groups, Omissions& omitted) {
   ConsumerGroupDescribeRequest request;
   for (const auto& [id, group] : groups) request.group_ids.push_back(id);
   if (request.group_ids.empty()) co_return Done{};
@@ -117,7 +130,7 @@ awaitable<Status> describe_new(remote::Connection& broker, std::map<std::string,
   if (!answer.ok()) co_return answer.error();
   for (const auto& g : answer.value().groups) {
     const auto place = groups.find(g.group_id);
-    if (place == groups.end() || g.error_code != 0) continue;
+    if (place == groups.end() || has_group_error(g.error_code, place->second, omitted)) continue;
     place->second.view.state = g.group_state;
     place->second.view.standing = standing_of(g.group_state);
     place->second.view.assignor = g.assignor_name;
@@ -129,13 +142,13 @@ awaitable<Status> describe_new(remote::Connection& broker, std::map<std::string,
   co_return Done{};
 }
 
-void take_committed(GroupTold& group, const auto& topics) {
+void take_committed(GroupTold& group, const auto& topics, Omissions& omitted) {
   for (const auto& t : topics)
     for (const auto& p : t.partitions)
-      if (p.error_code == 0 && p.committed_offset >= 0) group.committed[t.name][p.partition_index] = Offset{p.committed_offset};
+      if (!has_group_error(p.error_code, group, omitted) && p.committed_offset >= 0) group.committed[t.name][p.partition_index] = Offset{p.committed_offset};
 }
 
-awaitable<Status> fetch_committed(remote::Connection& broker, std::map<std::string, GroupTold>& groups) {
+awaitable<Status> fetch_committed(remote::Connection& broker, std::map<std::string, GroupTold>& groups, Omissions& omitted) {
   const bool many = broker.version_of(OffsetFetchRequest::kMessage.api_key) >= 8;
   OffsetFetchRequest together;
   for (auto& [id, group] : groups) {
@@ -150,17 +163,22 @@ awaitable<Status> fetch_committed(remote::Connection& broker, std::map<std::stri
     }
     const Result<OffsetFetchResponse> answer = co_await broker.ask<OffsetFetchResponse>(std::move(one));
     if (!answer.ok()) co_return answer.error();
-    take_committed(group, answer.value().topics);
+    if (!has_group_error(answer.value().error_code, group, omitted)) take_committed(group, answer.value().topics, omitted);
   }
   if (together.groups.empty()) co_return Done{};
   const Result<OffsetFetchResponse> answer = co_await broker.ask<OffsetFetchResponse>(std::move(together));
   if (!answer.ok()) co_return answer.error();
   for (const auto& g : answer.value().groups)
-    if (const auto place = groups.find(g.group_id); place != groups.end() && g.error_code == 0) take_committed(place->second, g.topics);
+    if (const auto place = groups.find(g.group_id); place != groups.end() && !has_group_error(g.error_code, place->second, omitted)) take_committed(place->second, g.topics, omitted);
   co_return Done{};
 }
 
 }  // namespace
+
+/// Groups that are described together, by protocol.
+struct GroupPage {
+  std::map<std::string, GroupTold> classic, modern;
+};
 
 const PartitionNumbers* numbers_of(const Numbers& numbers, const std::string& topic, std::int32_t partition) {
   const auto t = numbers.topics.find(topic);
@@ -169,7 +187,7 @@ const PartitionNumbers* numbers_of(const Numbers& numbers, const std::string& to
   return p == t->second->end() ? nullptr : &p->second;
 }
 
-awaitable<Status> ask_offsets(remote::Connection& broker, BrokerId id, const remote::Seen& seen, Wanted wanted, bool with_starts, Numbers& numbers) {
+static awaitable<Status> ask_offsets_page(remote::Connection& broker, BrokerId id, const remote::Seen& seen, Wanted wanted, bool with_starts, Numbers& numbers, Omissions* omitted) {
   Wanted has_replica, leads;
   for (const auto& [name, partitions] : wanted) {
     for (const std::int32_t p : partitions) {
@@ -184,13 +202,12 @@ awaitable<Status> ask_offsets(remote::Connection& broker, BrokerId id, const rem
   if (!ends.ok()) co_return ends.error();
   take_offsets(ends.value(), numbers, [&](PartitionNumbers& p, Offset end) { p.ends[id] = end; });
   if (leads.empty()) co_return Done{};
-  const Result<ListOffsetsResponse> marks = co_await broker.ask<ListOffsetsResponse>(offsets_request(leads, kAsConsumer, kLatest));
+  const Result<ListedOffsets> marks = co_await list_log_bounds(broker, leads, LogBound::high_watermark);
   if (!marks.ok()) co_return marks.error();
-  take_offsets(marks.value(), numbers, [&](PartitionNumbers& p, Offset mark) { p.high_watermark = mark, p.withheld = false; });
-  for (const auto& t : marks.value().topics)
-    for (const auto& p : t.partitions)
-      if (p.error_code == static_cast<std::int16_t>(ErrorCode::OFFSET_NOT_AVAILABLE))
-        change_numbers(numbers, t.name, [&](TopicNumbers& of) { of[p.partition_index].withheld = true; });
+  for (const auto& t : marks.value())
+    change_numbers(numbers, t.first, [&](TopicNumbers& of) {
+      for (const auto& [p, mark] : t.second) store_high_watermark(t.first, p, mark, of[p], omitted);
+    });
   // Before the next high watermark: nothing that is committed later makes it look as if a transaction were open.
   const Result<ListOffsetsResponse> stable = co_await broker.ask<ListOffsetsResponse>(offsets_request(leads, kAsConsumer, kLatest, true));
   if (!stable.ok()) co_return stable.error();
@@ -202,21 +219,31 @@ awaitable<Status> ask_offsets(remote::Connection& broker, BrokerId id, const rem
   co_return Done{};
 }
 
+awaitable<Status> ask_offsets(remote::Connection& broker, BrokerId id, const remote::Seen& seen, Wanted wanted, bool with_starts, Numbers& numbers, Omissions* omitted) {
+  const std::vector<Wanted> pages = offset_pages(wanted);
+  for (const Wanted& page : pages) {
+    const Status fine = co_await ask_offsets_page(broker, id, seen, page, with_starts, numbers, omitted);
+    if (!fine.ok()) co_return fine;
+  }
+  co_return Done{};
+}
+
 awaitable<Status> ask_sizes(remote::Connection& broker, BrokerId id, Numbers& numbers) {
   DescribeLogDirsRequest request;
   request.topics.reset();
   const Result<DescribeLogDirsResponse> answer = co_await broker.ask<DescribeLogDirsResponse>(std::move(request));
   if (!answer.ok()) co_return answer.error();
   if (answer.value().error_code != 0) co_return told(answer.value().error_code);
+  Omissions failed;
   for (const auto& dir : answer.value().results) {
-    if (dir.error_code != 0) co_return told(dir.error_code);
+    if (dir.error_code != 0) failed.add(dir.log_dir, told(dir.error_code).text);
     for (const auto& t : dir.topics)
       change_numbers(numbers, t.name, [&](TopicNumbers& of) {
         for (const auto& p : t.partitions)
           if (!p.is_future_key) of[p.partition_index].sizes_bytes[id] = p.partition_size;
       });
   }
-  co_return Done{};
+  co_return failed.status();
 }
 
 awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote::Seen& seen, std::vector<std::string> topics, Numbers& numbers) {
@@ -249,27 +276,36 @@ awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote
   co_return Done{};
 }
 
-awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker, BrokerId id, std::size_t most) {
+awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker, BrokerId id, std::size_t page_size, Omissions* omitted) {
+  Omissions ignored;
+  Omissions& left_out = omitted != nullptr ? *omitted : ignored;
   const Result<ListGroupsResponse> listed = co_await broker.ask<ListGroupsResponse>(ListGroupsRequest{});
   if (!listed.ok()) co_return listed.error();
   if (listed.value().error_code != 0) co_return told(listed.value().error_code);
-  std::map<std::string, GroupTold> classic, modern;
+  std::vector<GroupPage> pages;
   for (const auto& g : listed.value().groups) {
-    if (classic.size() + modern.size() >= most) break;
-    if (!g.protocol_type.empty() && g.protocol_type != "consumer") continue;
-    GroupTold& group = (g.group_type == "consumer" ? modern : classic)[g.group_id];
+    if (!g.protocol_type.empty() && g.protocol_type != "consumer") {
+      left_out.add(g.group_id, Text::of("attach.omitted.group_type"_msg, g.protocol_type));
+      continue;
+    }
+    if (pages.empty() || pages.back().classic.size() + pages.back().modern.size() >= page_size) pages.emplace_back();
+    GroupTold& group = (g.group_type == "consumer" ? pages.back().modern : pages.back().classic)[g.group_id];
     group.view.id = g.group_id;
     group.view.state = g.group_state;
     group.view.standing = standing_of(g.group_state);
     group.view.coordinator = id;
   }
-  Status fine = co_await describe_classic(broker, classic);
-  if (fine.ok() && !modern.empty()) fine = co_await describe_new(broker, modern);
-  classic.merge(modern);
-  if (fine.ok()) fine = co_await fetch_committed(broker, classic);
-  if (!fine.ok()) co_return fine.error();
+  std::map<std::string, GroupTold> all;
+  for (GroupPage& page : pages) {
+    Status fine = co_await describe_classic(broker, page.classic, left_out);
+    if (fine.ok()) fine = co_await describe_new(broker, page.modern, left_out);
+    page.classic.merge(page.modern);
+    if (fine.ok()) fine = co_await fetch_committed(broker, page.classic, left_out);
+    if (!fine.ok()) co_return fine.error();
+    all.merge(page.classic);
+  }
   std::vector<GroupTold> out;
-  for (auto& [name, group] : classic) {
+  for (auto& [name, group] : all) {
     group.table.id = name;
     group.table.state = group.view.state;
     group.table.assignor = group.view.assignor;
@@ -293,11 +329,16 @@ awaitable<Result<std::vector<api::TransactionLine>>> ask_transactions(remote::Co
   const Result<DescribeTransactionsResponse> answer = co_await broker.ask<DescribeTransactionsResponse>(std::move(request));
   if (!answer.ok()) co_return answer.error();
   for (const auto& t : answer.value().transaction_states) {
-    if (t.error_code != 0) continue;
+    // It expired after ListTransactions.
+    if (t.error_code == static_cast<std::int16_t>(ErrorCode::TRANSACTIONAL_ID_NOT_FOUND)) continue;
     api::TransactionLine& line = out.emplace_back();
     line.id = t.transactional_id;
     line.state = t.transaction_state;
     line.coordinator = id;
+    if (t.error_code != 0) {
+      line.state = fmt::format("unknown ({})", error_name(static_cast<ErrorCode>(t.error_code)));
+      continue;
+    }
     line.producer = t.producer_id;
     line.epoch = t.producer_epoch;
     if (t.transaction_start_time_ms >= 0) line.open_for = millis(std::max<std::int64_t>(0, now_unix_ms - t.transaction_start_time_ms));

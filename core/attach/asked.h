@@ -8,6 +8,7 @@
 #include <boost/asio/awaitable.hpp>
 
 #include "core/api/transactions_text.h"
+#include "core/attach/omissions.h"
 #include "core/attach/pictures.h"
 
 namespace hw::remote {
@@ -25,16 +26,18 @@ struct GroupTold {
   api::GroupView view;
   std::vector<api::ConsumerView> members;  // without lag
   std::map<std::string, std::map<std::int32_t, Offset>> committed;
+  bool complete = true;  // False if the coordinator returned an error for its members or for an offset.
 };
 
 /// Of all wanted partitions: the log ends of the replicas on that broker, and the high watermark of those that it leads; with `starts` their log start, too.
-boost::asio::awaitable<Status> ask_offsets(remote::Connection& broker, BrokerId id, const remote::Seen& seen, Wanted wanted, bool starts, Numbers& numbers);
+boost::asio::awaitable<Status> ask_offsets(remote::Connection& broker, BrokerId id, const remote::Seen& seen, Wanted wanted, bool starts, Numbers& numbers,
+                                           Omissions* omitted = nullptr);
 /// Of all its replicas.
 boost::asio::awaitable<Status> ask_sizes(remote::Connection& broker, BrokerId id, Numbers& numbers);
 /// Where that broker says something else of these topics than what was seen.
 boost::asio::awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote::Seen& seen, std::vector<std::string> topics, Numbers& numbers);
-/// The groups that it coordinates, `most` at most.
-boost::asio::awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker, BrokerId id, std::size_t most);
+/// All consumer groups that it coordinates, `page_size` per request. `omitted` gets groups of other types and groups with errors.
+boost::asio::awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker, BrokerId id, std::size_t page_size, Omissions* omitted = nullptr);
 
 /// Every transactional id that it coordinates. `now_unix_ms`: to say how long one has been open.
 boost::asio::awaitable<Result<std::vector<api::TransactionLine>>> ask_transactions(remote::Connection& broker, BrokerId id, std::int64_t now_unix_ms);

@@ -169,6 +169,9 @@ api::Sample sample_of(const api::Snapshot& snapshot) {
       for (const api::ReplicaView& r : p->replicas) out[api::Metric::follower_lag] = std::max(out[api::Metric::follower_lag], r.behind);
     }
   for (const api::GroupView& g : snapshot.groups) out[api::Metric::consumer_lag] += g.lag;
+  // Unknown lag leaves a gap in the curve instead of a reassuring 0.
+  const bool lag_known = std::all_of(snapshot.groups.begin(), snapshot.groups.end(), [](const api::GroupView& g) { return g.lag_known; });
+  if (!lag_known && out[api::Metric::consumer_lag] == 0) out[api::Metric::consumer_lag] = -1;
   out[api::Metric::produce_p50] = out[api::Metric::produce_p99] = -1;
   return out;
 }

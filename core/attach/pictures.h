@@ -22,6 +22,7 @@ struct PartitionNumbers {
   std::vector<api::ToldOtherwise> otherwise;
   Offset last_stable{-1};
   bool withheld = false;  // a new leader does not tell its high watermark yet (KIP-207): the one here is older
+  bool stale = false;     // The last request for the high watermark returned an error.
   bool operator==(const PartitionNumbers&) const = default;
 };
 using TopicNumbers = std::map<std::int32_t, PartitionNumbers>;

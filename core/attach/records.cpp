@@ -2,11 +2,8 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "core/base/words.h"
 #include "core/cluster/world/batch_bytes.h"
-#include "core/history/find.h"
 #include "core/remote/coroutines.h"
 #include "core/remote/reading.h"
 #include "core/scenario/describe/describe.h"
@@ -20,8 +17,8 @@ using namespace protocol;
 
 constexpr std::int32_t kFetchBytes = 1 << 20;
 constexpr Duration kAgain = millis(500);
-constexpr std::int64_t kLookedBack = 1000;
-constexpr std::size_t kSearchedMost = 200;
+// Compaction can remove records that are in view, so all of them are fetched again after this many polls.
+constexpr int kPollsPerReload = 20;
 
 struct Read {
   std::int64_t offset = 0, at_ms = 0;
@@ -29,39 +26,44 @@ struct Read {
   std::string key, value, headers;
 };
 
-/// Each record that somebody produced; of batches that are no older than format v2.
+/// Each record that somebody produced; of batches that are no older than format v2. Returns the offset after the last batch, or -1 without one.
 template <class Show>
-void each_of(const std::string& bytes, Show show) {
+Result<std::int64_t> each_of(const std::string& bytes, Show show) {
   const Result<std::vector<BatchView>> batches = split_batches(bytes, true);
-  if (!batches.ok()) return;
-  for (const BatchView& batch : batches.value())
-    if (!batch.header.is_control()) (void)each_record(batch, kUnpackedMax, [&](const RecordView& r) { show(batch, r); });
+  if (!batches.ok()) return batches.error();
+  for (const BatchView& batch : batches.value()) {
+    if (batch.header.is_control()) continue;
+    const Status read = each_record(batch, kUnpackedMax, [&](const RecordView& r) { show(batch, r); });
+    if (!read.ok()) return read.error();
+  }
+  return batches.value().empty() ? -1 : batches.value().back().header.last_offset() + 1;
 }
 
-/// As a consumer reads: up to the high watermark.
-awaitable<Result<std::string>> fetch_bytes(remote::Connection& leader, remote::PartitionId name, std::int64_t from) {
-  FetchRequest request = remote::read_from(name, from, kFetchBytes);
-  const Result<FetchResponse> answer = co_await leader.ask<FetchResponse>(std::move(request));
-  if (!answer.ok()) co_return answer.error();
-  std::int16_t code = answer.value().error_code;
-  std::string out;
-  for (const auto& t : answer.value().responses)
-    for (const auto& p : t.partitions) {
-      if (p.error_code != 0) code = p.error_code;
-      if (p.records) out = p.records->flat();
-    }
-  if (code != 0) co_return remote::told(code);
-  co_return out;
-}
+/// The records of the offsets [first, next), kept between polls so that large records are not fetched every time.
+struct Loaded {
+  std::int64_t first = 0, next = 0;
+  std::vector<Read> records;
+};
 
-awaitable<Result<std::vector<Read>>> fetch(remote::Connection& leader, remote::PartitionId name, std::int64_t from) {
-  const Result<std::string> bytes = co_await fetch_bytes(leader, std::move(name), from);
-  if (!bytes.ok()) co_return bytes.error();
-  std::vector<Read> out;
-  each_of(bytes.value(), [&](const BatchView& batch, const RecordView& r) {
-    if (r.offset >= from) out.push_back({r.offset, r.timestamp_ms, batch.header.leader_epoch, wire::shown_text(r.key), wire::shown_text(r.value), wire::shown_headers(r)});
-  });
-  co_return out;
+/// Makes `loaded` cover [first, end), or as much of it as the log has.
+awaitable<Status> load_range(remote::Connection& leader, remote::PartitionId name, std::int64_t first, std::int64_t end, Loaded& loaded) {
+  if (first < loaded.first || first > loaded.next) loaded = Loaded{first, first, {}};
+  loaded.first = first;
+  std::erase_if(loaded.records, [&](const Read& r) { return r.offset < first; });
+  while (loaded.next < end) {
+    const std::int64_t from = loaded.next;
+    const Result<FetchedPage> page = co_await fetch_records(leader, name, from, kFetchBytes);
+    if (!page.ok()) co_return page.error();
+    const Result<std::int64_t> after = each_of(page.value().bytes, [&](const BatchView& batch, const RecordView& r) {
+      if (r.offset < loaded.next || r.offset >= end) return;
+      loaded.records.push_back({r.offset, r.timestamp_ms, batch.header.leader_epoch, wire::shown_text(r.key), wire::shown_text(r.value), wire::shown_headers(r)});
+      loaded.next = r.offset + 1;
+    });
+    if (!after.ok()) co_return after.error();
+    if (after.value() <= from) break;
+    loaded.next = std::clamp(after.value(), loaded.next, end);
+  }
+  co_return Done{};
 }
 
 /// Where a partition is and what is known of it; nothing where it is no more.
@@ -117,6 +119,22 @@ std::shared_ptr<const api::RecordsView> view_of(const api::RecordsWanted& wanted
 
 using namespace reading;
 
+awaitable<Result<FetchedPage>> fetch_records(remote::Connection& leader, remote::PartitionId name, std::int64_t from, std::int32_t max_bytes) {
+  FetchRequest request = remote::read_from(name, from, max_bytes);
+  const Result<FetchResponse> answer = co_await leader.ask<FetchResponse>(std::move(request));
+  if (!answer.ok()) co_return answer.error();
+  std::int16_t code = answer.value().error_code;
+  FetchedPage out;
+  out.throttled = answer.value().throttle_time_ms > 0;
+  for (const auto& t : answer.value().responses)
+    for (const auto& p : t.partitions) {
+      if (p.error_code != 0) code = p.error_code;
+      if (p.records) out.bytes = p.records->flat();
+    }
+  if (code != 0) co_return remote::told(code);
+  co_return out;
+}
+
 bool Records::want(const api::RecordsWanted& wanted) {
   const bool other = wanted.partition != wanted_.partition;
   wanted_ = wanted;
@@ -130,25 +148,41 @@ bool Records::want(const api::RecordsWanted& wanted) {
 awaitable<void> Records::follow(Watcher& watcher, const Course& course) {
   const std::uint64_t mine = looks_;
   std::shared_ptr<remote::Connection> leader;
-  BrokerId of = kNoBroker;
-  while (looks_ == mine) {
+  remote::SeenPartition of;
+  Backoff backoff;
+  Loaded loaded;
+  Text what;
+  for (int polls = 0; looks_ == mine; ++polls) {
     const std::optional<Place> place = place_of(watcher, course, wanted_.partition);
-    if (!place) co_return;
-    if (place->state.leader != of || !leader || !leader->is_open()) {
-      of = place->state.leader;
-      Result<std::shared_ptr<remote::Connection>> found = Error{};
-      if (of.v >= 0) found = co_await watcher.connection(of);
-      leader = found.ok() ? found.value() : nullptr;
+    if (!place) break;
+    what = Text::of("attach.unavailable.records"_msg, place->name.topic, place->name.partition);
+    if (place->state.leader != of.leader) {
+      leader.reset();
+      backoff.reset();
     }
-    const api::RecordsWanted wanted = wanted_;
-    if (leader && wanted.places > 0) {
+    if (!leader || place->state.epoch != of.epoch || polls % kPollsPerReload == 0) loaded = Loaded();
+    of = place->state;
+    if (of.leader.v >= 0 && wanted_.places > 0 && !backoff.is_waiting()) {
+      Status fine = Done{};
+      if (!leader || !leader->is_open()) {
+        const Result<std::shared_ptr<remote::Connection>> found = co_await watcher.connection(of.leader);
+        leader = found.ok() ? found.value() : nullptr;
+        if (!found.ok()) fine = found.error();
+      }
+      const api::RecordsWanted wanted = wanted_;
       const std::int64_t start = std::max<std::int64_t>(place->numbers.start.v, 0), end = std::max(place->numbers.high_watermark.v, start);
       const std::int64_t first = std::max(start, wanted.from.v >= 0 ? wanted.from.v : end - wanted.places);
-      const Result<std::vector<Read>> read = co_await fetch(*leader, place->name, first);
-      if (looks_ == mine && read.ok()) view_ = view_of(wanted, *place, first, read.value(), course);
+      if (fine.ok()) fine = co_await load_range(*leader, place->name, first, first + wanted.places, loaded);
+      if (looks_ == mine && fine.ok()) view_ = view_of(wanted, *place, first, loaded.records, course);
+      // The view can be outside the log until the next poll of offsets, which is no failure of the broker.
+      if (!fine.ok() && fine.error().code == ErrorCode::OFFSET_OUT_OF_RANGE) fine = Done{};
+      if (fine.ok()) backoff.reset();
+      else backoff.fail();
+      watcher.untold(what, fine);
     }
     co_await remote::pause(kAgain);
   }
+  watcher.untold(what, Done{});
 }
 
 awaitable<Result<std::string>> show_record(Watcher& watcher, const Course& course, cmd::Record what) {
@@ -158,40 +192,15 @@ awaitable<Result<std::string>> show_record(Watcher& watcher, const Course& cours
   if (place->state.leader.v < 0) co_return Error{ErrorCode::LEADER_NOT_AVAILABLE, Text::of("partition.error.no_leader"_msg, what.partition.topic, what.partition.partition)};
   const Result<std::shared_ptr<remote::Connection>> leader = co_await watcher.connection(place->state.leader);
   if (!leader.ok()) co_return leader.error();
-  const Result<std::string> bytes = co_await fetch_bytes(*leader.value(), place->name, what.offset);
-  if (!bytes.ok()) co_return bytes.error();
+  const Result<FetchedPage> page = co_await fetch_records(*leader.value(), place->name, what.offset, kFetchBytes);
+  if (!page.ok()) co_return page.error();
   std::string out;
-  each_of(bytes.value(), [&](const BatchView& batch, const RecordView& r) {
+  const Result<std::int64_t> read = each_of(page.value().bytes, [&](const BatchView& batch, const RecordView& r) {
     if (r.offset == what.offset) out = scenario::show_record(r, LeaderEpoch{batch.header.leader_epoch});
   });
+  if (out.empty() && !read.ok()) co_return read.error();
+  if (page.value().bytes.empty() && page.value().throttled) co_return remote::told(static_cast<std::int16_t>(ErrorCode::THROTTLING_QUOTA_EXCEEDED));
   if (out.empty()) co_return scenario::no_record(what);
-  co_return out;
-}
-
-awaitable<scenario::Answer> find_records(Watcher& watcher, const Course& course, cmd::Find what, SearchState& /*state*/) {
-  scenario::Answer out;
-  std::map<BrokerId, std::shared_ptr<remote::Connection>> leaders;
-  std::vector<TopicPartition> all;
-  for (const auto& [name, t] : course.seen().topics)
-    for (std::size_t i = 0; i < t->partitions.size() && !t->internal && all.size() < kSearchedMost; ++i) all.push_back({course.index_of(name), PartitionIndex{static_cast<std::int32_t>(i)}});
-  for (const TopicPartition tp : all) {
-    const std::optional<Place> place = place_of(watcher, course, tp);
-    if (!place || place->state.leader.v < 0) continue;
-    std::shared_ptr<remote::Connection>& leader = leaders[place->state.leader];
-    if (!leader) {
-      Result<std::shared_ptr<remote::Connection>> found = co_await watcher.connection(place->state.leader);
-      if (!found.ok()) continue;
-      leader = found.value();
-    }
-    const std::int64_t from = std::max<std::int64_t>({place->numbers.start.v, place->numbers.high_watermark.v - kLookedBack, 0});
-    const Result<std::vector<Read>> read = co_await fetch(*leader, place->name, from);
-    if (!read.ok()) continue;
-    for (const Read& r : read.value())
-      if (history::has_text(r.key, what.text) || history::has_text(r.value, what.text) || history::has_text(r.headers, what.text) || history::is_of_time(what.text, r.at_ms))
-        out.found.push_back({tp, fmt::format("{}-{}", place->name.topic, place->name.partition), place->state.leader, Offset{r.offset}, course.time_of(r.at_ms), r.key, r.value});
-  }
-  history::keep_newest(out.found);
-  out.output = scenario::show_found(out.found);
   co_return out;
 }
 

@@ -8,6 +8,7 @@
 
 #include "core/api/records.h"
 #include "core/attach/watcher.h"
+#include "core/remote/reading.h"
 #include "core/scenario/run/session.h"
 
 namespace hw::attach {
@@ -28,6 +29,13 @@ class Records {
   std::shared_ptr<const api::RecordsView> view_;
 };
 
+struct FetchedPage {
+  std::string bytes;  // Record batches. The first is complete whatever its size, and the last can be truncated.
+  bool throttled = false;
+};
+/// Fetches as a consumer does, up to the high watermark.
+boost::asio::awaitable<Result<FetchedPage>> fetch_records(remote::Connection& leader, remote::PartitionId name, std::int64_t from, std::int32_t max_bytes);
+
 /// Errors: OFFSET_OUT_OF_RANGE where no record has that offset.
 boost::asio::awaitable<Result<std::string>> show_record(Watcher& watcher, const Course& course, cmd::Record what);
 
@@ -35,9 +43,11 @@ boost::asio::awaitable<Result<std::string>> show_record(Watcher& watcher, const 
 struct SearchState {
   std::optional<api::SearchProgress> progress;  // Set while a search runs.
   bool cancelled = false;
+  std::uint64_t searches = 0;  // How many have started. A new search ends the one before it.
 };
 
-/// The newest records of each partition are gone through, of as many partitions as can be waited for.
+/// Searches all partitions of non-internal topics, newest records first, until it has the newest history::kFoundMax matches. Answer::remark says what
+/// was searched. If a partition could not be read, the answer is an error that still carries the matches. Defined in search.cpp.
 boost::asio::awaitable<scenario::Answer> find_records(Watcher& watcher, const Course& course, cmd::Find what, SearchState& state);
 
 }  // namespace hw::attach

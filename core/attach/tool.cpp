@@ -1,5 +1,6 @@
 #include "core/attach/tool.h"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdlib>
 #include <deque>
@@ -16,6 +17,7 @@ namespace {
 
 constexpr int kRefused = 2, kFaultOfProgram = 70;
 constexpr std::chrono::milliseconds kLook{50};
+constexpr std::chrono::seconds kSearchProgressInterval{2};
 
 /// Where desktop programs keep a person's data.
 std::string data_folder() {
@@ -44,6 +46,7 @@ class Printer {
       const std::string because = render(e.because, e.args);
       out_ << fmt::format("{:10.3f} {:16} {}{}", e.time.seconds(), row_of(e.kind).name, render(e.title, e.args), because.empty() ? "" : " (" + because + ")") << std::endl;
     }
+    if (s->source) print_status(*s->source);
     bool answered = false;
     for (const api::CommandResult& r : host_.take_results()) {
       answered = answered || r.id == id;
@@ -56,9 +59,27 @@ class Printer {
   bool refused() const { return refused_; }
 
  private:
+  /// Data that has become unavailable, and the progress of a search. Both go to the error stream, apart from the results.
+  void print_status(const api::SourceView& source) {
+    // While the whole cluster is unreachable, its event already names the cause.
+    if (source.trouble.empty() && source.answered) {
+      for (const Text& item : source.untold)
+        if (std::find(untold_.begin(), untold_.end(), item) == untold_.end()) errors_ << english("console.attach.unavailable"_msg, item) << std::endl;
+      untold_ = source.untold;
+    }
+    const auto now = std::chrono::steady_clock::now();
+    if (!source.search) progress_at_ = now;
+    if (now - progress_at_ < kSearchProgressInterval) return;
+    progress_at_ = now;
+    const api::SearchProgress& p = *source.search;
+    errors_ << english("console.attach.search_progress"_msg, p.records_searched, p.records, p.partitions_searched, p.partitions) << std::endl;
+  }
+
   AttachedHost& host_;
   std::ostream &out_, &errors_;
   bool greeted_ = false, refused_ = false;
+  Texts untold_;
+  std::chrono::steady_clock::time_point progress_at_ = std::chrono::steady_clock::now();
 };
 
 /// Lines as they are typed, for a thread that has other things to do meanwhile.
@@ -66,6 +87,19 @@ struct Typed {
   std::mutex mutex;
   std::deque<std::string> lines;
 };
+
+bool is_cancel_line(const std::string& line) {
+  const std::size_t first = line.find_first_not_of(" \t");
+  return first != std::string::npos && line.substr(first, line.find_last_not_of(" \t\r") + 1 - first) == "cancel";
+}
+
+/// Removes the `cancel` that is meant for the running search. It can overtake other lines, but not a later `find`.
+bool take_cancel_line(std::deque<std::string>& lines) {
+  const auto line = std::find_if(lines.begin(), lines.end(), [](const std::string& l) { return is_cancel_line(l) || l.starts_with("find "); });
+  if (line == lines.end() || !is_cancel_line(*line)) return false;
+  lines.erase(line);
+  return true;
+}
 
 }  // namespace
 
@@ -108,13 +142,22 @@ int run_text(HostOptions options, std::istream& lines, std::ostream& out, std::o
     if (printer.print(waits)) waits = 0;
     if (over != nullptr && *over) return 0;
     const std::lock_guard lock(typed->mutex);
+    const auto now = host.latest();
+    if (waits != 0 && now->source && now->source->search && take_cancel_line(typed->lines)) host.cancel_search();
     if (waits != 0 || typed->lines.empty()) continue;
     const std::string line = typed->lines.front();
     // Lines of a pipe are here before the cluster's first answer is.
-    if (const auto now = host.latest(); line != "quit" && now->brokers.empty() && (!now->source || now->source->trouble.empty())) continue;
+    // Brokers in the snapshot do not prove that it has come, because they can be from the stored history.
+    if (line != "quit" && (!now->source || (!now->source->answered && now->source->trouble.empty()))) continue;
     typed->lines.pop_front();
     if (line == "quit") return printer.refused() ? kRefused : 0;
-    if (!line.empty()) waits = host.submit_line(line);
+    if (line.empty()) continue;
+    if (is_cancel_line(line)) {
+      errors << english("console.attach.no_search"_msg) << std::endl;
+      continue;
+    }
+    if (!now->source->trouble.empty()) errors << english("console.attach.outdated"_msg, now->source->trouble) << std::endl;
+    waits = host.submit_line(line);
   }
   errors << host.failure()->what << std::endl;
   return kFaultOfProgram;

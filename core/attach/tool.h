@@ -26,6 +26,7 @@ Result<HostOptions> host_options(const ToolOptions& options);
 
 /// Prints the cluster once it answers, then a line for each event, until a line says `quit`; the other lines are questions and commands, as of the console,
 /// one after the other. `lines` must be there until the program ends. Exit codes: 0; 2 where a line was refused; 70 after a fault of the program.
+/// A line `cancel` ends a running `find`. Its progress and warnings about unavailable data go to `errors`.
 /// `over`: ends it too, from any thread.
 int run_text(HostOptions options, std::istream& lines, std::ostream& out, std::ostream& errors, const std::atomic<bool>* over = nullptr);
 

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/attach/follower.h"
 #include "core/base/words.h"
 #include "core/remote/coroutines.h"
 #include "core/remote/survey.h"
@@ -16,10 +17,12 @@ using asio::awaitable;
 using remote::pause;
 using std::chrono::milliseconds;
 
-// Of so many partitions all numbers are asked for; of larger clusters those of what is seen close up, and of what groups read.
-constexpr std::size_t kAllNumbers = 1000, kMostNumbers = 2000, kGroupsMost = 200;
-constexpr std::int64_t kOffsetsMs = 2000, kStartsMs = 20000, kViewMs = 5000, kGroupsMs = 5000, kSizesMs = 60000, kSettingsMs = 30000, kSurveyMs = 10000, kWithoutPulseMs = 500;
-constexpr std::int64_t kRetryMs = 500, kRetryMostMs = 10000, kAnewMs = 2000;
+// Of so many partitions all numbers are asked for; of larger clusters those of what is seen close up. See also poll_lag().
+constexpr std::size_t kAllNumbers = 1000;
+constexpr std::int64_t kOffsetsMs = 2000, kStartsMs = 20000, kViewMs = 5000, kSizesMs = 60000, kSettingsMs = 30000, kSurveyMs = 10000, kWithoutPulseMs = 500;
+constexpr std::int64_t kAnewMs = 2000;
+// After a broker fails, this many others are tried without a delay.
+constexpr int kPromptFailovers = 3;
 
 bool is_refusal(const Error& error) {
   return error.code == ErrorCode::UNSUPPORTED_VERSION || error.code == ErrorCode::CLUSTER_AUTHORIZATION_FAILED || error.code == ErrorCode::INVALID_REQUEST;
@@ -33,13 +36,6 @@ std::vector<std::string> names_in(const Wanted& wanted) {
 
 }  // namespace
 
-struct Watcher::Follower {
-  BrokerId id;
-  std::shared_ptr<remote::Connection> broker;
-  Clock::time_point offsets{}, starts{}, view{}, groups{}, sizes{};
-  Clock::time_point told{};  // of `offsets`, the answer
-};
-
 Watcher::Watcher(asio::io_context& loop, WatchOptions options, Course& course)
     : loop_(loop), options_(std::move(options)), course_(course),
       began_unix_us_(std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::system_clock::now().time_since_epoch()).count()), next_(course.seen()) {
@@ -47,7 +43,10 @@ Watcher::Watcher(asio::io_context& loop, WatchOptions options, Course& course)
   if (options_.security) source_.login = options_.security->shown();
 }
 
-void Watcher::start() { remote::spawn(loop_.get_executor(), watch()); }
+void Watcher::start() {
+  remote::spawn(loop_.get_executor(), watch());
+  remote::spawn(loop_.get_executor(), keep_lag_updated());
+}
 
 Time Watcher::now() const {
   const auto passed = std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - began_).count();
@@ -60,27 +59,33 @@ bool Watcher::due(Clock::time_point& last, std::int64_t ms) const {
   return true;
 }
 
-std::vector<remote::Address> Watcher::addresses() const {
-  std::vector<remote::Address> out = options_.bootstrap;
+std::vector<Endpoint> Watcher::addresses() const {
+  std::vector<Endpoint> out;
+  const auto add = [&](const Endpoint& endpoint) {
+    if (std::find(out.begin(), out.end(), endpoint) == out.end()) out.push_back(endpoint);
+  };
+  for (const remote::Address& given : options_.bootstrap)
+    for (const Endpoint& endpoint : bootstrap_endpoints(options_.map, given)) add(endpoint);
   for (const auto& [id, b] : next_.brokers)
-    if (b.alive && !b.told.host.empty()) out.push_back(options_.map(b.told));
+    if (b.alive && !b.told.host.empty()) add(broker_endpoint(options_.map, b.told));
   return out;
 }
 
 awaitable<Result<std::shared_ptr<remote::Connection>>> Watcher::connection(BrokerId id) {
-  std::vector<remote::Address> where;
+  std::vector<Endpoint> where;
   if (id == kNoBroker) {
     where = addresses();
     std::rotate(where.begin(), where.begin() + static_cast<std::ptrdiff_t>(tried_ % std::max<std::size_t>(where.size(), 1)), where.end());
-  } else if (const auto b = next_.brokers.find(id); b != next_.brokers.end()) {
-    where.push_back(options_.map(b->second.told));
+  } else if (const auto b = next_.brokers.find(id); b != next_.brokers.end() && !b->second.told.host.empty()) {
+    where.push_back(broker_endpoint(options_.map, b->second.told));
   }
   Text why = where.empty() ? Text::of("attach.error.broker_address_unknown"_msg, id.v) : Text();
-  for (const remote::Address& address : where) {
-    auto broker = std::make_shared<remote::Connection>(loop_.get_executor(), address, remote::Connection::Options{options_.timeout_ms, "highwater", options_.security});
+  for (const Endpoint& endpoint : where) {
+    const remote::Address& address = endpoint.address;
+    auto broker = std::make_shared<remote::Connection>(loop_.get_executor(), address, remote::Connection::Options{options_.timeout_ms, "highwater", options_.security, endpoint.server_name});
     const Status opened = co_await broker->open();
     if (opened.ok()) co_return broker;
-    ++tried_;
+    if (id == kNoBroker) ++tried_;
     const Text here = Text::of("{0}: {1}"_msg, shown(address), opened.error().text);
     why = why.empty() ? here : Text::of("{0}; {1}"_msg, why, here);
     // The same login fails everywhere, and some servers lock it after a few tries.
@@ -96,7 +101,8 @@ void Watcher::hurry(bool also_settings) {
 }
 
 awaitable<void> Watcher::watch() {
-  std::int64_t pause_ms = kRetryMs;
+  Backoff backoff;
+  int failovers = 0;
   for (;;) {
     const Status fine = co_await look();
     if (fine.ok()) {
@@ -104,28 +110,32 @@ awaitable<void> Watcher::watch() {
       source_.trouble = Text();
       source_.next_try.reset();
       source_.answered = now();
-      pause_ms = kRetryMs;
+      failovers = 0;
       count_requests();
-      co_await pause(millis(options_.pace_ms));
+      // A broker can close the connection at an optional request of every poll.
+      if (main_->is_open()) backoff.reset();
+      const Duration delay = main_->is_open() ? millis(options_.pace_ms) : std::max(millis(options_.pace_ms), backoff.fail());
+      co_await pause(delay);
       continue;
     }
     if (main_) asked_before_ += main_->asked();
     main_.reset();
     // One broker may have gone: the next is asked at once.
     const bool nobody = fine.error().code != ErrorCode::BROKER_NOT_AVAILABLE;
-    if (!nobody) continue;
+    if (!nobody && failovers++ < kPromptFailovers) continue;
+    failovers = kPromptFailovers;
     if (source_.trouble.empty()) course_.note(now(), Reach{fine.error().text});
     source_.trouble = fine.error().text;
-    source_.next_try = now() + millis(pause_ms);
-    co_await pause(millis(pause_ms));
-    pause_ms = std::min(pause_ms * 2, kRetryMostMs);
+    const Duration delay = backoff.fail();
+    source_.next_try = now() + delay;
+    co_await pause(delay);
   }
 }
 
 /// That broker answers no more; another may.
 Error Watcher::lost(const Error& why) {
   ++tried_;
-  return {ErrorCode::BROKER_NOT_AVAILABLE, why.text};
+  return {ErrorCode::BROKER_NOT_AVAILABLE, Text::of("{0}: {1}"_msg, shown(main_->address()), why.text)};
 }
 
 awaitable<Status> Watcher::look() {
@@ -142,7 +152,7 @@ awaitable<Status> Watcher::look() {
   if (!pulse_told.ok()) co_return lost(pulse_told.error());
   if (changed) looks_left_ = 3;
   const std::size_t size = next_.topics.size();
-  const std::int64_t often = has_pulse_ ? kSurveyMs : kWithoutPulseMs;
+  const std::int64_t often = has_pulse_ && pulses_missed_ == 0 ? kSurveyMs : kWithoutPulseMs;
   Clock::time_point last = surveyed_;
   const bool time_over = due(last, size > 200 ? kSurveyMs * 6 : often);
   if (looks_left_ > 0 || time_over) {
@@ -154,7 +164,7 @@ awaitable<Status> Watcher::look() {
 }
 
 awaitable<Status> Watcher::pulse(bool* changed) {
-  if (!has_pulse_) co_return Done{};
+  if (!has_pulse_ || pulse_backoff_.is_waiting()) co_return Done{};
   const Result<remote::QuorumPulse> told = co_await see_quorum(*main_, next_);
   if (!told.ok() && is_refusal(told.error())) {
     has_pulse_ = false;
@@ -168,8 +178,11 @@ awaitable<Status> Watcher::pulse(bool* changed) {
   if (!told.ok()) {
     untold("attach.unavailable.controller_quorum"_msg, told.error());
     *changed = true;
+    // Each further attempt would cost a new connection.
+    if (!main_->is_open()) pulse_backoff_.fail();
     co_return Done{};
   }
+  pulse_backoff_.reset();
   untold("attach.unavailable.controller_quorum"_msg, Done{});
   const std::int64_t end = told.value().high_watermark, growth = metadata_end_ < 0 ? 2 : end - metadata_end_;
   // Without any change the log grows by one every half second; see what the metadata log of Kafka 4.1.2 does.
@@ -191,10 +204,11 @@ awaitable<Status> Watcher::survey() {
   surveyed_ = Clock::now();
   std::vector<std::string> names = names_in(next_);
   // Settings change seldom, and cost more than the rest.
-  if (!due(settings_at_, kSettingsMs * (names.size() > 200 ? 10 : 1))) std::erase_if(names, [&](const std::string& name) { return std::binary_search(before.begin(), before.end(), name); });
+  const bool all_settings = due(settings_at_, kSettingsMs * (names.size() > 200 ? 10 : 1));
+  if (!all_settings) std::erase_if(names, [&](const std::string& name) { return std::binary_search(before.begin(), before.end(), name); });
   if (!names.empty()) {
     fine = co_await see_settings(*main_, std::move(names), next_);
-    untold("attach.unavailable.topic_configs"_msg, fine);
+    if (all_settings || !fine.ok()) untold("attach.unavailable.topic_configs"_msg, fine);
   }
   if (main_->is_open()) {
     fine = co_await see_eligible(*main_, next_);
@@ -210,13 +224,31 @@ awaitable<Status> Watcher::survey() {
   source_.cluster_id = next_.cluster_id;
   source_.controller = next_.controller;
   source_.voters = next_.voters;
+  update_followers();
+  co_return Done{};
+}
+
+void Watcher::update_followers() {
   for (const auto& [id, b] : next_.brokers)
     if (b.alive && !followers_.contains(id)) {
-      followers_[id] = std::make_shared<Follower>();
-      followers_[id]->id = id;
+      followers_[id] = std::make_shared<Follower>(loop_, id);
+      followers_[id]->metadata = b;
       remote::spawn(loop_.get_executor(), follow(id));
     }
-  co_return Done{};
+  for (const auto& [id, f] : followers_) {
+    const auto b = next_.brokers.find(id);
+    const remote::SeenBroker listed = b == next_.brokers.end() ? remote::SeenBroker{id, {}, {}, false} : b->second;
+    if (listed == f->metadata) continue;
+    f->metadata = listed;
+    f->backoff.reset();
+    f->timer.cancel();
+  }
+}
+
+void Watcher::clear_untold(BrokerId id) {
+  for (const TextId what : {"attach.unavailable.broker_data"_msg, "attach.unavailable.broker_groups"_msg, "attach.unavailable.broker_lag"_msg,
+                            "attach.unavailable.broker_offsets"_msg, "attach.unavailable.broker_log_sizes"_msg})
+    untold(Text::of(what, id.v), Done{});
 }
 
 /// `told`: leads nowhere from here; without a host: it does.
@@ -250,10 +282,10 @@ void Watcher::count_requests() {
 
 Wanted Watcher::wanted() const {
   Wanted out;
-  std::size_t count = 0, all = 0;
+  std::size_t all = 0;
   for (const auto& [name, t] : next_.topics) all += t->partitions.size();
   std::map<std::string, std::set<std::int32_t>> chosen;
-  const auto add = [&](const std::string& name, std::int32_t p) { count += count < kMostNumbers && chosen[name].insert(p).second; };
+  const auto add = [&](const std::string& name, std::int32_t p) { chosen[name].insert(p); };
   if (const auto asked = next_.topics.find(asked_for_); asked != next_.topics.end())
     for (std::size_t i = 0; i < asked->second->partitions.size(); ++i) add(asked_for_, static_cast<std::int32_t>(i));
   for (const auto& [name, t] : next_.topics) {
@@ -262,10 +294,6 @@ Wanted Watcher::wanted() const {
     for (std::size_t i = 0; i < t->partitions.size(); ++i)
       if (all <= kAllNumbers || close_up_.contains({topic, PartitionIndex{static_cast<std::int32_t>(i)}})) add(name, static_cast<std::int32_t>(i));
   }
-  for (const auto& [id, groups] : groups_)
-    for (const GroupTold& g : groups)
-      for (const auto& [topic, partitions] : g.committed)
-        for (const auto& [p, offset] : partitions) add(topic, p);
   for (const auto& [name, partitions] : chosen)
     if (!partitions.empty()) out[name] = {partitions.begin(), partitions.end()};
   return out;
@@ -274,48 +302,46 @@ Wanted Watcher::wanted() const {
 awaitable<void> Watcher::follow(BrokerId id) {
   const std::shared_ptr<Follower> own = followers_.at(id);
   for (;;) {
-    const auto b = next_.brokers.find(id);
-    const Text what = Text::of("attach.unavailable.broker_data"_msg, id.v);
-    if (b == next_.brokers.end() || !b->second.alive) {
-      untold(what, Done{});  // nobody expects it to say anything
-      take_groups(id, {});   // another broker coordinates them now
-      co_await ask_unlisted(*own);
-      co_await pause(millis(kOffsetsMs));
-      continue;
-    }
-    const remote::Address told = b->second.told;
+    const bool listed = own->metadata.alive;
+    const remote::Address told = own->metadata.told;
     Status fine = Done{};
+    if (!listed) {
+      clear_untold(id);     // nobody expects it to say anything
+      take_groups(id, {});  // another broker coordinates them now
+      own->groups = {};
+    }
     if (!own->broker || !own->broker->is_open()) {
+      if (own->broker) asked_before_ += own->broker->asked();
+      own->broker.reset();
       Result<std::shared_ptr<remote::Connection>> found = co_await connection(id);
       const bool is_elsewhere = !found.ok() && source_.trouble.empty() && options_.bootstrap.front().host != told.host && options_.map(told) == told;
-      guess_address(id, is_elsewhere ? told : remote::Address{});
+      if (listed) guess_address(id, is_elsewhere ? told : remote::Address{});
       if (found.ok()) own->broker = found.value();
       else if (is_elsewhere)
         fine = Error{ErrorCode::NETWORK_EXCEPTION, Text::of("attach.error.advertised_address_unreachable"_msg, found.error().text,
                                                               shown(told), shown(told), options_.bootstrap.front().host)};
       else fine = found.error();
     }
-    if (fine.ok()) fine = co_await ask_once(*own);
-    untold(what, fine);
-    const std::int64_t next_ms = fine.ok() ? kOffsetsMs / 4 : kViewMs;
-    co_await pause(millis(next_ms));
+    if (fine.ok() && listed) fine = co_await ask_once(*own);
+    if (fine.ok() && !listed) fine = co_await ask_unlisted(*own);
+    if (listed) untold(Text::of("attach.unavailable.broker_data"_msg, id.v), fine);
+    if (!listed && !fine.ok()) forget_view(id);
+    lag_outdated_ |= own->failing == fine.ok();
+    own->failing = !fine.ok();
+    if (fine.ok()) own->backoff.reset();
+    // The next attempt repeats the requests. If none were due, it would count as a success and end the backoff.
+    else own->offsets = own->starts = own->view = own->groups = own->lag = {};
+    const Duration delay = fine.ok() ? millis(listed ? kOffsetsMs / 4 : kOffsetsMs) : own->backoff.fail();
+    own->timer.expires_after(std::chrono::microseconds(delay.us));
+    co_await own->timer.async_wait(asio::as_tuple(asio::use_awaitable));
   }
 }
 
 /// The cluster does not list it, but it may run, and tell its clients of leaders that are none any more.
-awaitable<void> Watcher::ask_unlisted(Follower& f) {
-  Status fine = Done{};
-  if (!f.broker || !f.broker->is_open()) {
-    Result<std::shared_ptr<remote::Connection>> found = co_await connection(f.id);
-    if (found.ok()) f.broker = found.value();
-    else fine = found.error();
-  }
+awaitable<Status> Watcher::ask_unlisted(Follower& f) {
   std::vector<std::string> names = names_in(wanted());
-  if (fine.ok() && !names.empty()) fine = co_await ask_view(*f.broker, f.id, next_, std::move(names), numbers_);
-  if (fine.ok()) co_return;
-  forget_view(f.id);
-  if (f.broker) asked_before_ += f.broker->asked();
-  f.broker.reset();
+  if (names.empty()) co_return Done{};
+  co_return co_await ask_view(*f.broker, f.id, next_, std::move(names), numbers_);
 }
 
 void Watcher::forget_view(BrokerId id) {
@@ -343,7 +369,11 @@ bool Watcher::told_since(Clock::time_point from) const {
 
 awaitable<Status> Watcher::ask_once(Follower& f) {
   Status fine = Done{};
-  if (due(f.offsets, kOffsetsMs)) fine = co_await ask_offsets(*f.broker, f.id, next_, wanted(), due(f.starts, kStartsMs), numbers_);
+  if (due(f.offsets, kOffsetsMs)) {
+    Omissions omitted;
+    fine = co_await ask_offsets(*f.broker, f.id, next_, wanted(), due(f.starts, kStartsMs), numbers_, &omitted);
+    untold(Text::of("attach.unavailable.broker_offsets"_msg, f.id.v), omitted.status());
+  }
   if (!fine.ok()) co_return fine;
   f.told = Clock::now();
   if (due(f.view, kViewMs)) {
@@ -351,57 +381,14 @@ awaitable<Status> Watcher::ask_once(Follower& f) {
     if (!names.empty()) fine = co_await ask_view(*f.broker, f.id, next_, std::move(names), numbers_);
     if (!fine.ok()) co_return fine;
   }
-  if (due(f.groups, kGroupsMs)) {
-    Result<std::vector<GroupTold>> groups = co_await ask_groups(*f.broker, f.id, kGroupsMost);
-    if (!groups.ok()) co_return groups.error();
-    take_groups(f.id, std::move(groups.value()));
-  }
+  fine = co_await poll_groups(f);
+  if (fine.ok()) fine = co_await poll_lag(f);
+  if (!fine.ok()) co_return fine;
   if (due(f.sizes, kSizesMs)) {
     const Status sizes = co_await ask_sizes(*f.broker, f.id, numbers_);
-    if (!sizes.ok() && !f.broker->is_open()) co_return sizes;
-    untold("attach.unavailable.log_sizes"_msg, sizes);
+    untold(Text::of("attach.unavailable.broker_log_sizes"_msg, f.id.v), sizes);
   }
   co_return Done{};
-}
-
-void Watcher::take_groups(BrokerId from, std::vector<GroupTold> groups) {
-  std::vector<GroupTold>& place = groups_[from];
-  if (!place.empty() || !groups.empty()) ++numbers_.changes;
-  place = std::move(groups);
-  numbers_.groups.clear();
-  numbers_.consumers.clear();
-  numbers_.tables.clear();
-  for (auto& [id, list] : groups_)
-    for (GroupTold& g : list) {
-      const auto lag_of = [&](const std::string& topic, std::int32_t p, Offset committed) -> std::int64_t {
-        const PartitionNumbers* known = numbers_of(numbers_, topic, p);
-        return known == nullptr || known->high_watermark.v < 0 ? 0 : std::max<std::int64_t>(0, known->high_watermark - committed);
-      };
-      api::GroupView view = g.view;
-      view.lag = 0;
-      for (const auto& [topic, partitions] : g.committed)
-        for (const auto& [p, committed] : partitions) view.lag += lag_of(topic, p, committed);
-      for (api::ConsumerView member : g.members) {
-        member.index = ConsumerIndex{static_cast<std::int32_t>(numbers_.consumers.size())};
-        for (api::AssignedPartition& a : member.assigned) {
-          const std::string topic = a.name.substr(0, a.name.rfind('-'));
-          a.partition.topic = course_.index_of(topic);
-          if (const auto t = g.committed.find(topic); t != g.committed.end())
-            if (const auto c = t->second.find(a.partition.partition.v); c != t->second.end()) {
-              a.committed = a.position = c->second;
-              a.lag = lag_of(topic, c->first, c->second);
-              a.high_watermark = c->second + a.lag;
-            }
-          member.lag += a.lag;
-        }
-        numbers_.consumers.push_back(std::move(member));
-      }
-      numbers_.groups.push_back(std::move(view));
-      numbers_.tables.push_back(g.table);
-    }
-  const auto by_id = [](const auto& a, const auto& b) { return a.id < b.id; };
-  std::sort(numbers_.groups.begin(), numbers_.groups.end(), by_id);
-  std::sort(numbers_.tables.begin(), numbers_.tables.end(), by_id);
 }
 
 }  // namespace hw::attach

@@ -15,6 +15,8 @@
 
 #include "core/api/source.h"
 #include "core/attach/asked.h"
+#include "core/attach/backoff.h"
+#include "core/attach/endpoints.h"
 #include "core/remote/connection.h"
 
 namespace hw::attach {
@@ -49,6 +51,10 @@ class Watcher {
   void hurry(bool also_settings = false);
   /// Waits until all that is known was asked after this was called, or two seconds where some do not answer.
   boost::asio::awaitable<void> look_anew();
+  /// Polls every broker's groups now. An error means that numbers() may lack groups, and says why.
+  boost::asio::awaitable<Status> refresh_groups();
+  /// Lists `what` in SourceView::untold with the error, or removes it after a success.
+  void untold(const Text& what, const Status& asked);
 
   /// A connection to a broker, or with kNoBroker to any that answers. Errors: a sentence that names the address.
   boost::asio::awaitable<Result<std::shared_ptr<remote::Connection>>> connection(BrokerId id);
@@ -60,7 +66,14 @@ class Watcher {
   boost::asio::awaitable<Status> pulse(bool* changed);
   boost::asio::awaitable<void> follow(BrokerId id);
   boost::asio::awaitable<Status> ask_once(Follower& follower);
-  boost::asio::awaitable<void> ask_unlisted(Follower& follower);
+  boost::asio::awaitable<Status> ask_unlisted(Follower& follower);
+  boost::asio::awaitable<Status> poll_groups(Follower& follower);
+  boost::asio::awaitable<Status> poll_lag(Follower& follower);
+  boost::asio::awaitable<void> keep_lag_updated();
+  void update_lag();
+  Wanted wanted_for_lag(BrokerId leader) const;
+  void update_followers();
+  void clear_untold(BrokerId id);
   bool told_since(Clock::time_point from) const;
   /// The whole cluster, and what belongs to it.
   boost::asio::awaitable<Status> survey();
@@ -69,10 +82,9 @@ class Watcher {
   void count_requests();
   Error lost(const Error& why);
   void guess_address(BrokerId id, const remote::Address& told);
-  void untold(const Text& what, const Status& asked);
   void forget_view(BrokerId id);
   void take_groups(BrokerId from, std::vector<GroupTold> groups);
-  std::vector<remote::Address> addresses() const;
+  std::vector<Endpoint> addresses() const;
 
   boost::asio::io_context& loop_;
   WatchOptions options_;
@@ -90,6 +102,7 @@ class Watcher {
   std::size_t tried_ = 0;              // of addresses()
   bool has_pulse_ = true;              // DescribeQuorum is answered
   int pulses_missed_ = 0;              // one after the other
+  Backoff pulse_backoff_;
   std::int64_t metadata_end_ = -1, growth_ = 0;
   int looks_left_ = 1;                 // after a change the first answers may be of before it
   Clock::time_point looked_{}, surveyed_{}, settings_at_{}, counted_{};
@@ -97,6 +110,7 @@ class Watcher {
   std::map<std::string, Text> untold_;
   std::map<BrokerId, std::shared_ptr<Follower>> followers_;
   std::map<BrokerId, std::vector<GroupTold>> groups_;
+  bool lag_outdated_ = false;          // Something that version() does not count has changed since update_lag().
   std::int64_t asked_before_ = 0;      // by connections that are gone
 };
 

@@ -30,6 +30,12 @@ class AddressMap {
   static Result<AddressMap> read(const std::string& text);
   /// Where a broker that calls itself `told` is to be found.
   Address operator()(const Address& told) const;
+  /// The advertised address that an explicit mapping sends to `reached`, or null.
+  const Address* advertised_for(const Address& reached) const {
+    for (const auto& [from, to] : pairs_)
+      if (to == reached) return &from;
+    return nullptr;
+  }
   void add(Address told, Address reached) { pairs_.emplace_back(std::move(told), std::move(reached)); }
   bool empty() const { return pairs_.empty() && host_.empty(); }
 

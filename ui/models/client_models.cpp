@@ -1,5 +1,6 @@
 #include "ui/language/core_text.h"
 #include "ui/models/cluster_models.h"
+#include "ui/shared/lag_text.h"
 #include "ui/shared/text.h"
 
 namespace hw::ui {
@@ -16,6 +17,7 @@ QVariant count(int role, std::int64_t n, Tone loud = Tone::text) {
   if (role == DimRole) return n == 0;
   return {};
 }
+QVariant lagCell(int role, std::int64_t lag, bool known) { return role == Qt::DisplayRole ? QVariant(lagText(text::number(lag), lag, known)) : count(role, lag); }
 QVariant plain(int role, const std::string& s) { return role == Qt::DisplayRole ? QVariant(qs(s)) : QVariant(); }
 }  // namespace
 
@@ -39,7 +41,7 @@ void GroupModel::apply(const api::Snapshot& snapshot) {
   std::vector<GroupRow> next;
   for (const auto& g : snapshot.groups)
     next.push_back({g.id, g.type, g.state, g.assignor, g.coordinator.v, g.offsets_partition, g.generation,
-                    static_cast<int>(g.members.size()), g.lag, g.standing, g.stuck, g.held});
+                    static_cast<int>(g.members.size()), g.lag, g.standing, g.stuck, g.held, g.lag_known});
   setRows(std::move(next));
 }
 
@@ -63,7 +65,7 @@ QVariant GroupModel::cell(int at, int column, int role) const {
       if (role == SortRole) return g.coordinator;
       if (role == Qt::ToolTipRole && g.offsets_partition >= 0) return tr("Leader of __consumer_offsets-%1").arg(g.offsets_partition);
       return role == ToneRole && g.coordinator < 0 ? tone(Tone::trouble) : QVariant();
-    case lag: return count(role, g.lag);
+    case lag: return lagCell(role, g.lag, g.lag_known);
     case held: return g.type == "share" ? count(role, g.held) : QVariant();
     default: return {};
   }
@@ -86,7 +88,7 @@ void MemberModel::apply(const api::Snapshot& snapshot) {
   std::vector<MemberRow> next;
   for (const auto& c : snapshot.consumers) {
     MemberRow r{c.index.v, c.name, c.group, c.state, {}, c.last_error, static_cast<int>(c.assigned.size()),
-                c.records_read, c.lag, c.running, c.share, c.held};
+                c.records_read, c.lag, c.running, c.share, c.held, c.lag_known};
     for (const auto& a : c.assigned) r.partitions += (r.partitions.empty() ? "" : ", ") + a.name;
     next.push_back(std::move(r));
   }
@@ -109,7 +111,7 @@ QVariant MemberModel::cell(int at, int column, int role) const {
       if (role == Qt::DisplayRole && c.partitions.empty()) return c.running ? tr("none: idle") : QString();
       return plain(role, c.partitions);
     case read: return count(role, c.read);
-    case lag: return c.share ? QVariant() : count(role, c.lag);
+    case lag: return c.share ? QVariant() : lagCell(role, c.lag, c.lag_known);
     case held: return c.share ? count(role, c.held) : QVariant();
     case error: return role == ToneRole ? tone(Tone::trouble) : plain(role, c.error);
     default: return {};

@@ -72,6 +72,7 @@ struct GroupRow {
   api::GroupState standing = api::GroupState::stable;
   hw::Text stuck;  // why, in the core's words
   std::int64_t held = 0;
+  bool lag_known = true;
   bool operator==(const GroupRow&) const = default;
 };
 class GroupModel : public KeyedModel<std::string, GroupRow> {
@@ -96,6 +97,7 @@ struct MemberRow {
   std::int64_t read = 0, lag = 0;
   bool running = true, share = false;
   std::int64_t held = 0;
+  bool lag_known = true;
   bool operator==(const MemberRow&) const = default;
 };
 class MemberModel : public KeyedModel<int, MemberRow> {

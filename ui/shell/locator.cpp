@@ -5,6 +5,7 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QTreeWidget>
 #include <QVBoxLayout>
 #include <algorithm>
@@ -12,6 +13,7 @@
 
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
+#include "ui/shell/search_status.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/controls.h"
 
@@ -59,10 +61,16 @@ Locator::Locator(QWidget* window) : QFrame(window), window_(window) {
   list_->header()->setSectionResizeMode(2, QHeaderView::Fixed);
   box->addWidget(edit_);
   box->addWidget(list_, 1);
+  status_ = new SearchStatus(this);
+  box->addWidget(status_);
+  connect(status_->cancelButton(), &QPushButton::clicked, this, [this] {
+    if (cancel_) cancel_();
+  });
   pause_.setSingleShot(true);
   pause_.setInterval(kPauseMs);
   connect(&pause_, &QTimer::timeout, this, &Locator::askFurther);
   connect(edit_, &QLineEdit::textChanged, this, [this] {
+    endSearch();
     ++asked_;
     further_.clear();
     fill();
@@ -79,6 +87,7 @@ Locator::Locator(QWidget* window) : QFrame(window), window_(window) {
 
 void Locator::open(const QString& name, std::vector<Entry> entries, Look look) {
   if (!isVisible()) before_ = QApplication::focusWidget();
+  endSearch();
   entries_ = std::move(entries);
   further_.clear();
   look_ = std::move(look);
@@ -105,11 +114,14 @@ void Locator::fill() {
   const QStringList words = edit_->text().split(QLatin1Char(' '), Qt::SkipEmptyParts);
   std::vector<std::pair<int, const Entry*>> fits;
   for (const Entry& e : entries_)
-    if (const int how = fit(e, words); how < kNowhere) fits.emplace_back(how, &e);
+    if (const int how = fit(e, words); how < kNowhere && status_->isHidden()) fits.emplace_back(how, &e);
   // What was looked up fits already, in parts that may not be in sight.
-  for (const Entry& e : further_) fits.emplace_back(std::min(fit(e, words), 4), &e);
+  for (const Entry& e : further_)
+    if (!e.search) fits.emplace_back(status_->isHidden() ? std::min(fit(e, words), 4) : 0, &e);
   std::stable_sort(fits.begin(), fits.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
   if (fits.size() > kMost) fits.resize(kMost);
+  for (const Entry& e : further_)
+    if (e.search) fits.emplace_back(kNowhere, &e);
   const Theme& theme = Theme::instance();
   list_->clear();
   for (const auto& [how, e] : fits) {
@@ -133,7 +145,8 @@ void Locator::fill() {
   // As high as what is found, and no higher than there is room.
   const int rows = std::max(1, list_->topLevelItemCount()), line = std::max(list_->sizeHintForRow(0), fontMetrics().height());
   const int wanted = edit_->sizeHint().height() + layout()->spacing() + 2 * scaled(8) + rows * line + 2 * list_->frameWidth() + scaled(4);
-  resize(width(), std::min({wanted, scaled(420), window_->height() - scaled(90)}));
+  const int status = status_->isHidden() ? 0 : layout()->spacing() + std::max(status_->heightForWidth(width() - 2 * scaled(8)), status_->minimumSizeHint().height());
+  resize(width(), std::min({wanted + status, scaled(420), window_->height() - scaled(90)}));
 }
 
 void Locator::askFurther() {
@@ -145,6 +158,31 @@ void Locator::askFurther() {
     std::move(found.begin(), found.end(), std::back_inserter(self->further_));
     self->fill();
   });
+}
+
+Locator::Finish Locator::beginSearch(std::function<void()> cancel) {
+  endSearch();
+  pause_.stop();
+  cancel_ = std::move(cancel);
+  further_.clear();
+  status_->showProgress({});
+  fill();
+  return [self = QPointer(this), asked = ++asked_](std::vector<Entry> matches, const QString& summary) {
+    if (!self || self->asked_ != asked) return;
+    self->cancel_ = nullptr;
+    self->further_ = std::move(matches);
+    self->status_->showSummary(summary);
+    self->fill();
+  };
+}
+
+void Locator::showProgress(const api::SearchProgress& progress) {
+  if (cancel_) status_->showProgress(progress);
+}
+
+void Locator::endSearch() {
+  if (cancel_) std::exchange(cancel_, nullptr)();
+  status_->hide();
 }
 
 /// The keyboard is in the line: what the arrows have come to is told as its description.
@@ -160,11 +198,13 @@ void Locator::choose() {
   if (!item) return;
   const Entry entry = *static_cast<const Entry*>(item->data(0, Qt::UserRole).value<const void*>());
   if (!entry.why_not.isEmpty()) return;
+  if (entry.search) return entry.search(*this);
   leave();
   if (entry.does) entry.does();
 }
 
 void Locator::leave() {
+  endSearch();
   pause_.stop();
   ++asked_;
   hide();

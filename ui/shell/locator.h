@@ -8,10 +8,14 @@
 #include <functional>
 #include <vector>
 
+#include "core/api/source.h"
+
 class QLineEdit;
 class QTreeWidget;
 
 namespace hw::ui {
+
+class SearchStatus;
 
 class Locator : public QFrame {
   Q_OBJECT
@@ -22,6 +26,7 @@ class Locator : public QFrame {
     QString keys;
     QString why_not;              // greyed, with the reason; empty: it can be chosen
     std::function<void()> does;
+    std::function<void(Locator&)> search{};  // Replaces `does` for a slow search. The entry comes last, and the box stays open.
   };
   /// What fits those words, from where it costs something to look; `give` may be called later, as long as nothing else was typed.
   using Look = std::function<void(const QString& typed, const std::function<void(std::vector<Entry>)>& give)>;
@@ -35,6 +40,12 @@ class Locator : public QFrame {
   QStringList shown() const;
   void choose();
 
+  /// Shows the matches of a search and its summary, unless the text has changed or the box has closed since.
+  using Finish = std::function<void(std::vector<Entry> matches, const QString& summary)>;
+  /// Replaces the list with the progress of a search. `cancel` is called by the Cancel button, when the text changes and when the box closes.
+  Finish beginSearch(std::function<void()> cancel);
+  void showProgress(const api::SearchProgress& progress);
+
   static constexpr int kMost = 60;
 
  protected:
@@ -45,10 +56,13 @@ class Locator : public QFrame {
   void askFurther();
   void sayCurrent();
   void leave();
+  void endSearch();
 
   QWidget* window_;
   QLineEdit* edit_;
   QTreeWidget* list_;
+  SearchStatus* status_;
+  std::function<void()> cancel_;  // Set while a search runs.
   std::vector<Entry> entries_, further_;
   Look look_;
   QTimer pause_;

@@ -10,11 +10,13 @@
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/shell/search_status.h"
 
 namespace hw::ui {
 namespace {
 
 constexpr Duration kOld = secs(3);
+constexpr int kCauseLength = 140;  // The tooltip has the whole text.
 
 QString wallTime(const api::SourceView& source, Time time) {
   const QDateTime at = QDateTime::fromMSecsSinceEpoch(source.began_unix_ms + time.us / 1000);
@@ -23,7 +25,7 @@ QString wallTime(const api::SourceView& source, Time time) {
 
 }  // namespace
 
-SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this)), state_(new QLabel(this)), lock_(new QPushButton(this)), copy_(new QPushButton(this)), addresses_(new QPushButton(this)) {
+SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this)), state_(new QLabel(this)), lock_(new QPushButton(this)), copy_(new QPushButton(this)), addresses_(new QPushButton(this)), search_(new SearchStatus(this)) {
   setObjectName(QStringLiteral("SourceBar"));
   auto* box = new QHBoxLayout(this);
   box->setContentsMargins(scaled(10), scaled(4), scaled(10), scaled(4));
@@ -35,6 +37,7 @@ SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this))
   state_->setWordWrap(true);
   box->addWidget(name_);
   box->addWidget(state_, 1);
+  box->addWidget(search_, 1);
   box->addWidget(addresses_);
   box->addWidget(copy_);
   box->addWidget(lock_);
@@ -67,6 +70,7 @@ void SourceBar::say(const api::Snapshot& s) {
   if (!source.trouble.empty()) {
     const QString old = source.answered ? tr("Last updated %1 ago.").arg(text::span(age)) + QLatin1Char(' ') : QString();
     words << old + tr("Unreachable: %1").arg(coreSaid(source.trouble));
+    if (s.time.live && source.next_try && *source.next_try > s.now) words << tr("next attempt in %1 s").arg((*source.next_try - s.now).ms() / 1000 + 1);
   } else if (!source.answered) {
     words << tr("connecting…");
   } else if (s.time.live && age > kOld) {
@@ -76,6 +80,12 @@ void SourceBar::say(const api::Snapshot& s) {
   if (!source.login.empty()) words << coreSaid(source.login);
   words << (source.unlocked ? tr("changes allowed") : tr("read-only"));
   if (!source.untold.empty()) words << tr("%n item(s) unavailable", nullptr, static_cast<int>(source.untold.size()));
+  if (!source.untold.empty() && source.trouble.empty()) {
+    const QString cause = coreSaid(source.untold.front());
+    words << (cause.size() > kCauseLength ? cause.left(kCauseLength) + QStringLiteral("…") : cause);
+  }
+  if (source.search) search_->showProgress(*source.search);
+  else search_->hide();
   state_->setText(words.join(QStringLiteral("  ·  ")));
   QStringList untold;
   for (const Text& one : source.untold) untold << coreSaid(one);
@@ -90,6 +100,8 @@ void SourceBar::say(const api::Snapshot& s) {
   lock_->setAccessibleName(lock_->text());
   lock_->setToolTip(source.unlocked ? tr("Make the connection read-only again") : tr("Allow changes to the cluster. You must type its name to confirm."));
 }
+
+QPushButton* SourceBar::cancelSearchButton() const { return search_->cancelButton(); }
 
 QString SourceBar::said() const { return name_->text() + QStringLiteral("  ·  ") + state_->text(); }
 

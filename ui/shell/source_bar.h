@@ -11,6 +11,8 @@ class QPushButton;
 
 namespace hw::ui {
 
+class SearchStatus;
+
 class SourceBar : public QWidget {
   Q_OBJECT
  public:
@@ -21,6 +23,8 @@ class SourceBar : public QWidget {
   QPushButton* copyButton() const { return copy_; }
   /// In sight where brokers cannot be reached by what they call themselves.
   QPushButton* addressesButton() const { return addresses_; }
+  /// Visible while a `find` is running.
+  QPushButton* cancelSearchButton() const;
   /// What it says, as one line.
   QString said() const;
 
@@ -29,6 +33,7 @@ class SourceBar : public QWidget {
 
   QLabel *name_, *state_;
   QPushButton *lock_, *copy_, *addresses_;
+  SearchStatus* search_;
 };
 
 }  // namespace hw::ui

@@ -7,6 +7,7 @@
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/docks/console_panel.h"
 #include "ui/docks/inspector/inspector_panel.h"
+#include "ui/language/core_text.h"
 #include "ui/models/event_model.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
@@ -40,6 +41,33 @@ std::vector<Locator::Entry> eventsWith(const Shows& by, const QString& typed) {
     out.push_back({title, Things::tr("Event, %1").arg(text::clock(e.time)), {}, {}, [by, seq = e.seq] { by.focus.pickEvent(seq); }});
   }
   return out;
+}
+
+std::vector<Locator::Entry> recordEntries(const Shows& by, const api::CommandResult& answer) {
+  std::vector<Locator::Entry> out;
+  for (const api::FoundRecord& r : answer.found) {
+    const QString what = r.key.empty() ? text::qs(r.value) : text::qs(r.key) + QStringLiteral(" = ") + text::qs(r.value);
+    const QString where = Things::tr("Record %1 of %2").arg(r.offset.v).arg(text::qs(r.name));
+    out.push_back({what, where, {}, {}, [by, r] {
+                     by.canvas.showRecord(r.partition, r.offset);
+                     goTo(by, Selection::ofRecord(r.partition, r.broker, r.offset));
+                   }});
+  }
+  return out;
+}
+
+void searchRealCluster(const Shows& by, const QString& typed, Locator& box) {
+  // The box can close while the window is being destroyed.
+  const Locator::Finish finish = box.beginSearch([bridge = QPointer(&by.bridge)] {
+    if (bridge) bridge->ownHost().cancel_search();
+  });
+  const auto progress = QObject::connect(&by.bridge, &HostBridge::snapshot, &box, [&box](const std::shared_ptr<const api::Snapshot>& s) {
+    if (s->source && s->source->search) box.showProgress(*s->source->search);
+  });
+  by.bridge.ask(cmd::Find{typed.toStdString()}, &box, [by, finish, progress](const api::CommandResult& answer) {
+    QObject::disconnect(progress);
+    finish(recordEntries(by, answer), coreSaid(answer.ok ? answer.remark : answer.error));
+  });
 }
 
 }  // namespace
@@ -101,18 +129,13 @@ std::vector<Locator::Entry> commandsOf(const Shows& by) {
 Locator::Look recordsAndEvents(const Shows& by) {
   return [by](const QString& typed, const std::function<void(std::vector<Locator::Entry>)>& give) {
     give(eventsWith(by, typed));
-    by.bridge.ask(cmd::Find{typed.toStdString()}, &by.canvas, [by, give](const api::CommandResult& answer) {
-      std::vector<Locator::Entry> out;
-      for (const api::FoundRecord& r : answer.found) {
-        const QString what = r.key.empty() ? text::qs(r.value) : text::qs(r.key) + QStringLiteral(" = ") + text::qs(r.value);
-        const QString where = Things::tr("Record %1 of %2").arg(r.offset.v).arg(text::qs(r.name));
-        out.push_back({what, where, {}, {}, [by, r] {
-                         by.canvas.showRecord(r.partition, r.offset);
-                         goTo(by, Selection::ofRecord(r.partition, r.broker, r.offset));
-                       }});
-      }
-      give(std::move(out));
-    });
+    // A search can read a whole real cluster, so typing alone never starts one.
+    if (by.bridge.current()->source) {
+      Locator::Entry offer{Things::tr("Search records for \"%1\"").arg(typed), Things::tr("Reads all topics, newest records first"), {}, {}, {}};
+      offer.search = [by, typed](Locator& box) { searchRealCluster(by, typed, box); };
+      return give({offer});
+    }
+    by.bridge.ask(cmd::Find{typed.toStdString()}, &by.canvas, [by, give](const api::CommandResult& answer) { give(recordEntries(by, answer)); });
   };
 }
 

@@ -6,6 +6,7 @@
 #include "ui/canvas/layout/records_words.h"
 #include "ui/canvas/layout/side_layout.h"
 #include "ui/language/core_text.h"
+#include "ui/shared/lag_text.h"
 #include "ui/shared/why_not.h"
 #include "ui/shared/words.h"
 
@@ -181,7 +182,7 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       const auto* v = findConsumer(s, c.target.client.consumer);
       if (!v) return name;
       Html out = name + lineBreak()
-          + CanvasText::tr("state %1, records read: %2, lag %3").arg(coreSaid(v->state)).arg(v->records_read).arg(v->lag);
+          + CanvasText::tr("state %1, records read: %2, lag %3").arg(coreSaid(v->state)).arg(v->records_read).arg(lagText(QString::number(v->lag), v->lag, v->lag_known));
       if (!v->assigned.empty()) out += lineBreak() + CanvasText::tr("partitions %1").arg(assignedText(*v));
       if (v->share) return out + lineBreak() + CanvasText::tr("Share group member. Each record is delivered to one member, which locks it while processing it.");
       return out + lineBreak() + CanvasText::tr("A consumer never reads past the high watermark.");

@@ -8,6 +8,7 @@
 #include "core/api/source.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
+#include "ui/shared/lag_text.h"
 #include "ui/shared/other_failures.h"
 
 namespace hw::ui::canvas {
@@ -175,9 +176,10 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
     y += line;
   } else if (!v.assigned.empty() && v.running) {  // A consumer that is not running does not know its lag; its group does.
     const TextBox lag = textAt(f, FontRole::small_bold, v.lag > 100 ? Tone::notice : Tone::text_dim,
-                               CanvasText::tr("%1 unread").arg(countText(v.lag)), left, y, right - left, line);
+                               !v.lag_known && v.lag == 0 ? CanvasText::tr("lag unknown") : CanvasText::tr("%1 unread").arg(lagText(countText(v.lag), v.lag, v.lag_known)),
+                               left, y, right - left, line);
     // A few unread records are normal, and "0 unread" would seem to contradict the lag of the group's committed offsets.
-    if (v.lag > 10) c.texts.push_back(lag);
+    if (v.lag > 10 || !v.lag_known) c.texts.push_back(lag);
     // An open transaction holds it back before the high watermark.
     const bool held = std::any_of(v.assigned.begin(), v.assigned.end(), [](const api::AssignedPartition& a) { return a.last_stable.v >= 0; });
     const QString reads = CanvasText::tr("reads ≤ LSO");
@@ -213,7 +215,7 @@ GroupHeading layoutGroup(const api::GroupView& g, double x, double y, double w, 
     h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, second, x + 2, y, w - 4, line));
   // Offsets are committed every few seconds, so this is the lag that kafka-consumer-groups reports.
   const bool knows_lag = g.coordinator.v >= 0;
-  if (knows_lag) h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, CanvasText::tr("Group lag %1").arg(countText(g.lag)), x + 2, y + line, w - 4, line));
+  if (knows_lag) h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, CanvasText::tr("Group lag %1").arg(lagText(countText(g.lag), g.lag, g.lag_known)), x + 2, y + line, w - 4, line));
   h.rect = QRectF(x, y - head, w, head + (knows_lag ? 2 : 1) * line);
   return h;
 }

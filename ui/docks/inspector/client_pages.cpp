@@ -3,6 +3,7 @@
 #include "ui/dialogs/transcript_dialog.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/language/core_text.h"
+#include "ui/shared/lag_text.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/producer_form.h"
@@ -161,7 +162,7 @@ class ConsumerPage : public InspectorPage {
     form_->set(tr("group"), text::qs(c->group));
     form_->set(tr("state"), coreSaid(c->state), c->standing == api::ConsumerState::stable ? Tone::good : Tone::notice);
     form_->set(tr("records read"), text::number(c->records_read));
-    form_->setOrHide(tr("lag"), c->share || !c->running ? QString() : text::number(c->lag), c->lag > 0 ? Tone::text : Tone::text_dim);
+    form_->setOrHide(tr("lag"), c->share || !c->running ? QString() : lagText(text::number(c->lag), c->lag, c->lag_known), c->lag > 0 ? Tone::text : Tone::text_dim);
     showShare(*c);
     form_->setOrHide(tr("last error"), text::qs(c->last_error), Tone::trouble);
     why_error_->setVisible(!c->last_error.empty());
@@ -170,9 +171,10 @@ class ConsumerPage : public InspectorPage {
     if (names != shown_) assigned_->clear();
     shown_ = names;
     for (const auto& a : c->assigned) {
+      const bool lag_known = c->lag_known || (a.position.v >= 0 && a.high_watermark.v >= 0);
       QString where = tr("%1 of %2, %3")
                           .arg(a.position.v < 0 ? QStringLiteral("?") : QString::number(a.position.v),
-                               a.high_watermark.v < 0 ? QStringLiteral("?") : QString::number(a.high_watermark.v), QString::number(a.lag));
+                               a.high_watermark.v < 0 ? QStringLiteral("?") : QString::number(a.high_watermark.v), lagText(QString::number(a.lag), a.lag, lag_known));
       if (c->share) where = tr("shared with the group's other members");
       if (a.last_stable.v >= 0) where += tr("; open transaction from offset %1").arg(a.last_stable.v);
       assigned_->set(text::qs(a.name), where, a.lag > 0 && !c->share ? Tone::notice : Tone::text);
@@ -238,7 +240,7 @@ class GroupPage : public InspectorPage {
     form_->set(tr("coordinator"), g->coordinator == kNoBroker ? tr("none available") : tr("broker %1").arg(g->coordinator.v),
                g->coordinator == kNoBroker ? Tone::trouble : Tone::text);
     form_->setOrHide(tr("offsets partition"), g->offsets_partition < 0 ? QString() : QStringLiteral("__consumer_offsets-%1").arg(g->offsets_partition));
-    form_->set(tr("lag"), g->coordinator == kNoBroker ? tr("unknown") : text::number(g->lag));
+    form_->set(tr("lag"), g->coordinator == kNoBroker ? tr("unknown") : lagText(text::number(g->lag), g->lag, g->lag_known));
     form_->setOrHide(tr("acquired"), g->share ? tr("%1 record(s)", nullptr, text::plural(g->held)).arg(text::number(g->held)) : QString(), Tone::text);
     QStringList names;
     for (const auto& [name, owned] : g->members) names << text::qs(name);
