@@ -296,7 +296,8 @@ scenario::Answer Search::answer() const {
   out.remark = summary;
   // show_found() prints "none" for no matches, which is true only if everything was read.
   if (complete || !found_.empty()) out.output = scenario::show_found(found_);
-  out.ok = omitted_.empty();
+  // Without a match, an incomplete search must not pass for a successful one.
+  out.ok = omitted_.empty() || !found_.empty();
   if (out.ok) out.output += (out.output.empty() ? "" : "\n") + summary.english();
   if (!out.ok) out.error = {ErrorCode::UNKNOWN_SERVER_ERROR, summary};
   return out;

@@ -15,6 +15,8 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/write.hpp>
 
+#include "core/api/metrics.h"
+#include "core/api/records.h"
 #include "core/attach/endpoints.h"
 #include "core/attach/lag.h"
 #include "core/attach/log_scan.h"
