@@ -47,7 +47,7 @@ struct SearchState {
 };
 
 /// Searches all partitions of non-internal topics, newest records first, until it has the newest history::kFoundMax matches. Answer::remark says what
-/// was searched. If a partition could not be read, the answer is an error that still carries the matches. Defined in search.cpp.
+/// was searched. It is an error if nothing was found and a partition could not be read. Defined in search.cpp.
 boost::asio::awaitable<scenario::Answer> find_records(Watcher& watcher, const Course& course, cmd::Find what, SearchState& state);
 
 }  // namespace hw::attach

@@ -133,8 +133,10 @@ awaitable<Status> Search::load_metadata() {
   const Result<ConnectionRef> any = co_await watcher_.connection(kNoBroker);
   if (!any.ok()) co_return any.error();
   const Status loaded = co_await remote::see_cluster(*any.value(), std::nullopt, metadata_);
+  if (!loaded.ok())
+    co_return Error{loaded.error().code, Text::of("{0}: {1}"_msg, shown(any.value()->address()), loaded.error().text)};
   // The watcher supplies the brokers' addresses, and may not have finished its first poll.
-  if (loaded.ok() && !watcher_.source().answered) co_await watcher_.look_anew();
+  if (!watcher_.source().answered) co_await watcher_.look_anew();
   co_return loaded;
 }
 
