@@ -15,8 +15,7 @@ bool is_setting_key_character(char c) {
 /// Where a value that begins at `from` ends. Without quotes or brackets only a blank ends it, because a password may contain a
 /// comma.
 std::size_t end_of_secret(std::string_view text, std::size_t from) {
-  if (text[from] == '[') return std::min(text.find(']', from), text.size() - 1) + 1;
-  std::size_t at = from;
+  std::size_t at = text[from] == '[' ? std::min(text.find(']', from), text.size()) : from;
   for (char quote = '\0'; at < text.size() && text[at] != '\n'; ++at) {
     const char c = text[at];
     if (c == '\\' && at + 1 < text.size()) {
@@ -56,9 +55,9 @@ bool is_secret_key(std::string_view key) {
   std::string name = to_lower(key);
   std::replace_if(
       name.begin(), name.end(), [](char c) { return c == '_' || c == '-'; }, '.');
-  static constexpr std::array<std::string_view, 14> kEndings = {
+  static constexpr std::array<std::string_view, 15> kEndings = {
       "password",     "passwords", "passwd",      "passphrase", "secret",  "secret.key", "jaas.config",
-      "keystore.key", "key.pem",   "private.key", "access.key", "api.key", "user.info",  "token"};
+      "keystore.key", "key.pem",   "private.key", "access.key", "api.key", "user.info",  "token", "master.key"};
   return std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) { return name.ends_with(ending); });
 }
 
