@@ -65,10 +65,10 @@ bool same(const T& a, const T& b) {
       const auto& [b1, b2, b3, b4, b5, b6, b7] = b;
       return same(a1, b1) && same(a2, b2) && same(a3, b3) && same(a4, b4) && same(a5, b5) && same(a6, b6) && same(a7, b7);
     } else {
-      static_assert(n == 8);
-      const auto& [a1, a2, a3, a4, a5, a6, a7, a8] = a;
-      const auto& [b1, b2, b3, b4, b5, b6, b7, b8] = b;
-      return same(a1, b1) && same(a2, b2) && same(a3, b3) && same(a4, b4) && same(a5, b5) && same(a6, b6) && same(a7, b7) && same(a8, b8);
+      static_assert(n == 10);
+      const auto& [a1, a2, a3, a4, a5, a6, a7, a8, a9, a10] = a;
+      const auto& [b1, b2, b3, b4, b5, b6, b7, b8, b9, b10] = b;
+      return same(a1, b1) && same(a2, b2) && same(a3, b3) && same(a4, b4) && same(a5, b5) && same(a6, b6) && same(a7, b7) && same(a8, b8) && same(a9, b9) && same(a10, b10);
     }
   }
 }

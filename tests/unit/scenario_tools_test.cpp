@@ -2,6 +2,8 @@
 #include <gmock/gmock.h>
 
 #include "core/scenario/words/command_text.h"
+#include "core/scenario/words/offset_target.h"
+#include "core/scenario/words/tool_call.h"
 
 namespace hw::scenario {
 namespace scenario_tools_test {
@@ -133,6 +135,61 @@ TEST(KafkaTools, ToolLinesOfToolsReadBackAsTheCommand) {
     ASSERT_TRUE(command.ok()) << line << command.error().text;
     EXPECT_EQ(ours(tool_line(command.value())), line);
   }
+}
+
+TEST(KafkaTools, TopicIsEscapedWhereKafkaReadsARegularExpression) {
+  const auto tool = [](const std::string& line) { return tool_line(parse_command(line).value()); };
+  for (const char* line : {"topic delete a.b", "topic alter a.b partitions=2", "describe a.b", "offsets a.b"}) {
+    EXPECT_THAT(tool(line), HasSubstr(R"(--topic 'a\.b')"));
+    EXPECT_EQ(ours(tool(line)), line);
+  }
+  for (const char* line : {"topic delete \"a b\"", "topic delete a,b", "topic delete .*", "topic delete \"it's\""}) EXPECT_EQ(ours(tool(line)), line);
+  EXPECT_THAT(tool("topic delete a,b"), HasSubstr(R"('a\x2cb')"));
+  EXPECT_THAT(tool("consumer start c group=g topic=a.b,c"), HasSubstr(R"(--include 'a\.b|c')"));
+  for (const char* line : {"topic create a.b", "elect preferred a.b-0", "reset-offsets g topic=a.b", "consumer start c group=g topic=a.b"})
+    EXPECT_THAT(tool(line), HasSubstr("--topic a.b"));
+  for (const char* one : {"a.b", "'a[.]b'", R"('^a\.b$')", R"('\Qa.b\E')"}) EXPECT_EQ(ours(std::string("topics --delete --topic ") + one), "topic delete a.b");
+  for (const char* many : {"'a.*'", "a,b", "'a|b'", "'a[12]'", R"('a\d')", "'a b'", R"('a\x2')", R"('\Qa\E|\Qb\E')"})
+    EXPECT_THAT(ours(std::string("topics --delete --topic ") + many), HasSubstr("is a regular expression"));
+}
+
+TEST(KafkaTools, OptionsThatContradictAChangeAreNotIgnored) {
+  for (const char* line : {"topics --delete --topic t --partitions 1", "topics --delete --topic t --config a=1",
+                           "topics --alter --topic t --partitions 2 --replication-factor 3", "topics --alter --topic t --partitions 2 --config a=1",
+                           "configs --alter --topic t --broker 1 --add-config a=1", "configs --alter --topic t --entity-name u --add-config a=1",
+                           "leader-election --election-type unclean --all-topic-partitions --partition 0"})
+    EXPECT_THAT(ours(line), HasSubstr("can't be used with"));
+  EXPECT_THAT(ours("topics --alter --topic t --partitions 2 --replica-assignment 1,2"), HasSubstr("not supported"));
+  EXPECT_EQ(ours("configs --alter --topic t --add-config 'a = 1, b=2'"), "set topic t a=1 ; set topic t b=2");
+  EXPECT_EQ(ours("topics --create --topic t --config a=1 --config a=2"), "topic create t a=2");
+}
+
+TEST(KafkaTools, ResetOffsets) {
+  const std::string reset = "kafka-consumer-groups.sh --reset-offsets --group g --topic t ";
+  EXPECT_EQ(ours(reset + "--to-earliest --execute"), "reset-offsets g topic=t");
+  EXPECT_EQ(ours(reset + "--to-latest"), "preview-offsets g topic=t to=latest");
+  for (const char* line : {"reset-offsets g topic=t to=5", "preview-offsets g topic=t to=2024-02-29T08:00:00.000+08:00"})
+    EXPECT_EQ(ours(tool_line(parse_command(line).value())), line);
+  for (const char* rest : {"", "--to-latest --to-earliest", "--to-latest --execute --dry-run", "--to-offset -1", "--to-offset latest", "--to-datetime 5",
+                           "--shift-by 1", "--to-latest --all-groups", "--to-latest --topic u"})
+    EXPECT_THAT(ours(reset + rest), testing::StartsWith("error: ")) << rest;
+  EXPECT_THAT(ours("groups --reset-offsets --group g --topic t:0,1 --to-latest"), HasSubstr("all partitions"));
+
+  for (const char* time : {"2024-02-29T00:00", "2024-02-29T00:00:00.0004Z", "2024-02-29T08:00:00+08", "2024-02-28T20:30:00-0330"})
+    EXPECT_EQ(parse_offset_target(time).value().value, 1709164800000) << time;
+  EXPECT_EQ(parse_offset_target("2024-02-29T00:00:01.5").value().tool_option, "--to-datetime 2024-02-29T00:00:01.500Z");
+  for (const char* to : {"\"\"", "-1", "5x", "99999999999999999999", "2023-02-29T00:00", "2024-13-01T00:00", "2024-01-01", "2024-01-01T24:00",
+                         "2024-01-01T00:00Zx", "1970-01-01T00:00+01:00"})
+    EXPECT_THAT(ours(std::string("preview-offsets g topic=t to=") + to), HasSubstr("is not valid")) << to;
+}
+
+TEST(KafkaTools, OneLineIsOneCallOfTheTool) {
+  EXPECT_EQ(tool_lines(parse_line("set broker 1 a=localhost:9092 b= c=2,3").value(), "k:1"),
+            "kafka-configs.sh --bootstrap-server k:1 --alter --entity-type brokers --entity-name 1 "
+            "--add-config 'a=localhost:9092,c=[2,3]' --delete-config b");
+  const std::string plan = R"(kt reassign --execute --reassignment-json )"
+                           R"('{"partitions":[{"topic":"t","partition":0,"replicas":[2]},{"topic":"u","partition":1,"replicas":[3]}]}')";
+  EXPECT_EQ(ours(tool_lines(parse_line(plan).value())), ours(plan));
 }
 
 }  // namespace scenario_tools_test

@@ -7,8 +7,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/base/strings.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/grammar.h"
+#include "core/scenario/words/offset_target.h"
+#include "core/scenario/words/tool_call.h"
+#include "core/scenario/words/topic_pattern.h"
 
 namespace hw::scenario {
 namespace {
@@ -30,7 +34,7 @@ std::string tool_name(std::string_view word, bool* prefixed) {
 class Options {
  public:
   Options(std::string tool, const std::vector<Word>& words, const std::vector<std::string>& flags,
-          const std::vector<std::string>& valued)
+          const std::vector<std::string>& valued, PastedOptions& call)
       : tool_(std::move(tool)) {
     std::vector<std::string> known = flags;
     known.insert(known.end(), valued.begin(), valued.end());
@@ -62,6 +66,8 @@ class Options {
         values_[name].push_back(std::move(value));
       }
     }
+    for (const std::string& list : all("bootstrap-server"))
+      for (std::string& server : split_list(list)) call.bootstrap_servers.push_back(std::move(server));
   }
 
   bool has(const std::string& name) const { return values_.contains(name); }
@@ -89,6 +95,18 @@ class Options {
     static const std::vector<std::string> none;
     const auto found = values_.find(name);
     return found == values_.end() ? none : found->second;
+  }
+  /// Ignoring one of `others` would make the line do something that it does not say.
+  void exclude(const std::string& name, const std::vector<std::string>& others) const {
+    for (const std::string& other : others)
+      if (has(name) && has(other)) throw ParseFault{fmt::format("Option \"[{}]\" can't be used with option \"[{}]\"", other, name)};
+  }
+  /// The topic that --topic names, where Kafka reads it as a regular expression.
+  std::string single_topic() const {
+    const std::string pattern = required("topic");
+    const std::optional<std::string> topic = topic_of_pattern(pattern);
+    if (!topic) throw ParseFault{english("console.error.topic_pattern"_msg, pattern)};
+    return *topic;
   }
   /// Exactly one of these must be there.
   std::string action(const std::vector<std::string>& actions, std::string_view otherwise) const {
@@ -124,27 +142,31 @@ std::pair<std::string, std::string> split_config(const std::string& text) {
   const std::size_t equals = text.find('=');
   if (equals == std::string::npos || equals == 0)
     throw ParseFault{fmt::format("'{}': all configs to be added must be in the format \"key=val\"", text)};
-  std::string value = text.substr(equals + 1);
+  std::string value(trim(std::string_view(text).substr(equals + 1)));
   if (value.size() >= 2 && value.front() == '[' && value.back() == ']') value = value.substr(1, value.size() - 2);
-  return {text.substr(0, equals), std::move(value)};
+  return {std::string(trim(std::string_view(text).substr(0, equals))), std::move(value)};
 }
 
-Commands topics(const std::vector<Word>& words) {
+Commands topics(const std::vector<Word>& words, PastedOptions& call) {
   const Options options("kafka-topics", words,
                         {"create", "delete", "alter", "describe", "list", "if-not-exists", "under-replicated-partitions",
                          "under-min-isr-partitions", "at-min-isr-partitions", "unavailable-partitions"},
-                        {"topic", "partitions", "replication-factor", "replica-assignment", "config", "bootstrap-server"});
+                        {"topic", "partitions", "replication-factor", "replica-assignment", "config", "bootstrap-server"}, call);
   const std::string action = options.action({"list", "describe", "create", "alter", "delete"},
                                             "Command must include exactly one action: --list, --describe, --create, --alter or --delete");
   if (action == "list") return {cmd::Topics{}};
-  if (action == "delete") return {cmd::TopicDelete{options.required("topic")}};
+  options.exclude("delete", {"partitions", "replication-factor", "replica-assignment", "config", "if-not-exists",
+                             "under-replicated-partitions", "under-min-isr-partitions", "at-min-isr-partitions", "unavailable-partitions"});
+  if (action == "delete") return {cmd::TopicDelete{options.single_topic()}};
   if (action == "alter") {
     if (!options.has("partitions")) options.required("partitions");
-    return {cmd::TopicAlter{options.required("topic"), *options.integer("partitions")}};
+    options.exclude("alter", {"replication-factor", "config"});
+    if (options.has("replica-assignment")) throw ParseFault{english("console.error.alter_with_assignment"_msg)};
+    return {cmd::TopicAlter{options.single_topic(), *options.integer("partitions")}};
   }
   if (action == "describe") {
     cmd::Describe describe;
-    describe.topic = options.value("topic");
+    if (options.has("topic")) describe.topic = options.single_topic();
     const std::pair<const char*, cmd::DescribeFilter> filters[] = {{"under-replicated-partitions",
                                                                     cmd::DescribeFilter::under_replicated},
                                                                    {"under-min-isr-partitions", cmd::DescribeFilter::under_min_isr},
@@ -167,14 +189,21 @@ Commands topics(const std::vector<Word>& words) {
     create.assignment = read_assignment(*text);
   }
   create.if_not_exists = options.has("if-not-exists");
-  for (const std::string& config : options.all("config")) create.settings.insert(split_config(config));
+  for (const std::string& config : options.all("config")) {
+    const auto [key, value] = split_config(config);
+    create.settings[key] = value;  // The last one counts, as in Kafka.
+  }
   return {std::move(create)};
 }
 
-Commands configs(const std::vector<Word>& words) {
+Commands configs(const std::vector<Word>& words, PastedOptions& call) {
   const Options options("kafka-configs", words, {"alter", "describe", "entity-default", "all"},
-                        {"entity-type", "entity-name", "add-config", "delete-config", "bootstrap-server", "topic", "broker"});
+                        {"entity-type", "entity-name", "add-config", "delete-config", "bootstrap-server", "topic", "broker"}, call);
   const std::string action = options.action({"alter", "describe"}, "Command must include exactly one action: --describe, --alter");
+  if (action == "alter") {
+    options.exclude("topic", {"broker", "entity-type", "entity-name"});
+    options.exclude("broker", {"entity-type", "entity-name"});
+  }
   std::string type = options.has("topic") ? "topics" : options.has("broker") ? "brokers" : options.required("entity-type");
   if (type != "topics" && type != "brokers" && type != "groups")
     throw ParseFault{fmt::format("entity type '{}' is not supported (expected: topics, brokers, groups)", type)};
@@ -194,7 +223,7 @@ Commands configs(const std::vector<Word>& words) {
     else out.emplace_back(cmd::SetBroker{is_default ? std::nullopt : std::optional(read_broker(name)), key, std::move(value)});
   };
   for (const std::string& list : options.all("delete-config"))
-    for (const std::string& key : split_list(list)) add(key, std::nullopt);
+    for (const std::string& key : split_list(list)) add(std::string(trim(key)), std::nullopt);
   for (const std::string& list : options.all("add-config")) {
     for (const std::string& config : split_configs(list)) {
       auto [key, value] = split_config(config);
@@ -205,9 +234,10 @@ Commands configs(const std::vector<Word>& words) {
   return out;
 }
 
-Commands leader_election(const std::vector<Word>& words) {
+Commands leader_election(const std::vector<Word>& words, PastedOptions& call) {
   const Options options("kafka-leader-election", words, {"all-topic-partitions"},
-                        {"election-type", "topic", "partition", "bootstrap-server"});
+                        {"election-type", "topic", "partition", "bootstrap-server"}, call);
+  options.exclude("all-topic-partitions", {"partition"});
   cmd::Elect elect;
   std::string kind = options.required("election-type");
   std::transform(kind.begin(), kind.end(), kind.begin(), [](char c) { return c >= 'A' &&
@@ -227,7 +257,7 @@ Commands leader_election(const std::vector<Word>& words) {
 }
 
 /// {"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[2,3]}]}
-std::vector<cmd::Reassign> read_plan(const std::string& text) {
+std::vector<cmd::Reassign> read_plan(const std::string& text, PastedOptions& call) {
   const nlohmann::json plan = nlohmann::json::parse(text, nullptr, false);
   if (plan.is_discarded() || !plan.is_object() || !plan.contains("partitions") || !plan["partitions"].is_array())
     throw ParseFault{
@@ -249,15 +279,18 @@ std::vector<cmd::Reassign> read_plan(const std::string& text) {
         throw ParseFault{fmt::format("entry {} of the reassignment: a replica is not a valid broker id", out.size() + 1)};
       reassign.replicas.emplace_back(id.get<std::int32_t>());
     }
+    if (part.contains("log_dirs"))
+      for (const nlohmann::json& dir : part["log_dirs"]) call.moves_log_dirs = call.moves_log_dirs || dir != "any";
     out.push_back(std::move(reassign));
   }
   if (out.empty()) throw ParseFault{"Partition reassignment list cannot be empty"};
   return out;
 }
 
-Commands reassign(const std::vector<Word>& words) {
-  const Options options("kafka-reassign-partitions", words, {"execute", "cancel", "list", "verify"},
-                        {"reassignment-json", "reassignment-json-file", "throttle", "bootstrap-server"});
+Commands reassign(const std::vector<Word>& words, PastedOptions& call) {
+  const Options options("kafka-reassign-partitions", words, {"execute", "cancel", "list", "verify", "additional"},
+                        {"reassignment-json", "reassignment-json-file", "throttle", "bootstrap-server"}, call);
+  call.additional = options.has("additional");
   const std::string action = options.action({"execute", "cancel", "list", "verify"},
                                             "Command must include exactly one action: --execute, --cancel, --list or --verify");
   if (action == "list" || action == "verify") return {cmd::ReassignList{}};
@@ -270,7 +303,7 @@ Commands reassign(const std::vector<Word>& words) {
   if (!plan_text) options.required("reassignment-json");
   const std::optional<std::int64_t> throttle = options.integer("throttle");
   Commands out;
-  std::vector<cmd::Reassign> plan = read_plan(*plan_text);
+  std::vector<cmd::Reassign> plan = read_plan(*plan_text, call);
   std::set<BrokerId> brokers;
   for (const cmd::Reassign& reassign : plan) brokers.insert(reassign.replicas.begin(), reassign.replicas.end());
   for (cmd::Reassign& reassign : plan) {
@@ -282,17 +315,36 @@ Commands reassign(const std::vector<Word>& words) {
   return out;
 }
 
-Commands get_offsets(const std::vector<Word>& words) {
-  const Options options("kafka-get-offsets", words, {}, {"topic", "bootstrap-server"});
-  return {cmd::Offsets{options.required("topic")}};
+Commands get_offsets(const std::vector<Word>& words, PastedOptions& call) {
+  const Options options("kafka-get-offsets", words, {}, {"topic", "bootstrap-server"}, call);
+  return {cmd::Offsets{options.single_topic()}};
 }
 
-Commands consumer_groups(const std::vector<Word>& words) {
+/// Without --execute it is a dry run, as in Kafka.
+Commands reset_group_offsets(const Options& options) {
+  options.exclude("execute", {"dry-run"});
+  options.exclude("reset-offsets", {"all-groups"});
+  const std::string group = options.required("group"), topic = options.required("topic");
+  if (has_substring(topic, ":")) throw ParseFault{english("console.error.reset_some_partitions"_msg, topic)};
+  const std::string option = options.action({"to-earliest", "to-latest", "to-offset", "to-datetime"},
+                                            "--reset-offsets needs exactly one of --to-earliest, --to-latest, --to-offset and --to-datetime");
+  const std::string to = option == "to-earliest" ? "earliest" : option == "to-latest" ? "latest" : options.required(option);
+  const Result<OffsetTarget> target = parse_offset_target(to);
+  if (!target.ok() || !target.value().tool_option.starts_with("--" + option))
+    throw ParseFault{fmt::format("Cannot parse argument '{}' of option {}", to, option)};
+  if (options.has("execute")) return {cmd::ResetOffsets{group, topic, to}};
+  return {cmd::PreviewOffsets{group, topic, to}};
+}
+
+Commands consumer_groups(const std::vector<Word>& words, PastedOptions& call) {
   const Options options("kafka-consumer-groups", words, {"describe", "list", "members", "state", "verbose", "offsets",
-                                                         "all-groups"},
-                        {"group", "bootstrap-server"});
-  if (options.action({"describe", "list"}, "Command must include exactly one action: --list, --describe") == "list")
-    return {cmd::Groups{}};
+                                                         "all-groups", "reset-offsets", "dry-run", "execute", "to-earliest", "to-latest"},
+                        {"group", "bootstrap-server", "topic", "to-offset", "to-datetime"}, call);
+  const std::string action = options.action({"describe", "list", "reset-offsets"},
+                                            "Command must include exactly one action: --list, --describe, --reset-offsets");
+  if (action == "reset-offsets") return reset_group_offsets(options);
+  options.exclude(action, {"topic", "dry-run", "execute", "to-earliest", "to-latest", "to-offset", "to-datetime"});
+  if (action == "list") return {cmd::Groups{}};
   cmd::Groups groups;
   groups.group = options.value("group");
   if (groups.group.has_value() == options.has("all-groups")) throw ParseFault{"--describe needs --group or --all-groups"};
@@ -319,7 +371,7 @@ bool is_tool_line(const std::vector<Word>& words) {
   return known && std::any_of(words.begin() + 1, words.end(), [](const Word& word) { return word.is_option(); });
 }
 
-Commands parse_tool_line(std::vector<Word> words) {
+static Commands parse_tool_words(std::vector<Word> words, PastedOptions& call) {
   if (words.front().text == "kt") {
     words.erase(words.begin());
     if (words.empty()) throw ParseFault{"the line ends after 'kt' (expected: a tool name, such as topics)"};
@@ -327,16 +379,30 @@ Commands parse_tool_line(std::vector<Word> words) {
   bool prefixed = false;
   const std::string tool = tool_name(words.front().text, &prefixed);
   words.erase(words.begin());
-  if (tool == "topics") return topics(words);
-  if (tool == "configs") return configs(words);
-  if (tool == "leader-election") return leader_election(words);
-  if (tool == "reassign-partitions") return reassign(words);
-  if (tool == "get-offsets") return get_offsets(words);
-  if (tool == "consumer-groups") return consumer_groups(words);
+  if (tool == "topics") return topics(words, call);
+  if (tool == "configs") return configs(words, call);
+  if (tool == "leader-election") return leader_election(words, call);
+  if (tool == "reassign-partitions") return reassign(words, call);
+  if (tool == "get-offsets") return get_offsets(words, call);
+  if (tool == "consumer-groups") return consumer_groups(words, call);
   std::string text = fmt::format("the tool kafka-{} is not supported (supported: {})", tool, fmt::join(tool_names(), ", "));
   if (const std::string guess = nearest(tool, tool_names()); !guess.empty())
     text += fmt::format("; did you mean 'kafka-{}'?", guess);
   throw ParseFault{std::move(text)};
+}
+
+Commands parse_tool_line(std::vector<Word> words) {
+  PastedOptions unused;
+  return parse_tool_words(std::move(words), unused);
+}
+
+Result<ToolCall> parse_tool_call(std::string_view line) {
+  Result<Commands> commands = parse_line(line);
+  if (!commands.ok()) return commands.error();
+  ToolCall call{std::move(commands.value()), {}};
+  // parse_line() has accepted these words, so reading them again throws nothing.
+  if (std::vector<Word> words = split_words(line).value(); is_tool_line(words)) parse_tool_words(std::move(words), call.options);
+  return call;
 }
 
 }  // namespace hw::scenario

@@ -7,6 +7,7 @@
 #include "core/api/event.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/grammar.h"
+#include "core/scenario/words/offset_target.h"
 #include "core/scenario/words/plain.h"
 
 namespace hw::scenario {
@@ -43,8 +44,9 @@ void check(const cmd::ControllerAdd& command) {
   if (command.as != "voter" && command.as != "observer") throw ParseFault{fmt::format("as: '{}' is neither voter nor observer", command.as)};
 }
 void check(const cmd::ResetOffsets& command) {
-  if (command.to != "earliest" && command.to != "latest") throw ParseFault{fmt::format("to: '{}' is neither earliest nor latest", command.to)};
+  if (const Result<OffsetTarget> target = parse_offset_target(command.to); !target.ok()) throw ParseFault{"to: " + target.error().text};
 }
+void check(const cmd::PreviewOffsets& command) { check(cmd::ResetOffsets{command.group, command.topic, command.to}); }
 void check(const cmd::Events& command) {
   for (const std::string& kind : command.kinds) {
     if (std::find(kind_names().begin(), kind_names().end(), kind) != kind_names().end()) continue;

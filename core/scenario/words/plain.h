@@ -33,6 +33,7 @@ void check(const cmd::ConsumerStart& command);
 void check(const cmd::DropBelowMinIsr& command);
 void check(const cmd::ControllerAdd& command);
 void check(const cmd::ResetOffsets& command);
+void check(const cmd::PreviewOffsets& command);
 
 namespace plain {
 

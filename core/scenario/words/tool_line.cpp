@@ -5,7 +5,10 @@
 #include "core/base/overloaded.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/grammar.h"
+#include "core/scenario/words/offset_target.h"
 #include "core/scenario/words/plain.h"
+#include "core/scenario/words/tool_call.h"
+#include "core/scenario/words/topic_pattern.h"
 
 namespace hw::scenario {
 namespace {
@@ -30,9 +33,31 @@ std::string tool(std::string_view name) { return fmt::format("kafka-{}.sh --boot
 
 std::string config_value(const std::string& value) { return value.find(',') == std::string::npos ? value : '[' + value + ']'; }
 
-std::string configs_alter(const std::string& entity, const std::string& key, const std::optional<std::string>& value) {
-  return tool("configs") + " --alter " + entity +
-         (value ? " --add-config " + shell(key + '=' + config_value(*value)) : " --delete-config " + shell(key));
+std::string topic_option(const std::string& topic) { return " --topic " + shell(topic_pattern(topic)); }
+
+std::string entity_options(const cmd::SetTopic& c) { return "--entity-type topics --entity-name " + shell(c.name); }
+std::string entity_options(const cmd::SetGroup& c) { return "--entity-type groups --entity-name " + shell(c.name); }
+std::string entity_options(const cmd::SetBroker& c) {
+  return "--entity-type brokers " + (c.broker ? fmt::format("--entity-name {}", c.broker->v) : "--entity-default");
+}
+
+/// All of `settings` belong to one entity.
+template <class Set>
+std::string configs_alter(const std::vector<Set>& settings) {
+  std::string added, deleted;
+  for (const Set& c : settings) {
+    std::string& list = c.value ? added : deleted;
+    list += (list.empty() ? "" : ",") + (c.value ? c.key + '=' + config_value(*c.value) : c.key);
+  }
+  return tool("configs") + " --alter " + entity_options(settings.front()) + (added.empty() ? "" : " --add-config " + shell(added)) +
+         (deleted.empty() ? "" : " --delete-config " + shell(deleted));
+}
+
+std::string reset_offsets_line(const auto& c, const char* mode) {
+  const Result<OffsetTarget> target = parse_offset_target(c.to);
+  if (!target.ok()) return {};
+  return tool("consumer-groups") + " --reset-offsets --group " + shell(c.group) + " --topic " + shell(c.topic) + ' ' +
+         target.value().tool_option + mode;
 }
 
 std::string process_of(std::optional<BrokerId> broker) {
@@ -127,7 +152,7 @@ std::string tool_text(const cmd::ConsumerStart& c) {
     out += " --topic " + shell(c.topics.front());
   } else {
     std::string names;
-    for (const std::string& topic : c.topics) names += (names.empty() ? "" : "|") + topic;
+    for (const std::string& topic : c.topics) names += (names.empty() ? "" : "|") + topic_pattern(topic);
     out += " --include " + shell(names);
   }
   out += " --group " + shell(c.group);
@@ -143,11 +168,14 @@ std::string tool_text(const cmd::Elect& c) {
   return out + " --topic " + shell(*c.topic) + " --partition <N>  # once for each partition";
 }
 
-std::string tool_text(const cmd::Reassign& c) {
-  std::string plan = fmt::format("{{\"version\":1,\"partitions\":[{{\"topic\":\"{}\",\"partition\":{}", c.partition.topic,
-                                 c.partition.partition);
-  plan += c.replicas.empty() ? ",\"replicas\":[0]" : ",\"replicas\":[" + format_brokers(c.replicas) + ']';
-  plan += "}]}";
+/// All of `moves` have the same action and throttle.
+std::string reassign_line(const std::vector<cmd::Reassign>& moves) {
+  std::string entries;
+  for (const cmd::Reassign& move : moves)
+    entries += fmt::format(R"({}{{"topic":"{}","partition":{},"replicas":[{}]}})", entries.empty() ? "" : ",", move.partition.topic,
+                           move.partition.partition, move.replicas.empty() ? "0" : format_brokers(move.replicas));
+  const std::string plan = R"({"version":1,"partitions":[)" + entries + "]}";
+  const cmd::Reassign& c = moves.front();
   std::string out = tool("reassign-partitions") + " --reassignment-json-file <(echo " + shell(plan) + ')';
   out += c.replicas.empty() ? " --cancel" : " --execute";
   if (c.throttle_bytes_per_s) out += fmt::format(" --throttle {}", *c.throttle_bytes_per_s);
@@ -158,7 +186,7 @@ std::string tool_text(const cmd::Describe& c) {
   constexpr std::string_view filters[] = {"", " --under-replicated-partitions", " --under-min-isr-partitions",
                                           " --at-min-isr-partitions",
                                           " --unavailable-partitions"};
-  return tool("topics") + " --describe" + (c.topic ? " --topic " + shell(*c.topic) : "") +
+  return tool("topics") + " --describe" + (c.topic ? topic_option(*c.topic) : "") +
          std::string(filters[static_cast<std::size_t>(c.filter)]);
 }
 
@@ -198,16 +226,9 @@ std::string by_row(const T& command) {
 std::string line_of(const Command& command) {
   return visit(
       Overloaded{
-          [](const cmd::SetTopic& c) {
-            return configs_alter("--entity-type topics --entity-name " + shell(c.name), c.key, c.value);
-          },
-          [](const cmd::SetBroker& c) {
-            return configs_alter("--entity-type brokers " + (c.broker ? fmt::format("--entity-name {}", c.broker->v)
-                                                             : "--entity-default"), c.key, c.value);
-          },
-          [](const cmd::SetGroup& c) {
-            return configs_alter("--entity-type groups --entity-name " + shell(c.name), c.key, c.value);
-          },
+          [](const cmd::SetTopic& c) { return configs_alter(std::vector{c}); },
+          [](const cmd::SetBroker& c) { return configs_alter(std::vector{c}); },
+          [](const cmd::SetGroup& c) { return configs_alter(std::vector{c}); },
           [](const cmd::LagBroker& c) {
             return c.lag.us == 0 ? fmt::format("tc qdisc del dev eth0 root{}", on(node(c.broker)))
                                  : fmt::format("tc qdisc replace dev eth0 root netem delay {}ms{}; delays all it sends", c.lag.ms(),
@@ -241,11 +262,11 @@ std::string line_of(const Command& command) {
           [](const cmd::ConsumerStop& c) {
             return (c.kill ? "kill -s KILL <pid of consumer " : "kill -s TERM <pid of consumer ") + c.name + ">";
           },
-          [](const cmd::TopicAlter& c) { return tool("topics") + " --alter --topic " + shell(c.name) + fmt::format(" --partitions {}", c.partitions); },
-          [](const cmd::TopicDelete& c) { return tool("topics") + " --delete --topic " + shell(c.name); },
-          [](const cmd::ResetOffsets& c) {
-            return tool("consumer-groups") + " --reset-offsets --group " + shell(c.group) + " --topic " + shell(c.topic) + " --to-" + c.to + " --execute";
-          },
+          [](const cmd::TopicAlter& c) { return tool("topics") + " --alter" + topic_option(c.name) + fmt::format(" --partitions {}", c.partitions); },
+          [](const cmd::TopicDelete& c) { return tool("topics") + " --delete" + topic_option(c.name); },
+          [](const cmd::Offsets& c) { return by_row(cmd::Offsets{topic_pattern(c.topic)}); },
+          [](const cmd::ResetOffsets& c) { return reset_offsets_line(c, " --execute"); },
+          [](const cmd::PreviewOffsets& c) { return reset_offsets_line(c, " --dry-run"); },
           [](const cmd::TopicCreate& c) { return tool_text(c); },
           [](const cmd::BrokerAction& c) { return tool_text(c); },
           [](const cmd::ControllerAction& c) { return tool_text(c); },
@@ -253,7 +274,7 @@ std::string line_of(const Command& command) {
           [](const cmd::Produce& c) { return tool_text(c); },
           [](const cmd::ConsumerStart& c) { return tool_text(c); },
           [](const cmd::Elect& c) { return tool_text(c); },
-          [](const cmd::Reassign& c) { return tool_text(c); },
+          [](const cmd::Reassign& c) { return reassign_line({c}); },
           [](const cmd::Describe& c) { return tool_text(c); },
           [](const cmd::Groups& c) { return tool_text(c); },
           [](const cmd::Configs& c) { return tool_text(c); },
@@ -263,13 +284,36 @@ std::string line_of(const Command& command) {
       command);
 }
 
+/// Only the first occurrence is the address. A later one is part of a setting's value.
+std::string with_bootstrap(std::string line, const std::string& bootstrap) {
+  const std::size_t at = line.find(kServer);
+  if (!bootstrap.empty() && at != std::string::npos) line.replace(at, kServer.size(), bootstrap);
+  return line;
+}
+
+/// The commands of `line` if all are of type T, and otherwise none.
+template <class T>
+std::vector<T> all_of_type(const std::vector<Command>& line) {
+  std::vector<T> out;
+  for (const Command& command : line) {
+    if (!holds_alternative<T>(command)) return {};
+    out.push_back(*get_if<T>(&command));
+  }
+  return out;
+}
+
 }  // namespace
 
-std::string tool_line(const Command& command, const std::string& bootstrap) {
-  std::string out = line_of(command);
-  if (bootstrap.empty()) return out;
-  for (std::size_t at = out.find(kServer); at != std::string::npos; at = out.find(kServer, at + bootstrap.size()))
-    out.replace(at, kServer.size(), bootstrap);
+std::string tool_line(const Command& command, const std::string& bootstrap) { return with_bootstrap(line_of(command), bootstrap); }
+
+std::string tool_lines(const std::vector<Command>& line, const std::string& bootstrap) {
+  if (const auto all = all_of_type<cmd::SetTopic>(line); !all.empty()) return with_bootstrap(configs_alter(all), bootstrap);
+  if (const auto all = all_of_type<cmd::SetBroker>(line); !all.empty()) return with_bootstrap(configs_alter(all), bootstrap);
+  if (const auto all = all_of_type<cmd::SetGroup>(line); !all.empty()) return with_bootstrap(configs_alter(all), bootstrap);
+  if (const auto all = all_of_type<cmd::Reassign>(line); !all.empty()) return with_bootstrap(reassign_line(all), bootstrap);
+  std::string out;
+  for (const Command& command : line)
+    if (const std::string one = tool_line(command, bootstrap); !one.empty()) out += (out.empty() ? "" : "\n") + one;
   return out;
 }
 
