@@ -8,8 +8,10 @@
 
 #include "core/api/metrics.h"
 #include "core/attach/acts.h"
+#include "core/attach/outcome.h"
 #include "core/attach/questions.h"
 #include "core/base/checks_throw.h"
+#include "core/base/secret_lines.h"
 #include "core/base/words.h"
 #include "core/remote/coroutines.h"
 #include "core/scenario/words/command_text.h"
@@ -36,6 +38,12 @@ std::string file_name(const std::string& name) {
 
 scenario::Answer in_words(const Command& question, const Result<std::string>& said) {
   return said.ok() ? scenario::Answer{true, said.value(), {}} : scenario::refusal(question, said.error());
+}
+
+/// Kafka's tool repeats its arguments in an error. Those of the first command alone would blame the wrong setting.
+scenario::Answer refusal_of_line(const ConsoleLine& line, const Error& error) {
+  if (line.commands.size() > 1) return {false, error.text, error};
+  return scenario::refusal(without_secrets(line.commands.front()), error);
 }
 
 }  // namespace
@@ -101,7 +109,25 @@ void Attachment::tell_events() {
   next_event_ = end;
 }
 
+void Attachment::update_addresses() {
+  std::vector<remote::Address> all = options_.watch.bootstrap;
+  // Scenario files and the copyable lines of a simulation name Kafka's default address.
+  if (options_.hands) all.push_back({"localhost", 9092});
+  // Until the cluster responds, the brokers come from the history file, which may be of another cluster with this name.
+  if (watcher_->source().answered)
+    for (const auto& [id, b] : course_.seen().brokers)
+      if (!b.told.host.empty()) all.insert(all.end(), {b.told, options_.watch.map(b.told)});
+  const std::lock_guard lock(addresses_mutex_);
+  addresses_ = std::move(all);
+}
+
+Status Attachment::check_addresses(const ConsoleLine& line) const {
+  const std::lock_guard lock(addresses_mutex_);
+  return check_bootstrap_servers(line, addresses_, options_.name);
+}
+
 void Attachment::publish() {
+  update_addresses();
   frames_since_ = 0;
   if (!is_painted()) {
     painted_ = shown_ ? past_pictures_.paint(course_.at(*shown_), course_, nullptr, false, nullptr) : pictures_.paint(course_.seen(), course_, &watcher_->numbers(), unlocked_, what_if_);
@@ -178,17 +204,20 @@ void Attachment::answer(api::CommandId id, std::string text, const scenario::Ans
 }
 
 /// The one place that answers a line, whoever gave it.
-awaitable<void> Attachment::take(api::CommandId id, std::string text, std::vector<Command> line) {
-  const scenario::Answer given = co_await answer_to(text, std::move(line));
-  answer(id, std::move(text), given);
+awaitable<void> Attachment::take(api::CommandId id, ConsoleLine line) {
+  const scenario::Answer given = co_await answer_to(line);
+  answer(id, line.text, without_secrets(given, line.commands));
   tell_events();
   if (mailbox_.wants_snapshot()) publish();
   mailbox_.ring();
 }
 
 /// A line may be several commands, all of one kind.
-awaitable<scenario::Answer> Attachment::answer_to(std::string text, std::vector<Command> line) {
-  const Command command = line.front();
+awaitable<scenario::Answer> Attachment::answer_to(ConsoleLine line) {
+  const Command command = line.commands.front();
+  if (!line.options.bootstrap_servers.empty() && !watcher_->source().answered) co_await watcher_->look_anew();
+  update_addresses();
+  if (const Status here = check_addresses(line); !here.ok()) co_return scenario::Answer{false, "", here.error()};
   scenario::Answer out;
   if (const auto* unlock = get_if<cmd::Unlock>(&command)) co_return unlock_by(unlock->cluster);
   if (holds_alternative<cmd::Lock>(command)) {
@@ -209,15 +238,19 @@ awaitable<scenario::Answer> Attachment::answer_to(std::string text, std::vector<
     const Result<std::string> said = co_await transactions();
     co_return in_words(command, said);
   }
+  if (const auto* preview = get_if<cmd::PreviewOffsets>(&command)) {
+    const Result<std::string> said = co_await preview_offsets(*watcher_, *preview);
+    co_return in_words(command, said);
+  }
   if (scenario::is_question(command) && !by_hand(command)) co_return co_await answer_question(command);
   const std::shared_ptr<const api::SourceView> from = source();
   const api::WhyNot why = api::can_do(from.get(), command);
   if (why == api::WhyNot::simulation_only && options_.hands) {
-    std::vector<Command> instead = options_.hands->instead_of(command, course_.seen());
-    if (!instead.empty()) co_return co_await change(std::move(text), std::move(instead));
+    line.commands = options_.hands->instead_of(command, course_.seen());
+    if (!line.commands.empty()) co_return co_await change(std::move(line));
   }
-  if (why != api::WhyNot::possible || (sort_of(command) != cmd::Sort::act && !by_hand(command))) co_return scenario::refusal(command, refusal(command, why));
-  co_return co_await change(std::move(text), std::move(line));
+  if (why != api::WhyNot::possible || (sort_of(command) != cmd::Sort::act && !by_hand(command))) co_return scenario::refusal(without_secrets(command), refusal(command, why));
+  co_return co_await change(std::move(line));
 }
 
 Error Attachment::refusal(const Command& command, api::WhyNot why) const {
@@ -237,8 +270,9 @@ awaitable<void> Attachment::answer_beginning(api::CommandId id, std::string text
 awaitable<void> Attachment::carry_out_first() {
   while (course_.seen().brokers.empty()) co_await watcher_->look_anew();
   for (const std::string& text : options_.first) {
-    std::vector<Command> line = scenario::parse_line(text).value();
-    co_await take(0, text, std::move(line));
+    Result<ConsoleLine> line = read_console_line(text);
+    if (line.ok()) co_await take(0, std::move(line.value()));
+    else answer(0, redact_line(text), {false, "", line.error()});
   }
 }
 
@@ -265,42 +299,70 @@ scenario::Answer Attachment::unlock_by(const std::string& name) {
 
 void Attachment::spawn(awaitable<void> what) { remote::spawn(loop_.get_executor(), std::move(what)); }
 
-awaitable<Result<std::string>> Attachment::change(Command command) {
-  // Who leads now, not who did when the picture was painted.
-  const bool of_now = sort_of(command) == cmd::Sort::question || holds_alternative<cmd::KillLeader>(command) || holds_alternative<cmd::DropBelowMinIsr>(command);
-  if (by_hand(command) && of_now) co_await watcher_->look_anew();
-  if (by_hand(command)) co_return co_await options_.hands->carry_out(command, course_.seen());
-  Result<std::string> said = co_await ask_cluster(command);
-  if (said.ok() || said.error().code != ErrorCode::NOT_CONTROLLER) co_return said;
-  // Another has become the controller; with ZooKeeper nobody else takes changes.
-  co_await watcher_->look_anew();
-  co_return co_await ask_cluster(command);
-}
-
-awaitable<Result<std::string>> Attachment::ask_cluster(Command command) {
-  const Result<BrokerId> whom = whom_to_ask(command, course_.seen(), watcher_->numbers());
-  if (!whom.ok()) co_return whom.error();
-  Result<std::shared_ptr<remote::Connection>> broker = co_await watcher_->connection(whom.value());
-  // Any broker hands changes of topics on.
-  if (!broker.ok() && whom.value() == course_.seen().changes_by) broker = co_await watcher_->connection(kNoBroker);
-  if (!broker.ok()) co_return broker.error();
-  co_return co_await carry_out(*broker.value(), command, course_.seen(), watcher_->numbers());
-}
-
-awaitable<scenario::Answer> Attachment::change(std::string text, std::vector<Command> line) {
+awaitable<scenario::Answer> Attachment::change(ConsoleLine line) {
   scenario::Answer given;
-  for (const Command& command : line) {
-    const Result<std::string> said = co_await change(command);
+  if (by_hand(line.commands.front())) given = co_await change_by_hand(line);
+  else given = co_await administer(line);
+  watcher_->hurry(holds_alternative<cmd::SetTopic>(line.commands.front()));
+  co_return given;
+}
+
+awaitable<scenario::Answer> Attachment::change_by_hand(const ConsoleLine& line) {
+  scenario::Answer given;
+  for (const Command& command : line.commands) {
+    // Who leads now, not who did when the picture was painted.
+    const bool of_now = sort_of(command) == cmd::Sort::question || holds_alternative<cmd::KillLeader>(command) || holds_alternative<cmd::DropBelowMinIsr>(command);
+    if (of_now) co_await watcher_->look_anew();
+    const Result<std::string> said = co_await options_.hands->carry_out(command, course_.seen());
     if (!said.ok()) given = scenario::refusal(command, said.error());
     if (!said.ok()) break;
     inputs_ += sort_of(command) == cmd::Sort::act;
     if (!given.output.empty() && !said.value().empty()) given.output += '\n';
     given.output += said.value();
   }
-  // The journal: what was asked, and what came of it.
-  if (sort_of(line.front()) == cmd::Sort::act) course_.note(watcher_->now(), Asked{text, given.ok ? Text() : given.error.text});
-  watcher_->hurry(holds_alternative<cmd::SetTopic>(line.front()));
+  if (sort_of(line.commands.front()) == cmd::Sort::act) log_change(line, given);
   co_return given;
+}
+
+awaitable<scenario::Answer> Attachment::administer(const ConsoleLine& line) {
+  const SafeguardOptions safeguards{line.options, options_.hands != nullptr};
+  for (bool is_retry = false;; is_retry = true) {
+    const Result<AdminChange> prepared = co_await prepare_change(*watcher_, line.commands, safeguards);
+    Result<std::string> said = std::string();
+    if (prepared.ok()) said = co_await send_change(prepared.value());
+    else said = prepared.error();
+    const ErrorCode code = said.ok() ? ErrorCode::NONE : said.error().code;
+    if (prepared.ok() && code == ErrorCode::REQUEST_TIMED_OUT) {
+      // Logged before the check, which may take long enough for the user to quit.
+      const Text unknown = Text::of("attach.outcome.unknown"_msg, said.error().text);
+      log_outcome(line, unknown);
+      const CheckedOutcome checked = co_await check_outcome(*watcher_, prepared.value());
+      log_outcome(line, checked.finding);
+      inputs_ += checked.applied;
+      const Text both = Text::of("{0}; {1}"_msg, unknown, checked.finding);
+      if (checked.applied) co_return scenario::Answer{true, both, {}};
+      co_return scenario::Answer{false, "", {code, both}};
+    }
+    // Another has become the controller; with ZooKeeper nobody else takes changes.
+    if (code == ErrorCode::NOT_CONTROLLER && !is_retry) {
+      co_await watcher_->look_anew();
+      continue;
+    }
+    if (said.ok()) inputs_ += static_cast<std::int64_t>(line.commands.size());
+    const scenario::Answer given = said.ok() ? scenario::Answer{true, said.value(), {}} : refusal_of_line(line, said.error());
+    log_change(line, given);
+    co_return given;
+  }
+}
+
+/// The journal: what was asked, and what came of it.
+void Attachment::log_change(const ConsoleLine& line, const scenario::Answer& given) {
+  course_.note(watcher_->now(), Asked{line.text, given.ok ? Text() : without_secrets(given.error.text, line.commands)});
+}
+
+/// Asked::answer is shown as a rejection, so an unknown outcome is logged as part of the command.
+void Attachment::log_outcome(const ConsoleLine& line, const Text& outcome) {
+  course_.note(watcher_->now(), Asked{line.text + ": " + without_secrets(outcome, line.commands), {}});
 }
 
 awaitable<Result<std::string>> Attachment::transactions() {
@@ -320,10 +382,10 @@ awaitable<Result<std::string>> Attachment::transactions() {
 
 // --- from any thread -------------------------------------------------------------------------------------------------------
 
-void Attachment::execute(api::CommandId id, std::string text, std::vector<Command> line) {
-  post([this, id, text = std::move(text), line = std::move(line)]() mutable {
-    if (line.empty()) answer(id, std::move(text), {});
-    else spawn(take(id, std::move(text), std::move(line)));
+void Attachment::execute(api::CommandId id, ConsoleLine line) {
+  post([this, id, line = std::move(line)]() mutable {
+    if (line.commands.empty()) answer(id, std::move(line.text), {});
+    else spawn(take(id, std::move(line)));
   });
 }
 

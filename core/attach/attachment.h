@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <thread>
@@ -13,6 +14,7 @@
 #include <boost/asio/steady_timer.hpp>
 
 #include "core/api/metrics.h"
+#include "core/attach/console_line.h"
 #include "core/attach/deaths.h"
 #include "core/attach/hands.h"
 #include "core/attach/records.h"
@@ -32,7 +34,9 @@ class Attachment {
 
   // From any thread; all return at once.
   /// A line may be several commands, all of one kind; none: an answer alone.
-  void execute(api::CommandId id, std::string text, std::vector<Command> line);
+  void execute(api::CommandId id, ConsoleLine line);
+  /// Fails if `line` names a broker address that is not one of this cluster's. execute() makes the same check.
+  Status check_addresses(const ConsoleLine& line) const;
   /// The state shown, as a scenario.
   void save(api::CommandId id, std::string path);
   /// The picture stays as it is now.
@@ -50,6 +54,7 @@ class Attachment {
   void begin();
   void frame();
   void tell_events();
+  void update_addresses();
   bool is_painted() const { return painted_ && painted_at_ == shown_ && (shown_ || painted_version_ == watcher_->version()); }
   void publish();
   std::shared_ptr<const api::SourceView> source() const;
@@ -73,17 +78,21 @@ class Attachment {
 
   boost::asio::awaitable<void> answer_beginning(api::CommandId id, std::string text);
   boost::asio::awaitable<void> carry_out_first();
-  boost::asio::awaitable<void> take(api::CommandId id, std::string text, std::vector<Command> line);
-  boost::asio::awaitable<scenario::Answer> answer_to(std::string text, std::vector<Command> line);
+  boost::asio::awaitable<void> take(api::CommandId id, ConsoleLine line);
+  boost::asio::awaitable<scenario::Answer> answer_to(ConsoleLine line);
   boost::asio::awaitable<scenario::Answer> answer_question(Command question);
-  boost::asio::awaitable<scenario::Answer> change(std::string text, std::vector<Command> line);
+  boost::asio::awaitable<scenario::Answer> change(ConsoleLine line);
   boost::asio::awaitable<Result<std::string>> transactions();
-  boost::asio::awaitable<Result<std::string>> change(Command command);
-  boost::asio::awaitable<Result<std::string>> ask_cluster(Command command);
+  boost::asio::awaitable<scenario::Answer> change_by_hand(const ConsoleLine& line);
+  boost::asio::awaitable<scenario::Answer> administer(const ConsoleLine& line);
+  void log_change(const ConsoleLine& line, const scenario::Answer& given);
+  void log_outcome(const ConsoleLine& line, const Text& outcome);
 
   HostOptions options_;
   engine::Mailbox& mailbox_;
   const std::uint64_t cluster_;
+  mutable std::mutex addresses_mutex_;
+  std::vector<remote::Address> addresses_ = options_.watch.bootstrap;  // What a pasted line may name.
   boost::asio::io_context loop_{1};
   // From here on the thread's alone.
   Course course_;

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "core/attach/attachment.h"
+#include "core/base/secret_lines.h"
 #include "core/base/words.h"
 #include "core/engine/mailbox.h"
 #include "core/scenario/run/next_words.h"
@@ -50,7 +51,7 @@ struct AttachedHost::Impl {
     return now;
   }
   void answer(api::CommandId id, std::string text, const Command& command, Error error) {
-    const scenario::Answer refused = scenario::refusal(command, std::move(error));
+    const scenario::Answer refused = without_secrets(scenario::refusal(command, std::move(error)), {command});
     mailbox.add_result({id, false, std::move(text), {}, refused.error.text, {}, {}, {}, {}});
     mailbox.ring();
   }
@@ -90,7 +91,7 @@ struct AttachedHost::Impl {
       Result<HostOptions> made = make();
       std::shared_ptr<Attachment> next;
       if (made.ok()) next = std::make_shared<Attachment>(std::move(made.value()), mailbox, cluster, id, text);
-      else publish(made.error().text);
+      else publish(without_secrets(made.error().text, {command}));
       {
         const std::lock_guard lock(mutex);
         now = std::move(next);
@@ -100,15 +101,16 @@ struct AttachedHost::Impl {
     });
   }
 
-  api::CommandId take(std::string text, std::vector<Command> line, bool scripted = false) {
+  api::CommandId take(ConsoleLine line, bool scripted = false) {
     const api::CommandId id = ++last_id;
-    if (!line.empty() && another && holds_alternative<cmd::CreateCluster>(line.front())) {
-      replace(id, std::move(text), line.front());
+    const std::vector<Command>& commands = line.commands;
+    if (!commands.empty() && another && holds_alternative<cmd::CreateCluster>(commands.front())) {
+      replace(id, std::move(line.text), commands.front());
     } else if (const std::shared_ptr<Attachment> whom = attachment()) {
-      if (scripted && !line.empty()) whom->show_now();  // it is watched as it runs
-      whom->execute(id, std::move(text), std::move(line));
+      if (scripted && !commands.empty()) whom->show_now();  // it is watched as it runs
+      whom->execute(id, std::move(line));
     } else {
-      answer(id, std::move(text), line.empty() ? Command{cmd::Help{}} : line.front(), nothing_runs());
+      answer(id, std::move(line.text), commands.empty() ? Command{cmd::Help{}} : commands.front(), nothing_runs());
     }
     return id;
   }
@@ -130,24 +132,33 @@ AttachedHost::~AttachedHost() = default;
 
 std::optional<api::Failure> AttachedHost::failure() { return impl_->mailbox.failure(); }
 
-api::CommandId AttachedHost::submit(Command command) {
-  std::string text = scenario::format_command(command);
-  return impl_->take(std::move(text), {std::move(command)});
-}
+api::CommandId AttachedHost::submit(Command command) { return impl_->take(console_line_of({std::move(command)})); }
 
 api::CommandId AttachedHost::submit_line(std::string line) {
-  Result<std::vector<Command>> commands = scenario::parse_line(line);
-  if (commands.ok()) return impl_->take(commands.value().size() == 1 ? scenario::format_command(commands.value().front()) : line, std::move(commands.value()));
+  Result<ConsoleLine> read = read_console_line(line);
+  if (read.ok()) return impl_->take(std::move(read.value()));
   const api::CommandId id = ++impl_->last_id;
-  impl_->mailbox.add_result({id, false, std::move(line), {}, commands.error().text, {}, {}, {}, {}});
+  impl_->mailbox.add_result({id, false, redact_line(line), {}, read.error().text, {}, {}, {}, {}});
   impl_->mailbox.ring();
   return id;
 }
 
+Result<std::vector<Command>> AttachedHost::read_line(const std::string& line) {
+  Result<ConsoleLine> read = read_console_line(line);
+  if (!read.ok()) return read.error();
+  if (!read.value().options.bootstrap_servers.empty()) {
+    const std::shared_ptr<Attachment> whom = impl_->attachment();
+    if (!whom) return nothing_runs();
+    if (const Status here = whom->check_addresses(read.value()); !here.ok()) return here.error();
+  }
+  return std::move(read.value().commands);
+}
+
 api::CommandId AttachedHost::run(std::vector<Command> line, bool) {
   if (impl_->source.kind != api::EngineKind::lab) return impl_->refuse("run");
-  std::string text = line.empty() ? "run" : scenario::format_command(line.front());
-  return impl_->take(std::move(text), std::move(line), true);
+  ConsoleLine scripted = console_line_of(std::move(line));
+  if (scripted.commands.empty()) scripted.text = "run";
+  return impl_->take(std::move(scripted), true);
 }
 
 std::shared_ptr<const api::Snapshot> AttachedHost::latest() {
@@ -198,8 +209,13 @@ void AttachedHost::cancel_search() {
   impl_->tell([](Attachment& a) { a.cancel_search(); });
 }
 
-std::string AttachedHost::text_of(const Command& command) const { return scenario::format_command(command); }
-std::string AttachedHost::tool_line(const Command& command, const std::string& bootstrap) const { return scenario::tool_line(command, bootstrap); }
+std::string AttachedHost::text_of(const Command& command) const { return scenario::format_command(without_secrets(command)); }
+std::string AttachedHost::tool_line(const Command& command, const std::string& bootstrap) const { return tool_lines({command}, bootstrap); }
+std::string AttachedHost::tool_lines(const std::vector<Command>& line, const std::string& bootstrap) const {
+  std::vector<Command> redacted;
+  for (const Command& command : line) redacted.push_back(without_secrets(command));
+  return scenario::tool_lines(redacted, bootstrap);
+}
 std::vector<std::string> AttachedHost::next_words(const std::string& line) const { return scenario::next_words(line); }
 
 }  // namespace hw::attach

@@ -24,6 +24,7 @@ class AttachedHost final : public api::Host {
   std::optional<api::Failure> failure() override;
   api::CommandId submit(Command command) override;
   api::CommandId submit_line(std::string line) override;
+  Result<std::vector<Command>> read_line(const std::string& line) override;
   api::CommandId run(std::vector<Command> line, bool watched) override;
   std::shared_ptr<const api::Snapshot> latest() override;
   std::vector<Event> take_events(std::size_t max, std::int64_t* dropped) override;
@@ -59,6 +60,7 @@ class AttachedHost final : public api::Host {
   void look_first(BrokerId, std::string) override {}
   std::string text_of(const Command& command) const override;
   std::string tool_line(const Command& command, const std::string& bootstrap = {}) const override;
+  std::string tool_lines(const std::vector<Command>& line, const std::string& bootstrap) const override;
   std::vector<std::string> next_words(const std::string& line) const override;
 
  private:
