@@ -1,5 +1,8 @@
 #include "ui/bridge/host_bridge.h"
 
+#include <algorithm>
+
+#include "core/base/secret_lines.h"
 #include "core/base/words.h"
 
 namespace hw::ui {
@@ -83,12 +86,16 @@ void HostBridge::wake() {
     frame_.start(static_cast<int>(frame_ms_ - passed));
 }
 
-QString HostBridge::toolLine(const Command& command) const {
-  std::string bootstrap;
+std::string HostBridge::bootstrap() const {
   for (const auto& listener : current_->listeners)
-    if (bootstrap.empty() && listener.listening) bootstrap = listener.address;
-  return QString::fromStdString(host().tool_line(command, bootstrap));
+    if (listener.listening) return listener.address;
+  // Kafka's default address could belong to another cluster.
+  return current_->source ? current_->source->bootstrap : std::string();
 }
+
+QString HostBridge::toolLine(const Command& command) const { return QString::fromStdString(host().tool_line(command, bootstrap())); }
+
+QString HostBridge::toolLines(const std::vector<Command>& line) const { return QString::fromStdString(host().tool_lines(line, bootstrap())); }
 
 void HostBridge::poll() { apply(); }
 
@@ -138,19 +145,31 @@ void HostBridge::remember(api::CommandId id, QObject* context, Answer answer) {
   waiting_.insert(id, Waiting{context, context != nullptr, std::move(answer)});
 }
 
+Status HostBridge::passGate(const std::vector<Command>& line) {
+  const auto source = current_->source;
+  const auto change = std::find_if(line.begin(), line.end(), [](const Command& c) { return sort_of(c) == cmd::Sort::act; });
+  // A sandbox is a simulation, also while the real cluster's snapshot is still shown.
+  if (sandbox_ || !source || change == line.end()) return Done{};
+  // The snapshot may be older than an `unlock`, and the host would then make the change without a confirmation.
+  if (api::can_do(source.get(), *change) == api::WhyNot::read_only)
+    return Error{ErrorCode::INVALID_REQUEST, Text::of("attach.error.locked"_msg, source->name)};
+  if (gate_ && !gate_(line)) return Error{ErrorCode::INVALID_REQUEST, "attach.change_cancelled"_msg};
+  return Done{};
+}
+
+api::CommandId HostBridge::refuse(std::string command, Text error, QObject* context, Answer answer) {
+  api::CommandResult refused;
+  refused.id = --last_refusal_;
+  refused.ok = false;
+  refused.command = std::move(command);
+  refused.error = std::move(error);
+  remember(refused.id, context, std::move(answer));
+  QMetaObject::invokeMethod(this, [this, refused] { deliver(refused); }, Qt::QueuedConnection);
+  return refused.id;
+}
+
 api::CommandId HostBridge::submit(const Command& command, QObject* context, Answer answer) {
-  if (gate_ && current_->source && sort_of(command) == cmd::Sort::act && !gate_(command)) {
-    api::CommandResult refused;
-    refused.ok = false;
-    refused.command = host().text_of(command);
-    refused.error = "attach.change_cancelled"_msg;
-    // Later, as answers come.
-    QMetaObject::invokeMethod(this, [this, refused, answer = std::move(answer), here = QPointer<QObject>(context), bound = context != nullptr] {
-      if (answer && (!bound || here)) answer(refused);
-      else emit unanswered(refused);
-    }, Qt::QueuedConnection);
-    return 0;
-  }
+  if (const Status passed = passGate({command}); !passed.ok()) return refuse(host().text_of(command), passed.error().text, context, std::move(answer));
   const auto id = host().submit(command);
   remember(id, context, std::move(answer));
   emit submitted(command, id);
@@ -158,18 +177,24 @@ api::CommandId HostBridge::submit(const Command& command, QObject* context, Answ
 }
 
 api::CommandId HostBridge::submitLine(const QString& line, QObject* context, Answer answer) {
-  const auto id = host().submit_line(line.toStdString());
+  const std::string typed = line.toStdString();
+  const Result<std::vector<Command>> commands = host().read_line(typed);
+  const Status passed = commands.ok() ? passGate(commands.value()) : Status(commands.error());
+  if (!passed.ok()) return refuse(redact_line(typed), passed.error().text, context, std::move(answer));
+  const auto id = host().submit_line(typed);
   remember(id, context, std::move(answer));
   return id;
 }
 
 api::CommandId HostBridge::run(std::vector<Command> line, bool watched, QObject* context, Answer answer) {
+  if (const Status passed = passGate(line); !passed.ok()) return refuse(host().text_of(line.front()), passed.error().text, context, std::move(answer));
   const auto id = host().run(std::move(line), watched);
   remember(id, context, std::move(answer));
   return id;
 }
 
 api::CommandId HostBridge::ask(const Command& command, QObject* context, Answer answer) {
+  if (const Status passed = passGate({command}); !passed.ok()) return refuse(host().text_of(command), passed.error().text, context, std::move(answer));
   const auto id = host().submit(command);
   remember(id, context, std::move(answer));
   return id;

@@ -64,11 +64,15 @@ class HostBridge : public QObject {
   void saveScenario(const QString& path, QObject* context, Answer answer);
   /// The command line of Kafka's tools that does the same, with the address of a port that is open; empty where there is none.
   QString toolLine(const Command& command) const;
+  /// The same for all commands of a line.
+  QString toolLines(const std::vector<Command>& line) const;
   /// The answer to something that was asked of the host itself (a session saved or opened).
   void await(api::CommandId id, QObject* context, Answer answer) { remember(id, context, std::move(answer)); }
 
-  /// Asked before an act of a person changes a real cluster: it happens if that says yes, else it is answered as refused.
-  void setGate(std::function<bool(const Command&)> gate) { gate_ = std::move(gate); }
+  /// Asked once for each line that would change a real cluster, whichever function hands it over. If the gate returns false, the line
+  /// is answered as cancelled.
+  using Gate = std::function<bool(const std::vector<Command>&)>;
+  void setGate(Gate gate) { gate_ = std::move(gate); }
 
   /// Takes news of the core at most so often.
   void setFrameMs(int ms) { frame_ms_ = ms; }
@@ -113,6 +117,12 @@ class HostBridge : public QObject {
   void listenTo(api::Host& source);
   /// Returns whether the snapshot changed.
   bool takeSnapshot();
+  /// The address that the command lines of Kafka's tools name.
+  std::string bootstrap() const;
+  /// Fails if `line` must not reach the host.
+  Status passGate(const std::vector<Command>& line);
+  /// Answers with `error` later, as the host would.
+  api::CommandId refuse(std::string command, Text error, QObject* context, Answer answer);
   void wake();
   void apply();
   void remember(api::CommandId id, QObject* context, Answer answer);
@@ -131,7 +141,8 @@ class HostBridge : public QObject {
   int frame_ms_;
   bool failed_ = false;
   QHash<quint64, Waiting> waiting_;
-  std::function<bool(const Command&)> gate_;
+  Gate gate_;
+  api::CommandId last_refusal_ = 0;  // Counts down from the largest id, because hosts count up from 1.
 };
 
 }  // namespace hw::ui

@@ -60,6 +60,9 @@ void ScenarioRunner::next() {
     return end(tr("%1: %n command(s) completed.", nullptr, count).arg(name_), true);
   }
   const api::LessonCommand& line = lines_[at_];
+  // The commands no longer say which cluster a line of Kafka's tools named.
+  if (const auto read = bridge_.host().read_line(line.text); !read.ok())
+    return end(QStringLiteral("%1:%2: %3").arg(name_).arg(line.line).arg(coreSaid(read.error().text)), false);
   const auto id = bridge_.run(line.commands, true, this, [this, run = run_](const api::CommandResult& result) {
     if (run != run_) return;
     const api::LessonCommand& done = lines_[at_];

@@ -7,12 +7,17 @@
 #include <QTextBlock>
 #include <QVBoxLayout>
 
+#include "core/base/secret_lines.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
+
+namespace {
+QString redactedLine(const QString& line) { return text::qs(redact_line(line.toStdString())); }
+}  // namespace
 
 ConsoleEdit::ConsoleEdit(QWidget* parent) : QLineEdit(parent) {
   setFont(Theme::instance().mono());
@@ -23,7 +28,8 @@ ConsoleEdit::ConsoleEdit(QWidget* parent) : QLineEdit(parent) {
   });
 }
 
-void ConsoleEdit::remember(const QString& line) {
+void ConsoleEdit::remember(const QString& typed) {
+  const QString line = redactedLine(typed);
   if (history_.isEmpty() || history_.last() != line) history_ << line;
   if (history_.size() > 500) history_.removeFirst();
   at_ = static_cast<int>(history_.size());
@@ -94,7 +100,7 @@ void ConsoleEdit::keyPressEvent(QKeyEvent* event) {
       const QString line = text().trimmed();
       if (line.isEmpty()) return;
       remember(line);
-      clear();
+      setText({});  // Unlike clear(), this also empties the undo history, which holds the line.
       emit entered(line);
       return;
     }
@@ -157,14 +163,14 @@ QTextCursor ConsolePanel::append(const QString& text, Tone tone, bool bold) {
 }
 
 void ConsolePanel::run(const QString& line) {
-  auto cursor = append(QStringLiteral("› ") + line, Tone::text, true);
+  auto cursor = append(QStringLiteral("› ") + redactedLine(line), Tone::text, true);
   const auto id = bridge_.submitLine(line, this, [this](const api::CommandResult& result) { answer(result); });
   pending_.insert(id, cursor);
   emit ranLine();
 }
 
 void ConsolePanel::echo(const QString& line, api::CommandId id) {
-  pending_.insert(id, append(QStringLiteral("› ") + line, Tone::text_dim));
+  pending_.insert(id, append(QStringLiteral("› ") + redactedLine(line), Tone::text_dim));
 }
 
 bool ConsolePanel::answer(const api::CommandResult& result) {

@@ -24,7 +24,7 @@ class ConsoleEdit : public QLineEdit {
   void setLanguage(std::function<QStringList(const QString& line)> words) { language_ = std::move(words); }
   /// The names of the cluster's things, which may stand behind any first word.
   void setWords(QStringList names) { names_ = std::move(names); }
-  void remember(const QString& line);
+  void remember(const QString& typed);
   const QStringList& history() const { return history_; }
   /// What could stand for the last word of `line`, in order.
   QStringList candidates(const QString& line) const;

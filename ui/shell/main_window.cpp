@@ -38,6 +38,7 @@
 #include "ui/shell/captions.h"
 #include "ui/shell/demonstration.h"
 #include "ui/shell/frames.h"
+#include "ui/shell/offsets_preview.h"
 #include "ui/shell/outcome_table.h"
 #include "ui/shell/panel_bar.h"
 #include "ui/shell/source_bar.h"
@@ -156,7 +157,7 @@ void MainWindow::connectAll() {
     if (loud != events.rend() && QAccessible::isActive()) canvas_->announce(text::title(*loud));
   });
 
-  bridge_.setGate([this](const Command& command) { return mayChange(command); });
+  bridge_.setGate([this](const std::vector<Command>& line) { return mayChange(line); });
   connect(source_->lockButton(), &QPushButton::clicked, files_, &Files::toggleLock);
   connect(source_->copyButton(), &QPushButton::clicked, files_, &Files::breakCopy);
   connect(source_->addressesButton(), &QPushButton::clicked, files_, [this] { files_->askAttach(settings_); });
@@ -264,17 +265,20 @@ void MainWindow::requestRecords() {
   bridge_.host().look_at_records(canvas_chooses ? canvas_records_ : panels_->records().wanted());
 }
 
-bool MainWindow::mayChange(const Command& command) {
+bool MainWindow::mayChange(const std::vector<Command>& line) {
+  const Command& command = line.front();
   const auto source = bridge_.current()->source;
   // What cannot be done is refused with its reason; there is nothing to ask. Nor where brokers were started to be broken.
   if (!api::is_elsewhere(source.get()) || api::can_do(source.get(), command) != api::WhyNot::possible) return true;
   QMessageBox box(QMessageBox::Warning, tr("Highwater"), tr("Change the real cluster %1?").arg(text::qs(source->name)), QMessageBox::NoButton, this);
-  const QString tool = bridge_.toolLine(command);
+  box.setTextFormat(Qt::PlainText);
+  const QString tool = bridge_.toolLines(line);
   box.setInformativeText(tool.isEmpty() ? text::qs(bridge_.host().text_of(command)) : tool);
   auto* yes = box.addButton(tr("Change"), QMessageBox::AcceptRole);
   auto* no = box.addButton(tr("Cancel"), QMessageBox::RejectRole);
   box.setDefaultButton(no);
   box.setEscapeButton(no);
+  if (const auto* reset = get_if<cmd::ResetOffsets>(&command)) addOffsetsPreview(box, *yes, bridge_, *reset);
   box.exec();
   return box.clickedButton() == yes;
 }

@@ -14,6 +14,7 @@
 #include <QPushButton>
 
 #include "ui/dialogs/attach_dialog.h"
+#include "ui/docks/console_panel.h"
 #include "ui/shell/source_bar.h"
 #include "ui/shell/top_bar.h"
 
@@ -37,6 +38,24 @@ class TestAttached : public QObject {
       if (dialog == nullptr || !dialog->isVisible()) return;
       look->deleteLater();
       answer(*dialog);
+    });
+    look->start(10);
+  }
+  void unlock() {
+    window_->panels().console().run(QStringLiteral("unlock shop"));
+    QTRY_VERIFY_WITH_TIMEOUT(now().source->unlocked, 60000);
+  }
+  /// Until `owner` is gone, clicks `button` in each confirmation as soon as it is enabled, and keeps what the confirmation showed.
+  void answerConfirmations(QObject& owner, const QString& button, QStringList& shown) {
+    auto* look = new QTimer(&owner);
+    connect(look, &QTimer::timeout, &owner, [this, button, &shown] {
+      auto* box = window_->findChild<QMessageBox*>();
+      if (box == nullptr || !box->isVisible()) return;
+      for (QAbstractButton* b : box->buttons()) {
+        if (b->text() != button || !b->isEnabled()) continue;
+        shown << box->informativeText() + QLatin1Char('\n') + box->detailedText();
+        return b->click();
+      }
     });
     look->start(10);
   }
@@ -132,6 +151,79 @@ class TestAttached : public QObject {
     QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), 60000);
     QVERIFY2(answer->ok, answer->error.english().c_str());
     QTRY_VERIFY_WITH_TIMEOUT(now().topics.size() == 1, 60000);
+  }
+
+  void everyRouteToAChangeAsksOnce() {
+    unlock();
+    QStringList shown, errors;
+    QObject owner;
+    answerConfirmations(owner, QStringLiteral("Cancel"), shown);
+    const auto keep = [&](const api::CommandResult& r) { errors << QString::fromStdString(r.error.english()); };
+    HostBridge& bridge = window_->bridge();
+    const Command change = cmd::TopicDelete{"zones"};
+    bridge.submit(change, &owner, keep);
+    bridge.ask(change, &owner, keep);
+    bridge.run({change}, false, &owner, keep);
+    bridge.submitLine(QStringLiteral("kafka-topics.sh --delete --topic zones"), &owner, keep);
+    QTRY_COMPARE_WITH_TIMEOUT(errors, QStringList(4, QStringLiteral("nothing was changed")), 60000);
+    QCOMPARE(shown.filter(QStringLiteral("--delete --topic zones")).size(), 4);
+
+    ConsolePanel& console = window_->panels().console();
+    console.run(QStringLiteral("set topic zones retention.ms=1000 segment.ms=2000"));
+    QCOMPARE(shown.size(), 5);
+    QVERIFY2(shown.last().contains(QStringLiteral("--add-config retention.ms=1000,segment.ms=2000")), qPrintable(shown.last()));
+    QTRY_VERIFY_WITH_TIMEOUT(console.output().contains(QStringLiteral("nothing was changed")), 60000);
+    console.run(QStringLiteral("kafka-topics.sh --bootstrap-server other.invalid:9092 --delete --topic zones"));
+    console.run(QStringLiteral("describe zones"));
+    QTRY_VERIFY_WITH_TIMEOUT(console.output().contains(QStringLiteral("Topic: zones")), 60000);
+    QTRY_VERIFY_WITH_TIMEOUT(console.output().contains(QStringLiteral("is not an address of the cluster shop")), 60000);
+    QCOMPARE(shown.size(), 5);
+  }
+
+  void aChangeRightAfterUnlockDoesNotSkipTheConfirmation() {
+    std::optional<api::CommandResult> answer;
+    window_->bridge().submitLine(QStringLiteral("unlock shop"));
+    window_->bridge().submitLine(QStringLiteral("topic delete zones"), window_.get(), [&](const api::CommandResult& r) { answer = r; });
+    QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), 60000);
+    QVERIFY(!answer->ok);
+  }
+
+  void theConfirmationOfAResetShowsTheNewOffsets() {
+    cluster_->submit_line("consumer start c group=g topic=orders auto.offset.reset=earliest");
+    QTRY_VERIFY_WITH_TIMEOUT(!now().groups.empty() && now().groups[0].state == "Stable", 60000);
+    cluster_->submit_line("consumer stop c");
+    QTRY_VERIFY_WITH_TIMEOUT(!now().groups.empty() && now().groups[0].state == "Empty", 60000);
+    unlock();
+    QStringList shown;
+    QObject owner;
+    answerConfirmations(owner, QStringLiteral("Change"), shown);
+    ConsolePanel& console = window_->panels().console();
+    console.run(QStringLiteral("reset-offsets g topic=orders to=0"));
+    QCOMPARE(shown.size(), 1);
+    QVERIFY2(shown[0].simplified().contains(QStringLiteral("--to-offset 0 --execute GROUP TOPIC PARTITION NEW-OFFSET g orders 0 0 g orders 1 0")), qPrintable(shown[0]));
+    QTRY_VERIFY_WITH_TIMEOUT(console.output().contains(QStringLiteral("NEW-OFFSET")), 60000);
+  }
+
+  void aSecretIsNeitherShownNorRemembered() {
+    unlock();
+    QStringList shown;
+    QObject owner;
+    answerConfirmations(owner, QStringLiteral("Change"), shown);
+    ConsolePanel& console = window_->panels().console();
+    QStringList results;
+    connect(&window_->bridge(), &HostBridge::result, &owner, [&](const api::CommandResult& r) {
+      if (r.command.starts_with("set ")) results << QString::fromStdString(r.command + r.output + r.error.english());
+    });
+    for (const char* line : {"set broker 1 ssl.keystore.password=MARKER", "set broker 1 ssl.keystore.password=two MARKER"}) {
+      console.edit()->setText(QString::fromLatin1(line));
+      QTest::keyClick(console.edit(), Qt::Key_Return);
+    }
+    QTRY_COMPARE_WITH_TIMEOUT(results.size(), 2, 60000);
+    QCOMPARE(shown.size(), 1);
+    console.edit()->undo();
+    QVERIFY(console.edit()->text().isEmpty());
+    for (const QString& text : shown + results + console.edit()->history() + QStringList{console.output()})
+      QVERIFY2(text.contains(QStringLiteral("[hidden]")) && !text.contains(QStringLiteral("MARKER")), qPrintable(text));
   }
 
   void aCopyOpensInAWindowOfItsOwn() {
