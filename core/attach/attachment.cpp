@@ -200,7 +200,7 @@ void Attachment::fill_time(api::Snapshot& out) const {
 
 void Attachment::answer(api::CommandId id, std::string text, const scenario::Answer& given) {
   const api::Moment moment{cluster_, BranchId{0}, shown_.value_or(watcher_->now()), inputs_};
-  mailbox_.add_result({id, given.ok, std::move(text), given.output, given.ok ? Text() : given.error.text, given.why, given.found, given.imported, moment});
+  mailbox_.add_result({id, given.ok, std::move(text), given.output, given.ok ? Text() : given.error.text, given.why, given.found, given.imported, moment, given.remark});
 }
 
 /// The one place that answers a line, whoever gave it.
@@ -282,7 +282,15 @@ awaitable<scenario::Answer> Attachment::answer_question(Command question) {
   if (offsets != nullptr || log != nullptr) watcher_->ask_for(offsets != nullptr ? offsets->topic : log->partition.topic);
   // Whoever runs the brokers asks what has come of the command before; and of a large cluster not all numbers are known.
   if ((options_.hands || offsets != nullptr || log != nullptr) && !shown_) co_await watcher_->look_anew();
-  co_return attach::answer(question, shown_ ? course_.at(*shown_) : course_.seen(), course_, watcher_->numbers());
+  Status groups = Done{};
+  if (holds_alternative<cmd::Groups>(question) && !shown_) groups = co_await watcher_->refresh_groups();
+  scenario::Answer out = attach::answer(question, shown_ ? course_.at(*shown_) : course_.seen(), course_, watcher_->numbers());
+  if (groups.ok()) co_return out;
+  // "Not found" and an empty list are no answers while a coordinator is missing.
+  const Text warning = Text::of("console.attach.groups_incomplete"_msg, groups.error().text);
+  if (!out.ok || out.output.empty()) co_return scenario::refusal(question, {groups.error().code, warning});
+  out.output += "\n" + warning;
+  co_return out;
 }
 
 bool Attachment::by_hand(const Command& command) const { return options_.hands && api::is_by_hand(command); }

@@ -15,9 +15,9 @@ using remote::SeenTopic;
 
 constexpr std::int32_t kPartitionsMost = 200000;
 
-TopicIs head_of(const SeenTopic& t) { return {t.name, t.id, t.internal, t.settings, static_cast<std::int32_t>(t.partitions.size())}; }
+TopicIs head_of(const SeenTopic& t) { return {t.name, t.id, t.internal, t.settings, static_cast<std::int32_t>(t.partitions.size()), t.settings_known}; }
 bool same_head(const SeenTopic& a, const SeenTopic& b) {
-  return a.id == b.id && a.internal == b.internal && a.settings == b.settings && a.partitions.size() == b.partitions.size();
+  return a.id == b.id && a.internal == b.internal && a.settings == b.settings && a.settings_known == b.settings_known && a.partitions.size() == b.partitions.size();
 }
 
 Json ids(const std::vector<BrokerId>& list) {
@@ -47,6 +47,7 @@ struct Writer {
     out["partitions"] = c.partitions;
     out["settings"] = c.settings;
     if (c.internal) out["internal"] = true;
+    if (!c.settings_known) out["settings_known"] = false;
   }
   void operator()(const TopicGone& c) const { out["deleted"] = c.name; }
   void operator()(const PartitionIs& c) const {
@@ -74,7 +75,7 @@ Change read_change(const Json& j) {
     return PartitionIs{j.at("of"), j.at("n"),
                        {BrokerId{j.at("leader").get<std::int32_t>()}, LeaderEpoch{j.at("epoch").get<std::int32_t>()}, ids(j, "replicas"), ids(j, "isr"), ids(j, "elr"),
                         ids(j, "last_elr"), ids(j, "adding"), ids(j, "removing")}};
-  if (j.contains("topic")) return TopicIs{j.at("topic"), j.at("id"), j.value("internal", false), j.at("settings"), j.at("partitions")};
+  if (j.contains("topic")) return TopicIs{j.at("topic"), j.at("id"), j.value("internal", false), j.at("settings"), j.at("partitions"), j.value("settings_known", true)};
   if (j.contains("deleted")) return TopicGone{j.at("deleted")};
   if (j.contains("broker")) {
     const Result<remote::Address> told = remote::read_address(j.at("at"));
@@ -143,6 +144,7 @@ void replay(std::span<const Change> changes, Seen& seen) {
       topic.id = head->id;
       topic.internal = head->internal;
       topic.settings = head->settings;
+      topic.settings_known = head->settings_known;
       topic.partitions.resize(static_cast<std::size_t>(std::clamp(head->partitions, 0, kPartitionsMost)));
       place = std::make_shared<const SeenTopic>(std::move(topic));
     }

@@ -26,6 +26,7 @@ struct TopicIs {
   bool internal = false;
   std::map<std::string, std::string> settings;
   std::int32_t partitions = 0;
+  bool settings_known = true;  // The history file stores only `false`, so files from earlier versions read as `true`.
 };
 struct TopicGone {
   std::string name;

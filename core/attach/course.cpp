@@ -186,6 +186,8 @@ void Course::tell(Time at, Duration between, const Change& change) {
     if (old == seen_.topics.end()) return;
     if (static_cast<std::size_t>(topic->partitions) != old->second->partitions.size())
       say(e, EventKind::topic_changed, EventTone::notice, "attach.topic.partition_count_changed"_msg, {topic->name, std::to_string(topic->partitions)});
+    // Settings that were only fetched late have not changed.
+    if (!topic->settings_known || !old->second->settings_known) return;
     if (topic->settings != old->second->settings) say(e, EventKind::config_changed, EventTone::notice, "attach.topic.config_changed"_msg, {topic->name});
   } else if (const auto* gone = get_if<TopicGone>(&change)) {
     e.partition.topic = index_of(gone->name);

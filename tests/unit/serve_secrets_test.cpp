@@ -7,6 +7,7 @@
 #include <sstream>
 #include <thread>
 
+#include "core/protocol/generated/configs.h"
 #include "core/remote/client.h"
 #include "core/remote/properties.h"
 #include "core/scenario/run/play.h"
@@ -99,6 +100,20 @@ TEST_F(ServeWithLogin, OnlyThePrivateClientPropertiesHoldThePassword) {
   boost::asio::ip::tcp::iostream metrics("127.0.0.1", std::to_string(std::stoi(ready.substr(port))));
   metrics << "GET /metrics HTTP/1.0\r\n\r\n" << std::flush;
   EXPECT_THAT(std::string(std::istreambuf_iterator<char>(metrics), {}), has_no_marker_but("kafka_"));
+}
+
+TEST_F(ServeWithLogin, APasswordThatAClientSetsIsNotShown) {
+  protocol::IncrementalAlterConfigsRequest request;
+  auto& resource = request.resources.emplace_back();
+  resource.resource_type = 4;  // BROKER
+  resource.resource_name = "1";
+  auto& config = resource.configs.emplace_back();
+  config.name = "listener.name.a.ssl.key.password";
+  config.value = "MARKER";
+  ASSERT_EQ(connect("MARKER").value().ask<protocol::IncrementalAlterConfigsResponse>(request).value().responses.at(0).error_code,
+            0);
+  EXPECT_THAT(control("events"), has_no_marker_but("ssl.key.password"));
+  EXPECT_THAT(control("configs broker 1"), has_no_marker_but("ssl.key.password"));
 }
 
 }  // namespace serve_secrets_test

@@ -159,6 +159,7 @@ void MainWindow::connectAll() {
 
   bridge_.setGate([this](const std::vector<Command>& line) { return mayChange(line); });
   connect(source_->lockButton(), &QPushButton::clicked, files_, &Files::toggleLock);
+  connect(source_->cancelSearchButton(), &QPushButton::clicked, this, [this] { bridge_.ownHost().cancel_search(); });
   connect(source_->copyButton(), &QPushButton::clicked, files_, &Files::breakCopy);
   connect(source_->addressesButton(), &QPushButton::clicked, files_, [this] { files_->askAttach(settings_); });
   connect(canvas_, &ClusterCanvas::commandRequested, this, &MainWindow::run);

@@ -7,6 +7,7 @@
 #include "core/api/settings.h"
 #include "core/base/iso_duration.h"
 #include "core/base/pattern.h"
+#include "core/base/secrets.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
 #include "core/cluster/replica/replica.h"
@@ -71,7 +72,7 @@ EventSeq tell_changes(World& world, Event e, const SettingChanges& changes, cons
   e.kind = EventKind::config_changed;
   for (const auto& [key, value] : changes) {
     e.title = value ? "{0}: {1} = {2}"_msg : "config.reset_to_default"_msg;
-    e.args = {who, key, value.value_or("")};
+    e.args = {who, key, value && is_secret_key(key) ? std::string(kHiddenValue) : value.value_or("")};
     last = report(world, e);
   }
   return last;

@@ -166,7 +166,11 @@ std::string faults_text(const World& world, const Broker& broker) {
 
 }  // namespace
 
-std::string format_moment(Time time) { return fmt::format("{}.{:03}s", time.us / 1000000, time.us / 1000 % 1000); }
+std::string format_moment(Time time) {
+  // A real cluster has records from before it was attached.
+  const std::int64_t ms = time.us / 1000, magnitude = ms < 0 ? -ms : ms;
+  return fmt::format("{}{}.{:03}s", ms < 0 ? "-" : "", magnitude / 1000, magnitude % 1000);
+}
 
 std::string node_name(const World& world, NodeId id) {
   const auto at = static_cast<std::size_t>(id.id);

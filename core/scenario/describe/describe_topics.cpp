@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "core/api/answers.h"
+#include "core/base/secrets.h"
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/world/controllers.h"
@@ -104,8 +105,9 @@ Error unknown_topic(const std::string& name) {
 
 void append_config(std::string& out, const std::string& key, const std::string& value, const std::vector<std::string>& sources) {
   std::string from;
-  for (const std::string& source : sources) from += (from.empty() ? "" : ", ") + source;
-  out += fmt::format("  {}={} sensitive=false synonyms={{{}}}\n", key, value, from);
+  const bool secret = is_secret_key(key);
+  for (const std::string& source : sources) from += (from.empty() ? "" : ", ") + (secret ? source.substr(0, source.find('=')) + "=null" : source);
+  out += fmt::format("  {}={} sensitive={} synonyms={{{}}}\n", key, secret ? "null" : value, secret, from);
 }
 
 void append_topic_configs(const World& world, const Topic& topic, std::string& out) {

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/secrets.h"
 #include "core/scenario/describe/describe.h"
 #include "core/scenario/words/command_text.h"
 
@@ -47,7 +48,7 @@ std::string exception_class(ErrorCode code) {
 
 /// The arguments of kafka-configs without the server's address.
 std::string config_arguments(const Command& command) {
-  const std::string line = tool_line(command);
+  const std::string line = redact_secrets(tool_line(command));
   const std::size_t at = line.find(" --alter");
   return at == std::string::npos ? line : line.substr(at + 1);
 }
