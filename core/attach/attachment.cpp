@@ -242,6 +242,10 @@ awaitable<scenario::Answer> Attachment::answer_to(ConsoleLine line) {
     const Result<std::string> said = co_await preview_offsets(*watcher_, *preview);
     co_return in_words(command, said);
   }
+  for (const Command& one : line.commands) {
+    const Status allowed = options_.hands ? options_.hands->allows(one) : Status(Done{});
+    if (!allowed.ok()) co_return scenario::refusal(without_secrets(one), allowed.error());
+  }
   if (scenario::is_question(command) && !by_hand(command)) co_return co_await answer_question(command);
   const std::shared_ptr<const api::SourceView> from = source();
   const api::WhyNot why = api::can_do(from.get(), command);

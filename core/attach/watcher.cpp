@@ -40,7 +40,10 @@ Watcher::Watcher(asio::io_context& loop, WatchOptions options, Course& course)
     : loop_(loop), options_(std::move(options)), course_(course),
       began_unix_us_(std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::system_clock::now().time_since_epoch()).count()), next_(course.seen()) {
   for (const remote::Address& a : options_.bootstrap) source_.bootstrap += (source_.bootstrap.empty() ? "" : ",") + shown(a);
-  if (options_.security) source_.login = options_.security->shown();
+  if (!options_.security) return;
+  source_.login = options_.security->shown();
+  source_.untold = options_.security->warnings;
+  for (const Text& warning : source_.untold) untold_[warning.english()] = warning;
 }
 
 void Watcher::start() {

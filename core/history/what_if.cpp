@@ -264,7 +264,8 @@ void WhatIf::count_partition(const World& base, std::size_t i, std::int64_t& eve
   const bool offline = p.now().leader.v < 0 || is_victim(found_, *world.broker(p.now().leader));  // Without a controller, a dead broker stays the leader.
   if (world.meta.topic(p.tp.topic).internal) r.result.internal_offline += offline && base.meta.partition(slot).now().leader.v >= 0;
   if (was.leader.v < 0) return;
-  if (!offline && was.end.v == 0 && p.unclean_elections > was.unclean_elections) r.possible_loss.push_back(world.meta.name_of(p.tp));
+  const bool holds_no_records = was.end.v == 0 || was.end.v == INT64_MAX;  // The latter stands for a log that does not exist yet.
+  if (!offline && holds_no_records && p.unclean_elections > was.unclean_elections) r.possible_loss.push_back(world.meta.name_of(p.tp));
   IfDiedPartition out;
   out.partition = p.tp;
   out.offline = offline;

@@ -48,10 +48,15 @@ Status read_cluster(const std::string& bootstrap, const std::string& config, Fou
   const Result<std::vector<remote::Address>> addresses = remote::read_addresses(bootstrap);
   if (!addresses.ok()) return addresses.error();
   Result<remote::Client> client = remote::Client::connect(addresses.value(), {.security = security});
-  if (!client.ok()) return client.error();
+  // A setting without effect is a likely cause of a failure.
+  const auto failed = [&](const Error& error) {
+    return !security || security->warnings.empty() ? error : Error{error.code, hw::Text::of("{0}; {1}"_msg, error.text, security->warnings.front())};
+  };
+  if (!client.ok()) return failed(client.error());
+  for (const hw::Text& warning : security ? security->warnings : Texts()) found.remarks.push_back({Remark::Kind::warning, {config, 0}, warning});
   remote::Connection& broker = client.value().connection();
   remote::Seen seen;
-  if (const Status fine = client.value().wait(see_cluster(broker, std::nullopt, seen)); !fine.ok()) return fine;
+  if (const Status fine = client.value().wait(see_cluster(broker, std::nullopt, seen)); !fine.ok()) return failed(fine.error());
   const std::string source = shown(client.value().address());
   const auto missing = [&](TextId what, const Status& asked) {
     if (asked.ok()) return;

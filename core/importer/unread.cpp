@@ -75,6 +75,8 @@ void report_unread(const Text& text, bool recognized, Found& found) {
     if (text.taken[i]) continue;
     const std::string line(trimmed(text.lines[i]));
     const bool may_be_shown = ignored < kUnreadLinesShown;
+    // The line that names a secret may be one that a reader took.
+    if (may_be_shown && i > 0 && text.taken[i - 1]) filter.shown_line(text.lines[i - 1]);
     const std::string visible = may_be_shown ? filter.shown_line(text.lines[i]) : "...";
     if (is_decoration(line)) continue;
     has_log_lines = has_log_lines || is_log_line(line);

@@ -217,6 +217,10 @@
         <translation>副本</translation>
     </message>
     <message>
+        <source>risk</source>
+        <translation>风险</translation>
+    </message>
+    <message>
         <source>session timeout</source>
         <translation>会话超时</translation>
     </message>
@@ -438,6 +442,13 @@
     <message>
         <source>seconds without writes, up to %1</source>
         <translation>无法写入的秒数，最多 %1</translation>
+    </message>
+</context>
+<context>
+    <name>ConsumerLag</name>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -1361,6 +1372,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>offline</source>
         <translation>离线</translation>
+    </message>
+    <message>
+        <source>possible data loss</source>
+        <translation>可能丢失数据</translation>
     </message>
     <message>
         <source>under min ISR</source>
@@ -2675,8 +2690,16 @@ Type its name to continue: %1</source>
         <translation>生产者，写入 %1</translation>
     </message>
     <message>
+        <source>Reads all topics, newest records first</source>
+        <translation>读取所有主题，从最新的消息开始</translation>
+    </message>
+    <message>
         <source>Record %1 of %2</source>
         <translation>%2 的消息 %1</translation>
+    </message>
+    <message>
+        <source>Search records for &quot;%1&quot;</source>
+        <translation>在消息中搜索“%1”</translation>
     </message>
     <message numerus="yes">
         <source>Topic, %n partition(s)</source>
@@ -2891,6 +2914,10 @@ Type its name to continue: %1</source>
     <message>
         <source>now</source>
         <translation>现在</translation>
+    </message>
+    <message>
+        <source>possible</source>
+        <translation>可能</translation>
     </message>
     <message>
         <source>rack %1</source>
@@ -3627,6 +3654,14 @@ Type its name to continue: %1</source>
         <translation>打开(&amp;O)</translation>
     </message>
     <message>
+        <source>&amp;Token command:</source>
+        <translation>令牌命令(&amp;T)：</translation>
+    </message>
+    <message>
+        <source>A shell command, such as a signer for Amazon MSK IAM. It is not saved with the recent clusters.</source>
+        <translation>Shell 命令，例如 Amazon MSK IAM 的签名程序。它不会随最近使用的集群一起保存。</translation>
+    </message>
+    <message>
         <source>Address &amp;mapping:</source>
         <translation>地址映射(&amp;M)：</translation>
     </message>
@@ -3649,6 +3684,10 @@ Type its name to continue: %1</source>
     <message>
         <source>For tunnels: maps a broker&apos;s advertised address to an address that is reachable from this computer</source>
         <translation>用于隧道：将 broker 公布的地址映射到本机可访问的地址</translation>
+    </message>
+    <message>
+        <source>Optional: prints a token for SASL OAUTHBEARER</source>
+        <translation>可选：输出 SASL OAUTHBEARER 的令牌</translation>
     </message>
     <message>
         <source>Properties (*.properties);;All files (*)</source>
@@ -5303,6 +5342,10 @@ Type its name to continue: %1</source>
         <translation>控制器 %1</translation>
     </message>
     <message>
+        <source>controller quorum lost</source>
+        <translation>控制器仲裁失效</translation>
+    </message>
+    <message>
         <source>controller → %1</source>
         <translation>控制器 → %1</translation>
     </message>
@@ -5455,6 +5498,10 @@ Type its name to continue: %1</source>
         <translation>仍在 ISR 中，尚未隔离</translation>
     </message>
     <message>
+        <source>internal topic offline</source>
+        <translation>内部主题离线</translation>
+    </message>
+    <message>
         <source>jitter %1 </source>
         <translation>抖动 %1 </translation>
     </message>
@@ -5469,6 +5516,10 @@ Type its name to continue: %1</source>
     <message>
         <source>killed</source>
         <translation>被强制终止</translation>
+    </message>
+    <message>
+        <source>lag unknown</source>
+        <translation>滞后量未知</translation>
     </message>
     <message>
         <source>lagging</source>
@@ -5685,6 +5736,10 @@ Type its name to continue: %1</source>
     <message>
         <source>paused</source>
         <translation>已挂起</translation>
+    </message>
+    <message>
+        <source>possible data loss</source>
+        <translation>可能丢失数据</translation>
     </message>
     <message>
         <source>producer</source>
@@ -6886,6 +6941,10 @@ Type its name to continue: %1</source>
         <translation>建议</translation>
     </message>
     <message>
+        <source>Assumption</source>
+        <translation>假设</translation>
+    </message>
+    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -6950,16 +7009,23 @@ Type its name to continue: %1</source>
         <translation>或查询运行中的集群(&amp;C)：</translation>
     </message>
     <message>
+        <source>Part of the input is damaged or was not read. What-if results may miss a failure.</source>
+        <translation>部分输入已损坏或未能读取。假设分析的结果可能遗漏故障。</translation>
+    </message>
+    <message>
         <source>Paste the output or contents of one of these, or drop a file here:
 kafka-topics --describe, kcat -L, kafka-reassign-partitions --generate,
-kafka-consumer-groups --describe, server.properties, KafkaTopic</source>
-        <translation>粘贴下列任一项的输出或内容，或把文件拖放到这里：
-kafka-topics --describe、kcat -L、kafka-reassign-partitions --generate、
-kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
+kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, Strimzi</source>
+        <translation>粘贴 kafka-topics --describe 或 kcat 的输出，模拟失去一个 broker 的影响
+kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, Strimzi</translation>
     </message>
     <message>
         <source>Plan</source>
         <translation>计划</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
     </message>
     <message>
         <source>Querying %1…</source>
@@ -6970,8 +7036,8 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>读取集群的元数据和设置，不使用 SASL 认证。不会修改集群。</translation>
     </message>
     <message>
-        <source>Strip t&amp;railing comments and spaces from broker.rack</source>
-        <translation>去除 broker.rack 末尾的注释和空格(&amp;R)</translation>
+        <source>Strip t&amp;railing comments from broker.rack</source>
+        <translation>去除 broker.rack 末尾的注释(&amp;R)</translation>
     </message>
     <message>
         <source>The inputs conflict. S&amp;ource to use:</source>
@@ -7452,6 +7518,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Change the real cluster %1?</source>
         <translation>要更改真实集群 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Fetching offsets…</source>
+        <translation>正在获取位移…</translation>
     </message>
     <message>
         <source>Highwater</source>
@@ -8430,6 +8500,21 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     </message>
 </context>
 <context>
+    <name>hw::ui::SearchStatus</name>
+    <message>
+        <source>Cancel search</source>
+        <translation>取消搜索</translation>
+    </message>
+    <message>
+        <source>Searching: %1 of up to %2 records, %3 of %4 partitions complete</source>
+        <translation>正在搜索：已搜索 %1 条消息（最多 %2 条），%4 个分区中已完成 %3 个</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::SettingsEdit</name>
     <message>
         <source>Find a setting</source>
@@ -8569,6 +8654,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>connecting…</source>
         <translation>连接中…</translation>
+    </message>
+    <message>
+        <source>next attempt in %1 s</source>
+        <translation>%1 秒后重试</translation>
     </message>
     <message>
         <source>read-only</source>
@@ -9006,6 +9095,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Failure impact</source>
         <translation>故障影响</translation>
+    </message>
+    <message>
+        <source>Losing %1: %2</source>
+        <translation>失去 %1：%2</translation>
     </message>
     <message>
         <source>No partitions affected by losing %1</source>

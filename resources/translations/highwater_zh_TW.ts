@@ -217,6 +217,10 @@
         <translation>副本</translation>
     </message>
     <message>
+        <source>risk</source>
+        <translation>風險</translation>
+    </message>
+    <message>
         <source>session timeout</source>
         <translation>工作階段逾時</translation>
     </message>
@@ -438,6 +442,13 @@
     <message>
         <source>seconds without writes, up to %1</source>
         <translation>無法寫入的秒數，最多 %1</translation>
+    </message>
+</context>
+<context>
+    <name>ConsumerLag</name>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -1361,6 +1372,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>offline</source>
         <translation>離線</translation>
+    </message>
+    <message>
+        <source>possible data loss</source>
+        <translation>可能遺失資料</translation>
     </message>
     <message>
         <source>under min ISR</source>
@@ -2675,8 +2690,16 @@ Type its name to continue: %1</source>
         <translation>生產者，寫入 %1</translation>
     </message>
     <message>
+        <source>Reads all topics, newest records first</source>
+        <translation>讀取所有主題，從最新的訊息開始</translation>
+    </message>
+    <message>
         <source>Record %1 of %2</source>
         <translation>%2 的訊息 %1</translation>
+    </message>
+    <message>
+        <source>Search records for &quot;%1&quot;</source>
+        <translation>在訊息中搜尋「%1」</translation>
     </message>
     <message numerus="yes">
         <source>Topic, %n partition(s)</source>
@@ -2891,6 +2914,10 @@ Type its name to continue: %1</source>
     <message>
         <source>now</source>
         <translation>現在</translation>
+    </message>
+    <message>
+        <source>possible</source>
+        <translation>可能</translation>
     </message>
     <message>
         <source>rack %1</source>
@@ -3627,6 +3654,14 @@ Type its name to continue: %1</source>
         <translation>開啟(&amp;O)</translation>
     </message>
     <message>
+        <source>&amp;Token command:</source>
+        <translation>權杖命令(&amp;T)：</translation>
+    </message>
+    <message>
+        <source>A shell command, such as a signer for Amazon MSK IAM. It is not saved with the recent clusters.</source>
+        <translation>Shell 命令，例如 Amazon MSK IAM 的簽署程式。它不會隨最近使用的叢集一起儲存。</translation>
+    </message>
+    <message>
         <source>Address &amp;mapping:</source>
         <translation>位址對應(&amp;M)：</translation>
     </message>
@@ -3649,6 +3684,10 @@ Type its name to continue: %1</source>
     <message>
         <source>For tunnels: maps a broker&apos;s advertised address to an address that is reachable from this computer</source>
         <translation>用於通道：將 broker 公告的位址對應到這台電腦可連線的位址</translation>
+    </message>
+    <message>
+        <source>Optional: prints a token for SASL OAUTHBEARER</source>
+        <translation>選填：輸出 SASL OAUTHBEARER 的權杖</translation>
     </message>
     <message>
         <source>Properties (*.properties);;All files (*)</source>
@@ -5303,6 +5342,10 @@ Type its name to continue: %1</source>
         <translation>控制器 %1</translation>
     </message>
     <message>
+        <source>controller quorum lost</source>
+        <translation>控制器仲裁失效</translation>
+    </message>
+    <message>
         <source>controller → %1</source>
         <translation>控制器 → %1</translation>
     </message>
@@ -5455,6 +5498,10 @@ Type its name to continue: %1</source>
         <translation>仍在 ISR 中，尚未隔離</translation>
     </message>
     <message>
+        <source>internal topic offline</source>
+        <translation>內部主題離線</translation>
+    </message>
+    <message>
         <source>jitter %1 </source>
         <translation>抖動 %1 </translation>
     </message>
@@ -5469,6 +5516,10 @@ Type its name to continue: %1</source>
     <message>
         <source>killed</source>
         <translation>被強制終止</translation>
+    </message>
+    <message>
+        <source>lag unknown</source>
+        <translation>落後量未知</translation>
     </message>
     <message>
         <source>lagging</source>
@@ -5685,6 +5736,10 @@ Type its name to continue: %1</source>
     <message>
         <source>paused</source>
         <translation>已凍住</translation>
+    </message>
+    <message>
+        <source>possible data loss</source>
+        <translation>可能遺失資料</translation>
     </message>
     <message>
         <source>producer</source>
@@ -6886,6 +6941,10 @@ Type its name to continue: %1</source>
         <translation>建議</translation>
     </message>
     <message>
+        <source>Assumption</source>
+        <translation>假設</translation>
+    </message>
+    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -6950,16 +7009,23 @@ Type its name to continue: %1</source>
         <translation>或查詢執行中的叢集(&amp;C)：</translation>
     </message>
     <message>
+        <source>Part of the input is damaged or was not read. What-if results may miss a failure.</source>
+        <translation>部分輸入已損毀或未能讀取。假設分析的結果可能遺漏故障。</translation>
+    </message>
+    <message>
         <source>Paste the output or contents of one of these, or drop a file here:
 kafka-topics --describe, kcat -L, kafka-reassign-partitions --generate,
-kafka-consumer-groups --describe, server.properties, KafkaTopic</source>
-        <translation>貼上下列任一項的輸出或內容，或把檔案拖放到這裡：
-kafka-topics --describe、kcat -L、kafka-reassign-partitions --generate、
-kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
+kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, Strimzi</source>
+        <translation>貼上 kafka-topics --describe 或 kcat 的輸出，模擬失去一個 broker 的影響
+kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, Strimzi</translation>
     </message>
     <message>
         <source>Plan</source>
         <translation>計畫</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>問題</translation>
     </message>
     <message>
         <source>Querying %1…</source>
@@ -6970,8 +7036,8 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
         <translation>讀取叢集的中繼資料和設定，不使用 SASL 驗證。不會修改叢集。</translation>
     </message>
     <message>
-        <source>Strip t&amp;railing comments and spaces from broker.rack</source>
-        <translation>移除 broker.rack 結尾的註解和空白(&amp;R)</translation>
+        <source>Strip t&amp;railing comments from broker.rack</source>
+        <translation>移除 broker.rack 結尾的註解(&amp;R)</translation>
     </message>
     <message>
         <source>The inputs conflict. S&amp;ource to use:</source>
@@ -7452,6 +7518,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Change the real cluster %1?</source>
         <translation>要變更真實叢集 %1 嗎？</translation>
+    </message>
+    <message>
+        <source>Fetching offsets…</source>
+        <translation>正在取得位移…</translation>
     </message>
     <message>
         <source>Highwater</source>
@@ -8430,6 +8500,21 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     </message>
 </context>
 <context>
+    <name>hw::ui::SearchStatus</name>
+    <message>
+        <source>Cancel search</source>
+        <translation>取消搜尋</translation>
+    </message>
+    <message>
+        <source>Searching: %1 of up to %2 records, %3 of %4 partitions complete</source>
+        <translation>搜尋中：已搜尋 %1 筆訊息（最多 %2 筆），%4 個分割區中已完成 %3 個</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>搜尋中…</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::SettingsEdit</name>
     <message>
         <source>Find a setting</source>
@@ -8569,6 +8654,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>connecting…</source>
         <translation>連線中…</translation>
+    </message>
+    <message>
+        <source>next attempt in %1 s</source>
+        <translation>%1 秒後重試</translation>
     </message>
     <message>
         <source>read-only</source>
@@ -9006,6 +9095,10 @@ kafka-consumer-groups --describe、server.properties、KafkaTopic</translation>
     <message>
         <source>Failure impact</source>
         <translation>故障影響</translation>
+    </message>
+    <message>
+        <source>Losing %1: %2</source>
+        <translation>失去 %1：%2</translation>
     </message>
     <message>
         <source>No partitions affected by losing %1</source>

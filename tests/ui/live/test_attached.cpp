@@ -249,11 +249,12 @@ class TestAttached : public QObject {
     });
     whenAsked<AttachDialog>([](AttachDialog& dialog) {
       dialog.findChild<QComboBox*>()->setEditText(QStringLiteral(" gate:9092 "));
+      dialog.findChild<QLineEdit*>(QStringLiteral("token_command"))->setText(QStringLiteral("signer --region x"));
       for (QPushButton* b : dialog.findChildren<QPushButton*>())
         if (b->text() == QStringLiteral("&Open")) return b->click();
     });
     action("file.attach")->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(started, (QStringList{QStringLiteral("attach"), QStringLiteral("gate:9092")}), 60000);
+    QTRY_COMPARE_WITH_TIMEOUT(started, (QStringList{QStringLiteral("attach"), QStringLiteral("gate:9092"), QStringLiteral("--token-command"), QStringLiteral("signer --region x")}), 60000);
   }
 
   void brokersThatAreNotWhereTheySayAreAskedAbout() {
