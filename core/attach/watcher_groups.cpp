@@ -154,14 +154,20 @@ void Watcher::update_lag() {
 
 boost::asio::awaitable<Status> Watcher::refresh_groups() {
   const Clock::time_point began = Clock::now();
-  const auto is_pending = [&](const Follower& follower) { return follower.metadata.alive && follower.groups_completed < began; };
-  const auto is_awaited = [&](const auto& entry) { return is_pending(*entry.second) && !entry.second->failing; };
+  // A named type, because the frame of this coroutine has linkage and a lambda's type has none.
+  const std::function<bool(const Follower&)> is_pending = [&](const Follower& follower) {
+    return follower.metadata.alive && follower.groups_completed < began;
+  };
   for (const auto& [id, follower] : followers_) {
     follower->groups = {};
     if (is_pending(*follower) && !follower->failing) follower->timer.cancel();
   }
-  while (Clock::now() - began < kGroupRefreshTimeout && std::any_of(followers_.begin(), followers_.end(), is_awaited))
+  while (Clock::now() - began < kGroupRefreshTimeout) {
+    bool awaited = false;
+    for (const auto& [id, follower] : followers_) awaited = awaited || (is_pending(*follower) && !follower->failing);
+    if (!awaited) break;
     co_await remote::pause(millis(10));
+  }
   update_lag();
   if (followers_.empty()) co_return Error{ErrorCode::NETWORK_EXCEPTION, "attach.omitted.no_response"_msg};
   Omissions omitted;

@@ -56,13 +56,14 @@ bool is_secret_key(std::string_view key) {
   std::replace_if(
       name.begin(), name.end(), [](char c) { return c == '_' || c == '-'; }, '.');
   static constexpr std::array<std::string_view, 15> kEndings = {
-      "password",     "passwords", "passwd",      "passphrase", "secret",  "secret.key", "jaas.config",
-      "keystore.key", "key.pem",   "private.key", "access.key", "api.key", "user.info",  "token", "master.key"};
+      "password", "passwords",   "passwd",     "passphrase", "secret",    "secret.key", "jaas.config", "keystore.key",
+      "key.pem",  "private.key", "access.key", "api.key",    "user.info", "token",      "master.key"};
   return std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) { return name.ends_with(ending); });
 }
 
-std::string redact_secrets(std::string_view raw) {
-  const std::string text = without_private_keys(raw);
+std::string redact_secrets(std::string_view text) {
+  const std::string without_keys = without_private_keys(text);
+  text = without_keys;
   std::string out;
   std::size_t copied = 0;
   for (std::size_t sign = text.find_first_of("=:"); sign != std::string::npos;
@@ -71,9 +72,10 @@ std::string redact_secrets(std::string_view raw) {
     while (key_end > copied && (text[key_end - 1] == ' ' || text[key_end - 1] == '"' || text[key_end - 1] == '\'')) --key_end;
     std::size_t key_begin = key_end;
     while (key_begin > copied && is_setting_key_character(text[key_begin - 1])) --key_begin;
-    const std::string_view key = std::string_view(text).substr(key_begin, key_end - key_begin);
+    const std::string_view key = text.substr(key_begin, key_end - key_begin);
     // PlainLoginModule lists the passwords of a broker's users as user_NAME="password".
-    if (!is_secret_key(key) && !(key.starts_with("user_") && text[sign] == '=')) continue;
+    const bool is_user_password = key.starts_with("user_") && text[sign] == '=';
+    if (!is_secret_key(key) && !is_user_password) continue;
     const std::size_t value = text.find_first_not_of(" \t", sign + 1);
     if (value == std::string::npos || text[value] == '\n') continue;
     // A value may contain blanks if it is a JAAS entry, if quotes enclose the whole pair, or if it has a line of its own as in a

@@ -74,23 +74,33 @@ void check_min_isr_in_force(const NodeSettings& files, const TopicEvidence& evid
   }
 }
 
+/// Merges what one account says of single brokers. Returns whether that includes min.insync.replicas.
+bool merge_broker_settings(const Account& account, NodeSettings& nodes, Layout& layout) {
+  bool has_min_isr = false;
+  for (const BrokerAccount& broker : account.brokers) {
+    if (!broker.settings.empty()) merge_settings(broker.settings, broker.line, nodes[broker.id], layout);
+    has_min_isr = has_min_isr || broker.settings.contains(setting::kMinIsr);
+  }
+  return has_min_isr;
+}
+
 }  // namespace
 
 void join_broker_settings(const std::vector<const Account*>& accounts, const TopicEvidence& evidence, Layout& layout) {
   NodeSettings nodes;
   cmd::Settings shared;
+  for (const Account* account : accounts) {
+    if (account->format == Format::kafka_configs) continue;
+    merge_settings(account->defaults, account->line, shared, layout);
+    merge_broker_settings(*account, nodes, layout);
+  }
+  // kafka-configs shows what is in force, so it comes after the files.
   cmd::Settings dynamic_defaults;
   bool min_isr_reported = false;
-  // kafka-configs shows what is in force, so it comes after the files.
-  for (const bool in_force : {false, true}) {
-    for (const Account* account : accounts) {
-      if ((account->format == Format::kafka_configs) != in_force) continue;
-      merge_settings(account->defaults, account->line, in_force ? dynamic_defaults : shared, layout);
-      for (const BrokerAccount& broker : account->brokers) {
-        if (!broker.settings.empty()) merge_settings(broker.settings, broker.line, nodes[broker.id], layout);
-        min_isr_reported = min_isr_reported || (in_force && broker.settings.contains(setting::kMinIsr));
-      }
-    }
+  for (const Account* account : accounts) {
+    if (account->format != Format::kafka_configs) continue;
+    merge_settings(account->defaults, account->line, dynamic_defaults, layout);
+    min_isr_reported = merge_broker_settings(*account, nodes, layout) || min_isr_reported;
   }
   for (LayoutBroker& broker : layout.brokers) {
     if (nodes.contains(broker.id)) broker.settings = nodes.at(broker.id);

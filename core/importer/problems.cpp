@@ -26,6 +26,22 @@ std::vector<Place> under_min_isr(const Layout& layout) {
   return out;
 }
 
+void add_partition_evidence(const TopicAccount& topic, const PartitionAccount& row, TopicEvidence& out) {
+  const Place place = place_of(topic.name, row.number);
+  for (const auto* list : {&row.replicas, &row.elr, &row.last_known_elr}) out.with_replicas.insert(list->begin(), list->end());
+  const bool online = row.leader && row.leader->v >= 0;
+  if (online) out.alive.insert(*row.leader);
+  if (online && row.isr) out.alive.insert(row.isr->begin(), row.isr->end());
+  if (!row.adding.empty() || !row.removing.empty()) out.reassigning.push_back(place);
+  if (!row.isr) out.without_isr.push_back(place);
+  // The controller takes the leaders of a topic away before it deletes the topic.
+  if (topic.marked_for_deletion) return;
+  if (row.leader && !online) out.offline.push_back(place);
+  for (const BrokerId id : row.replicas) {
+    if (row.isr && !contains(row.adding, id)) out.expected_in_isr.insert(id);
+  }
+}
+
 }  // namespace
 
 hw::Text some_of(const std::vector<Place>& places) {
@@ -42,21 +58,7 @@ void TopicEvidence::add_topic(const TopicAccount& topic, const std::map<std::int
   if (!topic.settings_known && min_isr == topic.settings.end()) settings_unknown.push_back(place_of(topic.name));
   if (topic.settings_known && min_isr != topic.settings.end() && !topic.name.starts_with("__"))
     reported_min_isr.insert(min_isr->second);
-  for (const auto& [number, row] : rows) {
-    const Place place = place_of(topic.name, number);
-    for (const auto* list : {&row.replicas, &row.elr, &row.last_known_elr}) with_replicas.insert(list->begin(), list->end());
-    const bool online = row.leader && row.leader->v >= 0;
-    if (online) alive.insert(*row.leader);
-    if (online && row.isr) alive.insert(row.isr->begin(), row.isr->end());
-    if (!row.adding.empty() || !row.removing.empty()) reassigning.push_back(place);
-    if (!row.isr) without_isr.push_back(place);
-    // The controller takes the leaders of a topic away before it deletes the topic.
-    if (topic.marked_for_deletion) continue;
-    if (row.leader && !online) offline.push_back(place);
-    for (const BrokerId id : row.replicas) {
-      if (row.isr && !contains(row.adding, id)) expected_in_isr.insert(id);
-    }
-  }
+  for (const auto& [number, row] : rows) add_partition_evidence(topic, row, *this);
 }
 
 void report_problems(const TopicEvidence& evidence, Layout& layout) {
@@ -73,6 +75,7 @@ void report_problems(const TopicEvidence& evidence, Layout& layout) {
   remark_on(under_min_isr(layout), Kind::problem, "import.problem.under_min_isr"_msg, layout);
   remark_on(evidence.marked_for_deletion, Kind::problem, "import.problem.marked_for_deletion"_msg, layout);
   remark_on(evidence.reassigning, Kind::warning, "import.reassignment_in_progress"_msg, layout);
+  remark_on(evidence.without_header, Kind::assumption, "import.assumption.no_header"_msg, layout);
   remark_on(evidence.without_isr, Kind::assumption, "import.assumption.isr"_msg, layout);
   remark_on(evidence.not_running, Kind::assumption, "import.assumption.placement"_msg, layout);
   if (!layout.settings.contains(setting::kMinIsr))

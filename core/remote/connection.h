@@ -74,7 +74,7 @@ class Connection {
   bool is_ready() const;
   boost::asio::awaitable<Status> become_ready();
   /// Fails if the connection is closed meanwhile.
-  boost::asio::awaitable<Status> wait_until(Clock::time_point time);
+  boost::asio::awaitable<Status> wait_until(Clock::time_point time) const;
   void note_throttle(std::int32_t throttle_time_ms);
   void note_session(Clock::time_point start, std::int64_t lifetime_ms);
   boost::asio::awaitable<Result<std::string>> authenticate(std::string token);

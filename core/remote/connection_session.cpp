@@ -50,7 +50,7 @@ void Connection::note_session(Clock::time_point start, std::int64_t lifetime_ms)
   if (lifetime_ms > 0) reauthenticate_at_ = start + std::chrono::milliseconds(std::min(lifetime_ms, kYearMs) * 85 / 100);
 }
 
-boost::asio::awaitable<Status> Connection::wait_until(Clock::time_point time) {
+boost::asio::awaitable<Status> Connection::wait_until(Clock::time_point time) const {
   while (is_open() && Clock::now() < time) co_await pause(millis(kSessionPollMs));
   if (!is_open()) co_return closed_while_waiting();
   co_return Done{};

@@ -33,7 +33,9 @@ class Lab:
         (folder / "cluster.hw").write_text(SCENARIO)
         words = [program, "lab", "--text", "--port", "0", "--kafka", jars, "--folder", folder / "lab", folder / "cluster.hw"]
         self.process = subprocess.Popen(words, stdin=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
-        self.addresses = next(line for line in self.process.stderr if line.startswith("bootstrap.servers=")).strip().split("=")[1].split(",")
+        self.addresses = (
+            next(line for line in self.process.stderr if line.startswith("bootstrap.servers=")).strip().split("=")[1].split(",")
+        )
 
     def say(self, *lines):
         self.process.stdin.write("".join(line + "\n" for line in lines))
@@ -41,11 +43,15 @@ class Lab:
 
     def tool(self, name, *arguments):
         java = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", f"{self.jars}/*", TOOLS[name]]
-        done = subprocess.run([*java, "--bootstrap-server", self.addresses[0], *arguments], capture_output=True, text=True, check=True)
+        done = subprocess.run(
+            [*java, "--bootstrap-server", self.addresses[0], *arguments], capture_output=True, text=True, check=True
+        )
         return done.stdout.replace(str(self.folder), "")
 
     def kcat(self, *arguments, records=""):
-        return subprocess.run(["kcat", "-b", self.addresses[0], *arguments], input=records, capture_output=True, text=True, timeout=120, check=False)
+        return subprocess.run(
+            ["kcat", "-b", self.addresses[0], *arguments], input=records, capture_output=True, text=True, timeout=120, check=False
+        )
 
     def wait_for(self, *patterns):
         limit = time.monotonic() + 300
@@ -72,7 +78,12 @@ def record(lab, out):
     (out / "lagging-quorum-replication.txt").write_text(lab.tool("quorum", "describe", "--replication"))
 
     lab.say("kill broker 3", "lag broker 2 0")
-    lab.wait_for(r'"uploads".*\n.*leader 2', r'"strict".*\n.*leader -1', r"partition 1, leader 2, replicas: 2,3,1, isrs: \d,\d\n", r"leader 1, replicas: 1,2,3, isrs: \d,\d\n")
+    lab.wait_for(
+        r'"uploads".*\n.*leader 2',
+        r'"strict".*\n.*leader -1',
+        r"partition 1, leader 2, replicas: 2,3,1, isrs: \d,\d\n",
+        r"leader 1, replicas: 1,2,3, isrs: \d,\d\n",
+    )
     (out / "without-3-describe.txt").write_text(lab.tool("topics", "--describe"))
     (out / "without-3-unavailable.txt").write_text(lab.tool("topics", "--describe", "--unavailable-partitions"))
     (out / "without-3-quorum-replication.txt").write_text(lab.tool("quorum", "describe", "--replication"))

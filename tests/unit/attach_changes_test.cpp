@@ -184,7 +184,7 @@ TEST_F(AttachChanges, APastedLineForAnotherClusterIsRefused) {
     EXPECT_THAT(error_of(*host_, fmt::format("topics --delete --topic keep {} x:1", option)), HasSubstr("not a recognized option"));
   }
   for (const std::string& servers :
-       {own, "LocalHost:" + port, "[::1]:" + port, "'PLAINTEXT://" + own + ", localhost:" + port + "'"}) {
+       {own, "LocalHost:" + port, "[::1]:" + port, fmt::format("'PLAINTEXT://{}, localhost:{}'", own, port)}) {
     EXPECT_THAT(output_of(*host_, "kafka-topics.sh --list --bootstrap-server " + servers), HasSubstr("keep"));
   }
   EXPECT_THAT(output_of(*cluster_, "topics"), HasSubstr("keep"));

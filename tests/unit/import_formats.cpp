@@ -184,7 +184,7 @@ bool Printed::leaves_complete_text(std::size_t cut, bool head) const {
 
 Model random_model(Random& random) {
   const auto pick = [&](int least, int most) {
-    return least + static_cast<int>(random.below(static_cast<std::uint64_t>(most - least + 1)));
+    return least + static_cast<int>(random.below(static_cast<std::uint64_t>(most) - static_cast<std::uint64_t>(least) + 1));
   };
   Model model;
   // With ids such as 1, 11 and 12, the beginning of one id is another.
