@@ -8,6 +8,7 @@
 
 #include "core/api/metrics.h"
 #include "core/attach/acts.h"
+#include "core/attach/broker_configs.h"
 #include "core/attach/outcome.h"
 #include "core/attach/questions.h"
 #include "core/base/checks_throw.h"
@@ -91,7 +92,11 @@ void Attachment::begin() {
 
 void Attachment::frame() {
   tell_events();
-  if (what_if_event_ != next_event_ && !course_.seen().brokers.empty() && deaths_.find_out(course_.seen(), course_, watcher_->now())) what_if_event_ = next_event_;
+  // The copy would elect leaders, which this cluster cannot do now.
+  if (watcher_->quorum_unreachable()) {
+    what_if_event_ = -1;
+    if (std::exchange(what_if_, nullptr)) painted_.reset();
+  } else if (what_if_event_ != next_event_ && !course_.seen().brokers.empty() && deaths_.find_out(course_.seen(), course_, watcher_->now())) what_if_event_ = next_event_;
   const bool news = !is_painted() || !watcher_->source().trouble.empty();
   if (++frames_since_ >= (news ? 1 : kIdleFrames) && mailbox_.wants_snapshot()) publish();
   mailbox_.ring();
@@ -160,6 +165,9 @@ std::shared_ptr<const api::SourceView> Attachment::source() const {
   out->began_unix_ms = course_.began_unix_ms();
   out->unlocked = unlocked_;
   out->search = search_.progress;
+  std::size_t partitions = 0;
+  for (const auto& [name, topic] : course_.seen().topics) partitions += topic->partitions.size();
+  if (partitions > Deaths::kPartitionsMost) out->untold.push_back(Text::of("attach.unavailable.what_if"_msg, Deaths::kPartitionsMost));
   return out;
 }
 
@@ -242,6 +250,10 @@ awaitable<scenario::Answer> Attachment::answer_to(ConsoleLine line) {
     const Result<std::string> said = co_await preview_offsets(*watcher_, *preview);
     co_return in_words(command, said);
   }
+  if (const auto* configs = get_if<cmd::Configs>(&command); configs != nullptr && configs->entity == "broker") {
+    const Result<std::string> said = co_await describe_broker_configs(*watcher_, course_.seen(), configs->name);
+    co_return in_words(command, said);
+  }
   for (const Command& one : line.commands) {
     const Status allowed = options_.hands ? options_.hands->allows(one) : Status(Done{});
     if (!allowed.ok()) co_return scenario::refusal(without_secrets(one), allowed.error());
@@ -258,6 +270,7 @@ awaitable<scenario::Answer> Attachment::answer_to(ConsoleLine line) {
 }
 
 Error Attachment::refusal(const Command& command, api::WhyNot why) const {
+  if (why == api::WhyNot::read_only && options_.read_only) return {ErrorCode::INVALID_REQUEST, "attach.error.opened_read_only"_msg};
   if (why == api::WhyNot::read_only)
     return {ErrorCode::INVALID_REQUEST, Text::of("attach.error.locked"_msg, options_.name)};
   if (options_.hands) return {ErrorCode::INVALID_REQUEST, options_.hands->refusal(command)};
@@ -281,6 +294,8 @@ awaitable<void> Attachment::carry_out_first() {
 }
 
 awaitable<scenario::Answer> Attachment::answer_question(Command question) {
+  if (holds_alternative<cmd::WhatIf>(question) && watcher_->quorum_unreachable())
+    co_return scenario::refusal(question, {ErrorCode::INVALID_REQUEST, "attach.error.what_if_without_quorum"_msg});
   const auto* offsets = get_if<cmd::Offsets>(&question);
   const auto* log = get_if<cmd::Log>(&question);
   if (offsets != nullptr || log != nullptr) watcher_->ask_for(offsets != nullptr ? offsets->topic : log->partition.topic);

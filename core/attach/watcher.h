@@ -43,6 +43,8 @@ class Watcher {
   std::uint64_t version() const { return version_ + numbers_.changes; }
   /// What is known of the cluster as a whole; time and name are the caller's.
   const api::SourceView& source() const { return source_; }
+  /// The controllers have stopped responding, so they have probably lost their majority.
+  bool quorum_unreachable() const { return pulses_missed_ > 1; }
   /// Partitions that are seen close up; of a small cluster all are.
   void look_at(const std::vector<TopicPartition>& partitions) { close_up_ = {partitions.begin(), partitions.end()}; }
   /// Also of a topic that nobody sees, from now on; another one takes its place.

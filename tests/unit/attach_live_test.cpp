@@ -12,6 +12,7 @@
 #include "core/attach/tool.h"
 #include "core/protocol/generated/groups.h"
 #include "core/protocol/generated/transactions.h"
+#include "core/importer/tool.h"
 #include "core/remote/client.h"
 #include "core/server/core_thread.h"
 #include "core/server/secure.h"
@@ -324,6 +325,35 @@ TEST_F(AttachLive, WhereAnOpenTransactionBeginsIsSeen) {
   ASSERT_TRUE(becomes(host, [&](const api::Snapshot& s) { return paid(s) != nullptr && paid(s)->last_stable.v == 0 && paid(s)->replicas[0].leo.v > 0; }));
   core_.submit_line("producer stop shop");
   ASSERT_TRUE(becomes(host, [&](const api::Snapshot& s) { return paid(s)->last_stable.v == -1; })) << "it was given up, and nothing is open";
+}
+
+TEST_F(AttachLive, BrokerConfigsComeFromTheCluster) {
+  AttachedHost host(options());
+  ASSERT_TRUE(eventually([&] { return !host.latest()->brokers.empty(); }));
+  ASSERT_TRUE(ask(host, "unlock test").ok);
+  ASSERT_TRUE(ask(host, "set broker 2 log.retention.ms=5000").ok);
+  EXPECT_THAT(ask(host, "configs broker 2").output, HasSubstr("broker 2 are:\n  log.retention.ms=5000 "));
+  EXPECT_THAT(ask(host, "configs broker").output, HasSubstr("broker 1 are:\nDynamic configs for broker 2"));
+  EXPECT_FALSE(ask(host, "configs broker 9").ok);
+}
+
+TEST_F(AttachLive, WhatIfKnowsTheQuorumAndTheBrokersUncleanDefault) {
+  server::CoreThread cluster(tests::session({"cluster ids=1,2,3 racks=a,a,b combined=3 unclean.leader.election.enable=true", "topic create u assignment=3:2 state=3/3",
+                                             "freeze replica u-0 2", "advance 2s"}),
+                             server::CoreThread::Options{});
+  bootstrap_ = cluster.listen({.port = 0}).value();
+  std::istringstream in;
+  std::ostringstream report;
+  EXPECT_EQ(importer::run_tool({.from = bootstrap_, .lose = {"rack=b", "rack=a"}}, in, report, report), 1);
+  EXPECT_THAT(report.str(), testing::ContainsRegex("possible data loss. +1 +u-0.*Controller quorum lost"));
+
+  AttachedHost host(options());
+  ASSERT_TRUE(eventually([&] { return host.latest()->what_if != nullptr; }));
+  EXPECT_THAT(ask(host, "what-if rack a").output, HasSubstr("the controller quorum would be lost"));
+  EXPECT_THAT(ask(host, "what-if broker 3").output, HasSubstr("possible data loss in u-0"));
+  cluster.submit_line("kill broker 2,3");
+  ASSERT_TRUE(eventually([&] { return host.latest()->what_if == nullptr; }));
+  EXPECT_THAT(ask(host, "what-if broker 1").error.english(), HasSubstr("controllers are unreachable"));
 }
 
 }  // namespace attach_live_test

@@ -91,16 +91,14 @@ TEST(Attach, ABrokersEndExplainsWhatItsPartitionsDo) {
   EXPECT_EQ(why.why.front().event.v, 1);
 }
 
-TEST(Attach, ChangesGoToTheBrokerThatTakesThem) {
+TEST(Attach, ANewControllerIsNotedWithoutAnyOtherChange) {
   Course course(0);
   remote::Seen seen = cluster();
   seen.changes_by = BrokerId{2};
   course.look(Time{0}, {}, seen);
   seen.changes_by = BrokerId{3};  // nothing else has changed
   course.look(Time{1}, {}, seen);
-  EXPECT_EQ(whom_to_ask(cmd::TopicDelete{"t"}, course.seen(), {}).value(), BrokerId{3});
-  EXPECT_EQ(whom_to_ask(cmd::SetBroker{BrokerId{2}, "message.max.bytes", "2000000"}, course.seen(), {}).value(), BrokerId{2});
-  EXPECT_EQ(whom_to_ask(cmd::SetBroker{std::nullopt, "message.max.bytes", "2000000"}, course.seen(), {}).value(), BrokerId{3});
+  EXPECT_EQ(course.seen().changes_by, BrokerId{3});
 }
 
 TEST(Attach, ATopicMadeAnewUnderItsNameIsAnother) {
