@@ -115,6 +115,8 @@ struct Account {
   bool lists_all_brokers = false;   // A running broker that is not in `brokers` shows that the list is incomplete.
   std::vector<BrokerId> voters;     // The controller quorum, as the cluster reported it.
   std::vector<BrokerId> silent;     // Nodes that have stopped fetching the metadata log.
+  bool a_voter_lags = false;        // The quorum's status shows a voter far behind, but not which.
+  bool filtered = false;            // The command line shows that only some partitions are listed.
   std::vector<NodePool> pools;
   cmd::Settings defaults;           // Broker settings of the whole cluster.
   std::vector<Remark> refusals;     // Why kafka-reassign-partitions would reject this as a plan.

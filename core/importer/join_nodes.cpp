@@ -49,6 +49,7 @@ class NodeJoin {
     }
     if (account.lists_all_brokers) complete_lists_.push_back(&account);
     if (!account.voters.empty()) reported_voters_ = {account.voters.begin(), account.voters.end()};
+    if (account.a_voter_lags) voter_lags_at_ = account.line;
     silent_.insert(account.silent.begin(), account.silent.end());
     for (const NodePool& pool : account.pools) pools_[pool.name] = pool;
   }
@@ -80,6 +81,9 @@ class NodeJoin {
                                  hw::Text::of("import.brokers_assumed_down"_msg, hw::join(guessed)),
                                  place_of(guessed.front())});
     }
+    const bool lag_explained =
+        std::any_of(layout_.voters.begin(), layout_.voters.end(), [](const LayoutVoter& v) { return v.down; });
+    if (voter_lags_at_ && !lag_explained) damage(*voter_lags_at_, "import.quorum.unnamed_voter_lags"_msg);
     check_racks();
   }
 
@@ -228,6 +232,7 @@ class NodeJoin {
   std::optional<std::set<BrokerId>> running_;
   bool running_omits_voters_ = false;
   std::set<BrokerId> silent_;
+  std::optional<Line> voter_lags_at_;
   std::set<BrokerId> reported_voters_;
   std::set<BrokerId> static_voters_;
   std::set<BrokerId> voters_;

@@ -67,7 +67,7 @@ class Joining {
     std::map<std::int32_t, PartitionAccount> rows;
     std::int64_t announced = 0;       // partitions, by a header without rows
     bool has_header = false;
-    bool beside_headers = false;      // its rows stand among topics that have one
+    bool beside_headers = false;      // its rows stand among topics that have one, or in a filtered listing
   };
 
   void add(const Account& account) {
@@ -78,8 +78,8 @@ class Joining {
       else out_.groups.push_back(g);
     }
     if (account.is_plan) return add_plan(account);
-    const bool headers = account.format == Format::describe && std::any_of(account.topics.begin(), account.topics.end(), [](const TopicAccount& t) { return t.partition_count && !t.partitions.empty(); });
-    for (const TopicAccount& t : account.topics) add_topic(t, headers);
+    const bool headers = account.filtered || std::any_of(account.topics.begin(), account.topics.end(), [](const TopicAccount& t) { return t.partition_count && !t.partitions.empty(); });
+    for (const TopicAccount& t : account.topics) add_topic(t, account.format == Format::describe, headers);
   }
 
   void add_plan(const Account& account) {
@@ -92,7 +92,7 @@ class Joining {
       }
   }
 
-  void add_topic(const TopicAccount& t, bool beside_headers) {
+  void add_topic(const TopicAccount& t, bool needs_header, bool beside_headers) {
     const auto [it, fresh] = topics_.try_emplace(t.name);
     Topic& topic = it->second;
     if (fresh) topic.order = topics_.size();
@@ -102,7 +102,7 @@ class Joining {
       for (const auto& [key, value] : t.settings) settings[key] = value;
     const TopicAccount before = std::move(topic.last);
     if (t.placement.empty() && t.partitions.empty()) topic.announced = std::max(topic.announced, t.partition_count.value_or(0));
-    topic.has_header = topic.has_header || t.partition_count;
+    topic.has_header = topic.has_header || t.partition_count || (!needs_header && !t.partitions.empty());
     topic.beside_headers = topic.beside_headers || beside_headers;
     for (const PartitionAccount& p : t.partitions) {
       PartitionAccount row = p;
@@ -147,7 +147,8 @@ class Joining {
     }
     if (std::ssize(topic.rows) < topic.announced)
       remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.partition_count_mismatch"_msg, name, topic.rows.size(), topic.announced), place_of(name));
-    if (topic.beside_headers && !topic.has_header) remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.no_header"_msg, name), place_of(name));
+    if (!topic.beside_headers && !topic.has_header && !topic.rows.empty()) evidence_.without_header.push_back(place_of(name));
+    if (topic.beside_headers && !topic.has_header && !topic.rows.empty()) remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.no_header"_msg, name), place_of(name));
     if (topic.rows.empty() && !out.wanted) out.wanted = 1;  // Kafka's default for num.partitions
     if (out.partitions.empty() && !out.wanted) return;
     ordered_[topic.order] = std::move(out);

@@ -84,14 +84,23 @@ bool add_table_row(const std::string& line, const BrokerColumns& columns, Accoun
   return true;
 }
 
-/// Reads rows from line `first` on, and returns the line after the last.
+/// Reads rows from line `first` on, past rules and empty rows. Returns the line after the last that belongs to the table.
 std::size_t read_table_rows(const Text& text, std::size_t first, const BrokerColumns& columns, Account& account) {
-  std::size_t i = first;
-  for (; i < text.lines.size() && !text.taken[i] && !trimmed(text.lines[i]).empty(); ++i) {
-    const bool is_rule = text.lines[i].find_first_not_of("-=+|: \t") == std::string::npos;
-    if (!is_rule && !add_table_row(text.lines[i], columns, account)) break;
+  std::size_t end = first;
+  for (std::size_t i = first; i < text.lines.size() && !text.taken[i]; ++i) {
+    if (trimmed(text.lines[i]).empty()) continue;
+    const bool is_filler = text.lines[i].find_first_not_of("-=+|:,; \t") == std::string::npos;
+    if (!is_filler && !add_table_row(text.lines[i], columns, account)) break;
+    end = i + 1;
   }
-  return i;
+  return end;
+}
+
+/// Whether the line after a table is a row that could not be read. A tool ends its table with an empty line, or the prompt follows.
+bool is_damaged_row(const Text& text, std::size_t i, bool from_tool) {
+  if (i == text.lines.size() || text.taken[i] || trimmed(text.lines[i]).empty() || is_log_line(text.lines[i])) return false;
+  if (from_tool) return !RE2::PartialMatch(text.lines[i], R"([$#%>]( |$)|^\s*```)");
+  return RE2::PartialMatch(text.lines[i], R"(^[\s|"]*(?:\d|[\w.-]+\s*$)|^\S*[,;|])");
 }
 
 }  // namespace
@@ -106,16 +115,11 @@ void read_broker_tables(Text& text, Found& found) {
     const std::size_t end = read_table_rows(text, header ? i + 1 : i, columns, account);
     const auto is_blank = [](const std::string& line) { return trimmed(line).empty(); };
     // Without a header, only a whole file of "ID RACK" lines is a table.
-    if (account.brokers.empty() ||
-        (!header && !std::all_of(text.lines.begin() + static_cast<std::ptrdiff_t>(end), text.lines.end(), is_blank)))
-      continue;
+    if (!header && !std::all_of(text.lines.begin() + static_cast<std::ptrdiff_t>(end), text.lines.end(), is_blank)) continue;
     const bool from_tool = columns.port != BrokerColumns::kNone;
-    if (end < text.lines.size() && !text.taken[end] && !is_log_line(text.lines[end]) &&
-        RE2::PartialMatch(text.lines[end], R"(^[\s|"]*(?:\d|[\w.-]+\s*$))")) {
-      add_damage(found, text.at(end), "import.table.unreadable"_msg);
-    } else if (from_tool && text.may_be_cut_at(end - 1)) {
-      add_damage(found, text.at(end - 1), "import.row_may_be_cut"_msg);
-    }
+    if (is_damaged_row(text, end, from_tool)) add_damage(found, text.at(end), "import.table.unreadable"_msg);
+    if (account.brokers.empty()) continue;
+    if (from_tool && text.may_be_cut_at(end - 1)) add_damage(found, text.at(end - 1), "import.row_may_be_cut"_msg);
     account.format = Format::broker_table;
     account.line = text.at(i);
     account.lists_all_brokers = true;

@@ -3,7 +3,7 @@
 #include <map>
 #include <set>
 
-#include <fmt/format.h>
+#include <re2/re2.h>
 
 #include "core/base/words.h"
 #include "core/importer/describe_fields.h"
@@ -37,11 +37,11 @@ class Describe {
       const std::string_view line = trimmed(text_.lines[i]);
       if (line.empty()) continue;
       if (find_topic_label(line) != std::string_view::npos) take_record(i);
-      else if (is_list_of_live_brokers(i) || (topic_ != nullptr && (line == "..." || line == "\xE2\x80\xA6"))) text_.taken[i] = true;
+      else if (is_list_of_live_brokers(i) || take_command_line(line, i)) text_.taken[i] = true;
       else look_for_fragment(line, i);
     }
     for (const Line& line : rows_ending_in_isr_)
-      if (has_elr_column_) add_damage(found_, line, "import.row_may_be_cut"_msg);
+      if (has_elr_column_) add_damage(found_, line, "import.describe.no_elr_columns"_msg);
     tell_gaps();
   }
 
@@ -73,15 +73,28 @@ class Describe {
     return any;
   }
 
+  /// A pasted command line tells whether the listing below it is the whole.
+  bool take_command_line(std::string_view line, std::size_t i) {
+    if (line.find("kafka-topics") == std::string_view::npos || line.find("--describe") == std::string_view::npos) return false;
+    static const RE2 kFilter(R"(--(?:under-replicated|unavailable|under-min-isr|at-min-isr)-partitions)"), kCut(R"(\|\s*(?:head|tail)\b)");
+    filtered_ = RE2::PartialMatch(text_.lines[i], kFilter);
+    if (RE2::PartialMatch(text_.lines[i], kCut)) add_damage(found_, text_.at(i), "import.describe.shortened"_msg);
+    last_ = Last::other;
+    return true;
+  }
+
   /// What remains of a wrapped header or row that could not be rejoined.
   void look_for_fragment(std::string_view line, std::size_t i) {
     if (is_log_line(line)) return;
     const bool in_header = last_ == Last::header && line.find('=') != std::string_view::npos;
     const bool in_list = last_ != Last::other && line.find_first_not_of("0123456789, \t") == std::string_view::npos;
     const bool in_label = topic_ != nullptr && text_.may_be_cut_at(i) && std::string_view("Topic:").starts_with(line);
+    // What a pager, an interrupt or a person leaves in place of the rest.
+    static const RE2 kOmission(R"((?i)^\W{0,2}(?:\.\.\.|\x{2026}|--More--|\^C|snip\b|truncated\b|\d+ more (?:lines|topics|rows)))");
+    const bool omission = last_ != Last::other && RE2::PartialMatch(std::string(line), kOmission);
     last_ = Last::other;
-    if (!in_header && !in_list && !in_label) return;
-    add_damage(found_, text_.at(i), "import.describe.fragment"_msg);
+    if (!in_header && !in_list && !in_label && !omission) return;
+    add_damage(found_, text_.at(i), omission ? "import.describe.shortened"_msg : "import.describe.fragment"_msg);
     text_.taken[i] = true;
   }
 
@@ -120,6 +133,7 @@ class Describe {
     if (numbers().contains(row.number)) begin_topic(name, i, true);
     numbers().insert(row.number);
     topic().marked_for_deletion = topic().marked_for_deletion || fields.marked_for_deletion == "true";
+    found_.accounts[account_].filtered = found_.accounts[account_].filtered || filtered_;
     check_row_end(fields, row, place_of(name, row.number));
     topic().partitions.push_back(std::move(row));
     return true;
@@ -213,7 +227,7 @@ class Describe {
   Last last_ = Last::other;       // what the previous line was
   std::size_t last_line_ = 0;     // of the record that is being read
   std::vector<Line> rows_ending_in_isr_;
-  bool has_elr_column_ = false, asked_for_ids_ = false;
+  bool filtered_ = false, has_elr_column_ = false, asked_for_ids_ = false;
 };
 
 }  // namespace

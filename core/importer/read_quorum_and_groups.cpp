@@ -2,11 +2,13 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 #include <re2/re2.h>
 
 #include "core/importer/pieces.h"
 #include "core/importer/wrapped.h"
+#include "core/remote/seen.h"
 
 namespace hw::importer {
 namespace {
@@ -92,6 +94,7 @@ class Groups {
 void read_quorum_and_groups(Text& text, Found& found) {
   static constexpr std::string_view kStatus[] = {"ClusterId:", "LeaderId:", "LeaderEpoch:", "HighWatermark:", "MaxFollowerLag:", "MaxFollowerLagTimeMs:"};
   Groups groups(found);
+  std::int64_t lag_ms = 0;
   std::optional<Line> without_voters;  // where a status begins whose voters have not come yet
   for (std::size_t i = 0; i < text.lines.size(); ++i) {
     if (text.taken[i]) continue;
@@ -99,7 +102,9 @@ void read_quorum_and_groups(Text& text, Found& found) {
     const bool status = std::any_of(std::begin(kStatus), std::end(kStatus), [&](std::string_view label) { return line.starts_with(label); });
     if (line.starts_with("LeaderId:") || line.starts_with("ClusterId:")) without_voters = text.at(i);
     if (line.starts_with(kVoters)) without_voters.reset();
+    if (line.starts_with("MaxFollowerLagTimeMs:") && !read_number(trimmed(line.substr(line.find(':') + 1)), lag_ms)) lag_ms = 0;
     text.take(i, status || groups.take(line, text.at(i)) ? 1 : take_nodes(text, i, found));
+    if (line.starts_with(kVoters) && !found.accounts.empty()) found.accounts.back().a_voter_lags = std::exchange(lag_ms, 0) > remote::kSilentAfterMs;
   }
   if (without_voters) add_damage(found, *without_voters, "import.quorum.unreadable"_msg);
 }

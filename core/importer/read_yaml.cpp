@@ -1,6 +1,7 @@
 // YAML documents anywhere in a text. Of these, topicctl's topics and Strimzi's KafkaTopic are topics that are wanted, not the state of any.
 #include <algorithm>
 
+#include <re2/re2.h>
 #include <yaml-cpp/yaml.h>
 
 #include "core/base/words.h"
@@ -72,6 +73,9 @@ bool is_beginning(std::string_view line) {
 
 bool ends_document(std::string_view line, std::size_t indent) {
   const std::string_view text = trimmed(line);
+  // A shell prompt or a sentence. A single word may be the rest of a wrapped value, so it stays an error.
+  static const RE2 kOtherText(R"(^(?:\[[^\]]*\]|[^\s#]*)[$%>#](?: |$)|^\w[^:]* [^:]*:?$)");
+  if (!text.starts_with('#') && line.find_first_not_of(' ') == indent && RE2::PartialMatch(std::string(text), kOtherText)) return true;
   return line.substr(std::min(indent, line.size())).starts_with("---") || text.starts_with("```") || (!text.empty() && !text.starts_with('#') && line.find_first_not_of(' ') < indent);
 }
 
@@ -104,7 +108,7 @@ void read_yaml(Text& text, Found& found) {
     for (; end < text.lines.size() && !ends_document(text.lines[end], indent); ++end)
       (document += text.taken[end] || text.lines[end].find_first_not_of(' ') < indent ? "" : text.lines[end].substr(std::min(indent, text.lines[end].size()))) += '\n';
     if (read_resources(document, text.at(first), found)) text.take(first, end - first);
-    first = end - 1;
+    first = std::max(first, end - 1);
   }
 }
 

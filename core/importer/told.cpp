@@ -124,20 +124,21 @@ std::string told(const Loss& loss, bool complete) {
 
 std::string told_plan(const Layout& layout) {
   std::string out;
-  std::size_t copies = 0;
+  std::size_t copies = 0, removed = 0;
   const Partitions partitions(layout);
   for (const cmd::Reassign& one : layout.plan) {
     const LayoutPartition* now = partitions.find(one.partition);
     const std::vector<BrokerId> before = now == nullptr ? std::vector<BrokerId>() : now->replicas;
     const std::vector<BrokerId> come = without(one.replicas, before), go = without(before, one.replicas);
     copies += come.size();
+    removed += go.size();
     out += fmt::format("  {}-{}: {} -> {}", one.partition.topic, one.partition.partition, before.empty() ? "?" : hw::join(before), hw::join(one.replicas));
     if (!come.empty()) out += fmt::format("  added to {}", hw::join(come));
     if (!go.empty()) out += fmt::format("  removed from {}", hw::join(go));
     if (!before.empty() && !one.replicas.empty() && before.front() != one.replicas.front()) out += fmt::format("  preferred leader {} -> {}", before.front().v, one.replicas.front().v);
     out += '\n';
   }
-  return layout.plan.empty() ? "" : fmt::format("The plan adds {}:\n{}", copies == 1 ? "1 replica" : fmt::format("{} replicas", copies), out);
+  return layout.plan.empty() ? "" : fmt::format("The plan adds {} and removes {}:\n{}", counted(copies, "replica"), counted(removed, "replica"), out);
 }
 
 std::string as_json(const Layout& layout, const std::vector<Remark>& remarks, const std::vector<Loss>& losses, const std::vector<LossSearch>& searches) {

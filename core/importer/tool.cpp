@@ -30,6 +30,7 @@ class Tool {
   Tool(const ToolOptions& options, std::istream& in, std::ostream& out, std::ostream& errors) : options_(options), in_(in), out_(out), errors_(errors) {}
 
   int run() {
+    if (options_.files.empty() && options_.from.empty()) return fail("import needs a file, - for standard input, or --from HOST:PORT");
     read();
     if (!options_.from.empty())
       if (const Status asked = read_cluster(options_.from, options_.config, found_, options_.token_command); !asked) return fail("--from " + asked.error().text);

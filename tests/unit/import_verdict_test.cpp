@@ -94,6 +94,31 @@ TEST(ImportVerdict, UnreadInputIsStatusTwoInEveryFormOfOutput) {
   EXPECT_THAT(losing("broker=1", {"091-compose-list.yml"}), Ends(2, "describes no topics"));
 }
 
+TEST(ImportVerdict, AListingThatShowsItIsPartialIsIncomplete) {
+  const std::string command = "$ kafka-topics.sh --bootstrap-server k:9092 --describe";
+  const std::string row = kThreeReplicas;
+  for (const std::string& text : {row + "... (400 more lines)\n", row + "--More--\n", row + "^C\n", command + " | head -3\n" + row,
+                                  command + " --under-replicated-partitions\n" + row,
+                                  row + "| Topic | Partition | Leader | Replicas | ISR |\n| audit | 0 | 3 | 3 | 3 |\n"}) {
+    EXPECT_EQ(losing("broker=3", {}, text).status, 2) << text;
+  }
+  EXPECT_THAT(losing("broker=3", {}, command + "\n" + row), Ends(0, "assumption: the input has no header"));
+}
+
+TEST(ImportVerdict, AVoterThatLagsMustBeIdentified) {
+  const std::string status = "MaxFollowerLagTimeMs: 9000000\nCurrentVoters: [1,2,3]\n";
+  EXPECT_THAT(losing("broker=2", {}, status + kThreeReplicas), Ends(2, "describe --replication"));
+  EXPECT_EQ(losing("broker=2", {}, status + "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2\n").status, 1);
+}
+
+TEST(ImportFormats, APromptOrASentenceEndsAYamlDocument) {
+  const std::string compose = "services:\n  k:\n    environment:\n      KAFKA_NODE_ID: 1\n      KAFKA_BROKER_RACK: a\n";
+  for (const char* line : {"$ kafka-topics --describe", "[kafka@k1 ~]$ ", "bob@k1:~$ cat topics", "And here are the topics:"}) {
+    const std::string text = fmt::format("{}{}\nTopic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n", compose, line);
+    EXPECT_EQ(losing("rack=a", {}, text).status, 1) << line;
+  }
+}
+
 TEST(ImportVerdict, AssumptionsAndLogLinesLeaveTheStatusAlone) {
   EXPECT_THAT(losing("broker=3", {"01-describe-log-lines.txt"}),
               Ends(0, "assumption: the input does not describe the controllers"));
@@ -193,6 +218,8 @@ TEST(ImportFormats, ConfigsTablesAndStrimzi) {
        {"1 a\n2 a\n3 b\n", "broker,rack\n1,a\n2,a\n3,b\n", "| Broker ID | Zone |\n|---|---|\n| 1 | a |\n| 2 | a |\n| 3 | b |\n"}) {
     EXPECT_THAT(losing("rack=a", {"091-describe.txt"}, table), Ends(0, "Without rack a .brokers 1 and 2.")) << table;
   }
+  EXPECT_THAT(losing("rack=a", {"091-describe.txt"}, "id,rack\n1,a\n,\n\n2,a\n3,b\n"), Ends(0, "brokers 1 and 2"));
+  EXPECT_THAT(losing("broker=1", {}, std::string(kThreeReplicas) + "ID HOST PORT RACK\none a 9092 a\n"), Ends(2, "does not fit"));
   EXPECT_THAT(losing("rack=a", {"091-describe.txt"}, "1 a\n2 a\n"), Ends(2, "broker 3 is running but is missing"));
 }
 
