@@ -132,6 +132,24 @@ class TestWhy : public QObject, private HandWindow {
     QVERIFY(says(QStringLiteral("Restore brokers 1,2")));
   }
 
+  void whatIfNamesALostQuorumAndPossibleDataLoss() {
+    open({"cluster brokers=3 racks=a,a,b combined=3", "topic create u assignment=2:1 state=2/2 unclean.leader.election.enable=true", "freeze replica u-0 1", "advance 2s"}, true);
+    raise(QStringLiteral("what_if"));
+    auto* model = window_->whatIf().model();
+    const auto heading = [&](int row) {
+      show();
+      window_->whatIf().choose(row);
+      QString out;
+      for (const QLabel* label : window_->whatIf().findChildren<QLabel*>()) out += label->text();
+      return out;
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 4, 60000);
+    QTRY_VERIFY_WITH_TIMEOUT(heading(3).contains(QStringLiteral("controller quorum lost")), 60000);
+    QTRY_VERIFY_WITH_TIMEOUT(heading(2).contains(QStringLiteral("possible data loss")), 60000);
+    QCOMPARE(model->index(2, WhatIfModel::unclean_lost).data().toString(), QStringLiteral("possible"));
+    picture(QStringLiteral("what-if-quorum"));
+  }
+
   void theCardIsCurrentAndNamesTheWorst() {
     open({"cluster brokers=3 racks=a,a,b", "topic create test_repli partitions=6 replication=3 min.insync.replicas=2",
           "producer start orders topic=test_repli rate=10/s acks=1", "consumer start c1 group=g1 topic=test_repli", "advance 5s"}, true);
