@@ -21,6 +21,7 @@
 #include <initializer_list>
 
 #include "ui/dialogs/import_plan.h"
+#include "ui/dialogs/wrapping_delegate.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -98,6 +99,7 @@ void ImportDialog::buildFound() {
   remarks_->setAccessibleName(tr("Findings"));
   remarks_->setHeaderLabels({tr("Type"), tr("Finding"), tr("Location")});
   remarks_->setRootIsDecorated(false);
+  new WrappingDelegate(*remarks_, 1);
   remarks_->header()->setSectionResizeMode(1, QHeaderView::Stretch);
   remarks_->header()->setStretchLastSection(false);
   remarks_->header()->setMinimumSectionSize(scaled(64));

@@ -130,7 +130,9 @@ class TestDialogs : public QObject {
     dialog->show();
     look("nothing about a cluster");
     QVERIFY(!open->isEnabled());
-    QCOMPARE(remarks->topLevelItemCount(), 1);
+    QCOMPARE(remarks->topLevelItemCount(), 2);
+    QVERIFY(remarks->topLevelItem(0)->text(1).startsWith(QLatin1String("the format is not recognized")));
+    QCOMPARE(remarks->topLevelItem(1)->text(1), QStringLiteral("nothing about a cluster"));
     look("Topic: t Partition: 0 Leader: 7 Replicas: 7,8 Isr: 7,8\nTopic: t Partition: 0 Leader: 8 Replicas: 7,8 Isr: 8\n");
     QVERIFY(choice->isVisible() && !open->isEnabled());  // nothing is guessed
     choice->setCurrentIndex(2);
