@@ -1,5 +1,7 @@
 #include "core/system/system.h"
 
+#include "core/system/file_calls.h"
+
 #include <fcntl.h>
 #if defined(_WIN32)
 #include <io.h>
@@ -151,6 +153,21 @@ Status write_file(const std::string& path, const std::string& text, bool secret)
   return written ? Status(Done{}) : failed(why);
 }
 
+std::FILE* create_new_file(const std::string& path, bool owner_only) {
+  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, owner_only ? 0600 : 0666);
+  return file < 0 ? nullptr : ::fdopen(file, "wb");
+}
+
+// EINVAL means that the file system has nothing to synchronize.
+bool sync_file(std::FILE* file) { return ::fsync(::fileno(file)) == 0 || errno == EINVAL; }
+
+void sync_folder(const std::string& path) {
+  const int folder = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (folder < 0) return;
+  ::fsync(folder);
+  ::close(folder);
+}
+
 Result<std::string> make_folder(const std::string& begin) {
   std::string made = begin + "XXXXXX";
   if (::mkdtemp(made.data()) == nullptr) return failed();
@@ -255,6 +272,12 @@ Status write_file(const std::string& path, const std::string& text, bool) {
   std::ofstream file(path, std::ios::binary);
   return file << text << std::flush ? Status(Done{}) : failed();
 }
+
+std::FILE* create_new_file(const std::string& path, bool) { return std::fopen(path.c_str(), "wbx"); }
+
+bool sync_file(std::FILE* file) { return ::_commit(::_fileno(file)) == 0; }
+
+void sync_folder(const std::string&) {}
 
 Result<std::string> make_folder(const std::string& begin) {
   std::error_code error;

@@ -1,0 +1,42 @@
+// The one way to write a file. The destination has either its old content or the whole new content, whenever the program ends and
+// whatever fails. Any thread.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "core/base/result.h"
+
+namespace hw::os {
+
+enum class FileAccess : std::uint8_t {
+  usual,      // An existing file keeps its mode, and a new one follows the umask.
+  owner_only  // For keys and passwords.
+};
+
+/// Writes to a temporary file beside the destination, and renames it in commit(). A symbolic link is followed. A device or a pipe,
+/// such as /dev/stdout, is written directly. Every error names the path and the cause.
+class OutputFile {
+ public:
+  static Result<OutputFile> create(const std::string& path, FileAccess access = FileAccess::usual);
+  OutputFile(OutputFile&& other) noexcept;
+  OutputFile& operator=(OutputFile&& other) noexcept;
+  /// Without a successful commit(), removes the temporary file.
+  ~OutputFile();
+
+  /// After a failure, every later call fails too, so it is enough to check commit().
+  Status write(std::string_view bytes);
+  Status commit();
+
+ private:
+  struct State;
+  explicit OutputFile(std::unique_ptr<State> state);
+  std::unique_ptr<State> state_;
+};
+
+/// Writes a whole file through OutputFile.
+Status replace_file(const std::string& path, std::string_view bytes, FileAccess access = FileAccess::usual);
+
+}  // namespace hw::os
