@@ -8,6 +8,8 @@
 
 #include "app/program.h"
 #include "core/api/link.h"
+#include "core/base/printable.h"
+#include "core/scenario/run/session_file.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session.h"
 #include "core/scenario/words/command_text.h"
@@ -37,7 +39,7 @@ struct ShotArguments {
 
 struct ReportArguments {
   std::string file, at, language, out, title;
-  bool every_event = false;
+  bool every_event = false, rerun = false;
 };
 
 hw::ui::WindowTheme theme_of(const std::string& word) {
@@ -69,8 +71,8 @@ hw::ui::WindowOptions options_of(const WindowArguments& arguments, bool theme_gi
 int run_window(const WindowArguments& arguments, bool theme_given, int& argc, char** argv) {
   // A faulty file is told where it was named: on a terminal before the window opens, after a double click in the window.
   if (!arguments.file.empty() && !arguments.from_desktop) {
-    const hw::Result<std::string> text = hw::scenario::read_file_or_link(arguments.file);
-    if (!text.ok() || !hw::api::holds_session(text.value()))
+    const hw::Result<std::string> linked = hw::api::read_link(arguments.file);
+    if (linked ? !hw::api::holds_session(linked.value()) : !hw::scenario::is_session_file(arguments.file))
       if (const auto scenario = hw::scenario::load_scenario(arguments.file); !scenario.ok()) return fail(scenario.error().text);
   }
   if (!hw::ui::hasDisplay())
@@ -153,7 +155,7 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
 int run_report(const ReportArguments& arguments, int& argc, char** argv) {
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
-  const bool is_session = arguments.file.ends_with(".hwsession");
+  const bool is_session = arguments.file.ends_with(".hwsession") || hw::scenario::is_session_file(arguments.file);
   // A session is opened by the host, in the place of nothing.
   hw::Result<Session> session = is_session ? hw::Result<Session>(Session()) : session_of(arguments.file, at.value());
   if (!session.ok()) return fail(session.error().text);
@@ -171,13 +173,22 @@ int run_report(const ReportArguments& arguments, int& argc, char** argv) {
     options.session = arguments.file;
     if (at.value()) options.at_us = at.value()->us;
   }
+  options.rerun = arguments.rerun;
+  std::optional<bool> damaged;  // Set if there is a warning.
+  options.warn = [&](const hw::api::SessionWarning& warning) {
+    damaged = warning.damaged;
+    std::cerr << "highwater: warning: " << hw::printable(warning.text.english()) << '\n';
+    if (warning.saved && warning.can_rerun && !arguments.rerun)
+      std::cerr << "highwater: the report shows the whole run as it was saved. Use --rerun to report the replay instead\n";
+  };
   options.language = arguments.language;
   options.version = HIGHWATER_VERSION;
   std::string sentence;
   const int code = ended(host, hw::ui::runReport(host, argc, argv, options, &sentence));
   if (code == hw::server::kFaultOfProgram) return code;
   if (code != 0) return fail(sentence);
-  std::cout << sentence << '\n';
+  if (damaged.value_or(false)) return fail(fmt::format("{} may be incomplete, because the session file is not whole", options.path));
+  std::cout << sentence << (damaged ? ", with the warning above" : "") << '\n';
   return 0;
 }
 
@@ -223,6 +234,7 @@ void add_report_options(CLI::App& report, ReportArguments& arguments) {
   report.add_option("-o,--out", arguments.out, "Output HTML file (default: FILE with the extension .html)");
   report.add_option("--at", arguments.at, "Virtual time of the report, such as 12s (default: the end of the run)");
   report.add_option("--title", arguments.title, "Title of the report");
+  report.add_flag("--rerun", arguments.rerun, "Reports the replay of a session even if it differs from the saved run");
   report.add_flag("--every-event", arguments.every_event, "Includes minor events");
   report.add_option("--language", arguments.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
 }

@@ -7,6 +7,7 @@
 
 #include "app/manual.h"
 #include "core/api/link.h"
+#include "core/base/printable.h"
 #include "core/attach/tool.h"
 #include "core/base/checks_throw.h"
 #include "core/importer/tool.h"
@@ -15,6 +16,7 @@
 #include "core/lab/tool.h"
 #include "core/scenario/run/check.h"
 #include "core/scenario/run/play.h"
+#include "core/scenario/run/session_file.h"
 #include "core/scenario/words/command_text.h"
 #include "core/server/ctl.h"
 #include "core/server/play_live.h"
@@ -251,7 +253,22 @@ int run_checks(CheckArguments& arguments) {
   return arguments.junit.end("highwater.check", lab::run_check(arguments.options, arguments.real, std::cout));
 }
 
+int run_session_link(const std::string& path) {
+  const Result<std::string> link = api::make_session_link(path);
+  if (!link) return fail(link.error().text);
+  // The sender can still get a better copy, and the receiver cannot.
+  const Result<scenario::OpenedSession> opened = scenario::open_session(path);
+  if (!opened) return fail(opened.error().text);
+  if (const auto& warning = opened.value().warning) {
+    if (warning->damaged) return fail(warning->text);
+    std::cerr << "highwater: warning: " << printable(warning->text.english()) << '\n';
+  }
+  std::cout << link.value() << '\n';
+  return 0;
+}
+
 int run_link(const std::string& what) {
+  if (scenario::is_session_file(what)) return run_session_link(what);
   Result<std::string> text = scenario::read_file_or_link(what);
   if (text && !api::is_link(what)) {
     // What would not open is better told to who sends it.

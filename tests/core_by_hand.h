@@ -90,7 +90,8 @@ class CoreByHand final : public api::Host {
   }
   api::CommandId compare(api::CompareWanted wanted) override { return ask(&engine::Engine::compare, std::move(wanted)); }
   api::CommandId save_session(std::string path) override { return ask(&engine::Engine::save_session, path); }
-  api::CommandId open_session(std::string path) override { return ask(&engine::Engine::open_session, path); }
+  api::CommandId open_session(std::string path) override { return ask(&engine::Engine::open_session, path, false); }
+  api::CommandId rerun_session(std::string path) override { return ask(&engine::Engine::open_session, path, true); }
   api::CommandId import(api::ImportWanted wanted) override { return ask(&engine::Engine::import, importer::look(wanted), wanted.open); }
   api::CommandId save_scenario(std::string path) override { return ask(&engine::Engine::save_scenario, path); }
   void set_detail(std::vector<TopicPartition> partitions) override;

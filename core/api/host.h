@@ -19,6 +19,8 @@
 
 namespace hw::api {
 
+struct SessionWarning;  // saved_run.h
+
 /// Number of a submitted command, to find its answer by.
 using CommandId = std::uint64_t;
 
@@ -38,6 +40,7 @@ struct CommandResult {
   std::shared_ptr<const Imported> imported;  // of an import
   Moment moment;             // where what is shown stood when it was answered
   Text remark{};             // of a command that succeeded: `output` as a message, where it is one
+  std::shared_ptr<const SessionWarning> session_warning{};  // Set if an opened session does not replay as it was saved.
 };
 
 /// A fault of the program itself, after which the core does nothing more: what it would show could be wrong.
@@ -141,8 +144,15 @@ class Host {
   // Files. All answer with a sentence when they cannot.
   /// The run with all its branches; written beside and renamed.
   virtual CommandId save_session(std::string path) = 0;
-  /// Takes the place of what is there.
+  /// Takes the place of what is there. If the replay is not the outcome that the file stores, the command fails with that outcome in
+  /// CommandResult::session_warning, and nothing changes. Commands that are submitted meanwhile wait for it.
   virtual CommandId open_session(std::string path) = 0;
+  /// The same, but a replay that differs takes the place too.
+  virtual CommandId rerun_session(std::string path) { return open_session(std::move(path)); }
+  /// How far one of these three commands has come, from 0 to 1. Nothing once its work is done.
+  virtual std::optional<double> session_progress(CommandId /*id*/) { return std::nullopt; }
+  /// The command then fails, and neither the file nor the cluster changes.
+  virtual void cancel_session(CommandId /*id*/) {}
   /// Reads what Kafka's tools print of a real cluster: CommandResult::imported. Only where that is wanted does it take the place of what is there.
   virtual CommandId import(ImportWanted wanted) = 0;
   /// The commands of the branch shown, up to the moment shown, as a scenario file.

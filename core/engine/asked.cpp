@@ -152,27 +152,34 @@ void Engine::end_comparison() {
 // --- files ----------------------------------------------------------------------------------------------------------------
 
 void Engine::save_session(api::CommandId id, const std::string& path) {
-  if (!records()) return say(id, "save session", not_recorded());
-  catch_up();
-  travel_.timeline()->moved(session_.cluster());
-  say(id, "save session", rescue_session(path));
+  if (std::optional<scenario::SessionContents> contents = begin_saving(id)) end_saving(id, scenario::save_session(path, std::move(*contents)));
 }
 
-std::string Engine::what_is_left() const {
+std::optional<scenario::SessionContents> Engine::begin_saving(api::CommandId id) {
+  if (!records()) {
+    end_saving(id, not_recorded());
+    return std::nullopt;
+  }
+  catch_up();
+  travel_.timeline()->moved(session_.cluster());
+  return scenario::SessionContents{*travel_.timeline(), session_.made_by(), session_.cluster()};
+}
+
+std::optional<scenario::SessionContents> Engine::what_is_left() const {
   // Of real clients there may be hundreds of megabytes, for which everybody would wait.
   constexpr std::int64_t kMost = 32 << 20;
   if (left_path_.empty() || !records() || travel_.acts() == 0 || travel_.timeline()->journal_bytes() > kMost) return {};
-  return scenario::session_text(*travel_.timeline(), session_.made_by(), session_.cluster()).value_or(std::string());
+  return scenario::SessionContents{*travel_.timeline(), session_.made_by(), session_.cluster()};
 }
 
-void Engine::keep(const std::string& left) {
-  if (left.empty()) return;
-  if (const Status kept = scenario::write_text_file(left_path_, left); !kept) say(0, "save session", kept);
+void Engine::keep(std::optional<scenario::SessionContents> left) {
+  if (!left) return;
+  if (const Status kept = scenario::save_session(left_path_, std::move(*left)); !kept) say(0, "save session", kept);
 }
 
 Status Engine::rescue_session(const std::string& path) const {
   if (!records()) return not_recorded();
-  return scenario::save_session(path, *travel_.timeline(), session_.made_by(), session_.cluster());
+  return scenario::save_session(path, {*travel_.timeline(), session_.made_by(), std::nullopt});
 }
 
 void Engine::take_over(scenario::Session session, std::optional<history::Timeline> timeline) {
@@ -206,14 +213,24 @@ void Engine::import(api::CommandId id, importer::Looked looked, bool open) {
   answer(id, "import", result);
 }
 
-void Engine::open_session(api::CommandId id, const std::string& path) {
-  if (travel_.clients())
-    return say(id, "open session", refused("session.error.real_clients_connected"_msg));
-  const Clock::time_point until = wall() + kOpening;
-  Result<scenario::OpenedSession> opened = scenario::open_session(path, [&] { return wall() >= until || (ends_ && ends_()); });
+void Engine::open_session(api::CommandId id, const std::string& path, bool rerun) {
+  if (begin_opening(id)) end_opening(id, scenario::open_session(path, {.stop = ends_}), rerun);
+}
+
+bool Engine::begin_opening(api::CommandId id) {
+  if (travel_.clients()) say(id, "open session", refused("session.error.real_clients_connected"_msg));
+  return !travel_.clients();
+}
+
+void Engine::end_opening(api::CommandId id, Result<scenario::OpenedSession> opened, bool rerun) {
   if (!opened) return say(id, "open session", opened.error());
-  take_over(std::move(opened.value().session), std::move(opened.value().timeline));
-  say(id, "open session", Done{}, opened.value().warning);
+  if (!begin_opening(id)) return;  // A client may have connected meanwhile.
+  const std::shared_ptr<const api::SessionWarning> warning = opened.value().warning;
+  const Text text = warning ? warning->text : Text();
+  const bool takes_over = opened.value().timeline && (rerun || !warning || !warning->saved);
+  if (takes_over) take_over(std::move(opened.value().session), std::move(opened.value().timeline));
+  const scenario::Answer given = takes_over ? scenario::Answer{.output = text, .remark = text} : scenario::Answer{false, "", refused(text)};
+  publisher_.answer(id, "open session", given, travel_.moment(), warning);
 }
 
 void Engine::save_scenario(api::CommandId id, const std::string& path) {

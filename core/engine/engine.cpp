@@ -98,12 +98,12 @@ void Engine::carry_out(api::CommandId id, const Command& command, As as) {
   const bool fresh = holds_alternative<cmd::CreateCluster>(command);
   std::optional<ProducerIndex> waits;
   const auto begin = [&] { return session_.begin(command, &waits); };
-  const std::string left = fresh ? what_is_left() : std::string();
+  std::optional<scenario::SessionContents> left = fresh ? what_is_left() : std::nullopt;
   const scenario::Answer given = fresh ? begin() : act(begin);
   publisher_.touch();
   if (given.ok && !fresh && as == As::asked) travel_.count_act();
   if (given.ok && fresh) {
-    keep(left);
+    keep(std::move(left));
     answer(jobs_.end_all("command.cancelled.cluster_replaced"_msg));
     begin_cluster();
     publisher_.publish(travel_, pace_, wall());

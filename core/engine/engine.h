@@ -16,6 +16,7 @@
 #include "core/engine/travel.h"
 #include "core/history/digest.h"
 #include "core/importer/session.h"
+#include "core/scenario/run/session_file.h"
 
 namespace hw::engine {
 
@@ -69,7 +70,12 @@ class Engine {
   void replay_with(api::CommandId id, std::vector<std::pair<std::string, std::string>> settings, std::string name);
   void compare(api::CommandId id, api::CompareWanted wanted);
   void save_session(api::CommandId id, const std::string& path);
-  void open_session(api::CommandId id, const std::string& path);
+  void open_session(api::CommandId id, const std::string& path, bool rerun = false);
+  /// The same two in steps, for an owner that reads and writes on another thread. A first step that refuses has answered the command.
+  std::optional<scenario::SessionContents> begin_saving(api::CommandId id);
+  void end_saving(api::CommandId id, const Status& saved) { say(id, "save session", saved); }
+  bool begin_opening(api::CommandId id);
+  void end_opening(api::CommandId id, Result<scenario::OpenedSession> opened, bool rerun);
   /// What was read aside; `open`: it takes the place of what is there.
   void import(api::CommandId id, importer::Looked looked, bool open);
   void save_scenario(api::CommandId id, const std::string& path);
@@ -101,8 +107,6 @@ class Engine {
   std::optional<Clock::time_point> work();
 
   static constexpr std::chrono::milliseconds kSlice = engine::kSlice, kTick = Pace::kTick, kFrame{33};
-  /// So long a session file may keep everything waiting while it is opened.
-  static constexpr std::chrono::seconds kOpening{120};
 
  private:
   Clock::time_point wall() const { return travel_.wall(); }
@@ -110,8 +114,8 @@ class Engine {
   /// Another run takes the place of the one there is; it stands still.
   void take_over(scenario::Session session, std::optional<history::Timeline> timeline);
   /// Of a run that a person has acted in, where another is to take its place; empty: there is nothing to keep.
-  std::string what_is_left() const;
-  void keep(const std::string& left);
+  std::optional<scenario::SessionContents> what_is_left() const;
+  void keep(std::optional<scenario::SessionContents> left);
   void catch_up();
   void arrive();
   /// Tells the others what a change of moment or branch means to them.

@@ -31,7 +31,8 @@ class Publisher {
   /// Events that were handed out, and marks that were made, are other ones now.
   void follow(const Travel::Turn& turn, BranchId current);
 
-  void answer(api::CommandId id, std::string text, const scenario::Answer& given, const api::Moment& moment);
+  void answer(api::CommandId id, std::string text, const scenario::Answer& given, const api::Moment& moment,
+              std::shared_ptr<const api::SessionWarning> session_warning = nullptr);
   /// Those that the cluster that goes on had since the last call.
   void collect_events(const World& live);
   /// Something new may have been found out aside.

@@ -63,7 +63,7 @@ class Timeline {
   struct Limits {
     std::size_t checkpoints = 96;       // of one branch; beyond that every second one goes and they are made half as often
     std::int64_t steps_between = 20000; // between two checkpoints, at first
-    std::int64_t journal_bytes = 256 << 20;  // of what real clients sent; beyond that the oldest past is forgotten
+    std::int64_t journal_bytes = 320 << 20;  // of what real clients sent; beyond that the oldest past is forgotten
   };
 
   struct Branch {
@@ -138,6 +138,8 @@ class Timeline {
   void for_each_input(BranchId id, const std::function<void(const Entry&)>& visit) const;
 
   std::int64_t journal_bytes() const { return journal_bytes_; }
+  /// Keeps what is in the journal now, even above the limit. A saved run must open whole.
+  void raise_journal_limit() { limits_.journal_bytes = journal_bytes_ > limits_.journal_bytes ? journal_bytes_ : limits_.journal_bytes; }
   std::size_t checkpoint_count() const;
 
  private:

@@ -1,6 +1,7 @@
 #include "core/server/core_thread.h"
 
 #include <atomic>
+#include <deque>
 #include <filesystem>
 #include <future>
 #include <thread>
@@ -21,6 +22,7 @@
 #include "core/scenario/words/command_text.h"
 #include "core/server/address.h"
 #include "core/server/listeners.h"
+#include "core/server/session_files.h"
 #include "core/system/system.h"
 
 namespace hw::server {
@@ -48,6 +50,9 @@ struct CoreThread::Impl {
   bool failed = false;        // whatever the engine holds may be half done: it is not touched any more
   std::string failure_path;   // where the session is saved then; empty: in the folder for temporary files
   asio::thread_pool aside{1};  // reads texts and other clusters, which may take seconds
+  SessionFiles session_files;
+  bool opening = false;  // While a session is being opened, later calls wait, because they are meant for its cluster.
+  std::deque<std::function<void()>> waiting;
   std::thread thread;  // last: it uses all of the above
 
   Impl(scenario::Session session, Options options) : engine(std::move(session), mailbox, {options.paused, options.speed, options.packets, options.record, [this] {
@@ -85,6 +90,64 @@ struct CoreThread::Impl {
     });
   }
 
+  api::CommandId save_session(std::string path) {
+    return ask_files([this, path = std::move(path)](api::CommandId id) {
+      std::optional<scenario::SessionContents> contents = engine.begin_saving(id);
+      if (!contents) return session_files.forget(id);
+      session_files.save(id, path, std::move(*contents), [this, id](const Status& saved) {
+        asio::post(io, [this, id, saved] {
+          if (failed) refuse(id);
+          else engine.end_saving(id, saved);
+          request_work();
+        });
+      });
+    });
+  }
+
+  api::CommandId open_session(std::string path, bool rerun) {
+    return ask_files([this, path = std::move(path), rerun](api::CommandId id) {
+      opening = engine.begin_opening(id);
+      if (!opening) return session_files.forget(id);
+      session_files.open(id, path, [this, id, rerun](Result<scenario::OpenedSession> opened) {
+        asio::post(io, [this, id, rerun, opened = std::make_shared<Result<scenario::OpenedSession>>(std::move(opened))] {
+          opening = false;
+          asio::post(io, [this] { run_waiting(); });
+          if (failed) refuse(id);
+          else engine.end_opening(id, std::move(*opened), rerun);
+        });
+      });
+    });
+  }
+
+  api::CommandId ask_files(std::function<void(api::CommandId)> start) {
+    const api::CommandId id = ++last_id;
+    session_files.expect(id);
+    in_order([this, id, start = std::move(start)] {
+      if (!failed) return start(id);
+      session_files.forget(id);
+      refuse(id);
+    });
+    return id;
+  }
+
+  void in_order(std::function<void()> call) {
+    asio::post(io, [this, call = std::move(call)]() mutable {
+      waiting.push_back(std::move(call));
+      run_waiting();
+    });
+  }
+
+  void run_waiting() {
+    while (!opening && !waiting.empty()) {
+      const std::function<void()> call = std::move(waiting.front());
+      waiting.pop_front();
+      call();
+    }
+    request_work();
+  }
+
+  void refuse(api::CommandId id) { mailbox.add_result(api::CommandResult{id, false, "", "", refusal().text, {}, {}, {}}); }
+
   void run() {
     const ChecksThrow throwing;
     auto guard = asio::make_work_guard(io);
@@ -120,6 +183,7 @@ struct CoreThread::Impl {
     mailbox.ring();
     timer.cancel();
     listeners.close();
+    asio::post(io, [this] { run_waiting(); });
   }
 
   static Error refusal() { return Error{ErrorCode::UNKNOWN_SERVER_ERROR, "server.error.internal"_msg}; }
@@ -127,9 +191,8 @@ struct CoreThread::Impl {
   /// Any thread: does something on the core thread, and then what follows from it.
   template <class F>
   void post(F f) {
-    asio::post(io, [this, f = std::move(f)]() mutable {
+    in_order([this, f = std::move(f)]() mutable {
       if (!failed) f(engine);
-      request_work();
     });
   }
 
@@ -137,12 +200,11 @@ struct CoreThread::Impl {
   template <class F>
   api::CommandId ask(F f) {
     const api::CommandId id = ++last_id;
-    asio::post(io, [this, id, f = std::move(f)]() mutable {
+    in_order([this, id, f = std::move(f)]() mutable {
       if (failed)
-        mailbox.add_result(api::CommandResult{id, false, "", "", refusal().text, {}, {}, {}});
+        refuse(id);
       else
         f(engine, id);
-      request_work();
     });
     return id;
   }
@@ -395,13 +457,15 @@ api::CommandId CoreThread::import(api::ImportWanted wanted) {
   return impl_->ask([impl = impl_.get(), wanted = std::move(wanted)](Engine&, api::CommandId id) { impl->import(id, wanted); });
 }
 
-api::CommandId CoreThread::save_session(std::string path) {
-  return impl_->ask([path = std::move(path)](Engine& engine, api::CommandId id) { engine.save_session(id, path); });
-}
+api::CommandId CoreThread::save_session(std::string path) { return impl_->save_session(std::move(path)); }
 
-api::CommandId CoreThread::open_session(std::string path) {
-  return impl_->ask([path = std::move(path)](Engine& engine, api::CommandId id) { engine.open_session(id, path); });
-}
+api::CommandId CoreThread::open_session(std::string path) { return impl_->open_session(std::move(path), false); }
+
+api::CommandId CoreThread::rerun_session(std::string path) { return impl_->open_session(std::move(path), true); }
+
+std::optional<double> CoreThread::session_progress(api::CommandId id) { return impl_->session_files.progress(id); }
+
+void CoreThread::cancel_session(api::CommandId id) { impl_->session_files.cancel(id); }
 
 api::CommandId CoreThread::save_scenario(std::string path) {
   return impl_->ask([path = std::move(path)](Engine& engine, api::CommandId id) { engine.save_scenario(id, path); });

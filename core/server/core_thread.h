@@ -71,6 +71,9 @@ class CoreThread final : public api::Host {
   api::CommandId compare(api::CompareWanted wanted) override;
   api::CommandId save_session(std::string path) override;
   api::CommandId open_session(std::string path) override;
+  api::CommandId rerun_session(std::string path) override;
+  std::optional<double> session_progress(api::CommandId id) override;
+  void cancel_session(api::CommandId id) override;
   api::CommandId import(api::ImportWanted wanted) override;
   api::CommandId save_scenario(std::string path) override;
   void set_detail(std::vector<TopicPartition> partitions) override;

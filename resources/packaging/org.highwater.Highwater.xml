@@ -12,7 +12,6 @@
     <comment>Highwater session</comment>
     <comment xml:lang="zh_TW">Highwater 工作紀錄檔</comment>
     <comment xml:lang="zh_CN">Highwater 会话文件</comment>
-    <sub-class-of type="text/plain"/>
     <icon name="org.highwater.Highwater"/>
     <glob pattern="*.hwsession"/>
   </mime-type>

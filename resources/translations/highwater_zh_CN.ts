@@ -6820,6 +6820,10 @@ Type its name to continue: %1</source>
         <translation>已打开 %1</translation>
     </message>
     <message>
+        <source>Opening the session…</source>
+        <translation>正在打开会话文件…</translation>
+    </message>
+    <message>
         <source>PNG image (*.png);;SVG image (*.svg)</source>
         <translation>PNG 图片 (*.png);;SVG 图形 (*.svg)</translation>
     </message>
@@ -8191,10 +8195,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>Broker</translation>
     </message>
     <message>
-        <source>Cannot write %1: %2</source>
-        <translation>无法写入 %1：%2</translation>
-    </message>
-    <message>
         <source>Cause</source>
         <translation>原因</translation>
     </message>
@@ -8480,6 +8480,148 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Report title</source>
         <translation>报告标题</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::SavedRunDialog</name>
+    <message>
+        <source>&amp;Rerun</source>
+        <translation>重新运行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Branch</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Replays the session&apos;s inputs with this release. The file stays as it is.</source>
+        <translation>用这个版本重放会话文件的输入。文件不会更改。</translation>
+    </message>
+    <message>
+        <source>Saved run</source>
+        <translation>保存的运行</translation>
+    </message>
+    <message>
+        <source>The tables show the run as it was saved, under the rules of Kafka %1.</source>
+        <translation>表格显示保存时按 Kafka %1 规则得到的运行结果。</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::SavedRunModel</name>
+    <message>
+        <source>Acked</source>
+        <translation>已确认</translation>
+    </message>
+    <message>
+        <source>Acked but lost</source>
+        <translation>确认后丢失</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>之后</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>之前</translation>
+    </message>
+    <message>
+        <source>Branch %1, up to %2</source>
+        <translation>分支 %1，至 %2</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>变更</translation>
+    </message>
+    <message>
+        <source>Delivery report</source>
+        <translation>发送报告</translation>
+    </message>
+    <message>
+        <source>Duplicated</source>
+        <translation>重复</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Failed but written</source>
+        <translation>未确认却留存</translation>
+    </message>
+    <message>
+        <source>High watermark</source>
+        <translation>高水位</translation>
+    </message>
+    <message>
+        <source>In flight</source>
+        <translation>发送中</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Leader (unclean election)</source>
+        <translation>Leader（Unclean 选举）</translation>
+    </message>
+    <message>
+        <source>Leader and ISR history</source>
+        <translation>Leader 与 ISR 历史</translation>
+    </message>
+    <message>
+        <source>Leader epoch</source>
+        <translation>Leader epoch</translation>
+    </message>
+    <message>
+        <source>Lost with acks=0</source>
+        <translation>acks=0 丢失</translation>
+    </message>
+    <message>
+        <source>Out of order</source>
+        <translation>顺序错乱</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>Partitions at the end</source>
+        <translation>结束时的分区</translation>
+    </message>
+    <message>
+        <source>Producer</source>
+        <translation>生产者</translation>
+    </message>
+    <message>
+        <source>Replicas</source>
+        <translation>副本</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>已发送</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
     </message>
 </context>
 <context>
@@ -9181,6 +9323,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Saved %1</source>
         <translation>已保存 %1</translation>
+    </message>
+    <message>
+        <source>Saving the session…</source>
+        <translation>正在保存会话文件…</translation>
     </message>
     <message>
         <source>Sessions (*.hwsession)</source>

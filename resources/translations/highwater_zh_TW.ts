@@ -6820,6 +6820,10 @@ Type its name to continue: %1</source>
         <translation>已開啟 %1</translation>
     </message>
     <message>
+        <source>Opening the session…</source>
+        <translation>正在開啟工作紀錄檔…</translation>
+    </message>
+    <message>
         <source>PNG image (*.png);;SVG image (*.svg)</source>
         <translation>PNG 圖片 (*.png);;SVG 圖形 (*.svg)</translation>
     </message>
@@ -8191,10 +8195,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>Broker</translation>
     </message>
     <message>
-        <source>Cannot write %1: %2</source>
-        <translation>無法寫入 %1：%2</translation>
-    </message>
-    <message>
         <source>Cause</source>
         <translation>原因</translation>
     </message>
@@ -8480,6 +8480,148 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Report title</source>
         <translation>報告標題</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::SavedRunDialog</name>
+    <message>
+        <source>&amp;Rerun</source>
+        <translation>重新執行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Branch</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>關閉</translation>
+    </message>
+    <message>
+        <source>Replays the session&apos;s inputs with this release. The file stays as it is.</source>
+        <translation>以這個版本重播工作紀錄檔的輸入。檔案不會變更。</translation>
+    </message>
+    <message>
+        <source>Saved run</source>
+        <translation>儲存的執行</translation>
+    </message>
+    <message>
+        <source>The tables show the run as it was saved, under the rules of Kafka %1.</source>
+        <translation>表格顯示儲存當時、依 Kafka %1 規則的執行結果。</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::SavedRunModel</name>
+    <message>
+        <source>Acked</source>
+        <translation>已確認</translation>
+    </message>
+    <message>
+        <source>Acked but lost</source>
+        <translation>確認後遺失</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>之後</translation>
+    </message>
+    <message>
+        <source>Before</source>
+        <translation>之前</translation>
+    </message>
+    <message>
+        <source>Branch %1, up to %2</source>
+        <translation>分支 %1，至 %2</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>變更</translation>
+    </message>
+    <message>
+        <source>Delivery report</source>
+        <translation>傳送報告</translation>
+    </message>
+    <message>
+        <source>Duplicated</source>
+        <translation>重複</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失敗</translation>
+    </message>
+    <message>
+        <source>Failed but written</source>
+        <translation>未確認卻留存</translation>
+    </message>
+    <message>
+        <source>High watermark</source>
+        <translation>高水位</translation>
+    </message>
+    <message>
+        <source>In flight</source>
+        <translation>傳送中</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Leader (unclean election)</source>
+        <translation>Leader（Unclean 選舉）</translation>
+    </message>
+    <message>
+        <source>Leader and ISR history</source>
+        <translation>Leader 與 ISR 歷程</translation>
+    </message>
+    <message>
+        <source>Leader epoch</source>
+        <translation>Leader epoch</translation>
+    </message>
+    <message>
+        <source>Lost with acks=0</source>
+        <translation>acks=0 遺失</translation>
+    </message>
+    <message>
+        <source>Out of order</source>
+        <translation>順序錯亂</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分割區</translation>
+    </message>
+    <message>
+        <source>Partitions at the end</source>
+        <translation>結束時的分割區</translation>
+    </message>
+    <message>
+        <source>Producer</source>
+        <translation>生產者</translation>
+    </message>
+    <message>
+        <source>Replicas</source>
+        <translation>副本</translation>
+    </message>
+    <message>
+        <source>Sent</source>
+        <translation>已送出</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>時間</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>無</translation>
     </message>
 </context>
 <context>
@@ -9181,6 +9323,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Saved %1</source>
         <translation>已儲存 %1</translation>
+    </message>
+    <message>
+        <source>Saving the session…</source>
+        <translation>正在儲存工作紀錄檔…</translation>
     </message>
     <message>
         <source>Sessions (*.hwsession)</source>

@@ -15,7 +15,8 @@ int main(int argc, char** argv) {
     return 2;
   }
   auto& [session, timeline, warning] = opened.value();
-  std::cerr << warning;
+  if (warning) std::cerr << warning->text;
+  if (!timeline) return 2;
   std::cout << "current branch " << timeline->current().v << '\n';
   for (const auto& [id, branch] : timeline->branches()) {
     session.go_on_from(timeline->switch_to(id, session.cluster()));

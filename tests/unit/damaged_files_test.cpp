@@ -12,8 +12,6 @@
 #include <sstream>
 
 #include "core/base/random.h"
-#include "core/cluster/apis/gate/frames.h"
-#include "core/history/timeline.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/words/command_text.h"
@@ -88,49 +86,8 @@ TEST(DamagedFiles, AScenarioWithPiecesGoneDoubledAndChanged) {
     for (int i = 0; i < 200; ++i) read_scenario(damaged(text, random));
 }
 
-/// A run with two branches, a frame of a client, and all kinds of lines.
-std::string session_file() {
-  Session session;
-  const auto run = [&](const std::string& line) {
-    const Answer answer = session.execute(parse_command(line).value());
-    EXPECT_TRUE(answer.ok) << answer.error.text;
-  };
-  run("cluster brokers=2 seed=1 offsets.topic.num.partitions=1");
-  history::Timeline timeline(*session.start());
-  const auto record = [&] {
-    for (history::Entry& e : session.take_journal()) timeline.record(e.before, std::move(e.input));
-    timeline.moved(session.cluster());
-  };
-  const auto outside = [&](external::Input input) {
-    const history::Place before = history::place_of(session.cluster().world());
-    session.cluster().take(input);
-    timeline.record(before, std::move(input));
-  };
-  run("topic create t partitions=1 replication=2");
-  run("producer start p topic=t rate=5/s");
-  run("advance 300ms");
-  record();
-  outside(external::Ports{{{BrokerId{0}, {"127.0.0.1", 9092}}, {BrokerId{1}, {"127.0.0.1", 9093}}}, 1767225600000});
-  outside(external::Opened{1, BrokerId{0}, "127.0.0.1:50000"});
-  const std::string frame = std::string("\0\x12\0\0\0\0\0\x01\0\x01", 10) + "c";
-  outside(external::Received{wire::read_frame(std::make_shared<const std::string>(frame), 1).value().request});
-  run("advance 100ms");
-  timeline.moved(session.cluster());
-  outside(external::Closed{1, "it left"});
-  const BranchId first = timeline.current();
-  history::Replay replay = timeline.replay(first, Time{200000});
-  replay.run_to(Time{200000}, INT64_MAX);
-  timeline.fork(first, replay.cluster(), session.cluster());
-  session.go_on_from(replay.cluster());
-  run("kill broker 1");
-  run("advance 200ms");
-  record();
-  const std::string path = testing::TempDir() + "damaged-" + std::to_string(::getpid()) + ".hwsession";
-  EXPECT_TRUE(save_session(path, timeline, session.made_by(), session.cluster()).ok());
-  const std::string text = text_of(path);
-  std::filesystem::remove(path);
-  return text;
-}
+/// Version 1, with two branches, a frame of a client, and all kinds of lines.
+std::string session_file() { return text_of(tests::folder() + "/data/sessions/version-1.hwsession"); }
 
 void open(const std::string& text) {
   const Result<OpenedSession> opened = read_session("a.hwsession", text);
@@ -141,8 +98,12 @@ TEST(DamagedFiles, ASessionCutAtEachByteOpensOrSaysWhere) {
   const std::string text = session_file();
   const Result<OpenedSession> whole = read_session("a.hwsession", text);
   ASSERT_TRUE(whole.ok()) << whole.error().text;
-  EXPECT_EQ(whole.value().warning, "");
-  for (std::size_t size = 0; size < text.size(); ++size) open(text.substr(0, size));
+  EXPECT_EQ(whole.value().warning, nullptr);
+  for (std::size_t size = 0; size + 1 < text.size(); ++size) {
+    const Result<OpenedSession> cut = read_session("a.hwsession", text.substr(0, size));
+    if (cut) EXPECT_TRUE(cut.value().warning && cut.value().warning->damaged) << size;
+    else expect_place(cut.error(), "a.hwsession", lines_in(text.substr(0, size)));
+  }
 }
 
 TEST(DamagedFiles, ASessionWithPiecesGoneDoubledAndChanged) {
@@ -163,15 +124,15 @@ std::string session_fault(const std::string& text, const std::string& piece, con
 std::string warning_of(const std::string& text) {
   const Result<OpenedSession> opened = read_session("a.hwsession", text);
   EXPECT_TRUE(opened.ok()) << opened.error().text;
-  return opened ? opened.value().warning : "";
+  return opened && opened.value().warning ? opened.value().warning->text.english() : "";
 }
 
-TEST(SessionFile, OfAnOlderVersionIsComparedByItsEvents) {
+TEST(SessionFile, Version1IsComparedByItsHashOrSaysThatItCannotBe) {
   const std::string text = session_file();
   EXPECT_THAT(warning_of(std::regex_replace(text, std::regex("\"end_state\":\"...."), "\"end_state\":\"0000")), HasSubstr("differs from the saved run in 2 places"));
-  const std::string older = std::regex_replace(text, std::regex("\"end_state\":\"...."), "\"state\":\"0000");
-  EXPECT_EQ(warning_of(older), "") << "its states were told by other numbers";
-  EXPECT_THAT(warning_of(std::regex_replace(older, std::regex("\"end\":\\[([0-9]+),"), "\"end\":[$1,7")), HasSubstr("differs from the saved run in 2 places"));
+  EXPECT_THAT(warning_of(std::regex_replace(text, std::regex("end_state"), "state")), HasSubstr("opens under the rules of Kafka 4.1"));
+  const std::string only_second = std::regex_replace(text, std::regex("end_state\":\"bf"), "state\":\"bf");
+  EXPECT_EQ(read_session("a.hwsession", only_second).value().session.made_by().preset, "4.1") << "the key can be missing on the first branch";
 }
 
 TEST(DamagedFiles, ASessionOfAYearIsGivenUpWhereItSaysSo) {
@@ -180,7 +141,7 @@ TEST(DamagedFiles, ASessionOfAYearIsGivenUpWhereItSaysSo) {
   ASSERT_NE(at, std::string::npos);
   text.replace(at, text.find(']', at) + 1 - at, "\"end\":[31536000000000,4000000000,99]");
   int asked = 0;
-  const Result<OpenedSession> opened = read_session("a.hwsession", text, [&asked] { return ++asked == 3; });
+  const Result<OpenedSession> opened = read_session("a.hwsession", text, {[&asked] { return ++asked == 3; }});
   ASSERT_FALSE(opened.ok());
   EXPECT_EQ(asked, 3);
   expect_place(opened.error(), "a.hwsession", 2);

@@ -204,12 +204,16 @@ void HostBridge::replayWith(const QString& key, const QString& value, QObject* c
   remember(host().replay_with({{key.toStdString(), value.toStdString()}}, {}), context, std::move(answer));
 }
 
-void HostBridge::saveSession(const QString& path, QObject* context, Answer answer) {
-  remember(host().save_session(path.toStdString()), context, std::move(answer));
+api::CommandId HostBridge::saveSession(const QString& path, QObject* context, Answer answer) {
+  const api::CommandId id = host().save_session(path.toStdString());
+  remember(id, context, std::move(answer));
+  return id;
 }
 
-void HostBridge::openSession(const QString& path, QObject* context, Answer answer) {
-  remember(host().open_session(path.toStdString()), context, std::move(answer));
+api::CommandId HostBridge::openSession(const QString& path, bool rerun, QObject* context, Answer answer) {
+  const api::CommandId id = rerun ? host().rerun_session(path.toStdString()) : host().open_session(path.toStdString());
+  remember(id, context, std::move(answer));
+  return id;
 }
 
 void HostBridge::import(api::ImportWanted wanted, QObject* context, Answer answer) {

@@ -57,8 +57,9 @@ class HostBridge : public QObject {
 
   /// The same commands with another setting; see Host::replay_with.
   void replayWith(const QString& key, const QString& value, QObject* context, Answer answer);
-  void saveSession(const QString& path, QObject* context, Answer answer);
-  void openSession(const QString& path, QObject* context, Answer answer);
+  api::CommandId saveSession(const QString& path, QObject* context, Answer answer);
+  /// `rerun`: see Host::rerun_session.
+  api::CommandId openSession(const QString& path, bool rerun, QObject* context, Answer answer);
   /// Texts about a real cluster; see Host::import.
   void import(api::ImportWanted wanted, QObject* context, Answer answer);
   void saveScenario(const QString& path, QObject* context, Answer answer);

@@ -4,12 +4,12 @@
 #include <QFile>
 #include <QLocale>
 #include <QRegularExpression>
-#include <QSaveFile>
 #include <QTemporaryDir>
 #include <algorithm>
 #include <map>
 #include <tuple>
 
+#include "core/api/output.h"
 #include "ui/export/html.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
@@ -326,11 +326,8 @@ class Writing : public std::enable_shared_from_this<Writing> {
 
   void write() {
     const QByteArray bytes = Report(snapshot_, events_, scenario_, options_, details_).html().toUtf8();
-    QSaveFile file(path_);
-    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
-      done_(false, Report::tr("Cannot write %1: %2").arg(path_, file.errorString()));
-    else
-      done_(true, Report::tr("Saved %1").arg(path_));
+    const Status written = api::write_output(path_.toStdString(), bytes.toStdString());
+    done_(written.ok(), written ? Report::tr("Saved %1").arg(path_) : coreSaid(written.error().text));
   }
 
   HostBridge& bridge_;

@@ -4,7 +4,10 @@
 #include <QElapsedTimer>
 #include <algorithm>
 
+#include "core/api/output.h"
 #include "ui/export/report.h"
+#include "ui/export/saved_run_page.h"
+#include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 
@@ -43,14 +46,22 @@ int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& o
     *error = sentence;
     return 1;
   };
+  std::shared_ptr<const api::SessionWarning> warning;
   if (!options.session.empty()) {
     bool answered = false;
     std::string wrong;
-    bridge.openSession(QString::fromStdString(options.session), nullptr, [&](const api::CommandResult& r) {
+    bridge.openSession(QString::fromStdString(options.session), options.rerun, nullptr, [&](const api::CommandResult& r) {
       answered = true;
       if (!r.ok) wrong = r.error;
+      warning = r.session_warning;
     });
     if (!waitFor(bridge, [&] { return answered; })) return fail("the session could not be opened in time");
+    if (warning && options.warn) options.warn(*warning);
+    if (!wrong.empty() && warning) {
+      const Status written = api::write_output(options.path, savedRunPage(*warning, QString::fromStdString(options.title)).toStdString());
+      *error = written ? Report::tr("Saved %1").arg(QString::fromStdString(options.path)).toStdString() : written.error().text.english();
+      return written ? 0 : 1;
+    }
     if (!wrong.empty()) return fail(wrong);
   }
   // An answer may come before the picture.
@@ -74,6 +85,7 @@ int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& o
   ReportOptions how;
   how.title = QString::fromStdString(options.title);
   how.every_event = options.every_event;
+  if (warning) how.note = coreSaid(warning->text);
   writeReport(bridge, events, how, QString::fromStdString(options.path), nullptr, [&](bool well, const QString& sentence) {
     written = true;
     ok = well;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
 #include "core/api/host.h"
@@ -16,6 +17,8 @@ struct ReportRunOptions {
   bool every_event = false;   // quiet ones too
   std::string language;       // one of Language::all(); empty: the desktop's
   std::string version;
+  bool rerun = false;         // Reports the session's replay even if it differs from the saved run.
+  std::function<void(const api::SessionWarning&)> warn;  // Called if it differs.
 };
 
 /// Writes the report of what `host` shows; needs no display. On failure non-zero, with the sentence in `error`.

@@ -16,6 +16,7 @@
 #include "ui/bridge/scenario_runner.h"
 #include "ui/dialogs/attach_dialog.h"
 #include "ui/dialogs/import_dialog.h"
+#include "ui/dialogs/saved_run_dialog.h"
 #include "ui/docks/console_panel.h"
 #include "ui/export/compare_page.h"
 #include "ui/export/dialogs.h"
@@ -27,6 +28,7 @@
 #include "ui/shared/text.h"
 #include "ui/shell/panels.h"
 #include "ui/shell/session_keeper.h"
+#include "ui/shell/session_progress.h"
 #include "ui/shell/sharing.h"
 #include "ui/shell/work.h"
 #include "ui/timebar/time_bar.h"
@@ -50,7 +52,7 @@ Files::Files(QMainWindow& window, HostBridge& bridge, Panels& panels, Work& work
 void Files::open(const QString& what) {
   if (api::is_link(what.toStdString())) return sharing_->openText(what);
   const QString path = what.startsWith(QLatin1String("file:")) ? QUrl(what).toLocalFile() : what;
-  if (QFile file(path); file.open(QIODevice::ReadOnly) && api::holds_session(file.peek(1).toStdString())) return openSession(path);
+  if (QFile file(path); file.open(QIODevice::ReadOnly) && api::holds_session(file.peek(api::kSessionPeekBytes).toStdString())) return openSession(path);
   openScenario(path);
 }
 
@@ -147,21 +149,33 @@ void Files::toggleLock() {
 }
 
 void Files::openSession(const QString& path) {
-  work_.leave([this, path] {
-    bridge_.openSession(path, this, [this, path](const api::CommandResult& r) {
-      emit messageRequested(!r.ok ? coreSaid(r.error) : r.output.empty() ? tr("Opened %1").arg(path) : text::qs(r.output));
-      if (r.ok) work_.opened(path, r.moment.cluster);
-    });
-  });
+  work_.leave([this, path] { loadSession(path, Loading::own_file); });
 }
 
 void Files::openRun(const QString& path) {
-  work_.leave([this, path] {
-    // A copy that is kept for a while is no file of a person: what goes on from it has none yet.
-    bridge_.openSession(path, this, [this](const api::CommandResult& r) {
-      emit messageRequested(!r.ok ? coreSaid(r.error) : r.output.empty() ? tr("Run restored") : text::qs(r.output));
-    });
+  // A copy that is kept for a while is no file of a person: what goes on from it has none yet.
+  work_.leave([this, path] { loadSession(path, Loading::copy); });
+}
+
+void Files::loadSession(const QString& path, Loading how) {
+  const api::CommandId id = bridge_.openSession(path, how == Loading::rerun, this, [this, path, how](const api::CommandResult& r) {
+    const auto& warning = r.session_warning;
+    emit messageRequested(!r.ok ? coreSaid(r.error) : warning ? coreSaid(warning->text) : how == Loading::own_file ? tr("Opened %1").arg(path) : tr("Run restored"));
+    // A replay that differs does not adopt the file, because Save would then replace the run as it was saved.
+    if (r.ok && !warning && how == Loading::own_file) work_.opened(path, r.moment.cluster);
+    if (!warning || how == Loading::rerun) return;
+    if (warning->saved) {
+      auto* dialog = new SavedRunDialog(warning, &window_);
+      connect(dialog, &QDialog::accepted, this, [this, path] { loadSession(path, Loading::rerun); });
+      return dialog->open();
+    }
+    auto* box = new QMessageBox(QMessageBox::Warning, tr("Highwater"), coreSaid(warning->text), QMessageBox::Close, &window_);
+    box->setObjectName(QStringLiteral("session_warning"));
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->open();
   });
+  showSessionProgress(bridge_, id, tr("Opening the session…"), window_);
 }
 
 void Files::offerSession(const QString& path, SessionKeeper& keeper) {

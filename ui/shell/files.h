@@ -74,6 +74,8 @@ class Files : public QObject {
  private:
   /// Once the cluster of that number is shown.
   void select(const api::Imported::Place& place, std::uint64_t cluster);
+  enum class Loading : std::uint8_t { own_file, copy, rerun };
+  void loadSession(const QString& path, Loading how);
   void openExport(ExportDialog* dialog);
 
   HostBridge& bridge_;

@@ -50,6 +50,8 @@ SessionKeeper::SessionKeeper(HostBridge& bridge, const QString& folder, QObject*
 
 SessionKeeper::~SessionKeeper() {
   bridge_.ownHost().save_when_left({});
+  // A save that ended after the removal below would look like the remains of a crash.
+  if (saving_) bridge_.ownHost().cancel_session(last_save_);
   // What the core saved when it failed is offered at the next start.
   if (!abandoned_ && !bridge_.ownHost().failure()) QFile::remove(path_);
 }
@@ -91,7 +93,7 @@ void SessionKeeper::saveNow() {
   if (saving_) return;
   saving_ = true;
   const auto s = bridge_.current();
-  bridge_.saveSession(path_, this, [this, s](const api::CommandResult& r) {
+  last_save_ = bridge_.saveSession(path_, this, [this, s](const api::CommandResult& r) {
     saving_ = false;
     if (!r.ok) return;
     saved_steps_ = s->steps;

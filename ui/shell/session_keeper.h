@@ -62,6 +62,7 @@ class SessionKeeper : public QObject {
   qint64 saved_steps_ = -1;
   quint64 saved_cluster_ = 0;
   int saved_branch_ = -1;
+  api::CommandId last_save_ = 0;
   bool saving_ = false, abandoned_ = false, passing_ = false;
   bool passes_ = false;  // the run that goes on
   std::shared_ptr<const api::Snapshot> seen_;  // the newest of the run that goes on

@@ -8,6 +8,7 @@
 
 #include "core/api/lesson.h"
 #include "core/api/link.h"
+#include "core/api/output.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/text.h"
@@ -24,11 +25,12 @@ QString Sharing::path(const char* name) {
 
 void Sharing::copyLink() {
   const QString saved = path("link");
-  const auto save = bridge_.current()->source ? &HostBridge::saveScenario : &HostBridge::saveSession;
-  (bridge_.*save)(saved, this, [this, saved](const api::CommandResult& r) {
+  const bool real = bridge_.current()->source != nullptr;
+  const api::CommandId id = real ? bridge_.host().save_scenario(saved.toStdString()) : bridge_.host().save_session(saved.toStdString());
+  bridge_.await(id, this, [this, saved, real](const api::CommandResult& r) {
     QFile file(saved);
     if (!r.ok || !file.open(QIODevice::ReadOnly)) return emit files_.messageRequested(r.ok ? file.errorString() : coreSaid(r.error));
-    const Result<std::string> link = api::make_link(file.read(api::kLinkedBytesMax + 1).toStdString());
+    const Result<std::string> link = real ? api::make_link(file.read(api::kLinkedBytesMax + 1).toStdString()) : api::make_session_link(saved.toStdString());
     if (!link) return emit files_.messageRequested(coreSaid(link.error().text));
     QGuiApplication::clipboard()->setText(text::qs(link.value()));
     emit files_.messageRequested(tr("Link copied to the clipboard. Open it with File > Paste a run."));
@@ -67,10 +69,10 @@ void Sharing::openText(const QString& text) {
     if (!script) return emit files_.messageRequested(none + QLatin1Char(' ') + coreSaid(script.error().text).section(QLatin1Char('\n'), 0, 0));
     if (script.value().commands.empty()) return emit files_.messageRequested(none);
   }
-  QFile file(path(session ? "pasted.hwsession" : "pasted.hw"));
-  if (!file.open(QIODevice::WriteOnly) || file.write(QByteArray::fromStdString(read.value())) < 0 || !file.flush()) return emit files_.messageRequested(file.errorString());
-  if (session) files_.openRun(file.fileName());
-  else files_.openScenario(file.fileName());
+  const QString file = path(session ? "pasted.hwsession" : "pasted.hw");
+  if (const Status written = api::write_output(file.toStdString(), read.value()); !written) return emit files_.messageRequested(coreSaid(written.error().text));
+  if (session) files_.openRun(file);
+  else files_.openScenario(file);
 }
 
 }  // namespace hw::ui

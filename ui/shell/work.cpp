@@ -12,6 +12,7 @@
 #include "ui/lessons/lessons_panel.h"
 #include "ui/shared/save_path.h"
 #include "ui/shell/session_keeper.h"
+#include "ui/shell/session_progress.h"
 
 namespace hw::ui {
 
@@ -105,7 +106,7 @@ void Work::saveAs(std::function<void()> then) {
 void Work::writeTo(const QString& path, std::function<void()> then) {
   const qint64 acts = acts_;
   const quint64 cluster = cluster_;
-  bridge_.saveSession(path, this, [this, path, acts, cluster, then = std::move(then)](const api::CommandResult& r) {
+  const api::CommandId id = bridge_.saveSession(path, this, [this, path, acts, cluster, then = std::move(then)](const api::CommandResult& r) {
     emit messageRequested(r.ok ? tr("Saved %1").arg(path) : coreSaid(r.error));
     if (!r.ok) return;
     if (cluster == cluster_) {
@@ -116,6 +117,7 @@ void Work::writeTo(const QString& path, std::function<void()> then) {
     }
     if (then) then();
   });
+  showSessionProgress(bridge_, id, tr("Saving the session…"), window_);
 }
 
 }  // namespace hw::ui

@@ -21,7 +21,11 @@ Error bad_link(Text text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}
 
 bool is_link(std::string_view text) { return text.substr(std::min(text.find_first_not_of(kAroundLinks), text.size())).starts_with(kScheme); }
 
-bool holds_session(std::string_view text) { return text.starts_with('{'); }
+bool holds_session(std::string_view text) {
+  // A byte order mark may come first, and big-endian UTF-16 starts with a zero.
+  const std::size_t first = text.find_first_not_of(std::string_view("\xEF\xBB\xBF\xFE\xFF\0", 6));
+  return first < kSessionPeekBytes && first < text.size() && text[first] == '{';
+}
 
 Result<std::string> make_link(std::string_view file_text) {
   if (file_text.size() <= kLinkedBytesMax) {

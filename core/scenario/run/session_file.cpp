@@ -1,20 +1,24 @@
 #include "core/scenario/run/session_file.h"
 
+#include <filesystem>
+#include <fstream>
 #include <map>
+#include <sstream>
 #include <utility>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/api/link.h"
+#include "core/base/decode.h"
+#include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/apis/gate/frames.h"
 #include "core/history/state_hash.h"
 #include "core/scenario/run/play.h"
-#include "core/scenario/words/command_text.h"
-
-#ifndef HIGHWATER_VERSION
-#define HIGHWATER_VERSION "unknown"
-#endif
+#include "core/scenario/run/session_outcome.h"
+#include "core/scenario/run/session_stream.h"
+#include "core/scenario/words/with_preset.h"
 
 namespace hw::scenario {
 namespace {
@@ -22,19 +26,6 @@ namespace {
 using nlohmann::json;
 
 Error bad_session(Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; }
-
-json place_json(const history::Place& p) { return json::array({p.at.us, p.steps, p.inputs}); }
-
-std::string hex(std::string_view bytes) {
-  constexpr char kDigits[] = "0123456789abcdef";
-  std::string out;
-  out.reserve(bytes.size() * 2);
-  for (const char c : bytes) {
-    out += kDigits[static_cast<std::uint8_t>(c) >> 4];
-    out += kDigits[static_cast<std::uint8_t>(c) & 15];
-  }
-  return out;
-}
 
 std::optional<std::string> unhex(std::string_view text) {
   const auto digit = [](char c) { return c >= '0' && c <= '9' ? c - '0' : c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1; };
@@ -48,60 +39,6 @@ std::optional<std::string> unhex(std::string_view text) {
   }
   return out;
 }
-
-// --- writing --------------------------------------------------------------------------------------------------------------
-
-struct InputJson {
-  json operator()(const Command& command) const { return format_command(command); }
-  json operator()(const external::Input& input) const { return visit(*this, input); }
-  json operator()(const external::Ports& in) const {
-    json ports = json::array();
-    for (const auto& [id, e] : in.endpoints) ports.push_back({id.v, e.host, e.port});
-    return {{"ports", ports}, {"epoch_ms", in.epoch_ms}};
-  }
-  json operator()(const external::Opened& in) const { return {{"opened", in.connection}, {"broker", in.broker.v}, {"peer", in.peer}}; }
-  json operator()(const external::Received& in) const {
-    const Result<protocol::WireBytes> frame = wire::write_frame(*in.request);
-    HW_CHECK(frame.ok(), "a request that was read can be written");
-    // Without the size in front of it.
-    return {{"sent", in.request->connection}, {"frame", hex(frame.value().flat().substr(4))}};
-  }
-  json operator()(const external::Closed& in) const { return {{"closed", in.connection}, {"why", in.why.english()}}; }
-  json operator()(const external::Warned& in) const { return {{"warned", in.because.english()}}; }
-};
-
-std::string line_of(const json& value) { return value.dump(-1, ' ', false, json::error_handler_t::replace) + "\n"; }
-
-}  // namespace
-
-std::optional<std::string> session_text(const history::Timeline& timeline, const cmd::CreateCluster& made_by, const Cluster& tip) {
-  std::string out = line_of({{"format", "hwsession"},
-                             {"version", 1},
-                             {"program", HIGHWATER_VERSION},
-                             {"cluster", format_command(made_by)},
-                             {"current", timeline.current().v}});
-  for (const auto& [id, b] : timeline.branches()) {
-    if (b.forgotten > 0) return std::nullopt;
-    json head = {{"branch", id.v}, {"name", b.name}, {"parent", b.parent.v}, {"fork", place_json(b.fork)}, {"end", place_json(b.end)}};
-    if (b.made_by) head["cluster"] = format_command(*b.made_by);
-    const Cluster* newest = id == timeline.current() ? &tip : b.tip.get();
-    // Not in the middle of a moment: who comes there again comes to its end.
-    if (newest != nullptr && history::place_of(newest->world()) == b.end && newest->world().timers.next_time() > newest->now())
-      head["end_state"] = fmt::format("{:016x}", history::state_hash_without_texts(newest->world()));
-    out += line_of(head);
-    for (const history::Entry& e : b.journal) out += line_of(json::array({e.before.at.us, e.before.steps, visit(InputJson{}, e.input)}));
-  }
-  return out;
-}
-
-Status save_session(const std::string& path, const history::Timeline& timeline, const cmd::CreateCluster& made_by, const Cluster& tip) {
-  if (const std::optional<std::string> text = session_text(timeline, made_by, tip)) return write_text_file(path, *text);
-  return bad_session(Text::of("session.file.history_discarded"_msg, path));
-}
-
-// --- reading --------------------------------------------------------------------------------------------------------------
-
-namespace {
 
 // A line has a handful of values, one with the brokers' ports some for each of them. As JSON each takes many times its length.
 constexpr std::size_t kValuesMax = 10000, kDepthMax = 8;
@@ -129,38 +66,53 @@ bool is_flat(std::string_view line) {
 // long before that whoever opens it has said to stop.
 constexpr std::int64_t kStepsMax = 4'000'000'000;
 constexpr Duration kTimeMax = secs(std::int64_t{100} * 365 * 24 * 3600);
-// Each keeps states of its own.
-constexpr std::size_t kBranchesMax = 2000;
 constexpr std::int64_t kEventsBetweenLooks = 4096;
 // Another version may come to the same moment after some more events.
 constexpr std::int64_t kStepsOfOthers = 1000;
 
+// Version 1 does not name the default preset. It was 4.4 in release 0.1.0, and 4.1 in commit fad878c, whose files have the key "state".
+constexpr std::string_view kPresetOfRelease010 = "4.4", kPresetOfFad878c = "4.1";
+struct SavedByFad878c {};
+
 class Opening {
  public:
-  Opening(std::string path, std::function<bool()> stop) : path_(std::move(path)), stop_(std::move(stop)) {}
+  Opening(std::string path, std::istream& in, std::string_view preset, const SessionMonitor& monitor)
+      : path_(std::move(path)), source_(in), preset_(preset), monitor_(monitor) {}
 
-  Result<OpenedSession> run(std::string_view text) {
+  Result<OpenedSession> run() {
+    Status opened = Done{};
     try {
-      return run_all(text);
+      opened = read_lines();
+      if (opened) opened = finish();
     } catch (const Stopped&) {
       return here(Text::of("session.file.run_too_long"_msg, run_));
+    } catch (const std::exception& fault) {
+      if (saved_.branches.empty()) throw;
+      opened = here(fault.what());
     }
+    if (opened) return std::move(out_);
+    if (saved_.branches.empty()) return opened.error();
+    // Whatever is wrong with the inputs, the user can still see the outcome.
+    out_.timeline.reset();
+    warn(Text::of("session.warning.cannot_replay"_msg, opened.error().text));
+    return std::move(out_);
   }
 
  private:
-  Result<OpenedSession> run_all(std::string_view text) {
-    while (!text.empty()) {
-      const std::size_t end = text.find('\n');
-      const std::string_view line = text.substr(0, end);
-      text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
+  Status read_lines() {
+    std::string line;
+    while (source_.read_line(line)) {
       ++line_;
+      look(0);
       if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
       if (!is_flat(line)) return here(Text::of("session.file.line_too_complex"_msg, kValuesMax));
       const json value = json::parse(line, nullptr, false);
+      if (value.is_discarded() && source_.at_unterminated_line()) damage_ = "session.file.truncated"_msg;
+      if (!damage_.empty()) break;
       if (value.is_discarded()) return here("session.file.invalid_json"_msg);
       Status taken = Done{};
       try {
-        taken = line_ == 1 ? begin(value) : value.is_object() ? begin_branch(value) : input(value);
+        taken = line_ == 1 ? begin(value) : value.is_object() ? object(value) : input(value);
       } catch (const Unbelievable&) {
         return here(Text::of("session.file.position_out_of_range"_msg, kStepsMax));
       } catch (const OtherKind&) {
@@ -168,10 +120,35 @@ class Opening {
       } catch (const json::exception&) {
         return here("session.file.invalid_value"_msg);
       }
-      if (!taken) return taken.error();
+      if (!taken && source_.fault() == SessionSource::Fault::none) return taken;
     }
-    if (!out_.timeline) return here("session.file.missing_header"_msg);
-    return finish();
+    switch (source_.fault()) {
+      case SessionSource::Fault::none: break;
+      case SessionSource::Fault::truncated: damage_ = "session.file.truncated"_msg; break;
+      case SessionSource::Fault::damaged: damage_ = "session.file.damaged"_msg; break;
+      case SessionSource::Fault::too_large: return here(Text::of("session.file.too_large"_msg, kSessionBytesMax >> 30));
+      case SessionSource::Fault::line_too_long: return here(Text::of("session.file.line_too_long"_msg, kSessionLineBytesMax >> 20));
+    }
+    if (!out_.timeline) return here(damage_.empty() ? Text("session.file.missing_header"_msg) : damage_);
+    // Version 1 has no last line, but it says how many inputs a branch has and which branch is the current one.
+    const bool whole = version_ == 1 ? !open_ || (inputs_missing_ <= 0 && ids_.rbegin()->first >= current_) : ended_;
+    if (!whole && damage_.empty()) damage_ = "session.file.truncated"_msg;
+    return Done{};
+  }
+
+  Status object(const json& line) {
+    const std::string type = version_ == 1 ? "branch" : line.at("type").get<std::string>();
+    if (type == "branch") return begin_branch(line);
+    if (type == "end") ended_ = true;
+    else if (!is_outcome_line(type) || !read_outcome_line(line, saved_)) return here("session.file.invalid_value"_msg);
+    if (saved_.branches.size() > kSessionBranchesMax) return here(Text::of("session.file.too_many_branches"_msg, kSessionBranchesMax));
+    return Done{};
+  }
+
+  void warn(Text text) {
+    api::SessionWarning warning{std::move(text), !damage_.empty(), out_.timeline.has_value(), std::nullopt};
+    if (!saved_.branches.empty()) warning.saved = std::move(saved_);
+    out_.warning = std::make_shared<const api::SessionWarning>(std::move(warning));
   }
 
   Error here(const Text& text) const { return bad_session(Text::of("{0}:{1}: {2}"_msg, path_, std::max<std::size_t>(line_, 1), text)); }
@@ -181,21 +158,28 @@ class Opening {
 
   Status begin(const json& head) {
     if (!head.is_object() || head.value("format", "") != "hwsession") return here("session.file.missing_header"_msg);
-    if (head.at("version") != 1)
+    if (head.at("version") != 1 && head.at("version") != 2)
       return here(Text::of("session.file.unsupported_version"_msg, head.at("version").dump()));
-    program_ = head.value("program", "unknown");
+    version_ = number(head.at("version"));
+    saved_.program = printable(head.value("program", "unknown"));
+    saved_.preset = printable(head.value("preset", ""));
+    saved_.has_details = head.value("details", true);
+    if (head.contains("compression")) source_.decompress_rest();
     const Result<cmd::CreateCluster> command = cluster_of(head);
     if (!command) return command.error();
     const Answer made = out_.session.execute(command.value());
     if (!made.ok) return here(made.error.text);
     out_.timeline.emplace(*out_.session.start());
     current_ = BranchId{number(head.at("current"))};
+    saved_.current_branch = current_.v;
     cluster_ = *out_.session.start();
     return Done{};
   }
 
   Result<cmd::CreateCluster> cluster_of(const json& head) const {
-    Result<Command> command = parse_command(head.at("cluster").get<std::string>());
+    std::string text = head.at("cluster").get<std::string>();
+    if (text.find(" preset=") == std::string::npos) text += fmt::format(" preset={}", preset_);
+    Result<Command> command = parse_command(text);
     if (!command) return here(command.error().text);
     const auto* made_by = get_if<cmd::CreateCluster>(&command.value());
     if (made_by == nullptr) return here("session.file.invalid_cluster_command"_msg);
@@ -224,10 +208,11 @@ class Opening {
   }
 
   Status begin_branch(const json& head) {
+    if (version_ == 1 && head.contains("state") && preset_ != kPresetOfFad878c) throw SavedByFad878c{};
     if (const Status ended = end_branch(); !ended) return ended;
     const BranchId id{number(head.at("branch"))}, parent{number(head.at("parent"))};
     if (ids_.contains(id)) return here(Text::of("session.file.duplicate_branch"_msg, id.v));
-    if (ids_.size() >= kBranchesMax) return here(Text::of("session.file.too_many_branches"_msg, kBranchesMax));
+    if (ids_.size() >= kSessionBranchesMax) return here(Text::of("session.file.too_many_branches"_msg, kSessionBranchesMax));
     if (parent.v < 0) {
       if (!ids_.empty()) return here("session.file.branch_without_parent"_msg);
       ids_[id] = out_.timeline->current();
@@ -237,9 +222,11 @@ class Opening {
     }
     out_.timeline->rename(ids_[id], head.value("name", ""));
     end_ = place(head.at("end"));
+    fork_ = place(head.at("fork"));
+    inputs_missing_ = end_.inputs - fork_.inputs;
+    branch_ = id;
     head_line_ = line_;
     state_ = head.value("end_state", "");
-    counted_ = head.contains("state");
     open_ = true;
     return Done{};
   }
@@ -247,11 +234,14 @@ class Opening {
   Status input(const json& row) {
     if (!open_) return here("session.file.input_before_branch"_msg);
     const history::Place before = place(row, 0u);
-    Result<history::Input> what = read(row.at(2));
+    Result<history::Input> what = read(row.at(version_ == 1 ? 2 : 1));
+    --inputs_missing_;
     if (!what) return what.error();
     go(before);
     const history::Place at = history::place_of(cluster_.world());
-    if (at.steps != before.steps || at.at != before.at) may_differ(wording_of("console.session.file.mismatch.position"_msg));
+    // Commit fad878c counted events in another way.
+    const bool counts_events = version_ == 1 && preset_ != kPresetOfFad878c;
+    if ((counts_events && at.steps != before.steps) || at.at != before.at) may_differ(wording_of("console.session.file.mismatch.position"_msg));
     if (const auto* command = get_if<Command>(&what.value())) {
       const Result<Outcome> outcome = cluster_.execute(*command);
       if (!outcome.ok()) {
@@ -262,6 +252,7 @@ class Opening {
       history::apply(cluster_, what.value());
     }
     out_.timeline->record(at, std::move(what.value()));
+    out_.timeline->raise_journal_limit();
     return Done{};
   }
 
@@ -287,9 +278,10 @@ class Opening {
       return history::Input{external::Input{external::Closed{number(value.at("closed")), value.value("why", "")}}};
     if (value.contains("warned")) return history::Input{external::Input{external::Warned{value.at("warned").get<std::string>()}}};
     if (!value.contains("sent")) return here("session.file.unknown_input_type"_msg);
-    const std::optional<std::string> bytes = unhex(value.at("frame").get<std::string>());
+    std::optional<std::string> bytes = value.contains("bytes") ? std::string() : unhex(value.at("frame").get_ref<const std::string&>());
+    if (value.contains("bytes") && !source_.read_bytes(static_cast<std::size_t>(whole(value.at("bytes"))), *bytes)) return here("session.file.truncated"_msg);
     if (!bytes) return here("session.file.frame_not_hexadecimal"_msg);
-    Result<wire::ReadFrame> frame = wire::read_frame(std::make_shared<const std::string>(*bytes), number(value.at("sent")));
+    Result<wire::ReadFrame> frame = wire::read_frame(std::make_shared<const std::string>(std::move(*bytes)), number(value.at("sent")));
     if (!frame) return here(frame.error().text);
     if (!frame.value().request) return here("session.file.frame_not_request"_msg);
     return history::Input{external::Input{external::Received{std::move(frame.value().request)}}};
@@ -298,8 +290,14 @@ class Opening {
   /// Called after so many events.
   void look(std::int64_t events) {
     run_ += events;
-    if (stop_ && run_ - looked_ >= kEventsBetweenLooks && stop_()) throw Stopped{};
-    if (run_ - looked_ >= kEventsBetweenLooks) looked_ = run_;
+    // Reading a kilobyte costs about as much as an event.
+    const std::int64_t work = run_ + source_.bytes_read() / 1024;
+    if (work - looked_ < kEventsBetweenLooks) return;
+    looked_ = work;
+    if (monitor_.stop && monitor_.stop()) throw Stopped{};
+    if (!monitor_.progress || !open_ || end_.at <= fork_.at) return;
+    const double of_branch = std::clamp((cluster_.now() - fork_.at).seconds() / (end_.at - fork_.at).seconds(), 0.0, 1.0);
+    monitor_.progress((static_cast<double>(ids_.size() - 1) + of_branch) / static_cast<double>(std::max(ids_.size(), saved_.branches.size())));
   }
 
   // What these find is caught in run().
@@ -307,9 +305,9 @@ class Opening {
   struct Unbelievable {};
   struct OtherKind {};
 
-  history::Place place(const json& value) const { return place(value, value.at(2)); }
+  history::Place place(const json& value) const { return place(value, value.at(version_ == 1 ? 2 : 1)); }
   history::Place place(const json& value, const json& inputs) const {
-    const history::Place out{Time{whole(value.at(0))}, whole(value.at(1)), whole(inputs)};
+    const history::Place out{Time{whole(value.at(0))}, version_ == 1 ? whole(value.at(1)) : 0, whole(inputs)};
     if (out.at > Time{} + kTimeMax || out.steps > kStepsMax) throw Unbelievable{};
     return out;
   }
@@ -325,15 +323,15 @@ class Opening {
   }
 
   /// As far as it was when it was saved. A file may say any time: what takes many more events than it says is another run, and is followed no
-  /// further.
+  /// further. Version 2 does not count events, because a change of rules changes their number.
   void go(const history::Place& to) {
     World& world = cluster_.world();
-    const std::int64_t most = to.steps + to.steps / 4 + kStepsOfOthers;
+    const std::int64_t most = version_ == 1 ? to.steps + to.steps / 4 + kStepsOfOthers : kStepsMax;
     while (world.timers.next_time() <= to.at && world.steps < most) {
       const std::int64_t before = world.steps;
       cluster_.next_moment();
       out_.timeline->moved(cluster_);
-      look(world.steps - before);
+      look(std::max<std::int64_t>(world.steps - before, 1));
     }
     if (to.at > world.now() && to.at <= world.timers.next_time()) world.timers.advance_to(to.at);
     out_.timeline->moved(cluster_);
@@ -350,33 +348,47 @@ class Opening {
     // Release 0.1.0 saved the hash with texts.
     if (!state_.empty() && !is_saved(history::state_hash_without_texts(cluster_.world())) && !is_saved(history::state_hash(cluster_.world())))
       may_differ(wording_of("console.session.file.mismatch.end_state"_msg));
-    if (counted_ && cluster_.world().steps != end_.steps) may_differ(wording_of("console.session.file.mismatch.event_count"_msg));
+    const auto saved = std::find_if(saved_.branches.begin(), saved_.branches.end(), [&](const api::SavedBranch& b) { return b.id == branch_.v; });
+    if (!departure_ && saved != saved_.branches.end())
+      departure_ = first_difference(*saved, outcome_of(out_.timeline->branch(ids_[branch_]), cluster_), saved_.has_details);
     open_ = false;
     return Done{};
   }
 
-  Result<OpenedSession> finish() {
-    if (const Status ended = end_branch(); !ended) return ended.error();
+  Status finish() {
+    if (!damage_.empty() && ids_.empty()) return here(damage_);
+    // The time after the last input that was read would be a run that never happened.
+    if (!damage_.empty() && inputs_missing_ > 0) open_ = false;
+    if (const Status ended = end_branch(); !ended) return ended;
     if (ids_.empty()) return here("session.file.no_branches"_msg);
+    if (!damage_.empty() && !ids_.contains(current_)) current_ = branch_;
     if (!ids_.contains(current_)) return here(Text::of("session.file.current_branch_missing"_msg, current_.v));
     out_.session.go_on_from(out_.timeline->switch_to(ids_[current_], cluster_));
-    if (differs_ > 0)
-      out_.warning = english("console.session.file.warning.replay_differs"_msg, program_,
-                                 differs_, first_difference_);
-    return std::move(out_);
+    if (!damage_.empty()) warn(Text::of("session.warning.partly_read"_msg, here(damage_).text));
+    else if (departure_) warn(Text::of("session.warning.replay_differs"_msg, saved_.program, *departure_));
+    else if (differs_ > 0) warn(english("console.session.file.warning.replay_differs"_msg, saved_.program, differs_, first_difference_));
+    else if (preset_ == kPresetOfFad878c) warn(Text::of("session.warning.not_verified"_msg, out_.session.made_by().preset));
+    return Done{};
   }
 
-  std::string path_, program_, first_difference_, state_;
-  std::function<bool()> stop_;
+  std::string path_, first_difference_, state_;
+  SessionSource source_;
+  std::string_view preset_;  // of a `cluster` command that names none
+  const SessionMonitor& monitor_;
+  std::int32_t version_ = 1;
+  api::SavedRun saved_;
+  std::optional<Text> departure_;
+  Text damage_;
+  bool ended_ = false;
+  std::int64_t inputs_missing_ = 0;  // of the open branch
   std::int64_t run_ = 0, looked_ = 0;  // events
   std::size_t line_ = 0, head_line_ = 0, differs_ = 0;
   OpenedSession out_;
   std::map<BranchId, BranchId> ids_;  // of the file -> of the timeline
-  BranchId current_;
+  BranchId current_, branch_;
   Cluster cluster_ = empty();
-  history::Place end_;
+  history::Place fork_, end_;
   bool open_ = false;
-  bool counted_ = false;  // by a version that told states by other numbers: its events must do
 
   static Cluster empty() {
     cmd::CreateCluster how;
@@ -385,21 +397,55 @@ class Opening {
   }
 };
 
-}  // namespace
-
-Result<OpenedSession> open_session(const std::string& path, std::function<bool()> stop) {
-  Result<std::string> text = read_text_file(path);
-  if (!text.ok()) return text.error();
-  return read_session(path, text.value(), std::move(stop));
+Result<OpenedSession> replay_session(const std::string& path, std::istream& in, const SessionMonitor& monitor) {
+  try {
+    return Opening(path, in, kPresetOfRelease010, monitor).run();
+  } catch (const SavedByFad878c&) {
+    in.clear();
+    in.seekg(0);
+    return Opening(path, in, kPresetOfFad878c, monitor).run();
+  }
 }
 
-Result<OpenedSession> read_session(const std::string& path, std::string_view text, std::function<bool()> stop) {
-  return Opening(path, std::move(stop)).run(text);
+/// Empty for a pipe, whose bytes can be read only once.
+std::string first_bytes_of(const std::string& path) {
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(path, error)) return {};
+  std::string bytes(api::kSessionPeekBytes, '\0');
+  std::ifstream file(path, std::ios::binary);
+  file.read(bytes.data(), std::ssize(bytes));
+  bytes.resize(static_cast<std::size_t>(file.gcount()));
+  return bytes;
+}
+
+}  // namespace
+
+bool is_session_file(const std::string& path) { return api::holds_session(first_bytes_of(path)); }
+
+Result<std::shared_ptr<std::istream>> open_session_stream(const std::string& path) {
+  using Stream = std::shared_ptr<std::istream>;
+  if (first_bytes_of(path).starts_with("{\"")) return Stream(std::make_shared<std::ifstream>(path, std::ios::binary));
+  Result<std::string> text = read_text_file(path);
+  if (!text) return text.error();
+  if (!text.value().starts_with("{\"")) text = decode_text(text.value());
+  if (!text) return bad_session(Text::of("{0}:{1}: {2}"_msg, path, 1, "session.file.missing_header"_msg));
+  return Stream(std::make_shared<std::istringstream>(std::move(text.value())));
+}
+
+Result<OpenedSession> open_session(const std::string& path, const SessionMonitor& monitor) {
+  const Result<std::shared_ptr<std::istream>> in = open_session_stream(path);
+  if (!in) return in.error();
+  return replay_session(path, *in.value(), monitor);
+}
+
+Result<OpenedSession> read_session(const std::string& path, std::string_view bytes, const SessionMonitor& monitor) {
+  std::istringstream in{std::string(bytes)};
+  return replay_session(path, in, monitor);
 }
 
 std::string scenario_of(const history::Timeline& timeline, const cmd::CreateCluster& made_by, BranchId branch, history::Place upto) {
   const cmd::CreateCluster* own = timeline.made_by(branch);
-  std::string out = format_command(own != nullptr ? *own : made_by) + "\n";
+  std::string out = format_with_preset(own != nullptr ? *own : made_by) + "\n";
   Time clock;
   bool clients = false;
   const auto advance_to = [&](Time when) {

@@ -1,0 +1,31 @@
+// The outcome of a run in a session file: taking it from a cluster, its lines in the file, and comparing it with a replay. Any
+// thread.
+#pragma once
+
+#include <functional>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string_view>
+
+#include "core/api/saved_run.h"
+#include "core/history/timeline.h"
+
+namespace hw::scenario {
+
+/// `end` is the cluster at the end of `branch`.
+api::SavedBranch outcome_of(const history::Timeline::Branch& branch, const Cluster& end);
+
+void write_outcome(const api::SavedBranch& outcome, const std::function<void(const nlohmann::json&)>& write_line);
+
+/// Whether a line of this type belongs to the outcome. Details are the lines that a link may leave out.
+bool is_outcome_line(std::string_view type);
+bool is_outcome_detail(std::string_view type);
+
+/// Adds such a line to `run`. Throws nlohmann::json::exception if a value is missing or has the wrong type. Returns false if the
+/// line belongs to no branch.
+bool read_outcome_line(const nlohmann::json& line, api::SavedRun& run);
+
+/// Describes the first difference, or returns nothing if the replay has the saved outcome.
+std::optional<Text> first_difference(const api::SavedBranch& saved, const api::SavedBranch& replayed, bool has_details);
+
+}  // namespace hw::scenario
