@@ -3,10 +3,14 @@
 
 #include <QAbstractButton>
 #include <QClipboard>
+#include <QComboBox>
+#include <QLabel>
 #include <QMenu>
 #include <QMessageBox>
 #include <QMimeData>
 #include <QSignalSpy>
+#include <QTabWidget>
+#include <QTableView>
 #include <QTemporaryDir>
 
 #include "ui/lessons/lessons_panel.h"
@@ -14,6 +18,7 @@
 #include "ui/shell/session_keeper.h"
 #include "ui/shell/sharing.h"
 #include "ui/shell/work.h"
+#include "where.h"
 
 using namespace hw;
 using namespace hw::ui;
@@ -66,6 +71,33 @@ class TestWork : public QObject, private HandWindow {
     window_->bridge().saveSession(path, window_.get(), [&](const api::CommandResult& r) { done = r.ok; });
     QVERIFY(until([&] { return done; }));
     QVERIFY2(work().changed(), "a copy is not the person's file");
+  }
+
+  void aSessionOfOtherRulesIsShownAsItWasSavedAndRerunOnRequest() {
+    open();
+    window_->files().openSession(QString::fromStdString(tests::folder() + "/data/sessions/other-rules.hwsession"));
+    QDialog* dialog = nullptr;
+    QVERIFY(until([&] { return (dialog = window_->findChild<QDialog*>(QStringLiteral("saved_run"))) != nullptr; }));
+    QVERIFY(dialog->findChild<QLabel*>()->text().contains(QLatin1String("first differs at 00:09.000")));
+    QCOMPARE(shown().topics.front()->name, std::string("test_repli"));
+    const QAbstractItemModel* history = qobject_cast<QTableView*>(dialog->findChild<QTabWidget*>()->widget(1))->model();
+    QCOMPARE(history->index(0, 2).data().toString(), QStringLiteral("ISR"));
+    emit dialog->findChild<QComboBox*>()->activated(0);
+    QStringList election;
+    for (int column = 0; column < history->columnCount(); ++column) election << history->index(0, column).data().toString();
+    QCOMPARE(election.join(QLatin1Char(' ')), QStringLiteral("00:09.000 t-0 Leader 0 1 1"));
+    dialog->accept();
+    QVERIFY(until([&] { return shown().topics.front()->name == "t"; }));
+    QVERIFY2(!window_->windowTitle().contains(QLatin1String("other-rules")), "Save must not replace the saved run");
+  }
+
+  void aTruncatedSessionSaysSo() {
+    open();
+    window_->files().openSession(QString::fromStdString(tests::folder() + "/data/inputs/session.cut.hwsession"));
+    QMessageBox* box = nullptr;
+    QVERIFY(until([&] { return (box = window_->findChild<QMessageBox*>(QStringLiteral("session_warning"))) != nullptr; }));
+    QVERIFY(box->text().contains(QLatin1String("the file is truncated")));
+    QVERIFY(until([&] { return shown().now == Time{24203389}; }));
   }
 
   void itIsAskedOnceBeforeAnotherRunTakesItsPlace() {

@@ -1,0 +1,79 @@
+"""Every command that reads a session passes its warnings on."""
+
+import os
+import pathlib
+import re
+import subprocess
+import tempfile
+import unittest
+
+TESTS = pathlib.Path(__file__).resolve().parents[1]
+PROGRAM = os.path.abspath(os.environ["HIGHWATER_PROGRAM"])
+VERSION_2 = TESTS / "released/0.2.0/data/version-2.hwsession"
+OTHER_RULES = TESTS / "data/sessions/other-rules.hwsession"
+
+
+def run(*arguments):
+    return subprocess.run([PROGRAM, *map(str, arguments)], capture_output=True, text=True, timeout=120, check=False)
+
+
+class Sessions(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+
+    def report(self, session, *options):
+        page = self.folder / "report.html"
+        done = run("report", session, "--language", "en", "--out", page, *options)
+        return done, re.sub(r"(<[^>]*>|\s)+", " ", page.read_text(encoding="utf-8")) if page.exists() else ""
+
+    def test_a_whole_session_has_no_warning(self):
+        done, _ = self.report(TESTS / "data/inputs/session.clean.hwsession")
+        self.assertEqual(done.returncode, 0)
+        self.assertNotIn("warning", done.stdout + done.stderr)
+
+    def test_a_truncated_session_is_reported_as_far_as_it_goes(self):
+        done, page = self.report(TESTS / "data/inputs/session.cut.hwsession")
+        self.assertEqual((done.returncode, done.stdout), (2, ""))
+        self.assertIn("the file is truncated", done.stderr)
+        self.assertIn("the file is truncated", page)
+        self.assertIn("00:24.203", page)
+
+    def test_a_truncated_session_of_version_2_shows_its_outcome(self):
+        cut = self.folder / "cut.hwsession"
+        cut.write_bytes(VERSION_2.read_bytes()[:-10])
+        done, page = self.report(cut)
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("the file is truncated", done.stderr)
+        self.assertIn("00:09.501 t-0 Leader 0 1 1", page)
+        self.assertIn("p 70 70 0", page)
+
+    def test_a_replay_of_version_1_that_differs_says_so(self):
+        done, page = self.report(TESTS / "data/inputs/session.other-rules.hwsession")
+        self.assertEqual(done.returncode, 0)
+        self.assertIn("differs from the saved run", done.stderr)
+        self.assertIn("differs from the saved run", page)
+
+    def test_a_session_of_other_rules_is_reported_as_saved_unless_it_is_rerun(self):
+        done, page = self.report(OTHER_RULES)
+        self.assertIn("first differs at 00:09.000 on branch 0", done.stderr)
+        self.assertIn("00:09.000 t-0 Leader 0 1 1", page)
+        done, page = self.report(OTHER_RULES, "--rerun")
+        self.assertEqual(done.returncode, 0)
+        self.assertIn("first differs at 00:09.000 on branch 0", page)
+        self.assertNotIn("as it was saved", page)
+
+    def test_link_refuses_a_truncated_session_and_warns_of_other_rules(self):
+        done = run("link", TESTS / "data/inputs/session.cut.hwsession")
+        self.assertEqual((done.returncode, done.stdout), (2, ""))
+        self.assertIn("the file is truncated", done.stderr)
+        done = run("link", OTHER_RULES)
+        self.assertIn("differs from the saved run", done.stderr)
+        pasted = self.folder / "pasted"
+        pasted.write_text(run("link", done.stdout.strip()).stdout, encoding="utf-8")
+        self.assertIn("00:09.000 t-0 Leader 0 1 1", self.report(pasted)[1])
+
+
+if __name__ == "__main__":
+    unittest.main()
