@@ -26,7 +26,7 @@ void showLongestForm(QLabel& label, const QStringList& forms) {
   const int room = label.wordWrap() ? label.width() * 7 / 4 : label.width();
   const QString shown = found != forms.end() ? *found : metrics.elidedText(forms.value(forms.size() - 1), Qt::ElideRight, room);
   label.setText(shown);
-  label.setToolTip(shown == forms.value(0) ? QString() : forms.value(0).toHtmlEscaped());
+  label.setToolTip(shown == forms.value(0) ? QString() : forms.value(0));
 }
 
 }  // namespace

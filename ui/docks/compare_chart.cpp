@@ -56,7 +56,7 @@ std::vector<CompareChart::Point> CompareChart::pointsOf(const CompareModel& mode
     found->present = found->present || r.present;
   }
   for (Point& p : out)
-    if (p.places.size() > 1) p.name = tr("%1 and %2 more").arg(p.name).arg(p.places.size() - 1);
+    if (p.places.size() > 1) p.name = tr("%1 and %2 more").arg(p.name, QString::number(p.places.size() - 1));
   return out;
 }
 

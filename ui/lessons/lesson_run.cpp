@@ -81,10 +81,7 @@ void LessonPlayer::note(const api::LessonCommand& command, const api::CommandRes
     show(*printed_);
   }
   if (!result.ok && !command.expected)
-    emit complained(QStringLiteral("%1:%2: %3")
-                        .arg(QString::fromStdString(lesson_->name))
-                        .arg(command.line)
-                        .arg(coreSaid(result.error)));
+    emit complained(QStringLiteral("%1:%2: %3").arg(QString::fromStdString(lesson_->name), QString::number(command.line), coreSaid(result.error)));
 }
 
 /// Of a step before this one, run again to get here, nothing is shown.

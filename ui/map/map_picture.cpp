@@ -4,7 +4,6 @@
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMouseEvent>
-#include <QToolTip>
 #include <QWheelEvent>
 #include <algorithm>
 #include <cmath>
@@ -12,6 +11,7 @@
 
 #include "ui/canvas/layout/control.h"
 #include "ui/canvas/layout/layout.h"
+#include "ui/shared/plain_text.h"
 
 namespace hw::ui {
 
@@ -146,12 +146,12 @@ Selection MapPicture::thingAt(QPointF at) {
   return mark < 0 ? Selection::ofBroker(broker) : Selection::ofReplica(map::partitionOf(*snapshot_, marks[static_cast<std::size_t>(mark)].at).id, broker);
 }
 
-QString MapPicture::tipAt(QPointF at) {
+Html MapPicture::tipAt(QPointF at) {
   const Selection thing = thingAt(at);
   canvas::Control control;
   control.kind = thing.kind == Selection::Kind::broker ? canvas::ControlKind::broker : canvas::ControlKind::cell;
   control.target = thing;
-  return thing.kind == Selection::Kind::none ? QString() : canvas::controlTip(*snapshot_, control).forLabel();
+  return thing.kind == Selection::Kind::none ? Html() : canvas::controlTip(*snapshot_, control);
 }
 
 // --- mouse and keys -------------------------------------------------------------------------------------------------------
@@ -249,9 +249,7 @@ void MapPicture::keyPressEvent(QKeyEvent* event) {
 bool MapPicture::event(QEvent* e) {
   if (e->type() == QEvent::ToolTip) {
     auto* help = static_cast<QHelpEvent*>(e);
-    const QString tip = tipAt(help->pos());
-    if (tip.isEmpty()) QToolTip::hideText();
-    else QToolTip::showText(help->globalPos(), tip, this);
+    showRichToolTip(help->globalPos(), tipAt(help->pos()), this);
     return true;
   }
   return QWidget::event(e);

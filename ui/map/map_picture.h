@@ -12,6 +12,7 @@
 #include "ui/canvas/paint/leader_motion.h"
 #include "ui/map/census.h"
 #include "ui/map/map_layout.h"
+#include "ui/shared/html.h"
 #include "ui/shared/recent_changes.h"
 #include "ui/shared/selection.h"
 
@@ -75,7 +76,7 @@ class MapPicture : public QWidget {
   Selection thingAt(QPointF at);
   void choose(const Selection& selection);
   void step(int across, int down);
-  QString tipAt(QPointF at);
+  Html tipAt(QPointF at);
   void stale();
   void tellDetail();
   void paintStill(QPainter& painter);

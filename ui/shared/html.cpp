@@ -1,6 +1,5 @@
 #include "ui/shared/html.h"
 
-#include <QTextDocument>
 #include <QTextDocumentFragment>
 #include <algorithm>
 #include <string_view>
@@ -44,14 +43,6 @@ Html Html::made(const QString& markup) {
   Html out;
   out.html_ = clean(markup);
   return out;
-}
-
-QString Html::forLabel() const {
-  if (html_.contains(QLatin1Char('<'))) return html_;
-  QString text = html_;
-  for (const auto& [written, plain] : {std::pair{"&lt;", "<"}, {"&gt;", ">"}, {"&quot;", "\""}, {"&#39;", "'"}, {"&amp;", "&"}})
-    text.replace(QLatin1String(written), QLatin1String(plain));
-  return Qt::mightBeRichText(text) ? html_ : text;
 }
 
 QString Html::words() const {

@@ -18,8 +18,6 @@ class Html {
 
   bool isEmpty() const { return html_.isEmpty(); }
   const QString& toString() const { return html_; }
-  /// As labels and tool tips take it, which guess whether they are given markup: without any it is the plain text.
-  QString forLabel() const;
   /// The words without their markup, lines as sentences: to be read aloud.
   QString words() const;
 

@@ -4,6 +4,7 @@
 
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
+#include "ui/shared/plain_text.h"
 #include "ui/shared/style.h"
 
 namespace hw::ui {
@@ -57,8 +58,7 @@ void NextLine::resizeEvent(QResizeEvent* event) {
 }
 
 void NextLine::fit() {
-  // An ampersand would be a key.
-  const QString all = QString(words_).replace(QLatin1Char('&'), QStringLiteral("&&"));
+  const QString all = escapeMnemonics(words_);
   const QString shown = fontMetrics().elidedText(all, Qt::ElideRight, width() - scaled(12));
   if (shown != text()) setText(shown);
 }

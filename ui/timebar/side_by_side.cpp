@@ -63,6 +63,7 @@ void SideBySide::build() {
   what_->setContentsMargins(scaled(10), scaled(2), scaled(10), scaled(2));
   layout()->addWidget(what_);
   numbers_ = roleLabel({}, "small", this);
+  numbers_->setTextFormat(Qt::RichText);
   numbers_->setContentsMargins(scaled(10), 0, scaled(10), scaled(2));
   layout()->addWidget(numbers_);
   model_ = new DifferenceModel(this);
@@ -183,7 +184,7 @@ void SideBySide::apply(const std::shared_ptr<const api::Snapshot>& s) {
                                                : nameOf(*s, s->time.beside));
   model_->apply(*differences);
   if (what_->text() != model_->summary()) what_->setText(model_->summary());
-  if (const QString numbers = numbersBeside(*s, *s->beside).forLabel(); numbers_->text() != numbers) numbers_->setText(numbers);
+  if (const QString numbers = numbersBeside(*s, *s->beside).toString(); numbers_->text() != numbers) numbers_->setText(numbers);
   fitList();
 }
 

@@ -9,6 +9,7 @@
 #include "core/api/settings.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
+#include "ui/shared/plain_text.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -172,7 +173,7 @@ QMenu* TimeBar::makeBranchMenu(BranchId id) {
   };
   const QString here = tr("This is the current branch.");
   const bool shown = id == time.branch;
-  menu->addSection(branchName(*branch));
+  menu->addSection(escapeMnemonics(branchName(*branch)));
   add(tr("&Switch to this branch"), [this, id] { bridge_.host().switch_branch(id); },
       shown ? here : time.real_clients ? tr("Cannot switch branches while real clients are connected.") : QString());
   if (time.beside == id)

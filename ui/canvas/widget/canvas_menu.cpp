@@ -4,12 +4,12 @@
 #include <QGuiApplication>
 #include <QHelpEvent>
 #include <QMenu>
-#include <QToolTip>
 #include <functional>
 
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/shared/plain_text.h"
 
 namespace hw::ui {
 
@@ -69,11 +69,10 @@ void fill(QMenu* menu, const std::vector<MenuEntry>& entries, const std::functio
       menu->addSeparator();
       continue;
     }
-    QString text = e.text;
-    text.replace(QLatin1Char('&'), QLatin1String("&&"));
+    const QString text = escapeMnemonics(e.text);
     if (!e.why_not.isEmpty()) {
       // Said in the entry itself: a greyed line often shows no tooltip.
-      QAction* a = menu->addAction(text + QStringLiteral("  —  ") + e.why_not);
+      QAction* a = menu->addAction(text + QStringLiteral("  —  ") + escapeMnemonics(e.why_not));
       a->setEnabled(false);
       a->setToolTip(e.why_not);
     } else if (!e.children.empty()) {
@@ -100,8 +99,7 @@ void fillCopies(QMenu* menu, const std::vector<MenuEntry>& entries, const QStrin
     if (!e.children.empty()) fillCopies(menu, e.children, text + QStringLiteral(": "), line_of, copy);
     const QString line = e.command && e.further.empty() ? line_of(*e.command) : QString();
     if (line.isEmpty()) continue;
-    QString shown = text;
-    QAction* a = menu->addAction(shown.replace(QLatin1Char('&'), QLatin1String("&&")));
+    QAction* a = menu->addAction(escapeMnemonics(text));
     a->setToolTip(line);
     QObject::connect(a, &QAction::triggered, menu, [copy, line] { copy(line); });
   }
@@ -116,7 +114,7 @@ QMenu* ClusterCanvas::makeMenu(const Selection& of) {
   menu->setToolTipsVisible(true);
   const QString title = selectionTitle(*d_->snapshot, of);
   if (!title.isEmpty()) {
-    QAction* head = menu->addSection(title);
+    QAction* head = menu->addSection(escapeMnemonics(title));
     head->setEnabled(false);
   }
   const std::vector<MenuEntry> entries = menuFor(*d_->snapshot, of);
@@ -145,9 +143,7 @@ void ClusterCanvas::openMenu(const Selection& of, QPoint global) {
 bool ClusterCanvas::event(QEvent* e) {
   if (e->type() == QEvent::ToolTip) {
     auto* help = static_cast<QHelpEvent*>(e);
-    const QString tip = d_->tipAt(help->pos()).forLabel();
-    if (tip.isEmpty()) QToolTip::hideText();
-    else QToolTip::showText(help->globalPos(), tip, this);
+    showRichToolTip(help->globalPos(), d_->tipAt(help->pos()), this);
     return true;
   }
   return QWidget::event(e);

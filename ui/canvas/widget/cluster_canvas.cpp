@@ -324,7 +324,7 @@ QRectF ClusterCanvas::controlRect(const QString& id) const { return d_->rectOf(i
 QStringList ClusterCanvas::controlIds() const { return d_->ids(); }
 bool ClusterCanvas::activate(const QString& id) { return d_->press(id); }
 QString ClusterCanvas::controlName(const QString& id) const { return d_->nameOf(id); }
-QString ClusterCanvas::controlTip(const QString& id) const { return d_->tipOf(id).forLabel(); }
+QString ClusterCanvas::controlTip(const QString& id) const { return d_->tipOf(id).toString(); }
 void ClusterCanvas::announce(const QString& sentence) {
   setAccessibleDescription(sentence);
   QAccessibleEvent alert(this, QAccessible::Alert);

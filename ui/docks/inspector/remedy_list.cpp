@@ -5,6 +5,7 @@
 #include <QVBoxLayout>
 
 #include "ui/language/core_text.h"
+#include "ui/shared/plain_text.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/controls.h"
@@ -75,7 +76,7 @@ void RemedyList::rebuild() {
     if (i >= shown_.size()) continue;
     const api::Remedy& r = shown_[i];
     const QString line = text::qs(r.command), saves = inWords(r.saves), costs = inWords(r.costs);
-    rows_[i].act->setText(QString(line).replace(QLatin1Char('&'), QStringLiteral("&&")));
+    rows_[i].act->setText(escapeMnemonics(line));
     rows_[i].act->setProperty("line", line);
     rows_[i].act->setAccessibleName(line);
     const QString told = costs.isEmpty() ? tr("Result: %1").arg(saves) : tr("Result: %1, but %2").arg(saves, costs);
