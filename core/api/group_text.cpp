@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "core/api/printable_ids.h"
+
 namespace hw::api {
 namespace {
 
@@ -33,19 +35,20 @@ std::string number_or_dash(std::int64_t n) { return n < 0 ? "-" : std::to_string
 
 std::string groups_text(const std::vector<GroupLine>& groups) {
   std::size_t longest = 0;
-  for (const GroupLine& g : groups) longest = std::max(longest, g.id.size());
+  for (const GroupLine& g : groups) longest = std::max(longest, printable(g.id).size());
   const auto line = [&](std::string_view id, std::string_view state, std::string_view members, std::string_view generation, std::string_view coordinator, std::string_view partition) {
     return fmt::format("{:<{}} {:<20} {:<10} {:<12} {:<12} {}\n", id, width_of(longest), state, members, generation, coordinator, partition);
   };
   std::string out = line("GROUP", "STATE", "#MEMBERS", "GENERATION", "COORDINATOR", "OFFSETS-PARTITION");
   for (const GroupLine& g : groups)
-    out += line(g.id, g.state.empty() ? "-" : g.state, number_or_dash(g.members), number_or_dash(g.generation), g.coordinator.v < 0 ? "none" : std::to_string(g.coordinator.v),
+    out += line(printable(g.id), g.state.empty() ? "-" : g.state, number_or_dash(g.members), number_or_dash(g.generation), g.coordinator.v < 0 ? "none" : std::to_string(g.coordinator.v),
                 fmt::format("__consumer_offsets-{}", g.offsets_partition));
   out.pop_back();
   return out;
 }
 
-std::string group_offsets_text(const GroupTable& group) {
+std::string group_offsets_text(const GroupTable& raw) {
+  const GroupTable group = with_printable_ids(raw);
   struct Row {
     const GroupTable::Place* place = nullptr;
     const GroupTable::Member* member = nullptr;
@@ -76,7 +79,8 @@ std::string group_offsets_text(const GroupTable& group) {
   return out;
 }
 
-std::string group_members_text(const GroupTable& group) {
+std::string group_members_text(const GroupTable& raw) {
+  const GroupTable group = with_printable_ids(raw);
   std::size_t longest_member = 0, longest_client = 0;
   for (const GroupTable::Member& member : group.members) {
     longest_member = std::max(longest_member, member.id.size());
@@ -106,14 +110,15 @@ std::string group_members_text(const GroupTable& group) {
   return out;
 }
 
-std::string group_state_text(const GroupTable& group) {
+std::string group_state_text(const GroupTable& raw) {
+  const GroupTable group = with_printable_ids(raw);
   const std::string coordinator = fmt::format("{}  ({})", group.coordinator, group.coordinator_id.v);
   const std::size_t coordinator_width = std::max<std::size_t>(25, coordinator.size());
   const auto line = [&](std::string_view id, std::string_view where, std::string_view strategy, std::string_view state, std::string_view members) {
     return fmt::format("{:<{}} {:<{}} {:<20} {:<20} {}\n", id, width_of(group.id.size()), where, coordinator_width, strategy, state, members);
   };
   std::string out = state_note(group) + line("GROUP", "COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE", "#MEMBERS");
-  out += line(group.id, coordinator, group.assignor.empty() ? "-" : group.assignor, group.state, std::to_string(group.members.size()));
+  out += line(group.id, coordinator, group.assignor.empty() ? "-" : printable(group.assignor), group.state, std::to_string(group.members.size()));
   out.pop_back();
   return out;
 }

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "core/api/printable_ids.h"
+
 namespace hw::api {
 namespace {
 
@@ -22,7 +24,8 @@ std::string without_end(std::string text) {
 
 }  // namespace
 
-std::string share_offsets_text(const ShareGroupTable& group) {
+std::string share_offsets_text(const ShareGroupTable& raw) {
+  const ShareGroupTable group = with_printable_ids(raw);
   std::size_t longest = 0;
   for (const ShareGroupTable::Place& place : group.offsets) longest = std::max(longest, place.topic.size());
   const auto line = [&](std::string_view id, std::string_view topic, std::string_view partition, std::string_view start, std::string_view lag) {
@@ -34,7 +37,8 @@ std::string share_offsets_text(const ShareGroupTable& group) {
   return without_end(out);
 }
 
-std::string share_members_text(const ShareGroupTable& group) {
+std::string share_members_text(const ShareGroupTable& raw) {
+  const ShareGroupTable group = with_printable_ids(raw);
   std::size_t longest_member = 0, longest_client = 0;
   std::vector<const GroupTable::Member*> members;
   for (const GroupTable::Member& member : group.members) {
@@ -63,7 +67,8 @@ std::string share_members_text(const ShareGroupTable& group) {
   return without_end(out);
 }
 
-std::string share_state_text(const ShareGroupTable& group) {
+std::string share_state_text(const ShareGroupTable& raw) {
+  const ShareGroupTable group = with_printable_ids(raw);
   const std::string coordinator = fmt::format("{}  ({})", group.coordinator, group.coordinator_id.v);
   const auto line = [&](std::string_view id, std::string_view where, std::string_view state, std::string_view members) {
     return fmt::format("{:<{}} {:<{}} {:<15} {}\n", id, at_least_15(group.id.size()), where, std::max<std::size_t>(25, coordinator.size()), state, members);

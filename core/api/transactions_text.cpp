@@ -4,11 +4,14 @@
 
 #include <fmt/format.h>
 
+#include "core/base/printable.h"
+
 namespace hw::api {
 
 std::string transactions_text(std::vector<TransactionLine> lines) {
   if (lines.empty()) return {};
   std::sort(lines.begin(), lines.end(), [](const TransactionLine& a, const TransactionLine& b) { return a.id < b.id; });
+  for (TransactionLine& t : lines) t.id = printable(t.id);
   std::size_t width = 16;
   for (const TransactionLine& t : lines) width = std::max(width, t.id.size());
   const auto row = [&](std::string_view id, std::string_view coordinator, std::string_view producer, std::string_view epoch, std::string_view state, std::string_view open,

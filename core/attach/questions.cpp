@@ -6,6 +6,7 @@
 
 #include "core/api/answers.h"
 #include "core/attach/asked.h"
+#include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/groups/coordinator.h"
 #include "core/importer/join_parts.h"
@@ -85,7 +86,7 @@ Answer groups(const cmd::Groups& what, const remote::Seen& seen, const Numbers& 
     const api::GroupTable table = with_ends(g, numbers);
     out += (out.empty() ? "" : "\n\n") + (what.view == "members" ? group_members_text(table) : what.view == "state" ? group_state_text(table) : group_offsets_text(table));
   }
-  if (out.empty() && what.group) return scenario::refusal(what, {ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} not found.", *what.group)});
+  if (out.empty() && what.group) return scenario::refusal(what, {ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} not found.", printable(*what.group))});
   return {true, out, {}};
 }
 
@@ -162,9 +163,9 @@ Answer answer(const Command& question, const remote::Seen& seen, const Course& c
     importer::add_quorum_assumption(layout, of_rack);
     std::string problems;
     for (const importer::Remark& r : layout.remarks) {
-      if (r.kind == importer::Remark::Kind::problem) problems += "Existing problem: " + r.text + "\n";
-      if (r.kind == importer::Remark::Kind::assumption) out.output += "\nAssumption: " + r.text;
-      if (r.is_damage()) out.output += "\nIncomplete: " + r.text;
+      if (r.kind == importer::Remark::Kind::problem) problems += "Existing problem: " + printable(r.text.english()) + "\n";
+      if (r.kind == importer::Remark::Kind::assumption) out.output += "\nAssumption: " + printable(r.text.english());
+      if (r.is_damage()) out.output += "\nIncomplete: " + printable(r.text.english());
     }
     out.output = problems + out.output;
   }

@@ -4,8 +4,17 @@
 #include <utility>
 
 #include "core/base/catalog.h"
+#include "core/base/printable.h"
 
 namespace hw {
+namespace {
+
+/// A Text keeps its arguments byte for byte, because it can be an error message on the wire or a part of the cluster's state.
+std::string fill_verbatim(TextId id, const Texts& args) {
+  return fill_placeholders(wording_of(id), std::vector<std::string>(args.begin(), args.end()));
+}
+
+}  // namespace
 
 struct Text::Message {
   TextId id;
@@ -17,7 +26,7 @@ Text::Text(std::string verbatim) noexcept : english_(std::move(verbatim)) {}
 Text::Text(const char* verbatim) : english_(verbatim) {}
 Text::Text(TextId id) : Text(id, {}) {}
 Text::Text(TextId id, Texts args)
-    : english_(render(id, args)), message_(id.empty() ? nullptr : std::make_shared<const Message>(Message{id, std::move(args)})) {}
+    : english_(fill_verbatim(id, args)), message_(id.empty() ? nullptr : std::make_shared<const Message>(Message{id, std::move(args)})) {}
 Text::Text(const Text& other) = default;
 Text::Text(Text&& other) noexcept = default;
 Text& Text::operator=(const Text& other) = default;
@@ -37,8 +46,12 @@ const char* wording_of(TextId id) {
   return wording != nullptr ? wording->c_str() : id.name().data();
 }
 
+// Events, causes and forecasts reach a terminal through this function, one line each, and their arguments hold clients' ids.
 std::string render(TextId id, const Texts& args) {
-  return fill_placeholders(wording_of(id), std::vector<std::string>(args.begin(), args.end()));
+  std::vector<std::string> escaped;
+  escaped.reserve(args.size());
+  for (const Text& arg : args) escaped.push_back(printable(arg.english()));
+  return fill_placeholders(wording_of(id), escaped);
 }
 
 std::string render(TextId id, const Texts& args, const Catalog& catalog) {

@@ -8,6 +8,7 @@
 #include <boost/asio.hpp>
 #include <fmt/format.h>
 
+#include "core/base/printable.h"
 #include "core/server/address.h"
 
 namespace hw::server {
@@ -27,10 +28,22 @@ std::int64_t Counts::of(EventKind kind, BrokerId broker) const {
 
 namespace {
 
+/// Whether `text` starts with what printable() writes for one byte.
+bool starts_with_byte_escape(std::string_view text) {
+  return text.size() >= 4 && text.starts_with("\\x") && text.substr(2, 2).find_first_not_of("0123456789abcdef") == std::string_view::npos;
+}
+
+/// Valid UTF-8 that differs for different names. Prometheus drops a series whose labels repeat those of another.
+std::string distinct_printable(std::string_view name) {
+  std::string out;
+  for (std::size_t i = 0; i < name.size(); ++i) out += starts_with_byte_escape(name.substr(i)) ? "\\x5c" : name.substr(i, 1);
+  return printable_lines(out);
+}
+
 /// A label's value as the format has it.
 std::string quoted(const std::string& value) {
   std::string out;
-  for (const char c : value) out += c == '\\' ? "\\\\" : c == '"' ? "\\\"" : c == '\n' ? "\\n" : std::string(1, c);
+  for (const char c : distinct_printable(value)) out += c == '\\' ? "\\\\" : c == '"' ? "\\\"" : c == '\n' ? "\\n" : std::string(1, c);
   return out;
 }
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/api/answers.h"
+#include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/world/bookkeeping.h"
 #include "core/cluster/world/controllers.h"
@@ -101,12 +102,12 @@ std::string table(const std::vector<std::vector<std::string>>& rows) {
   std::vector<std::size_t> widths;
   for (const auto& row : rows) {
     widths.resize(std::max(widths.size(), row.size()));
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], row[i].size());
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], printable(row[i]).size());
   }
   std::string out;
   for (const auto& row : rows) {
     std::string line;
-    for (std::size_t i = 0; i < row.size(); ++i) line += i + 1 == row.size() ? row[i] : fmt::format("{:<{}}  ", row[i], widths[i]);
+    for (std::size_t i = 0; i < row.size(); ++i) line += i + 1 == row.size() ? printable(row[i]) : fmt::format("{:<{}}  ", printable(row[i]), widths[i]);
     line.erase(line.find_last_not_of(' ') + 1);
     out += line + '\n';
   }
@@ -178,9 +179,9 @@ std::string node_name(const World& world, NodeId id) {
     case NodeKind::broker: return fmt::format("broker {}", id.id);
     case NodeKind::controller: return id == kControllerNode ? "controller" : fmt::format("controller {}", controller_id_of(id));
     case NodeKind::producer:
-      return "producer " + (id.id >= 0 && at < world.producers.size() ? world.producers[at].name : std::to_string(id.id));
+      return "producer " + (id.id >= 0 && at < world.producers.size() ? printable(world.producers[at].name) : std::to_string(id.id));
     case NodeKind::consumer:
-      return "consumer " + (id.id >= 0 && at < world.consumers.size() ? world.consumers[at].name : std::to_string(id.id));
+      return "consumer " + (id.id >= 0 && at < world.consumers.size() ? printable(world.consumers[at].name) : std::to_string(id.id));
     case NodeKind::external: return fmt::format("client {}", id.id);
     case NodeKind::zookeeper: return "ZooKeeper";
   }
@@ -208,7 +209,7 @@ Result<std::string> show_ledger(const World& world, const cmd::Ledger& what) {
   for (const Producer& producer : world.producers) {
     if (what.producer && producer.name != *what.producer) continue;
     found = true;
-    out += api::ledger_text(producer.name, world.ledger.sums(producer.index), producer.order_known()) + '\n';
+    out += api::ledger_text(printable(producer.name), world.ledger.sums(producer.index), producer.order_known()) + '\n';
     for (const LostRun& run : world.ledger.lost_runs())
       if (run.producer == producer.index && world.ledger.holds(run)) out += lost_line(world, run);
     for (const OddRun& run : world.ledger.odd_runs())

@@ -9,6 +9,8 @@
 #include "core/api/group_text.h"
 #include "core/api/share_group_text.h"
 #include "core/api/streams_text.h"
+#include "core/base/printable.h"
+#include "core/base/text.h"
 #include "core/cluster/groups/coordinator.h"
 #include "core/cluster/model/streams_state.h"
 #include "core/history/stuck.h"
@@ -159,7 +161,7 @@ std::string all_groups(const World& world) {
   }
   std::string out = groups_text(lines) + '\n';
   for (const std::string& id : ids)
-    if (const std::string stuck = history::why_stuck(world, id); !stuck.empty()) out += fmt::format("{} is stuck: {}\n", id, stuck);
+    if (const std::string stuck = history::why_stuck(world, id); !stuck.empty()) out += fmt::format("{} is stuck: {}\n", printable(id), printable(stuck));
   out.pop_back();
   return out;
 }
@@ -172,7 +174,7 @@ Result<std::string> one_group(const World& world, const std::string& id, const s
                  english("console.group.describe.offsets_leader_unavailable"_msg, error_text(ErrorCode::COORDINATOR_NOT_AVAILABLE),
                              coordinator::kOffsetsTopic,
                              home.partition)};
-  if (home.group == nullptr) return Error{ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} not found.", id)};
+  if (home.group == nullptr) return Error{ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} not found.", printable(id))};
   if (home.group->type == coordinator::GroupType::streams && view == "members") return streams_members_text(streams_table_of(*home.group));
   if (home.group->type == coordinator::GroupType::share) {
     const api::ShareGroupTable table = share_table_of(world, home);

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include "core/base/overloaded.h"
+#include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/apis/shared/wire.h"
 #include "core/cluster/replica/idle.h"
@@ -52,7 +53,7 @@ class Body {
   std::string operator()(const msg::MetadataUpdate& b) const { return fmt::format("metadata up to offset {}", b.upto.v); }
   std::string operator()(const msg::Transact& b) const {
     const char* const kWhat[] = {wording_of("console.packet.find_txn_coordinator"_msg), wording_of("console.packet.init_producer_id"_msg), wording_of("console.packet.end_txn_commit"_msg), wording_of("console.packet.end_txn_abort"_msg)};
-    return fmt::format("{} {}, producer id {}, epoch {}", kWhat[static_cast<std::size_t>(b.what)], b.transactional_id, b.producer_id, b.producer_epoch);
+    return fmt::format("{} {}, producer id {}, epoch {}", kWhat[static_cast<std::size_t>(b.what)], printable(b.transactional_id), b.producer_id, b.producer_epoch);
   }
   std::string operator()(const msg::Transacted& b) const {
     return b.coordinator.v >= 0 ? english("console.packet.find_txn_coordinator_response"_msg, b.coordinator.v)
@@ -95,8 +96,8 @@ class Body {
     return english("console.packet.alter_partition_response"_msg, name(b.tp), b.leader.v, b.leader_epoch.v,
                        join(b.isr), error_field(b.error));
   }
-  std::string operator()(const msg::CreateTopic& b) const { return "CreateTopics " + b.name; }
-  std::string operator()(const msg::CreateTopicAnswer& b) const { return wording_of("console.packet.create_topics_response"_msg) + b.name + error_field(b.error); }
+  std::string operator()(const msg::CreateTopic& b) const { return "CreateTopics " + printable(b.name); }
+  std::string operator()(const msg::CreateTopicAnswer& b) const { return wording_of("console.packet.create_topics_response"_msg) + printable(b.name) + error_field(b.error); }
   std::string operator()(const msg::Fetch& b) const {
     std::string out = b.replica.v >= 0 ? english("console.packet.replica_fetch"_msg, b.replica.v) : std::string(wording_of("console.packet.consumer_fetch"_msg));
     out += ", max wait " + format_duration(b.max_wait);
@@ -122,11 +123,11 @@ class Body {
     return english("console.packet.offset_for_leader_epoch_response"_msg, name(b.tp), b.end.epoch.v, b.end.end.v,
                        error_field(b.error));
   }
-  std::string operator()(const msg::MetadataQuery& b) const { return fmt::format("Metadata of {}", fmt::join(b.topics, ",")); }
+  std::string operator()(const msg::MetadataQuery& b) const { return printable(fmt::format("Metadata of {}", fmt::join(b.topics, ","))); }
   std::string operator()(const msg::MetadataAnswer& b) const {
     std::string out = wording_of("console.packet.metadata_response"_msg) + join(b.brokers);
     for (const msg::TopicMetadata& topic : b.topics)
-      out += fmt::format("\n  {}: {} partitions{}", topic.name, topic.parts.size(), error_field(topic.error));
+      out += fmt::format("\n  {}: {} partitions{}", printable(topic.name), topic.parts.size(), error_field(topic.error));
     return out;
   }
   std::string operator()(const msg::Produce& b) const {
@@ -161,43 +162,43 @@ class Body {
       out += fmt::format("\n  {} offset {}{}", name(part.tp), part.offset.v, error_field(part.error));
     return out;
   }
-  std::string operator()(const msg::FindCoordinator& b) const { return "FindCoordinator of group " + b.group; }
+  std::string operator()(const msg::FindCoordinator& b) const { return "FindCoordinator of group " + printable(b.group); }
   std::string operator()(const msg::FindCoordinatorAnswer& b) const {
     return english("console.packet.find_coordinator_response"_msg, b.coordinator.v, error_field(b.error));
   }
   std::string operator()(const msg::JoinGroup& b) const {
-    return fmt::format("JoinGroup {}, member '{}', topics {}", b.group, b.member, fmt::join(b.subscription.topics, ","));
+    return printable(fmt::format("JoinGroup {}, member '{}', topics {}", b.group, b.member, fmt::join(b.subscription.topics, ",")));
   }
   std::string operator()(const msg::JoinAnswer& b) const {
-    return english("console.packet.join_group_response"_msg, b.generation, b.member, b.leader,
+    return english("console.packet.join_group_response"_msg, b.generation, printable(b.member), printable(b.leader),
                        error_field(b.error));
   }
   std::string operator()(const msg::SyncGroup& b) const {
-    return fmt::format("SyncGroup {}, generation {}, {} assignments", b.group, b.generation, b.assignments.size());
+    return fmt::format("SyncGroup {}, generation {}, {} assignments", printable(b.group), b.generation, b.assignments.size());
   }
   std::string operator()(const msg::SyncAnswer& b) const {
     return english("console.packet.sync_group_response"_msg, b.partitions.size(), error_field(b.error));
   }
   std::string operator()(const msg::GroupHeartbeat& b) const {
-    return fmt::format("Heartbeat of group {}, generation {}", b.group, b.generation);
+    return fmt::format("Heartbeat of group {}, generation {}", printable(b.group), b.generation);
   }
   std::string operator()(const msg::GroupHeartbeatAnswer& b) const { return wording_of("console.packet.heartbeat_response"_msg) + error_field(b.error); }
-  std::string operator()(const msg::LeaveGroup& b) const { return "LeaveGroup " + b.group; }
+  std::string operator()(const msg::LeaveGroup& b) const { return "LeaveGroup " + printable(b.group); }
   std::string operator()(const msg::LeaveAnswer& b) const { return wording_of("console.packet.leave_group_response"_msg) + error_field(b.error); }
   std::string operator()(const msg::OffsetCommit& b) const {
-    std::string out = "OffsetCommit of group " + b.group;
+    std::string out = "OffsetCommit of group " + printable(b.group);
     for (const msg::ReadUpTo& at : b.offsets) out += fmt::format("\n  {} offset {}, leader epoch {}", name(at.tp), at.offset.v, at.epoch.v);
     return out;
   }
   std::string operator()(const msg::OffsetCommitAnswer& b) const { return wording_of("console.packet.offset_commit_response"_msg) + error_field(b.error); }
-  std::string operator()(const msg::OffsetFetch& b) const { return "OffsetFetch of group " + b.group; }
+  std::string operator()(const msg::OffsetFetch& b) const { return "OffsetFetch of group " + printable(b.group); }
   std::string operator()(const msg::OffsetFetchAnswer& b) const {
     std::string out = wording_of("console.packet.offset_fetch_response"_msg) + error_field(b.error);
     for (const msg::ReadUpTo& at : b.offsets) out += fmt::format("\n  {} offset {}, leader epoch {}", name(at.tp), at.offset.v, at.epoch.v);
     return out;
   }
   std::string operator()(const msg::WireRequest& b) const {
-    const std::string who = wire::client_name(*b.request);
+    const std::string who = printable(wire::client_name(*b.request));
     return english("console.packet.real_client_request"_msg, protocol::api_name(static_cast<std::int16_t>(b.request->api)), b.request->version,
                        b.request->size_bytes, who.empty() ? "a client without an id" : who);
   }
@@ -217,7 +218,7 @@ class Body {
     return out;
   }
   std::string operator()(const msg::AddToTransaction& b) const {
-    std::string out = fmt::format("AddPartitionsToTxn of {}, producer id {}, epoch {}{}", b.transactional_id, b.producer_id,
+    std::string out = fmt::format("AddPartitionsToTxn of {}, producer id {}, epoch {}{}", printable(b.transactional_id), b.producer_id,
                                   b.producer_epoch, b.verify_only ? wording_of("console.packet.verify_only"_msg) : "");
     for (TopicPartition tp : b.partitions) out += "\n  " + name(tp);
     return out;
@@ -228,7 +229,7 @@ class Body {
     return out;
   }
   std::string operator()(const msg::ShareHeartbeat& b) const {
-    return fmt::format("ShareGroupHeartbeat of group {}, member epoch {}", b.group, b.epoch);
+    return fmt::format("ShareGroupHeartbeat of group {}, member epoch {}", printable(b.group), b.epoch);
   }
   std::string operator()(const msg::ShareHeartbeatAnswer& b) const {
     std::string out = english("console.packet.share_heartbeat_response"_msg, b.epoch, error_field(b.error));
@@ -237,7 +238,7 @@ class Body {
     return out;
   }
   std::string operator()(const msg::ShareFetch& b) const {
-    std::string out = fmt::format("{} of group {}, member '{}'{}", b.reads ? "ShareFetch" : "ShareAcknowledge", b.group, b.member,
+    std::string out = fmt::format("{} of group {}, member '{}'{}", b.reads ? "ShareFetch" : "ShareAcknowledge", printable(b.group), printable(b.member),
                                   b.closes ? wording_of("console.packet.share_session_closes"_msg) : "");
     for (const auto& part : b.parts) {
       out += "\n  " + name(part.tp);
@@ -256,7 +257,7 @@ class Body {
   std::string operator()(const share::Ask& b) const {
     constexpr const char* kWhat[] = {"InitializeShareGroupState", "ReadShareGroupState", "WriteShareGroupState", "DeleteShareGroupState",
                                      "ReadShareGroupStateSummary"};
-    return fmt::format("{} of group {}, {}{}", kWhat[static_cast<std::size_t>(b.what)], b.group, name(b.tp), kept_text(b.kept));
+    return fmt::format("{} of group {}, {}{}", kWhat[static_cast<std::size_t>(b.what)], printable(b.group), name(b.tp), kept_text(b.kept));
   }
   std::string operator()(const share::Told& b) const {
     return wording_of("console.packet.share_coordinator_response"_msg) + error_field(b.error) + kept_text(b.kept);

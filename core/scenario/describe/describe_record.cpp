@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/api/transactions_text.h"
+#include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/txn/transactions.h"
 #include "core/cluster/world/batch_bytes.h"
@@ -34,9 +35,9 @@ std::string byte_by_byte(std::string_view bytes) {
 
 std::string field(std::string_view name, const std::optional<std::string_view>& bytes) {
   if (!bytes) return fmt::format("\n{}: none", name);
-  std::string out = fmt::format("\n{} ({} bytes): {}", name, bytes->size(), wire::shown_text(bytes));
+  std::string out = fmt::format("\n{} ({} bytes): {}", name, bytes->size(), printable(wire::shown_text(bytes)));
   const auto json = nlohmann::json::parse(*bytes, nullptr, false);
-  if (json.is_structured()) out += "\n" + json.dump(2, ' ', false, nlohmann::json::error_handler_t::replace);
+  if (json.is_structured()) out += "\n" + printable_lines(json.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
   return out + byte_by_byte(*bytes);
 }
 
@@ -44,7 +45,7 @@ std::string field(std::string_view name, const std::optional<std::string_view>& 
 
 std::string show_record(const protocol::RecordView& record, LeaderEpoch epoch) {
   std::string out = fmt::format("offset {}, leader epoch {}, timestamp {} UTC", record.offset, epoch.v, wire::shown_time(record.timestamp_ms));
-  if (record.header_count > 0) out += "\nheaders: " + wire::shown_headers(record);
+  if (record.header_count > 0) out += "\nheaders: " + printable(wire::shown_headers(record));
   return out + field("key", record.key) + field("value", record.value);
 }
 

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "core/api/answers.h"
+#include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/controller/controller.h"
@@ -107,7 +108,7 @@ void append_config(std::string& out, const std::string& key, const std::string& 
   std::string from;
   const bool secret = is_secret_key(key);
   for (const std::string& source : sources) from += (from.empty() ? "" : ", ") + (secret ? source.substr(0, source.find('=')) + "=null" : source);
-  out += fmt::format("  {}={} sensitive={} synonyms={{{}}}\n", key, secret ? "null" : value, secret, from);
+  out += fmt::format("  {}={} sensitive={} synonyms={{{}}}\n", printable(key), secret ? "null" : printable(value), secret, printable(from));
 }
 
 void append_topic_configs(const World& world, const Topic& topic, std::string& out) {

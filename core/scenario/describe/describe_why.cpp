@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/printable.h"
 #include "core/history/if_controller_died.h"
 #include "core/history/what_if.h"
 #include "core/history/why.h"
@@ -71,7 +72,7 @@ std::string show_what_if(const history::WhatIfTable& found) {
   std::vector<std::vector<std::string>> rows{{"IF IT DIED", "UNCLEAN ELECTION", "OFFLINE", "UNDER MIN ISR", "AT MIN ISR", "ACKNOWLEDGED AND LOST", "PARTITIONS"}};
   std::string notes;
   for (const history::IfDiedRow& row : found.rows) {
-    const std::string who = row.broker.v >= 0 ? fmt::format("broker {}", row.broker.v) : "rack " + row.rack;
+    const std::string who = row.broker.v >= 0 ? fmt::format("broker {}", row.broker.v) : "rack " + printable(row.rack);
     notes += notes_on(who, row.as_set);
     if (!row.alive) {
       rows.push_back({who, "-", "-", "-", "-", "-", wording_of("console.whatif.not_running"_msg)});
@@ -118,7 +119,7 @@ std::string show_doubled_racks(const World& world, const cmd::WhatIf& question) 
   for (const auto& [rack, names] : doubled) {
     if (question.rack && *question.rack != rack) continue;
     const std::size_t shown = std::min(names.size(), kPartitionsShown);
-    out += english("console.whatif.rack_has_several_replicas"_msg, rack, fmt::join(names.begin(), names.begin() + static_cast<std::ptrdiff_t>(shown), ", "));
+    out += english("console.whatif.rack_has_several_replicas"_msg, printable(rack), fmt::join(names.begin(), names.begin() + static_cast<std::ptrdiff_t>(shown), ", "));
     if (names.size() > shown) out += fmt::format(" and {} more", names.size() - shown);
   }
   return out;

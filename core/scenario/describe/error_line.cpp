@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/scenario/describe/describe.h"
 #include "core/scenario/words/command_text.h"
@@ -93,6 +94,6 @@ struct Printer {
 
 }  // namespace
 
-std::string error_line(const Command& command, const Error& error) { return visit(Printer{command, error}, command); }
+std::string error_line(const Command& command, const Error& error) { return printable_lines(visit(Printer{command, error}, command)); }
 
 }  // namespace hw::scenario
