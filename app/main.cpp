@@ -10,6 +10,7 @@
 #include "core/api/link.h"
 #include "core/base/printable.h"
 #include "core/scenario/run/session_file.h"
+#include "core/scenario/run/output_paths.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session.h"
 #include "core/scenario/words/command_text.h"
@@ -129,6 +130,7 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   if (!size) return fail(fmt::format("--size {}: expected WIDTHxHEIGHT from 320x240 to 7680x4320", arguments.size));
   if (!arguments.out.ends_with(".png") && !arguments.out.ends_with(".svg"))
     return fail(fmt::format("--out {}: the name must end in .png or .svg", arguments.out));
+  if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", arguments.out}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
   hw::Result<Session> session = session_of(arguments.file, at.value());
@@ -152,7 +154,14 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   return code == 0 ? 0 : fail(error.empty() ? "could not render the screenshot" : error);
 }
 
+std::string report_path(const ReportArguments& arguments) {
+  if (!arguments.out.empty()) return arguments.out;
+  const std::size_t dot = arguments.file.rfind('.');
+  return (dot == std::string::npos || dot < arguments.file.rfind('/') + 1 ? arguments.file : arguments.file.substr(0, dot)) + ".html";
+}
+
 int run_report(const ReportArguments& arguments, int& argc, char** argv) {
+  if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", report_path(arguments)}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
   const bool is_session = arguments.file.ends_with(".hwsession") || hw::scenario::is_session_file(arguments.file);
@@ -162,11 +171,7 @@ int run_report(const ReportArguments& arguments, int& argc, char** argv) {
   session.value().show_topic_ids(true);
   hw::server::CoreThread host(std::move(session.value()), {true, 1});
   hw::ui::ReportRunOptions options;
-  options.path = arguments.out;
-  if (options.path.empty()) {
-    const std::size_t dot = arguments.file.rfind('.');
-    options.path = (dot == std::string::npos || dot < arguments.file.rfind('/') + 1 ? arguments.file : arguments.file.substr(0, dot)) + ".html";
-  }
+  options.path = report_path(arguments);
   options.title = arguments.title;
   options.every_event = arguments.every_event;
   if (is_session) {

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "app/manual.h"
+#include "app/standard_output.h"
 #include "core/api/link.h"
 #include "core/base/printable.h"
 #include "core/attach/tool.h"
@@ -15,6 +16,7 @@
 #include "core/lab/executor.h"
 #include "core/lab/tool.h"
 #include "core/scenario/run/check.h"
+#include "core/scenario/run/output_paths.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/words/command_text.h"
@@ -97,6 +99,7 @@ void add_compare_options(CLI::App& compare, CompareArguments& arguments, const W
 }
 
 int run_compare(const CompareArguments& arguments, Window* window) {
+  if (const Status allowed = scenario::check_outputs({{"--html", arguments.html}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const Result<scenario::Scenario> scenario = scenario::load_scenario(arguments.file);
   if (!scenario) return fail(scenario.error().text);
   std::vector<scenario::Vary> settings;
@@ -188,7 +191,10 @@ struct Junit {
 
   void add_to(CLI::App& command) { command.add_option("--junit", path, "Writes the results as JUnit XML, for CI"); }
   std::vector<scenario::Verdict>* wanted() { return path.empty() ? nullptr : &verdicts; }
+  Status check(const std::vector<std::string>& inputs) const { return scenario::check_outputs({{"--junit", path}}, inputs); }
   int end(const std::string& suite, int code) const {
+    // A report without tests would replace the last real one, and would look like a success.
+    if (code != 0 && verdicts.empty()) return code;
     const Status written = path.empty() ? Status(Done{}) : server::write_file("--junit", path, scenario::junit_xml(suite, verdicts), false);
     return written ? code : fail(written.error().text);
   }
@@ -215,6 +221,7 @@ void add_play_options(CLI::App& play, PlayArguments& arguments) {
 }
 
 int run_play(PlayArguments& arguments) {
+  if (const Status allowed = arguments.junit.check(arguments.files); !allowed) return fail(allowed.error().text);
   scenario::PlayOptions& options = arguments.options;
   options.verdicts = arguments.junit.wanted();
   options.live = server::live_executor;
@@ -247,6 +254,7 @@ void add_check_options(CLI::App& check, CheckArguments& arguments) {
 }
 
 int run_checks(CheckArguments& arguments) {
+  if (const Status allowed = arguments.junit.check({}); !allowed) return fail(allowed.error().text);
   arguments.options.verdicts = arguments.junit.wanted();
   if (arguments.real.kafka.empty()) return arguments.junit.end("highwater.check", scenario::run_check(arguments.options, std::cout));
   arguments.real.kafka.erase(0, kKafka.size());
@@ -315,7 +323,10 @@ class Commands {
 
     CLI::App& serve = add("serve", "Serves the Kafka protocol to real clients without a window, and reads scenario commands "
                                    "from standard input",
-                          [this] { return server::serve(serve_, std::cout, std::cerr); });
+                          [this] {
+                            allow_closed_standard_output();
+                            return server::serve(serve_, std::cout, std::cerr);
+                          });
     add_serve_options(serve, serve_);
     add_steering_options(serve, serve_);
     add_secure_options(serve, serve_.secure);
@@ -422,8 +433,9 @@ int fail(const std::string& sentence) {
 int run(int argc, char** argv, Window* window) {
   // A fault of the program names itself, on whatever thread.
   const ChecksThrow throwing;
+  watch_standard_output();
   try {
-    return parse_and_run(argc, argv, window);
+    return finish_standard_output(parse_and_run(argc, argv, window));
   } catch (const std::exception& error) {
     std::cerr << "highwater: internal error: " << error.what() << '\n';
     return server::kFaultOfProgram;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <fstream>
 
 #include <fmt/format.h>
 
@@ -16,6 +15,7 @@
 #include "core/base/words.h"
 #include "core/remote/coroutines.h"
 #include "core/scenario/words/command_text.h"
+#include "core/system/output_file.h"
 
 namespace hw::attach {
 namespace {
@@ -80,10 +80,8 @@ void Attachment::run() {
 }
 
 void Attachment::begin() {
-  if (!options_.folder.empty()) {
-    const Result<std::int64_t> kept = course_.keep_in(options_.folder + "/" + file_name(options_.name));
-    if (!kept.ok()) course_.note(course_.last(), Reach{kept.error().text});
-  }
+  // An event reports a failure, and the cluster can be watched without the file.
+  if (!options_.folder.empty()) (void)course_.keep_in(options_.folder + "/" + file_name(options_.name));
   watcher_ = std::make_unique<Watcher>(loop_, options_.watch, course_);
   watcher_->start();
   if (!options_.first.empty()) spawn(carry_out_first());
@@ -418,11 +416,9 @@ void Attachment::execute(api::CommandId id, ConsoleLine line) {
 
 void Attachment::save(api::CommandId id, std::string path) {
   post([this, id, path = std::move(path)] {
-    std::ofstream file(path);
-    file << scenario_of(shown_ ? course_.at(*shown_) : course_.seen());
-    file.flush();
+    const Status written = os::replace_file(path, scenario_of(shown_ ? course_.at(*shown_) : course_.seen()));
     scenario::Answer out;
-    if (!file) out = {false, "", {ErrorCode::INVALID_REQUEST, Text::of("attach.error.cannot_save"_msg, path)}};
+    if (!written) out = {false, "", written.error()};
     answer(id, "save " + path, out);
   });
 }

@@ -1,22 +1,20 @@
 #include "core/attach/course.h"
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
-#include <filesystem>
+#include <utility>
 
 #include <fmt/format.h>
 
+#include "core/attach/history_file.h"
+#include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
-#include "core/system/private_files.h"
 
 namespace hw::attach {
 namespace {
 
 constexpr std::size_t kEventsMost = 50000, kMarksMost = 5000, kEntriesMost = 200000, kBetweenKeys = 512;
-constexpr std::uintmax_t kLongestFile = 32 << 20;
 // A broker's end explains what its partitions do for so long.
 constexpr Duration kExplains = secs(60);
 
@@ -36,22 +34,23 @@ Change redacted_change(Change change) {
   return change;
 }
 
+Event event_without_cause(Time at) {
+  Event event;
+  event.time = at;
+  event.args = {"", "", ""};
+  return event;
+}
+
 }  // namespace
 
 Result<std::int64_t> Course::keep_in(const std::string& path) {
-  std::error_code none;
-  if (std::filesystem::file_size(path, none) > kLongestFile && !none) std::filesystem::rename(path, path + ".old", none);
-  // Earlier versions wrote passwords to these files. The folder's mode also protects the files of clusters that are not attached again.
-  (void)os::make_folder_private(std::filesystem::path(path).parent_path().string());
-  if (std::filesystem::exists(path + ".old", none)) (void)os::make_file_private(path + ".old");
-  std::int64_t unread = 0;
-  std::ifstream old(path);
-  std::vector<Line> lines;
-  for (std::string text; std::getline(old, text);) {
-    Result<Line> line = from_json(text);
-    if (line.ok()) lines.push_back(std::move(line.value()));
-    else ++unread;
-  }
+  const auto not_saved = [this](const Error& error) {
+    say(event_without_cause(last()), EventKind::warning, EventTone::trouble, "attach.history.not_saved"_msg, {error.text});
+    return error;
+  };
+  Result<StoredHistory> stored = read_history(path);
+  if (!stored) return not_saved(stored.error());
+  std::vector<Line>& lines = stored.value().lines;
   if (!lines.empty()) began_unix_ms_ = std::min(began_unix_ms_, lines.front().unix_ms);
   std::vector<Change> together;
   for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -59,11 +58,8 @@ Result<std::int64_t> Course::keep_in(const std::string& path) {
     if (i + 1 < lines.size() && lines[i + 1].unix_ms == lines[i].unix_ms) continue;
     take(time_of(lines[i].unix_ms), millis(lines[i].between_ms), std::exchange(together, {}));
   }
-  if (const Status made = os::make_file_private(path); !made)
-    return Error{ErrorCode::UNKNOWN_SERVER_ERROR, Text::of("file.error.cannot_write_reason"_msg, path, made.error().text)};
-  file_.open(path, std::ios::app);
-  if (!file_) return Error{ErrorCode::UNKNOWN_SERVER_ERROR, Text::of("file.error.cannot_write_reason"_msg, path, std::strerror(errno))};
-  return unread;
+  if (const Status opened = open_history(path, file_); !opened) return not_saved(opened.error());
+  return stored.value().unreadable_lines;
 }
 
 bool Course::look(Time at, Duration between, const remote::Seen& now) {
@@ -73,7 +69,6 @@ bool Course::look(Time at, Duration between, const remote::Seen& now) {
   seen_.silent_voters = now.silent_voters;
   if (changes.empty()) return false;
   for (const Change& change : changes) write(at, between, change);
-  if (file_) file_.flush();
   take(at, between, std::move(changes));
   return true;
 }
@@ -81,7 +76,6 @@ bool Course::look(Time at, Duration between, const remote::Seen& now) {
 void Course::note(Time at, Change change) {
   change = redacted_change(std::move(change));
   write(at, {}, change);
-  if (file_) file_.flush();
   take(at, {}, {std::move(change)});
 }
 
@@ -90,6 +84,8 @@ void Course::write(Time at, Duration between, const Change& change) {
 }
 
 void Course::take(Time at, Duration between, std::vector<Change> changes) {
+  if (const Status flushed = flush_history(file_); !flushed)
+    say(event_without_cause(at), EventKind::warning, EventTone::trouble, "attach.history.not_saved"_msg, {flushed.error().text});
   fresh_topics_.clear();
   for (const Change& change : changes) tell(at, between, change);
   if (forgotten_ + past_.size() >= (keys_.empty() ? 0 : keys_.back().entry + kBetweenKeys)) keys_.push_back({forgotten_ + past_.size(), seen_});
@@ -142,6 +138,9 @@ void Course::say(Event event, EventKind kind, EventTone tone, TextId title, Text
   event.tone = tone;
   event.title = title;
   event.args.insert(event.args.end(), args.begin(), args.end());
+  // Names and error messages come from the cluster. A text that stays the same keeps its message id, so that it can still be translated.
+  for (Text& arg : event.args)
+    if (std::string escaped = printable(arg.english()); escaped != arg.english()) arg = std::move(escaped);
   event.facts = std::move(facts);
   event.seq = EventSeq{next_event_++};
   if (event.tone != EventTone::quiet) fresh_marks_.push_back({event.time, event.seq, event.kind, event.tone});

@@ -257,7 +257,7 @@ std::string reassignment_json(const std::vector<cmd::Reassign>& moves, std::size
   std::string out = "{\"version\":1,\"partitions\":[";
   for (std::size_t i = from; i < moves.size() && i - from < most; ++i) {
     const std::vector<std::string> dirs(moves[i].replicas.size(), "\"any\"");
-    out += fmt::format("{}{{\"topic\":{},\"partition\":{},\"replicas\":[{}],\"log_dirs\":[{}]}}", i == from ? "" : ",", nlohmann::json(moves[i].partition.topic).dump(),
+    out += fmt::format("{}{{\"topic\":{},\"partition\":{},\"replicas\":[{}],\"log_dirs\":[{}]}}", i == from ? "" : ",", nlohmann::json(moves[i].partition.topic).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace),
                        moves[i].partition.partition, hw::join(moves[i].replicas), fmt::join(dirs, ","));
   }
   return out + "]}";
@@ -281,7 +281,7 @@ std::string metadata_json(const Layout& layout) {
     }
     out["topics"].push_back(std::move(topic));
   }
-  return out.dump();
+  return out.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
 }  // namespace hw::importer

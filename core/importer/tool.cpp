@@ -16,7 +16,9 @@
 #include "core/importer/same_form.h"
 #include "core/importer/session.h"
 #include "core/importer/told.h"
+#include "core/scenario/run/output_paths.h"
 #include "core/scenario/words/command_text.h"
+#include "core/system/output_file.h"
 
 namespace hw::importer {
 namespace {
@@ -25,12 +27,23 @@ constexpr int kNotGood = 1, kFaulty = 2;
 constexpr std::size_t kWorstLossesListed = 20;
 constexpr std::size_t kProgressFromCombinations = 100;
 
+/// In `import --out *.txt`, the shell makes the first input the value of the option. An earlier output is a scenario or a plan.
+bool is_forgotten_input(const scenario::OutputPath& output) {
+  if (!scenario::has_content(output.path)) return false;
+  if (output.is_scenario ? scenario::is_scenario_file(output.path) : std::ifstream(output.path).peek() == '{') return false;
+  Found found;
+  read_file(output.path, found);
+  return std::any_of(found.accounts.begin(), found.accounts.end(), [&](const Account& a) { return !a.topics.empty() && (output.is_scenario || !a.is_plan); });
+}
+
 class Tool {
  public:
   Tool(const ToolOptions& options, std::istream& in, std::ostream& out, std::ostream& errors) : options_(options), in_(in), out_(out), errors_(errors) {}
 
   int run() {
     if (options_.files.empty() && options_.from.empty()) return fail("import needs a file, - for standard input, or --from HOST:PORT");
+    // The names of batch files depend on the size of the plan, so write_plan() checks them.
+    if (!may_write({options_.batch == 0 ? options_.plan_out : ""})) return kFaulty;
     read();
     if (!options_.from.empty())
       if (const Status asked = read_cluster(options_.from, options_.config, found_, options_.token_command); !asked) return fail("--from " + asked.error().text);
@@ -54,6 +67,22 @@ class Tool {
     errors_ << "highwater: " << sentence << '\n';
     remarks_.push_back({Remark::Kind::error, {}, sentence});
     return kFaulty;
+  }
+
+  bool may_write(const std::vector<std::string>& plan_files) {
+    std::vector<scenario::OutputPath> outputs = {{"--out", options_.out, true}};
+    for (const std::string& path : plan_files) outputs.push_back({"--plan-out", path});
+    std::vector<std::string> inputs = options_.files;
+    inputs.insert(inputs.end(), {options_.plan, options_.config});
+    if (!succeeded(scenario::check_outputs(outputs, inputs))) return false;
+    const auto input = std::find_if(outputs.begin(), outputs.end(), is_forgotten_input);
+    if (input != outputs.end()) fail(english("console.output.error.is_cluster_description"_msg, input->option, input->path));
+    return input == outputs.end();
+  }
+
+  bool succeeded(const Status& status) {
+    if (!status) fail(status.error().text);
+    return status.ok();
   }
 
   void read() {
@@ -107,7 +136,7 @@ class Tool {
     const Layout then = is_planned() ? after(layout_, layout_.plan) : layout_;
     Result<scenario::Session> session = session_of(then);
     if (!session.ok()) return fail(session.error().text);
-    if (!options_.out.empty() && !keep(complete)) return fail(options_.out + " cannot be written");
+    if (!options_.out.empty() && !keep(complete)) return kFaulty;
     const int code = options_.as.empty() ? lose_all(session.value().cluster(), complete) : print(then, session.value());
     return std::max(code, goal_missed_ ? kNotGood : 0);
   }
@@ -138,24 +167,33 @@ class Tool {
     }
     const ReassignTool tool{options_.from, options_.config, 0, is_reassigning(layout_)};
     const std::size_t batch = options_.batch == 0 ? std::max<std::size_t>(1, layout_.plan.size()) : options_.batch;
-    std::string commands, previous;
+    std::string commands;
+    std::vector<std::string> paths;
+    std::vector<os::FileContent> files;
     for (std::size_t from = 0, n = 1; from == 0 || from < layout_.plan.size(); from += batch, ++n) {
       const std::string path = options_.batch == 0 ? options_.plan_out : numbered(options_.plan_out, n);
-      if (!(std::ofstream(path) << reassignment_json(layout_.plan, from, batch) << '\n' << std::flush)) {
-        fail(path + " cannot be written");
-        return false;
-      }
-      commands += tool.execute(path, std::exchange(previous, path)) + '\n';
+      files.push_back({path, reassignment_json(layout_.plan, from, batch) + '\n'});
+      commands += tool.execute(path, paths.empty() ? "" : paths.back()) + '\n';
+      paths.push_back(path);
     }
+    if (options_.batch != 0 && !may_write(paths)) return false;
+    if (goal_missed_ && layout_.plan.empty() && scenario::has_content(paths.front())) {
+      errors_ << "highwater: " << english("console.import.plan_not_replaced"_msg, paths.front()) << '\n';
+      return true;
+    }
+    if (!succeeded(os::replace_files(files))) return false;
     if (!is_quiet()) out_ << (layout_.plan.empty() ? "No replica needs to move, so there is nothing to apply.\n" : "The cluster has not been changed. To apply the plan, run:\n" + commands);
     return true;
   }
 
-  bool keep(bool complete) const {
-    std::ofstream file(options_.out);
-    if (!complete) file << "# Incomplete: part of the imported input was damaged or was not read.\n";
-    for (const Command& command : commands_of(layout_)) file << scenario::format_command(command) << '\n';
-    return static_cast<bool>(file);
+  bool keep(bool complete) {
+    if (!complete && scenario::has_content(options_.out)) {
+      fail(english("console.import.scenario_not_replaced"_msg, options_.out));
+      return false;
+    }
+    std::string text = complete ? "" : "# Incomplete: part of the imported input was damaged or was not read.\n";
+    for (const Command& command : commands_of(layout_)) text += scenario::format_command(command) + '\n';
+    return succeeded(os::replace_file(options_.out, text));
   }
 
   /// What there is, or would be after the plan: in the form it came in where that can be.

@@ -19,6 +19,7 @@
 #include "core/server/login.h"
 #include "core/server/secure.h"
 #include "core/server/tls.h"
+#include "core/system/output_file.h"
 #include "core/system/private_files.h"
 
 namespace hw::lab {
@@ -51,14 +52,7 @@ Result<std::string> find_java() {
   return refuse("Apache Kafka needs Java, which was not found: install a JRE (17 or newer for Kafka 4), or set JAVA_HOME");
 }
 
-Status write_file(const std::string& path, const std::string& text) {
-  if (const Status made = os::make_file_private(path); !made) return refuse(Text::of("file.error.cannot_write_reason"_msg, path, made.error().text));
-  std::ofstream file(path);
-  file << text;
-  file.flush();
-  if (!file) return refuse(fmt::format("{}: cannot write the file", path));
-  return Done{};
-}
+Status write_file(const std::string& path, const std::string& text) { return os::replace_file(path, text, os::FileAccess::owner_only); }
 
 std::string read_file(const std::string& path) {
   std::ifstream file(path);

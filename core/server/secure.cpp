@@ -12,8 +12,7 @@
 #include "core/server/address.h"
 #include "core/server/login.h"
 #include "core/server/tls.h"
-#include "core/system/private_files.h"
-#include "core/system/system.h"
+#include "core/system/output_file.h"
 
 namespace hw::server {
 namespace {
@@ -67,7 +66,7 @@ std::string in_quotes(std::string_view text) {
 std::string absolute(const std::string& path) { return std::filesystem::absolute(path).lexically_normal().string(); }
 
 /// The ports' certificates, and the lines of client.properties about them.
-Result<std::string> with_tls(const SecureOptions& options, ListenOptions& listen) {
+Result<std::string> with_tls(const SecureOptions& options, ListenOptions& listen, std::vector<ClientFile>& files) {
   auto tls = std::make_shared<PortTls>();
   std::string lines;
   if (options.certificate.empty() != options.key.empty()) return faulty("--tls-cert", wording_of("console.tls.error.cert_needs_key"_msg));
@@ -79,8 +78,7 @@ Result<std::string> with_tls(const SecureOptions& options, ListenOptions& listen
     Result<Certificate> made = maker.value().for_server(hosts);
     if (!made.ok()) return faulty("--tls", made.error().text);
     tls->own = std::move(made.value());
-    if (!options.ca_out.empty())
-      if (const Status written = write_file("--tls-ca-out", options.ca_out, maker.value().ca(), false); !written) return written.error();
+    if (!options.ca_out.empty()) files.push_back({"--tls-ca-out", options.ca_out, maker.value().ca(), false});
     lines += property("ssl.truststore.type", "PEM");
     lines += options.ca_out.empty() ? property("ssl.truststore.certificates", maker.value().ca()) : property("ssl.truststore.location", absolute(options.ca_out));
   } else {
@@ -101,7 +99,7 @@ Result<std::string> with_tls(const SecureOptions& options, ListenOptions& listen
     const Result<Certificate> made = maker.value().for_client("client");
     if (!made.ok()) return faulty("--tls-client-out", made.error().text);
     tls->client_ca += maker.value().ca();
-    if (const Status written = write_file("--tls-client-out", options.client_out, made.value().key + made.value().chain, true); !written) return written.error();
+    files.push_back({"--tls-client-out", options.client_out, made.value().key + made.value().chain, true});
     lines += property("ssl.keystore.type", "PEM") + property("ssl.keystore.location", absolute(options.client_out));
   }
   if (const auto fine = tls_context(*tls); !fine.ok()) return faulty("--tls", fine.error().text);
@@ -123,17 +121,29 @@ Result<std::string> with_logins(const SecureOptions& options, ListenOptions& lis
 }  // namespace
 
 Status write_file(const std::string& option, const std::string& path, const std::string& text, bool secret) {
-  Status written = secret ? os::make_file_private(path) : Status(Done{});
-  if (written) written = os::write_file(path, text, secret);
-  if (!written) return faulty(option, fmt::format("{} cannot be written: {}", path, written.error().text));
+  const Status written = os::replace_file(path, text, secret ? os::FileAccess::owner_only : os::FileAccess::usual);
+  return written ? written : faulty(option, written.error().text);
+}
+
+Status write_client_files(const std::vector<ClientFile>& files) {
+  for (const ClientFile& file : files)
+    if (Status written = write_file(file.option, file.path, file.text, file.secret); !written) return written;
   return Done{};
 }
 
 Result<std::string> secure(const SecureOptions& options, ListenOptions& listen) {
+  std::vector<ClientFile> files;
+  const Result<std::string> properties = secure(options, listen, files);
+  if (!properties) return properties;
+  const Status written = write_client_files(files);
+  return written ? properties : written.error();
+}
+
+Result<std::string> secure(const SecureOptions& options, ListenOptions& listen, std::vector<ClientFile>& files) {
   const bool logins = !options.users.empty();
   std::string out = property("security.protocol", fmt::format("{}{}", logins ? "SASL_" : "", options.tls ? "SSL" : "PLAINTEXT"));
   if (options.tls) {
-    const Result<std::string> lines = with_tls(options, listen);
+    const Result<std::string> lines = with_tls(options, listen, files);
     if (!lines.ok()) return lines;
     out += lines.value();
   }

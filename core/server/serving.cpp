@@ -11,6 +11,7 @@
 #include <re2/re2.h>
 
 #include "core/remote/address.h"
+#include "core/scenario/run/output_paths.h"
 #include "core/scenario/run/play.h"
 #include "core/server/address.h"
 #include "core/server/control_port.h"
@@ -18,6 +19,8 @@
 #include "core/server/ctl.h"
 #include "core/server/metrics.h"
 #include "core/server/serve.h"
+#include "core/system/file_calls.h"
+#include "core/system/output_file.h"
 #include "core/system/system.h"
 
 namespace hw::server {
@@ -42,7 +45,7 @@ class Serving {
   }
 
   Result<int> run() {
-    for (const auto step : {&Serving::open_brokers, &Serving::open_metrics, &Serving::open_control, &Serving::tell, &Serving::begin_child})
+    for (const auto step : {&Serving::check_outputs, &Serving::open_brokers, &Serving::open_metrics, &Serving::open_control, &Serving::tell, &Serving::begin_child})
       if (const Status done = (this->*step)(); !done) return done.error();
     if (options_.begun) options_.begun(core_);
     std::optional<InputLines> input;
@@ -63,9 +66,21 @@ class Serving {
     return out;
   }
 
+  Status check_outputs() {
+    const SecureOptions& files = options_.secure;
+    const std::vector<scenario::OutputPath> outputs = {{"--tls-ca-out", files.ca_out}, {"--tls-client-out", files.client_out},
+                                                       {"--client-properties", files.properties_out}, {"--ready-file", options_.ready_file}};
+    if (Status allowed = scenario::check_outputs(outputs, {files.certificate, files.key, files.client_ca, "-"}); !allowed) return allowed;
+    std::error_code ignored;
+    // It is renamed into its place, and taken away at the end.
+    if (const auto there = std::filesystem::symlink_status(options_.ready_file, ignored); exists(there) && (!is_regular_file(there) || !may_be_replaced()))
+      return Error{ErrorCode::INVALID_REQUEST, english("console.serve.error.ready_file_exists"_msg, options_.ready_file)};
+    return Done{};
+  }
+
   Status open_brokers() {
     ListenOptions listen = options_.listen;
-    const Result<std::string> for_clients = secure(options_.secure, listen);
+    const Result<std::string> for_clients = secure(options_.secure, listen, client_files_);
     if (!for_clients) return for_clients.error();
     const Result<std::string> bootstrap = core_.listen(listen);
     if (!bootstrap) return bootstrap.error();
@@ -74,7 +89,8 @@ class Serving {
     if (!addresses) return addresses.error();
     brokers_ = addresses.value();
     if (options_.secure.properties_out.empty()) return Done{};
-    return write_file("--client-properties", options_.secure.properties_out, fmt::format("bootstrap.servers={}\n{}", bootstrap_, for_clients.value()), true);
+    client_files_.push_back({"--client-properties", options_.secure.properties_out, fmt::format("bootstrap.servers={}\n{}", bootstrap_, for_clients.value()), true});
+    return Done{};
   }
 
   Status open_metrics() {
@@ -120,12 +136,9 @@ class Serving {
   }
 
   Status tell() {
+    if (Status written = write_client_files(client_files_); !written) return written;
     if (!options_.ready_file.empty()) {
-      std::error_code ignored;
-      // It is renamed into its place, and taken away at the end.
-      if (const auto there = std::filesystem::symlink_status(options_.ready_file, ignored); exists(there) && (!is_regular_file(there) || !may_be_replaced()))
-        return Error{ErrorCode::INVALID_REQUEST, english("console.serve.error.ready_file_exists"_msg, options_.ready_file)};
-      const Status written = scenario::write_text_file(options_.ready_file, ready_text(true));
+      const Status written = os::replace_file(options_.ready_file, ready_text(true));
       if (!written) return Error{written.error().code, "--ready-file " + written.error().text};
       has_ready_file_ = true;
     }
@@ -200,6 +213,7 @@ class Serving {
   ControlPort control_{loop_, desk_, [this] { end(); }};
   std::unique_ptr<MetricsPort> metrics_;
   std::vector<remote::Address> brokers_;
+  std::vector<ClientFile> client_files_;
   std::string bootstrap_, metrics_at_, control_at_;
   std::deque<std::optional<api::CommandResult>> answers_;
   std::optional<int> child_;
@@ -211,6 +225,8 @@ class Serving {
 }  // namespace
 
 int serve(const ServeOptions& options, std::ostream& out, std::ostream& err) {
+  // Clients keep their cluster when the reader of its output has gone.
+  os::survive_closed_pipes();
   Result<scenario::Session> session = serve_session(options);
   const Result<int> code = session ? Serving(options, std::move(session.value()), out, err).run() : session.error();
   if (code) return code.value();

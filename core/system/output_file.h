@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/base/result.h"
 
@@ -16,8 +17,19 @@ enum class FileAccess : std::uint8_t {
   owner_only  // For keys and passwords.
 };
 
+struct FileContent {
+  std::string path;
+  std::string bytes;
+  FileAccess access = FileAccess::usual;
+};
+
 /// Writes to a temporary file beside the destination, and renames it in commit(). A symbolic link is followed. A device or a pipe,
 /// such as /dev/stdout, is written directly. Every error names the path and the cause.
+///
+/// Where the file system allows it, the temporary file has no name until commit(), so a killed process leaves nothing behind.
+///
+/// A writable file that cannot be replaced, such as a bind mount or a file in a read-only folder, is overwritten in commit(). Only
+/// then can a kill or a disk error leave a mixture of both contents.
 class OutputFile {
  public:
   static Result<OutputFile> create(const std::string& path, FileAccess access = FileAccess::usual);
@@ -31,6 +43,7 @@ class OutputFile {
   Status commit();
 
  private:
+  friend Status replace_files(const std::vector<FileContent>& contents);
   struct State;
   explicit OutputFile(std::unique_ptr<State> state);
   std::unique_ptr<State> state_;
@@ -38,5 +51,8 @@ class OutputFile {
 
 /// Writes a whole file through OutputFile.
 Status replace_file(const std::string& path, std::string_view bytes, FileAccess access = FileAccess::usual);
+
+/// For files that belong together. All are on the disk before the first is renamed, so a full disk replaces none of them.
+Status replace_files(const std::vector<FileContent>& contents);
 
 }  // namespace hw::os

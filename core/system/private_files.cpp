@@ -1,9 +1,13 @@
 #include "core/system/private_files.h"
 
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
 #include <filesystem>
 #include <system_error>
 
-#include "core/system/system.h"
+#include "core/system/file_calls.h"
+#include "core/system/paths.h"
 
 namespace hw::os {
 namespace {
@@ -17,12 +21,20 @@ Status restrict_to_owner(const std::string& path, std::filesystem::perms current
   return Done{};
 }
 
+Status create_private(const std::string& path) {
+  std::FILE* file = create_new_file(follow_symbolic_links(path).string(), true);
+  // Another window may have created it meanwhile.
+  if (file == nullptr && errno != EEXIST) return Error{ErrorCode::INVALID_REQUEST, std::strerror(errno)};
+  if (file != nullptr) (void)std::fclose(file);
+  return Done{};
+}
+
 }  // namespace
 
 Status make_file_private(const std::string& path) {
   std::error_code error;
   const std::filesystem::file_status status = std::filesystem::status(path, error);
-  if (status.type() == std::filesystem::file_type::not_found) return write_file(path, "", true);
+  if (status.type() == std::filesystem::file_type::not_found) return create_private(path);
   if (error) return Error{ErrorCode::INVALID_REQUEST, error.message()};
   if (!std::filesystem::is_regular_file(status)) return Done{};
   return restrict_to_owner(path, status.permissions());

@@ -13,6 +13,7 @@
 #include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #endif
@@ -26,7 +27,6 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
 #include <mutex>
 #include <sstream>
 
@@ -140,23 +140,48 @@ std::optional<std::size_t> read_input(std::span<char> room, int wait_ms) {
   return static_cast<std::size_t>(std::max<ssize_t>(count, 0));
 }
 
-Status write_file(const std::string& path, const std::string& text, bool secret) {
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, secret ? 0600 : 0644);
-  bool written = file >= 0;
-  for (std::size_t at = 0; written && at < text.size();) {
-    const ssize_t count = ::write(file, text.data() + at, text.size() - at);
-    written = count > 0;
-    at += written ? static_cast<std::size_t>(count) : 0;
-  }
+namespace {
+
+/// Takes over the descriptor, which may be -1.
+std::FILE* stream_of(int descriptor) {
+  if (descriptor < 0) return nullptr;
+  if (std::FILE* file = ::fdopen(descriptor, "wb")) return file;
   const int why = errno;
-  if (file >= 0) ::close(file);
-  return written ? Status(Done{}) : failed(why);
+  ::close(descriptor);
+  errno = why;
+  return nullptr;
 }
 
+}  // namespace
+
 std::FILE* create_new_file(const std::string& path, bool owner_only) {
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, owner_only ? 0600 : 0666);
-  return file < 0 ? nullptr : ::fdopen(file, "wb");
+  return stream_of(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, owner_only ? 0600 : 0666));
 }
+
+std::FILE* create_unnamed_file([[maybe_unused]] const std::string& folder, [[maybe_unused]] bool owner_only) {
+#if defined(O_TMPFILE)
+  // name_file() needs /proc.
+  if (::access("/proc/self/fd", X_OK) == 0) return stream_of(::open(folder.c_str(), O_WRONLY | O_TMPFILE | O_CLOEXEC, owner_only ? 0600 : 0666));
+#endif
+  return nullptr;
+}
+
+bool name_file(std::FILE* unnamed, const std::string& path) {
+  return ::linkat(AT_FDCWD, ("/proc/self/fd/" + std::to_string(::fileno(unnamed))).c_str(), AT_FDCWD, path.c_str(), AT_SYMLINK_FOLLOW) == 0;
+}
+
+std::FILE* open_descriptor(int descriptor) { return stream_of(::fcntl(descriptor, F_DUPFD_CLOEXEC, 3)); }
+
+void copy_attributes(const std::string& original, std::FILE* file, bool with_mode) {
+  struct stat old {};
+  if (::stat(original.c_str(), &old) != 0) return;
+  // Only root can give a file away, but each member of a group can choose that group.
+  (void)!::fchown(::fileno(file), static_cast<uid_t>(-1), old.st_gid);
+  if (with_mode) ::fchmod(::fileno(file), old.st_mode & 0777);
+  (void)!::fchown(::fileno(file), old.st_uid, static_cast<gid_t>(-1));
+}
+
+void survive_closed_pipes() { ::signal(SIGPIPE, SIG_IGN); }
 
 // EINVAL means that the file system has nothing to synchronize.
 bool sync_file(std::FILE* file) { return ::fsync(::fileno(file)) == 0 || errno == EINVAL; }
@@ -268,12 +293,13 @@ std::optional<std::size_t> read_input(std::span<char> room, int wait_ms) {
 }
 
 // Who may read a file is a matter of its folder here.
-Status write_file(const std::string& path, const std::string& text, bool) {
-  std::ofstream file(path, std::ios::binary);
-  return file << text << std::flush ? Status(Done{}) : failed();
-}
-
 std::FILE* create_new_file(const std::string& path, bool) { return std::fopen(path.c_str(), "wbx"); }
+
+std::FILE* create_unnamed_file(const std::string&, bool) { return nullptr; }
+bool name_file(std::FILE*, const std::string&) { return false; }
+std::FILE* open_descriptor(int descriptor) { return ::_fdopen(::_dup(descriptor), "wb"); }
+void copy_attributes(const std::string&, std::FILE*, bool) {}
+void survive_closed_pipes() {}
 
 bool sync_file(std::FILE* file) { return ::_commit(::_fileno(file)) == 0; }
 

@@ -4,7 +4,7 @@ import re
 import shutil
 import unittest
 
-from released import FROZEN, ReleasedTest, json_of
+from released import FROZEN, HERE, ReleasedTest, json_of
 
 
 class Data(ReleasedTest):
@@ -47,11 +47,18 @@ class Data(ReleasedTest):
         self.output("highwater", "play", (self.folder / "scenario.link").read_text().strip())
 
     def test_attach_shows_the_stored_history(self):
+        self.assert_attach_shows(self.expected("shop.jsonl"))
+
+    def test_attach_shows_a_stored_history_of_version_2(self):
+        shutil.copy(HERE / "0.2.0/data/shop.jsonl", self.folder)
+        self.assert_attach_shows((HERE / "0.2.0/data/shop.jsonl.expected").read_text(encoding="utf-8"))
+
+    def assert_attach_shows(self, expected_events):
         self.install("shop.jsonl", "data/Highwater/Highwater/clusters")
         _, ready = self.serve("--racks", "a,b,c", "--topic", "orders:2:3")
         printed = self.output("highwater", "attach", "--text", "--name", "shop", ready["bootstrap_servers"], given="topics\nquit\n")
         events = re.findall(r"^ *(\d+\.\d{3} [a-z_]+) +(.*)", printed, re.MULTILINE)
-        expected = [line.split("\t") for line in self.expected("shop.jsonl").splitlines()]
+        expected = [line.split("\t") for line in expected_events.splitlines()]
         self.assertEqual([event for event, _ in events[: len(expected)]], [event for event, _ in expected])
         for (_, text), (_, pattern) in zip(events, expected, strict=False):
             self.assertRegex(text, pattern)

@@ -25,6 +25,7 @@
 #include "core/remote/properties.h"
 #include "core/remote/scram.h"
 #include "core/server/tls.h"
+#include "core/system/output_file.h"
 #include "core/system/system.h"
 
 namespace hw::remote::fixtures {
@@ -42,7 +43,7 @@ class Folder {
   const std::string& path() const { return path_; }
   /// Returns the path of the file.
   std::string write(const std::string& name, const std::string& content) const {
-    EXPECT_TRUE(os::write_file(path_ + "/" + name, content, true).ok());
+    EXPECT_TRUE(os::replace_file(path_ + "/" + name, content, os::FileAccess::owner_only).ok());
     return path_ + "/" + name;
   }
 

@@ -4,13 +4,13 @@
 #include <QMessageBox>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QSaveFile>
 #include <QScrollBar>
 #include <QVBoxLayout>
 
 #include "ui/shared/save_path.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/shared/write_output.h"
 #include "ui/theme/theme.h"
 
 namespace hw::ui {
@@ -47,9 +47,7 @@ void TranscriptDialog::refresh() {
 }
 
 QString TranscriptDialog::save(const QString& path) const {
-  QSaveFile file(path);
-  if (!file.open(QIODevice::WriteOnly) || file.write(text().toUtf8() + '\n') < 0 || !file.commit()) return file.errorString();
-  return {};
+  return writeOutput(path, text().toUtf8() + '\n');
 }
 
 void TranscriptDialog::askWhere() {

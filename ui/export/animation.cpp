@@ -11,6 +11,7 @@
 
 #include "ui/shared/signs.h"
 #include "ui/shared/text.h"
+#include "ui/shared/write_output.h"
 #include "ui/theme/theme_for.h"
 
 namespace hw::ui {
@@ -69,9 +70,10 @@ void AnimationMaker::start() {
   if (const QString wrong = options_.problem(); !wrong.isEmpty()) return end(false, wrong);
   if (!was_->time.recorded) return end(false, tr("There is no recorded history to replay."));
   moments_ = options_.moments();
-  file_ = std::make_unique<QSaveFile>(path_);
-  if (!file_->open(QIODevice::WriteOnly)) return end(false, tr("Cannot write %1: %2").arg(path_, file_->errorString()));
-  gif_ = std::make_unique<GifWriter>(*file_, options_.size());
+  if (const QString failure = checkWritable(path_); !failure.isEmpty()) return end(false, failure);
+  buffer_ = std::make_unique<QBuffer>();
+  buffer_->open(QIODevice::WriteOnly);
+  gif_ = std::make_unique<GifWriter>(*buffer_, options_.size());
   canvas_ = std::make_unique<ClusterCanvas>();
   canvas_->setShowControl(options_.control);
   canvas_->setShowInternal(options_.internal);
@@ -90,7 +92,7 @@ void AnimationMaker::ask() {
 }
 
 void AnimationMaker::onSnapshot(const std::shared_ptr<const api::Snapshot>& s) {
-  if (!running_ || !file_) return;
+  if (!running_ || !buffer_) return;
   if (s->cluster != was_->cluster) return end(false, tr("The cluster was replaced during the export. No animation was saved."));
   if (s->time.branch != was_->time.branch) return end(false, tr("The branch was switched during the export. No animation was saved."));
   const Time wanted = std::clamp(moments_[at_], s->time.begin, std::max(s->time.begin, s->time.end));
@@ -122,7 +124,7 @@ void AnimationMaker::addFrame(const std::shared_ptr<const api::Snapshot>& s) {
   if (!running_) return;  // whoever was told may have cancelled
   if (at_ < moments_.size()) return ask();
   if (!gif_->finish()) return end(false, tr("Cannot write %1: %2").arg(path_, gif_->error()));
-  if (!file_->commit()) return end(false, tr("Cannot write %1: %2").arg(path_, file_->errorString()));
+  if (const QString failure = writeOutput(path_, buffer_->data()); !failure.isEmpty()) return end(false, failure);
   end(true, tr("Saved %1: %n frame(s), %2.", nullptr, static_cast<int>(moments_.size()))
                 .arg(path_, QLocale().formattedDataSize(QFileInfo(path_).size(), 1, QLocale::DataSizeSIFormat)));
 }
@@ -175,9 +177,8 @@ void AnimationMaker::end(bool ok, const QString& sentence) {
   running_ = false;
   patience_.stop();
   gif_.reset();
-  if (file_ && !ok) file_->cancelWriting();
-  const bool went = file_ != nullptr && !moments_.empty() && canvas_ != nullptr;
-  file_.reset();
+  const bool went = buffer_ != nullptr && !moments_.empty() && canvas_ != nullptr;
+  buffer_.reset();
   if (went && bridge_) {
     api::Host& host = bridge_->host();
     if (was_->time.live)

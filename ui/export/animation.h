@@ -1,9 +1,9 @@
 // An animation of a stretch of time: walks the host from moment to moment and paints the cluster into a GIF. GUI thread.
 #pragma once
 
+#include <QBuffer>
 #include <QObject>
 #include <QPointer>
-#include <QSaveFile>
 #include <QTimer>
 #include <functional>
 #include <memory>
@@ -71,7 +71,7 @@ class AnimationMaker : public QObject {
   std::vector<Time> moments_;
   std::size_t at_ = 0;
   std::unique_ptr<ClusterCanvas> canvas_;
-  std::unique_ptr<QSaveFile> file_;
+  std::unique_ptr<QBuffer> buffer_;  // The file is written when the last frame is in it.
   std::unique_ptr<GifWriter> gif_;
   std::shared_ptr<const api::Snapshot> was_;
   QTimer patience_;

@@ -1,12 +1,12 @@
 #include "ui/export/compare_page.h"
 
 #include <QApplication>
-#include <QSaveFile>
 #include <algorithm>
 
 #include "ui/docks/compare_chart.h"
 #include "ui/export/html.h"
 #include "ui/shared/text.h"
+#include "ui/shared/write_output.h"
 
 namespace hw::ui {
 
@@ -73,11 +73,9 @@ QString comparePage(const api::CompareTable& table) {
 }
 
 bool writeComparePage(const api::CompareTable& table, const QString& path, QString* error) {
-  QSaveFile file(path);
-  const QByteArray bytes = comparePage(table).toUtf8();
-  if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit()) return true;
-  *error = QStringLiteral("%1: %2").arg(path, file.errorString());
-  return false;
+  const QString failure = writeOutput(path, comparePage(table).toUtf8());
+  if (!failure.isEmpty()) *error = failure;
+  return failure.isEmpty();
 }
 
 int runComparePage(const api::CompareTable& table, int& argc, char** argv, const std::string& path, std::string* error) {

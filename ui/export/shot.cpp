@@ -5,10 +5,10 @@
 #include <QImage>
 #include <QImageWriter>
 #include <QPainter>
-#include <QSaveFile>
 #include <QSvgGenerator>
 
 #include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/shared/write_output.h"
 
 namespace hw::ui {
 
@@ -83,12 +83,9 @@ bool saveShot(QWidget& window, const QString& path, QSize size, QString* error) 
   for (int i = 0; i < 4; ++i) QApplication::processEvents(QEventLoop::ExcludeUserInputEvents);
   const QByteArray bytes = asSvg ? svg(window, size) : png(window, size);
   if (resized) window.resize(before);
-  QSaveFile file(path);
-  if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit()) {
-    *error = QCoreApplication::translate("Shot", "Cannot write %1: %2").arg(path, file.errorString());
-    return false;
-  }
-  return true;
+  const QString failure = writeOutput(path, bytes);
+  if (!failure.isEmpty()) *error = failure;
+  return failure.isEmpty();
 }
 
 }  // namespace hw::ui

@@ -1,6 +1,7 @@
 #include "ui/shared/style.h"
 
 #include <QApplication>
+#include <QBuffer>
 #include <QFile>
 #include <QFontDatabase>
 #include <QFontInfo>
@@ -13,6 +14,7 @@
 #include <cmath>
 
 #include "ui/language/language.h"
+#include "ui/shared/write_output.h"
 #include "ui/theme/theme.h"
 
 namespace hw::ui {
@@ -35,7 +37,10 @@ QString image(const char* name, Tone tone, const QPolygonF& line) {
     painter.setPen(QPen(color, 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.drawPolyline(line);
     painter.end();
-    mark.save(path);
+    QBuffer buffer;
+    mark.save(&buffer, "PNG");
+    // A control works without its mark, and the next style sheet tries again.
+    if (folder.isValid()) (void)writeOutput(path, buffer.data());
   }
   return path;
 }

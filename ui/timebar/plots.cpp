@@ -4,7 +4,6 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QContextMenuEvent>
-#include <QFile>
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMenu>
@@ -21,6 +20,7 @@
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/shared/write_output.h"
 #include "ui/timebar/bar_marks.h"
 #include "ui/timebar/track.h"
 
@@ -293,9 +293,8 @@ void Plots::openMenu(QPoint global) {
 void Plots::saveCsv() {
   const QString path = askSavePath(this, tr("Save all as CSV"), QStringLiteral("metrics.csv"), QStringLiteral("CSV (*.csv)"));
   if (path.isEmpty()) return;
-  QFile file(path);
-  const bool saved = file.open(QIODevice::WriteOnly) && file.write(csv().toUtf8()) >= 0 && file.flush();
-  emit messageRequested(saved ? tr("Saved %1").arg(path) : tr("%1: %2").arg(path, file.errorString()));
+  const QString failure = writeOutput(path, csv().toUtf8());
+  emit messageRequested(failure.isEmpty() ? tr("Saved %1").arg(path) : failure);
 }
 
 }  // namespace hw::ui

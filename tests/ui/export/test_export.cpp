@@ -310,7 +310,7 @@ class TestExport : public QObject {
     run("advance 6s");
     const auto unwritable = film(twoSeconds(), path("no such folder/a.gif"));
     QVERIFY(!unwritable.first);
-    QVERIFY2(unwritable.second.contains(QStringLiteral("Cannot write ") + path("no such folder/a.gif")), qPrintable(unwritable.second));
+    QVERIFY2(unwritable.second.contains(path("no such folder/a.gif") + QStringLiteral(": cannot write the file")), qPrintable(unwritable.second));
     AnimationOptions o = twoSeconds();
     o.speed = 0.01;
     QVERIFY(film(o, path("a.gif")).second.contains(QStringLiteral("1,000 frames")));

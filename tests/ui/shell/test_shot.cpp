@@ -109,7 +109,7 @@ class TestShot : public QObject, private HandWindow {
     QVERIFY(!saveShot(window, dir_.filePath(QStringLiteral("a.png")), QSize(10, 10), &error));
     QVERIFY(error.contains(QLatin1String("200x150")));
     QVERIFY(!saveShot(window, dir_.filePath(QStringLiteral("no/such/folder/a.png")), QSize(800, 600), &error));
-    QVERIFY(error.contains(QLatin1String("Cannot write")));
+    QVERIFY(error.contains(QLatin1String("cannot write the file")));
   }
 };
 
