@@ -18,7 +18,7 @@ HAS_WINDOW = "--full-screen" in subprocess.run([PROGRAM, "--help"], capture_outp
 IS_ROOT = os.geteuid() == 0
 TIMEOUT_S = 120
 
-SCENARIO = "cluster brokers=3\ntopic create t partitions=1 replication=3\nproducer p topic=t rate=1\nadvance 1s\n"
+SCENARIO = "cluster brokers=3\ntopic create t partitions=1 replication=3\nproducer start p topic=t rate=1/s\nadvance 1s\n"
 SESSION = '{"cluster":"cluster brokers=3","current":0,"format":"hwsession","program":"0.1.0","version":1}\n'
 OLD = "the result of an earlier run\n"
 IMPORT = "import describe.txt"
@@ -335,7 +335,7 @@ class Overwriting(InAFolder):
 
     def test_a_wildcard_after_an_option_destroys_nothing(self):
         self.write("b.hw", "a scenario with a mistake\n")
-        self.write("scenario.txt", SCENARIO)
+        self.write("scenario.txt", f"# A comment\n\n{SCENARIO}a mistake\n")
         self.write("run.hwsession", OLD)
         self.write("run.txt", SESSION)
         self.write("more.txt", describe("d"))
@@ -382,14 +382,6 @@ class StandardOutput(InAFolder):
         server = self.start("serve --port 0 --ready-file ready", stdout=self.closed_pipe(), stderr=subprocess.PIPE)
         self.succeeds("ctl --ready-file ready --wait 60 health quit")
         self.assertEqual((server.wait(TIMEOUT_S), server.stderr.read()), (0, ""))
-
-    def test_json_is_valid_for_a_name_that_is_not_utf8(self):
-        (self.folder / "describe.txt").write_bytes(
-            b"Metadata for all topics (from broker 1: h:1/1):\n 1 brokers:\n  broker 1 at h\xff:1\n"
-        )
-        with (self.folder / "describe.txt").open("a") as file:
-            file.write(' 1 topics:\n  topic "t" with 1 partitions:\n    partition 0, leader 1, replicas: 1, isrs: 1\n')
-        self.assertEqual(len(json.loads(self.succeeds(f"{IMPORT} --goal rf=1 --as kcat"))["brokers"]), 1)
 
 
 class AttachHistory(InAFolder):

@@ -3,15 +3,17 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
+#include <sstream>
 #include <system_error>
 
+#include "core/base/decode.h"
 #include "core/scenario/run/play.h"
 #include "core/system/paths.h"
 
 namespace hw::scenario {
 namespace {
 
-/// A larger scenario is recognized by its first lines.
+/// Room for the comments before the first command.
 constexpr std::size_t kInspectedScenarioBytes = std::size_t{64} * 1024;
 /// A session file names its format in its first line.
 constexpr std::size_t kInspectedSessionBytes = 4096;
@@ -81,10 +83,16 @@ bool has_content(const std::string& path) {
 
 bool is_scenario_file(const std::string& path) {
   if (exists_with_extension(path, ".hw")) return true;
-  std::string text = first_bytes_of(path, kInspectedScenarioBytes);
-  if (text.size() == kInspectedScenarioBytes) text.resize(text.rfind('\n') + 1);
-  const Result<Scenario> scenario = parse_scenario(path, text);
-  return scenario.ok() && !scenario.value().steps.empty();
+  const Result<std::string> text = decode_text(first_bytes_of(path, kInspectedScenarioBytes));
+  if (!text) return false;
+  // Only the first command counts, because a scenario with a mistake is worth keeping too.
+  std::istringstream lines(text.value());
+  for (std::string line; std::getline(lines >> std::ws, line);) {
+    if (line.starts_with('#') || line.starts_with('@')) continue;
+    const Result<Scenario> scenario = parse_scenario(path, line);
+    return scenario.ok() && !scenario.value().steps.empty();
+  }
+  return false;
 }
 
 Status check_outputs(const std::vector<OutputPath>& outputs, const std::vector<std::string>& inputs) {
