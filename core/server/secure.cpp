@@ -121,7 +121,7 @@ Result<std::string> with_logins(const SecureOptions& options, ListenOptions& lis
 }  // namespace
 
 Status write_file(const std::string& option, const std::string& path, const std::string& text, bool secret) {
-  const Status written = os::replace_file(path, text, secret ? os::FileAccess::owner_only : os::FileAccess::usual);
+  const Status written = os::replace_file(path, text, secret ? os::FileAccess::owner_only : os::FileAccess::owner_writes);
   return written ? written : faulty(option, written.error().text);
 }
 

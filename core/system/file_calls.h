@@ -17,6 +17,8 @@ bool name_file(std::FILE* unnamed, const std::string& path);
 std::FILE* open_descriptor(int descriptor);
 /// Gives the file the owner and the group of `original`, as far as this user may, and optionally its mode.
 void copy_attributes(const std::string& original, std::FILE* file, bool with_mode);
+/// Takes the write permission from the group and from others.
+void restrict_writing_to_owner(std::FILE* file);
 /// Waits until the file's flushed content is on the disk. Returns false and sets errno on failure.
 bool sync_file(std::FILE* file);
 /// Makes a rename in this folder survive a power loss, where the file system supports that.

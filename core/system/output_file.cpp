@@ -219,6 +219,7 @@ Result<OutputFile> OutputFile::create(const std::string& path, FileAccess access
   state->owner_only = access == FileAccess::owner_only;
   state->open();
   if (const Status opened = state->status(); !opened) return opened.error();
+  if (access == FileAccess::owner_writes && !state->existed) restrict_writing_to_owner(state->file);
   return OutputFile(std::move(state));
 }
 

@@ -13,8 +13,9 @@
 namespace hw::os {
 
 enum class FileAccess : std::uint8_t {
-  usual,      // An existing file keeps its mode, and a new one follows the umask.
-  owner_only  // For keys and passwords.
+  usual,        // An existing file keeps its mode, and a new one follows the umask.
+  owner_only,   // For keys and passwords.
+  owner_writes  // As usual, but only the owner can change a new file. For certificates that clients trust.
 };
 
 struct FileContent {

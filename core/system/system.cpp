@@ -181,6 +181,11 @@ void copy_attributes(const std::string& original, std::FILE* file, bool with_mod
   (void)!::fchown(::fileno(file), old.st_uid, static_cast<gid_t>(-1));
 }
 
+void restrict_writing_to_owner(std::FILE* file) {
+  struct stat now {};
+  if (::fstat(::fileno(file), &now) == 0) ::fchmod(::fileno(file), now.st_mode & 0755);
+}
+
 void survive_closed_pipes() { ::signal(SIGPIPE, SIG_IGN); }
 
 // EINVAL means that the file system has nothing to synchronize.
@@ -299,6 +304,7 @@ std::FILE* create_unnamed_file(const std::string&, bool) { return nullptr; }
 bool name_file(std::FILE*, const std::string&) { return false; }
 std::FILE* open_descriptor(int descriptor) { return ::_fdopen(::_dup(descriptor), "wb"); }
 void copy_attributes(const std::string&, std::FILE*, bool) {}
+void restrict_writing_to_owner(std::FILE*) {}
 void survive_closed_pipes() {}
 
 bool sync_file(std::FILE* file) { return ::_commit(::_fileno(file)) == 0; }

@@ -18,7 +18,7 @@ constexpr std::size_t kInspectedScenarioBytes = std::size_t{64} * 1024;
 /// A session file names its format in its first line.
 constexpr std::size_t kInspectedSessionBytes = 4096;
 
-std::string first_bytes_of(const std::string& path, std::size_t count) {
+std::string beginning_of_output(const std::string& path, std::size_t count) {
   if (!has_content(path)) return {};
   std::ifstream file(path, std::ios::binary);
   std::string bytes(count, '\0');
@@ -35,7 +35,7 @@ bool exists_with_extension(const std::string& path, const char* extension) {
 
 bool is_existing_session(const std::string& path) {
   return exists_with_extension(path, ".hwsession") ||
-         first_bytes_of(path, kInspectedSessionBytes).find(R"("format":"hwsession")") != std::string::npos;
+         beginning_of_output(path, kInspectedSessionBytes).find(R"("format":"hwsession")") != std::string::npos;
 }
 
 template <class... Args>
@@ -83,7 +83,7 @@ bool has_content(const std::string& path) {
 
 bool is_scenario_file(const std::string& path) {
   if (exists_with_extension(path, ".hw")) return true;
-  const Result<std::string> text = decode_text(first_bytes_of(path, kInspectedScenarioBytes));
+  const Result<std::string> text = decode_text(beginning_of_output(path, kInspectedScenarioBytes));
   if (!text) return false;
   // Only the first command counts, because a scenario with a mistake is worth keeping too.
   std::istringstream lines(text.value());
