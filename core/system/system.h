@@ -25,8 +25,6 @@ void back_memory(char* at, std::size_t bytes);
 /// Waits for standard input, at most so long. Gives how many bytes came, 0 at its end, nothing if none came in time.
 std::optional<std::size_t> read_input(std::span<char> room, int wait_ms);
 
-/// `secret`: only its owner may read it, from its first byte on. Errors: the system's words.
-Status write_file(const std::string& path, const std::string& text, bool secret);
 /// A new folder of this user's alone, whose path begins so. Errors: the system's words.
 Result<std::string> make_folder(const std::string& begin);
 /// A handle that holds the file until unlock(), or until the process ends however it does; -1: somebody has it, or it is not there.
