@@ -35,6 +35,16 @@ bool quiet(const World& world) {
   });
 }
 
+/// Calls `visit` with each broker that can be the newest leader of a partition, possibly more than once. A broker leads only by a
+/// version of the partition that names it, so the cost does not grow with the cluster. compare() checks this against all brokers.
+template <class Visit>
+void for_each_possible_leader(const Partition& partition, BrokerId previous, Visit visit) {
+  if (previous.v >= 0) visit(previous);
+  if (partition.last_leader.v >= 0 && partition.last_leader != previous) visit(partition.last_leader);
+  for (const auto& version : partition.versions)
+    if (const BrokerId id = version.second->leader; id.v >= 0 && id != previous && id != partition.last_leader) visit(id);
+}
+
 }  // namespace
 
 struct Audit::Sums {
@@ -58,11 +68,13 @@ void Audit::look_at(const World& world, TopicPartition tp) {
   book.tp = tp;
   const Replica* leader = nullptr;
   BrokerId id;
-  for (const Broker& b : world.brokers) {
-    const Replica* r = b.replica(slot);
-    if (r == nullptr || r->role != Replica::Role::leader || r->epoch < book.epoch) continue;
-    if (leader == nullptr || r->epoch > leader->epoch) leader = r, id = b.id;
-  }
+  for_each_possible_leader(world.meta.partition(slot), book.leader, [&](BrokerId candidate) {
+    const Broker* b = world.broker(candidate);
+    const Replica* r = b == nullptr ? nullptr : b->replica(slot);
+    if (r == nullptr || r->role != Replica::Role::leader || r->epoch < book.epoch) return;
+    if (leader == nullptr || r->epoch > leader->epoch || (r->epoch == leader->epoch && world.place_of(candidate) < world.place_of(id)))
+      leader = r, id = candidate;
+  });
   if (leader == nullptr) return;
   const PartitionLog& log = leader->log;
   // Most events that touch a partition write nothing into it.
@@ -130,6 +142,16 @@ std::vector<Audit::Sums> Audit::count() const {
 }
 
 std::optional<std::string> Audit::compare(const World& world) const {
+  for (const Broker& b : world.brokers)
+    for (const Replica& r : b.replicas) {
+      const auto place = static_cast<std::size_t>(r.slot.v);
+      if (r.role != Replica::Role::leader || place >= books_.size() || r.epoch < books_[place].epoch) continue;
+      bool seen = false;
+      for_each_possible_leader(world.meta.partition(r.slot), books_[place].leader, [&](BrokerId id) { seen = seen || id == b.id; });
+      if (!seen)
+        return fmt::format("broker {} leads {} in epoch {}, but the metadata does not name it as a leader (at {:.6f} s)", b.id.v,
+                           world.meta.name_of(r.tp), r.epoch.v, world.now().seconds());
+    }
   std::vector<Sums> counted = count();
   counted.resize(std::max(counted.size(), world.producers.size()));
   const bool all_arrived = quiet(world);
