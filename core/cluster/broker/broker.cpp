@@ -325,6 +325,8 @@ void apply_metadata(World& world, Broker& b, MetadataOffset upto) {
   const std::shared_ptr<const MetadataChanges> changes = world.meta.changes(b.applied, upto);
   b.applied = upto;
   const auto own = std::equal_range(changes->replicas.begin(), changes->replicas.end(), std::pair(b.id, Slot{}), [](const auto& x, const auto& y) { return x.first < y.first; });
+  // A replica is large, so growing the list step by step for a large new topic would move each one several times.
+  if (const auto count = static_cast<std::size_t>(own.second - own.first); count > 2 * b.replicas.size()) b.replicas.reserve(b.replicas.size() + count);
   for (auto it = own.first; it != own.second; ++it) {
     // With ZooKeeper a broker that stops is told to leave the replicas that it follows with alone (StopReplica), not to follow anew.
     const Replica* r = world.zookeeper.exists && b.state == ProcessState::shutting_down ? b.replica(it->second) : nullptr;

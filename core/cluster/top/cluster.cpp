@@ -181,7 +181,10 @@ bool Cluster::step() {
   } else {
     controller::publish(world_);
   }
-  if (checking_) check_touched();
+  // Most events are followers' fetches that change nothing, and the check of the quorum looks at every broker.
+  const bool idle_fetch = timer::is_fetchers(timer) && world_.touched.empty() && world_.told.empty() &&
+                          memory_.next_event == world_.first_event + std::ssize(world_.events);
+  if (checking_ && !idle_fetch) check_touched();
   return true;
 }
 

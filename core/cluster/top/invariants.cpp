@@ -104,12 +104,12 @@ std::optional<std::string> check_partition(const World& world, TopicPartition tp
   if (auto bad = check_partition(world, tp)) return bad;
   Slot slot = world.meta.slot_of(tp);
   if (slot.v < 0 || world.meta.partition(slot).deleted) return std::nullopt;
-  Memory::Partition& m = memory.partitions[tp];
   const PartitionState& s = world.meta.partition(slot).now();
   for (BrokerId id : s.replicas) {
     const Broker* b = world.broker(id);
     const Replica* r = b == nullptr ? nullptr : b->replica(slot);
     if (r == nullptr || r->role != Replica::Role::leader) continue;
+    Memory::Partition& m = memory.partitions[tp];
     auto [known, fresh] = m.leaders.try_emplace(r->epoch, id);
     if (known->second != id)
       return violated(world, tp, fmt::format("brokers {} and {} both lead epoch {}", known->second.v, id.v, r->epoch.v));
