@@ -6,6 +6,7 @@
 
 #include "core/base/secrets.h"
 #include "core/scenario/words/command_text.h"
+#include "core/system/memory_limit.h"
 #include "core/system/system.h"
 
 namespace hw::server {
@@ -33,12 +34,13 @@ Status check_advertised(const std::string& host) {
   return Done{};
 }
 
-// Who is left on for a week keeps what half of the machine's memory takes, unless told otherwise.
+// Who is left on for a week keeps what half of the memory that it may use takes, unless told otherwise.
 ServeOptions with_room(ServeOptions options) {
   constexpr std::string_view kName = "highwater.log.max.bytes=";
-  const std::int64_t bytes = os::memory_bytes();
+  constexpr std::int64_t kSmallestCap = 1 << 20;
+  const std::optional<std::int64_t> bytes = os::usable_memory_bytes(os::memory_bytes());
   const bool told = std::any_of(options.settings.begin(), options.settings.end(), [&](const std::string& s) { return s.starts_with(kName); });
-  if (bytes > 0 && !told) options.settings.push_back(fmt::format("{}{}", kName, bytes / 2));
+  if (bytes && !told) options.settings.push_back(fmt::format("{}{}", kName, std::max(*bytes / 2, kSmallestCap)));
   return options;
 }
 
