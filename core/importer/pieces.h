@@ -10,19 +10,26 @@
 
 namespace hw::importer {
 
+/// Where lines were left out: the line at `index` is line `number` of the input.
+struct LineJump {
+  std::size_t index = 0;
+  std::int64_t number = 1;
+};
+
 /// One text, cleaned: no carriage returns, no HTML entities, no marks of Markdown.
 struct Text {
   std::string file;
   std::vector<std::string> lines;
   std::vector<bool> taken;  // by a reader
   bool ends_with_newline = false;
+  std::vector<LineJump> jumps;  // by rising index
 
   /// `decoded` comes from decode_text().
   explicit Text(std::string_view decoded, std::string name);
   void take(std::size_t first, std::size_t count) { std::fill_n(taken.begin() + static_cast<std::ptrdiff_t>(first), count, true); }
   /// Whether line `i` is the last and has no line break. Tools end every line, so their output may be cut off there.
   bool may_be_cut_at(std::size_t i) const { return i + 1 == lines.size() && !ends_with_newline; }
-  Line at(std::size_t i) const { return {file, static_cast<int>(i) + 1}; }
+  Line at(std::size_t i) const;
 };
 
 std::string_view trimmed(std::string_view text);

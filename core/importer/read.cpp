@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <climits>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -12,17 +13,20 @@
 
 #include "core/base/decode.h"
 #include "core/base/words.h"
+#include "core/importer/large_input.h"
 #include "core/importer/pieces.h"
 
 namespace hw::importer {
 namespace {
 
-constexpr std::size_t kBytesMax = std::size_t{1} << 30;
+constexpr std::size_t kInputBlockBytes = std::size_t{1} << 20;
 
 /// What browsers and word processors leave of tabs and blanks.
 std::string plain(std::string_view line) {
   static constexpr std::pair<std::string_view, std::string_view> kEntities[] = {
-      {"&#x09;", "\t"}, {"&#9;", "\t"}, {"&nbsp;", " "}, {"&quot;", "\""}, {"&lt;", "<"}, {"&gt;", ">"}, {"&amp;", "&"}, {"\xC2\xA0", " "}, {"\xE2\x80\x8B", ""}};
+      {"&#x09;", "\t"}, {"&#9;", "\t"}, {"&nbsp;", " "}, {"&quot;", "\""}, {"&lt;", "<"}, {"&gt;", ">"}, {"&amp;", "&"}, {"\xC2\xA0", " "}, {"\xE2\x80\x8B", ""},
+      {"\xE2\x80\xAF", " "}, {"\xE2\x80\x87", " "}};
+  if (trimmed(line).starts_with("~~~")) return "```";  // Markdown's other fence
   std::string out;
   out.reserve(line.size());
   for (std::size_t at = 0; at < line.size();) {
@@ -43,8 +47,8 @@ std::string plain(std::string_view line) {
 
 /// Removes the time that `kubectl logs --timestamps` and CI systems put in front of each line.
 std::string_view without_timestamp(std::string_view line) {
-  static const RE2 kTimestamp(R"(\[?\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[.,\d]*(?:Z|[+-]\d\d:?\d\d)?\]?(?: |$))");
-  if (!line.starts_with('2') && !line.starts_with("[2")) return line;
+  static const RE2 kTimestamp(R"(\[?(?:\d{4}-\d\d-\d\d[T ])?\d\d:\d\d:\d\d[.,\d]*(?:Z|[+-]\d\d:?\d\d)?\]?(?: |$))");
+  if (line.empty() || std::string_view("012[").find(line.front()) == std::string_view::npos) return line;
   re2::StringPiece rest(line.data(), line.size());
   return !is_log_line(line) && RE2::Consume(&rest, kTimestamp) ? line.substr(line.size() - rest.size()) : line;
 }
@@ -81,6 +85,12 @@ Text::Text(std::string_view decoded, std::string name) : file(std::move(name)), 
   taken.resize(lines.size());
 }
 
+Line Text::at(std::size_t i) const {
+  const auto next = std::upper_bound(jumps.begin(), jumps.end(), i, [](std::size_t index, const LineJump& jump) { return index < jump.index; });
+  const LineJump from = next == jumps.begin() ? LineJump{} : *std::prev(next);
+  return {file, static_cast<int>(std::min<std::int64_t>(from.number + static_cast<std::int64_t>(i - from.index), INT_MAX))};
+}
+
 std::string_view trimmed(std::string_view text) {
   constexpr std::string_view kBlank = " \t\f\v";
   const std::size_t first = text.find_first_not_of(kBlank);
@@ -113,19 +123,9 @@ std::optional<std::vector<BrokerId>> read_ids(std::string_view text) {
   return out;
 }
 
-void read_text(std::string_view raw, const std::string& file, Found& found) {
-  if (raw.size() > kBytesMax) {
-    found.remarks.push_back({Remark::Kind::error, {file, 0}, "import.error.too_large"_msg});
-    return;
-  }
-  const Result<std::string> decoded = decode_text(raw);
-  if (!decoded.ok() || decoded.value().find_first_not_of(" \t\f\v\n") == std::string::npos) {
-    found.remarks.push_back({Remark::Kind::error, {file, 0}, decoded.ok() ? hw::Text("import.error.empty"_msg) : decoded.error().text});
-    return;
-  }
-  found.texts.push_back({file, std::string(raw)});
-  if (!is_editable_in_place(raw, decoded.value())) found.texts.back().decoded = decoded.value();
-  Text text(decoded.value(), file);
+namespace {
+
+void run_readers(Text& text, Found& found) {
   const std::size_t known = found.accounts.size() + found.remarks.size();
   // The formats with the strictest shape come first, because nearly any line is valid YAML or a valid property.
   for (const auto reader : {read_quorum_and_groups, read_json_documents, read_kafka_configs, read_kcat, read_describe, read_quorum_replication, read_rpk,
@@ -134,24 +134,75 @@ void read_text(std::string_view raw, const std::string& file, Found& found) {
   report_unread(text, found.accounts.size() + found.remarks.size() > known, found);
 }
 
-void read_file(const std::string& path, Found& found) {
-  std::error_code fault;
-  const bool folder = std::filesystem::is_directory(path, fault);
-  // Of a pipe nobody knows the size.
-  const std::uintmax_t size = std::filesystem::is_regular_file(path, fault) ? std::filesystem::file_size(path, fault) : 0;
-  if (!fault && size > kBytesMax) {
-    found.remarks.push_back({Remark::Kind::error, {path, 0}, "import.error.too_large"_msg});
+/// `next_block` returns an empty block at the end.
+template <class NextBlock>
+void read_large(NextBlock next_block, const std::string& file, Found& found) {
+  LargeInput input;
+  Status status = Done{};
+  for (bool more = true; more && status.ok();) {
+    const std::string_view block = next_block();
+    more = !block.empty();
+    status = more ? input.add(block) : input.finish();
+  }
+  if (!status.ok()) {
+    found.remarks.push_back({Remark::Kind::error, {file, 0}, status.error().text});
     return;
   }
+  Text text(input.text(), file);
+  text.jumps = input.jumps();
+  found.texts.push_back({file, text.jumps.empty() ? std::move(input.text()) : std::string()});
+  std::string().swap(input.text());
+  run_readers(text, found);
+  input.report_skipped(file, found);
+}
+
+std::string_view take_input_block(std::string_view& rest) {
+  const std::string_view block = rest.substr(0, kInputBlockBytes);
+  rest.remove_prefix(block.size());
+  return block;
+}
+
+}  // namespace
+
+void read_text(std::string_view raw, const std::string& file, Found& found) {
+  if (raw.size() > kWholeInputBytesMax) return read_large([&] { return take_input_block(raw); }, file, found);
+  const Result<std::string> decoded = decode_text(raw);
+  if (!decoded.ok() || decoded.value().find_first_not_of(" \t\f\v\n") == std::string::npos) {
+    found.remarks.push_back({Remark::Kind::error, {file, 0}, decoded.ok() ? hw::Text("import.error.empty"_msg) : decoded.error().text});
+    return;
+  }
+  found.texts.push_back({file, std::string(raw)});
+  if (!is_editable_in_place(raw, decoded.value())) found.texts.back().decoded = decoded.value();
+  Text text(decoded.value(), file);
+  run_readers(text, found);
+}
+
+void read_stream(std::istream& in, const std::string& file, Found& found) {
+  std::string buffer(kInputBlockBytes, '\0');
+  const auto read_block = [&] {
+    in.read(buffer.data(), std::ssize(buffer));
+    return std::string_view(buffer.data(), static_cast<std::size_t>(in.gcount()));
+  };
+  std::string head;
+  while (in && head.size() <= kWholeInputBytesMax) head += read_block();
+  if (head.size() > kWholeInputBytesMax) {
+    std::string_view rest = head;
+    read_large([&] { return rest.empty() ? read_block() : take_input_block(rest); }, file, found);
+  } else if (!in.bad()) {
+    read_text(head, file, found);
+  }
+  if (in.bad()) found.remarks.push_back({Remark::Kind::error, {file, 0}, "import.error.unreadable"_msg});
+}
+
+void read_file(const std::string& path, Found& found) {
+  std::error_code fault;
   std::ifstream in;
-  if (!folder) in.open(path, std::ios::binary);
-  std::string text;
-  if (in.is_open()) text.assign(std::istreambuf_iterator<char>(in), {});
+  if (!std::filesystem::is_directory(path, fault)) in.open(path, std::ios::binary);
   if (!in.is_open()) {
     found.remarks.push_back({Remark::Kind::error, {path, 0}, "import.error.unreadable"_msg});
     return;
   }
-  read_text(text, path, found);
+  read_stream(in, path, found);
 }
 
 }  // namespace hw::importer

@@ -189,7 +189,7 @@ void read_json_documents(Text& text, Found& found) {
     if (read_before || (!line.starts_with('{') && !line.starts_with("[{"))) continue;
     std::size_t from = whole.find_first_of("{[", starts[i]), end = end_of(whole, from);
     if (end == kTooDeep) {
-      found.remarks.push_back({Remark::Kind::error, text.at(i), hw::Text::of("import.json.unexpected_format"_msg, "nested too deeply")});
+      found.remarks.push_back({Remark::Kind::error, text.at(i), hw::Text::of("import.json.too_deep"_msg, kDeepest)});
       return;
     }
     if (end == std::string_view::npos) {

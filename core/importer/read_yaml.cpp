@@ -71,20 +71,18 @@ bool is_beginning(std::string_view line) {
   return std::any_of(std::begin(kKeys), std::end(kKeys), [&](std::string_view key) { return trimmed(line).starts_with(key); });
 }
 
-bool ends_document(std::string_view line, std::size_t indent) {
+bool ends_document(std::string_view line, std::size_t indent, std::string_view blanks) {
   const std::string_view text = trimmed(line);
   // A shell prompt or a sentence. A single word may be the rest of a wrapped value, so it stays an error.
   static const RE2 kOtherText(R"(^(?:\[[^\]]*\]|[^\s#]*)[$%>#](?: |$)|^\w[^:]* [^:]*:?$)");
-  if (!text.starts_with('#') && line.find_first_not_of(' ') == indent && RE2::PartialMatch(std::string(text), kOtherText)) return true;
-  return line.substr(std::min(indent, line.size())).starts_with("---") || text.starts_with("```") || (!text.empty() && !text.starts_with('#') && line.find_first_not_of(' ') < indent);
+  if (!text.starts_with('#') && line.find_first_not_of(blanks) == indent && RE2::PartialMatch(std::string(text), kOtherText)) return true;
+  return line.substr(std::min(indent, line.size())).starts_with("---") || text.starts_with("```") || (!text.empty() && !text.starts_with('#') && line.find_first_not_of(blanks) < indent);
 }
 
-}  // namespace
-
-bool read_resources(const std::string& document, const Line& line, Found& found) {
+bool read_resources_within(const std::string& document, const Line& line, Found& found, std::int64_t& alias_allowance) {
   try {
     const YAML::Node doc = YAML::Load(document);
-    if (const Status sound = check_document(doc, document.size()); !sound.ok()) {
+    if (const Status sound = check_document(doc, document.size(), alias_allowance); !sound.ok()) {
       found.remarks.push_back({Remark::Kind::error, line, hw::Text::of("import.yaml.invalid"_msg, sound.error().text)});
       return true;
     }
@@ -96,18 +94,28 @@ bool read_resources(const std::string& document, const Line& line, Found& found)
   }
 }
 
+}  // namespace
+
+bool read_resources(const std::string& document, const Line& line, Found& found) {
+  std::int64_t alias_allowance = kAliasedNodesMax;
+  return read_resources_within(document, line, found, alias_allowance);
+}
+
 void read_yaml(Text& text, Found& found) {
   const bool likely = std::any_of(text.lines.begin(), text.lines.end(), [](const std::string& l) { return trimmed(l).starts_with("spec:") || trimmed(l).starts_with("items:") || trimmed(l) == "services:"; });
   if (!likely) return;
+  std::int64_t alias_allowance = kAliasedNodesMax;
   for (std::size_t first = 0; first < text.lines.size(); ++first) {
     // Other texts may stand before it.
     if (text.taken[first] || !is_beginning(text.lines[first])) continue;
-    const std::size_t indent = text.lines[first].find_first_not_of(' ');
+    // YAML itself never indents with tabs, but an editor may have indented the whole document with one.
+    const std::string_view blanks = text.lines[first].starts_with('\t') ? " \t" : " ";
+    const std::size_t indent = text.lines[first].find_first_not_of(blanks);
     std::string document;
     std::size_t end = first;
-    for (; end < text.lines.size() && !ends_document(text.lines[end], indent); ++end)
-      (document += text.taken[end] || text.lines[end].find_first_not_of(' ') < indent ? "" : text.lines[end].substr(std::min(indent, text.lines[end].size()))) += '\n';
-    if (read_resources(document, text.at(first), found)) text.take(first, end - first);
+    for (; end < text.lines.size() && !ends_document(text.lines[end], indent, blanks); ++end)
+      (document += text.taken[end] || text.lines[end].find_first_not_of(blanks) < indent ? "" : text.lines[end].substr(std::min(indent, text.lines[end].size()))) += '\n';
+    if (read_resources_within(document, text.at(first), found, alias_allowance)) text.take(first, end - first);
     first = std::max(first, end - 1);
   }
 }

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/printable.h"
 #include "core/importer/pieces.h"
 #include "core/importer/read.h"
 #include "core/importer/rows_in_json.h"
@@ -230,6 +231,15 @@ std::map<Name, Change> changes_of(const Layout& before, const Layout& after) {
   return out;
 }
 
+std::string printable_with_crlf(std::string_view text) {
+  std::string out;
+  for (std::size_t end = text.find("\r\n"); end != std::string_view::npos; end = text.find("\r\n")) {
+    out += printable_lines(text.substr(0, end)) + "\r\n";
+    text.remove_prefix(end + 2);
+  }
+  return out + printable_lines(text);
+}
+
 /// Reads the edited text again, because an edit misses a row that is wrapped or otherwise unusual.
 void collect_changed(const std::string& edited, const std::map<Name, Change>& changes, std::set<Name>& told) {
   Found again;
@@ -257,6 +267,7 @@ std::optional<std::string> in_same_form(const Found& found, std::string_view for
   bool any = false;
   for (const Source& source : found.texts) {
     if (form != "original" && !files.contains(source.file)) continue;
+    if (source.text.empty()) return std::nullopt;  // It was too large to keep.
     any = true;
     const std::string& text = source.decoded && (form != "original" || !changes.empty()) ? *source.decoded : source.text;
     if (changes.empty()) {
@@ -270,7 +281,8 @@ std::optional<std::string> in_same_form(const Found& found, std::string_view for
     collect_changed(edited, changes, told);
     out += edited;
   }
-  return any && told.size() == changes.size() ? std::optional(out) : std::nullopt;
+  if (!any || told.size() != changes.size()) return std::nullopt;
+  return form == "original" ? out : printable_with_crlf(out);
 }
 
 }  // namespace hw::importer

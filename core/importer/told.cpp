@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/plan.h"
@@ -48,10 +49,10 @@ std::string told(const Found& found, const Layout& layout) {
     if (r.kind == Remark::Kind::problem) problems += fmt::format("  {}\n", r.text);
     else rest += told(r);
   }
-  return out + (problems.empty() ? "" : "Existing problems:\n" + problems) + rest;
+  return printable_lines(out + (problems.empty() ? "" : "Existing problems:\n" + problems) + rest);
 }
 
-std::string told(const Remark& remark) { return fmt::format("{}: {}: {}\n", shown(remark.line), word(remark.kind), remark.text); }
+std::string told(const Remark& remark) { return printable_lines(fmt::format("{}: {}: {}\n", shown(remark.line), word(remark.kind), remark.text)); }
 
 std::string told(const std::vector<Difference>& differences, const Found& found) {
   if (differences.empty()) return {};
@@ -68,7 +69,7 @@ std::string told(const std::vector<Difference>& differences, const Found& found)
   std::sort(accounts.begin(), accounts.end());
   accounts.erase(std::unique(accounts.begin(), accounts.end()), accounts.end());
   for (const std::size_t i : accounts) out += fmt::format("  --take {}  {}, {}\n", i + 1, name_of(found.accounts[i].format), shown(found.accounts[i].line));
-  return out;
+  return printable_lines(out);
 }
 
 std::string told(const std::vector<Advice>& advice) {
@@ -76,7 +77,7 @@ std::string told(const std::vector<Advice>& advice) {
   for (const Advice& a : advice)
     out += a.place.topic.empty() ? fmt::format("- {}\n", a.text)
                                  : fmt::format("- {}{}: {}\n", shown(a.place), a.count > 1 ? fmt::format(" and {} more", a.count - 1) : "", a.text);
-  return out;
+  return printable_lines(out);
 }
 
 std::string told(const LossSearch& search) {
@@ -119,7 +120,7 @@ std::string told(const Loss& loss, bool complete) {
   if (leaders.size() > 1) out += '\n' + scenario::table(leaders) + '\n';
   if (more > 0) out += fmt::format("The leader counts of {} also change.\n", counted(more, "more broker"));
   if (!loss.settled) out += "The cluster had not settled after 90 s.\n";
-  return out;
+  return printable_lines(out);
 }
 
 std::string told_plan(const Layout& layout) {
@@ -138,7 +139,7 @@ std::string told_plan(const Layout& layout) {
     if (!before.empty() && !one.replicas.empty() && before.front() != one.replicas.front()) out += fmt::format("  preferred leader {} -> {}", before.front().v, one.replicas.front().v);
     out += '\n';
   }
-  return layout.plan.empty() ? "" : fmt::format("The plan adds {} and removes {}:\n{}", counted(copies, "replica"), counted(removed, "replica"), out);
+  return layout.plan.empty() ? "" : fmt::format("The plan adds {} and removes {}:\n{}", counted(copies, "replica"), counted(removed, "replica"), printable_lines(out));
 }
 
 std::string as_json(const Layout& layout, const std::vector<Remark>& remarks, const std::vector<Loss>& losses, const std::vector<LossSearch>& searches) {

@@ -1,5 +1,6 @@
 #include "core/importer/yaml_nodes.h"
 
+#include <algorithm>
 #include <vector>
 
 #include "core/importer/pieces.h"
@@ -27,12 +28,17 @@ YAML::Node entry_of(const YAML::Node& map, const char* key) {
   return {};
 }
 
+constexpr int kDepthMax = 64;
+
 /// Takes the nodes that a reader would visit from `budget`. An alias may refer to a node that contains it.
 bool fits_budget(const YAML::Node& node, int depth, std::int64_t& budget) {
-  constexpr int kDepthMax = 64;
+  // Readers copy scalars, so a long one counts as several nodes.
+  constexpr std::int64_t kBytesPerNode = 64;
+  if (node.IsScalar()) budget -= std::ssize(node.Scalar()) / kBytesPerNode;
   if (--budget < 0 || depth > kDepthMax) return false;
   if (!node.IsMap() && !node.IsSequence()) return true;
   for (const auto& item : node) {
+    if (node.IsMap() && item.first.IsScalar()) budget -= std::ssize(item.first.Scalar()) / kBytesPerNode;
     if (!fits_budget(node.IsMap() ? item.second : static_cast<const YAML::Node&>(item), depth + 1, budget)) return false;
   }
   return true;
@@ -66,12 +72,13 @@ cmd::Settings entries_of(const YAML::Node& node) {
   return out;
 }
 
-Status check_document(const YAML::Node& document, std::size_t bytes) {
+Status check_document(const YAML::Node& document, std::size_t bytes, std::int64_t& allowance) {
   // A document without aliases has fewer nodes than bytes.
-  constexpr std::int64_t kAliasedNodesMax = 100000;
-  std::int64_t budget = static_cast<std::int64_t>(bytes) + kAliasedNodesMax;
-  if (!fits_budget(document, 0, budget))
-    return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("import.yaml.too_many_aliases"_msg, kAliasedNodesMax)};
+  std::int64_t budget = static_cast<std::int64_t>(bytes) + allowance;
+  const bool fits = fits_budget(document, 0, budget);
+  allowance = std::clamp<std::int64_t>(budget, 0, allowance);
+  if (!fits && budget >= 0) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("import.yaml.too_deep"_msg, kDepthMax)};
+  if (!fits) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("import.yaml.too_many_aliases"_msg, kAliasedNodesMax)};
   if (!document.IsMap()) return Done{};
   for (const auto& entry : document) {
     // yaml-cpp reads a last line without a colon as a key that has no value.

@@ -21,8 +21,12 @@ YAML::Node child_of(const YAML::Node& node, std::initializer_list<const char*> k
 /// The scalar entries of a map, including merged ones.
 cmd::Settings entries_of(const YAML::Node& node);
 
-/// Refuses a document whose aliases expand to far more than its `bytes`, or that contains the rest of a wrapped line.
-Status check_document(const YAML::Node& document, std::size_t bytes);
+/// How many values the aliases of all documents in one input may add.
+inline constexpr std::int64_t kAliasedNodesMax = 100000;
+
+/// Refuses a document whose aliases expand to more than `allowance` beyond its `bytes`, or that contains the rest of a wrapped line.
+/// Reduces `allowance` by what the document used.
+Status check_document(const YAML::Node& document, std::size_t bytes, std::int64_t& allowance);
 
 bool read_compose(const YAML::Node& document, const Line& line, Found& found);
 /// Reads a Kafka or KafkaNodePool resource.

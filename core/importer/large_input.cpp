@@ -1,0 +1,167 @@
+#include "core/importer/large_input.h"
+
+#include <re2/re2.h>
+
+#include <algorithm>
+#include <climits>
+#include <cstring>
+
+#include "core/base/decode.h"
+
+namespace hw::importer {
+namespace {
+
+constexpr std::size_t kKeptBytesMax = std::size_t{128} << 20;
+// Of text that is neither a log message nor near a mark of a supported format. The rows of a table are such text.
+constexpr std::size_t kUnmarkedBytesMax = std::size_t{32} << 20;
+constexpr std::size_t kLinesAfterMark = 100;
+// What the readers need for a line beside its characters. Without it, empty lines could fill the memory.
+constexpr std::size_t kBytesPerKeptLine = 32;
+
+constexpr std::string_view kUtf8Mark = "\xEF\xBB\xBF";
+constexpr std::string_view kLittleEndianMark = "\xFF\xFE";
+constexpr std::string_view kBigEndianMark = "\xFE\xFF";
+
+/// Every block is decoded behind the same mark, so that none is mistaken for another encoding.
+std::string_view byte_order_mark_for(std::string_view head) {
+  if (head.starts_with(kLittleEndianMark)) return kLittleEndianMark;
+  if (head.starts_with(kBigEndianMark)) return kBigEndianMark;
+  // Only UTF-16 may contain a zero byte. Whatever else does is refused when it is decoded as UTF-8.
+  const std::string_view sample = head.substr(0, 128);
+  const std::size_t zero = sample.find('\0');
+  if (zero == std::string_view::npos || !decode_text(sample).ok()) return kUtf8Mark;
+  return zero % 2 == 1 ? kLittleEndianMark : kBigEndianMark;
+}
+
+/// Most logs are ASCII that decoding would not change, and this test is many times faster than decoding.
+bool needs_no_decoding(std::string_view block) {
+  if (block.find('\0') != std::string_view::npos || block.find('\r') != std::string_view::npos ||
+      block.find('\x1B') != std::string_view::npos)
+    return false;
+  std::uint64_t bits = 0;
+  for (; block.size() >= sizeof bits; block.remove_prefix(sizeof bits)) {
+    std::uint64_t word = 0;
+    std::memcpy(&word, block.data(), sizeof word);
+    bits |= word;
+  }
+  for (const char c : block) bits |= static_cast<unsigned char>(c);
+  return (bits & 0x8080808080808080U) == 0;
+}
+
+/// Includes everything for which a reader takes or reports a line that looks like a log message.
+bool has_format_mark(std::string_view line) {
+  static const RE2 kMarks(
+      R"re(Topic:|Isr:|kafka-topics|/brokers/ids|partition re(?:assignment|plica assignment)|larger than available brokers|sensitive=)re"
+      R"re(|[Cc]onfigs? for |Metadata for |partition \d+, leader|broker \d+ at |"(?:replicas|isrs|partitions?|brokers)"\s*:)re"
+      R"re(|CurrentVoters|ClusterId:|NodeId\s|PARTITION\s|kind:\s*Kafka|^\s*(?:services|spec):|^\s*(?:broker|node)\.id\s*[=:])re");
+  return RE2::PartialMatch(re2::StringPiece(line.data(), line.size()), kMarks);
+}
+
+bool is_stack_trace_line(std::string_view line) {
+  static const RE2 kFrame(
+      R"(^\s+at [\w$./<>]+\(|^\s+\.\.\. \d+ more$|^(?:Caused by: )?(?:[a-z]\w*\.)+[\w$]*(?:Exception|Error)(?:: |$))");
+  return RE2::PartialMatch(re2::StringPiece(line.data(), line.size()), kFrame);
+}
+
+Error kept_too_much() { return {ErrorCode::INVALID_REQUEST, hw::Text::of("import.error.too_much_text"_msg, kKeptBytesMax >> 20)}; }
+
+int clamped_line_number(std::int64_t number) { return static_cast<int>(std::min<std::int64_t>(number, INT_MAX)); }
+
+}  // namespace
+
+Status LargeInput::add(std::string_view bytes) {
+  if (!byte_order_mark_) byte_order_mark_ = byte_order_mark_for(bytes);
+  const std::size_t searched = pending_.size();
+  if (searched + bytes.size() > kKeptBytesMax) return kept_too_much();
+  pending_ += bytes;
+  const std::size_t end = end_of_last_line(searched);
+  if (end == 0) return Done{};
+  Status taken = take_block(std::string_view(pending_).substr(0, end));
+  pending_.erase(0, end);
+  return taken;
+}
+
+Status LargeInput::finish() {
+  Status taken = take_block(pending_);
+  std::string().swap(pending_);
+  return taken;
+}
+
+/// The position after the last line end at or after `from`, or 0. A CR counts only if what follows shows that no LF belongs to it.
+std::size_t LargeInput::end_of_last_line(std::size_t from) const {
+  const std::string_view fresh = std::string_view(pending_).substr(from);
+  if (fresh.find('\n') == std::string_view::npos && fresh.find('\r') == std::string_view::npos) return 0;
+  const std::size_t width = byte_order_mark_ == kUtf8Mark ? 1 : 2;
+  const std::size_t low = byte_order_mark_ == kBigEndianMark ? 1 : 0;
+  bool before_text = false;
+  for (std::size_t end = pending_.size() / width * width; end > from; end -= width) {
+    const std::size_t at = end - width;
+    const char c = width == 2 && pending_[at + 1 - low] != '\0' ? 'x' : pending_[at + low];
+    if (c == '\n' || (c == '\r' && before_text)) return end;
+    before_text = c != '\r';
+  }
+  return 0;
+}
+
+Status LargeInput::take_block(std::string_view block) {
+  Result<std::string> decoded = std::string();
+  if (byte_order_mark_ != kUtf8Mark || !needs_no_decoding(block)) {
+    decoded = decode_text(std::string(byte_order_mark_.value_or(kUtf8Mark)).append(block));
+    if (!decoded.ok()) return decoded.error();
+    block = decoded.value();
+  }
+  while (!block.empty()) {
+    const std::size_t end = std::min(block.find('\n'), block.size());
+    const std::string_view line = block.substr(0, end + 1);
+    block.remove_prefix(line.size());
+    ++line_;
+    const bool needed = is_needed(line.substr(0, end));
+    // A jump at the start of a gap as well shows that the text is not the whole input, even if no line follows.
+    if (needed == skipping_) {
+      if (needed) jumps_.pop_back();
+      jumps_.push_back({lines_kept_, line_});
+    }
+    skipping_ = !needed;
+    if (!needed) continue;
+    if (text_.size() + line.size() + ++lines_kept_ * kBytesPerKeptLine > kKeptBytesMax) return kept_too_much();
+    text_ += line;
+  }
+  return Done{};
+}
+
+bool LargeInput::is_needed(std::string_view line) {
+  const bool log = is_log_line(line) || (in_log_ && (line.empty() || is_stack_trace_line(line)));
+  const bool marked = has_format_mark(line);
+  // The first of a run of log messages stays, because it ends a table or a wrapped row as it does in a small input.
+  const bool continues_log = log && in_log_;
+  in_log_ = log;
+  if (marked) {
+    context_left_ = log ? context_left_ : kLinesAfterMark;
+    return true;
+  }
+  if (continues_log) {
+    ++log_lines_skipped_;
+    return false;
+  }
+  if (context_left_ > 0) {
+    --context_left_;
+    return true;
+  }
+  other_bytes_ += line.size() + kBytesPerKeptLine;
+  if (other_bytes_ <= kUnmarkedBytesMax) return true;
+  if (other_lines_skipped_++ == 0) first_other_skipped_ = line_;
+  return false;
+}
+
+void LargeInput::report_skipped(const std::string& file, Found& found) const {
+  if (log_lines_skipped_ > 0) {
+    found.remarks.push_back(
+        {Remark::Kind::ignored, {file, 0}, hw::Text::of("import.large.log_lines_skipped"_msg, log_lines_skipped_)});
+  }
+  if (other_lines_skipped_ > 0) {
+    add_damage(found, {file, clamped_line_number(first_other_skipped_)},
+               hw::Text::of("import.large.other_lines_skipped"_msg, other_lines_skipped_, kUnmarkedBytesMax >> 20));
+  }
+}
+
+}  // namespace hw::importer
