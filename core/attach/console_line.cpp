@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/command_input.h"
 #include "core/base/secret_lines.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
@@ -51,9 +52,13 @@ remote::Address comparable_address(remote::Address address) {
 
 }  // namespace
 
-Result<ConsoleLine> read_console_line(const std::string& text) {
+Result<ConsoleLine> read_console_line(const std::string& typed) {
+  const std::string text = clean_command(typed);
   Result<scenario::ToolCall> call = scenario::parse_tool_call(text);
   if (!call.ok()) return Error{call.error().code, without_echoes(call.error().text, secret_tail(text))};
+  if (call.value().options.bootstrap_servers.empty() && has_substring(to_lower(text), "--command-config")) {
+    return Error{ErrorCode::INVALID_REQUEST, english("console.error.command_config_without_server"_msg)};
+  }
   const auto secrets = secret_settings(call.value().commands);
   for (const auto& [key, value] : secrets) {
     // The line was recalled or copied from redacted output. kafka-configs syntax drops the brackets.

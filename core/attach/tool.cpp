@@ -10,6 +10,10 @@
 
 #include <fmt/format.h>
 
+#include "core/base/command_input.h"
+#include "core/base/command_reader.h"
+#include "core/base/printable.h"
+#include "core/base/strings.h"
 #include "core/base/words.h"
 
 namespace hw::attach {
@@ -44,15 +48,15 @@ class Printer {
     for (const Event& e : host_.take_events(10000, nullptr)) {
       if (e.tone == EventTone::quiet) continue;
       const std::string because = render(e.because, e.args);
-      out_ << fmt::format("{:10.3f} {:16} {}{}", e.time.seconds(), row_of(e.kind).name, render(e.title, e.args), because.empty() ? "" : " (" + because + ")") << std::endl;
+      out_ << printable(fmt::format("{:10.3f} {:16} {}{}", e.time.seconds(), row_of(e.kind).name, render(e.title, e.args), because.empty() ? "" : " (" + because + ")")) << std::endl;
     }
     if (s->source) print_status(*s->source);
     bool answered = false;
     for (const api::CommandResult& r : host_.take_results()) {
       answered = answered || r.id == id;
       refused_ = refused_ || !r.ok;
-      if (!r.output.empty()) out_ << r.output << std::endl;
-      if (!r.ok) errors_ << r.error << std::endl;
+      if (!r.output.empty()) out_ << printable_lines(r.output) << std::endl;
+      if (!r.ok) errors_ << printable_lines(r.error.english()) << std::endl;
     }
     return answered;
   }
@@ -88,14 +92,12 @@ struct Typed {
   std::deque<std::string> lines;
 };
 
-bool is_cancel_line(const std::string& line) {
-  const std::size_t first = line.find_first_not_of(" \t");
-  return first != std::string::npos && line.substr(first, line.find_last_not_of(" \t\r") + 1 - first) == "cancel";
-}
+bool is_cancel_line(const std::string& line) { return to_lower(line) == "cancel"; }
+bool is_quit_line(const std::string& line) { return to_lower(line) == "quit"; }
 
 /// Removes the `cancel` that is meant for the running search. It can overtake other lines, but not a later `find`.
 bool take_cancel_line(std::deque<std::string>& lines) {
-  const auto line = std::find_if(lines.begin(), lines.end(), [](const std::string& l) { return is_cancel_line(l) || l.starts_with("find "); });
+  const auto line = std::find_if(lines.begin(), lines.end(), [](const std::string& l) { return is_cancel_line(l) || to_lower(l).starts_with("find "); });
   if (line == lines.end() || !is_cancel_line(*line)) return false;
   lines.erase(line);
   return true;
@@ -126,16 +128,17 @@ Result<HostOptions> host_options(const ToolOptions& options) {
 int run_text(HostOptions options, std::istream& lines, std::ostream& out, std::ostream& errors, const std::atomic<bool>* over) {
   const auto typed = std::make_shared<Typed>();
   // What is typed comes after them.
-  typed->lines.assign(options.first.begin(), options.first.end());
+  for (const std::string& line : options.first) typed->lines.push_back(clean_command(line));
   options.first.clear();
   AttachedHost host(std::move(options));
   Printer printer(host, out, errors);
   // Nobody can wake a thread that reads a terminal: it ends by itself, or with the program.
   std::thread([typed, &lines] {
-    for (std::string line; std::getline(lines, line);) {
+    CommandReader commands(lines);
+    while (const std::optional<std::string> line = commands.next()) {
       const std::lock_guard lock(typed->mutex);
-      typed->lines.push_back(line);
-      if (line == "quit") return;
+      typed->lines.push_back(*line);
+      if (is_quit_line(*line)) return;
     }
   }).detach();
   for (api::CommandId waits = 0; !host.failure(); std::this_thread::sleep_for(kLook)) {
@@ -148,10 +151,10 @@ int run_text(HostOptions options, std::istream& lines, std::ostream& out, std::o
     const std::string line = typed->lines.front();
     // Lines of a pipe are here before the cluster's first answer is.
     // Brokers in the snapshot do not prove that it has come, because they can be from the stored history.
-    if (line != "quit" && (!now->source || (!now->source->answered && now->source->trouble.empty()))) continue;
+    if (!is_quit_line(line) && (!now->source || (!now->source->answered && now->source->trouble.empty()))) continue;
     typed->lines.pop_front();
-    if (line == "quit") return printer.refused() ? kRefused : 0;
-    if (line.empty()) continue;
+    if (is_quit_line(line)) return printer.refused() ? kRefused : 0;
+    if (line.empty() || line.front() == '#') continue;
     if (is_cancel_line(line)) {
       errors << english("console.attach.no_search"_msg) << std::endl;
       continue;

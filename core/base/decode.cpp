@@ -2,17 +2,14 @@
 
 #include <algorithm>
 
+#include "core/base/encoding.h"
 #include "core/base/printable.h"
 
 namespace hw {
-namespace {
 
-enum class Encoding : std::uint8_t { utf8, utf16_little_endian, utf16_big_endian };
-
-/// Without a byte order mark, UTF-16 shows as a zero in every other byte of ASCII text.
-Encoding encoding_of(std::string_view bytes) {
-  if (bytes.starts_with("\xFF\xFE")) return Encoding::utf16_little_endian;
-  if (bytes.starts_with("\xFE\xFF")) return Encoding::utf16_big_endian;
+TextEncoding encoding_of(std::string_view bytes) {
+  if (bytes.starts_with("\xFF\xFE")) return TextEncoding::utf16_little_endian;
+  if (bytes.starts_with("\xFE\xFF")) return TextEncoding::utf16_big_endian;
   const std::size_t units = std::min<std::size_t>(bytes.size() / 2, 64);
   std::size_t even_zeros = 0;
   std::size_t odd_zeros = 0;
@@ -20,9 +17,9 @@ Encoding encoding_of(std::string_view bytes) {
     if (bytes[2 * i] == '\0') ++even_zeros;
     if (bytes[2 * i + 1] == '\0') ++odd_zeros;
   }
-  if (odd_zeros * 2 > units && even_zeros == 0) return Encoding::utf16_little_endian;
-  if (even_zeros * 2 > units && odd_zeros == 0) return Encoding::utf16_big_endian;
-  return Encoding::utf8;
+  if (odd_zeros * 2 > units && even_zeros == 0) return TextEncoding::utf16_little_endian;
+  if (even_zeros * 2 > units && odd_zeros == 0) return TextEncoding::utf16_big_endian;
+  return TextEncoding::utf8;
 }
 
 Result<std::string> from_utf16(std::string_view bytes, bool little_endian) {
@@ -46,7 +43,6 @@ Result<std::string> from_utf16(std::string_view bytes, bool little_endian) {
   return out;
 }
 
-/// The length of the escape sequence that `text` starts with (ECMA-48). It never includes a line end.
 std::size_t escape_length(std::string_view text) {
   if (text.size() < 2 || text[1] < ' ') return 1;
   if (text[1] == ']') {
@@ -59,6 +55,8 @@ std::size_t escape_length(std::string_view text) {
   return at < text.size() && text[at] >= '0' ? at + 1 : at;
 }
 
+namespace {
+
 Result<std::string> clean_utf8(std::string_view text) {
   std::string out;
   out.reserve(text.size());
@@ -69,7 +67,7 @@ Result<std::string> clean_utf8(std::string_view text) {
       length = escape_length(text);
     } else if (text.front() == '\r') {
       // A terminal session that was recorded through a second terminal ends its lines with CR CR LF.
-      const std::size_t next = text.find_first_not_of('\r');
+      const std::size_t next = text.substr(0, 3).find_first_not_of('\r');
       if (next != std::string_view::npos && text[next] == '\n') length = next + 1;
       out += '\n';
     } else if (text.starts_with("\xEF\xBB\xBF")) {
@@ -99,9 +97,9 @@ void append_utf8(std::string& out, std::uint32_t code_point) {
 }
 
 Result<std::string> decode_text(std::string_view bytes) {
-  const Encoding encoding = encoding_of(bytes);
-  if (encoding == Encoding::utf8) return clean_utf8(bytes);
-  const Result<std::string> text = from_utf16(bytes, encoding == Encoding::utf16_little_endian);
+  const TextEncoding encoding = encoding_of(bytes);
+  if (encoding == TextEncoding::utf8) return clean_utf8(bytes);
+  const Result<std::string> text = from_utf16(bytes, encoding == TextEncoding::utf16_little_endian);
   return text.ok() ? clean_utf8(text.value()) : text;
 }
 

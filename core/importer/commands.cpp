@@ -9,16 +9,11 @@
 namespace hw::importer {
 namespace {
 
-std::string rack_word(std::string rack) {
-  std::replace(rack.begin(), rack.end(), ',', ';');  // the language parts racks by commas
-  return rack;
-}
-
 void add_voters(const Layout& layout, cmd::CreateCluster& out) {
   for (const LayoutVoter& voter : layout.voters) {
     out.voters.push_back(voter.id);
     if (layout.broker(voter.id) != nullptr) continue;
-    out.controller_racks.push_back(rack_word(voter.rack));
+    out.controller_racks.push_back(voter.rack);
     if (voter.down) out.down.push_back(voter.id);
   }
   if (std::all_of(out.controller_racks.begin(), out.controller_racks.end(), [](const std::string& rack) { return rack.empty(); })) out.controller_racks.clear();
@@ -32,7 +27,7 @@ cmd::CreateCluster cluster_of(const Layout& layout) {
   const bool racks = std::any_of(layout.brokers.begin(), layout.brokers.end(), [](const LayoutBroker& b) { return !b.rack.empty(); });
   for (const LayoutBroker& b : layout.brokers) {
     out.ids.push_back(b.id);
-    if (racks) out.racks.push_back(rack_word(b.rack));
+    if (racks) out.racks.push_back(b.rack);
     if (b.down) out.down.push_back(b.id);
   }
   add_voters(layout, out);

@@ -8,6 +8,9 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/base/command_reader.h"
+#include "core/base/decode.h"
+#include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/remote/address.h"
 #include "core/scenario/run/play.h"
@@ -22,7 +25,8 @@ Result<remote::Address> control_address(const CtlOptions& options) {
   if (options.ready_file.empty() && options.control == kNoControl) return Error{ErrorCode::INVALID_REQUEST, wording_of("console.ctl.error.no_control_port"_msg)};
   if (options.ready_file.empty())
     return remote::read_address(options.control.find_first_not_of("0123456789") == std::string::npos ? "127.0.0.1:" + options.control : options.control);
-  const Result<std::string> text = scenario::read_text_file(options.ready_file);
+  Result<std::string> text = scenario::read_text_file(options.ready_file);
+  if (text) text = decode_text(text.value());
   if (!text) return text.error();
   auto ready = nlohmann::ordered_json::parse(text.value(), nullptr, false);
   if (ready.is_object() && ready["control"].is_string()) return remote::read_address(ready["control"].get<std::string>());
@@ -60,8 +64,8 @@ int send_line(boost::asio::ip::tcp::iostream& stream, const std::string& line, c
   }
   const bool ok = answer["ok"].get<bool>();
   const std::string output = options.json ? text : answer["output"].get<std::string>();
-  if (!output.empty() && (ok || options.json)) out << output << std::endl;
-  if (!ok && !options.json) err << answer["error"].get<std::string>() << std::endl;
+  if (!output.empty() && (ok || options.json)) out << (options.json ? output : printable_lines(output)) << std::endl;
+  if (!ok && !options.json) err << printable_lines(answer["error"].get<std::string>()) << std::endl;
   if (!ok && options.lines.size() > 1 && line.find(' ') == std::string::npos && line != "health" && line != "settle")
     err << wording_of("console.ctl.hint.quote_commands"_msg);
   return ok ? 0 : 1;
@@ -80,10 +84,11 @@ int ctl(const CtlOptions& options, std::istream& in, std::ostream& out, std::ost
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
   }
   std::istringstream given(fmt::format("{}", fmt::join(options.lines, "\n")));
-  for (std::string line; std::getline(options.lines.empty() ? in : given, line);) {
-    const LineKind kind = kind_of_line(line);
+  CommandReader commands(options.lines.empty() ? in : given);
+  while (const std::optional<std::string> line = commands.next()) {
+    const LineKind kind = kind_of_line(*line);
     if (kind == LineKind::nothing) continue;
-    if (const int code = send_line(stream, line, options, out, err); code != 0 || kind == LineKind::quit) return code;
+    if (const int code = send_line(stream, *line, options, out, err); code != 0 || kind == LineKind::quit) return code;
   }
   return 0;
 }

@@ -3,16 +3,17 @@
 #include <boost/asio/post.hpp>
 #include <nlohmann/json.hpp>
 
+#include "core/base/command_input.h"
 #include "core/base/secrets.h"
+#include "core/base/strings.h"
 #include "core/system/system.h"
 
 namespace hw::server {
 
 LineKind kind_of_line(std::string_view line) {
-  const std::size_t first = line.find_first_not_of(" \t\r");
-  if (first == std::string_view::npos || line[first] == '#') return LineKind::nothing;
-  line = line.substr(first, line.find_last_not_of(" \t\r") + 1 - first);
-  return line == "quit" || line == "exit" ? LineKind::quit : LineKind::command;
+  const std::string command = to_lower(clean_command(line));
+  if (command.empty() || command.front() == '#') return LineKind::nothing;
+  return command == "quit" || command == "exit" ? LineKind::quit : LineKind::command;
 }
 
 std::string answer_json(const api::CommandResult& result) {
@@ -33,7 +34,7 @@ Desk::Desk(boost::asio::io_context& loop, api::Host& core, std::function<void()>
 Desk::~Desk() { core_.set_wakeup({}); }
 
 void Desk::ask(std::string line, Answered answered) {
-  if (line.ends_with('\r')) line.pop_back();
+  line = clean_command(line);
   // An error may quote the line, and the output of `serve` and `ctl` often ends up in a CI log.
   if (redact_secrets(line) != line)
     answered = [then = std::move(answered)](api::CommandResult result) {
@@ -48,17 +49,14 @@ InputLines::InputLines(boost::asio::io_context& loop, Take take) {
   thread_ = std::thread([this, &loop, take = std::move(take)] {
     constexpr int kLookMs = 50;  // whether it is over
     const auto hand = [&](std::optional<std::string> what) { boost::asio::post(loop, [take, what = std::move(what)] { take(what); }); };
-    std::string line;
+    CommandStream commands;
     char bytes[4096];
     while (!over_) {
       const std::optional<std::size_t> count = os::read_input(bytes, kLookMs);
       if (count == 0u) break;
-      for (const char c : std::string_view(bytes, count.value_or(0))) {
-        if (c == '\n') hand(std::exchange(line, {}));
-        else line += c;
-      }
+      for (std::string& command : commands.feed(std::string_view(bytes, count.value_or(0)))) hand(std::move(command));
     }
-    hand(line);
+    for (std::string& command : commands.finish()) hand(std::move(command));
     hand(std::nullopt);
   });
 }

@@ -10,6 +10,10 @@
 #include <vector>
 
 #include "core/api/lesson.h"
+#include "core/base/command_input.h"
+#include "core/base/decode.h"
+#include "core/base/printable.h"
+#include "core/base/text_lines.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/words/command_text.h"
@@ -25,6 +29,26 @@ bool has_long_number(std::string_view text, std::size_t digits) {
   for (const char c : text)
     if ((run = std::isdigit(static_cast<unsigned char>(c)) != 0 ? run + 1 : 0) >= digits) return true;
   return false;
+}
+
+bool is_valid_utf8(std::string_view text) {
+  while (!text.empty() && utf8_length(text) > 0) text.remove_prefix(utf8_length(text));
+  return text.empty();
+}
+
+void check_decoders(std::string_view bytes) {
+  const Result<std::string> decoded = decode_text(bytes);
+  HW_CHECK(!decoded.ok() || is_valid_utf8(decoded.value()), "decoded text is valid UTF-8");
+  CommandStream stream;
+  (void)stream.feed(bytes);
+  (void)stream.finish();
+  const Result<TextLines> file = read_text_lines("f", bytes, SIZE_MAX);
+  if (!file.ok()) return;
+  HW_CHECK(encode_text_lines(file.value()) == bytes, "a file is written back as it was");
+  const std::vector<TextLine>& lines = file.value().lines;
+  for (const TextLine& line : lines) HW_CHECK(is_valid_utf8(clean_command(line.text)), "a cleaned command is valid UTF-8");
+  const auto ends = std::count_if(lines.begin(), lines.end(), [](const TextLine& line) { return !line.end.empty(); });
+  HW_CHECK(decoded.ok() && std::count(decoded.value().begin(), decoded.value().end(), '\n') == ends, "both decoders count the same lines");
 }
 
 bool asks_for_much(const Command& command) {
@@ -60,6 +84,7 @@ void carry_out(scenario::Session& session, const Command& command) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace hw;
   std::string_view text(reinterpret_cast<const char*>(data), size);
+  fuzz::check_decoders(text);
   if (text.starts_with('{')) {
     if (!fuzz::has_long_number(text, 10)) (void)scenario::read_session("f", text);
     return 0;

@@ -86,8 +86,8 @@ TEST_F(Play, OutputWhereNoneIsExpectedDiffers) {
 }
 
 TEST_F(Play, DifferenceInBlanksAloneIsMadeVisible) {
-  EXPECT_EQ(run_text(kSetup + "----\nCreated topic t. \n\n"), 1);
-  EXPECT_THAT(err_, HasSubstr("- Created topic t.\u00b7\n"));
+  EXPECT_EQ(run_text(kSetup + "----\nCreated\ttopic t.\n\n"), 1);
+  EXPECT_THAT(err_, HasSubstr("- Created\u2192topic t.\n"));
 }
 
 TEST_F(Play, ErrorByKafkasRuleIsOutput) {
@@ -128,12 +128,12 @@ TEST_F(Play, UnreadableFiles) {
   EXPECT_EQ(run_text(std::string("describe\n\0x\n", 12)), 2);
   EXPECT_THAT(err_, HasSubstr("a.hw:2: this is not a text file"));
   EXPECT_EQ(run_text("describe \xff\n"), 2);
-  EXPECT_THAT(err_, HasSubstr("byte 9 is 0xff"));
+  EXPECT_THAT(err_, HasSubstr("a.hw:1: the file is not UTF-8: byte 10 of this line is 0xff"));
   EXPECT_EQ(run_text("\xff\xfe" "d"), 2);
   EXPECT_THAT(err_, HasSubstr("UTF-16"));
   EXPECT_EQ(run_text("describe " + std::string(3 << 20, 'x')), 2);
   EXPECT_THAT(err_, HasSubstr("a.hw:1: the line has"));
-  EXPECT_EQ(run_text(""), 0);
+  EXPECT_EQ(run_text(""), 2);
 }
 
 TEST_F(Play, LineEndsAndBom) {

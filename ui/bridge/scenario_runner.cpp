@@ -15,11 +15,14 @@ bool ScenarioRunner::start(const QString& path, QString* error) {
     *error = tr("Cannot read %1: %2").arg(path, file.errorString());
     return false;
   }
-  return startText(QFileInfo(path).fileName(), QString::fromUtf8(file.readAll()), error);
+  return startBytes(QFileInfo(path).fileName(), file.readAll(), error);
 }
 
 bool ScenarioRunner::startText(const QString& name, const QString& text, QString* error) {
-  const QByteArray bytes = text.toUtf8();
+  return startBytes(name, text.toUtf8(), error);
+}
+
+bool ScenarioRunner::startBytes(const QString& name, const QByteArray& bytes, QString* error) {
   auto read = api::read_script(name.toStdString(), std::string_view(bytes.constData(), static_cast<std::size_t>(bytes.size())));
   if (!read.ok()) {
     *error = coreSaid(read.error().text);

@@ -31,6 +31,7 @@ class ScenarioRunner : public QObject {
   void finished(const QString& sentence, bool ok);
 
  private:
+  bool startBytes(const QString& name, const QByteArray& bytes, QString* error);
   void next();
   void end(const QString& sentence, bool ok);
 

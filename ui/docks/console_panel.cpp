@@ -7,6 +7,8 @@
 #include <QTextBlock>
 #include <QVBoxLayout>
 
+#include "core/base/command_input.h"
+#include "core/base/printable.h"
 #include "core/base/secret_lines.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
@@ -16,7 +18,21 @@
 namespace hw::ui {
 
 namespace {
-QString redactedLine(const QString& line) { return text::qs(redact_line(line.toStdString())); }
+QString redactedLine(const QString& line) { return text::qs(redact_line(clean_command(line.toStdString()))); }
+
+/// The commands of typed or pasted text, with continued lines joined.
+QStringList commandsOfInput(const QString& input) {
+  CommandStream stream;
+  std::vector<std::string> commands = stream.feed(input.toStdString());
+  for (std::string& command : stream.finish()) commands.push_back(std::move(command));
+  QStringList out;
+  for (const std::string& command : commands) {
+    // The lines after a secret may be the rest of it. As one line, they are refused and stay hidden.
+    if (!out.isEmpty() && !secret_tail(out.last().toStdString()).empty()) out.last() += QLatin1Char('\n') + text::qs(command);
+    else if (command.front() != '#' || commands.size() == 1) out << text::qs(command);
+  }
+  return out;
+}
 }  // namespace
 
 ConsoleEdit::ConsoleEdit(QWidget* parent) : QLineEdit(parent) {
@@ -97,11 +113,13 @@ void ConsoleEdit::keyPressEvent(QKeyEvent* event) {
       return;
     case Qt::Key_Return:
     case Qt::Key_Enter: {
-      const QString line = text().trimmed();
-      if (line.isEmpty()) return;
-      remember(line);
+      const QStringList lines = commandsOfInput(text().trimmed());
+      if (lines.isEmpty()) return;
+      // Nothing runs until the last command is complete.
+      if (is_continued(lines.last().toStdString())) return setText(text().trimmed() + QLatin1Char('\n'));
+      for (const QString& line : lines) remember(line);
       setText({});  // Unlike clear(), this also empties the undo history, which holds the line.
-      emit entered(line);
+      for (const QString& line : lines) emit entered(line);
       return;
     }
     default: QLineEdit::keyPressEvent(event);
@@ -155,7 +173,7 @@ QTextCursor ConsolePanel::append(const QString& text, Tone tone, bool bold) {
   QTextCharFormat format;
   format.setForeground(Theme::instance().color(tone));
   if (bold) format.setFontWeight(QFont::Bold);
-  cursor.insertText(text, format);
+  cursor.insertText(text::qs(printable_lines(text.toStdString())), format);
   // Stays at the end of this line when more is added behind it.
   cursor.setKeepPositionOnInsert(true);
   if (atEnd) bar->setValue(bar->maximum());
@@ -164,7 +182,7 @@ QTextCursor ConsolePanel::append(const QString& text, Tone tone, bool bold) {
 
 void ConsolePanel::run(const QString& line) {
   auto cursor = append(QStringLiteral("› ") + redactedLine(line), Tone::text, true);
-  const auto id = bridge_.submitLine(line, this, [this](const api::CommandResult& result) { answer(result); });
+  const auto id = bridge_.submitLine(text::qs(clean_command(line.toStdString())), this, [this](const api::CommandResult& result) { answer(result); });
   pending_.insert(id, cursor);
   emit ranLine();
 }
@@ -178,7 +196,7 @@ bool ConsolePanel::answer(const api::CommandResult& result) {
   if (it == pending_.end()) return false;
   QTextCursor cursor = it.value();
   pending_.erase(it);
-  QString text = text::qs(result.ok ? result.output : result.error.english());
+  QString text = text::qs(printable_lines(result.ok ? result.output : result.error.english()));
   while (text.endsWith(QLatin1Char('\n'))) text.chop(1);
   if (text.isEmpty()) return true;
   auto* bar = view_->verticalScrollBar();

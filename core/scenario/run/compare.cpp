@@ -9,11 +9,14 @@
 #include <nlohmann/json.hpp>
 
 #include "core/api/settings.h"
+#include "core/base/command_input.h"
+#include "core/base/secret_lines.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/scenario/describe/describe.h"
 #include "core/scenario/run/other_settings.h"
 #include "core/scenario/words/command_text.h"
+#include "core/scenario/words/spelling.h"
 
 namespace hw::scenario {
 namespace {
@@ -119,7 +122,8 @@ Ran run(const Scenario& scenario, const Combination& how, std::uint64_t seed, Co
                             : goes_on                                ? session.begin(command, &client)
                                                                      : session.execute(command);
       if (!answer.ok && !step.expected && out.refused.empty())
-        out.refused = Text::of("{0}:{1}: {2}"_msg, scenario.name, step.line, answer.error.text);
+        out.refused = Text::of("{0}:{1}: {2}"_msg, scenario.name, step.line,
+                               secret_tail(step.text).empty() ? answer.error.text : Text(redact_echoes(answer.error.text.english(), secret_tail(step.text))));
     }
   out.has_cluster = session.has_cluster();
   if (out.has_cluster) out.fared = fared(session.cluster().world(), no_writes);
@@ -177,11 +181,13 @@ Status check_vary(const Vary& vary) {
 
 }  // namespace
 
-Result<Vary> read_vary(const std::string& text) {
+Result<Vary> read_vary(const std::string& typed) {
+  const std::string text = clean_command(typed);
   const auto refused = [&](const Text& why) { return Error{ErrorCode::INVALID_REQUEST, Text::of("{0}: {1}"_msg, text, why)}; };
   const std::size_t equals = text.find('=');
   if (equals == std::string::npos || equals == 0) return refused("expected a setting and its values, such as acks=0,1,all");
-  Vary out{text.substr(0, equals), split_config_list(text.substr(equals + 1))};
+  Vary out{canonical_key(text.substr(0, equals)), split_config_list(text.substr(equals + 1))};
+  for (std::string& value : out.values) value = canonical_value(out.name, value);
   if (const Status fine = check_vary(out); !fine) return refused(fine.error().text);
   return out;
 }

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "core/base/command_input.h"
+#include "core/base/strings.h"
 #include "core/base/words.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/command_text.h"
@@ -25,7 +27,7 @@ std::string_view trimmed(std::string_view text) {
 }
 
 bool is_blank(std::string_view line) { return line.find_first_not_of(kBlanks) == std::string_view::npos; }
-bool is_indented(std::string_view line) { return !is_blank(line) && kBlanks.find(line.front()) != std::string_view::npos; }
+std::size_t indentation_of(std::string_view line) { return line.find_first_not_of(kBlanks); }
 
 /// "test_repli-0"
 bool names_partition(std::string_view word) {
@@ -96,11 +98,13 @@ std::size_t LessonReader::directive(std::size_t line) {
   const std::vector<std::string>& lines = scenario_.lines;
   // Its words end with the last indented line; blank lines between indented ones part paragraphs.
   std::size_t end = line + 1;
-  for (std::size_t i = end; i < lines.size() && (is_blank(lines[i]) || is_indented(lines[i])); ++i)
+  for (std::size_t i = end; i < lines.size() && (is_blank(lines[i]) || indentation_of(lines[i]) > indentation_of(lines[line])); ++i)
     if (!is_blank(lines[i])) end = i + 1;
-  const std::string_view text = trimmed(lines[line]);
+  const std::string cleaned = clean_command(lines[line]);
+  const std::string_view text = cleaned;
   const std::size_t split = std::min(text.find_first_of(kBlanks), text.size());
-  const std::string_view word = text.substr(0, split), rest = trimmed(text.substr(split));
+  const std::string word = to_lower(text.substr(0, split));
+  const std::string_view rest = trimmed(text.substr(split));
   if (std::find(kDirectives.begin(), kDirectives.end(), word) == kDirectives.end()) {
     std::string sentence = fmt::format("unknown directive '{}'", word);
     const std::string guess = nearest(word, kDirectives);
@@ -189,7 +193,8 @@ void LessonReader::read_show(std::size_t line, std::string_view rest) {
     const std::string_view item = trimmed(rest.substr(0, comma));
     rest = trimmed(rest.substr(std::min(comma + 1, rest.size())));
     const std::size_t split = std::min(item.find_first_of(kBlanks), item.size());
-    const std::string_view kind = item.substr(0, split), name = trimmed(item.substr(split));
+    const std::string_view first = item.substr(0, split), name = trimmed(item.substr(split));
+    const std::string kind = to_lower(first);
     LessonTarget target;
     target.name = std::string(name);
     int broker = -1;
@@ -206,7 +211,7 @@ void LessonReader::read_show(std::size_t line, std::string_view rest) {
       target.records = true;
     } else if ((name.empty() || number) && names_partition(kind)) {
       target.kind = LessonTarget::Kind::partition;
-      target.name = std::string(kind);
+      target.name = std::string(first);
       target.broker = broker;
     } else {
       say_(line, fmt::format("'@show' cannot show '{}' ({})", item, kShowable));
@@ -239,7 +244,7 @@ void LessonReader::read_ask(std::size_t line, std::size_t end) {
 void LessonReader::read_choice(std::size_t line, std::string_view rest, std::size_t end) {
   LessonChoice choice;
   choice.line = line + 1;
-  choice.right = rest == "right";
+  choice.right = to_lower(rest) == "right";
   if (!rest.empty() && !choice.right) say_(line, fmt::format("'@choice {}': only 'right' may follow '@choice'", rest));
   choice.text = read_text(line, "@choice", end);
   if (part_ != Part::asked) return say_(line, "'@choice' must be between @ask and @reveal");

@@ -1,14 +1,24 @@
 #include "core/api/lesson.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
+#include "core/base/decode.h"
+#include "core/base/strings.h"
+#include "core/base/text_lines.h"
 #include "core/scenario/run/play.h"
 
 namespace hw::api {
 
 bool holds_lesson(std::string_view text) {
-  if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-  return text.starts_with('@') || text.find("\n@") != std::string_view::npos;
+  const Result<std::string> decoded = decode_text(text);
+  for (std::string_view rest = decoded.ok() ? std::string_view(decoded.value()) : std::string_view(); !rest.empty();) {
+    const std::string_view line = rest.substr(0, rest.find('\n'));
+    if (trim(without_log_timestamp(with_plain_spaces(line))).starts_with('@')) return true;
+    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+  }
+  return false;
 }
 
 Result<LessonFile> read_script(std::string name, std::string_view text) {

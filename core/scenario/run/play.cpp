@@ -12,6 +12,9 @@
 
 #include "core/api/link.h"
 #include "core/base/check.h"
+#include "core/base/printable.h"
+#include "core/base/secret_lines.h"
+#include "core/scenario/run/expected_output.h"
 #include "core/scenario/run/former_output.h"
 #include "core/scenario/words/command_text.h"
 
@@ -97,6 +100,13 @@ std::unique_ptr<Executor> executor_for(const Scenario& scenario, const PlayOptio
   return std::make_unique<SessionExecutor>();
 }
 
+/// An error may quote a value of the line, and the output of `play` often ends up in a CI log.
+void hide_secrets(Answer& answer, std::string_view secret) {
+  if (secret.empty()) return;
+  answer.output = redact_echoes(answer.output, secret);
+  answer.error.text = redact_echoes(answer.error.text.english(), secret);
+}
+
 /// Plays one file.
 class Player {
  public:
@@ -109,8 +119,9 @@ class Player {
       if (options_.seed)
         for (Command& command : step.commands)
           if (auto* create = get_if<cmd::CreateCluster>(&command)) create->seed = *options_.seed;
-      const Answer answer = executor_->execute(step);
+      Answer answer = executor_->execute(step);
       outputs_.push_back(answer.output);
+      if (!answer.ok) hide_secrets(answer, secret_tail(step.text));
       const bool known_form = step.expected || options_.record;
       // Without a cluster nothing after this means anything.
       if (!answer.ok && !known_form &&
@@ -118,16 +129,16 @@ class Player {
         complain(fmt::format("{}:{}: {}\n", scenario_.name, step.line, answer.error.text));
         return kFaulty;
       }
-      const bool matches = !step.expected || options_.record || *step.expected == answer.output || former.printed(outputs_.size() - 1, *step.expected);
+      const bool matches = !step.expected || options_.record || output_matches(*step.expected, outputs_.back()) || former.printed(outputs_.size() - 1, *step.expected);
       if (options_.json) print_json(step, answer, matches);
-      else if (!step.expected && !answer.output.empty()) out_ << answer.output << '\n';
+      else if (!step.expected && !answer.output.empty()) out_ << printable_lines(answer.output) << '\n';
       if (!answer.ok && !known_form) refuse(step, answer);
       out_.flush();  // whoever waits for the ports of a `listen` reads them from a pipe
       if (!matches) {
         code_ = std::max<int>(code_, kDiffers);
         complain(fmt::format("{}:{}: the output of `{}` is not as expected (- expected, + actual):\n{}", scenario_.name, step.line,
-                            step.text,
-                            diff_lines(*step.expected, answer.output)));
+                            redact_line(step.text),
+                            diff_lines(comparable_output(*step.expected), comparable_output(printable_lines(answer.output)))));
       }
     }
     executor_->finish();
@@ -139,14 +150,14 @@ class Player {
 
  private:
   void complain(const std::string& text) {
-    err_ << text;
+    err_ << printable_lines(text);
     complaints_ += text;
   }
 
   /// The file goes on, as a person at the console would.
   void refuse(const ScenarioStep& step, const Answer& answer) {
     code_ = kFaulty;
-    complain(fmt::format("{}:{}: `{}` was rejected{}\n", scenario_.name, step.line, step.text,
+    complain(fmt::format("{}:{}: `{}` was rejected{}\n", scenario_.name, step.line, redact_line(step.text),
                         answer.output.empty() || options_.json ? ": " + answer.error.text : ""));
   }
 
@@ -154,7 +165,7 @@ class Player {
     nlohmann::ordered_json object;
     object["file"] = scenario_.name;
     object["line"] = step.line;
-    object["command"] = step.text;
+    object["command"] = answer.ok ? step.text : redact_line(step.text);
     object["ok"] = answer.ok;
     object["output"] = answer.output;
     object["error"] = error_json(answer);
@@ -163,42 +174,8 @@ class Player {
     out_ << object.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) << '\n';
   }
 
-  /// The lines of a block that holds this output.
-  static std::vector<std::string> block_of(std::string_view output) {
-    std::vector<std::string> lines;
-    bool doubled = false;
-    for (const std::string_view line : split_lines(output)) {
-      lines.emplace_back(line);
-      doubled = doubled || line.empty();
-    }
-    doubled = doubled || (!lines.empty() && lines.front() == "----");
-    if (!doubled) return lines;
-    lines.insert(lines.begin(), "----");
-    lines.insert(lines.end(), {"----", "----"});
-    return lines;
-  }
-
   int record() {
-    std::vector<std::string> lines;
-    std::size_t from = 0;
-    for (std::size_t i = 0; i < scenario_.steps.size(); ++i) {
-      const ScenarioStep& step = scenario_.steps[i];
-      if (!step.expected) continue;
-      lines.insert(lines.end(), scenario_.lines.begin() + static_cast<std::ptrdiff_t>(from),
-                   scenario_.lines.begin() + static_cast<std::ptrdiff_t>(step.block_begin));
-      for (std::string& line : block_of(outputs_[i])) lines.push_back(std::move(line));
-      from = step.block_end;
-    }
-    lines.insert(lines.end(), scenario_.lines.begin() + static_cast<std::ptrdiff_t>(std::min(from, scenario_.lines.size())),
-                 scenario_.lines.end());
-    if (lines == scenario_.lines) return kAsExpected;
-    std::string text = scenario_.bom ? "\xEF\xBB\xBF" : "";
-    for (const std::string& line : lines) text += line + (scenario_.crlf ? "\r\n" : "\n");
-    return write(text);
-  }
-
-  int write(const std::string& text) {
-    const Status written = write_text_file(scenario_.name, text);
+    const Status written = record_outputs(scenario_, outputs_);
     if (!written) complain(written.error().text + "\n");
     return written ? kAsExpected : kFaulty;
   }
@@ -251,6 +228,8 @@ int play(const std::vector<std::string>& paths, const PlayOptions& options, std:
   for (const std::string& path : paths) {
     Result<Scenario> scenario = load_scenario(path);
     if (options.record && api::is_link(path)) scenario = Error{ErrorCode::INVALID_REQUEST, "--record needs a file and cannot write to a link"};
+    if (scenario.ok() && scenario.value().steps.empty())
+      scenario = Error{ErrorCode::INVALID_REQUEST, english("console.play.error.no_commands"_msg, scenario.value().name)};
     int code = kFaulty;
     std::string why;
     if (scenario.ok()) {
@@ -259,7 +238,7 @@ int play(const std::vector<std::string>& paths, const PlayOptions& options, std:
       why = player.complaints();
     } else {
       why = scenario.error().text;
-      err << why << '\n';
+      err << printable_lines(why) << '\n';
     }
     if (options.verdicts != nullptr) options.verdicts->push_back({path, static_cast<Verdict::Kind>(code), why});
     worst = std::max(worst, code);
@@ -277,7 +256,8 @@ Result<Session> run_scenario(const Scenario& scenario, std::optional<Time> until
         if (now >= *until) return session;
         if (auto* advance = get_if<cmd::Advance>(&command)) advance->span = std::min(advance->span, *until - now);
       }
-      const Answer answer = session.execute(command);
+      Answer answer = session.execute(command);
+      if (!answer.ok) hide_secrets(answer, secret_tail(step.text));
       if (!answer.ok && (!step.expected || !session.has_cluster()))
         return Error{answer.error.code, fmt::format("{}:{}: {}", scenario.name, step.line, answer.error.text)};
     }

@@ -8,46 +8,35 @@
 #include <fmt/format.h>
 
 #include "core/api/link.h"
+#include "core/base/command_input.h"
+#include "core/base/secret_lines.h"
+#include "core/base/text_lines.h"
 #include "core/base/words.h"
+#include "core/scenario/run/expected_output.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/command_text.h"
+#include "core/system/output_file.h"
 
 namespace hw::scenario {
 namespace {
 
 constexpr std::uintmax_t kLargestFile = 64u << 20;
-constexpr std::string_view kRule = "----";
-constexpr std::size_t kMostLines = 1000000;
 // So many faults are shown, and so many looked for: whatever has more is no scenario.
 constexpr std::size_t kMostFaults = 20, kFaultsLookedFor = 1000;
 
 Error fault(Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
-/// The place of the first byte that is not UTF-8, or npos.
-std::size_t find_invalid_utf8(std::string_view text) {
-  for (std::size_t i = 0; i < text.size();) {
-    const auto byte = static_cast<unsigned char>(text[i]);
-    const std::size_t length = byte < 0x80 ? 1 : byte >= 0xC2 && byte < 0xE0 ? 2 : byte >= 0xE0 && byte < 0xF0 ? 3 : byte >= 0xF0 &&
-        byte < 0xF5 ? 4 : 0;
-    if (length == 0 || i + length > text.size()) return i;
-    for (std::size_t k = 1; k < length; ++k)
-      if ((static_cast<unsigned char>(text[i + k]) & 0xC0) != 0x80) return i;
-    i += length;
-  }
-  return std::string_view::npos;
-}
-
 /// Reads steps out of the lines; collects a sentence for each fault.
 class FileParser {
  public:
-  explicit FileParser(Scenario& scenario)
-      : scenario_(scenario), lines_(scenario.lines), lesson_(scenario, [this](std::size_t line, std::string text) { say(line, text); }) {}
+  FileParser(Scenario& scenario, const std::vector<TextLine>& source)
+      : scenario_(scenario), lines_(scenario.lines), source_(source), lesson_(scenario, [this](std::size_t line, std::string text) { say(line, text); }) {}
 
   std::vector<std::string> run() {
     for (std::size_t i = 0; i < lines_.size() && faults_.size() < kFaultsLookedFor;) {
-      const std::string_view line = lines_[i];
-      const std::size_t first = line.find_first_not_of(" \t");
-      if (first == std::string_view::npos || line[first] == '#') {
+      const std::string line = clean_command(lines_[i]);
+      if (is_markdown_fence(line)) in_fence_ = !in_fence_;
+      if (line.empty() || line[0] == '#' || is_markdown_fence(line)) {
         ++i;
         continue;
       }
@@ -55,7 +44,7 @@ class FileParser {
         i = lesson_.directive(i);
         continue;
       }
-      if (line == kRule) {
+      if (is_rule(i)) {
         say(i, "---- must follow a command");
         i = end_of_block(i + 1);
         continue;
@@ -70,30 +59,42 @@ class FileParser {
  private:
   void say(std::size_t line, std::string_view text) { faults_.push_back(fmt::format("{}:{}: {}", scenario_.name, line + 1, text)); }
 
+  bool is_rule(std::size_t i) const { return i < lines_.size() && is_output_separator(lines_[i]); }
+
   std::size_t end_of_block(std::size_t i) const {
-    while (i < lines_.size() && !lines_[i].empty()) ++i;
+    while (i < lines_.size() && !lines_[i].empty() && !(in_fence_ && is_markdown_fence(lines_[i]))) ++i;
     return i;
   }
 
   std::size_t read_step(std::size_t i) {
     ScenarioStep step;
     step.line = i + 1;
-    step.text = lines_[i];
+    CommandJoiner joiner;
+    std::optional<std::string> text = joiner.add(source_[i++].text);
+    while (!text) text = i < lines_.size() && !is_rule(i) ? joiner.add(source_[i++].text) : joiner.finish();
+    step.text = std::move(*text);
     Result<std::vector<Command>> commands = parse_line(step.text);
     if (commands.ok()) step.commands = std::move(commands.value());
-    else say(i, commands.error().text.english());
-    ++i;
-    if (i < lines_.size() && lines_[i] == kRule) i = read_block(i + 1, step);
+    else say(step.line - 1, redact_echoes(commands.error().text.english(), secret_tail(step.text)));
+    if (is_rule(i)) i = read_block(i + 1, step);
     scenario_.steps.push_back(std::move(step));
     return i;
+  }
+
+  /// Line `i` of the output under the ---- at line `rule`, without the timestamp and the indentation that this ---- has.
+  std::string expected_line(std::size_t i, std::size_t rule) const {
+    const bool has_prefix = lines_[rule].find_first_of(" \t") == 0 || with_plain_spaces(source_[rule].text) != lines_[rule];
+    if (!has_prefix) return source_[i].text;
+    const std::size_t indentation = std::min(lines_[rule].find_first_not_of(" \t"), lines_[i].find_first_not_of(" \t"));
+    return lines_[i].substr(std::min(indentation, lines_[i].size()));
   }
 
   std::size_t read_block(std::size_t begin, ScenarioStep& step) {
     step.block_begin = begin;
     std::size_t first = begin, last = begin;
-    if (begin < lines_.size() && lines_[begin] == kRule) {
+    if (is_rule(begin)) {
       first = begin + 1;
-      for (last = first; last + 1 < lines_.size() && !(lines_[last] == kRule && lines_[last + 1] == kRule);) ++last;
+      for (last = first; last + 1 < lines_.size() && !(is_rule(last) && is_rule(last + 1));) ++last;
       if (last + 1 >= lines_.size()) {
         say(begin, "this double ---- has no closing double ----");
         return lines_.size();
@@ -103,13 +104,15 @@ class FileParser {
       last = step.block_end = end_of_block(begin);
     }
     std::string text;
-    for (std::size_t k = first; k < last; ++k) text += (k == first ? "" : "\n") + lines_[k];
+    for (std::size_t k = first; k < last; ++k) text += (k == first ? "" : "\n") + expected_line(k, begin - 1);
     step.expected = std::move(text);
     return step.block_end;
   }
 
   Scenario& scenario_;
   const std::vector<std::string>& lines_;
+  const std::vector<TextLine>& source_;  // The same lines as they are in the file, where text in quotes is unchanged.
+  bool in_fence_ = false;
   LessonReader lesson_;
   std::vector<std::string> faults_;
 };
@@ -140,59 +143,15 @@ Result<std::string> read_text_file(const std::string& path) {
   return text;
 }
 
-Status write_text_file(const std::string& path, const std::string& text) {
-  const std::string beside = path + ".new";
-  {
-    errno = 0;
-    std::ofstream file(beside, std::ios::binary | std::ios::trunc);
-    file.write(text.data(), static_cast<std::streamsize>(text.size()));
-    file.flush();
-    if (!file) {
-      const int why = errno;
-      std::error_code ignored;
-      std::filesystem::remove(beside, ignored);
-      return fault(Text::of("file.error.cannot_write_reason"_msg, path, why != 0 ? std::strerror(why) : "unknown reason"));
-    }
-  }
-  std::error_code error;
-  const std::filesystem::file_status old = std::filesystem::status(path, error);
-  if (std::filesystem::exists(old)) std::filesystem::permissions(beside, old.permissions(), error);
-  std::filesystem::rename(beside, path, error);
-  if (!error) return Done{};
-  std::error_code ignored;
-  std::filesystem::remove(beside, ignored);
-  return fault(Text::of("file.error.cannot_write_reason"_msg, path, error.message()));
-}
+Status write_text_file(const std::string& path, const std::string& text) { return os::replace_file(path, text); }
 
 Result<Scenario> parse_scenario(std::string name, std::string_view text) {
   Scenario scenario;
   scenario.name = std::move(name);
-  if (text.starts_with("\xEF\xBB\xBF")) {
-    scenario.bom = true;
-    text.remove_prefix(3);
-  }
-  if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF"))
-    return fault(Text::of("scenario.file.utf16"_msg, scenario.name));
-  const std::size_t bad = std::min(text.find('\0'), find_invalid_utf8(text));
-  if (bad != std::string_view::npos) {
-    const auto line = std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(bad), '\n') + 1;
-    return fault(fmt::format("{}:{}: this is not a text file: byte {} is 0x{:02x}, which is not UTF-8 text", scenario.name, line,
-                             bad,
-                             static_cast<unsigned char>(text[bad])));
-  }
-  while (!text.empty()) {
-    if (scenario.lines.size() == kMostLines)
-      return fault(Text::of("scenario.file.too_many_lines"_msg, scenario.name, kMostLines, kMostLines));
-    const std::size_t end = text.find('\n');
-    std::string_view line = text.substr(0, end);
-    if (line.ends_with('\r')) {
-      line.remove_suffix(1);
-      scenario.crlf = true;
-    }
-    scenario.lines.emplace_back(line);
-    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-  }
-  std::vector<std::string> faults = FileParser(scenario).run();
+  const Result<TextLines> file = read_text_lines(scenario.name, text, kMaxScenarioLines);
+  if (!file.ok()) return file.error();
+  for (const TextLine& line : file.value().lines) scenario.lines.emplace_back(without_log_timestamp(with_plain_spaces(line.text)));
+  std::vector<std::string> faults = FileParser(scenario, file.value().lines).run();
   if (faults.empty()) return scenario;
   const std::size_t more = faults.size() > kMostFaults ? faults.size() - kMostFaults : 0;
   faults.resize(faults.size() - more);

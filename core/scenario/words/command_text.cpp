@@ -5,8 +5,11 @@
 #include <fmt/format.h>
 
 #include "core/base/check.h"
+#include "core/base/command_input.h"
+#include "core/base/strings.h"
 #include "core/scenario/words/grammar.h"
 #include "core/scenario/words/plain.h"
+#include "core/scenario/words/spelling.h"
 
 namespace hw::scenario {
 
@@ -52,7 +55,7 @@ void Syntax::read(Reader& reader, Commands& out) const {
   const Form* other = nullptr;
   std::vector<std::string_view> expected;
   for (const Form& form : forms) {
-    if (reader.peek() != nullptr && !form.second.empty() && reader.peek()->is(form.second)) return form.read(reader, out);
+    if (reader.peek() != nullptr && !form.second.empty() && reader.peek()->is_in_any_case(form.second)) return form.read(reader, out);
     if (form.second.empty()) other = &form;
     expected.push_back(form.expected);
   }
@@ -72,8 +75,9 @@ const std::vector<Syntax>& all_syntax() {
 }
 
 const Syntax* find_syntax(std::string_view word) {
+  const std::string lower = to_lower(word);
   for (const Syntax& syntax : all_syntax())
-    if (syntax.word == word) return &syntax;
+    if (syntax.word == lower) return &syntax;
   return nullptr;
 }
 
@@ -88,7 +92,8 @@ std::string_view verb_word(cmd::BrokerVerb verb) {
   return "?";
 }
 
-Result<std::vector<Command>> parse_line(std::string_view line) {
+/// Reads the characters of the line as they are.
+static Result<std::vector<Command>> parse_exact_line(std::string_view line) {
   constexpr std::size_t kLongest = 1 << 20;
   if (line.size() > kLongest)
     return Error{ErrorCode::INVALID_REQUEST, english("console.error.line_too_long"_msg, line.size(), kLongest)};
@@ -97,12 +102,12 @@ Result<std::vector<Command>> parse_line(std::string_view line) {
   if (words.value().empty()) return Error{ErrorCode::INVALID_REQUEST, wording_of("console.error.empty_line"_msg)};
   try {
     if (is_tool_line(words.value())) return parse_tool_line(std::move(words.value()));
-    Reader reader(std::move(words.value()));
+    Reader reader(with_canonical_settings(std::move(words.value())));
     const Word& first = *reader.peek();
     const Syntax* syntax = first.quoted ? nullptr : find_syntax(first.text);
     if (syntax == nullptr) {
       std::string text = fmt::format("unknown command '{}'", first.text.substr(0, 80));
-      if (const std::string guess = nearest(first.text, command_words()); !guess.empty())
+      if (const std::string guess = nearest(to_lower(first.text), command_words()); !guess.empty())
         text += fmt::format("; did you mean '{}'?", guess);
       else text += " (`help` lists the commands)";
       return Error{ErrorCode::INVALID_REQUEST, std::move(text)};
@@ -116,8 +121,17 @@ Result<std::vector<Command>> parse_line(std::string_view line) {
   }
 }
 
+Result<std::vector<Command>> parse_line(std::string_view line) {
+  const std::string command = clean_command(line);
+  if (is_continued(command))
+    return Error{ErrorCode::INVALID_REQUEST, english("console.error.unfinished_command"_msg, command.substr(command.size() - 1))};
+  return parse_exact_line(command);
+}
+
 Result<Command> parse_command(std::string_view line) {
-  Result<std::vector<Command>> commands = parse_line(line);
+  // Sessions that release 0.1.0 saved have no quotes around names with characters that parse_line() replaces.
+  Result<std::vector<Command>> commands = parse_exact_line(line);
+  if (!commands.ok()) commands = parse_line(line);
   if (!commands.ok()) return commands.error();
   if (commands.value().size() != 1)
     return Error{ErrorCode::INVALID_REQUEST, english("console.error.several_commands"_msg,

@@ -26,11 +26,11 @@ std::string text(const cmd::CreateCluster& c) {
       format_brokers(c.ids);
   if (c.preset != cmd::CreateCluster{}.preset) out += ' ' + quoted_setting("preset", c.preset);
   if (c.seed != 1) out += fmt::format(" seed={}", c.seed);
-  if (!c.racks.empty()) out += ' ' + quoted_setting("racks", plain::value_text(c.racks));
+  if (!c.racks.empty()) out += ' ' + quoted_list("racks", c.racks);
   if (!c.down.empty()) out += " down=" + format_brokers(c.down);
   if (c.controllers > 0) out += fmt::format(" {}={}", c.combined ? "combined" : "controllers", c.controllers);
   if (!c.voters.empty()) out += " voters=" + format_brokers(c.voters);
-  if (!c.controller_racks.empty()) out += ' ' + quoted_setting("controller-racks", plain::value_text(c.controller_racks));
+  if (!c.controller_racks.empty()) out += ' ' + quoted_list("controller-racks", c.controller_racks);
   return out + quoted_settings(c.settings);
 }
 

@@ -7,10 +7,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "core/base/command_input.h"
 #include "core/base/strings.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/grammar.h"
 #include "core/scenario/words/offset_target.h"
+#include "core/scenario/words/spelling.h"
 #include "core/scenario/words/tool_call.h"
 #include "core/scenario/words/topic_pattern.h"
 
@@ -18,9 +20,11 @@ namespace hw::scenario {
 namespace {
 
 /// The tool's name without its folder, `kafka-` and `.sh`; `prefixed` says whether it had one of them.
-std::string tool_name(std::string_view word, bool* prefixed) {
+std::string tool_name(std::string_view typed, bool* prefixed) {
+  const std::string lower = to_lower(typed);
+  std::string_view word = lower;
   const std::size_t size = word.size();
-  if (const std::size_t slash = word.rfind('/'); slash != std::string_view::npos) word.remove_prefix(slash + 1);
+  if (const std::size_t slash = word.find_last_of("/\\"); slash != std::string_view::npos) word.remove_prefix(slash + 1);
   if (word.starts_with("kafka-")) word.remove_prefix(6);
   for (const std::string_view end : {".sh", ".bat"})
     if (word.ends_with(end)) word.remove_suffix(end.size());
@@ -42,9 +46,10 @@ class Options {
       const Word& word = words[i];
       if (!word.text.starts_with("--"))
         throw ParseFault{fmt::format("unexpected argument '{}' for {} (expected: an option that begins with --)", word.text, tool_)};
-      std::string name = word.key().substr(2);
+      std::string name = to_lower(word.key().substr(2));
       const bool is_flag = std::find(flags.begin(), flags.end(), name) != flags.end();
-      if (!is_flag && std::find(valued.begin(), valued.end(), name) == valued.end()) {
+      // The file holds connection settings. It is not read, because the connection exists already.
+      if (!is_flag && name != "command-config" && std::find(valued.begin(), valued.end(), name) == valued.end()) {
         std::string text = fmt::format("{} is not a recognized option of {} in Highwater (supported: --{})", name, tool_,
                                        fmt::join(known, ", --"));
         if (const std::string guess = nearest(name, known); !guess.empty()) text += fmt::format("; did you mean '--{}'?", guess);
@@ -86,7 +91,7 @@ class Options {
     const std::optional<std::string> text = value(name);
     if (!text) return std::nullopt;
     try {
-      return read_integer(*text, name, kAnyLeast, kAnyMost);
+      return read_integer(canonical_value(name, *text), name, kAnyLeast, kAnyMost);
     } catch (const ParseFault&) {
       throw ParseFault{fmt::format("Cannot parse argument '{}' of option {}", *text, name)};
     }
@@ -144,7 +149,8 @@ std::pair<std::string, std::string> split_config(const std::string& text) {
     throw ParseFault{fmt::format("'{}': all configs to be added must be in the format \"key=val\"", text)};
   std::string value(trim(std::string_view(text).substr(equals + 1)));
   if (value.size() >= 2 && value.front() == '[' && value.back() == ']') value = value.substr(1, value.size() - 2);
-  return {std::string(trim(std::string_view(text).substr(0, equals))), std::move(value)};
+  const std::string key = canonical_key(trim(std::string_view(text).substr(0, equals)));
+  return {key, canonical_value(key, value)};
 }
 
 Commands topics(const std::vector<Word>& words, PastedOptions& call) {
@@ -204,7 +210,7 @@ Commands configs(const std::vector<Word>& words, PastedOptions& call) {
     options.exclude("topic", {"broker", "entity-type", "entity-name"});
     options.exclude("broker", {"entity-type", "entity-name"});
   }
-  std::string type = options.has("topic") ? "topics" : options.has("broker") ? "brokers" : options.required("entity-type");
+  std::string type = options.has("topic") ? "topics" : options.has("broker") ? "brokers" : to_lower(options.required("entity-type"));
   if (type != "topics" && type != "brokers" && type != "groups")
     throw ParseFault{fmt::format("entity type '{}' is not supported (expected: topics, brokers, groups)", type)};
   const bool of_topic = type == "topics", of_group = type == "groups";
@@ -223,7 +229,7 @@ Commands configs(const std::vector<Word>& words, PastedOptions& call) {
     else out.emplace_back(cmd::SetBroker{is_default ? std::nullopt : std::optional(read_broker(name)), key, std::move(value)});
   };
   for (const std::string& list : options.all("delete-config"))
-    for (const std::string& key : split_list(list)) add(std::string(trim(key)), std::nullopt);
+    for (const std::string& key : split_list(list)) add(canonical_key(trim(key)), std::nullopt);
   for (const std::string& list : options.all("add-config")) {
     for (const std::string& config : split_configs(list)) {
       auto [key, value] = split_config(config);
@@ -362,17 +368,19 @@ const std::vector<std::string>& tool_names() {
 }
 
 bool is_tool_line(const std::vector<Word>& words) {
-  if (words.empty() || words.front().quoted) return false;
-  if (words.front().text == "kt") return true;
+  if (words.empty()) return false;
+  const std::string first = to_lower(words.front().text);
+  if (words.front().quoted) return has_substring(first, "/kafka-") || has_substring(first, "\\kafka-");
+  if (first == "kt") return true;
   bool prefixed = false;
   const std::string name = tool_name(words.front().text, &prefixed);
-  if (prefixed) return words.front().text.find("kafka-") != std::string::npos || words.front().text.ends_with(".sh");
+  if (prefixed) return has_substring(first, "kafka-") || first.ends_with(".sh");
   const bool known = std::find(tool_names().begin(), tool_names().end(), name) != tool_names().end();
   return known && std::any_of(words.begin() + 1, words.end(), [](const Word& word) { return word.is_option(); });
 }
 
 static Commands parse_tool_words(std::vector<Word> words, PastedOptions& call) {
-  if (words.front().text == "kt") {
+  if (words.front().is_in_any_case("kt")) {
     words.erase(words.begin());
     if (words.empty()) throw ParseFault{"the line ends after 'kt' (expected: a tool name, such as topics)"};
   }
@@ -401,7 +409,7 @@ Result<ToolCall> parse_tool_call(std::string_view line) {
   if (!commands.ok()) return commands.error();
   ToolCall call{std::move(commands.value()), {}};
   // parse_line() has accepted these words, so reading them again throws nothing.
-  if (std::vector<Word> words = split_words(line).value(); is_tool_line(words)) parse_tool_words(std::move(words), call.options);
+  if (std::vector<Word> words = split_words(clean_command(line)).value(); is_tool_line(words)) parse_tool_words(std::move(words), call.options);
   return call;
 }
 

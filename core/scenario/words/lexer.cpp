@@ -1,8 +1,15 @@
 #include "core/scenario/words/lexer.h"
 
 #include <algorithm>
+#include <charconv>
 
 #include <fmt/format.h>
+
+#include "core/base/command_input.h"
+#include "core/base/printable.h"
+#include "core/base/strings.h"
+#include "core/base/text_lines.h"
+#include "core/scenario/words/spelling.h"
 
 namespace hw::scenario {
 namespace {
@@ -47,8 +54,10 @@ class Lexer {
         word.equals = word.text.size();
         quotes_since_equals = false;
       }
-      word.text += c;
-      ++at_;
+      const std::size_t length = utf8_length(line_.substr(at_));
+      if (length == 0) return bad_line(english("console.error.not_utf8"_msg, at_ + 1));
+      word.text += line_.substr(at_, length);
+      at_ += length;
     }
     word.bare_end = word.equals != std::string::npos && word.equals + 1 == word.text.size() && !quotes_since_equals;
     return word;
@@ -69,7 +78,17 @@ class Lexer {
           case 't': c = '\t'; break;
           case '"': c = '"'; break;
           case '\\': c = '\\'; break;
-          default: return bad_line(fmt::format("column {}: unknown escape '\\{}' (known: \\\" \\\\ \\n \\t)", at_, line_[at_]));
+          case 'x': {
+            const std::string_view digits = line_.substr(at_ + 1, 2);
+            unsigned char byte = 0;
+            if (std::from_chars(digits.data(), digits.data() + digits.size(), byte, 16).ptr - digits.data() != 2)
+              return bad_line(english("console.error.hex_escape"_msg, at_));
+            at_ += 2;
+            c = static_cast<char>(byte);
+            if (c == ',') word.escaped_commas.push_back(word.text.size());
+            break;
+          }
+          default: return bad_line(fmt::format("column {}: unknown escape '\\{}' (known: \\\" \\\\ \\n \\t \\xNN)", at_, line_[at_]));
         }
       } else if (is_control(c) && c != '\t') {
         return bad_line(fmt::format("column {}: a control character (0x{:02x}) inside quotes", at_ + 1,
@@ -98,32 +117,61 @@ std::size_t distance(std::string_view a, std::string_view b) {
   return d[a.size()][b.size()];
 }
 
+/// The text as it is written between double quotes. Each ASCII character of `also` is escaped too.
+std::string escaped_for_quotes(std::string_view text, std::string_view also = {}) {
+  std::string out;
+  while (!text.empty()) {
+    const auto [code_point, length] = first_character(text);
+    const std::string_view character = text.substr(0, length);
+    if (character == "\n") out += "\\n";
+    else if (character == "\t") out += "\\t";
+    else if (character == "\"" || character == "\\") (out += '\\') += character;
+    else if (!is_replaced_in_commands(code_point) && !has_substring(also, character)) out += printable(character);
+    else for (const char byte : character) out += fmt::format("\\x{:02x}", static_cast<unsigned char>(byte));
+    text.remove_prefix(length);
+  }
+  return out;
+}
+
+/// Whether the text would be split, changed or refused without quotes.
+bool needs_quotes(std::string_view text) {
+  return text.empty() || text.find_first_of(" '") != std::string_view::npos || text == "^" || text == "`" || escaped_for_quotes(text) != text;
+}
+
 }  // namespace
+
+bool Word::is_in_any_case(std::string_view keyword) const { return !quoted && to_lower(text) == keyword; }
+
+std::vector<std::string> Word::list() const {
+  std::vector<std::string> items(1);
+  for (std::size_t i = equals + 1; i < text.size(); ++i) {
+    if (text[i] == ',' && !std::binary_search(escaped_commas.begin(), escaped_commas.end(), i)) items.emplace_back();
+    else items.back() += text[i];
+  }
+  return items;
+}
 
 Result<std::vector<Word>> split_words(std::string_view line) { return Lexer(line).run(); }
 
 std::string in_quotes(std::string_view text, const std::vector<std::string_view>& keywords) {
-  const bool odd = text.empty() || text.front() == '#' || text.starts_with("--") ||
-                   std::any_of(text.begin(), text.end(), [](char c) { return is_blank(c) || is_control(c) || c == '"' ||
-                                                                     c == '\'' || c == '='; }) ||
-                   std::find(keywords.begin(), keywords.end(), text) != keywords.end();
-  if (!odd) return std::string(text);
-  std::string out = "\"";
-  for (const char c : text) {
-    if (c == '\n') out += "\\n";
-    else if (c == '\t') out += "\\t";
-    else if (c == '"' || c == '\\') (out += '\\') += c;
-    else out += c;
-  }
-  return out + '"';
+  const bool odd = needs_quotes(text) || text.front() == '#' || text.starts_with("--") || has_substring(text, "=") ||
+                   std::any_of(keywords.begin(), keywords.end(), [&](std::string_view keyword) { return keyword == to_lower(text); });
+  return odd ? '"' + escaped_for_quotes(text) + '"' : std::string(text);
 }
 
 std::string quoted_setting(std::string_view key, std::string_view value) {
   // An = in the value needs no quotes: the first one of the word parts key and value.
-  const bool plain = !value.empty() && std::none_of(value.begin(), value.end(), [](char c) {
-    return is_blank(c) || is_control(c) || c == '"' || c == '\'';
-  });
-  return in_quotes(key) + '=' + (plain ? std::string(value) : value.empty() ? "\"\"" : in_quotes(value));
+  const bool plain = !needs_quotes(value) && canonical_key(key) == key && canonical_value(key, value) == value;
+  return in_quotes(key) + '=' + (plain ? std::string(value) : '"' + escaped_for_quotes(value) + '"');
+}
+
+std::string quoted_list(std::string_view key, const std::vector<std::string>& items) {
+  if (std::none_of(items.begin(), items.end(), [](const std::string& item) { return has_substring(item, ","); }))
+    return quoted_setting(key, fmt::format("{}", fmt::join(items, ",")));
+  std::string out = in_quotes(key) + "=\"";
+  for (const std::string& item : items) out += escaped_for_quotes(item, ",") + ',';
+  out.back() = '"';
+  return out;
 }
 
 std::string quoted_settings(const std::map<std::string, std::string>& settings) {

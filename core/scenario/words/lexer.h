@@ -17,15 +17,20 @@ struct Word {
   bool quoted = false;                     // had quotes: it is a name, never a keyword or an option
   bool bare_end = false;                   // ends right after that =, with no quotes: `key=`
   std::size_t column = 0;                  // of its first character in the line, from 1
+  std::vector<std::size_t> escaped_commas;  // positions in `text` of commas written as \x2c, which do not separate a list
 
   bool is(std::string_view keyword) const { return !quoted && text == keyword; }
+  /// For places where no name can stand. `keyword` is in lowercase.
+  bool is_in_any_case(std::string_view keyword) const;
+  /// The value of a setting, split at its commas.
+  std::vector<std::string> list() const;
   bool is_setting() const { return equals != std::string::npos && equals > 0; }
   bool is_option() const { return !quoted && text.starts_with("--"); }
   std::string key() const { return text.substr(0, equals); }
   std::string value() const { return equals == std::string::npos ? std::string() : text.substr(equals + 1); }
 };
 
-/// Words are parted by blanks and tabs. "..." keeps blanks, with \" \\ \n \t inside; '...' keeps everything as it is. A word that
+/// Words are parted by blanks and tabs. "..." keeps blanks, with \" \\ \n \t \xNN inside; '...' keeps everything as it is. A word that
 /// begins with # begins a comment. Errors: a quote that is not closed, an unknown escape, a control character.
 Result<std::vector<Word>> split_words(std::string_view line);
 
@@ -33,6 +38,8 @@ Result<std::vector<Word>> split_words(std::string_view line);
 std::string in_quotes(std::string_view text, const std::vector<std::string_view>& keywords = {});
 /// `key=value`, each part quoted where it needs to be. An empty value is `key=""`.
 std::string quoted_setting(std::string_view key, std::string_view value);
+/// `key=a,b,c`, as Word::list() reads it back.
+std::string quoted_list(std::string_view key, const std::vector<std::string>& items);
 /// The settings, each behind a blank.
 std::string quoted_settings(const std::map<std::string, std::string>& settings);
 

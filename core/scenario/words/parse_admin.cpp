@@ -30,7 +30,7 @@ void each_setting(Reader& reader, Add add) {
 cmd::BrokerVerb read_verb(const Reader& reader) {
   using enum cmd::BrokerVerb;
   for (const cmd::BrokerVerb one : {kill, pause, resume, start})
-    if (reader.first().is(verb_word(one))) return one;
+    if (reader.first().is_in_any_case(verb_word(one))) return one;
   return stop;
 }
 
@@ -42,7 +42,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::TopicCreate>) {
   create.name = reader.name("the topic's name");
   std::set<std::string> seen;
   while (!reader.at_end()) {
-    if (reader.take("if-not-exists")) {
+    if (reader.take_in_any_case("if-not-exists")) {
       create.if_not_exists = true;
       continue;
     }
@@ -130,7 +130,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::CreateCluster>) {
     } else if (key == "seed") {
       create.seed = read_seed(value);
     } else if (key == "racks") {
-      if (!value.empty()) create.racks = split_list(value);
+      if (!value.empty()) create.racks = word.list();
     } else if (key == "down") {
       create.down = read_brokers(value);
     } else if (key == "controllers" || key == "combined") {
@@ -140,7 +140,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::CreateCluster>) {
     } else if (key == "voters") {
       create.voters = read_brokers(value);
     } else if (key == "controller-racks") {
-      if (!value.empty()) create.controller_racks = split_list(value);
+      if (!value.empty()) create.controller_racks = word.list();
     } else {
       return false;
     }
@@ -162,7 +162,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::SetTopic>) {
 void by_hand::read(Reader& reader, Commands& out, As<cmd::SetBroker>) {
   reader.keyword({"broker N"});
   std::optional<BrokerId> broker;
-  if (!reader.take("default")) broker = read_broker(reader.next("a broker id, or default").text);
+  if (!reader.take_in_any_case("default")) broker = read_broker(reader.next("a broker id, or default").text);
   each_setting(reader, [&](std::string key, std::optional<std::string> value) {
     out.emplace_back(cmd::SetBroker{broker, std::move(key), std::move(value)});
   });
@@ -181,7 +181,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Elect>) {
   elect.kind = reader.keyword({"preferred", "unclean"}) == 0 ? cmd::ElectionKind::preferred : cmd::ElectionKind::unclean;
   if (!reader.take("all")) {
     // `topic a-0` is the topic of that name; `a-0` alone is partition 0 of a.
-    const bool is_topic = reader.peek() != nullptr && reader.peek()->is("topic");
+    const bool is_topic = reader.peek() != nullptr && reader.peek()->is_in_any_case("topic");
     std::string name = reader.name("TOPIC, TOPIC-N, all");
     if (is_topic && !reader.at_end()) {
       elect.topic = reader.name("the topic's name");
@@ -196,7 +196,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Elect>) {
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::Reassign>) {
   cmd::Reassign reassign;
-  if (reader.take("cancel")) {
+  if (reader.take_in_any_case("cancel")) {
     reassign.partition = reader.partition();
     reader.finish();
     out.emplace_back(std::move(reassign));

@@ -19,7 +19,7 @@ void check(const cmd::ConsumerStart& command) {
 void by_hand::read(Reader& reader, Commands& out, As<cmd::Produce>) {
   cmd::Produce produce;
   // `topic a-0` is the topic of that name; `a-0` alone is partition 0 of a.
-  const bool is_topic = reader.peek() != nullptr && reader.peek()->is("topic");
+  const bool is_topic = reader.peek() != nullptr && reader.peek()->is_in_any_case("topic");
   std::string name = reader.name("TOPIC-N or TOPIC");
   if (is_topic && reader.peek() != nullptr && !reader.peek()->is_setting()) {
     produce.topic = reader.name("the topic's name");

@@ -31,7 +31,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::ReplicaFreeze>) {
   cmd::ReplicaFreeze freeze;
   freeze.partition = reader.partition();
   freeze.broker = read_broker(reader.next("the id of the replica's broker").text);
-  freeze.frozen = reader.first().is("freeze");
+  freeze.frozen = reader.first().is_in_any_case("freeze");
   reader.finish();
   out.emplace_back(std::move(freeze));
 }

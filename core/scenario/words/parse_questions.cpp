@@ -62,7 +62,8 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Describe>) {
   const std::vector<std::string_view>& words = filter_words();
   const auto filter = [&] {
     for (std::size_t i = 1; i < words.size(); ++i) {
-      if (reader.take(words[i])) {
+      // The first word may be a topic, whose name keeps its case.
+      if (describe.topic ? reader.take_in_any_case(words[i]) : reader.take(words[i])) {
         describe.filter = static_cast<cmd::DescribeFilter>(i);
         return true;
       }
@@ -128,7 +129,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Configs>) {
   configs.entity = reader.keyword({"topic NAME", "broker N", "broker default"}) == 0 ? "topic" : "broker";
   if (configs.entity == "topic") {
     if (!reader.at_end()) configs.name = reader.name("the topic's name");
-  } else if (reader.take("default")) {
+  } else if (reader.take_in_any_case("default")) {
     configs.name = "default";
   } else if (!reader.at_end()) {
     configs.name = std::to_string(read_broker(reader.next("a broker id, or default").text).v);

@@ -167,7 +167,7 @@ inline void read_field(Reader& reader, std::string_view, const std::string&, Mes
   out = MessageId{read_integer(reader.next("the packet's number").text, "packet", 1, std::numeric_limits<std::int64_t>::max())};
 }
 inline void read_field(Reader& reader, std::string_view part, const std::string& what, Duration& out) {
-  out = read_duration(reader.next(fmt::format("a duration, such as {}", part)).text, what);
+  out = reader.duration(fmt::format("a duration, such as {}", part), what);
 }
 inline void read_field(Reader& reader, std::string_view, const std::string&, double& out) {
   out = read_percent(reader.next("a percentage, such as 10%").text);
@@ -232,7 +232,8 @@ void read_options(Reader& reader, T& command) {
         each(command, [&](auto& field, std::string_view part) {
           if constexpr (requires { read_value(word.text, part, field); }) {
             if (!is_option(part) || word.key() != option_name(part)) return;
-            read_value(word.value(), option_name(part), field);
+            if constexpr (std::is_same_v<decltype(field), std::vector<std::string>&>) field = word.list();
+            else read_value(word.value(), option_name(part), field);
             if (!word.value().empty()) given.insert(part);
             taken = true;
           }
@@ -325,7 +326,8 @@ std::string write(const T& command) {
       out += (part.empty() ? "->" : " ") + format_node(field);
     } else {
       if (may_be_left_out(part) && field == otherwise) return;
-      out += ' ' + (is_option(part) ? quoted_setting(option_name(part), value_text(field)) : field_text(field));
+      if constexpr (std::is_same_v<Field, std::vector<std::string>>) out += ' ' + quoted_list(option_name(part), field);
+      else out += ' ' + (is_option(part) ? quoted_setting(option_name(part), value_text(field)) : field_text(field));
     }
   };
   [&]<std::size_t... i>(std::index_sequence<i...>) { (one(std::get<i>(given), std::get<i>(usual), parts.of[i]), ...); }(

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/strings.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::scenario {
@@ -26,20 +27,19 @@ Error bad_duration(std::string_view text, std::string_view why) {
                                                        why)};
 }
 
-}  // namespace
-
-Result<Duration> parse_duration(std::string_view text) {
-  const std::size_t split = text.find_first_not_of("0123456789.");
-  const std::string_view number = text.substr(0, split);
+/// Takes one number and its unit from `rest`, which is the end of `text`. The unit must be smaller than `unit_us`, and replaces it.
+Result<Duration> take_duration_part(std::string_view text, std::string_view& rest, std::int64_t& unit_us) {
+  const std::size_t split = rest.find_first_not_of("0123456789.");
+  const std::string_view number = rest.substr(0, split);
   if (text.starts_with('-')) return bad_duration(text, "it must not be negative");
   if (number.empty()) return bad_duration(text, "it does not begin with a number");
-  if (split == std::string_view::npos) {
-    if (number == "0") return Duration{0};
-    return bad_duration(text, "the unit is missing");
-  }
-  const std::string_view name = text.substr(split);
+  if (split == std::string_view::npos) return bad_duration(text, "the unit is missing");
+  const std::size_t end = std::min(rest.find_first_of("0123456789", split), rest.size());
+  const std::string name = to_lower(trim(rest.substr(split, end - split)));
+  rest.remove_prefix(end);
   const Unit* unit = std::find_if(std::begin(kUnits), std::end(kUnits), [&](const Unit& u) { return u.name == name; });
   if (unit == std::end(kUnits)) return bad_duration(text, fmt::format("'{}' is not a time unit", name));
+  if (unit->us >= std::exchange(unit_us, unit->us)) return bad_duration(text, "each unit must be smaller than the one before it");
   const std::size_t dot = number.find('.');
   const std::string_view whole = number.substr(0, dot);
   const std::string_view fraction = dot == std::string_view::npos ? std::string_view() : number.substr(dot + 1);
@@ -59,6 +59,22 @@ Result<Duration> parse_duration(std::string_view text) {
   if (finer || numerator * unit->us % denominator != 0) return bad_duration(text, "the smallest unit is 1 microsecond");
   const std::int64_t us = units * unit->us + numerator * unit->us / denominator;
   return Duration{us};
+}
+
+}  // namespace
+
+Result<Duration> parse_duration(std::string_view text) {
+  Duration total;
+  if (text == "0") return total;
+  std::string_view rest = text;
+  std::int64_t unit_us = std::numeric_limits<std::int64_t>::max();
+  do {
+    Result<Duration> part = take_duration_part(text, rest, unit_us);
+    if (!part.ok()) return part;
+    total = total + part.value();
+    if (total.us > std::numeric_limits<std::int64_t>::max() / 3) return bad_duration(text, "it is longer than 70000 years");
+  } while (!rest.empty());
+  return total;
 }
 
 std::string format_duration(Duration span) {
@@ -159,7 +175,9 @@ cmd::PartitionName read_partition(std::string_view text) {
   return cmd::PartitionName{std::move(topic), *partition};
 }
 
-NodeId read_node(std::string_view text) {
+NodeId read_node(std::string_view typed) {
+  const std::string lower = to_lower(typed);
+  const std::string_view text = lower;
   if (text == "controller") return kControllerNode;
   if (text == "zookeeper") return kZookeeperNode;
   if (text.starts_with("controller-")) return controller_node(static_cast<std::int32_t>(read_integer(text.substr(11), "controller", 0, std::numeric_limits<std::int32_t>::max() - 1)));
@@ -172,7 +190,7 @@ NodeId read_node(std::string_view text) {
   }
   if (!all_digits(text) && !text.starts_with('-'))
     throw ParseFault{fmt::format("'{}' is not a link endpoint (expected: a broker id, controller, controller-101, zookeeper, "
-                                 "producer:N, consumer:N or external:N)", text)};
+                                 "producer:N, consumer:N or external:N)", typed)};
   return node(read_broker(text));
 }
 
@@ -236,7 +254,7 @@ std::size_t Reader::keyword(const std::vector<std::string_view>& words) {
   }
   const Word& word = next(expected);
   for (std::size_t i = 0; i < candidates.size(); ++i)
-    if (word.is(candidates[i])) return i;
+    if (word.is_in_any_case(candidates[i])) return i;
   --at_;
   unexpected(word, expected, candidates);
 }
@@ -245,6 +263,25 @@ bool Reader::take(std::string_view keyword) {
   if (at_end() || !words_[at_].is(keyword)) return false;
   ++at_;
   return true;
+}
+
+bool Reader::take_in_any_case(std::string_view keyword) {
+  if (at_end() || !words_[at_].is_in_any_case(keyword)) return false;
+  ++at_;
+  return true;
+}
+
+Duration Reader::duration(std::string_view needed, std::string_view what) {
+  constexpr std::size_t kMostWords = 2 * std::size(kUnits);
+  std::string text = next(needed).text, longer = text;
+  const std::size_t first = at_;
+  for (std::size_t i = first; i < words_.size() && i < first + kMostWords; ++i) {
+    (longer += ' ') += words_[i].text;
+    if (!parse_duration(longer).ok()) continue;
+    text = longer;
+    at_ = i + 1;
+  }
+  return read_duration(text, what);
 }
 
 std::string Reader::name(std::string_view needed) {

@@ -69,6 +69,10 @@ class Reader {
   std::size_t keyword(const std::vector<std::string_view>& words);
   /// Takes the next word if it is this keyword.
   bool take(std::string_view keyword);
+  /// The same in any letter case, for places where no name can stand.
+  bool take_in_any_case(std::string_view keyword);
+  /// A duration, which may be several words: `10 s`, `1m 30s`.
+  Duration duration(std::string_view needed, std::string_view what);
   /// A name: not a setting, not an option.
   std::string name(std::string_view needed);
   /// `NAME-0`

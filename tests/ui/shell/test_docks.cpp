@@ -73,6 +73,22 @@ class TestDocks : public QObject {
     QCOMPARE(entered.count(), 3);  // nothing is not a line
   }
 
+  void consoleJoinsPastedLinesAndNeverRunsHalfACommand() {
+    ConsoleEdit edit;
+    QSignalSpy entered(&edit, &ConsoleEdit::entered);
+    edit.insert(QStringLiteral("$ kafka-topics.sh \\\r\n--describe \\\r\n"));
+    QTest::keyClick(&edit, Qt::Key_Return);
+    QCOMPARE(entered.size(), 0);
+    edit.insert(QStringLiteral("--topic t\nbrokers"));
+    QTest::keyClick(&edit, Qt::Key_Return);
+    QCOMPARE(entered.size(), 2);
+    QCOMPARE(entered[0][0].toString(), QStringLiteral("kafka-topics.sh --describe --topic t"));
+    QCOMPARE(entered[1][0].toString(), QStringLiteral("brokers"));
+    edit.insert(QStringLiteral("set broker 1 ssl.key.password\uff1dhunter2\nswordfish"));
+    QTest::keyClick(&edit, Qt::Key_Return);
+    QCOMPARE(edit.history().last(), QStringLiteral("set broker 1 ssl.key.password=[hidden]"));
+  }
+
   void consoleCompletion() {
     const tests::CoreByHand core(test::calm());
     ConsoleEdit edit;
