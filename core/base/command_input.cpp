@@ -40,6 +40,9 @@ class CommandNormalizer {
   explicit CommandNormalizer(std::string_view text) : rest_(text) {}
 
   std::string run() {
+    // Most lines have nothing to replace.
+    if (std::all_of(rest_.begin(), rest_.end(), [](char c) { return static_cast<unsigned char>(c) < 0x80 && c != '\\'; }))
+      return std::string(rest_);
     while (!rest_.empty()) {
       const std::uint32_t c = first_character(rest_).code_point;
       if ((c == '#' || c == 0xFF03) && at_word_start()) {

@@ -17,8 +17,9 @@ TextEncoding encoding_of(std::string_view bytes) {
     if (bytes[2 * i] == '\0') ++even_zeros;
     if (bytes[2 * i + 1] == '\0') ++odd_zeros;
   }
-  if (odd_zeros * 2 > units && even_zeros == 0) return TextEncoding::utf16_little_endian;
-  if (even_zeros * 2 > units && odd_zeros == 0) return TextEncoding::utf16_big_endian;
+  // Some characters, such as U+4E00, have their zero in the other byte.
+  if (odd_zeros * 2 > units && even_zeros * 8 < odd_zeros) return TextEncoding::utf16_little_endian;
+  if (even_zeros * 2 > units && odd_zeros * 8 < even_zeros) return TextEncoding::utf16_big_endian;
   return TextEncoding::utf8;
 }
 

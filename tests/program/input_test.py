@@ -173,8 +173,21 @@ class Spellings(InAFolder):
         self.assertEqual(self.play(SETUP + "topics\n\u2014\u2014\nother\n")[0], 1)
 
     def test_pasted_kafka_commands(self):
-        prompts = ("$ ", "% ", "user@host:~/kafka$ ", "[root@k1 bin]# ", "me@mac kafka % ", "bash-5.1$ ", "PS C:\\kafka> ", "C:\\kafka>")
-        tools = ("bin\\windows\\kafka-topics.bat", ".\\Kafka-Topics.BAT", '& "C:\\Program Files\\kafka\\bin\\windows\\kafka-topics.bat"')
+        prompts = (
+            "$ ",
+            "% ",
+            "user@host:~/kafka$ ",
+            "[root@k1 bin]# ",
+            "me@mac kafka % ",
+            "bash-5.1$ ",
+            "PS C:\\kafka> ",
+            "C:\\kafka>",
+        )
+        tools = (
+            "bin\\windows\\kafka-topics.bat",
+            ".\\Kafka-Topics.BAT",
+            '& "C:\\Program Files\\kafka\\bin\\windows\\kafka-topics.bat"',
+        )
         self.assert_same(
             CREATE,
             *(prompt + CREATE for prompt in prompts),
@@ -231,7 +244,9 @@ class Streams(InAFolder):
         for name, form in FORMS.items():
             with self.subTest(name):
                 code, out, _ = run("serve", "--port", "0", "--json", given=form(self.PASTE + "Quit\n"))
-                self.assertEqual((code, [json.loads(line)["output"] for line in out.splitlines()[1:]]), (0, ["Created topic u.", "u"]))
+                self.assertEqual(
+                    (code, [json.loads(line)["output"] for line in out.splitlines()[1:]]), (0, ["Created topic u.", "u"])
+                )
 
     def test_serve_never_runs_half_a_command(self):
         code, out, err = run("serve", "--port", "0", given=f"{CREATE} \\\n\nquit\n".encode())

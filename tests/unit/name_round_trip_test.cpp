@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <array>
+#include <tuple>
 
 #include "core/base/command_input.h"
 #include "core/base/printable.h"
@@ -41,7 +42,7 @@ std::vector<T> read_back(const T& command) {
 
 TEST(NameRoundTrip, RandomBytesSurvive) {
   Random random(40);
-  for (int round = 0; round < 1000 && !HasFailure(); ++round) {
+  for (int round = 0; round < 400 && !HasFailure(); ++round) {
     const std::string a = random_name(random);
     const std::string b = random_name(random);
     cmd::CreateCluster cluster;

@@ -117,16 +117,17 @@ std::size_t distance(std::string_view a, std::string_view b) {
   return d[a.size()][b.size()];
 }
 
-/// The text as it is written between double quotes. Each ASCII character of `also` is escaped too.
-std::string escaped_for_quotes(std::string_view text, std::string_view also = {}) {
+/// The text as it is written between double quotes. In an item of a list, a comma is escaped too.
+std::string escaped_for_quotes(std::string_view text, bool in_list = false) {
   std::string out;
   while (!text.empty()) {
     const auto [code_point, length] = first_character(text);
     const std::string_view character = text.substr(0, length);
-    if (character == "\n") out += "\\n";
+    if (code_point > ',' && code_point < 0x7f && code_point != '\\') out += text.front();
+    else if (character == "\n") out += "\\n";
     else if (character == "\t") out += "\\t";
     else if (character == "\"" || character == "\\") (out += '\\') += character;
-    else if (!is_replaced_in_commands(code_point) && !has_substring(also, character)) out += printable(character);
+    else if (!is_replaced_in_commands(code_point) && !(in_list && code_point == ',')) out += printable(character);
     else for (const char byte : character) out += fmt::format("\\x{:02x}", static_cast<unsigned char>(byte));
     text.remove_prefix(length);
   }
@@ -169,7 +170,7 @@ std::string quoted_list(std::string_view key, const std::vector<std::string>& it
   if (std::none_of(items.begin(), items.end(), [](const std::string& item) { return has_substring(item, ","); }))
     return quoted_setting(key, fmt::format("{}", fmt::join(items, ",")));
   std::string out = in_quotes(key) + "=\"";
-  for (const std::string& item : items) out += escaped_for_quotes(item, ",") + ',';
+  for (const std::string& item : items) out += escaped_for_quotes(item, true) + ',';
   out.back() = '"';
   return out;
 }

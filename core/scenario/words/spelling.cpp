@@ -92,7 +92,8 @@ std::string in_case_of_choices(std::string_view value, const std::vector<std::st
 bool continues_value(const std::string& key, const std::string& value, const Word& next) {
   if (next.quoted || next.is_setting()) return false;
   const std::string joined = value + ' ' + next.text;
-  if (key == "limit" || key == "since") return parse_duration(joined).ok();
+  // The unit of a number may be yet another word.
+  if (key == "limit" || key == "since") return parse_duration(joined).ok() || parse_duration(joined + "us").ok();
   return is_size_key(key) && canonical_value(key, joined) != joined;
 }
 
