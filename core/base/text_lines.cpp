@@ -26,7 +26,7 @@ std::string_view leading_line_end(std::string_view text) {
 Status check_utf8_line(std::string_view line) {
   for (std::size_t at = 0; at < line.size();) {
     if (line[at] == '\0') return Error{ErrorCode::INVALID_REQUEST, "input.error.binary"_msg};
-    const std::size_t length = utf8_length(line.substr(at));
+    const std::size_t length = static_cast<unsigned char>(line[at]) < 0x80 ? 1 : utf8_length(line.substr(at));
     if (length == 0) {
       const std::string byte = fmt::format("0x{:02x}", static_cast<unsigned char>(line[at]));
       return Error{ErrorCode::INVALID_REQUEST, Text::of("input.error.legacy_encoding"_msg, at + 1, byte)};
@@ -121,11 +121,17 @@ std::string without_ansi_escapes(std::string_view line) {
 std::string with_plain_spaces(std::string_view line) {
   const std::string text = without_ansi_escapes(line);
   std::string out;
-  for (std::string_view rest = text; !rest.empty();) {
-    const auto [code_point, length] = first_character(rest);
-    if (!is_invisible(code_point)) out.append(is_unicode_space(code_point) ? " " : rest.substr(0, length));
-    rest.remove_prefix(length);
+  std::size_t copied = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    // All the characters in question start with one of these bytes.
+    const auto lead = static_cast<unsigned char>(text[at]);
+    if (lead != 0xC2 && (lead < 0xE1 || lead > 0xE3) && lead != 0xEF) continue;
+    const auto [code_point, length] = first_character(std::string_view(text).substr(at));
+    if (!is_unicode_space(code_point) && !is_invisible(code_point)) continue;
+    out.append(text, copied, at - copied).append(is_invisible(code_point) ? "" : " ");
+    copied = at + length;
   }
+  out.append(text, copied);
   out.erase(out.find_last_not_of(" \t") + 1);
   return out;
 }
