@@ -14,6 +14,7 @@
 #include "core/importer/read_live.h"
 #include "core/importer/session.h"
 #include "core/scenario/words/command_text.h"
+#include "core/scenario/words/with_preset.h"
 
 namespace hw::attach {
 namespace {
@@ -137,7 +138,7 @@ Result<scenario::Session> copy_of(const remote::Seen& seen, const std::optional<
 
 std::string scenario_of(const remote::Seen& seen) {
   std::string out;
-  for (const Command& command : importer::commands_of(layout_of(seen))) out += scenario::format_command(command) + '\n';
+  for (const Command& command : importer::commands_of(layout_of(seen))) out += scenario::format_with_preset(command) + '\n';
   return out;
 }
 

@@ -18,6 +18,7 @@
 #include "core/importer/told.h"
 #include "core/scenario/run/output_paths.h"
 #include "core/scenario/words/command_text.h"
+#include "core/scenario/words/with_preset.h"
 #include "core/system/output_file.h"
 
 namespace hw::importer {
@@ -192,7 +193,7 @@ class Tool {
       return false;
     }
     std::string text = complete ? "" : "# Incomplete: part of the imported input was damaged or was not read.\n";
-    for (const Command& command : commands_of(layout_)) text += scenario::format_command(command) + '\n';
+    for (const Command& command : commands_of(layout_)) text += scenario::format_with_preset(command) + '\n';
     return succeeded(os::replace_file(options_.out, text));
   }
 

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/command_input.h"
+#include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/system/system.h"
@@ -42,7 +43,12 @@ void Desk::ask(std::string line, Answered answered) {
       result.error = redact_secrets(result.error.english());
       then(result);
     };
-  waiting_.emplace(core_.submit_line(std::move(line)), std::move(answered));
+  waiting_.emplace(core_.submit_line(std::move(line)), [then = std::move(answered)](api::CommandResult result) {
+    // An error may also quote a client's id.
+    result.output = printable_lines(result.output);
+    result.error = printable_lines(result.error.english());
+    then(result);
+  });
 }
 
 InputLines::InputLines(boost::asio::io_context& loop, Take take) {

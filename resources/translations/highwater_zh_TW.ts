@@ -2612,10 +2612,6 @@ Type its name to continue: %1</source>
         <translation>%1：圖片的檔名要以 .png 或 .svg 結尾。</translation>
     </message>
     <message>
-        <source>Cannot write %1: %2</source>
-        <translation>無法寫入 %1：%2</translation>
-    </message>
-    <message>
         <source>Image size %1x%2 is out of range. Use a size from 200x150 to 16384x16384.</source>
         <translation>圖片大小 %1x%2 超出範圍。請使用 200x150 到 16384x16384 之間的大小。</translation>
     </message>
@@ -7909,10 +7905,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>%1, max %2</source>
         <translation>%1，最高 %2</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
     </message>
     <message>
         <source>At least one metric must be selected.</source>

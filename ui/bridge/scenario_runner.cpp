@@ -65,14 +65,14 @@ void ScenarioRunner::next() {
   const api::LessonCommand& line = lines_[at_];
   // The commands no longer say which cluster a line of Kafka's tools named.
   if (const auto read = bridge_.host().read_line(line.text); !read.ok())
-    return end(QStringLiteral("%1:%2: %3").arg(name_).arg(line.line).arg(coreSaid(read.error().text)), false);
+    return end(QStringLiteral("%1:%2: %3").arg(name_, QString::number(line.line), coreSaid(read.error().text)), false);
   const auto id = bridge_.run(line.commands, true, this, [this, run = run_](const api::CommandResult& result) {
     if (run != run_) return;
     const api::LessonCommand& done = lines_[at_];
     emit answered(static_cast<int>(done.line), result);
     if (run != run_) return;
     // A refusal that the file expects is one of its answers.
-    if (!result.ok && !done.expected) return end(QStringLiteral("%1:%2: %3").arg(name_).arg(done.line).arg(coreSaid(result.error)), false);
+    if (!result.ok && !done.expected) return end(QStringLiteral("%1:%2: %3").arg(name_, QString::number(done.line), coreSaid(result.error)), false);
     ++at_;
     next();
   });

@@ -24,7 +24,7 @@ class Page {
       for (const std::string& value : v.values) values << text::qs(value);
       settings << text::qs(v.name) + QLatin1Char('=') + values.join(QLatin1Char(','));
     }
-    return element("p", tr("The same commands were run for each combination of %1. Runs per combination: %2.").arg(settings.join(QStringLiteral(", "))).arg(t.seeds));
+    return element("p", tr("The same commands were run for each combination of %1. Runs per combination: %2.").arg(settings.join(QStringLiteral(", ")), QString::number(t.seeds)));
   }
 
   /// Points as the window's chart has them.

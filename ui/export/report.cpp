@@ -9,12 +9,12 @@
 #include <map>
 #include <tuple>
 
-#include "core/api/output.h"
 #include "ui/export/html.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
+#include "ui/shared/write_output.h"
 
 namespace hw::ui {
 
@@ -326,8 +326,8 @@ class Writing : public std::enable_shared_from_this<Writing> {
 
   void write() {
     const QByteArray bytes = Report(snapshot_, events_, scenario_, options_, details_).html().toUtf8();
-    const Status written = api::write_output(path_.toStdString(), bytes.toStdString());
-    done_(written.ok(), written ? Report::tr("Saved %1").arg(path_) : coreSaid(written.error().text));
+    const QString failure = writeOutput(path_, bytes);
+    done_(failure.isEmpty(), failure.isEmpty() ? Report::tr("Saved %1").arg(path_) : failure);
   }
 
   HostBridge& bridge_;

@@ -4,12 +4,12 @@
 #include <QElapsedTimer>
 #include <algorithm>
 
-#include "core/api/output.h"
 #include "ui/export/report.h"
 #include "ui/export/saved_run_page.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
+#include "ui/shared/write_output.h"
 
 namespace hw::ui {
 
@@ -58,9 +58,11 @@ int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& o
     if (!waitFor(bridge, [&] { return answered; })) return fail("the session could not be opened in time");
     if (warning && options.warn) options.warn(*warning);
     if (!wrong.empty() && warning) {
-      const Status written = api::write_output(options.path, savedRunPage(*warning, QString::fromStdString(options.title)).toStdString());
-      *error = written ? Report::tr("Saved %1").arg(QString::fromStdString(options.path)).toStdString() : written.error().text.english();
-      return written ? 0 : 1;
+      const QString path = QString::fromStdString(options.path);
+      if (const QString failure = writeOutput(path, savedRunPage(*warning, QString::fromStdString(options.title)).toUtf8()); !failure.isEmpty())
+        return fail(failure.toStdString());
+      *error = Report::tr("Saved %1").arg(path).toStdString();
+      return 0;
     }
     if (!wrong.empty()) return fail(wrong);
   }

@@ -8,6 +8,7 @@
 #include <QSvgGenerator>
 
 #include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/shared/html.h"
 #include "ui/shared/write_output.h"
 
 namespace hw::ui {
@@ -58,7 +59,8 @@ QByteArray svg(QWidget& window, QSize size) {
     canvas->paintScene(painter, where);
   }
   painter.end();
-  return bytes;
+  // A client's id may hold control characters, which XML forbids.
+  return Html::made(QString::fromUtf8(bytes)).toString().toUtf8();
 }
 
 }  // namespace

@@ -8,10 +8,10 @@
 
 #include "core/api/lesson.h"
 #include "core/api/link.h"
-#include "core/api/output.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/text.h"
+#include "ui/shared/write_output.h"
 #include "ui/shell/files.h"
 
 namespace hw::ui {
@@ -70,7 +70,7 @@ void Sharing::openText(const QString& text) {
     if (script.value().commands.empty()) return emit files_.messageRequested(none);
   }
   const QString file = path(session ? "pasted.hwsession" : "pasted.hw");
-  if (const Status written = api::write_output(file.toStdString(), read.value()); !written) return emit files_.messageRequested(coreSaid(written.error().text));
+  if (const QString failure = writeOutput(file, QByteArray::fromStdString(read.value())); !failure.isEmpty()) return emit files_.messageRequested(failure);
   if (session) files_.openRun(file);
   else files_.openScenario(file);
 }

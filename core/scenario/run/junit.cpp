@@ -17,6 +17,9 @@ std::string xml_text(const std::string& text) {
     else if (static_cast<unsigned char>(c) < ' ' && c != '\n' && c != '\t') out += "\ufffd";
     else out += c;
   }
+  // XML forbids U+FFFE and U+FFFF, although they are valid UTF-8.
+  for (const char* forbidden : {"\xef\xbf\xbe", "\xef\xbf\xbf"})
+    for (std::size_t at = out.find(forbidden); at != std::string::npos; at = out.find(forbidden, at)) out.replace(at, 3, "\ufffd");
   return out;
 }
 

@@ -550,7 +550,7 @@ class TestExport : public QObject {
     ReportDialog bad(*bridge_, *events_, nullptr);
     bad.show();
     bad.write(path("no such folder/f.html"));
-    QTRY_VERIFY2_WITH_TIMEOUT(bad.error().contains(QStringLiteral("Cannot write")), qPrintable(bad.error()), 20000);
+    QTRY_VERIFY2_WITH_TIMEOUT(bad.error().contains(QStringLiteral("cannot write the file")), qPrintable(bad.error()), 20000);
   }
 };
 
