@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/printable.h"
 #include "core/importer/join_parts.h"
 #include "core/importer/plan.h"
 #include "core/importer/read.h"
@@ -57,7 +58,7 @@ class Tool {
     if (damage == 0) return code;
     const Remark& first = *std::find_if(remarks_.begin(), remarks_.end(), [](const Remark& r) { return r.is_damage(); });
     const std::string cause = is_quiet() ? "" : fmt::format(" ({}: {}{})", shown(first.line), first.text, damage > 1 ? fmt::format(", and {} more", damage - 1) : "");
-    errors_ << "highwater: the result is incomplete, because part of the input is damaged or was not read" << cause << '\n';
+    errors_ << "highwater: the result is incomplete, because part of the input is damaged or was not read" << printable_lines(cause) << '\n';
     return kFaulty;
   }
 
@@ -65,7 +66,7 @@ class Tool {
   bool is_quiet() const { return options_.json || !options_.as.empty(); }
 
   int fail(const std::string& sentence) {
-    errors_ << "highwater: " << sentence << '\n';
+    errors_ << "highwater: " << printable_lines(sentence) << '\n';
     remarks_.push_back({Remark::Kind::error, {}, sentence});
     return kFaulty;
   }
@@ -88,7 +89,7 @@ class Tool {
 
   void read() {
     for (const std::string& file : options_.files) {
-      if (file == "-") read_text(std::string{std::istreambuf_iterator<char>(in_), {}}, "", found_);
+      if (file == "-") read_stream(in_, "", found_);
       else read_file(file, found_);
     }
     if (options_.plan.empty()) return;
@@ -153,7 +154,7 @@ class Tool {
     const Result<std::vector<Plan::Stuck>> stuck = add_goals(layout_, options_.goals);
     if (!stuck.ok()) return fail("--goal " + stuck.error().text);
     for (const Plan::Stuck& one : stuck.value()) {
-      errors_ << fmt::format("highwater: {}: {}\n", shown(one.partition), one.why);
+      errors_ << printable_lines(fmt::format("highwater: {}: {}\n", shown(one.partition), one.why));
       remarks_.push_back({Remark::Kind::warning, {}, fmt::format("{}: {}", shown(one.partition), one.why)});
     }
     goal_missed_ = !stuck.value().empty();
@@ -217,7 +218,7 @@ class Tool {
         }
       out_ << reassignment_json(all) << '\n';
     } else {
-      out_ << session.execute(Command{cmd::Describe{}}).output << '\n';
+      out_ << printable_lines(session.execute(Command{cmd::Describe{}}).output) << '\n';
     }
     return 0;
   }

@@ -181,10 +181,7 @@ bool Cluster::step() {
   } else {
     controller::publish(world_);
   }
-  // Most events are followers' fetches that change nothing, and the check of the quorum looks at every broker.
-  const bool idle_fetch = timer::is_fetchers(timer) && world_.touched.empty() && world_.told.empty() &&
-                          memory_.next_event == world_.first_event + std::ssize(world_.events);
-  if (checking_ && !idle_fetch) check_touched();
+  if (checking_) check_touched(timer::is_fetchers(timer));
   return true;
 }
 
@@ -272,10 +269,10 @@ void Cluster::check_after_every_event(bool on) {
   world_.keep_told = audit_.has_value();
 }
 
-void Cluster::check_touched() {
+void Cluster::check_touched(bool after_fetch) {
   if (audit_) audit_->look(world_);
   std::optional<std::string> bad_news = invariants::check_causes(world_, memory_);
-  if (!bad_news) bad_news = invariants::check_quorum(world_, memory_);
+  if (!bad_news && !after_fetch) bad_news = invariants::check_quorum(world_, memory_);
   for (TopicPartition tp : world_.touched) {
     if (bad_news) break;
     bad_news = invariants::check_partition(world_, tp, memory_);

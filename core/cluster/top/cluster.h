@@ -69,7 +69,8 @@ class Cluster {
   void run(const Timer& timer);
   void deliver(MessagePlace place);
   void finish_moment() { advance_to(now()); }
-  void check_touched();
+  /// A fetch between brokers cannot change the quorum, whose check looks at every broker.
+  void check_touched(bool after_fetch = false);
 
   World world_;
   bool checking_ = false;

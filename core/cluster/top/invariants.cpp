@@ -109,7 +109,8 @@ std::optional<std::string> check_partition(const World& world, TopicPartition tp
     const Broker* b = world.broker(id);
     const Replica* r = b == nullptr ? nullptr : b->replica(slot);
     if (r == nullptr || r->role != Replica::Role::leader) continue;
-    Memory::Partition& m = memory.partitions[tp];
+    if (std::ssize(memory.partitions) <= slot.v) memory.partitions.resize(world.meta.partitions().size());
+    Memory::Partition& m = memory.partitions[static_cast<std::size_t>(slot.v)];
     auto [known, fresh] = m.leaders.try_emplace(r->epoch, id);
     if (known->second != id)
       return violated(world, tp, fmt::format("brokers {} and {} both lead epoch {}", known->second.v, id.v, r->epoch.v));

@@ -19,7 +19,7 @@ struct Memory {
     LeaderEpoch committed_epoch{-1};  // of the record before it
     std::int32_t unclean_elections = 0;
   };
-  std::map<TopicPartition, Partition> partitions;
+  std::vector<Partition> partitions;  // by slot
   /// A partition for a share group, at its newest leader.
   struct Shared {
     LeaderEpoch epoch{-1};
