@@ -26,7 +26,8 @@ Text::Text(std::string verbatim) noexcept : english_(std::move(verbatim)) {}
 Text::Text(const char* verbatim) : english_(verbatim) {}
 Text::Text(TextId id) : Text(id, {}) {}
 Text::Text(TextId id, Texts args)
-    : english_(fill_verbatim(id, args)), message_(id.empty() ? nullptr : std::make_shared<const Message>(Message{id, std::move(args)})) {}
+    : english_(fill_verbatim(id, args)),
+      message_(id.empty() ? nullptr : std::make_shared<const Message>(Message{id, std::move(args)})) {}
 Text::Text(const Text& other) = default;
 Text::Text(Text&& other) noexcept = default;
 Text& Text::operator=(const Text& other) = default;

@@ -24,8 +24,8 @@ cmd::Settings entries_of(const YAML::Node& node);
 /// How many values the aliases of all documents in one input may add.
 inline constexpr std::int64_t kAliasedNodesMax = 100000;
 
-/// Refuses a document whose aliases expand to more than `allowance` beyond its `bytes`, or that contains the rest of a wrapped line.
-/// Reduces `allowance` by what the document used.
+/// Refuses a document whose aliases expand to more than `allowance` beyond its `bytes`, or that contains the rest of a wrapped
+/// line. Reduces `allowance` by what the document used.
 Status check_document(const YAML::Node& document, std::size_t bytes, std::int64_t& allowance);
 
 bool read_compose(const YAML::Node& document, const Line& line, Found& found);

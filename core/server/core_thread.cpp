@@ -94,7 +94,7 @@ struct CoreThread::Impl {
     return ask_files([this, path = std::move(path)](api::CommandId id) {
       std::optional<scenario::SessionContents> contents = engine.begin_saving(id);
       if (!contents) return session_files.forget(id);
-      session_files.save(id, path, std::move(*contents), [this, id](const Status& saved) {
+      session_files.start_saving(id, path, std::move(*contents), [this, id](const Status& saved) {
         asio::post(io, [this, id, saved] {
           if (failed) refuse(id);
           else engine.end_saving(id, saved);
@@ -108,7 +108,7 @@ struct CoreThread::Impl {
     return ask_files([this, path = std::move(path), rerun](api::CommandId id) {
       opening = engine.begin_opening(id);
       if (!opening) return session_files.forget(id);
-      session_files.open(id, path, [this, id, rerun](Result<scenario::OpenedSession> opened) {
+      session_files.start_opening(id, path, [this, id, rerun](Result<scenario::OpenedSession> opened) {
         asio::post(io, [this, id, rerun, opened = std::make_shared<Result<scenario::OpenedSession>>(std::move(opened))] {
           opening = false;
           asio::post(io, [this] { run_waiting(); });

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/command_input.h"
 #include "core/base/secrets.h"
 #include "core/scenario/words/command_text.h"
 #include "core/system/memory_limit.h"
@@ -73,7 +74,7 @@ Result<std::vector<std::string>> serve_lines(const ServeOptions& options) {
   for (const std::string& rack : options.racks) racks += (racks.empty() ? " racks=" : ",") + rack;
   if (options.controllers > 0) racks += fmt::format(" controllers={}", options.controllers);
   // The simulation has no secret settings and refuses them, so their values could only end up in an error message.
-  for (const std::string& setting : options.settings) settings += " " + redact_secrets(setting);
+  for (const std::string& setting : options.settings) settings += " " + redact_secrets(clean_command(setting));
   std::vector<std::string> lines{fmt::format("cluster ids={} preset={} seed={}{}{}", ids, options.preset, options.seed, racks, settings)};
   for (const std::string& topic : options.topics) {
     const std::vector<std::string> parts = split(topic, ':', 4);
@@ -84,6 +85,7 @@ Result<std::vector<std::string>> serve_lines(const ServeOptions& options) {
       for (const std::string& setting : split(redact_secrets(parts[3]), ',', SIZE_MAX)) line += " " + setting;
     lines.push_back(std::move(line));
   }
+  for (std::string& line : lines) line = clean_command(line);
   for (const std::string& line : lines)
     if (Result<Command> command = scenario::parse_command(line); !command)
       return Error{command.error().code, fmt::format("`{}`: {}", line, command.error().text)};

@@ -55,7 +55,8 @@ void SessionFiles::run(api::CommandId id, std::string path, std::function<Result
   });
 }
 
-void SessionFiles::save(api::CommandId id, std::string path, scenario::SessionContents contents, std::function<void(Status)> done) {
+void SessionFiles::start_saving(api::CommandId id, std::string path, scenario::SessionContents contents,
+                                std::function<void(Status)> done) {
   auto work = [path, shared = std::make_shared<scenario::SessionContents>(std::move(contents))](Pending& pending) {
     return scenario::save_session(path, std::move(*shared),
                                   {[&] { return pending.cancelled.load(); }, [&](double part) { pending.progress = part; }});
@@ -63,7 +64,7 @@ void SessionFiles::save(api::CommandId id, std::string path, scenario::SessionCo
   run<Done>(id, std::move(path), std::move(work), std::move(done));
 }
 
-void SessionFiles::open(api::CommandId id, std::string path, std::function<void(Result<scenario::OpenedSession>)> done) {
+void SessionFiles::start_opening(api::CommandId id, std::string path, std::function<void(Result<scenario::OpenedSession>)> done) {
   auto work = [this, path](Pending& pending) -> Result<scenario::OpenedSession> {
     Result<scenario::OpenedSession> opened = scenario::open_session(
         path, {[&] { return pending.cancelled || closing_; }, [&](double part) { pending.progress = part; }});

@@ -112,7 +112,13 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Scenario file", "{core/scenario/run/scenario_file.cpp kLargestFile bytes}"),
         (
             "Scenario lines",
-            "{core/scenario/run/scenario_file.cpp kMostLines count} lines of {core/scenario/words/command_text.cpp kLongest bytes}",
+            "{core/scenario/run/expected_output.h kMaxScenarioLines count} lines of "
+            "{core/scenario/words/command_text.cpp kLongest bytes}",
+        ),
+        (
+            "Session, after decompression",
+            "{core/scenario/run/session_stream.h kSessionBytesMax bytes}, {core/scenario/run/session_stream.h kSessionBranchesMax "
+            "count} branches, and {core/scenario/run/session_stream.h kSessionLineBytesMax bytes} per line",
         ),
         ("Lesson file in the window", "{ui/lessons/lesson_library.cpp kLargestLesson bytes}"),
         (

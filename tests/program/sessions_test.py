@@ -64,6 +64,17 @@ class Sessions(unittest.TestCase):
         self.assertIn("first differs at 00:09.000 on branch 0", page)
         self.assertNotIn("as it was saved", page)
 
+    def test_a_request_above_the_limit_is_refused_before_it_is_read(self):
+        session = self.folder / "large.hwsession"
+        session.write_text(
+            '{"format":"hwsession","version":2,"cluster":"cluster brokers=1","current":0}\n'
+            '{"type":"branch","branch":0,"parent":-1,"fork":[0,0],"end":[0,1]}\n'
+            '[0,{"sent":1,"bytes":300000000}]\n'
+        )
+        done, page = self.report(session)
+        self.assertEqual((done.returncode, page), (2, ""))
+        self.assertIn("large.hwsession:3: a line or request is longer than 256 MiB", done.stderr)
+
     def test_link_refuses_a_truncated_session_and_warns_of_other_rules(self):
         done = run("link", TESTS / "data/inputs/session.cut.hwsession")
         self.assertEqual((done.returncode, done.stdout), (2, ""))

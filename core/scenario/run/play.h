@@ -49,7 +49,6 @@ struct ScenarioStep {
 struct Scenario {
   std::string name;                      // as given, for messages
   std::vector<std::string> lines;        // without line ends
-  bool crlf = false, bom = false;
   std::vector<ScenarioStep> steps;
   std::optional<Lesson> lesson;          // the file is a lesson: its words, and which commands belong to which step
 };
