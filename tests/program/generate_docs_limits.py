@@ -113,7 +113,8 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         (
             "Scenario lines",
             "{core/scenario/run/expected_output.h kMaxScenarioLines count} lines of "
-            "{core/scenario/words/command_text.cpp kLongest bytes}",
+            "{core/scenario/words/command_text.cpp kLongest bytes}, or "
+            "{core/scenario/words/command_text.cpp kLongestTopicCreate bytes} for `topic create`",
         ),
         (
             "Session, after decompression",

@@ -12,6 +12,7 @@
 #include "core/base/random.h"
 #include "core/history/state_hash.h"
 #include "core/scenario/run/play.h"
+#include "core/scenario/words/command_text.h"
 #include "recorded_run.h"
 #include "where.h"
 
@@ -257,6 +258,15 @@ TEST_F(SessionFiles, Version1OpensAfterPowerShellHasWrittenItAsUtf16) {
   EXPECT_TRUE(is_session_file(path_));
   const Result<OpenedSession> opened = open_session(path_);
   EXPECT_TRUE(opened.ok() && !opened.value().warning);
+}
+
+TEST_F(SessionFiles, TheCommandOfTheLargestImportedTopicReadsBack) {
+  cmd::TopicCreate create;
+  create.name = "t";
+  create.assignment.assign(200'000, {BrokerId{1001}, BrokerId{1002}, BrokerId{1003}});
+  const Result<Command> read = parse_command(format_command(create));
+  ASSERT_TRUE(read.ok()) << read.error().text;
+  EXPECT_TRUE(get<cmd::TopicCreate>(read.value()).assignment == create.assignment);
 }
 
 TEST_F(SessionFiles, AnExportedScenarioNamesItsPreset) {

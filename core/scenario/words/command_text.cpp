@@ -95,8 +95,10 @@ std::string_view verb_word(cmd::BrokerVerb verb) {
 /// Reads the characters of the line as they are.
 static Result<std::vector<Command>> parse_exact_line(std::string_view line) {
   constexpr std::size_t kLongest = 1 << 20;
-  if (line.size() > kLongest)
-    return Error{ErrorCode::INVALID_REQUEST, english("console.error.line_too_long"_msg, line.size(), kLongest)};
+  // An imported topic lists the replicas of all its partitions in one line, and its export must read back.
+  constexpr std::size_t kLongestTopicCreate = 16 << 20;
+  if (const std::size_t longest = line.starts_with("topic create ") ? kLongestTopicCreate : kLongest; line.size() > longest)
+    return Error{ErrorCode::INVALID_REQUEST, english("console.error.line_too_long"_msg, line.size(), longest)};
   Result<std::vector<Word>> words = split_words(line);
   if (!words.ok()) return words.error();
   if (words.value().empty()) return Error{ErrorCode::INVALID_REQUEST, wording_of("console.error.empty_line"_msg)};
