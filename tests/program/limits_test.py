@@ -107,7 +107,7 @@ class Files(InAFolder):
         self.refuses(size, "play", "input")
 
     def test_scenario_lines(self):
-        lines = constant("core/scenario/run/scenario_file.cpp", "kMostLines")
+        lines = constant("core/scenario/run/expected_output.h", "kMaxScenarioLines")
         self.refuses(f"{lines} lines", "play", self.write("\n" * lines + "cluster brokers=3\n"))
         length = constant("core/scenario/words/command_text.cpp", "kLongest")
         self.refuses(length, "play", self.write("cluster brokers=3\nfind " + "x" * length + "\n"))
