@@ -21,7 +21,7 @@ struct ConsoleLine {
 };
 
 /// Parses a typed or pasted line. An error holds no secret.
-Result<ConsoleLine> read_console_line(const std::string& text);
+Result<ConsoleLine> read_console_line(const std::string& typed);
 ConsoleLine console_line_of(std::vector<Command> commands);
 
 /// Returns `command` with each secret value replaced by kHiddenValue.

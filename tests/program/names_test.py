@@ -16,7 +16,7 @@ from xml.etree import ElementTree
 PROGRAM = str(pathlib.Path(os.environ["HIGHWATER_PROGRAM"]).resolve())
 INPUTS = pathlib.Path(__file__).resolve().parents[1] / "data" / "inputs"
 
-ODD = b"id\x1b[31m\xff\nFAKE"  # The id of odd-ids.sh.
+ODD = b"id\x1b[31m\xff\nFAKE"
 SHOWN = r"id\x1b[31m\xff\x0aFAKE"
 # A lossy escape would give two of these the same label.
 LOOKALIKES = [b"g\xff", b"g\xfe", rb"g\xff", "g\ufffd".encode()]

@@ -180,9 +180,10 @@ TEST_F(AttachChanges, APastedLineForAnotherClusterIsRefused) {
                            "reassign-partitions --list", "leader-election --election-type unclean --all-topic-partitions"}) {
     EXPECT_THAT(error_of(*host_, std::string(tool) + " --bootstrap-server other.invalid:1"), HasSubstr("is not an address"));
   }
-  for (const char* option : {"--zookeeper", "--bootstrap-controller", "--broker-list", "--command-config"}) {
+  for (const char* option : {"--zookeeper", "--bootstrap-controller", "--broker-list"}) {
     EXPECT_THAT(error_of(*host_, fmt::format("topics --delete --topic keep {} x:1", option)), HasSubstr("not a recognized option"));
   }
+  EXPECT_THAT(error_of(*host_, "topics --delete --topic keep --command-config other.properties"), HasSubstr("another cluster"));
   for (const std::string& servers :
        {own, "LocalHost:" + port, "[::1]:" + port, fmt::format("'PLAINTEXT://{}, localhost:{}'", own, port)}) {
     EXPECT_THAT(output_of(*host_, "kafka-topics.sh --list --bootstrap-server " + servers), HasSubstr("keep"));

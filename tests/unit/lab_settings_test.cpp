@@ -68,7 +68,7 @@ TEST(LabSettings, ListenersPathsClassesAndUnknownSettingsAreRefusedInEveryComman
          {"cluster brokers=1 ", "set broker 1 log.retention.ms=5 ", "set broker default ",
           "kafka-configs.sh --alter --entity-type brokers --entity-name 1 --add-config ", "topic create t ", "set topic t ",
           "set group g ", "kafka-topics.sh --create --topic t --config "}) {
-      EXPECT_THAT(refusal_of(begin + name + "=" + kMarker), AllOf(HasSubstr(name), Not(HasSubstr(kMarker)))) << begin;
+      EXPECT_THAT(refusal_of(begin + name + "=" + kMarker), AllOf(HasSubstr(to_lower(name)), Not(HasSubstr(kMarker)))) << begin;
     }
   }
   EXPECT_THAT(refusal_of("cluster group.consumer.assignors=uniform,com.example.Assignor"), HasSubstr("uniform, range"));

@@ -4,6 +4,7 @@
 #include <QPushButton>
 #include <random>
 
+#include "core/scenario/run/session_file.h"
 #include "painted_texts.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/demos/demo_player.h"
@@ -260,11 +261,13 @@ class TestDemos : public QObject, private HandWindow {
     QVERIFY(playsUntil(DemoState::paused));
     action("file.save_session")->trigger();
     show();
-    QFile file(path);
-    QVERIFY(file.open(QIODevice::ReadOnly));
-    const QByteArray saved = file.readAll();
-    QVERIFY(saved.contains("stop broker 2"));
-    QVERIFY(!saved.contains("acks-all"));
+    Result<scenario::OpenedSession> opened = scenario::open_session(path.toStdString());
+    QVERIFY(opened.ok() && opened.value().timeline);
+    const history::Timeline& timeline = *opened.value().timeline;
+    const history::Place end = history::place_of(opened.value().session.cluster().world());
+    const std::string saved = scenario::scenario_of(timeline, opened.value().session.made_by(), timeline.current(), end);
+    QVERIFY(has_substring(saved, "stop broker 2"));
+    QVERIFY(!has_substring(saved, "acks-all"));
   }
 };
 
