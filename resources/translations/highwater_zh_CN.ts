@@ -8489,8 +8489,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>关闭</translation>
     </message>
     <message>
-        <source>Replays the session&apos;s inputs with this release. The file stays as it is.</source>
-        <translation>用这个版本重放会话文件的输入。文件不会更改。</translation>
+        <source>Rerun replays the session&apos;s inputs with the rules of this release. The file stays as it is.</source>
+        <translation>“重新运行”会以此版本的规则重放会话文件的输入。文件不会更改。</translation>
     </message>
     <message>
         <source>Saved run</source>

@@ -8489,8 +8489,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>關閉</translation>
     </message>
     <message>
-        <source>Replays the session&apos;s inputs with this release. The file stays as it is.</source>
-        <translation>以這個版本重播工作紀錄檔的輸入。檔案不會變更。</translation>
+        <source>Rerun replays the session&apos;s inputs with the rules of this release. The file stays as it is.</source>
+        <translation>「重新執行」會以此版本的規則重播工作紀錄檔的輸入。檔案不會變更。</translation>
     </message>
     <message>
         <source>Saved run</source>

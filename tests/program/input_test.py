@@ -150,7 +150,7 @@ class Spellings(InAFolder):
         self.assertIn("Topic: Unavailable", self.play(SETUP + "topic create Unavailable\ndescribe Unavailable")[1])
 
     def test_durations(self):
-        for text in ("90s", "90 s", "1m30s", "1m 30s", "1 M 30 S", "1m29s1000ms"):
+        for text in ("90s", "90 s", "1m30s", "1m 30s", "1 M 30 S", "1m29s1000ms", "90 seconds", "1 min 30 sec"):
             out = self.play(f"{SETUP}advance {text}\nsettle limit={text}", "--json")[1]
             advance, settle = map(json.loads, out.splitlines()[-2:])
             self.assertEqual((advance["time_us"], settle["ok"]), (90_000_000, True), text)
@@ -197,6 +197,9 @@ class Spellings(InAFolder):
             CREATE + " --command-config client.properties",
             CREATE + ' --command-config "C:\\conf\\client.properties"',
         )
+
+    def test_text_before_a_kafka_command_is_named(self):
+        self.assert_refused(self.play(SETUP + "docker exec kafka kafka-topics.sh --list"), "remove the text before it")
 
     def test_half_a_command_is_refused(self):
         for rest in ("", "\n", "\n\n --if-not-exists\n", "\n# note\n", "\n----\nCreated topic u.\n"):

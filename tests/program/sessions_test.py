@@ -40,6 +40,13 @@ class Sessions(unittest.TestCase):
         self.assertIn("the file is truncated", page)
         self.assertIn("00:24.203", page)
 
+    def test_a_session_with_nothing_readable_says_so(self):
+        cut = self.folder / "cut.hwsession"
+        cut.write_bytes(VERSION_2.read_bytes()[:400])
+        done, page = self.report(cut)
+        self.assertEqual((done.returncode, page), (2, ""))
+        self.assertIn("the file is truncated, and no part of the run can be read", done.stderr)
+
     def test_a_truncated_session_of_version_2_shows_its_outcome(self):
         cut = self.folder / "cut.hwsession"
         cut.write_bytes(VERSION_2.read_bytes()[:-10])

@@ -97,9 +97,13 @@ TEST(ImportVerdict, UnreadInputIsStatusTwoInEveryFormOfOutput) {
 TEST(ImportVerdict, AListingThatShowsItIsPartialIsIncomplete) {
   const std::string command = "$ kafka-topics.sh --bootstrap-server k:9092 --describe";
   const std::string row = kThreeReplicas;
-  for (const std::string& text : {row + "... (400 more lines)\n", row + "--More--\n", row + "^C\n", command + " | head -3\n" + row,
-                                  command + " --under-replicated-partitions\n" + row,
-                                  row + "| Topic | Partition | Leader | Replicas | ISR |\n| audit | 0 | 3 | 3 | 3 |\n"}) {
+  const std::vector<std::string> texts = {row + "... (400 more lines)\n",
+                                          row + "--More--\n",
+                                          row + "^C\n",
+                                          command + " | head -3\n" + row,
+                                          command + " --under-replicated-partitions\n" + row,
+                                          row + "| Topic | Partition | Leader | Replicas | ISR |\n| audit | 0 | 3 | 3 | 3 |\n"};
+  for (const std::string& text : texts) {
     EXPECT_EQ(losing("broker=3", {}, text).status, 2) << text;
   }
   EXPECT_THAT(losing("broker=3", {}, command + "\n" + row), Ends(0, "assumption: the input has no header"));

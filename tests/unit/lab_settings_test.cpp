@@ -10,6 +10,7 @@
 #include <thread>
 
 #include "core/api/link.h"
+#include "core/base/strings.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/lab/allowed_settings.h"
 #include "core/lab/executor.h"

@@ -386,7 +386,7 @@ TEST(CommandText, Durations) {
     EXPECT_EQ(span.value().us, us) << text;
     EXPECT_EQ(parse_duration(format_duration(span.value())).value(), span.value());
   }
-  for (const char* text : {"", "s", "10", "-1s", "1m30", "1.s", ".5s", "1.2.3s", "10x", "10sec", "99999999999999999h", "1e3s",
+  for (const char* text : {"", "s", "10", "-1s", "1m30", "1.s", ".5s", "1.2.3s", "10x", "10days", "99999999999999999h", "1e3s",
                            "0.5us", "0.0000001s", "NaN", "١s"}) {
     const Result<Duration> span = parse_duration(text);
     ASSERT_FALSE(span.ok()) << text;

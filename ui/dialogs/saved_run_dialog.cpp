@@ -71,7 +71,8 @@ SavedRunDialog::SavedRunDialog(std::shared_ptr<const api::SessionWarning> warnin
   auto* buttons = new QDialogButtonBox(this);
   buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole)->setDefault(true);
   QPushButton* rerun = buttons->addButton(tr("&Rerun"), QDialogButtonBox::AcceptRole);
-  rerun->setToolTip(tr("Replays the session's inputs with this release. The file stays as it is."));
+  box->addWidget(
+      savedRunNote(tr("Rerun replays the session's inputs with the rules of this release. The file stays as it is."), this));
   rerun->setEnabled(warning_->can_rerun);
   connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
   connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);

@@ -25,6 +25,8 @@ QStringList commandsOfInput(const QString& input) {
   CommandStream stream;
   std::vector<std::string> commands = stream.feed(input.toStdString());
   for (std::string& command : stream.finish()) commands.push_back(std::move(command));
+  // The lines under ---- are expected output and must not run. The parser explains that.
+  if (std::find(commands.begin(), commands.end(), "----") != commands.end()) return {QStringLiteral("----")};
   QStringList out;
   for (const std::string& command : commands) {
     // The lines after a secret may be the rest of it. As one line, they are refused and stay hidden.

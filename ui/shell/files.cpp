@@ -24,6 +24,7 @@
 #include "ui/language/core_text.h"
 #include "ui/lessons/lesson_library.h"
 #include "ui/lessons/lessons_panel.h"
+#include "ui/shared/file_error.h"
 #include "ui/shared/save_path.h"
 #include "ui/shared/text.h"
 #include "ui/shell/panels.h"
@@ -163,17 +164,14 @@ void Files::loadSession(const QString& path, Loading how) {
     emit messageRequested(!r.ok ? coreSaid(r.error) : warning ? coreSaid(warning->text) : how == Loading::own_file ? tr("Opened %1").arg(path) : tr("Run restored"));
     // A replay that differs does not adopt the file, because Save would then replace the run as it was saved.
     if (r.ok && !warning && how == Loading::own_file) work_.opened(path, r.moment.cluster);
+    if (!r.ok && !warning && !isCancelled(r)) return showFileError(window_, coreSaid(r.error));
     if (!warning || how == Loading::rerun) return;
     if (warning->saved) {
       auto* dialog = new SavedRunDialog(warning, &window_);
       connect(dialog, &QDialog::accepted, this, [this, path] { loadSession(path, Loading::rerun); });
       return dialog->open();
     }
-    auto* box = new QMessageBox(QMessageBox::Warning, tr("Highwater"), coreSaid(warning->text), QMessageBox::Close, &window_);
-    box->setObjectName(QStringLiteral("session_warning"));
-    box->setTextFormat(Qt::PlainText);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->open();
+    showFileError(window_, coreSaid(warning->text));
   });
   showSessionProgress(bridge_, id, tr("Opening the session…"), window_);
 }
@@ -208,7 +206,10 @@ void Files::tellFailure(const api::Failure& failure) {
 void Files::saveAsScenario() {
   const QString path = askSavePath(&window_, tr("Save as scenario"), QStringLiteral("highwater.hw"), tr("Scenarios (*.hw)"));
   if (path.isEmpty()) return;
-  bridge_.saveScenario(path, this, [this, path](const api::CommandResult& r) { emit messageRequested(r.ok ? tr("Saved %1").arg(path) : coreSaid(r.error)); });
+  bridge_.saveScenario(path, this, [this, path](const api::CommandResult& r) {
+    if (r.ok) emit messageRequested(tr("Saved %1").arg(path));
+    else showFileError(window_, coreSaid(r.error));
+  });
 }
 
 void Files::savePicture() { savePictureOf(window_); }
@@ -221,7 +222,7 @@ void Files::savePictureOf(QWidget& widget) {
   if (saveShot(widget, path, widget.size(), &error))
     emit messageRequested(tr("Saved %1").arg(path));
   else
-    emit messageRequested(error);
+    showFileError(window_, error);
 }
 
 void Files::askLesson() {
@@ -243,7 +244,9 @@ void Files::saveComparison() {
   if (!table) return;
   const QString path = askSavePath(&window_, tr("Save comparison"), QStringLiteral("compared.html"), tr("HTML files (*.html)"));
   QString error;
-  if (!path.isEmpty()) emit messageRequested(writeComparePage(*table, path, &error) ? tr("Saved %1").arg(path) : error);
+  if (path.isEmpty()) return;
+  if (writeComparePage(*table, path, &error)) emit messageRequested(tr("Saved %1").arg(path));
+  else showFileError(window_, error);
 }
 
 void Files::openExport(ExportDialog* dialog) {

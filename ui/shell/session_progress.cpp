@@ -50,4 +50,10 @@ void showSessionProgress(HostBridge& bridge, api::CommandId id, const QString& l
   });
 }
 
+bool isCancelled(const api::CommandResult& result) {
+  const TextId id = result.error.id();
+  return id == "session.file.opening_cancelled"_msg || id == "session.file.saving_cancelled"_msg ||
+         id == "session.cancelled.other_session_opened"_msg || id == "session.cancelled.run_replaced"_msg;
+}
+
 }  // namespace hw::ui

@@ -206,7 +206,9 @@ void TopBar::apply(const api::Snapshot& s) {
   if (servers.isEmpty()) servers << text::qs(s.listeners.front().address);
   const QString first = servers.first();
   const QString last = servers.last().section(QLatin1Char(':'), -1);
-  listen_text_->setText(servers.size() == 1 ? tr("Bootstrap server: %1").arg(first) : tr("Bootstrap servers: %1–%2").arg(first, last));
+  // Free ports that the system chose are not a range.
+  const bool range = servers.size() > 1 && last.toInt() - first.section(QLatin1Char(':'), -1).toInt() == servers.size() - 1;
+  listen_text_->setText(!range ? tr("Bootstrap server: %1").arg(first) : tr("Bootstrap servers: %1–%2").arg(first, last));
   copy_->setProperty("servers", servers.join(QLatin1Char(',')));
   listeners_->updateGeometry();  // else the bar would measure it as it was before it had this text
   fit(had);

@@ -10,6 +10,7 @@
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/lessons/lessons_panel.h"
+#include "ui/shared/file_error.h"
 #include "ui/shared/save_path.h"
 #include "ui/shell/session_keeper.h"
 #include "ui/shell/session_progress.h"
@@ -108,6 +109,7 @@ void Work::writeTo(const QString& path, std::function<void()> then) {
   const quint64 cluster = cluster_;
   const api::CommandId id = bridge_.saveSession(path, this, [this, path, acts, cluster, then = std::move(then)](const api::CommandResult& r) {
     emit messageRequested(r.ok ? tr("Saved %1").arg(path) : coreSaid(r.error));
+    if (!r.ok && !isCancelled(r)) showFileError(window_, coreSaid(r.error));
     if (!r.ok) return;
     if (cluster == cluster_) {
       path_ = path;

@@ -166,6 +166,7 @@ Result<Scenario> load_scenario(const std::string& path) {
   Result<std::string> text = read_file_or_link(path);
   if (!text.ok()) return text.error();
   const std::string name = api::is_link(path) ? "link" : path;
+  if (api::is_link(path) && api::holds_session(text.value())) return fault(english("console.error.session_link"_msg));
   if (api::holds_session(text.value())) return fault(fmt::format("{}:1: this file is not a scenario. If it is a session, open it in the window, "
                                                                  "which can save it as a scenario", name));
   return parse_scenario(name, text.value());

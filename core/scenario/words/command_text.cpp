@@ -109,7 +109,9 @@ static Result<std::vector<Command>> parse_exact_line(std::string_view line) {
     const Syntax* syntax = first.quoted ? nullptr : find_syntax(first.text);
     if (syntax == nullptr) {
       std::string text = fmt::format("unknown command '{}'", first.text.substr(0, 80));
-      if (const std::string guess = nearest(to_lower(first.text), command_words()); !guess.empty())
+      if (first.text == "----") text += wording_of("console.error.expected_output_pasted"_msg);
+      else if (has_substring(line, " kafka-") || has_substring(line, "/kafka-")) text += wording_of("console.error.text_before_tool"_msg);
+      else if (const std::string guess = nearest(to_lower(first.text), command_words()); !guess.empty())
         text += fmt::format("; did you mean '{}'?", guess);
       else text += " (`help` lists the commands)";
       return Error{ErrorCode::INVALID_REQUEST, std::move(text)};

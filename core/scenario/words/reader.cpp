@@ -20,7 +20,9 @@ struct Unit {
   std::string_view name;
   std::int64_t us;
 };
-constexpr Unit kUnits[] = {{"us", 1}, {"ms", 1000}, {"s", 1000000}, {"m", 60000000}, {"h", 3600000000}};
+constexpr Unit kUnits[] = {{"us", 1}, {"ms", 1000}, {"s", 1000000}, {"m", 60000000}, {"h", 3600000000},
+                           {"millisecond", 1000}, {"milliseconds", 1000}, {"sec", 1000000}, {"second", 1000000}, {"seconds", 1000000},
+                           {"min", 60000000}, {"minute", 60000000}, {"minutes", 60000000}, {"hour", 3600000000}, {"hours", 3600000000}};
 
 Error bad_duration(std::string_view text, std::string_view why) {
   return Error{ErrorCode::INVALID_REQUEST, fmt::format("'{}' is not a duration: {} (examples: 10s, 800ms, 1.5s, 2m, 250us)", text,

@@ -4,6 +4,7 @@
 #include <QPushButton>
 #include <random>
 
+#include "core/base/strings.h"
 #include "core/scenario/run/session_file.h"
 #include "painted_texts.h"
 #include "ui/caption/caption_strip.h"

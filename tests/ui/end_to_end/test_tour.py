@@ -56,7 +56,7 @@ def follow_tour(desktop):
     desktop.find("Topic tour")
     desktop.click("Show or hide the Console panel")
 
-    port = int(re.search(r"127\.0\.0\.1:(\d+)", desktop.find("Bootstrap servers:").name)[1])
+    port = int(re.search(r"127\.0\.0\.1:(\d+)", desktop.find("Bootstrap server").name)[1])
     with socket.create_connection(("127.0.0.1", port)):
         desktop.find("real clients are connected")
 

@@ -95,9 +95,17 @@ class TestWork : public QObject, private HandWindow {
     open();
     window_->files().openSession(QString::fromStdString(tests::folder() + "/data/inputs/session.cut.hwsession"));
     QMessageBox* box = nullptr;
-    QVERIFY(until([&] { return (box = window_->findChild<QMessageBox*>(QStringLiteral("session_warning"))) != nullptr; }));
+    QVERIFY(until([&] { return (box = window_->findChild<QMessageBox*>(QStringLiteral("file_error"))) != nullptr; }));
     QVERIFY(box->text().contains(QLatin1String("the file is truncated")));
     QVERIFY(until([&] { return shown().now == Time{24203389}; }));
+  }
+
+  void aSessionThatCannotBeOpenedIsReportedInADialog() {
+    open();
+    window_->files().openSession(folder_->filePath(QStringLiteral("missing.hwsession")));
+    QMessageBox* box = nullptr;
+    QVERIFY(until([&] { return (box = window_->findChild<QMessageBox*>(QStringLiteral("file_error"))) != nullptr; }));
+    QVERIFY(box->text().contains(QLatin1String("missing.hwsession")));
   }
 
   void itIsAskedOnceBeforeAnotherRunTakesItsPlace() {
