@@ -10,6 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/api/broker_faults.h"
+#include "core/api/command_injections.h"
 #include "core/api/command_questions.h"
 #include "core/base/choice.h"
 #include "core/base/types.h"
@@ -130,10 +132,11 @@ struct BrokerAction {
        "help.kill_broker"_msg},
       {"pause broker N[,N ...]\npause all", "help.pause_broker"_msg},
       {"resume broker N[,N ...]\nresume all", "help.resume_broker"_msg},
-      {"start broker N[,N ...]\nstart all", "help.start_broker"_msg}};
+      {"start broker N[,N ...] [disk=empty]\nstart all", "help.start_broker"_msg}};
   BrokerVerb verb = BrokerVerb::stop;
   std::optional<BrokerId> broker;  // absent: all that it applies to
   std::int64_t lose_records = 0;   // power loss: the last unflushed records of each of its logs are gone when it returns
+  bool empty_disk = false;         // It starts with replaced disks, and so without its logs.
 };
 struct ControllerAction {
   static constexpr Sort sort = Sort::act;
@@ -194,7 +197,6 @@ struct Drain {
                                   "--election-type preferred --all-topic-partitions"}};
   BrokerId broker;
 };
-/// Lag and disk delays go to 0.
 struct BringBack {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"bring-back", "help.bring_back"_msg}};
@@ -208,19 +210,6 @@ struct DropBelowMinIsr {
 };
 
 // --- faults ---------------------------------------------------------------------------------------------------------
-struct LagBroker {
-  static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"lag broker N 800ms",
-                                  "help.lag"_msg}};
-  BrokerId broker;
-  Duration lag;
-};
-struct SlowDisk {
-  static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"slow-disk broker N 50ms", "help.slow_disk"_msg}};
-  BrokerId broker;
-  Duration delay;
-};
 struct SlowController {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"slow-disk controller N 200ms", ""}};
@@ -352,6 +341,12 @@ struct ConsumerStart {
   std::vector<std::string> topics;
   Settings settings;
 };
+struct ConsumerSet {
+  static constexpr Sort sort = Sort::act;
+  static constexpr Row rows[] = {{"consumer set C key=value ...", ""}};
+  std::string name;
+  Settings settings;
+};
 struct ConsumerStop {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"consumer stop C\nconsumer kill C", ""}};
@@ -426,9 +421,10 @@ struct Help {
 struct Commands
     : Types<CreateCluster, TopicCreate, TopicAlter, TopicDelete, SetTopic, SetBroker, SetGroup, DeleteRecords, ResetOffsets, BrokerAction, ControllerAction, ControllerAdd, ControllerRemove,
             ZookeeperStop, ZookeeperStart, BrokerAdd, BrokerRemove,
-            KillLeader, Drain, BringBack, DropBelowMinIsr, LagBroker, SlowDisk, SlowController, LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, ReplicaFreeze, ReplicaSlow,
-            DropPacket, HoldPacket, Produce, ProducerStart, ProducerSet, ProducerSend, ProducerCommit, ProducerAbort, ProducerStop, ConsumerStart, ConsumerStop, Elect, Reassign,
-            ReassignList, Advance, Listen, Settle, Step, Describe, Topics, Offsets, Log, Groups, Ledger, Events, Why, WhatIf, Future, Brokers, Health, Quorum, Configs,
+            KillLeader, Drain, BringBack, DropBelowMinIsr, LagBroker, SlowDisk, SlowController, DiskSize, FailDisk, Bandwidth,
+            LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, ClientLink, ReplicaFreeze, ReplicaSlow, DropPacket, HoldPacket, Inject, Injections, Uninject,
+            Produce, ProducerStart, ProducerSet, ProducerSend, ProducerCommit, ProducerAbort, ProducerStop, ConsumerStart, ConsumerSet, ConsumerStop, Elect, Reassign,
+            ReassignList, Advance, Listen, Settle, Step, WaitFor, Describe, Topics, Offsets, Log, Groups, Ledger, Events, Why, WhatIf, Future, Brokers, LogDirs, Health, Quorum, Configs,
             Packet, Transcript, Record, Transactions, Find, PreviewOffsets, Unlock, Lock, Help> {};
 using Command = Choice<Commands>;
 

@@ -79,6 +79,10 @@ struct Brokers {
   static constexpr Sort sort = Sort::question;
   static constexpr Row rows[] = {{"brokers", "help.brokers"_msg}};
 };
+struct LogDirs {
+  static constexpr Sort sort = Sort::question;
+  static constexpr Row rows[] = {{"log-dirs", "help.log_dirs"_msg, "kafka-log-dirs.sh --bootstrap-server localhost:9092 --describe"}};
+};
 struct Health {
   static constexpr Sort sort = Sort::question;
   static constexpr Row rows[] = {{"health", "help.health"_msg}};

@@ -45,7 +45,12 @@ enum class EventKind : std::uint8_t {
   out_of_range,        // a consumer's place is in no log any more
   share_delivery,      // records of a share group went to others, or to nobody any more
   connection,          // a real client came, went, or sent something foreign
-  warning
+  warning,
+  // Saved sessions hash these numbers, so new kinds go at the end.
+  log_dir,             // a log directory went offline, came back or was replaced
+  processing,          // a consumer overran its poll interval, or processes records again, skips them or is blocked
+  injected,            // an injection rule was added, hit or removed
+  offsets_expired
 };
 
 /// What goes for all events of a kind.
@@ -92,12 +97,16 @@ inline constexpr std::array kEventKinds = std::to_array<EventKindRow>({
     {EventKind::share_delivery, "share_delivery", "event.kind.share_delivery"_msg, false, false, true},
     {EventKind::connection, "connection", "event.kind.connection"_msg},
     {EventKind::warning, "warning", "event.kind.warning"_msg},
+    {EventKind::log_dir, "log_dir", "event.kind.log_dir"_msg, false, false, true, true},
+    {EventKind::processing, "processing", "event.kind.processing"_msg, false, false, true},
+    {EventKind::injected, "injected", "event.kind.injected"_msg},
+    {EventKind::offsets_expired, "offsets_expired", "event.kind.offsets_expired"_msg, false, false, true},
 });
 constexpr const EventKindRow& row_of(EventKind kind) { return kEventKinds[static_cast<std::size_t>(kind)]; }
 static_assert([] {
   for (std::size_t i = 0; i < kEventKinds.size(); ++i)
     if (kEventKinds[i].kind != static_cast<EventKind>(i)) return false;
-  return kEventKinds.back().kind == EventKind::warning;
+  return kEventKinds.back().kind == EventKind::offsets_expired;
 }(), "each kind has its row");
 
 /// Tells how loud the window draws an event.

@@ -8,9 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "core/api/broker_faults.h"
 #include "core/api/event.h"
 #include "core/api/future.h"
 #include "core/api/if_died.h"
+#include "core/api/incident_views.h"
 #include "core/base/types.h"
 
 namespace hw::api {
@@ -65,7 +67,7 @@ using history::Future;
 using history::Remedies;
 using history::Remedy;
 
-struct BrokerView {
+struct BrokerView : BrokerFaults {
   BrokerId id;
   std::string rack;  // empty: none
   BrokerState state = BrokerState::running;
@@ -73,7 +75,6 @@ struct BrokerView {
   Time state_since;
   Time last_heartbeat;      // as the controller saw it
   Duration session_timeout;
-  Duration lag, disk_delay;
   std::int32_t leads = 0, preferred = 0, replicas = 0, out_of_sync = 0;  // of topics that are not internal
   std::int64_t failed_produce = 0;  // writes that its logs did not take, so far
   std::int64_t metadata_offset = 0; // up to there it has heard of the controllers' decisions,
@@ -82,6 +83,7 @@ struct BrokerView {
   IfDiedNow if_died;        // as its topics are set; without the partitions, which stand in Snapshot::what_if
   WhyNot can_stop{}, can_kill{}, can_pause{}, can_resume{}, can_start{};
   std::vector<std::pair<std::string, std::string>> settings;  // set apart from the cluster's, by name
+  std::vector<LogDirView> log_dirs;  // Empty unless the broker has several, or one has a capacity or is offline.
   bool operator==(const BrokerView&) const = default;
 };
 
@@ -152,6 +154,8 @@ struct ReplicaView {
   LeaderEpoch last_epoch{-1};
   std::vector<EpochStart> epochs;    // newest last; at most 8
   std::vector<RecordCell> tail;      // newest last; only where detail is given (see Host::set_detail)
+  bool dir_offline = false;          // Its log directory is offline.
+  bool throttled = false;            // A replication throttle applies to it while it catches up.
   bool operator==(const ReplicaView&) const = default;
 };
 
@@ -289,6 +293,7 @@ struct ConsumerView {
   std::int64_t held = 0;            // records that it has not answered for yet
   std::int64_t accepted = 0, released = 0, rejected = 0;  // of a simulated one
   bool lag_known = true;            // False if a real cluster has not returned every high watermark. `lag` is then a lower bound.
+  std::optional<PollLoopView> poll_loop;  // Set for a simulated member of a consumer group.
 };
 
 /// What GroupView::state says in Kafka's words.
@@ -317,6 +322,8 @@ struct GroupView {
   std::int64_t held = 0;             // records that its members have not answered for yet
   Text stuck;                        // why it cannot go on, where that lies with its coordinator; empty: it can
   bool lag_known = true;             // See ConsumerView::lag_known.
+  std::vector<GroupPartitionView> partitions;  // Filled for a simulation's consumer groups of at most 200 partitions.
+  std::optional<ProcessingView> processing;    // Set if the group has or had simulated members.
 };
 
 enum class PacketKind : std::uint8_t { produce, produce_answer, fetch, fetch_answer, consume, consume_answer, metadata, group, heartbeat, control, vote, disconnect, other };
@@ -424,6 +431,7 @@ struct Snapshot {
   std::vector<GroupView> groups;
   std::vector<PacketView> packets;    // on their way, and those that arrived since the last snapshot; at most 400
   std::vector<LinkView> links;
+  std::vector<InjectionView> injections;
   std::vector<LostCount> lost;        // by partition, rising; only those that miss some
   std::vector<ListenerView> listeners;
   std::shared_ptr<const WhatIfTable> what_if;  // of each broker and rack, as of the moments it says; null: not asked for

@@ -116,6 +116,11 @@ class ValueHash {
   void all(const T&... x) {
     (add(x), ...);
   }
+  /// For fields that release 0.1.0 did not have. Its sessions hold hashes, which must still match if a run never uses these fields.
+  template <class... T>
+  void all_unless_default(const T&... x) {
+    if (!((x == T{}) && ...)) all(x...);
+  }
 
  private:
   std::uint64_t h_ = 0x243f6a8885a308d3ULL;

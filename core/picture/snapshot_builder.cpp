@@ -300,8 +300,7 @@ void SnapshotBuilder::refresh_brokers(const World& world) {
     view.metadata_behind = b.working() ? world.meta.offset().v - b.applied.v : 0;
     for (const ZookeeperSession& s : world.zookeeper.sessions)
       if (s.broker == b.id) view.controls = s.hosted.epoch;
-    view.lag = b.lag;
-    view.disk_delay = b.disk_delay;
+    static_cast<BrokerFaults&>(view) = b.faults;
     const Counts& c = counts_[i];
     view.leads = c.leads;
     view.preferred = c.preferred;
@@ -321,7 +320,7 @@ WhyNot SnapshotBuilder::can_bring_back(const World& world) const {
   for (const Broker& b : world.brokers) {
     if (!belongs(world, b)) continue;
     const bool down = !b.process_alive() || b.state == ProcessState::paused || b.state == ProcessState::shutting_down;
-    if (down || b.lag.us > 0 || b.disk_delay.us > 0) return WhyNot::possible;
+    if (down || b.faults.any()) return WhyNot::possible;
   }
   for (const ControllerNode& c : world.quorum.controllers)
     if (!c.left && (c.state != ProcessState::running || c.disk_delay.us > 0)) return WhyNot::possible;

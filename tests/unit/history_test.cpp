@@ -318,7 +318,7 @@ TEST(StateHash, TellsEveryDifference) {
   EXPECT_NE(state_hash(a.cluster().world()), state_hash(b.cluster().world()));
   b.cluster().step();
   EXPECT_EQ(state_hash(a.cluster().world()), state_hash(b.cluster().world()));
-  b.cluster().world().brokers[1].lag = millis(1);
+  b.cluster().world().brokers[1].faults.lag = millis(1);
   EXPECT_NE(state_hash(a.cluster().world()), state_hash(b.cluster().world()));
 }
 

@@ -383,7 +383,7 @@ void dispatch(World& world, Broker& b, const msg::Message& m) {
 }
 
 bool waits_for_disk(const World& world, Broker& b, msg::Message& m) {
-  if (b.disk_delay.us == 0 || m.disk_waited) return false;
+  if (b.faults.disk_delay.us == 0 || m.disk_waited) return false;
   const auto* real = get_if<msg::WireRequest>(&m.body);
   const bool produces = holds_alternative<msg::Produce>(m.body) || (real != nullptr && real->request->api == protocol::ApiKey::produce);
   if (!produces && !holds_alternative<msg::FetchAnswer>(m.body)) return false;
@@ -393,7 +393,7 @@ bool waits_for_disk(const World& world, Broker& b, msg::Message& m) {
     if (!writes) return false;
   }
   m.disk_waited = true;
-  b.disk_free = std::max(b.disk_free, world.now()) + b.disk_delay;
+  b.disk_free = std::max(b.disk_free, world.now()) + b.faults.disk_delay;
   return true;
 }
 

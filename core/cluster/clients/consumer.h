@@ -22,6 +22,8 @@ namespace consumer {
 /// Kafka refuses.
 Result<ConsumerIndex> start(World& world, const cmd::ConsumerStart& command);
 /// Leaves its group, or (kill) vanishes.
+/// Changes the settings of the poll loop while the consumer runs.
+Status set(World& world, const cmd::ConsumerSet& command);
 Status stop(World& world, const cmd::ConsumerStop& command);
 void on_timer(World& world, ConsumerIndex client);
 /// A message to NodeId{NodeKind::consumer, index}.

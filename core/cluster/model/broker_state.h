@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/api/broker_faults.h"
 #include "core/base/types.h"
 #include "core/cluster/model/fetch_session.h"
 #include "core/cluster/model/group_state.h"
@@ -168,7 +169,7 @@ struct Broker {
   Time heartbeat_sent;
   BrokerConfig config;
   // faults
-  Duration lag, disk_delay;
+  BrokerFaults faults;
   Time disk_free;
   // disk and work
   std::vector<Replica> replicas;

@@ -119,7 +119,7 @@ bool rest(World& world, const Broker& leader, const msg::Fetch& request, std::in
                        follower.config.request_timeout > request.max_wait + way * 2;
   // Where records come all the time, going to rest and waking up would cost more than it saves.
   if (!regular || world.now() - f->news < request.max_wait * 2) return false;
-  if (!leader.working() || !follower.working() || follower.lag.us != 0) return false;
+  if (!leader.working() || !follower.working() || follower.faults.lag.us != 0) return false;
   if (!world.links.is_plain(asks, answers, world.now()) || !world.links.is_plain(answers, asks, world.now())) return false;
   const auto& parts = request.parts;
   if (!std::all_of(parts.begin(), parts.end(), [&](const msg::FetchPart& part) { return is_quiet(world, leader, follower, part); })) return false;

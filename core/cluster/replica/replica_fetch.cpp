@@ -193,7 +193,7 @@ Read read_part(World& world, Broker& broker, const msg::Fetch& request, const ms
 void reply(World& world, Broker& broker, NodeId from, std::int64_t corr, const msg::Fetch& request, msg::FetchAnswer out) {
   Duration extra;
   if (request.replica.v >= 0)
-    if (const Broker* follower = world.broker(request.replica)) extra = follower->lag;
+    if (const Broker* follower = world.broker(request.replica)) extra = follower->faults.lag;
   answer(world, node(broker.id), from, corr, std::move(out), extra);
 }
 

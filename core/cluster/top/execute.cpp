@@ -8,6 +8,7 @@
 #include "core/api/below_min_isr.h"
 #include "core/api/event.h"
 #include "core/base/words.h"
+#include "core/cluster/apis/gate/injection.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/broker/membership.h"
 #include "core/cluster/clients/consumer.h"
@@ -17,6 +18,7 @@
 #include "core/cluster/replica/fetcher.h"
 #include "core/cluster/replica/delete_records.h"
 #include "core/cluster/replica/idle.h"
+#include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/top/cluster.h"
 #include "core/cluster/top/named.h"
@@ -128,6 +130,8 @@ class Execute {
     if (c.broker) {
       Result<Broker*> b = broker::find(world_, *c.broker);
       if (!b) return b.error();
+      if (c.empty_disk)
+        if (Status replaced = log_dirs::replace_disks(world_, *b.value()); !replaced) return replaced.error();
       return from(broker::act(world_, *b.value(), c.verb, c.lose_records));
     }
     for (Broker& b : world_.brokers)
@@ -204,8 +208,8 @@ class Execute {
     world_.links.heal_all();
     for (Broker& b : world_.brokers) {
       if (!belongs(world_, b)) continue;
-      if (b.lag.us > 0 || b.disk_delay.us > 0) b.fault_event = seq;
-      b.lag = b.disk_delay = Duration{};
+      if (b.faults.any()) b.fault_event = seq;
+      log_dirs::on_faults_changed(world_, b, std::exchange(b.faults, {}));
       for (Replica& r : b.replicas) {
         if (!r.frozen && r.slow.us == 0) continue;
         touch(world_, r.tp);
@@ -224,25 +228,30 @@ class Execute {
   }
 
   // --- faults ---
-  Ok operator()(const cmd::LagBroker& c) {
-    Result<Broker*> b = broker::find(world_, c.broker);
-    if (!b) return b.error();
-    if (c.lag.us < 0 || c.lag > kFaultMax) return refuse("fault.error.lag_range"_msg);
-    idle::wake_all(world_, *b.value());
-    b.value()->lag = c.lag;
-    b.value()->fault_event = tell_fault(world_, EventKind::network_fault, c.lag.us > 0 ? "fault.broker_fetches_delayed"_msg : "fault.broker_fetch_delay_cleared"_msg,
-               {std::to_string(c.broker.v), shown(c.lag)}, c.broker);
+  template <class C>
+    requires requires { C::fault; }
+  Ok operator()(const C& c) {
+    const auto& [id, value] = c;
+    using Value = std::remove_cvref_t<decltype(value)>;
+    Result<Broker*> found = broker::find(world_, id);
+    if (!found) return found.error();
+    if (value < Value{} || value > C::fault.max) return refuse(C::fault.out_of_range);
+    Broker& b = *found.value();
+    idle::wake_all(world_, b);
+    const BrokerFaults before = b.faults;
+    b.faults.*C::fault.field = value;
+    b.fault_event = tell_fault(world_, EventKind::network_fault, value != Value{} ? C::fault.set : C::fault.cleared, {std::to_string(id.v), shown(value)}, id);
+    CauseScope scope(world_, b.fault_event);
+    log_dirs::on_faults_changed(world_, b, before);
     return said("");
   }
-  Ok operator()(const cmd::SlowDisk& c) {
+  Ok operator()(const cmd::FailDisk& c) {
     Result<Broker*> b = broker::find(world_, c.broker);
-    if (!b) return b.error();
-    if (c.delay.us < 0 || c.delay > kFaultMax) return refuse("fault.error.disk_delay_range"_msg);
-    b.value()->disk_delay = c.delay;
-    b.value()->fault_event = tell_fault(world_, EventKind::network_fault, c.delay.us > 0 ? "fault.broker_disk_delayed"_msg : "fault.broker_disk_delay_cleared"_msg,
-               {std::to_string(c.broker.v), shown(c.delay)}, c.broker);
-    return said("");
+    return b ? from(log_dirs::fail(world_, *b.value(), c.dir)) : b.error();
   }
+  Ok operator()(const cmd::Inject& c) { return said_by(injection::add(world_, c)); }
+  Ok operator()(const cmd::Uninject& c) { return from(injection::remove(world_, c)); }
+  Ok operator()(const cmd::ClientLink& c);
   Ok operator()(const cmd::SlowController& c) { return from(quorum::slow_disk(world_, c.controller, c.delay)); }
   Ok operator()(const cmd::LinkDelay& c) {
     if (c.delay.us < 0 || c.delay > kFaultMax) return refuse("link.error.delay_range"_msg);
@@ -321,6 +330,7 @@ class Execute {
     if (!client) return client.error();
     return said("");
   }
+  Ok operator()(const cmd::ConsumerSet& c) { return from(consumer::set(world_, c)); }
   Ok operator()(const cmd::ConsumerStop& c) { return from(consumer::stop(world_, c)); }
 
   // --- administration ---

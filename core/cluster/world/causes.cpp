@@ -82,7 +82,7 @@ EventSeq lag(const World& world, const Partition& partition, Slot slot, BrokerId
   EventSeq fault{0};
   if (link_is_faulty(world, node(leader), node(follower))) fault = link(world, node(leader), node(follower));
   if (const Replica* r = b->replica(slot); r != nullptr && (r->frozen || r->slow.us > 0)) fault = newest(fault, r->fault_event);
-  if (b->lag.us > 0 || b->disk_delay.us > 0) fault = newest(fault, b->fault_event);
+  if (slows_replication(b->faults)) fault = newest(fault, b->fault_event);
   if (fault.v > 0) return fault;
   const EventSeq changed = catching_up(world, partition, slot, leader, follower);
   return world.preset.has(Rule::lag_by_messages) ? newest(changed, senders(world, world.meta.topic(partition.tp.topic).name)) : changed;

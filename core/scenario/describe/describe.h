@@ -50,6 +50,10 @@ std::string show_events(const World& world, const cmd::Events& what);
 Result<std::string> show_health(const World& world);
 /// One line a broker.
 std::string show_brokers(const World& world);
+std::string show_log_dirs(const World& world);
+std::string show_injections(const World& world);
+/// The consumer groups' lines of the delivery report. `only` names a group or a consumer.
+std::string show_processing(const World& world, const std::optional<std::string>& only);
 /// The controllers, where there are several.
 std::string show_quorum(const World& world);
 /// One line a step: moment, number of the event or role, sentence.

@@ -144,8 +144,10 @@ std::map<BrokerId, Counts> count_partitions(const World& world) {
 
 std::string faults_text(const World& world, const Broker& broker) {
   std::vector<std::string> faults;
-  if (broker.lag.us > 0) faults.push_back("lag " + format_duration(broker.lag));
-  if (broker.disk_delay.us > 0) faults.push_back("slow disk " + format_duration(broker.disk_delay));
+  cmd::for_each_broker_fault([&]<class C>(const C&) {
+    const auto value = broker.faults.*C::fault.field;
+    if (value != decltype(value){}) faults.push_back(fmt::format("{} {}", C::fault.word, format_amount(value)));
+  });
   std::int64_t frozen = 0, slow = 0;
   for (const Replica& replica : broker.replicas) {
     if (replica.frozen) ++frozen;
@@ -215,9 +217,11 @@ Result<std::string> show_ledger(const World& world, const cmd::Ledger& what) {
     for (const OddRun& run : world.ledger.odd_runs())
       if (run.producer == producer.index && world.ledger.holds(run)) out += odd_line(world, run);
   }
-  if (what.producer && !found) return Error{ErrorCode::INVALID_REQUEST, Text::of("describe.error.unknown_producer"_msg, *what.producer)};
+  const std::string processing = show_processing(world, what.producer);
+  if (what.producer && !found && processing.empty()) return Error{ErrorCode::INVALID_REQUEST, Text::of("describe.error.unknown_producer"_msg, *what.producer)};
   for (const Broker& broker : world.brokers)
     for (const bookkeeping::Doubt& doubt : bookkeeping::in_doubt(world, broker)) out += doubt_line(world, broker, doubt);
+  out += processing;
   drop_last_newline(out);
   return out;
 }

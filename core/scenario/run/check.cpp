@@ -12,6 +12,7 @@
 #include "core/base/words.h"
 #include "core/cluster/top/cluster.h"
 #include "core/history/state_hash.h"
+#include "core/scenario/run/check_incidents.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::scenario {
@@ -25,7 +26,7 @@ T pick(Random& random, std::initializer_list<T> choices) {
 // One random cluster and what is done to it.
 class Run {
  public:
-  Run(std::uint64_t seed, const CheckOptions& options) : random_(seed * 0x9e3779b9ULL + 7), others_(seed * 0xd1342543de82ef95ULL + 3), options_(options) { make_cluster(seed); }
+  Run(std::uint64_t seed, const CheckOptions& options) : random_(seed * 0x9e3779b9ULL + 7), others_(seed * 0xd1342543de82ef95ULL + 3), incidents_(seed * 0xa0761d6478bd642fULL + 5), options_(options) { make_cluster(seed); }
 
   /// Nothing, or the violation.
   std::optional<std::string> go() {
@@ -94,6 +95,8 @@ class Run {
     how_.settings["offsets.topic.num.partitions"] = "3";
     if (random_.chance(0.3)) how_.settings["log.retention.check.interval.ms"] = "5000";
     if (options_.compacted) how_.settings["log.cleaner.backoff.ms"] = "500";
+    with_incidents_ = !options_.flaws && seed % 3 == 0;
+    if (with_incidents_) add_random_disk_settings(incidents_, how_);
   }
 
   void set_up(Cluster& cluster) {
@@ -113,6 +116,7 @@ class Run {
       c.settings["auto.offset.reset"] = "earliest";
       c.settings["partition.assignment.strategy"] = pick<std::string>(random_, {"range", "cooperative-sticky"});
       c.settings["session.timeout.ms"] = "6000";
+      if (with_incidents_) add_random_poll_settings(incidents_, cluster.world().preset, c);
       tell(cluster, c);
     }
     shares_ = cluster.world().preset.has(Rule::share_groups) && others_.chance(0.4);
@@ -212,7 +216,21 @@ class Run {
     return cmd::ControllerAction{pick<cmd::BrokerVerb>(others_, {cmd::BrokerVerb::kill, cmd::BrokerVerb::stop, cmd::BrokerVerb::pause, cmd::BrokerVerb::resume, cmd::BrokerVerb::start, cmd::BrokerVerb::start}), a};
   }
 
+  Command random_incident(const World& world) {
+    if (incidents_.chance(0.25)) return random_consumer_change(incidents_, world);
+    if (incidents_.chance(0.33)) return random_disk_fault(incidents_, world);
+    if (incidents_.chance(0.5)) return random_injection(incidents_, world);
+    const BrokerId broker = how_.ids[incidents_.below(how_.ids.size())];
+    std::vector<Command> faults;
+    cmd::for_each_broker_fault([&]<class C>(const C&) {
+      faults.emplace_back(C{broker, {}});
+      for (const auto value : C::fault.choices) faults.emplace_back(C{broker, value});
+    });
+    return faults[incidents_.below(faults.size())];
+  }
+
   Command random_fault(const Cluster& cluster) {
+    if (with_incidents_ && incidents_.chance(0.4)) return random_incident(cluster.world());
     if (how_.controllers > 0 && others_.chance(0.3)) return fault_of_controllers();
     if (shares_ && others_.chance(0.15)) return fault_of_shares();
     switch (random_.below(25)) {
@@ -314,12 +332,12 @@ class Run {
     return std::nullopt;
   }
 
-  Random random_, others_;
+  Random random_, others_, incidents_;
   const CheckOptions& options_;
   cmd::CreateCluster how_;
   std::vector<std::string> topics_, commands_;
   std::optional<Cluster> played_;  // the same once more, with every fetch played (core/cluster/replica/idle.h)
-  bool differs_ = false, shares_ = false;
+  bool differs_ = false, shares_ = false, with_incidents_ = false;
   Time last_;
   std::int64_t steps_ = 0;
 };

@@ -57,6 +57,8 @@ struct Answering {
   }
   Answer operator()(const cmd::Future& c) const { return answered(show_future(history::future_of(cluster, c))); }
   Answer operator()(const cmd::Brokers&) const { return answered(show_brokers(world)); }
+  Answer operator()(const cmd::LogDirs&) const { return answered(show_log_dirs(world)); }
+  Answer operator()(const cmd::Injections&) const { return answered(show_injections(world)); }
   Answer operator()(const cmd::Health& c) const { return answered(c, show_health(world)); }
   Answer operator()(const cmd::Quorum&) const { return answered(show_quorum(world)); }
   Answer operator()(const cmd::Configs& c) const { return answered(c, describe_configs(world, c)); }

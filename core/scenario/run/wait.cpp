@@ -20,6 +20,7 @@ Wait::Wait(Command command, const Cluster& cluster) : command_(std::move(command
                    // Looking at every partition costs time of its own: big clusters are looked at less often.
                    between_looks_ = millis(1 + static_cast<std::int64_t>(cluster.world().meta.partitions().size()) / 100);
                  },
+                 [&](const cmd::WaitFor& c) { until_ = cluster.now() + c.timeout; },
                  [&](const cmd::Step& c) { steps_ = cluster.world().steps + c.count; },
                  // What moves time and is not above does not compile.
                  []<class Other>(const Other&) requires(Other::sort != cmd::Sort::time) {},

@@ -34,5 +34,8 @@ const std::vector<std::string>& tool_names();
 /// "10s", "800ms", "1.5s", "2m", "250us", "1h"; "0" needs no unit. Errors name the text.
 Result<Duration> parse_duration(std::string_view text);
 std::string format_duration(Duration span);
+/// The value of a fault as a command has it: "800ms", "10MB".
+inline std::string format_amount(Duration span) { return format_duration(span); }
+std::string format_amount(ByteCount bytes);
 
 }  // namespace hw::scenario

@@ -52,7 +52,7 @@ std::string setting_text(const std::string& key, const std::optional<std::string
 std::string text(const cmd::BrokerAction& c) {
   std::string out = std::string(verb_word(c.verb)) + (c.broker ? fmt::format(" broker {}", c.broker->v) : " all");
   if (c.lose_records != 0) out += fmt::format(" lose={}", c.lose_records);
-  return out;
+  return c.empty_disk ? out + " disk=empty" : out;
 }
 
 std::string text(const cmd::ControllerAction& c) {
@@ -131,6 +131,7 @@ std::string format_command(const Command& command) {
   return visit(
       [](const auto& c) {
         if constexpr (requires { text(c); }) return text(c);
+        else if constexpr (requires { by_hand::write(c); }) return by_hand::write(c);
         else return plain::write(c);
       },
       command);

@@ -57,6 +57,15 @@ void read(Reader&, Commands&, As<cmd::Groups>);
 void read(Reader&, Commands&, As<cmd::Why>);
 void read(Reader&, Commands&, As<cmd::WhatIf>);
 void read(Reader&, Commands&, As<cmd::Configs>);
+// These are read and written in parse_injections.cpp.
+void read(Reader&, Commands&, As<cmd::Inject>);
+void read(Reader&, Commands&, As<cmd::Uninject>);
+void read(Reader&, Commands&, As<cmd::ClientLink>);
+void read(Reader&, Commands&, As<cmd::WaitFor>);
+std::string write(const cmd::Inject& command);
+std::string write(const cmd::Uninject& command);
+std::string write(const cmd::ClientLink& command);
+std::string write(const cmd::WaitFor& command);
 }  // namespace by_hand
 
 /// The words of `describe`'s filters, in the order of cmd::DescribeFilter; the first is empty.

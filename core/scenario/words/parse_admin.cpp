@@ -105,9 +105,14 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::BrokerAction>) {
       throw ParseFault{fmt::format("unknown word '{}' (expected: lose=N)", word.text)};
     lose = read_integer(word.value(), "lose", 0, 1000000000);
   }
+  const bool empty_disk = verb == start && !ids.empty() && !reader.at_end();
+  if (empty_disk) {
+    const Word& word = reader.next("disk=empty");
+    if (to_lower(word.text) != "disk=empty") throw ParseFault{fmt::format("unknown word '{}' (expected: disk=empty)", word.text)};
+  }
   reader.finish();
   if (ids.empty()) out.emplace_back(cmd::BrokerAction{verb, std::nullopt, 0});
-  for (const BrokerId id : ids) out.emplace_back(cmd::BrokerAction{verb, id, lose});
+  for (const BrokerId id : ids) out.emplace_back(cmd::BrokerAction{verb, id, lose, empty_disk});
 }
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::CreateCluster>) {

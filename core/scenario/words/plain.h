@@ -22,6 +22,7 @@
 #include "core/api/command.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/reader.h"
+#include "core/scenario/words/spelling.h"
 
 namespace hw::scenario {
 
@@ -169,6 +170,11 @@ inline void read_field(Reader& reader, std::string_view, const std::string&, Mes
 inline void read_field(Reader& reader, std::string_view part, const std::string& what, Duration& out) {
   out = reader.duration(fmt::format("a duration, such as {}", part), what);
 }
+inline void read_field(Reader& reader, std::string_view part, const std::string&, ByteCount& out) {
+  std::string text = reader.next(fmt::format("a size, such as {}", part)).text;
+  if (!reader.at_end()) text += ' ' + reader.next("a unit").text;
+  out = read_size(text, reader.first().text);
+}
 inline void read_field(Reader& reader, std::string_view, const std::string&, double& out) {
   out = read_percent(reader.next("a percentage, such as 10%").text);
 }
@@ -288,6 +294,7 @@ void read(Reader& reader, std::vector<Command>& out) {
 
 // --- writing ------------------------------------------------------------------------------------------------------------------------
 inline std::string field_text(BrokerId id) { return std::to_string(id.v); }
+inline std::string field_text(ByteCount bytes) { return format_amount(bytes); }
 inline std::string field_text(MessageId id) { return std::to_string(id.v); }
 inline std::string field_text(std::int64_t number) { return std::to_string(number); }
 inline std::string field_text(std::int32_t number) { return std::to_string(number); }

@@ -7,6 +7,8 @@
 #include <limits>
 #include <optional>
 
+#include <fmt/format.h>
+
 #include "core/base/strings.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/scenario/words/command_text.h"
@@ -112,6 +114,20 @@ std::string canonical_value(std::string_view key, std::string_view value) {
   if (key == "kind" || key == "state" || key == "rate") return to_lower(value);
   const char* choices = choices_of_key(key);
   return choices == nullptr ? std::string(value) : in_case_of_choices(value, split_config_list(choices));
+}
+
+ByteCount read_size(std::string_view text, std::string_view what) {
+  const bool has_unit = text.find_first_not_of("0123456789") != std::string_view::npos;
+  const std::optional<std::int64_t> bytes = parse_size(to_lower(text) + (has_unit ? "" : "b"), true);
+  if (!bytes) throw ParseFault{fmt::format("{}: '{}' is not a size (expected: bytes, or a size such as 500KB or 10MB)", what, text)};
+  return ByteCount{*bytes};
+}
+
+std::string format_amount(ByteCount bytes) {
+  for (const auto& [shift, unit] : {std::pair{30, "GB"}, {20, "MB"}, {10, "KB"}}) {
+    if (bytes.v > 0 && bytes.v % (std::int64_t{1} << shift) == 0) return fmt::format("{}{}", bytes.v >> shift, unit);
+  }
+  return std::to_string(bytes.v);
 }
 
 std::vector<Word> with_canonical_settings(std::vector<Word> words) {

@@ -1,0 +1,70 @@
+// The parts of a snapshot that show slow consumers, log directories and injected faults. Plain data.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "core/base/types.h"
+
+namespace hw::api {
+
+struct LogDirView {
+  std::string path;
+  std::int64_t used_bytes = 0;
+  /// Zero means unlimited.
+  std::int64_t capacity_bytes = 0;
+  std::int32_t replicas = 0;
+  bool offline = false;
+  /// It is offline because it ran out of space.
+  bool full = false;
+  bool operator==(const LogDirView&) const = default;
+};
+
+/// What a group's simulated members did with the records. Each field counts records.
+struct ProcessingView {
+  std::int64_t processed_once = 0;
+  /// Processed two or more times.
+  std::int64_t processed_twice = 0;
+  /// The group moved past them without processing them.
+  std::int64_t skipped = 0;
+};
+
+/// The poll loop of a simulated member of a consumer group.
+struct PollLoopView {
+  /// work.ms, the time that one record takes.
+  Duration work;
+  std::int32_t max_poll_records = 0;
+  Duration max_poll_interval;
+  /// When the poll interval ends. It is set only while the member works on records.
+  std::optional<Time> poll_due;
+  /// The member exceeded its poll interval and has not rejoined yet.
+  bool overran = false;
+};
+
+/// A partition of a topic that a consumer group subscribes to.
+struct GroupPartitionView {
+  TopicPartition partition;
+  std::string name;
+  /// The consumer that has it now, or -1 while nobody reads it.
+  ConsumerIndex owner{-1};
+  /// The high watermark minus the offset of the next record that the group will process.
+  std::int64_t lag = 0;
+  /// Estimates from the recent rates. At most one is set.
+  std::optional<Time> lag_clears_at, retention_overtakes_at;
+  /// The offset of the poison record that blocks the partition.
+  std::optional<Offset> blocked_at;
+};
+
+struct InjectionView {
+  std::int64_t id = 0;
+  /// The `inject` command that added the rule.
+  std::string command;
+  /// Its client filter, or empty.
+  std::string client;
+  std::int64_t hits = 0;
+  /// False after its count is used up.
+  bool active = true;
+};
+
+}  // namespace hw::api
