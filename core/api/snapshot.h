@@ -323,6 +323,7 @@ struct GroupView {
   Text stuck;                        // why it cannot go on, where that lies with its coordinator; empty: it can
   bool lag_known = true;             // See ConsumerView::lag_known.
   std::vector<GroupPartitionView> partitions;  // Filled for a simulation's consumer groups of at most 200 partitions.
+  std::vector<std::pair<TopicPartition, std::int64_t>> committed_lags;  // The terms of `lag`, for a simulation's consumer groups.
   std::optional<ProcessingView> processing;    // Set if the group has or had simulated members.
 };
 

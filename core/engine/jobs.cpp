@@ -20,7 +20,7 @@ void Jobs::add_notice() { jobs_.push_back(Job{.events = kStepEventsMax}); }
 bool Jobs::may_keep_pace() const {
   if (!any() || !jobs_.front().command) return false;
   const Command& command = *jobs_.front().command;
-  return holds_alternative<cmd::Advance>(command) || holds_alternative<cmd::Settle>(command);
+  return holds_alternative<cmd::Advance>(command) || holds_alternative<cmd::Settle>(command) || holds_alternative<cmd::WaitFor>(command);
 }
 
 Jobs::Finished Jobs::take_first(scenario::Answer answer) {

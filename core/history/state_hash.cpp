@@ -16,11 +16,12 @@ class Hash : public ValueHash<Hash> {
   /// Messages and timers as they will run: neither where they lie nor how they are numbered counts.
   void struct_(const State& s) {
     const auto& [preset, seed, config, static_settings, min_isr_default, unclean_default, timers, links, random, inputs, messages, free_places,
-                 held, next_corr, next_batch, next_producer_id, meta, controller, quorum, zookeeper, brokers, producers, consumers, external, cause, outside,
+                 held, next_corr, next_batch, next_producer_id, meta, controller, quorum, zookeeper, brokers, producers, consumers, external, injections, cause, outside,
                  link_events, heal_event, clients_still, disk_losses] = s;
     (void)messages, (void)free_places;
     all(preset, seed, config, static_settings, min_isr_default, unclean_default, links, random, inputs, next_corr, next_batch, next_producer_id,
         meta, controller, quorum, zookeeper, brokers, producers, consumers, external, cause, outside, link_events, heal_event, clients_still, disk_losses);
+    if (!injections.unused()) add(injections);
     const auto add_message = [&](MessagePlace place) { add(s.messages[static_cast<std::size_t>(place.v)]); };
     add(timers.now());
     number(timers.size());
@@ -144,6 +145,10 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(FetchContext, plan, errors, committed, of_broker)
   HW_FIELDS(FetchPlan, error, session, incremental, parts)
   HW_FIELDS(Fetcher, leader, slots, asked, corr, sent, news, resting_since, wake, watched)
+  HW_FIELDS(InjectedRequest, rule, at, response_delayed)
+  HW_FIELDS(InjectionRule, id, command, api, hits, added, hit, random)
+  HW_FIELDS(InjectionState, rules, next_id, requests, last_failures, linked_clients)
+  HW_FIELDS(cmd::Inject, api, effect, error, delay, topic, group, client, partition, broker, count, rate, after)
   HW_FIELDS(LogEntry, base, epoch, appended, batch)
   HW_FIELDS(LostRun, producer, tp, first, count, epoch, acked_by, election, told_after, acks, acked_first, acked_last, batch, holders)
   HW_FIELDS(MetadataRecord, kind, index)

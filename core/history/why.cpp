@@ -5,12 +5,26 @@
 #include <fmt/format.h>
 
 #include "core/base/words.h"
+#include "core/cluster/clients/consumer.h"
+#include "core/cluster/clients/producer.h"
+#include "core/cluster/world/injected.h"
 
 namespace hw::history {
 namespace {
 
 // Chains are short; a longer one would say nothing to a person, and a cause is always older than what it led to.
 constexpr std::size_t kChainMax = 60;
+
+/// The hit of an injection rule, if the client has had no other error since. Kafka's rules do not explain such an error.
+std::optional<EventSeq> injected_failure(const World& world, const std::string& client) {
+  const auto found = world.injections.last_failures.find(client);
+  if (found == world.injections.last_failures.end()) return std::nullopt;
+  const auto [at, hit] = found->second;
+  const Producer* producer = producer::find(world, client);
+  const Consumer* consumer = consumer::find(world, client);
+  if ((producer != nullptr && producer->last_error_at > at) || (consumer != nullptr && consumer->last_error_at > at)) return std::nullopt;
+  return hit;
+}
 
 }  // namespace
 
@@ -91,7 +105,7 @@ Result<WhySteps> why_event(const World& world, EventSeq event) {
   }
   WhySteps out = chain_of(world, event);
   const auto* refusal = e->knows<fact::Refusal>();
-  if (refusal == nullptr || e->client.producer.v < 0) return out;
+  if (refusal == nullptr || e->client.producer.v < 0 || injected::is_injection(world, e->cause)) return out;
   const Producer& p = world.producers.at(static_cast<std::size_t>(e->client.producer.v));
   ToldError told;
   told.error = refusal->error;
@@ -108,7 +122,9 @@ Result<WhySteps> why(const World& world, const cmd::Why& question) {
   switch (question.about) {
     case cmd::Why::About::event: return why_event(world, question.event);
     case cmd::Why::About::lost: return why_lost(world, question.partition, question.offset);
-    case cmd::Why::About::error: return why_error(world, question.client);
+    case cmd::Why::About::error:
+      if (const std::optional<EventSeq> hit = injected_failure(world, question.client)) return chain_of(world, *hit);
+      return why_error(world, question.client);
   }
   return Error{ErrorCode::INVALID_REQUEST, "why.error.no_subject"_msg};
 }

@@ -173,7 +173,8 @@ GroupView group_picture(const World& world, const coordinator::Group& g, BrokerI
     v.held = held_records(world, g.id, {});
     v.lag = share_lag(world, g.id);
   }
-  for (const auto& [tp, offset] : g.offsets) v.lag += std::max<std::int64_t>(0, high_watermark(world, tp) - offset.offset);
+  for (const auto& [tp, offset] : g.offsets)
+    v.lag += v.committed_lags.emplace_back(tp, std::max<std::int64_t>(0, high_watermark(world, tp) - offset.offset)).second;
   return v;
 }
 

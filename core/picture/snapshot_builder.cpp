@@ -9,6 +9,7 @@
 #include "core/picture/client_picture.h"
 #include "core/picture/message_picture.h"
 #include "core/picture/records_picture.h"
+#include "core/scenario/words/command_text.h"
 
 namespace hw::api {
 namespace {
@@ -316,7 +317,7 @@ void SnapshotBuilder::refresh_brokers(const World& world) {
 }
 
 WhyNot SnapshotBuilder::can_bring_back(const World& world) const {
-  if (faulty_replicas_ > 0) return WhyNot::possible;
+  if (faulty_replicas_ > 0 || std::ranges::any_of(world.injections.rules, &InjectionRule::active)) return WhyNot::possible;
   for (const Broker& b : world.brokers) {
     if (!belongs(world, b)) continue;
     const bool down = !b.process_alive() || b.state == ProcessState::paused || b.state == ProcessState::shutting_down;
@@ -381,6 +382,8 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->groups = group_pictures(world);
   out->packets = packet_pictures(world, first_new_arrival(world), kPacketsMax, detail.records.partition);
   out->links = link_pictures(world);
+  for (const InjectionRule& rule : world.injections.rules)
+    out->injections.push_back({rule.id, scenario::format_command(rule.command), rule.command.client.value_or(""), rule.hits, rule.active()});
   for (const auto& [tp, records] : world.ledger.lost_now()) out->lost.push_back({tp, records});
   out->records = records_picture(world, detail.records);
   out->can_bring_back = can_bring_back(world);

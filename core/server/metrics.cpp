@@ -17,7 +17,12 @@ void Counts::add(const std::vector<Event>& events) {
   for (const Event& e : events) {
     if (e.seq.v == 1) all_.clear(), missed_ = 0;  // another cluster
     ++all_[{e.kind, -1}];
-    if (e.broker.v >= 0) ++all_[{e.kind, e.broker.v}];
+    if (const auto* isr = e.knows<fact::Isr>()) {
+      for (const BrokerId id : isr->from) all_[{EventKind::isr_shrunk, id.v}] += std::ranges::count(isr->to, id) == 0 ? 1 : 0;
+      for (const BrokerId id : isr->to) all_[{EventKind::isr_expanded, id.v}] += std::ranges::count(isr->from, id) == 0 ? 1 : 0;
+    } else if (e.broker.v >= 0) {
+      ++all_[{e.kind, e.broker.v}];
+    }
   }
 }
 
@@ -100,7 +105,7 @@ void add_brokers(Page& page, const api::Snapshot& s, const Counts& counts) {
     for (const auto& [id, b] : all) page.line(counts.of(kind, BrokerId{id}), fmt::format("broker=\"{}\"", id));
   };
   grown("kafka_server_replicamanager_isrshrinks_total", "ISR shrinks, by the broker that left the ISR.", EventKind::isr_shrunk);
-  grown("kafka_server_replicamanager_isrexpands_total", "ISR expansions.", EventKind::isr_expanded);
+  grown("kafka_server_replicamanager_isrexpands_total", "ISR expansions, by the broker that joined the ISR.", EventKind::isr_expanded);
   page.begin("kafka_server_brokertopicmetrics_failedproducerequests_total", "counter", "Failed produce requests.");
   for (const auto& b : s.brokers) page.line(b->failed_produce, fmt::format("broker=\"{}\"", b->id.v));
 }
@@ -121,6 +126,8 @@ void add_controller(Page& page, const api::Snapshot& s, const Counts& counts) {
     page.begin(name, type, help);
     page.line(value);
   };
+  const bool has_one_controller = s.controllers.empty() && !s.zookeeper;
+  one("kafka_controller_kafkacontroller_activecontrollercount", "Active controllers.", has_one_controller || s.controller >= 0 ? 1 : 0);
   one("kafka_controller_kafkacontroller_activebrokercount", "Active (unfenced) brokers.", active);
   one("kafka_controller_kafkacontroller_fencedbrokercount", "Fenced brokers.", fenced);
   one("kafka_controller_kafkacontroller_globaltopiccount", "Topics.", static_cast<std::int64_t>(s.topics.size()));
@@ -142,6 +149,14 @@ void add_logs(Page& page, const api::Snapshot& s) {
         if (r.leader) page.line(r.leo.v, fmt::format("topic=\"{}\",partition=\"{}\"", quoted(t->name), p->id.partition.v));
   page.begin("kafka_consumergroup_lag", "gauge", "Records that a group has not read yet.");
   for (const api::GroupView& g : s.groups) page.line(g.lag, fmt::format("consumergroup=\"{}\"", quoted(g.id)));
+  // These series have a name of their own, because sum(kafka_consumergroup_lag) would otherwise count each record twice.
+  page.begin("kafka_consumergroup_group_lag", "gauge", "The high watermark minus the group's committed offset.");
+  for (const api::GroupView& g : s.groups)
+    for (const auto& lag : g.committed_lags) {
+      const auto topic = std::ranges::find(s.topics, lag.first.topic, [](const auto& t) { return t->index; });
+      if (topic == s.topics.end()) continue;
+      page.line(lag.second, fmt::format("group=\"{}\",topic=\"{}\",partition=\"{}\"", quoted(g.id), quoted((*topic)->name), lag.first.partition.v));
+    }
 }
 
 }  // namespace

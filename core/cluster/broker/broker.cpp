@@ -416,6 +416,8 @@ bool on_message(World& world, Broker& b, msg::Message& m, MessagePlace at) {
     deliver_at(world, m, at, b.disk_free);
     return false;
   }
+  if (!world.injections.rules.empty())
+    if (const RequestFate fate = ports::inject(world, b, m, at); fate != RequestFate::handle) return fate == RequestFate::answered;
   const EventSeq asked = causes::request(world, m);
   CauseScope scope(world, asked.v > 0 || b.state == ProcessState::running ? asked : b.state_event);
   dispatch(world, b, m);

@@ -17,6 +17,7 @@ struct Exchange {
   std::int64_t size_bytes = 0;  // of the request
   End end = End::waits;
   std::int16_t error = 0;       // the first in the answer
+  bool injected = false;        // An injection rule affected the request.
 };
 
 struct Transcript {

@@ -9,6 +9,7 @@
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/replica_leader.h"
 #include "core/cluster/world/bookkeeping.h"
+#include "core/cluster/world/injected.h"
 #include "core/cluster/world/ports.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/cluster/world/views.h"
@@ -213,7 +214,9 @@ void produce_verified(World& world, Broker& broker, NodeId from, std::int64_t co
     const auto verdict = verdicts.errors.find(in.tp);
     PendingProduce::Part part;
     bool grew = false;
-    part.answer = verdict == verdicts.errors.end()
+    const std::optional<ErrorCode> injected_error = injected::produce_error(world, from, corr, in.tp);
+    part.answer = injected_error ? refuse(in.tp, *injected_error)
+                  : verdict == verdicts.errors.end()
                       ? append(world, broker, in.tp, in.batch, request.acks, verdicts.verified, Writer::client, effort, grew)
                       : refuse(in.tp, verdict->second.first, verdict->second.second, verdict->second.second);
     // With acks=0 nobody tells the producer: the ledger learns here that the batch is not on its way any more.

@@ -11,6 +11,7 @@
 #include "core/base/overloaded.h"
 #include "core/base/words.h"
 #include "core/cluster/apis/gate/external.h"
+#include "core/cluster/apis/gate/injection.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/clients/consumer.h"
 #include "core/cluster/clients/producer.h"
@@ -227,6 +228,10 @@ void Cluster::deliver(MessagePlace place) {
   msg::Message m = std::exchange(world_.message(place), msg::Message{});
   // Of a follower's fetches those count that brought something; whether the others were played or known is nobody's concern.
   if (const auto* fetched = get_if<msg::FetchAnswer>(&m.body); fetched != nullptr && m.to.kind == NodeKind::broker && !fetched->parts.empty()) world_.steps += 2;
+  if (!world_.injections.requests.empty() && m.is_answer && !injection::on_response(world_, m, place)) {
+    world_.message(place) = std::move(m);
+    return;
+  }
   if (external::is_void(world_, m)) {
     // Nothing comes of it.
   } else if (m.to.kind == NodeKind::broker) {

@@ -1,12 +1,12 @@
 // Executes the commands that change a cluster. What a command prints is what Kafka's tool prints, where there is one.
 #include <algorithm>
-#include <tuple>
 #include <type_traits>
 
 #include <fmt/format.h>
 
 #include "core/api/below_min_isr.h"
 #include "core/api/event.h"
+#include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/apis/gate/injection.h"
 #include "core/cluster/broker/broker.h"
@@ -22,7 +22,9 @@
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/top/cluster.h"
 #include "core/cluster/top/named.h"
+#include "core/cluster/top/packet_faults.h"
 #include "core/cluster/world/controllers.h"
+#include "core/cluster/world/injected.h"
 #include "core/cluster/world/members.h"
 #include "core/cluster/zookeeper/zookeeper.h"
 
@@ -88,16 +90,6 @@ EventSeq tell_fault(World& world, EventKind kind, TextId title, Texts args, Brok
   e.args = std::move(args);
   e.broker = broker;
   e.partition = tp;
-  return report(world, std::move(e));
-}
-
-EventSeq tell_link(World& world, NodeId from, NodeId to, TextId title, Texts args) {
-  Event e;
-  e.kind = EventKind::network_fault;
-  e.tone = EventTone::notice;
-  e.title = title;
-  e.args = std::move(args);
-  e.facts = fact::Link{from, to};
   return report(world, std::move(e));
 }
 
@@ -206,6 +198,7 @@ class Execute {
     const EventSeq seq = world_.heal_event = tell_fault(world_, EventKind::network_fault, "fault.all_cleared"_msg, {});
     CauseScope scope(world_, seq);
     world_.links.heal_all();
+    (void)injection::remove(world_, {});
     for (Broker& b : world_.brokers) {
       if (!belongs(world_, b)) continue;
       if (b.faults.any()) b.fault_event = seq;
@@ -275,8 +268,7 @@ class Execute {
         if (Status fine = check_node(world_, n); !fine) return fine.error();
       world_.links.heal(c.link->first, c.link->second);
       const auto [a, b] = *c.link;
-      world_.link_events[*c.link] =
-          tell_link(world_, a, b, "link.healed"_msg, {node_name(world_, a), node_name(world_, b)});
+      report_link_change(world_, a, b, "link.healed"_msg, {node_name(world_, a), node_name(world_, b)});
     } else {
       world_.links.heal_all();
       world_.heal_event = tell_fault(world_, EventKind::network_fault, "link.all_healed"_msg, {});
@@ -301,8 +293,8 @@ class Execute {
                  {world_.meta.name_of(r.tp), std::to_string(b.id.v), shown(c.delay)}, b.id, r.tp);
     });
   }
-  Ok operator()(const cmd::DropPacket& c);
-  Ok operator()(const cmd::HoldPacket& c);
+  Ok operator()(const cmd::DropPacket& c) { return from(drop_packet(world_, c)); }
+  Ok operator()(const cmd::HoldPacket& c) { return from(hold_packet(world_, c)); }
 
   // --- clients ---
   Ok operator()(const cmd::Produce& c) { return produced(producer::produce_once(world_, c)); }
@@ -350,12 +342,6 @@ class Execute {
   }
 
  private:
-  void wake_between(NodeId a, NodeId b) {
-    if (a.kind != NodeKind::broker || b.kind != NodeKind::broker) return;
-    idle::wake(world_, *world_.broker(BrokerId{a.id}), BrokerId{b.id});
-    idle::wake(world_, *world_.broker(BrokerId{b.id}), BrokerId{a.id});
-  }
-
   template <class F>
   Ok link(NodeId a, NodeId b, TextId title, std::string value, F f) {
     // The broker that is the controller now: the next one has its own way to ZooKeeper.
@@ -365,9 +351,9 @@ class Execute {
     for (NodeId n : {a, b})
       if (Status fine = check_node(world_, n); !fine) return fine.error();
     if (a == b) return refuse("link.error.same_node"_msg);
-    wake_between(a, b);
+    wake_between(world_, a, b);
     f(world_.links.fault(a, b));
-    world_.link_events[{a, b}] = tell_link(world_, a, b, title, {node_name(world_, a), node_name(world_, b), std::move(value)});
+    report_link_change(world_, a, b, title, {node_name(world_, a), node_name(world_, b), std::move(value)});
     return said("");
   }
 
@@ -391,66 +377,25 @@ class Execute {
   World& world_;
 };
 
-/// On its way; null: it is not, or not any more.
-msg::Message* find_message(World& world, MessageId id) {
-  std::vector<bool> free(world.messages.size());
-  for (const MessagePlace place : world.free_places) free[static_cast<std::size_t>(place.v)] = true;
-  for (std::size_t i = 0; i < world.messages.size(); ++i)
-    if (!free[i] && world.messages[i].id == id) return &world.messages[i];
-  return nullptr;
-}
-
-Error no_such_packet(MessageId id) { return refuse(Text::of("packet.error.not_in_flight"_msg, id.v)); }
-
-Ok Execute::operator()(const cmd::HoldPacket& c) {
-  idle::wake_sender(world_, c.message);
-  if (const msg::Message* named = find_message(world_, c.message)) wake_between(named->from, named->to);
-  msg::Message* found = find_message(world_, c.message);
-  // One that has arrived may still wait for a disk, or for a process that hangs.
-  if (found == nullptr || (!found->held && found->arrives <= world_.now())) return no_such_packet(c.message);
-  if (found->held) return refuse(Text::of("packet.error.blocked_by_cut_link"_msg, c.message.v));
-  const NodeId from = found->from, to = found->to;
-  // Its own time to arrive, when it comes, sends it on to the new one (Cluster::deliver); those behind it follow in their order.
-  const auto place = [](const msg::Message& m) { return std::tuple(m.arrives, m.sent, m.id); };
-  const auto own_place = place(*found);
-  std::vector<msg::Message*> behind;
-  for (msg::Message& m : world_.messages)
-    if (m.from == from && m.to == to && place(m) >= own_place && !m.held && m.arrives > world_.now()) behind.push_back(&m);
-  std::sort(behind.begin(), behind.end(), [&](const msg::Message* a, const msg::Message* b) { return place(*a) < place(*b); });
-  Time at = found->arrives + c.delay;
-  for (msg::Message* m : behind) {
-    m->arrives = std::max(m->arrives, at);
-    at = m->arrives + micros(1);
-  }
-  sim::LinkFault& link = world_.links.fault(from, to);
-  link.last_arrival = std::max(link.last_arrival, at);
-  world_.link_events[{from, to}] = tell_link(world_, from, to, "packet.delayed"_msg,
-                                             {std::to_string(c.message.v), node_name(world_, from), node_name(world_, to), shown(c.delay)});
-  return said("");
-}
-
-Ok Execute::operator()(const cmd::DropPacket& c) {
-  idle::wake_sender(world_, c.message);
-  if (msg::Message* found = find_message(world_, c.message)) {
-    // The message turns into the end of its connection: whoever waits for an answer learns that none comes.
-    msg::Message& m = *found;
-    const NodeId asker = m.from, target = m.to;
-    const std::int64_t corr = m.corr;
-    const bool was_answer = m.is_answer;
-    m.body = msg::Disconnected{};
-    if (!was_answer) {
-      m.to = asker;  // it goes back as a late sign of the broken connection, which nobody waits for any more
-      m.corr = -1;
-      m.is_answer = true;
-    }
-    // Not before here: sending may move the table of messages.
-    world_.link_events[{asker, target}] =
-        tell_link(world_, asker, target, "packet.dropped"_msg,
-                  {std::to_string(c.message.v), node_name(world_, asker), node_name(world_, target)});
-    if (!was_answer && (asker.kind != NodeKind::controller || world_.zookeeper.exists)) answer(world_, target, asker, corr, msg::Disconnected{});
-    return said("");
-  }
-  return no_such_packet(c.message);
+Ok Execute::operator()(const cmd::ClientLink& c) {
+  if (Result<Broker*> b = broker::find(world_, c.broker); !b) return b.error();
+  if (c.span > kFaultMax) return refuse("link.error.delay_range"_msg);
+  const Producer* producer = producer::find(world_, c.client);
+  const Consumer* consumer = consumer::find(world_, c.client);
+  // A simulated client has a node of its own, whose links the window draws. An id that is in use as a link end stays one.
+  const bool by_id = std::ranges::count(world_.injections.linked_clients, c.client) > 0;
+  const NodeId client = !by_id && producer != nullptr && !producer->real   ? node(producer->index)
+                        : !by_id && consumer != nullptr && !consumer->real ? node(consumer->index)
+                                                                           : injected::node_of_client(world_, c.client);
+  const NodeId a = c.from_client ? client : node(c.broker), b = c.from_client ? node(c.broker) : client;
+  using Change = cmd::ClientLink::Change;
+  const Ok done = c.change == Change::delay    ? (*this)(cmd::LinkDelay{a, b, c.span})
+                  : c.change == Change::jitter ? (*this)(cmd::LinkJitter{a, b, c.span})
+                  : c.change == Change::loss   ? (*this)(cmd::LinkLoss{a, b, c.fraction})
+                  : c.change == Change::cut    ? (*this)(cmd::LinkCut{a, b})
+                                               : (*this)(cmd::Heal{std::pair{a, b}});
+  const bool known = producer != nullptr || consumer != nullptr || world_.transcripts.contains(c.client);
+  return !done || known || by_id ? done : said(english("console.link.client_not_seen"_msg, printable(c.client)));
 }
 
 Ok Execute::operator()(const cmd::Elect& c) {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/base/words.h"
+#include "core/cluster/world/injected.h"
 
 namespace hw {
 
@@ -24,8 +25,8 @@ Text node_name(const World& world, NodeId n) {
   if (n.kind == NodeKind::producer && at < world.producers.size()) return world.producers[at].name;
   if (n.kind == NodeKind::consumer && at < world.consumers.size()) return world.consumers[at].name;
   if (n.kind != NodeKind::external) return std::to_string(n.id);
-  const auto client = world.external.connections.find(n.id);
-  return client == world.external.connections.end() ? std::to_string(n.id) : client->second.client_id;
+  const std::string* client = injected::client_id(world, n);
+  return client == nullptr ? std::to_string(n.id) : *client;
 }
 
 }  // namespace hw

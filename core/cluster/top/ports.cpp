@@ -3,6 +3,7 @@
 
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/apis/gate/dispatch.h"
+#include "core/cluster/apis/gate/injection.h"
 #include "core/cluster/apis/groups/groups.h"
 #include "core/cluster/apis/txn/transaction.h"
 #include "core/cluster/groups/coordinator.h"
@@ -75,6 +76,7 @@ void go_on(World& world, Broker& broker, const txn::Reply& reply, const txn::Out
 
 void on_voters_changed(World& world, const msg::Message& request) { wire::on_voters_changed(world, request); }
 void on_request(World& world, Broker& broker, const msg::Message& message) { wire::on_request(world, broker, message); }
+RequestFate inject(World& world, Broker& broker, msg::Message& request, MessagePlace place) { return injection::on_request(world, broker, request, place); }
 void on_controller_request(World& world, const msg::Message& message) { wire::on_controller_request(world, message); }
 void on_forwarded(World& world, Broker& broker, const msg::Message& message) { wire::on_forwarded(world, broker, message); }
 

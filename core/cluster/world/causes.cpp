@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/cluster/world/controllers.h"
+#include "core/cluster/world/injected.h"
 
 namespace hw::causes {
 namespace {
@@ -122,6 +123,7 @@ EventSeq request(const World& world, const msg::Message& m) {
 }
 
 EventSeq produce_error(const World& world, const Producer& p, TopicPartition tp, BrokerId broker) {
+  if (injected::is_injection(world, world.cause)) return world.cause;
   if (const Broker* b = world.broker(broker); b != nullptr && !b->working() && b->state_event.v > 0) return b->state_event;
   if (broker.v >= 0 && link_is_faulty(world, p.net.self, node(broker)))
     if (const EventSeq way = link(world, p.net.self, node(broker)); way.v > 0) return way;

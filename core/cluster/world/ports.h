@@ -33,6 +33,7 @@ void go_on(World& world, Broker& broker, const txn::Reply& reply, const txn::Out
 
 /// From core/cluster/broker and core/cluster/controller: a real client's request came, or the controller's answer to one that was forwarded.
 void on_request(World& world, Broker& broker, const msg::Message& message);
+RequestFate inject(World& world, Broker& broker, msg::Message& request, MessagePlace place);
 void on_controller_request(World& world, const msg::Message& message);
 void on_forwarded(World& world, Broker& broker, const msg::Message& message);
 /// From core/cluster/quorum: the change of voters that a real client asked for is in force.

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/cluster/world/controllers.h"
+#include "core/cluster/world/injected.h"
 
 namespace hw {
 
@@ -124,6 +125,7 @@ void each_way(const World& world, NodeId from, NodeId to, Each each) {
 }  // namespace
 
 std::optional<Time> arrival(World& world, NodeId from, NodeId to) {
+  if (!world.injections.linked_clients.empty()) injected::use_client_link(world, from, to);
   if (world.links.faults().empty() || !controllers::may_change(world)) return world.links.arrival(from, to, world.now());
   std::optional<Time> out = world.now();
   each_way(world, from, to, [&](NodeId a, NodeId b) {
@@ -134,6 +136,7 @@ std::optional<Time> arrival(World& world, NodeId from, NodeId to) {
 }
 
 bool is_cut(const World& world, NodeId from, NodeId to) {
+  if (!world.injections.linked_clients.empty()) injected::use_client_link(world, from, to);
   bool out = false;
   each_way(world, from, to, [&](NodeId a, NodeId b) { out = out || world.links.is_cut(a, b); });
   return out;

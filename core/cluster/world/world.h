@@ -16,6 +16,7 @@
 #include "core/cluster/model/broker_state.h"
 #include "core/cluster/model/consumer_state.h"
 #include "core/cluster/model/external_state.h"
+#include "core/cluster/model/injection_state.h"
 #include "core/cluster/model/ledger.h"
 #include "core/cluster/model/messages.h"
 #include "core/cluster/model/metadata.h"
@@ -79,6 +80,7 @@ struct State {
   std::vector<Producer> producers;          // by ProducerIndex
   std::vector<Consumer> consumers;          // by ConsumerIndex
   External external;                        // connections of real clients
+  InjectionState injections;
   // causes of what comes next
   EventSeq cause{0};                        // of what is being done now
   bool outside = false;                     // what is being done now is an act from outside

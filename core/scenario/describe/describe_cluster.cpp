@@ -9,6 +9,7 @@
 #include "core/base/words.h"
 #include "core/cluster/world/bookkeeping.h"
 #include "core/cluster/world/controllers.h"
+#include "core/cluster/world/injected.h"
 #include "core/cluster/world/members.h"
 #include "core/scenario/describe/describe.h"
 #include "core/scenario/words/command_text.h"
@@ -184,7 +185,7 @@ std::string node_name(const World& world, NodeId id) {
       return "producer " + (id.id >= 0 && at < world.producers.size() ? printable(world.producers[at].name) : std::to_string(id.id));
     case NodeKind::consumer:
       return "consumer " + (id.id >= 0 && at < world.consumers.size() ? printable(world.consumers[at].name) : std::to_string(id.id));
-    case NodeKind::external: return fmt::format("client {}", id.id);
+    case NodeKind::external: return "client " + (id.id < 0 && injected::client_id(world, id) ? printable(*injected::client_id(world, id)) : std::to_string(id.id));
     case NodeKind::zookeeper: return "ZooKeeper";
   }
   return "?";

@@ -328,7 +328,7 @@ Result<std::string> show_transcript(const World& world, const std::string& clien
   std::vector<std::vector<std::string>> rows{{"TIME", "BROKER", "CONNECTION", "REQUEST", "BYTES", "TOOK", "ANSWER"}};
   for (const Exchange& e : found->second->last)
     rows.push_back({format_moment(e.asked), std::to_string(e.broker.v), std::to_string(e.connection), fmt::format("{} v{}", protocol::api_name(e.api), e.version),
-                    std::to_string(e.size_bytes), e.end == Exchange::End::waits ? "-" : format_duration(e.told - e.asked), told_text(e)});
+                    std::to_string(e.size_bytes), e.end == Exchange::End::waits ? "-" : format_duration(e.told - e.asked), told_text(e) + (e.injected ? " (injected)" : "")});
   std::string out = table(rows);
   if (found->second->forgotten > 0) out = english("console.transcript.older_dropped"_msg, found->second->forgotten) + out;
   return out;

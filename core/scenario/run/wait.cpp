@@ -8,6 +8,7 @@
 #include "core/base/overloaded.h"
 #include "core/base/words.h"
 #include "core/cluster/top/settled.h"
+#include "core/scenario/run/wait_for.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::scenario {
@@ -20,7 +21,7 @@ Wait::Wait(Command command, const Cluster& cluster) : command_(std::move(command
                    // Looking at every partition costs time of its own: big clusters are looked at less often.
                    between_looks_ = millis(1 + static_cast<std::int64_t>(cluster.world().meta.partitions().size()) / 100);
                  },
-                 [&](const cmd::WaitFor& c) { until_ = cluster.now() + c.timeout; },
+                 [&](const cmd::WaitFor& c) { until_ = cluster.now() + c.timeout, between_looks_ = millis(1); },
                  [&](const cmd::Step& c) { steps_ = cluster.world().steps + c.count; },
                  // What moves time and is not above does not compile.
                  []<class Other>(const Other&) requires(Other::sort != cmd::Sort::time) {},
@@ -46,6 +47,13 @@ std::optional<Answer> Wait::over(const Cluster& cluster) const {
     return gone_by(ErrorCode::REQUEST_TIMED_OUT,
                    Text::of("scenario.wait.not_settled"_msg, format_duration(settle->limit)));
   }
+  if (const auto* wait = get_if<cmd::WaitFor>(&command_)) {
+    Result<WaitProgress> progress = progress_of(cluster.world(), *wait);
+    if (!progress) return refusal(command_, progress.error());
+    if (progress.value().reached) return Answer{true, std::move(progress.value().state), {}};
+    if (cluster.now() < until_) return std::nullopt;
+    return gone_by(ErrorCode::REQUEST_TIMED_OUT, english("console.wait.timed_out"_msg, format_duration(wait->timeout), progress.value().state));
+  }
   if (cluster.world().steps >= steps_) return Answer{};
   if (cluster.world().timers.empty()) return gone_by(ErrorCode::INVALID_REQUEST, "scenario.wait.no_pending_events"_msg);
   return std::nullopt;
@@ -53,7 +61,7 @@ std::optional<Answer> Wait::over(const Cluster& cluster) const {
 
 std::optional<Time> Wait::stretch(Time now) {
   if (holds_alternative<cmd::Advance>(command_)) return until_;
-  if (holds_alternative<cmd::Settle>(command_) && !stretch_) stretch_ = std::min(until_, now + between_looks_);
+  if (between_looks_.us > 0 && !stretch_) stretch_ = std::min(until_, now + between_looks_);
   return stretch_;
 }
 

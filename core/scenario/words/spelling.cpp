@@ -95,7 +95,7 @@ bool continues_value(const std::string& key, const std::string& value, const Wor
   if (next.quoted || next.is_setting()) return false;
   const std::string joined = value + ' ' + next.text;
   // The unit of a number may be yet another word.
-  if (key == "limit" || key == "since") return parse_duration(joined).ok() || parse_duration(joined + "us").ok();
+  if (key == "limit" || key == "since" || key == "timeout" || key == "delay") return parse_duration(joined).ok() || parse_duration(joined + "us").ok();
   return is_size_key(key) && canonical_value(key, joined) != joined;
 }
 

@@ -15,6 +15,7 @@
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/shares/shares.h"
+#include "core/cluster/world/injected.h"
 #include "core/cluster/world/world.h"
 #include "core/protocol/first_error.h"
 #include "core/protocol/generated/cluster.h"
@@ -107,6 +108,7 @@ void note_told(World& world, std::int32_t connection, const ExternalConnection& 
   waits->told = world.now();
   waits->end = end;
   waits->error = error;
+  waits->injected = injected::is_injection(world, world.cause);
 }
 
 void send_next(World& world, std::int32_t id, ExternalConnection& c) {

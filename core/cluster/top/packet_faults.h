@@ -1,0 +1,17 @@
+// `drop packet` and `hold packet`. Core thread.
+#pragma once
+
+#include "core/base/result.h"
+#include "core/cluster/world/world.h"
+
+namespace hw {
+
+Status drop_packet(World& world, const cmd::DropPacket& command);
+Status hold_packet(World& world, const cmd::HoldPacket& command);
+
+/// Followers that rest between these two nodes fetch again, because their link is about to change.
+void wake_between(World& world, NodeId a, NodeId b);
+/// Reports a change of a link, and remembers the event as the cause of what follows on it.
+void report_link_change(World& world, NodeId from, NodeId to, TextId title, Texts args);
+
+}  // namespace hw
