@@ -145,6 +145,32 @@ func (c *Cluster) Settle() {
 	c.Run("settle")
 }
 
+// Inject adds a rule, such as "Produce error=NOT_LEADER_OR_FOLLOWER count=3", and returns its number.
+func (c *Cluster) Inject(rule string) (id int) {
+	c.t.Helper()
+	_, _ = fmt.Sscanf(c.Run("inject "+rule), "Added rule %d", &id) // Run has reported a refusal already.
+	return id
+}
+
+// Hits returns how many requests the rule has affected.
+func (c *Cluster) Hits(rule int) (hits int) {
+	c.t.Helper()
+	_, _ = fmt.Sscanf(c.Run(fmt.Sprintf("wait injection %d hits=0", rule)), "rule %d has %d", &rule, &hits)
+	return hits
+}
+
+// Uninject removes a rule.
+func (c *Cluster) Uninject(rule int) {
+	c.t.Helper()
+	c.Run(fmt.Sprintf("uninject %d", rule))
+}
+
+// Wait blocks until a state such as "injection 1", "group g" or "leader orders-0" is reached. A timeout fails the test.
+func (c *Cluster) Wait(state string) {
+	c.t.Helper()
+	c.Run("wait " + state)
+}
+
 // waitWhile does not use `settle`, which would hold up the lines of other threads.
 func (c *Cluster) waitWhile(line, says string) {
 	c.t.Helper()

@@ -100,3 +100,13 @@ func TestEachGoroutineGetsItsOwnAnswers(t *testing.T) {
 	}
 	all.Wait()
 }
+
+func TestAnInjectedErrorIsCounted(t *testing.T) {
+	c := orders(t)
+	rule := c.Inject("Produce error=NOT_LEADER_OR_FOLLOWER count=2")
+	c.Run("producer start p topic=orders partition=0 count=1")
+	c.Wait("offset orders-0 1")
+	want(t, c.Hits(rule), `^2$`)
+	c.Uninject(rule)
+	want(t, c.Run("injections"), `no injection rules`)
+}

@@ -14,3 +14,6 @@ foreach(line ${lines})
   set_tests_properties(kcat.${name} PROPERTIES LABELS clients TIMEOUT 120
                        ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>;KCAT=${KCAT}")
 endforeach()
+
+add_test(NAME kcat.injection COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/injection_test.py)
+set_tests_properties(kcat.injection PROPERTIES LABELS clients TIMEOUT 300 ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>;KCAT=${KCAT}")

@@ -78,3 +78,14 @@ def test_each_thread_gets_its_own_answers(highwater):
 
     with concurrent.futures.ThreadPoolExecutor(8) as pool:
         assert list(pool.map(ask, range(8))) == [{f"t{number}"} for number in range(8)]
+
+
+def test_an_injected_error_is_counted(highwater):
+    rule = highwater.inject("Produce error=NOT_LEADER_OR_FOLLOWER count=2")
+    assert highwater.hits(rule) == 0
+    highwater.run("producer start p topic=orders partition=0 count=1")
+    highwater.wait("offset orders-0 1")
+    assert highwater.hits(rule) == 2
+    highwater.uninject(rule)
+    with pytest.raises(Refused):
+        highwater.hits(rule)

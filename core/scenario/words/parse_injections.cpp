@@ -114,7 +114,7 @@ bool read_wait_option(const std::string& key, const std::string& value, cmd::Wai
   if (key == "timeout")
     wait.timeout = read_duration(value, key);
   else if (key == "hits" && wait.state == WaitState::injection)
-    wait.hits = read_integer(value, key, 1, kAnyMost);
+    wait.hits = read_integer(value, key, 0, kAnyMost);
   else if (key == "members" && wait.state == WaitState::group)
     wait.members = read_integer(value, key, 1, kLargestIndex);
   else if (key == "not" && wait.state == WaitState::leader)

@@ -66,6 +66,21 @@ class Cluster:
         """Waits until the cluster is at rest: deaths noticed, leaders elected, followers caught up."""
         self.run("settle")
 
+    def inject(self, rule: str) -> int:
+        """Adds a rule, such as "Produce error=NOT_LEADER_OR_FOLLOWER count=3", and returns its number."""
+        return int(self.run(f"inject {rule}").split()[-1].rstrip("."))
+
+    def hits(self, rule: int) -> int:
+        """Returns how many requests the rule has affected."""
+        return int(self.run(f"wait injection {rule} hits=0").split()[3])
+
+    def uninject(self, rule: int) -> None:
+        self.run(f"uninject {rule}")
+
+    def wait(self, state: str) -> None:
+        """Blocks until a state such as "injection 1", "group g" or "leader orders-0" is reached. A timeout raises Refused."""
+        self.run(f"wait {state}")
+
     def close(self):
         """Ends the program. Raises if it has died and nobody was told yet."""
         self._server.close()

@@ -63,4 +63,23 @@ public final class Cluster {
   public void settle() {
     run("settle");
   }
+
+  /** Adds a rule, such as "Produce error=NOT_LEADER_OR_FOLLOWER count=3", and returns its number. */
+  public int inject(String rule) {
+    return Integer.parseInt(run("inject " + rule).replaceAll("\\D", ""));
+  }
+
+  /** Returns how many requests the rule has affected. */
+  public long hits(int rule) {
+    return Long.parseLong(run("wait injection " + rule + " hits=0").split(" ")[3]);
+  }
+
+  public void uninject(int rule) {
+    run("uninject " + rule);
+  }
+
+  /** Blocks until a state such as "injection 1", "group g" or "leader orders-0" is reached. A timeout throws Refused. */
+  public void waitFor(String state) {
+    run("wait " + state);
+  }
 }

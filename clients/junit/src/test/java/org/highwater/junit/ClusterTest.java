@@ -40,6 +40,16 @@ class ClusterTest {
   }
 
   @Test
+  void anInjectedErrorIsCounted(Cluster cluster) {
+    int rule = cluster.inject("Produce error=NOT_LEADER_OR_FOLLOWER count=2");
+    cluster.run("producer start p topic=orders partition=0 count=1");
+    cluster.waitFor("offset orders-0 1");
+    assertEquals(2, cluster.hits(rule));
+    cluster.uninject(rule);
+    assertThrows(HighwaterException.Refused.class, () -> cluster.hits(rule));
+  }
+
+  @Test
   void stopAndStart(Cluster cluster) {
     cluster.stopBroker(2);
     cluster.settle();

@@ -1,0 +1,121 @@
+"""Injected faults and `wait`, as a real client meets them under `highwater serve`."""
+
+import os
+import pathlib
+import re
+import subprocess
+import tempfile
+import unittest
+import urllib.request
+
+PROGRAM = os.environ["HIGHWATER_PROGRAM"]
+KCAT = os.environ.get("KCAT", "kcat")
+
+
+class Injection(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.ready = pathlib.Path(folder.name) / "ready"
+        quick = ["--set", "group.initial.rebalance.delay.ms=0", "--set", "offsets.topic.num.partitions=1"]
+        words = ["serve", "--port", "0", "--metrics", "0", "--topic", "t:2:3", "--ready-file", self.ready, *quick]
+        self.start(PROGRAM, *words)
+        self.ctl("wait leader t-1")
+        self.addresses = dict(line.split("=", 1) for line in self.ready.read_text().splitlines())
+
+    def start(self, *words):
+        process = subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+
+    def ctl(self, *commands, status=0):
+        words = [PROGRAM, "ctl", "--ready-file", self.ready, "--wait", "60", *commands]
+        done = subprocess.run(words, capture_output=True, text=True, timeout=120, check=False)
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def kcat_words(self, *words, client="app"):
+        return [KCAT, "-b", self.addresses["bootstrap.servers"], "-X", f"client.id={client}", *words]
+
+    def kcat(self, *words, text="", status=0, client="app"):
+        words = self.kcat_words(*words, client=client)
+        done = subprocess.run(words, input=text, capture_output=True, text=True, timeout=60, check=False)
+        self.assertEqual(done.returncode, status, done.stderr)
+        return done.stdout + done.stderr
+
+    def produce(self, value, *words, partition=0, **how):
+        return self.kcat("-P", "-t", "t", "-p", str(partition), *words, text=value + "\n", **how)
+
+    def read(self):
+        return self.kcat("-C", "-t", "t", "-p", "0", "-e", "-q").split()
+
+    def test_a_client_gets_the_error_so_many_times_and_then_succeeds(self):
+        self.ctl("inject Produce error=NOT_LEADER_OR_FOLLOWER topic=t count=3")
+        self.produce("a")
+        self.assertEqual(self.ctl("transcript app").count("NOT_LEADER_OR_FOLLOWER (injected)"), 3)
+        self.assertIn("Injected into the Produce request of app", self.ctl("why error app"))
+        self.assertEqual(self.read(), ["a"])
+
+    def test_filters_spare_other_partitions_and_clients(self):
+        self.ctl("inject Produce error=POLICY_VIOLATION topic=t partition=1 client=app")
+        self.produce("a")
+        self.produce("b", partition=1, client="other")
+        self.assertIn("Policy violation", self.produce("c", partition=1, status=1))
+        self.assertEqual(self.ctl("offsets t").split(), ["t:0:1", "t:1:1"])
+
+    def test_a_failure_after_the_append_duplicates_without_idempotence(self):
+        self.ctl("inject Produce error=NOT_ENOUGH_REPLICAS_AFTER_APPEND count=1 when=after")
+        self.produce("twice")
+        self.ctl("inject Produce disconnect count=1 when=after")
+        self.produce("once", "-X", "enable.idempotence=true")
+        self.ctl("wait injection 2")
+        self.assertEqual(self.read(), ["twice", "twice", "once"])
+
+    def test_a_delay_makes_the_response_late(self):
+        self.ctl("inject Produce delay=700ms count=1")
+        self.produce("a")
+        self.ctl(*(f"delay {broker}->slow 300ms" for broker in (1, 2, 3)))
+        self.produce("b", client="slow")
+        for client, least in (("app", 700), ("slow", 300)):
+            amount, unit = re.search(r"Produce v\d+ +\d+ +(\d+)(us|ms|s)", self.ctl(f"transcript {client}")).groups()
+            self.assertGreaterEqual(int(amount) * {"us": 0.001, "ms": 1, "s": 1000}[unit], least)
+
+    def test_a_consumer_survives_errors_in_each_of_its_apis(self):
+        self.produce("a")
+        rules = {
+            "Metadata": "LEADER_NOT_AVAILABLE topic=t",
+            "FindCoordinator": "COORDINATOR_NOT_AVAILABLE group=g",
+            "JoinGroup": "COORDINATOR_LOAD_IN_PROGRESS group=g",
+            "SyncGroup": "REBALANCE_IN_PROGRESS",
+            "OffsetFetch": "UNSTABLE_OFFSET_COMMIT topic=t",
+            "ListOffsets": "NOT_LEADER_OR_FOLLOWER topic=t partition=0",
+            "Fetch": "NOT_LEADER_OR_FOLLOWER topic=t partition=0",
+            "OffsetCommit": "COORDINATOR_LOAD_IN_PROGRESS group=g",
+        }
+        self.ctl(*(f"inject {api} error={rule} client=reader count=1" for api, rule in rules.items()))
+        settings = ["-X", "auto.offset.reset=earliest", "-X", "auto.commit.interval.ms=100"]
+        self.start(*self.kcat_words(*settings, "-G", "g", "t", client="reader"))
+        self.ctl("wait group g members=1 timeout=100s", "wait offset t-0 1 group=g timeout=100s")
+        self.assertEqual(self.ctl("injections").count(" done "), len(rules))
+        transcript = self.ctl("transcript reader")
+        for api, rule in rules.items():
+            self.assertRegex(transcript, rf" {api} v.* {rule.split()[0]} \(injected\)")
+
+    def test_a_wait_that_times_out_names_the_state(self):
+        self.assertIn("the high watermark of t-0 is 0", self.ctl("wait offset t-0 1 timeout=100ms", status=1))
+
+    def test_metrics_count_isr_changes_and_lag_by_partition(self):
+        self.ctl("consumer start c group=g topic=t auto.commit.interval.ms=100", "wait offset t-0 0 group=g", "consumer stop c")
+        self.ctl("settle", "produce t-0 count=4", "stop broker 3", "settle", "start broker 3", "settle")
+        with urllib.request.urlopen(self.addresses["metrics"], timeout=60) as response:
+            page = response.read().decode()
+        # Two partitions of t and one of __consumer_offsets.
+        self.assertIn('isrshrinks_total{broker="3"} 3\n', page)
+        self.assertIn('isrexpands_total{broker="3"} 3\n', page)
+        self.assertIn('isrshrinks_total{broker="1"} 0\n', page)
+        self.assertIn("activecontrollercount 1\n", page)
+        self.assertIn('kafka_consumergroup_group_lag{group="g",topic="t",partition="0"} 4\n', page)
+
+
+if __name__ == "__main__":
+    unittest.main()
