@@ -83,7 +83,6 @@ class Injection(unittest.TestCase):
     def test_a_consumer_survives_errors_in_each_of_its_apis(self):
         self.produce("a")
         rules = {
-            "Metadata": "LEADER_NOT_AVAILABLE topic=t",
             "FindCoordinator": "COORDINATOR_NOT_AVAILABLE group=g",
             "JoinGroup": "COORDINATOR_LOAD_IN_PROGRESS group=g",
             "SyncGroup": "REBALANCE_IN_PROGRESS",
@@ -100,6 +99,12 @@ class Injection(unittest.TestCase):
         transcript = self.ctl("transcript reader")
         for api, rule in rules.items():
             self.assertRegex(transcript, rf" {api} v.* {rule.split()[0]} \(injected\)")
+
+    def test_a_metadata_error_is_set_on_the_topic_and_keeps_the_brokers(self):
+        self.ctl("inject Metadata error=LEADER_NOT_AVAILABLE topic=t")
+        listing = self.kcat("-L", "-t", "t")
+        self.assertIn(" 3 brokers:", listing)
+        self.assertRegex(listing, r'topic "t" .*Leader not available')
 
     def test_a_wait_that_times_out_names_the_state(self):
         self.assertIn("the high watermark of t-0 is 0", self.ctl("wait offset t-0 1 timeout=100ms", status=1))
