@@ -2,32 +2,66 @@
   HW_FIELDS(ClientNetwork, self, next_corr, request_timeout, retry_backoff, retry_backoff_max, metadata_max_age, auto_create, connections,
             pending, given_up, turn, topics, known, refresh, metadata_corr, refreshed, refresh_not_before, fruitless)
   HW_FIELDS(ClientRequest, corr, to, what, sent, deadline, batches)
-  HW_FIELDS(ConsumedPartition, tp, position, committed, high_watermark, epoch, checked, asked_committed, not_before, preferred_replica,
-            preferred_until)
-  HW_FIELDS(Consumer, index, name, group, topics, running, real, software, connections, given, settings, net, phase,
-            coordinator, member, generation, leader, assignor, rejoin, leave_after_commit, counted, assigned, join_not_before,
-            find_not_before, offsets_not_before, find_failures, next_heartbeat, heartbeat_answered, next_commit, committing,
-            closing_until, records_read, last_error, last_error_text, last_error_at, event, wake, reading)
-  HW_FIELDS(ConsumerSettings, offset_reset, assignors, session_timeout, heartbeat_interval, max_poll_interval, auto_commit,
-            commit_interval, fetch_max_wait, fetch_min_bytes, partition_fetch_bytes, rack, read_committed, allow_auto_create,
-            retry_backoff, retry_backoff_max, request_timeout, metadata_max_age, max_poll_records, record_limit, share, work, answer)
+  void struct_(const ConsumedPartition& x) {
+    const auto& [tp, position, committed, high_watermark, epoch, checked, asked_committed, not_before, preferred_replica, preferred_until,
+                 fetched, blocked_by] = x;
+    all(tp, position, committed, high_watermark, epoch, checked, asked_committed, not_before, preferred_replica, preferred_until);
+    all_unless_default(fetched, blocked_by);
+  }
+  void struct_(const Consumer& x) {
+    const auto& [index, name, group, topics, running, real, software, connections, given, settings, net, phase, coordinator, member,
+                 generation, leader, assignor, rejoin, leave_after_commit, counted, assigned, join_not_before, find_not_before,
+                 offsets_not_before, find_failures, next_heartbeat, heartbeat_answered, next_commit, committing, closing_until, records_read,
+                 last_error, last_error_text, last_error_at, event, wake, reading, loop, kept_progress, progress_keeper] = x;
+    (void)kept_progress, (void)progress_keeper;  // They only observe.
+    all(index, name, group, topics, running, real, software, connections, given, settings, net, phase, coordinator, member, generation,
+        leader, assignor, rejoin, leave_after_commit, counted, assigned, join_not_before, find_not_before, offsets_not_before, find_failures,
+        next_heartbeat, heartbeat_answered, next_commit, committing, closing_until, records_read);
+    // A real consumer's error is only noted for `why error`, and release 0.1.0 did not note it.
+    if (real) all(ErrorCode::NONE, std::string(), Time{});
+    else all(last_error, last_error_text, last_error_at);
+    all(event, wake, reading);
+    if (loop.active) add(loop);
+  }
+  void struct_(const ConsumerSettings& x) {
+    const auto& [offset_reset, assignors, session_timeout, heartbeat_interval, max_poll_interval, auto_commit, commit_interval, fetch_max_wait,
+                 fetch_min_bytes, partition_fetch_bytes, rack, read_committed, allow_auto_create, retry_backoff, retry_backoff_max,
+                 request_timeout, metadata_max_age, max_poll_records, record_limit, share, work, answer, consumer_protocol, instance, commit,
+                 poison_partition, poison_offset, skip_poison] = x;
+    all(offset_reset, assignors, session_timeout, heartbeat_interval, max_poll_interval, auto_commit, commit_interval, fetch_max_wait,
+        fetch_min_bytes, partition_fetch_bytes, rack, read_committed, allow_auto_create, retry_backoff, retry_backoff_max, request_timeout,
+        metadata_max_age, max_poll_records, record_limit, share, work, answer);
+    all_unless_default(consumer_protocol, instance, commit, poison_partition, poison_offset, skip_poison);
+  }
+  HW_FIELDS(PollLoop, active, step, batch, batch_records, polled_at, record_started_at, draining, commit_sent, commit_deadline, target,
+            revocation_committed, member_ids, overran, settings_event, overrun_event)
+  HW_FIELDS(RecordRun, tp, first, end, epoch, has_records)
+#define HW_FIELDS_AND_INSTANCE(Type, ...)    \
+  void struct_(const Type& x) {              \
+    const auto& [__VA_ARGS__, instance] = x; \
+    all(__VA_ARGS__);                        \
+    all_unless_default(instance);            \
+  }
+  HW_FIELDS_AND_INSTANCE(msg::GroupHeartbeat, group, member, generation)
+  HW_FIELDS_AND_INSTANCE(msg::JoinGroup, group, member, client, session_timeout, rebalance_timeout, assignors, subscription)
+  HW_FIELDS_AND_INSTANCE(msg::OffsetCommit, group, member, generation, offsets)
+  HW_FIELDS_AND_INSTANCE(msg::SyncGroup, group, member, generation, assignments)
+#undef HW_FIELDS_AND_INSTANCE
+  HW_FIELDS(msg::ConsumerHeartbeat, group, member, epoch, instance, rebalance_timeout, topics, owned)
+  HW_FIELDS(msg::ConsumerHeartbeatAnswer, error, text, epoch, interval, assignment)
   HW_FIELDS(msg::FindCoordinator, group)
   HW_FIELDS(msg::FindCoordinatorAnswer, error, coordinator)
-  HW_FIELDS(msg::GroupHeartbeat, group, member, generation)
   HW_FIELDS(msg::GroupHeartbeatAnswer, error)
   HW_FIELDS(msg::JoinAnswer, error, generation, member, leader, assignor, members)
-  HW_FIELDS(msg::JoinGroup, group, member, client, session_timeout, rebalance_timeout, assignors, subscription)
   HW_FIELDS(msg::LeaveAnswer, error)
   HW_FIELDS(msg::LeaveGroup, group, member)
   HW_FIELDS(msg::MemberAssignment, member, partitions)
   HW_FIELDS(msg::MemberSubscription, topics, owned, generation)
-  HW_FIELDS(msg::OffsetCommit, group, member, generation, offsets)
   HW_FIELDS(msg::OffsetCommitAnswer, error)
   HW_FIELDS(msg::OffsetFetch, group, partitions)
   HW_FIELDS(msg::OffsetFetchAnswer, error, offsets)
   HW_FIELDS(msg::ReadUpTo, tp, offset, epoch)
   HW_FIELDS(msg::SyncAnswer, error, partitions)
-  HW_FIELDS(msg::SyncGroup, group, member, generation, assignments)
   HW_FIELDS(coordinator::Asker, from, corr, request)
   HW_FIELDS(coordinator::CommitRequest, group, member, instance, generation, old_version, producer_id, producer_epoch, offsets)
   HW_FIELDS(coordinator::CommittedOffset, offset, leader_epoch, metadata, committed_ms, expires_ms)

@@ -12,6 +12,7 @@
 #include "core/cluster/groups/coordinator_parts.h"
 #include "core/cluster/world/causes.h"
 #include "core/history/why.h"
+#include "core/history/why_processing.h"
 
 namespace hw::history {
 namespace {
@@ -183,6 +184,16 @@ constexpr Explanation kConsumer[] = {
     {ErrorCode::FENCED_INSTANCE_ID,
      "why.consumer.fenced_instance_id"_msg,
      {"why.consumer.fix.unique_instance_id"_msg}},
+    {ErrorCode::UNRELEASED_INSTANCE_ID,
+     "why.consumer.unreleased_instance_id"_msg,
+     {"why.consumer.fix.unique_instance_id"_msg,
+      "why.consumer.fix.await_session_timeout"_msg}},
+    {ErrorCode::UNSTABLE_OFFSET_COMMIT,
+     "why.consumer.unstable_offset_commit"_msg,
+     {"why.consumer.fix.end_transaction"_msg}},
+    {ErrorCode::KAFKA_STORAGE_ERROR,
+     "why.consumer.storage_error"_msg,
+     {"why.fix.consumer_refreshes_metadata"_msg}},
     {ErrorCode::INCONSISTENT_GROUP_PROTOCOL,
      "why.consumer.inconsistent_group_protocol"_msg,
      {"why.consumer.fix.common_assignor"_msg}},
@@ -343,6 +354,7 @@ Result<WhySteps> why_producer(const World& world, const Producer& p) {
 }
 
 Result<WhySteps> why_consumer(const World& world, const Consumer& c) {
+  if (WhySteps stalled = why_processing(world, c); !stalled.empty()) return stalled;
   if (c.last_error == ErrorCode::NONE) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.consumer_has_no_error"_msg, c.name)};
   ToldError told;
   told.error = c.last_error;

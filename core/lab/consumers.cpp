@@ -16,11 +16,19 @@ namespace {
 constexpr std::int32_t kFirstIndex = 1'000'000;  // behind those that coordinators tell of, which are numbered anew each time
 constexpr const char* kHere = "/127.0.0.1";      // what a broker adds to the name of a client on this machine
 
+// The lab's consumers are dynamic members of classic groups, and they do no work on their records.
+Status check_no_poll_loop(const cmd::Settings& settings) {
+  for (const auto& setting : settings)
+    if (needs_poll_loop(cmd::Settings{setting})) return refuse(Text::of("lab.error.consumer_setting"_msg, setting.first));
+  return Done{};
+}
+
 }  // namespace
 
 boost::asio::awaitable<Result<std::string>> Consumers::start(cmd::ConsumerStart command) {
   const Result<ConsumerSettings> settings = read_consumer_settings(*find_preset(cmd::kNewestPreset), command.settings);
   if (!settings.ok()) co_return settings.error();
+  if (const Status fine = check_no_poll_loop(command.settings); !settings.value().share && !fine) co_return fine.error();
   const auto old = std::find_if(consumers_.begin(), consumers_.end(), [&](const ConsumerRef& c) { return c->options().name == command.name; });
   if (old != consumers_.end() && (*old)->running()) co_return refuse(Text::of("consumer.error.already_running"_msg, command.name));
   const auto fresh = std::make_shared<Consumer>(seen_, ConsumerOptions{command.name, command.group, command.topics, settings.value()});

@@ -10,6 +10,7 @@
 #include "core/cluster/model/share_partition.h"
 #include "core/cluster/model/streams_state.h"
 #include "core/history/stuck.h"
+#include "core/picture/lag_picture.h"
 
 namespace hw::api {
 namespace {
@@ -74,15 +75,6 @@ void fill_lost(const World& world, std::vector<ProducerView>& producers) {
         LostView{run->tp, world.meta.name_of(run->tp), run->first, run->count, run->epoch, run->acked_by, run->election});
   }
   for (ProducerView& p : producers) std::reverse(p.lost.begin(), p.lost.end());
-}
-
-/// The log that consumers read now; null while nobody leads the partition.
-const PartitionLog* log_of_leader(const World& world, TopicPartition tp) {
-  const Slot slot = world.meta.slot_of(tp);
-  if (slot.v < 0 || world.meta.partition(slot).deleted) return nullptr;
-  const Broker* leader = world.broker(world.meta.partition(slot).now().leader);
-  const Replica* replica = leader == nullptr ? nullptr : leader->replica(slot);
-  return replica == nullptr ? nullptr : &replica->log;
 }
 
 /// How far consumers can read now; -1 while nobody leads the partition.
@@ -175,6 +167,7 @@ GroupView group_picture(const World& world, const coordinator::Group& g, BrokerI
   }
   for (const auto& [tp, offset] : g.offsets)
     v.lag += v.committed_lags.emplace_back(tp, std::max<std::int64_t>(0, high_watermark(world, tp) - offset.offset)).second;
+  show_group_lag(world, &g, v);
   return v;
 }
 
@@ -247,6 +240,7 @@ std::vector<ConsumerView> consumer_pictures(const World& world) {
     if (v.share) fill_share(world, c, v);
     for (const ConsumedPartition& p : c.assigned)
       v.assigned.push_back(AssignedPartition{p.tp, world.meta.name_of(p.tp), p.position, p.committed, p.high_watermark, p.lag(), held_at(world, p.tp)});
+    show_poll_loop(world, c, v);
     out.push_back(std::move(v));
   }
   return out;
@@ -272,6 +266,7 @@ std::vector<GroupView> group_pictures(const World& world) {
     v.standing = GroupState::dead;  // as far as anybody can tell
     if (topic != nullptr)
       v.offsets_partition = coordinator::partition_for(c.group, static_cast<std::int32_t>(topic->slots.size()));
+    show_group_lag(world, nullptr, v);
     found[c.group] = std::move(v);
   }
   std::vector<GroupView> out;

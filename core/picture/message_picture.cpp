@@ -112,7 +112,7 @@ struct Describe {
     if (is<T, msg::Heartbeat, msg::HeartbeatAnswer>) return PacketKind::heartbeat;
     if (is<T, msg::RegisterBroker, msg::RegisterAnswer, msg::MetadataUpdate, msg::CreateTopic, msg::CreateTopicAnswer>)
       return PacketKind::control;
-    if (is<T, msg::Transact, msg::Transacted>) return PacketKind::group;
+    if (is<T, msg::Transact, msg::Transacted, msg::ConsumerHeartbeat, msg::ConsumerHeartbeatAnswer>) return PacketKind::group;
     if (is<T, msg::QuorumFetch, msg::QuorumFetchAnswer, msg::FetchSnapshot, msg::FetchSnapshotAnswer, msg::JoinVoters, msg::NotController>) return PacketKind::control;
     if (is<T, msg::EndSession, msg::Watched, msg::ClaimController, msg::ClaimAnswer, msg::Decided, msg::DecidedAnswer, msg::ControlledShutdown, msg::ControlledShutdownAnswer>)
       return PacketKind::control;

@@ -21,9 +21,9 @@ namespace consumer {
 /// Starts a consumer; a stopped one of that name goes on under its index. Errors: a name in use, no group, no topic, settings that
 /// Kafka refuses.
 Result<ConsumerIndex> start(World& world, const cmd::ConsumerStart& command);
-/// Leaves its group, or (kill) vanishes.
 /// Changes the settings of the poll loop while the consumer runs.
 Status set(World& world, const cmd::ConsumerSet& command);
+/// Leaves its group, or (kill) vanishes.
 Status stop(World& world, const cmd::ConsumerStop& command);
 void on_timer(World& world, ConsumerIndex client);
 /// A message to NodeId{NodeKind::consumer, index}.

@@ -8,6 +8,7 @@
 #include "core/base/words.h"
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
+#include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/clients/refusals.h"
 
 namespace hw {
@@ -61,8 +62,13 @@ void run(World& world, Consumer& c) {
     if (c.phase != ConsumerPhase::stopped) wake_at(world, c, std::min(client::next_wake(world, c.net), next_share_step(world, c)));
     return;
   }
-  group_step(world, c);
-  if (c.phase != ConsumerPhase::stopped && c.phase != ConsumerPhase::leaving) fetch_step(world, c);
+  if (c.loop.active && c.phase != ConsumerPhase::leaving) {
+    poll_loop_step(world, c);
+    if (c.phase != ConsumerPhase::stopped) wake_at(world, c, next_poll_loop_step(world, c));
+  } else {
+    group_step(world, c);
+    if (c.phase != ConsumerPhase::stopped && c.phase != ConsumerPhase::leaving) fetch_step(world, c);
+  }
   if (c.phase == ConsumerPhase::stopped) return;
   wake_at(world, c, std::min({client::next_wake(world, c.net), next_group_step(world, c), next_fetch_step(world, c)}));
 }
@@ -72,6 +78,9 @@ void take_answer(World& world, Consumer& c, const ClientRequest& request, const 
   if (const auto* a = get_if<msg::MetadataAnswer>(&m.body)) {
     if (request.what == ClientAsk::connect) client::connected_now(world, c.net, from);
     if (client::learn(world, c.net, *a)) metadata_changed(c);
+    // Any other error is temporary, even one that the protocol does not call retriable.
+    for (const msg::TopicMetadata& t : a->topics)
+      if (t.error != ErrorCode::NONE && t.error != ErrorCode::INVALID_TOPIC_EXCEPTION && !is_retriable(t.error)) client::want_metadata(c.net);
   }
   if (const auto* a = get_if<msg::FindCoordinatorAnswer>(&m.body)) on_found(world, c, *a);
   if (const auto* a = get_if<msg::JoinAnswer>(&m.body)) on_joined(world, c, *a);
@@ -84,7 +93,11 @@ void take_answer(World& world, Consumer& c, const ClientRequest& request, const 
   if (const auto* a = get_if<msg::EpochAnswer>(&m.body)) on_epoch_end(world, c, *a);
   if (const auto* a = get_if<msg::ShareHeartbeatAnswer>(&m.body)) on_share_heartbeat(world, c, *a);
   if (const auto* a = get_if<msg::ShareFetchAnswer>(&m.body)) on_shared(world, c, *a);
-  if (holds_alternative<msg::LeaveAnswer>(m.body)) finish(world, c, "consumer.stopped.left_group"_msg);
+  if (request.what == ClientAsk::leave) {
+    if (c.phase == ConsumerPhase::leaving) finish(world, c, "consumer.stopped.left_group"_msg);
+  } else if (const auto* a = get_if<msg::ConsumerHeartbeatAnswer>(&m.body)) {
+    on_consumer_heartbeat(world, c, *a);
+  }
 }
 
 Consumer& place_for(World& world, const std::string& name) {
@@ -141,7 +154,13 @@ Result<ConsumerIndex> start(World& world, const cmd::ConsumerStart& command) {
   c.net.topics = c.topics;
   client::open(world, c.net, node(c.index));
   if (c.settings.share) c.next_heartbeat = world.now();
+  c.kept_progress = std::move(place.kept_progress);
+  c.loop.active = !c.settings.share && needs_poll_loop(c.given);
+  c.loop.member_ids = place.loop.member_ids;
+  // A response to the previous process must not be taken for a response to this one.
+  if (c.loop.active || place.loop.active) c.net.next_corr = place.net.next_corr;
   place = std::move(c);
+  if (!place.settings.share) join_progress(world, place);
   Event e;
   e.kind = EventKind::client_started;
   e.client = place.index;
@@ -149,9 +168,47 @@ Result<ConsumerIndex> start(World& world, const cmd::ConsumerStart& command) {
   e.because = place.settings.share ? "consumer.started.share_settings"_msg : "consumer.started.settings"_msg;
   e.args = {place.name, place.group, fmt::format("{}", fmt::join(place.topics, ", ")), place.settings.offset_reset,
             fmt::format("{}", fmt::join(place.settings.assignors, ",")), place.settings.answer, std::to_string(place.settings.work.ms())};
-  place.event = report(world, std::move(e));
+  if (place.loop.active) {
+    e.because = "consumer.started.poll_settings"_msg;
+    e.args[5] = std::to_string(place.settings.max_poll_records);
+    e.args.emplace_back(std::to_string(place.settings.max_poll_interval.ms()));
+  }
+  place.event = place.loop.settings_event = report(world, std::move(e));
   wake_at(world, place, world.now());
   return place.index;
+}
+
+Status set(World& world, const cmd::ConsumerSet& command) {
+  constexpr std::string_view kChangeable[] = {"work.ms", "max.poll.records", "max.poll.interval.ms", "commit", "poison", "on.poison"};
+  Consumer* c = find(world, command.name);
+  if (Status ok = client::check_runs(c, command.name, kRefusals, "consumer.error.set_real_client"_msg); !ok) return ok;
+  if (command.settings.empty()) return refused(Text::of("consumer.error.set_needs_setting"_msg, fmt::format("{}", fmt::join(kChangeable, ", "))));
+  cmd::Settings given = c->given;
+  std::vector<std::string> changes;
+  for (const auto& [key, value] : command.settings) {
+    if (std::find(std::begin(kChangeable), std::end(kChangeable), key) == std::end(kChangeable))
+      return refused(Text::of("consumer.error.set_needs_restart"_msg, key, fmt::format("{}", fmt::join(kChangeable, ", "))));
+    given[key] = value;
+    changes.push_back(fmt::format("{}={}", key, value));
+  }
+  auto settings = read_consumer_settings(world.preset, given);
+  if (!settings) return settings.error();
+  c->given = std::move(given);
+  c->settings = settings.value();
+  Event e;
+  e.kind = EventKind::config_changed;
+  e.client = c->index;
+  e.title = "consumer.settings_changed"_msg;
+  e.args = {c->name, fmt::format("{}", fmt::join(changes, ", "))};
+  c->loop.settings_event = report(world, std::move(e));
+  if (!c->settings.share) {
+    c->loop.active = true;
+    join_progress(world, *c);
+  }
+  if (command.settings.contains("poison") || command.settings.contains("on.poison"))
+    for (ConsumedPartition& p : c->assigned) p.blocked_by = EventSeq{0};
+  wake_at(world, *c, world.now());
+  return Done{};
 }
 
 Status stop(World& world, const cmd::ConsumerStop& command) {
@@ -173,6 +230,7 @@ Status stop(World& world, const cmd::ConsumerStop& command) {
   e.title = "consumer.stopping"_msg;
   e.args = {c->name};
   c->event = report(world, std::move(e));
+  return_batch(*c);
   c->phase = ConsumerPhase::leaving;
   c->closing_until = world.now() + kCloseTimeout;
   wake_at(world, *c, world.now());
@@ -219,6 +277,7 @@ bool is_asking(const Consumer& c, ClientAsk what, BrokerId to) {
 }
 
 void remember_error(World& world, Consumer& c, ErrorCode error, const std::string& text) {
+  if (error != ErrorCode::REBALANCE_IN_PROGRESS) c.loop.overrun_event = EventSeq{0};
   c.last_error = error;
   c.last_error_text = text;
   c.last_error_at = world.now();
@@ -228,7 +287,6 @@ void finish(World& world, Consumer& c, TextId because) {
   if (c.phase == ConsumerPhase::stopped) return;
   c.phase = ConsumerPhase::stopped;
   c.running = false;
-  c.assigned.clear();
   c.committing.clear();
   c.net.pending.clear();
   c.net.metadata_corr = 0;
@@ -244,6 +302,9 @@ void finish(World& world, Consumer& c, TextId because) {
   e.args = {c.name, std::to_string(c.records_read), shown(c.last_error), c.last_error_text};
   if (!world.outside) e.cause = c.event;
   c.event = report(world, std::move(e));
+  note_interrupted(world, c, c.event);
+  c.assigned.clear();
+  return_batch(c);
 }
 
 void die(World& world, Consumer& c, ErrorCode error, const std::string& text) {
@@ -253,6 +314,23 @@ void die(World& world, Consumer& c, ErrorCode error, const std::string& text) {
 
 Duration backoff(const Consumer& c, std::int32_t attempt) {
   return client_backoff(c.settings.retry_backoff, c.settings.retry_backoff_max, attempt);
+}
+
+bool is_fatal(ErrorCode error) {
+  switch (error) {
+    case ErrorCode::INVALID_GROUP_ID:
+    case ErrorCode::INVALID_REQUEST:
+    case ErrorCode::INVALID_SESSION_TIMEOUT:
+    case ErrorCode::INCONSISTENT_GROUP_PROTOCOL:
+    case ErrorCode::GROUP_ID_NOT_FOUND:
+    case ErrorCode::GROUP_MAX_SIZE_REACHED:
+    case ErrorCode::GROUP_AUTHORIZATION_FAILED:
+    case ErrorCode::FENCED_INSTANCE_ID:
+    case ErrorCode::UNRELEASED_INSTANCE_ID:
+      return true;
+    default:
+      return false;
+  }
 }
 
 bool stale_metadata(ErrorCode error) {

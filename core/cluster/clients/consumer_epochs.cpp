@@ -66,6 +66,8 @@ void on_epoch_end(World& world, Consumer& c, const msg::EpochAnswer& answer) {
   report_cut(world, c, *p, end, part->leader);
   p->position = end.end;  // -1: auto.offset.reset says
   p->epoch = end.epoch;
+  p->fetched.clear();
+  p->blocked_by = EventSeq{0};
   p->checked = part->leader_epoch;
 }
 

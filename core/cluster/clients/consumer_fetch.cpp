@@ -1,5 +1,5 @@
 // Where a consumer reads, and reading (OffsetFetcher, Fetcher, SubscriptionState of Kafka's Java client). What is left out: fetch
-// sessions, max.poll.records.
+// sessions.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -8,6 +8,7 @@
 
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
+#include "core/cluster/clients/consumer_progress.h"
 
 namespace hw::consumer {
 namespace {
@@ -49,6 +50,7 @@ void fetch(World& world, Consumer& c) {
   std::map<BrokerId, msg::Fetch> requests;
   for (const ConsumedPartition& p : c.assigned) {
     if (p.position.v < 0 || world.now() < p.not_before || must_check(world, c, p)) continue;
+    if (!p.fetched.empty() || p.blocked_by.v > 0) continue;
     const BrokerId from = read_from(world, c, p);
     if (from.v < 0) {
       client::want_metadata(c.net);
@@ -84,7 +86,13 @@ void report_reset(World& world, const Consumer& c, const ConsumedPartition& p) {
   e.args = {c.name, std::to_string(p.position.v), world.meta.name_of(p.tp), c.settings.offset_reset};
   const Slot slot = world.meta.slot_of(p.tp);
   e.cause = slot.v >= 0 ? world.meta.partition(slot).leader_event : c.event;
-  report(world, std::move(e));
+  if (c.loop.active) {
+    const auto deleted = std::find_if(world.events.rbegin(), world.events.rend(), [&](const auto& earlier) {
+      return earlier->partition == p.tp && earlier->kind == EventKind::topic_changed && earlier->count > 0;
+    });
+    if (deleted != world.events.rend()) e.cause = std::max(e.cause, (*deleted)->seq);
+  }
+  group_progress(world, c).partitions[p.tp].interrupted_by = report(world, std::move(e));
 }
 
 // False if the consumer ended by it.
@@ -125,13 +133,36 @@ class Aborted {
   std::set<std::int64_t> open_;
 };
 
-void read(Consumer& c, ConsumedPartition& p, const msg::FetchedPart& in) {
+/// Calls take(run) for the entry's offsets from `from` on, which compaction may have split into several runs.
+template <class Take>
+void for_each_run(TopicPartition tp, const LogEntry& entry, Offset from, bool visible, Take take) {
+  const RecordBatch& batch = *entry.batch;
+  if (!visible || batch.hollow || batch.left == nullptr) return take(RecordRun{tp, from, entry.end(), entry.epoch, visible && !batch.hollow});
+  for (Offset at = from; at < entry.end(); at = at + 1) take(RecordRun{tp, at, at + 1, entry.epoch, batch.has(static_cast<std::int32_t>(at - entry.base))});
+}
+
+void keep_for_poll(std::vector<RecordRun>& fetched, const RecordRun& run) {
+  if (!fetched.empty() && fetched.back().epoch == run.epoch && fetched.back().has_records == run.has_records) fetched.back().end = run.end;
+  else fetched.push_back(run);
+}
+
+void read(World& world, Consumer& c, ConsumedPartition& p, const msg::FetchedPart& in) {
+  if (in.entries.empty() || !p.fetched.empty() || p.blocked_by.v > 0) return;
+  PartitionProgress& progress = group_progress(world, c).partitions[p.tp];
+  Offset next = p.position;
   Aborted aborted(in);
   for (const LogEntry& entry : in.entries) {
     const bool left_out = aborted.has(entry);
     // An answer to a question asked before the position moved elsewhere says nothing about it.
-    if (entry.end() <= p.position || entry.base > p.position) continue;
-    if (!entry.batch->control && !left_out) c.records_read += entry.batch->records(static_cast<std::int32_t>(p.position - entry.base));
+    if (entry.end() <= next || entry.base > next) continue;
+    const bool visible = !entry.batch->control && !left_out;
+    const Offset from = std::exchange(next, entry.end());
+    if (c.loop.active) {
+      for_each_run(p.tp, entry, from, visible, [&](const RecordRun& run) { keep_for_poll(p.fetched, run); });
+      continue;
+    }
+    for_each_run(p.tp, entry, from, visible, [&](const RecordRun& run) { progress.visit(run); });
+    if (visible) c.records_read += entry.batch->records(static_cast<std::int32_t>(from - entry.base));
     p.position = entry.end();
     p.epoch = entry.epoch;
   }
@@ -160,6 +191,7 @@ void on_committed_offsets(World& world, Consumer& c, const msg::OffsetFetchAnswe
     p->committed = offset;
     p->position = offset;
     p->epoch = epoch;
+    note_resumed(world, c, *p);
     if (offset.v < 0 && c.settings.offset_reset == "none")
       return die(world, c, ErrorCode::OFFSET_OUT_OF_RANGE,
                  fmt::format("Undefined offset with no reset policy for partitions: [{}]", world.meta.name_of(tp)));
@@ -173,6 +205,7 @@ void on_listed(World& world, Consumer& c, const msg::ListOffsetsAnswer& answer) 
     if (part.error == ErrorCode::NONE) {
       p->position = part.offset;
       p->epoch = kNoEpoch;  // the leader has just named it: nothing to check
+      note_resumed(world, c, *p);
       continue;
     }
     remember_error(world, c, part.error, std::string(error_text(part.error)));
@@ -191,7 +224,7 @@ void on_fetched(World& world, Consumer& c, BrokerId from, const msg::FetchAnswer
         p->preferred_replica = in.preferred_read_replica;
         p->preferred_until = world.now() + c.settings.metadata_max_age;
       }
-      read(c, *p, in);
+      read(world, c, *p, in);
       p->checked = in.current_epoch;
     } else if (in.error == ErrorCode::OFFSET_OUT_OF_RANGE) {
       if (!out_of_range(world, c, *p, from)) return;

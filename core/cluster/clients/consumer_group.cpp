@@ -6,6 +6,7 @@
 
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
+#include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/model/assignor.h"
 
 namespace hw::consumer {
@@ -20,11 +21,13 @@ bool cooperative(const Consumer& c) {
 
 std::vector<std::pair<TopicPartition, Offset>> uncommitted(const Consumer& c) {
   std::vector<std::pair<TopicPartition, Offset>> out;
-  if (!c.settings.auto_commit || c.member.empty()) return out;
+  if ((!c.settings.auto_commit && c.settings.commit == CommitMode::automatic) || c.member.empty()) return out;
   for (const ConsumedPartition& p : c.assigned)
     if (p.position.v >= 0 && p.position != p.committed) out.emplace_back(p.tp, p.position);
   return out;
 }
+
+}  // namespace
 
 bool commit(World& world, Consumer& c) {
   std::vector<std::pair<TopicPartition, Offset>> offsets = uncommitted(c);
@@ -33,13 +36,14 @@ bool commit(World& world, Consumer& c) {
   request.group = c.group;
   request.member = c.member;
   request.generation = c.generation;
+  request.instance = c.settings.instance;
   for (const auto& [tp, offset] : offsets) request.offsets.push_back({tp, offset, assigned(c, tp)->epoch});
   c.committing = std::move(offsets);
   client::request(world, c.net, c.coordinator, ClientAsk::commit, std::move(request));
   return true;
 }
 
-void join_again(World& world, Consumer& c, Duration after = {}) {
+void join_again(World& world, Consumer& c, Duration after) {
   c.phase = ConsumerPhase::unjoined;
   c.rejoin = false;
   c.join_not_before = world.now() + after;
@@ -50,8 +54,26 @@ void forget_membership(World& world, Consumer& c, bool member_too) {
   if (member_too) c.member.clear();
   c.generation = -1;
   c.assigned.clear();
+  c.loop.target.reset();
+  c.loop.revocation_committed = false;
   join_again(world, c);
 }
+
+bool send_leave(World& world, Consumer& c) {
+  if (c.settings.consumer_protocol) send_consumer_heartbeat(world, c, ClientAsk::leave, c.settings.instance ? -2 : -1);
+  else if (c.settings.instance) return false;
+  else client::request(world, c.net, c.coordinator, ClientAsk::leave, msg::LeaveGroup{c.group, c.member});
+  return true;
+}
+
+void auto_commit_step(World& world, Consumer& c) {
+  if (c.settings.auto_commit && c.loop.in_poll() && world.now() >= c.next_commit && !client::asking(c.net, ClientAsk::commit)) {
+    c.next_commit = world.now() + std::max(c.settings.commit_interval, millis(1));
+    commit(world, c);
+  }
+}
+
+namespace {
 
 void send_join(World& world, Consumer& c) {
   if (!cooperative(c)) c.assigned.clear();
@@ -59,6 +81,7 @@ void send_join(World& world, Consumer& c) {
   request.group = c.group;
   request.member = c.member;
   request.client = c.name;
+  request.instance = c.settings.instance;
   request.session_timeout = c.settings.session_timeout;
   request.rebalance_timeout = c.settings.max_poll_interval;
   request.assignors = c.settings.assignors;
@@ -78,7 +101,7 @@ void leave(World& world, Consumer& c) {
     c.leave_after_commit = true;
     return;
   }
-  client::request(world, c.net, c.coordinator, ClientAsk::leave, msg::LeaveGroup{c.group, c.member});
+  if (!send_leave(world, c)) finish(world, c, "consumer.stopped.static_member"_msg);
 }
 
 void tick_stable(World& world, Consumer& c) {
@@ -89,12 +112,9 @@ void tick_stable(World& world, Consumer& c) {
   }
   if (world.now() >= c.next_heartbeat && !client::asking(c.net, ClientAsk::heartbeat)) {
     c.next_heartbeat = world.now() + c.settings.heartbeat_interval;
-    client::request(world, c.net, c.coordinator, ClientAsk::heartbeat, msg::GroupHeartbeat{c.group, c.member, c.generation});
+    client::request(world, c.net, c.coordinator, ClientAsk::heartbeat, msg::GroupHeartbeat{c.group, c.member, c.generation, c.settings.instance});
   }
-  if (c.settings.auto_commit && world.now() >= c.next_commit && !client::asking(c.net, ClientAsk::commit)) {
-    c.next_commit = world.now() + std::max(c.settings.commit_interval, millis(1));
-    commit(world, c);
-  }
+  auto_commit_step(world, c);
 }
 
 std::vector<assignor::TopicSize> sizes_of(const Consumer& c) {
@@ -129,6 +149,8 @@ std::vector<msg::MemberAssignment> share_out(Consumer& c, const msg::JoinAnswer&
   return assignor::assign(answer.assignor, members, sizes_of(c));
 }
 
+}  // namespace
+
 void report_share(World& world, const Consumer& c) {
   std::vector<std::string> names;
   for (const ConsumedPartition& p : c.assigned) names.push_back(world.meta.name_of(p.tp));
@@ -162,6 +184,28 @@ bool take_share(Consumer& c, std::vector<TopicPartition> share) {
   return revoked;
 }
 
+bool revokes_any(const Consumer& c, const std::vector<TopicPartition>& assignment) {
+  return std::any_of(c.assigned.begin(), c.assigned.end(), [&](const ConsumedPartition& p) {
+    return std::find(assignment.begin(), assignment.end(), p.tp) == assignment.end();
+  });
+}
+
+namespace {
+
+// ConsumerCoordinator.onJoinComplete
+void complete_rebalance(World& world, Consumer& c, const std::vector<TopicPartition>& assignment) {
+  // What is taken away was read on while the group rebalanced: its new owner is to begin where this one ended.
+  const bool revokes = revokes_any(c, assignment);
+  if (revokes) commit(world, c);
+  take_share(c, assignment);
+  // Cooperative: its partitions are free only now, so the group must share out once more.
+  if (revokes) c.rejoin = true;
+  metadata_changed(c);
+  report_share(world, c);
+}
+
+bool fenced_as_static(const Consumer& c, ErrorCode e) { return c.settings.instance && e == ErrorCode::FENCED_INSTANCE_ID; }
+
 bool coordinator_error(ErrorCode e) { return e == ErrorCode::NOT_COORDINATOR || e == ErrorCode::COORDINATOR_NOT_AVAILABLE; }
 
 }  // namespace
@@ -186,8 +230,13 @@ void group_step(World& world, Consumer& c) {
   if (c.phase == ConsumerPhase::leaving) return leave(world, c);
   if (c.coordinator.v < 0) return find_coordinator(world, c);
   if (!client::ready(world, c.net, c.coordinator)) return;
-  if (c.phase == ConsumerPhase::stable && c.rejoin) join_again(world, c);
-  if (c.phase == ConsumerPhase::unjoined) {
+  if (c.settings.consumer_protocol) return consumer_protocol_step(world, c);
+  if (c.loop.target && c.loop.in_poll() && !client::asking(c.net, ClientAsk::commit))
+    complete_rebalance(world, c, *std::exchange(c.loop.target, std::nullopt));
+  // A member takes part in a rebalance only from within poll(), so a busy one keeps its whole group waiting.
+  const bool may_join = c.loop.in_poll() && !c.loop.target;
+  if (c.phase == ConsumerPhase::stable && c.rejoin && may_join) join_again(world, c);
+  if (c.phase == ConsumerPhase::unjoined && may_join) {
     const bool waiting = client::asking(c.net, ClientAsk::join) || client::asking(c.net, ClientAsk::sync) ||
         client::asking(c.net, ClientAsk::commit);
     if (waiting || world.now() < c.join_not_before) return;
@@ -207,7 +256,7 @@ void on_found(World& world, Consumer& c, const msg::FindCoordinatorAnswer& answe
     c.heartbeat_answered = world.now();
     return;
   }
-  if (!is_retriable(answer.error)) return die(world, c, answer.error, std::string(error_text(answer.error)));
+  if (is_fatal(answer.error)) return die(world, c, answer.error, std::string(error_text(answer.error)));
   remember_error(world, c, answer.error, std::string(error_text(answer.error)));
   c.find_not_before = world.now() + backoff(c, ++c.find_failures);
   client::want_metadata(c.net);
@@ -220,7 +269,7 @@ void on_joined(World& world, Consumer& c, const msg::JoinAnswer& answer) {
     if (coordinator_error(answer.error)) return lose_coordinator(world, c);
     if (answer.error == ErrorCode::UNKNOWN_MEMBER_ID || answer.error == ErrorCode::ILLEGAL_GENERATION)
       return forget_membership(world, c, answer.error == ErrorCode::UNKNOWN_MEMBER_ID);
-    if (answer.error == ErrorCode::COORDINATOR_LOAD_IN_PROGRESS || answer.error == ErrorCode::REBALANCE_IN_PROGRESS)
+    if (!is_fatal(answer.error))
       return join_again(world, c, backoff(c));
     return die(world, c, answer.error, std::string(error_text(answer.error)));
   }
@@ -233,6 +282,7 @@ void on_joined(World& world, Consumer& c, const msg::JoinAnswer& answer) {
   request.group = c.group;
   request.member = c.member;
   request.generation = c.generation;
+  request.instance = c.settings.instance;
   if (c.member == c.leader) request.assignments = share_out(c, answer);
   client::request(world, c.net, c.coordinator, ClientAsk::sync, std::move(request),
                   std::max(c.settings.request_timeout, c.settings.max_poll_interval + kJoinSlack));
@@ -245,6 +295,7 @@ void on_synced(World& world, Consumer& c, const msg::SyncAnswer& answer) {
     if (coordinator_error(answer.error)) return lose_coordinator(world, c);
     if (answer.error == ErrorCode::UNKNOWN_MEMBER_ID || answer.error == ErrorCode::ILLEGAL_GENERATION)
       return forget_membership(world, c, answer.error == ErrorCode::UNKNOWN_MEMBER_ID);
+    if (fenced_as_static(c, answer.error)) return die(world, c, answer.error, std::string(error_text(answer.error)));
     return join_again(world, c, answer.error == ErrorCode::REBALANCE_IN_PROGRESS ? Duration{} : backoff(c));
   }
   c.phase = ConsumerPhase::stable;
@@ -252,16 +303,8 @@ void on_synced(World& world, Consumer& c, const msg::SyncAnswer& answer) {
   c.next_heartbeat = world.now() + c.settings.heartbeat_interval;
   c.heartbeat_answered = world.now();
   c.next_commit = world.now() + c.settings.commit_interval;
-  // What is taken away was read on while the group rebalanced: its new owner is to begin where this one ended.
-  const bool revokes = std::any_of(c.assigned.begin(), c.assigned.end(), [&](const ConsumedPartition& p) {
-    return std::find(answer.partitions.begin(), answer.partitions.end(), p.tp) == answer.partitions.end();
-  });
-  if (revokes) commit(world, c);
-  take_share(c, answer.partitions);
-  // Cooperative: its partitions are free only now, so the group must share out once more.
-  if (revokes) c.rejoin = true;
-  metadata_changed(c);
-  report_share(world, c);
+  if (c.loop.active) c.loop.target = answer.partitions;
+  else complete_rebalance(world, c, answer.partitions);
 }
 
 void on_heartbeat(World& world, Consumer& c, ErrorCode error) {
@@ -274,6 +317,8 @@ void on_heartbeat(World& world, Consumer& c, ErrorCode error) {
   if (error == ErrorCode::REBALANCE_IN_PROGRESS) {
     c.heartbeat_answered = world.now();
     c.rejoin = true;
+  } else if (fenced_as_static(c, error)) {
+    die(world, c, error, std::string(error_text(error)));
   } else if (coordinator_error(error)) {
     lose_coordinator(world, c);
   } else if (error == ErrorCode::UNKNOWN_MEMBER_ID || error == ErrorCode::ILLEGAL_GENERATION) {
@@ -283,14 +328,18 @@ void on_heartbeat(World& world, Consumer& c, ErrorCode error) {
 
 void on_committed(World& world, Consumer& c, ErrorCode error) {
   if (error == ErrorCode::NONE)
-    for (const auto& [tp, offset] : c.committing)
+    for (const auto& [tp, offset] : c.committing) {
       if (ConsumedPartition* p = assigned(c, tp)) p->committed = offset;
+      group_progress(world, c).partitions[tp].reach(offset);
+    }
   c.committing.clear();
+  on_sync_commit(world, c, error);
+  if (fenced_as_static(c, error)) return die(world, c, error, std::string(error_text(error)));
   if (error != ErrorCode::NONE) {
     remember_error(world, c, error, std::string(error_text(error)));
     c.next_commit = world.now() + backoff(c);
     if (coordinator_error(error)) lose_coordinator(world, c);
-    if (c.phase == ConsumerPhase::stable && error == ErrorCode::REBALANCE_IN_PROGRESS) c.rejoin = true;
+    if (c.phase == ConsumerPhase::stable && error == ErrorCode::REBALANCE_IN_PROGRESS && !c.settings.consumer_protocol) c.rejoin = true;
     if (c.phase != ConsumerPhase::leaving && (error == ErrorCode::UNKNOWN_MEMBER_ID || error == ErrorCode::ILLEGAL_GENERATION))
       return forget_membership(world, c, error == ErrorCode::UNKNOWN_MEMBER_ID);
   }
@@ -307,9 +356,14 @@ void group_request_lost(World& world, Consumer& c, ClientAsk what) {
       c.find_not_before = world.now() + backoff(c, ++c.find_failures);
       return;
     case ClientAsk::leave:
-      return finish(world, c, "consumer.stopped.coordinator_unreachable"_msg);
+      if (c.phase == ConsumerPhase::leaving) return finish(world, c, "consumer.stopped.coordinator_unreachable"_msg);
+      break;
+    case ClientAsk::consumer_heartbeat:
+      c.next_heartbeat = world.now();
+      break;
     case ClientAsk::commit:
       c.committing.clear();
+      on_sync_commit(world, c, ErrorCode::NETWORK_EXCEPTION);
       c.next_commit = world.now() + backoff(c);
       break;
     default:
@@ -336,7 +390,7 @@ Time next_group_step(const World& world, const Consumer& c) {
   if (c.phase == ConsumerPhase::unjoined) at(c.join_not_before);
   if (c.phase != ConsumerPhase::stable) return when;
   at(c.next_heartbeat);
-  at(c.heartbeat_answered + c.settings.session_timeout);
+  if (!c.settings.consumer_protocol) at(c.heartbeat_answered + c.settings.session_timeout);
   if (c.settings.auto_commit) at(c.next_commit);
   return when;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "core/cluster/clients/consumer.h"
 #include "core/cluster/world/world.h"
@@ -18,6 +19,8 @@ void finish(World& world, Consumer& c, TextId because);
 Duration backoff(const Consumer& c, std::int32_t attempt = 1);
 /// Errors that say that leaders are elsewhere.
 bool stale_metadata(ErrorCode error);
+/// Errors of a coordinator that only another configuration can fix. The consumer stops on these, and retries all others.
+bool is_fatal(ErrorCode error);
 
 // --- consumer_group.cpp ---
 /// What is due towards the group: find the coordinator, join, heartbeats, commits, leaving.
@@ -35,6 +38,30 @@ void lose_coordinator(World& world, Consumer& c);
 Time next_group_step(const World& world, const Consumer& c);
 
 void find_coordinator(World& world, Consumer& c);
+/// Commits the positions that changed. Returns false if there are none.
+bool commit(World& world, Consumer& c);
+void auto_commit_step(World& world, Consumer& c);
+void join_again(World& world, Consumer& c, Duration after = {});
+void forget_membership(World& world, Consumer& c, bool member_too);
+/// Returns false for a static member of a classic group, which sends nothing.
+bool send_leave(World& world, Consumer& c);
+bool revokes_any(const Consumer& c, const std::vector<TopicPartition>& assignment);
+bool take_share(Consumer& c, std::vector<TopicPartition> share);
+void report_share(World& world, const Consumer& c);
+
+// --- consumer_heartbeat.cpp: group.protocol=consumer ---
+void consumer_protocol_step(World& world, Consumer& c);
+void send_consumer_heartbeat(World& world, Consumer& c, ClientAsk what, std::int32_t epoch);
+void on_consumer_heartbeat(World& world, Consumer& c, const msg::ConsumerHeartbeatAnswer& answer);
+
+// --- consumer_poll.cpp ---
+/// Runs the application, and calls group_step and fetch_step as its calls of poll() do.
+void poll_loop_step(World& world, Consumer& c);
+Time next_poll_loop_step(const World& world, const Consumer& c);
+/// Any commit has ended. NETWORK_EXCEPTION means that its response was lost.
+void on_sync_commit(World& world, Consumer& c, ErrorCode error);
+/// Abandons the records of the last poll() that are not processed yet, and seeks back to them.
+void return_batch(Consumer& c);
 
 // --- consumer_share.cpp: what a member of a share group does instead of the two others ---
 void share_step(World& world, Consumer& c);

@@ -195,7 +195,7 @@ void on_share_heartbeat(World& world, Consumer& c, const msg::ShareHeartbeatAnsw
   if (answer.error == ErrorCode::UNKNOWN_MEMBER_ID || answer.error == ErrorCode::FENCED_MEMBER_EPOCH) {
     c.reading.epoch = 0;
     c.assigned.clear();
-  } else if (!is_retriable(answer.error)) {
+  } else if (is_fatal(answer.error)) {
     die(world, c, answer.error, answer.text);
   }
 }

@@ -103,6 +103,19 @@ std::vector<GroupRecord> last_records(const World& world, const Group& group) {
   return out;
 }
 
+void report_expired(World& world, const Broker& broker, const std::string& group, EventSeq cause, std::size_t partitions) {
+  Event e;
+  e.kind = EventKind::offsets_expired;
+  e.tone = EventTone::notice;
+  e.broker = broker.id;
+  e.count = static_cast<std::int64_t>(partitions);
+  e.cause = cause;
+  e.title = "group.offsets_expired"_msg;
+  e.because = "group.offsets_expired.retention"_msg;
+  e.args = {group, std::to_string(partitions), std::to_string(broker.config.offsets_retention.ms() / 60000)};
+  report(world, std::move(e));
+}
+
 }  // namespace
 
 void commit(World& world, Broker& broker, const CommitRequest& request, const Asker& asker, WriteReply told) {
@@ -237,10 +250,15 @@ void on_expire_timer(World& world, Broker& broker) {
         over.push_back(tp);
     }
     const bool all = over.size() == group->offsets.size() && !has_undecided(s, *group) && is_empty(*group) && group->pending.empty();
+    const std::size_t had = group->offsets.size();
+    const EventSeq cause = group->event;
     if (all)
       delete_group(world, broker, id, 0);
     else if (!over.empty())
       delete_offsets(world, broker, *group, over, std::nullopt, {});
+    // The offsets stay if their tombstones cannot be written.
+    const Group* left = find_group(broker, id);
+    if (!over.empty() && (left == nullptr || left->offsets.size() < had)) report_expired(world, broker, id, cause, over.size());
   }
 }
 

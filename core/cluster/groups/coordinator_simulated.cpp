@@ -2,6 +2,7 @@
 // become theirs. So one group may have both.
 #include <algorithm>
 
+#include "core/cluster/groups/coordinator_consumer.h"
 #include "core/cluster/groups/coordinator_parts.h"
 #include "core/cluster/groups/coordinator_share.h"
 #include "core/cluster/model/consumer_protocol.h"
@@ -38,6 +39,8 @@ void on_join(World& world, Broker& broker, const Asker& asker, const msg::JoinGr
   out.member = in.member;
   out.client = in.client;
   out.host = kHost;
+  out.instance = in.instance;
+  out.can_skip = in.instance.has_value();
   out.session_timeout = in.session_timeout;
   out.rebalance_timeout = in.rebalance_timeout;
   out.protocol_type = kConsumerProtocol;
@@ -52,6 +55,7 @@ void on_sync(World& world, Broker& broker, const Asker& asker, const msg::SyncGr
   out.group = in.group;
   out.member = in.member;
   out.generation = in.generation;
+  out.instance = in.instance;
   for (const msg::MemberAssignment& a : in.assignments)
     out.shares[a.member] = consumer_protocol::encode_assignment(consumer_protocol::named(world.meta, a.partitions));
   sync(world, broker, out, asker);
@@ -62,11 +66,26 @@ void on_commit(World& world, Broker& broker, const Asker& asker, const msg::Offs
   out.group = in.group;
   out.member = in.member;
   out.generation = in.generation;
+  out.instance = in.instance;
   for (const msg::ReadUpTo& at : in.offsets) {
     out.offsets[at.tp].offset = at.offset;
     out.offsets[at.tp].leader_epoch = at.epoch.v;
   }
   commit(world, broker, out, asker, {});
+}
+
+void on_consumer_beat(World& world, Broker& broker, const Asker& asker, const msg::ConsumerHeartbeat& in) {
+  ConsumerBeat out;
+  out.group = in.group;
+  out.member = in.member;
+  out.client = world.consumers.at(static_cast<std::size_t>(asker.from.id)).name;
+  out.host = kHost;
+  out.epoch = in.epoch;
+  out.instance = in.instance;
+  out.rebalance_timeout = in.rebalance_timeout;
+  out.topics = in.topics;
+  out.owned = in.owned;
+  consumer_heartbeat(world, broker, out, asker);
 }
 
 void on_fetch(World& world, Broker& broker, const msg::Message& m, const msg::OffsetFetch& in) {
@@ -108,7 +127,7 @@ void on_message(World& world, Broker& broker, const msg::Message& m) {
   if (const auto* q = get_if<msg::JoinGroup>(&m.body)) return on_join(world, broker, asker, *q);
   if (const auto* q = get_if<msg::SyncGroup>(&m.body)) return on_sync(world, broker, asker, *q);
   if (const auto* q = get_if<msg::GroupHeartbeat>(&m.body))
-    return answer(world, m, msg::GroupHeartbeatAnswer{heartbeat(world, broker, q->group, q->member, std::nullopt, q->generation)});
+    return answer(world, m, msg::GroupHeartbeatAnswer{heartbeat(world, broker, q->group, q->member, q->instance, q->generation)});
   if (const auto* q = get_if<msg::LeaveGroup>(&m.body)) {
     std::vector<Leaver> leavers{{q->member, std::nullopt, ErrorCode::NONE}};
     const ErrorCode error = leave(world, broker, q->group, leavers);
@@ -116,6 +135,7 @@ void on_message(World& world, Broker& broker, const msg::Message& m) {
   }
   if (const auto* q = get_if<msg::ShareHeartbeat>(&m.body))
     return share_heartbeat(world, broker, {q->group, q->member, q->client, "/127.0.0.1", 0, q->epoch, std::nullopt, q->topics}, asker);
+  if (const auto* q = get_if<msg::ConsumerHeartbeat>(&m.body)) return on_consumer_beat(world, broker, asker, *q);
   if (const auto* q = get_if<msg::OffsetCommit>(&m.body)) return on_commit(world, broker, asker, *q);
   if (const auto* q = get_if<msg::OffsetFetch>(&m.body)) return on_fetch(world, broker, m, *q);
 }

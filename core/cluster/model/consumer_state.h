@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -10,6 +11,7 @@
 #include "core/api/command.h"
 #include "core/base/text.h"
 #include "core/base/types.h"
+#include "core/cluster/model/group_progress.h"
 #include "core/cluster/model/network_state.h"
 #include "core/cluster/settings/client_settings.h"
 
@@ -27,6 +29,8 @@ struct ConsumedPartition {
   Time not_before{INT64_MIN / 2};  // of the next fetch or offset query (retry.backoff.ms)
   BrokerId preferred_replica{-1};  // KIP-392: read from there; -1: the leader
   Time preferred_until;
+  std::vector<RecordRun> fetched;  // Records from the position on that poll() has not returned yet.
+  EventSeq blocked_by{0};          // Set while the record at the position is a poison record that keeps failing.
   std::int64_t lag() const { return position.v >= 0 && high_watermark.v > position.v ? high_watermark - position : 0; }
 };
 
@@ -58,6 +62,36 @@ struct ShareReading {
   std::map<TopicPartition, std::vector<share::Answers>> answers;  // not sent yet
   std::int64_t accepted = 0, released = 0, rejected = 0;
   std::int32_t epoch = 0;              // of the member; 0: not joined
+};
+
+/// The application thread of a member of a consumer group: it calls poll(), processes the records, and calls poll() again.
+struct PollLoop {
+  enum class Step : std::uint8_t { polling, committing_before, processing, committing_after };
+
+  /// False for a consumer that has none of the loop's settings. It processes records in the moment that they arrive.
+  bool active = false;
+  Step step = Step::polling;
+  /// The records of the last poll() that are not processed yet.
+  std::vector<RecordRun> batch;
+  std::int64_t batch_records = 0;
+  Time polled_at, record_started_at;
+  /// poll() drains this partition before it turns to the next.
+  TopicPartition draining;
+  /// The state of a synchronous commit.
+  bool commit_sent = false;
+  Time commit_deadline = kNever;
+  /// An assignment that takes effect in the next poll().
+  std::optional<std::vector<TopicPartition>> target;
+  /// KIP-848: the offsets of the partitions that the target revokes have been sent to the coordinator.
+  bool revocation_committed = false;
+  /// KIP-848: members choose their own ids. This counts them, across restarts.
+  std::int32_t member_ids = 0;
+  /// The member exceeded max.poll.interval.ms and has not called poll() since.
+  bool overran = false;
+  /// The command that last set the loop's settings, and the newest overrun unless another error has followed it.
+  EventSeq settings_event{0}, overrun_event{0};
+
+  bool in_poll() const { return step == Step::polling; }
 };
 
 struct Consumer {
@@ -93,6 +127,10 @@ struct Consumer {
   EventSeq event{0};                   // what a person (or a real client) did to it last: cause of what it does
   Time wake = kNever;                  // the timer that counts
   ShareReading reading;                // of a share consumer
+  PollLoop loop;
+  /// A group's progress outlives its members and its coordinator. The first consumer that joined the group keeps it, across restarts.
+  std::map<std::string, GroupProgress> kept_progress;
+  ConsumerIndex progress_keeper{-1};
 
   std::int64_t lag() const;
   ConsumerState state() const;

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -160,6 +161,7 @@ struct JoinGroup {
   Duration session_timeout = secs(45), rebalance_timeout = secs(300);
   std::vector<std::string> assignors;  // in order of preference
   MemberSubscription subscription;
+  std::optional<std::string> instance;  // group.instance.id
 };
 struct JoinAnswer {
   ErrorCode error = ErrorCode::NONE;
@@ -175,6 +177,7 @@ struct SyncGroup {
   std::string group, member;
   std::int32_t generation = -1;
   std::vector<MemberAssignment> assignments;  // from the leader only
+  std::optional<std::string> instance;  // group.instance.id
 };
 struct SyncAnswer {
   ErrorCode error = ErrorCode::NONE;
@@ -183,6 +186,7 @@ struct SyncAnswer {
 struct GroupHeartbeat {
   std::string group, member;
   std::int32_t generation = -1;
+  std::optional<std::string> instance;  // group.instance.id
 };
 struct GroupHeartbeatAnswer {
   ErrorCode error = ErrorCode::NONE;
@@ -203,6 +207,7 @@ struct OffsetCommit {
   std::string group, member;
   std::int32_t generation = -1;
   std::vector<ReadUpTo> offsets;
+  std::optional<std::string> instance;  // group.instance.id
 };
 struct OffsetCommitAnswer {
   ErrorCode error = ErrorCode::NONE;
@@ -214,6 +219,23 @@ struct OffsetFetch {
 struct OffsetFetchAnswer {
   ErrorCode error = ErrorCode::NONE;
   std::vector<ReadUpTo> offsets;  // -1: none committed
+};
+
+/// ConsumerGroupHeartbeat (KIP-848). A simulated member sends every field each time.
+struct ConsumerHeartbeat {
+  std::string group, member;
+  std::int32_t epoch = 0;  // 0 joins, -1 leaves, and -2 leaves temporarily.
+  std::optional<std::string> instance;
+  Duration rebalance_timeout;
+  std::vector<std::string> topics;
+  std::vector<TopicPartition> owned;
+};
+struct ConsumerHeartbeatAnswer {
+  ErrorCode error = ErrorCode::NONE;
+  std::string text;
+  std::int32_t epoch = 0;
+  Duration interval;
+  std::optional<std::vector<TopicPartition>> assignment;
 };
 
 /// What a real client asked, on its way to a broker or from there to the controller, and the answer (core/cluster/wire).
@@ -372,7 +394,7 @@ struct Bodies
             AddToTransaction, AddedToTransaction, QuorumFetch, QuorumFetchAnswer, FetchSnapshot, FetchSnapshotAnswer, JoinVoters, Vote, VoteAnswer, BeginQuorumEpoch,
             EndQuorumEpoch, NotController, EndSession, Watched, ClaimController, ClaimAnswer, Decided, DecidedAnswer,
             ControlledShutdown, ControlledShutdownAnswer, Transact, Transacted, ShareHeartbeat, ShareHeartbeatAnswer, ShareFetch,
-            ShareFetchAnswer, share::Ask, share::Told, Disconnected> {};
+            ShareFetchAnswer, share::Ask, share::Told, Disconnected, ConsumerHeartbeat, ConsumerHeartbeatAnswer> {};
 using Body = Choice<Bodies>;
 
 /// A message on its way. `corr` ties an answer to its request; the sender of the request chose it.

@@ -16,7 +16,8 @@ enum class ClientAsk : std::uint8_t {
   connect, metadata, init_producer_id, produce, fetch, list_offsets,
   find_coordinator, join, sync, heartbeat, leave, commit, offset_fetch, epoch_end,
   transact,
-  share_heartbeat, share_fetch
+  share_heartbeat, share_fetch,
+  consumer_heartbeat
 };
 
 /// A request whose answer has not come.

@@ -64,13 +64,28 @@ Status check_idempotence(ProducerSettings& s, const Preset& preset, const cmd::S
 // ShareConsumerConfig: what the group's own settings say, a member cannot.
 Status check_share(const ConsumerSettings& s, const Preset& preset, const cmd::Settings& given) {
   if (!s.share) {
-    for (const char* key : {"acknowledge", "max.poll.records", "share.acquire.mode", "work.ms"})
+    for (const char* key : {"acknowledge", "share.acquire.mode"})
       if (given.contains(key)) return refused(Text::of("share.error.setting_requires_share"_msg, key));
     return Done{};
   }
   if (!preset.has(Rule::share_groups)) return refused(Text::of("share.error.unsupported_version"_msg, preset.name));
-  for (const char* key : {"auto.offset.reset", "enable.auto.commit", "isolation.level", "partition.assignment.strategy", "session.timeout.ms", "heartbeat.interval.ms"})
+  for (const char* key : {"auto.offset.reset", "enable.auto.commit", "isolation.level", "partition.assignment.strategy", "session.timeout.ms", "heartbeat.interval.ms",
+                          "group.protocol", "group.instance.id", "commit", "poison", "on.poison"})
     if (given.contains(key)) return refused(fmt::format("{} cannot be set when using a share group.", key));
+  return Done{};
+}
+
+Status check_membership(ConsumerSettings& s, const Preset& preset, const cmd::Settings& given) {
+  if (s.instance && !preset.has(Rule::static_members)) return refused(Text::of("consumer.error.needs_newer_kafka"_msg, "group.instance.id", "2.3", preset.name));
+  if (s.consumer_protocol) {
+    // KIP-848 became generally available in Kafka 4.0, the release that this rule marks.
+    if (!preset.has(Rule::knows_elr)) return refused(Text::of("consumer.error.needs_newer_kafka"_msg, "group.protocol=consumer", "4.0", preset.name));
+    for (const char* key : kClassicOnlySettings)
+      if (given.contains(key)) return refused(fmt::format("{} cannot be set when group.protocol=CONSUMER", key));
+  }
+  if (s.commit == CommitMode::automatic) return Done{};
+  if (s.auto_commit && given.contains("enable.auto.commit")) return refused(Text::of("consumer.error.commit_with_auto_commit"_msg, given.at("commit")));
+  s.auto_commit = false;
   return Done{};
 }
 
@@ -143,9 +158,15 @@ Result<ConsumerSettings> read_consumer_settings(const Preset& preset, const cmd:
   ConsumerSettings s = default_consumer_settings(preset);
   if (Status status = read_all(s, kConsumers, given); !status) return status.error();
   if (Status status = check_share(s, preset, given); !status) return status.error();
+  if (Status status = check_membership(s, preset, given); !status) return status.error();
   if (s.heartbeat_interval >= s.session_timeout) return refused("Heartbeat must be set lower than the session timeout");
   s.retry_backoff_max = std::max(s.retry_backoff_max, s.retry_backoff);
   return s;
+}
+
+bool needs_poll_loop(const cmd::Settings& given) {
+  constexpr const char* kKeys[] = {"commit", "group.instance.id", "group.protocol", "max.poll.records", "on.poison", "poison", "work.ms"};
+  return std::any_of(std::begin(kKeys), std::end(kKeys), [&](const char* key) { return given.contains(key); });
 }
 
 void seed_keys(ProducerSettings& settings, std::uint64_t cluster_seed, ProducerIndex producer) {

@@ -49,6 +49,9 @@ struct ProducerSettings {
   std::string acks_shown() const { return acks == -1 ? "all" : std::to_string(acks); }
 };
 
+/// When a consumer commits: as enable.auto.commit says, or synchronously before or after it processes each poll's records.
+enum class CommitMode : std::uint8_t { automatic, before, after };
+
 struct ConsumerSettings {
   std::string offset_reset;                    // auto.offset.reset: earliest | latest | none
   std::vector<std::string> assignors;          // partition.assignment.strategy
@@ -73,6 +76,12 @@ struct ConsumerSettings {
   bool share = false;                          // share: a member of a share group (KafkaShareConsumer)
   Duration work;                               // work.ms: how long its program works on each record
   std::string answer;                          // acknowledge: accept | release | reject, what a share consumer says of each record
+  bool consumer_protocol = false;              // group.protocol=consumer (KIP-848)
+  std::optional<std::string> instance;         // group.instance.id
+  CommitMode commit = CommitMode::automatic;   // commit
+  std::string poison_partition;                // poison: "TOPIC-N", or empty
+  Offset poison_offset;
+  bool skip_poison = false;                    // on.poison=skip
 };
 
 /// What each setting is without being told.
@@ -85,6 +94,10 @@ Result<ProducerSettings> read_producer_settings(const Preset& preset, const cmd:
 /// Random keys come from the cluster's seed, and differ from producer to producer.
 void seed_keys(ProducerSettings& settings, std::uint64_t cluster_seed, ProducerIndex producer);
 Result<ConsumerSettings> read_consumer_settings(const Preset& preset, const cmd::Settings& given);
+/// Whether the settings ask for the poll loop. max.poll.interval.ms alone does not, because without work.ms it is never exceeded.
+bool needs_poll_loop(const cmd::Settings& given);
+/// The settings that Kafka's consumer refuses with group.protocol=consumer, because the broker decides them.
+inline constexpr const char* kClassicOnlySettings[] = {"heartbeat.interval.ms", "partition.assignment.strategy", "session.timeout.ms"};
 /// What partition.assignment.strategy may name.
 bool is_known_assignor(std::string_view name);
 

@@ -133,6 +133,33 @@ Status read_assignors(C& s, const ConfigDef& def, const std::string& value) {
   return Done{};
 }
 
+Status read_commit_mode(C& s, const ConfigDef& def, const std::string& value) {
+  const std::string text = trimmed(value);
+  if (Status fine = check_config_value(def, text); !fine) return fine;
+  s.commit = text == "before" ? CommitMode::before : text == "after" ? CommitMode::after : CommitMode::automatic;
+  return Done{};
+}
+
+Status read_instance_id(C& s, const ConfigDef& def, const std::string& value) {
+  // Kafka applies the rules of topic names to instance ids.
+  if (!check_topic_name(value)) return invalid_config_value(def.name, value, "Value must be 1 to 249 ASCII letters, digits, '.', '_' or '-'");
+  s.instance = value;
+  return Done{};
+}
+
+Status read_poison(C& s, const ConfigDef& def, const std::string& value) {
+  if (value == "none") return Done{};
+  const Error malformed = invalid_config_value(def.name, value, "Value must be none or TOPIC-N:OFFSET, as in orders-0:42");
+  const std::size_t colon = value.rfind(':'), dash = value.rfind('-', colon);
+  if (colon == std::string::npos || dash == std::string::npos || dash == 0) return malformed;
+  const Result<std::int64_t> partition = read_config_number(def.name, value.substr(dash + 1, colon - dash - 1), T::int32);
+  const Result<std::int64_t> offset = read_config_number(def.name, value.substr(colon + 1), T::int64);
+  if (!partition || !offset || offset.value() < 0) return malformed;
+  s.poison_partition = fmt::format("{}-{}", value.substr(0, dash), partition.value());
+  s.poison_offset = Offset{offset.value()};
+  return Done{};
+}
+
 constexpr ConfigDef kProducerConfigs[] = {
     {.name = "acks", .type = T::text, .standard = "all", .choices = "all, -1, 0, 1",
      .about = "The acknowledgments that a write requires: none (0), the leader (1), or all in-sync replicas (all).", .before = {{"1", {3, 0}}},
@@ -198,6 +225,9 @@ constexpr ConfigDef kConsumerConfigs[] = {
     {.name = "client.rack", .type = T::text, .standard = "", .about = "The consumer's rack. The consumer fetches from a replica in that rack if the "
                                                                       "broker allows it.",
      .write_consumer = read_rack},
+    {.name = "commit", .type = T::text, .standard = "auto", .choices = "auto, before, after",
+     .about = "When offsets are committed: as enable.auto.commit says (auto), or synchronously before or after each poll's records are processed.",
+     .write_consumer = read_commit_mode},
     {.name = "enable.auto.commit", .type = T::boolean, .standard = "true", .about = "Whether offsets are committed periodically.",
      .write_consumer = into<&C::auto_commit>},
     {.name = "fetch.max.wait.ms", .type = T::int32, .standard = "500", .min = 0, .about = "How long a broker holds a fetch request that has less than fetch.min.bytes of data.",
@@ -205,6 +235,11 @@ constexpr ConfigDef kConsumerConfigs[] = {
     {.name = "fetch.min.bytes", .type = T::int32, .standard = "1", .min = 0, .about = "The minimum amount of data for a fetch response. With less, the broker waits up "
                                                                                       "to fetch.max.wait.ms.",
      .write_consumer = into<&C::fetch_min_bytes>},
+    {.name = "group.instance.id", .type = T::text,
+     .about = "Makes the consumer a static member, which keeps its partitions if it restarts within the session timeout.", .write_consumer = read_instance_id},
+    {.name = "group.protocol", .type = T::text, .standard = "classic", .choices = "classic, consumer",
+     .about = "The rebalance protocol: classic, or consumer (KIP-848), in which the coordinator assigns the partitions.",
+     .write_consumer = into<&C::consumer_protocol>},
     {.name = "heartbeat.interval.ms", .type = T::int32, .standard = "3000", .min = 1, .about = "How often the consumer sends a heartbeat to the group coordinator.",
      .write_consumer = into<&C::heartbeat_interval>},
     {.name = "isolation.level", .type = T::text, .standard = "read_uncommitted", .choices = "read_committed, read_uncommitted",
@@ -214,14 +249,18 @@ constexpr ConfigDef kConsumerConfigs[] = {
     {.name = "max.poll.interval.ms", .type = T::int32, .standard = "300000", .min = 1,
      .about = "The maximum time between polls before the consumer is considered failed. It is also the rebalance timeout.",
      .write_consumer = into<&C::max_poll_interval>},
-    {.name = "max.poll.records", .type = T::int32, .standard = "500", .min = 1, .about = "The maximum number of records that a share consumer takes per poll.",
+    {.name = "max.poll.records", .type = T::int32, .standard = "500", .min = 1, .about = "The maximum number of records that one poll returns.",
      .other = "1", .write_consumer = into<&C::max_poll_records>},
     {.name = "metadata.max.age.ms", .type = T::int64, .standard = "300000", .min = 0,
      .about = "The time after which metadata is refreshed, even if nothing has changed.", .write_consumer = into<&C::metadata_max_age>},
+    {.name = "on.poison", .type = T::text, .standard = "retry", .choices = "retry, skip",
+     .about = "What the consumer does when the poison record fails: retry it, which blocks its partition, or skip it.", .write_consumer = into<&C::skip_poison>},
     {.name = "partition.assignment.strategy", .type = T::text, .standard = "range,cooperative-sticky",
      .about = "The partition assignors that the consumer supports, in order of preference: range, roundrobin, "
               "cooperative-sticky.", .before = {{"range", {3, 0}}},
      .write_consumer = read_assignors},
+    {.name = "poison", .type = T::text, .standard = "none", .about = "A record that the consumer always fails to process: TOPIC-N:OFFSET, or none.",
+     .write_consumer = read_poison},
     {.name = "request.timeout.ms", .type = T::int32, .standard = "30000", .min = 0, .about = "How long the client waits for a response.",
      .before = {{"40000", {0, 10}}, {"305000", {2, 0}}}, .write_consumer = into<&C::request_timeout>},
     {.name = "retry.backoff.max.ms", .type = T::int64, .standard = "1000", .min = 0, .about = "The maximum backoff before a retry.",
@@ -234,7 +273,7 @@ constexpr ConfigDef kConsumerConfigs[] = {
     {.name = "share", .type = T::boolean, .standard = "false", .about = "Whether the consumer joins a share group.", .write_consumer = into<&C::share>},
     {.name = "share.acquire.mode", .type = T::text, .standard = "batch_optimized", .choices = "batch_optimized, record_limit",
      .about = "Whether a share consumer acquires whole batches, or at most max.poll.records records.", .write_consumer = into<&C::record_limit>},
-    {.name = "work.ms", .type = T::int64, .standard = "0", .min = 0, .about = "How long a share consumer takes to process each record.", .other = "1000",
+    {.name = "work.ms", .type = T::int64, .standard = "0", .min = 0, .about = "How long the consumer takes to process each record.", .other = "1000",
      .write_consumer = into<&C::work>},
 };
 

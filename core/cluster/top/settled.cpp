@@ -52,6 +52,16 @@ bool partition_settled(const World& world, Slot slot, const Partition& p, Time b
   return s.adding.empty() && s.removing.empty();
 }
 
+// With KIP-848, a member is stable while partitions are still on their way to it or from it.
+bool awaits_reconciliation(const World& world, const Consumer& c) {
+  const Broker* broker = c.settings.consumer_protocol ? world.broker(c.coordinator) : nullptr;
+  if (broker == nullptr || !broker->working()) return false;
+  const auto group = broker->groups.groups.find(c.group);
+  if (group == broker->groups.groups.end()) return false;
+  const coordinator::GroupState state = coordinator::state_of(group->second);
+  return c.loop.target || state == coordinator::GroupState::assigning || state == coordinator::GroupState::reconciling;
+}
+
 }  // namespace
 
 bool is_settled(const World& world, Time busy_after) {
@@ -77,8 +87,9 @@ bool is_settled(const World& world, Time busy_after) {
     const Partition& p = world.meta.partitions()[i];
     if (!p.deleted && !partition_settled(world, Slot{static_cast<std::int32_t>(i)}, p, busy_after)) return false;
   }
+  // A consumer that is processing records joins when it is done, which may take any time.
   for (const Consumer& c : world.consumers)
-    if (c.running && c.state() == ConsumerState::joining) return false;
+    if (c.running && c.loop.in_poll() && (c.state() == ConsumerState::joining || awaits_reconciliation(world, c))) return false;
   return true;
 }
 

@@ -50,8 +50,12 @@ std::set<std::string> group_ids(const World& world) {
   return ids;
 }
 
-/// "127.0.0.1:9092": the address of a broker's listener as the window opens it.
-std::string address_of(const World& world, BrokerId id) { return fmt::format("127.0.0.1:{}", 9092 + world.place_of(id)); }
+/// "127.0.0.1:9092": the address of a broker's listener as clients are told it, or else as the window would open it.
+std::string address_of(const World& world, BrokerId id) {
+  const auto found = world.external.endpoints.find(id);
+  if (found != world.external.endpoints.end()) return fmt::format("{}:{}", found->second.host, found->second.port);
+  return fmt::format("127.0.0.1:{}", 9092 + world.place_of(id));
+}
 
 /// The high watermark that the leader tells; nothing where nobody can be asked.
 std::optional<Offset> log_end(const World& world, TopicPartition tp) {

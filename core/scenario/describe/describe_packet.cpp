@@ -228,6 +228,17 @@ class Body {
     for (const auto& [tp, error] : b.parts) out += fmt::format("\n  {}{}", name(tp), error_field(error));
     return out;
   }
+  std::string operator()(const msg::ConsumerHeartbeat& b) const {
+    std::string out = fmt::format("ConsumerGroupHeartbeat of group {}, member epoch {}", printable(b.group), b.epoch);
+    for (TopicPartition tp : b.owned) out += "\n  " + name(tp);
+    return out;
+  }
+  std::string operator()(const msg::ConsumerHeartbeatAnswer& b) const {
+    std::string out = english("console.packet.consumer_heartbeat_response"_msg, b.epoch, error_field(b.error));
+    if (b.assignment)
+      for (TopicPartition tp : *b.assignment) out += "\n  " + name(tp);
+    return out;
+  }
   std::string operator()(const msg::ShareHeartbeat& b) const {
     return fmt::format("ShareGroupHeartbeat of group {}, member epoch {}", printable(b.group), b.epoch);
   }

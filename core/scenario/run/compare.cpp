@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -84,23 +85,25 @@ void replicate(Command& command, const std::string& value) {
 }
 
 struct Combination {
-  OtherSettings settings;
+  OtherSettings settings, consumers;
   std::string replication;  // empty: as it is
 };
 
 struct Ran {
   Fared fared;
+  GroupsFared groups;
   Text refused;
-  bool has_cluster = false;
+  bool has_cluster = false, uses_poll_loop = false;
 };
 
 /// Time goes by in small steps, to see when nothing can be written.
-Answer advance(Session& session, const cmd::Advance& command, Duration& no_writes) {
+Answer advance(Session& session, const cmd::Advance& command, Duration& no_writes, Duration& stopped) {
   Answer answer;
   for (Duration left = command.span; left.us > 0 && answer.ok; left = left - kLook) {
     const Duration span = std::min(left, kLook);
     answer = session.execute(Command(cmd::Advance{span}));
     if (!all_take_writes(session.cluster().world())) no_writes = no_writes + span;
+    stopped = stopped + span * stopped_partitions(session.cluster().world());
   }
   return answer;
 }
@@ -108,17 +111,18 @@ Answer advance(Session& session, const cmd::Advance& command, Duration& no_write
 Ran run(const Scenario& scenario, const Combination& how, std::uint64_t seed, Comparison::Produce produce) {
   Ran out;
   Session session;
-  Duration no_writes;
+  Duration no_writes, stopped;
   for (const ScenarioStep& step : scenario.steps)
     for (const Command& given : step.commands) {
       Command command = how.settings.empty() ? given : with_settings(given, how.settings);
       if (!how.replication.empty()) replicate(command, how.replication);
+      for (const auto& [key, value] : how.consumers) vary_consumer(command, key, value);
       if (is_question(command)) continue;
       if (auto* create = get_if<cmd::CreateCluster>(&command)) create->seed += seed;
       const auto* span = get_if<cmd::Advance>(&command);
       std::optional<ProducerIndex> client;
       const bool goes_on = produce == Comparison::Produce::goes_on && holds_alternative<cmd::Produce>(command);
-      const Answer answer = span != nullptr && session.has_cluster() ? advance(session, *span, no_writes)
+      const Answer answer = span != nullptr && session.has_cluster() ? advance(session, *span, no_writes, stopped)
                             : goes_on                                ? session.begin(command, &client)
                                                                      : session.execute(command);
       if (!answer.ok && !step.expected && out.refused.empty())
@@ -126,12 +130,27 @@ Ran run(const Scenario& scenario, const Combination& how, std::uint64_t seed, Co
                                secret_tail(step.text).empty() ? answer.error.text : Text(redact_echoes(answer.error.text.english(), secret_tail(step.text))));
     }
   out.has_cluster = session.has_cluster();
-  if (out.has_cluster) out.fared = fared(session.cluster().world(), no_writes);
+  if (!out.has_cluster) return out;
+  out.fared = fared(session.cluster().world(), no_writes);
+  out.groups = groups_fared(session.cluster().world(), stopped);
+  out.uses_poll_loop = uses_poll_loop(session.cluster().world());
   return out;
+}
+
+/// The value that all of the scenario's consumers start with; nothing where they do not agree.
+std::optional<std::string> consumers_value_now(const Scenario& scenario, const std::string& key) {
+  const char* standard = find_config(consumer_configs(), key)->standard;
+  std::set<std::string> values;
+  for (const ScenarioStep& step : scenario.steps)
+    for (const Command& command : step.commands)
+      if (const auto* c = get_if<cmd::ConsumerStart>(&command))
+        values.insert(c->settings.contains(key) ? c->settings.at(key) : standard == nullptr ? "none" : standard);
+  return values.size() == 1 ? std::optional(*values.begin()) : std::nullopt;
 }
 
 /// What the scenario has for a setting: by its commands, else the default; nothing where they do not agree.
 std::optional<std::string> value_now(const Scenario& scenario, const std::string& name) {
+  if (const auto key = consumer_setting_of(name)) return consumers_value_now(scenario, *key);
   std::optional<std::string> found;
   bool several = false;
   std::string preset = cmd::kNewestPreset;
@@ -170,7 +189,9 @@ Status check_vary(const Vary& vary) {
   const auto refused = [&](const Text& why) { return Error{ErrorCode::INVALID_REQUEST, why}; };
   if (vary.values.empty()) return refused("no value is given");
   for (const std::string& value : vary.values) {
-    if (vary.name != kReplication) {
+    if (const auto key = consumer_setting_of(vary.name)) {
+      if (Status fine = check_consumer_value(*key, value); !fine) return fine;
+    } else if (vary.name != kReplication) {
       if (Status fine = check_settings({{vary.name, value}}); !fine) return fine;
     } else if (value.empty() || value.size() > 3 || value.find_first_not_of("0123456789") != std::string::npos || std::stoul(value) == 0) {
       return refused(fmt::format("{} is not a valid replication factor", value));
@@ -202,7 +223,7 @@ Result<Comparison> Comparison::begin(Scenario scenario, std::vector<Vary> settin
   if (!as_it_is.has_cluster) return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: the scenario does not create a cluster", scenario.name)};
   Comparison out;
   for (const Vary& v : settings) out.now_.push_back(value_now(scenario, v.name));
-  out.table_ = {scenario.name, std::move(settings), seeds, combinations, {}};
+  out.table_ = {{scenario.name, std::move(settings), seeds, combinations, {}}, {}, false};
   out.scenario_ = std::move(scenario);
   out.produce_ = produce;
   return out;
@@ -229,6 +250,7 @@ bool Comparison::step() {
   Combination how;
   for (std::size_t i = 0; i < table_.settings.size(); ++i) {
     if (table_.settings[i].name == kReplication) how.replication = row_->values[i];
+    else if (const auto key = consumer_setting_of(table_.settings[i].name)) how.consumers.emplace_back(*key, row_->values[i]);
     else how.settings.emplace_back(table_.settings[i].name, row_->values[i]);
   }
   const Ran ran = run(scenario_, how, static_cast<std::uint64_t>(seed_), produce_);
@@ -237,9 +259,15 @@ bool Comparison::step() {
     row_->mean.*c.field += ran.fared.*c.field / static_cast<double>(table_.seeds);
     row_->worst.*c.field = std::max(row_->worst.*c.field, ran.fared.*c.field);
   }
+  for (const GroupsFaredColumn& c : kGroupsFaredColumns) {
+    groups_.mean.*c.field += ran.groups.*c.field / static_cast<double>(table_.seeds);
+    groups_.worst.*c.field = std::max(groups_.worst.*c.field, ran.groups.*c.field);
+  }
+  table_.shows_groups = table_.shows_groups || ran.uses_poll_loop || !how.consumers.empty();
   if (++seed_ < table_.seeds) return true;
   seed_ = 0;
   table_.rows.push_back(std::move(*row_));
+  table_.groups.push_back(std::exchange(groups_, {}));
   row_.reset();
   return true;
 }
@@ -259,12 +287,18 @@ std::string show_compared(const CompareTable& compared) {
   std::vector<std::vector<std::string>> rows(1);
   for (const Vary& v : compared.settings) rows[0].push_back(v.name);
   for (const api::FaredColumn* c : columns) rows[0].push_back(render(c->title));
+  const auto group_columns = std::span(kGroupsFaredColumns).first(compared.shows_groups ? kGroupsFaredColumns.size() : 0);
+  for (const GroupsFaredColumn& c : group_columns) rows[0].emplace_back(c.title);
   rows[0].emplace_back("");
   for (const Compared& r : compared.rows) {
     std::vector<std::string> line = r.values;
-    for (const api::FaredColumn* c : columns) {
-      const std::string mean = number(r.mean.*c->field), worst = number(r.worst.*c->field);
+    const auto add = [&](const std::string& mean, const std::string& worst) {
       line.push_back(mean == worst ? mean : fmt::format("{} (worst {})", mean, worst));
+    };
+    for (const api::FaredColumn* c : columns) add(number(r.mean.*c->field), number(r.worst.*c->field));
+    for (const GroupsFaredColumn& c : group_columns) {
+      const CompareTable::Groups& groups = compared.groups[rows.size() - 1];
+      add(number(groups.mean.*c.field), number(groups.worst.*c.field));
     }
     line.push_back(!r.refused.empty() ? "refused: " + r.refused : r.present ? "<- current settings" : "");
     rows.push_back(std::move(line));
@@ -282,6 +316,10 @@ std::string compared_json(const CompareTable& compared) {
     row["present"] = r.present;
     if (!r.refused.empty()) row["refused_line"] = r.refused;
     for (const api::FaredColumn& c : api::kFaredColumns) row["mean"][c.name] = r.mean.*c.field, row["worst"][c.name] = r.worst.*c.field;
+    if (compared.shows_groups) {
+      const CompareTable::Groups& groups = compared.groups[out["rows"].size()];
+      for (const GroupsFaredColumn& c : kGroupsFaredColumns) row["mean"][c.name] = groups.mean.*c.field, row["worst"][c.name] = groups.worst.*c.field;
+    }
     out["rows"].push_back(std::move(row));
   }
   return out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace);

@@ -141,7 +141,9 @@ void say(World& world, const Caller& caller, const coordinator::ConsumerBeatResu
 }  // namespace
 
 void say_beat(World& world, const Broker& broker, const coordinator::Asker& asker, const coordinator::ConsumerBeatResult& result) {
-  // Simulated consumers are members of share groups, or speak the classic protocol.
+  if (!asker.request && !world.consumers.at(static_cast<std::size_t>(asker.from.id)).settings.share)
+    return answer(world, node(broker.id), asker.from, asker.corr,
+                  msg::ConsumerHeartbeatAnswer{result.error, result.text, result.epoch, result.heartbeat, result.assignment});
   if (!asker.request)
     return answer(world, node(broker.id), asker.from, asker.corr,
                   msg::ShareHeartbeatAnswer{result.error, result.text, result.member, result.epoch, result.heartbeat, result.assignment});

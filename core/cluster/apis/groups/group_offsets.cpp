@@ -5,6 +5,7 @@
 
 #include "core/cluster/apis/groups/groups.h"
 #include "core/cluster/apis/shared/answer_room.h"
+#include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/txn/transactions.h"
@@ -192,6 +193,23 @@ void spread_error(const FetchRequest::Group& in, FetchResponse::Group& group) {
   }
 }
 
+// `why error` reads the error from the consumer that the client is drawn as. Any of the client's connections may have made that.
+void note_unstable_offsets(World& world, const Caller& caller, const FetchResponse::Group& group) {
+  constexpr ErrorCode kUnstable = ErrorCode::UNSTABLE_OFFSET_COMMIT;
+  const auto unstable = [](const auto& topic) {
+    return std::any_of(topic.partitions.begin(), topic.partitions.end(), [](const auto& p) { return p.error_code == code(kUnstable); });
+  };
+  if (std::none_of(group.topics.begin(), group.topics.end(), unstable)) return;
+  const auto connection = world.external.connections.find(caller.request->connection);
+  if (connection == world.external.connections.end()) return;
+  for (Consumer& c : world.consumers) {
+    if (!c.real || c.name != clients::name_of(connection->second)) continue;
+    c.last_error = kUnstable;
+    c.last_error_text = error_text(kUnstable);
+    c.last_error_at = world.now();
+  }
+}
+
 void fetch_now(World& world, Broker& broker, const Caller& caller) {
   const bool stable = caller.body<FetchRequest>().require_stable;
   FetchResponse out;
@@ -199,6 +217,7 @@ void fetch_now(World& world, Broker& broker, const Caller& caller) {
   for (const FetchRequest::Group& asked : groups_of(caller)) {
     FetchResponse::Group group = fetch_group(world, broker, asked, stable, caller.version() >= kOffsetsById);
     if (!room.takes(group)) return AnswerRoom::refuse(world, caller);
+    if (stable) note_unstable_offsets(world, caller, group);
     if (caller.version() >= 8) {
       out.groups.push_back(std::move(group));
       continue;

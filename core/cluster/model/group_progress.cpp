@@ -1,0 +1,75 @@
+#include "core/cluster/model/group_progress.h"
+
+#include <algorithm>
+
+namespace hw {
+
+std::int64_t OffsetRanges::add(OffsetRange range) {
+  if (range.size() <= 0) return 0;
+  if (range.first == end()) {
+    ranges_.back().end = range.end;
+    return range.size();
+  }
+  const auto first = std::partition_point(ranges_.begin(), ranges_.end(), [&](OffsetRange r) { return r.end < range.first; });
+  auto last = first;
+  std::int64_t known = 0;
+  for (; last != ranges_.end() && last->first <= range.end; ++last) {
+    known += last->size();
+    range = {std::min(range.first, last->first), std::max(range.end, last->end)};
+  }
+  ranges_.insert(ranges_.erase(first, last), range);
+  return range.size() - known;
+}
+
+void OffsetRanges::erase_from(Offset first) {
+  std::erase_if(ranges_, [first](OffsetRange r) { return r.first >= first; });
+  if (end() > first) ranges_.back().end = first;
+}
+
+std::vector<OffsetRange> OffsetRanges::within(OffsetRange range) const {
+  std::vector<OffsetRange> out;
+  if (range.size() <= 0) return out;
+  auto it = std::partition_point(ranges_.begin(), ranges_.end(), [&](OffsetRange r) { return r.end <= range.first; });
+  for (; it != ranges_.end() && it->first < range.end; ++it)
+    out.push_back({std::max(it->first, range.first), std::min(it->end, range.end)});
+  return out;
+}
+
+std::vector<OffsetRange> OffsetRanges::holes(OffsetRange range) const {
+  std::vector<OffsetRange> out;
+  Offset next = range.first;
+  for (const OffsetRange present : within(range)) {
+    if (next < present.first) out.push_back({next, present.first});
+    next = present.end;
+  }
+  if (next < range.end) out.push_back({next, range.end});
+  return out;
+}
+
+void PartitionProgress::visit(const RecordRun& run) {
+  const OffsetRange range{run.first, run.end};
+  if (run.epoch > newest_epoch) {
+    // Epochs never fall within a log. If later offsets were read in an older epoch, the log was truncated and these records are
+    // new.
+    newest_epoch = run.epoch;
+    if (run.first < visited.end()) frontier = run.first;
+    visited.erase_from(run.first);
+    revisited.erase_from(run.first);
+  }
+  if (run.first < visited.end()) {
+    for (const OffsetRange again : visited.within(range)) {
+      const std::int64_t repeated = revisited.add(again);
+      if (run.has_records) processed_twice += repeated;
+    }
+  }
+  const std::int64_t fresh = visited.add(range);
+  if (run.has_records) processed += fresh;
+  reach(run.end);
+}
+
+void PartitionProgress::reach(Offset position) {
+  if (start.v < 0) start = position;
+  frontier = std::max(frontier, position);
+}
+
+}  // namespace hw
