@@ -120,6 +120,30 @@ TEST(WireGroupTxn, OffsetsComeIntoForceWithTheCommit) {
   EXPECT_EQ(after.metadata, "m");
 }
 
+TEST(WireGroupTxn, WhyErrorExplainsUnstableOffsets) {
+  Transactional lab;
+  lab.add_offsets();
+  lab.commit(7);
+  const BrokerId coordinator = lab.coordinator_of("g");
+  JoinGroupRequest join;
+  join.group_id = "g";
+  join.protocol_type = "consumer";
+  lab.call<JoinGroupResponse>(lab.connect(coordinator, "reader"), 9, join);
+  OffsetFetchRequest fetch;
+  fetch.require_stable = true;
+  fetch.groups.push_back({"g", std::nullopt, -1, std::vector<OffsetFetchRequest::Group::Topic>{{"t", {}, {0}, {}}}, {}});
+  lab.call<OffsetFetchResponse>(lab.connect(coordinator, "reader"), 8, fetch);
+  EXPECT_THAT(lab.say("why error reader"), testing::AllOf(testing::HasSubstr("UNSTABLE_OFFSET_COMMIT"), testing::HasSubstr("open transaction")));
+}
+
+TEST(WireGroupTxn, TheGroupsStateNamesTheCoordinatorsRealPort) {
+  Transactional lab;
+  lab.add_offsets();
+  lab.commit(7);
+  lab.world().external.endpoints[lab.coordinator_of("g")].port = 41234;
+  EXPECT_THAT(lab.say("groups g state"), testing::HasSubstr("127.0.0.1:41234"));
+}
+
 TEST(WireGroupTxn, OffsetsGoWithTheAbort) {
   Transactional lab;
   lab.add_offsets();
