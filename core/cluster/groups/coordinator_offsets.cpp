@@ -5,6 +5,7 @@
 #include "core/cluster/groups/coordinator_parts.h"
 #include "core/cluster/groups/coordinator_share.h"
 #include "core/cluster/groups/coordinator_streams.h"
+#include "core/cluster/world/coordinator_topics.h"
 #include "core/cluster/world/views.h"
 
 namespace hw::coordinator {
@@ -251,7 +252,9 @@ void on_expire_timer(World& world, Broker& broker) {
     }
     const bool all = over.size() == group->offsets.size() && !has_undecided(s, *group) && is_empty(*group) && group->pending.empty();
     const std::size_t had = group->offsets.size();
-    const EventSeq cause = group->event;
+    // A group that this broker loaded from the log has no event of its own.
+    const Slot home = last_slot_of(world, kOffsetsTopic, group->partition);
+    const EventSeq cause = group->event.v > 0 || home.v < 0 ? group->event : world.meta.partition(home).leader_event;
     if (all)
       delete_group(world, broker, id, 0);
     else if (!over.empty())
