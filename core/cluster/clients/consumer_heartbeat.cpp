@@ -46,7 +46,8 @@ void consumer_protocol_step(World& world, Consumer& c) {
     return send_consumer_heartbeat(world, c, ClientAsk::consumer_heartbeat, 0);
   }
   if (c.phase != ConsumerPhase::stable) return;
-  if (c.loop.target && c.loop.in_poll()) reconcile_target(world, c);
+  // The coordinator may give away any partition that the heartbeat in flight does not list as owned.
+  if (c.loop.target && c.loop.in_poll() && !waiting) reconcile_target(world, c);
   if (!waiting && world.now() >= c.next_heartbeat) send_consumer_heartbeat(world, c, ClientAsk::consumer_heartbeat, c.generation);
   auto_commit_step(world, c);
 }
