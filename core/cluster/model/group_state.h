@@ -12,6 +12,7 @@
 
 #include "core/base/choice.h"
 #include "core/base/error_code.h"
+#include "core/base/text.h"
 #include "core/base/types.h"
 
 namespace hw::wire {
