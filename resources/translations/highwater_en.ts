@@ -179,6 +179,13 @@
             <numerusform>%n records lost.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Rebalance storm: %n rebalance(s).</source>
+        <translation>
+            <numerusform>Rebalance storm: %n rebalance.</numerusform>
+            <numerusform>Rebalance storm: %n rebalances.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>PartitionPage</name>
@@ -197,6 +204,16 @@
         <translation>
             <numerusform>%1 byte</numerusform>
             <numerusform>%1 bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>StorageSection</name>
+    <message numerus="yes">
+        <source>%1, %n replica(s)</source>
+        <translation>
+            <numerusform>%1, %n replica</numerusform>
+            <numerusform>%1, %n replicas</numerusform>
         </translation>
     </message>
 </context>
@@ -243,6 +260,20 @@
 <context>
     <name>hw::ui::Canvas</name>
     <message numerus="yes">
+        <source>%1 (%n hit(s))</source>
+        <translation>
+            <numerusform>%1 (%n hit)</numerusform>
+            <numerusform>%1 (%n hits)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%n hit(s), used up)</source>
+        <translation>
+            <numerusform>%1 (%n hit, used up)</numerusform>
+            <numerusform>%1 (%n hits, used up)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%1 acknowledged record(s) lost</source>
         <translation>
             <numerusform>%1 acknowledged record lost</numerusform>
@@ -268,6 +299,13 @@
         <translation>
             <numerusform>%n leader unreachable</numerusform>
             <numerusform>%n leaders unreachable</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more partition(s)</source>
+        <translation>
+            <numerusform>%n more partition</numerusform>
+            <numerusform>%n more partitions</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -313,10 +351,24 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Each record takes %1. A poll returns at most %n record(s).</source>
+        <translation>
+            <numerusform>Each record takes %1. A poll returns at most %n record.</numerusform>
+            <numerusform>Each record takes %1. A poll returns at most %n records.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>If this leader died now, %n acknowledged record(s) would be lost.</source>
         <translation>
             <numerusform>If this leader died now, %n acknowledged record would be lost.</numerusform>
             <numerusform>If this leader died now, %n acknowledged records would be lost.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Inject a fault into the next %n request(s)</source>
+        <translation>
+            <numerusform>Inject a fault into the next %n request</numerusform>
+            <numerusform>Inject a fault into the next %n requests</numerusform>
         </translation>
     </message>
     <message numerus="yes">

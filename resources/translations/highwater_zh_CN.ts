@@ -464,6 +464,10 @@
         </translation>
     </message>
     <message>
+        <source>%1; %2</source>
+        <translation>%1；%2</translation>
+    </message>
+    <message>
         <source>&amp;Explain last error</source>
         <translation>解释最近的错误(&amp;E)</translation>
     </message>
@@ -528,6 +532,10 @@
         <translation>已获取</translation>
     </message>
     <message>
+        <source>exceeded</source>
+        <translation>已超出</translation>
+    </message>
+    <message>
         <source>group</source>
         <translation>组</translation>
     </message>
@@ -538,6 +546,14 @@
     <message>
         <source>last error</source>
         <translation>最近的错误</translation>
+    </message>
+    <message>
+        <source>poll interval</source>
+        <translation>poll 间隔</translation>
+    </message>
+    <message>
+        <source>processing time per record</source>
+        <translation>每条消息的处理时间</translation>
     </message>
     <message>
         <source>records read</source>
@@ -1276,8 +1292,20 @@
         <translation>位移分区</translation>
     </message>
     <message>
+        <source>processed once</source>
+        <translation>处理一次</translation>
+    </message>
+    <message>
+        <source>processed twice</source>
+        <translation>重复处理</translation>
+    </message>
+    <message>
         <source>share group: members consume from the same partitions</source>
         <translation>共享组：成员共同消费相同的分区</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>已跳过</translation>
     </message>
     <message>
         <source>standby %1</source>
@@ -1799,6 +1827,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>在 broker 的会话超时之前，不会选出 Leader。</translation>
     </message>
     <message>
+        <source>No replica that has every committed record is online.</source>
+        <translation>拥有全部已提交消息的副本都已离线。</translation>
+    </message>
+    <message>
         <source>No replica that has every committed record is running.</source>
         <translation>拥有所有已提交消息的副本都没有在运行。</translation>
     </message>
@@ -1809,6 +1841,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Producers with acks=all get NOT_ENOUGH_REPLICAS.</source>
         <translation>使用 acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Rebalance storm: %n rebalance(s).</source>
+        <translation>
+            <numerusform>再均衡风暴：已再均衡 %n 次。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Step %1 of %2: %3</source>
@@ -2202,6 +2240,37 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     </message>
 </context>
 <context>
+    <name>ProcessingModel</name>
+    <message>
+        <source>Consumer group</source>
+        <translation>消费者组</translation>
+    </message>
+    <message>
+        <source>Processed once</source>
+        <translation>处理一次</translation>
+    </message>
+    <message>
+        <source>Processed twice</source>
+        <translation>重复处理</translation>
+    </message>
+    <message>
+        <source>Records that the group moved past without processing them</source>
+        <translation>组未处理就越过的消息</translation>
+    </message>
+    <message>
+        <source>Records that the group processed exactly once</source>
+        <translation>组恰好处理一次的消息</translation>
+    </message>
+    <message>
+        <source>Records that the group processed two or more times</source>
+        <translation>组处理了两次或更多次的消息</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>已跳过</translation>
+    </message>
+</context>
+<context>
     <name>ProducerPage</name>
     <message numerus="yes">
         <source>%1 byte(s)</source>
@@ -2569,6 +2638,10 @@ Type its name to continue: %1</source>
         <translation>Leader</translation>
     </message>
     <message>
+        <source>log directory</source>
+        <translation>日志目录</translation>
+    </message>
+    <message>
         <source>log end offset</source>
         <translation>日志末端位移</translation>
     </message>
@@ -2601,6 +2674,10 @@ Type its name to continue: %1</source>
         <translation>角色</translation>
     </message>
     <message>
+        <source>throttled</source>
+        <translation>限速中</translation>
+    </message>
+    <message>
         <source>yes</source>
         <translation>是</translation>
     </message>
@@ -2614,6 +2691,19 @@ Type its name to continue: %1</source>
     <message>
         <source>Image size %1x%2 is out of range. Use a size from 200x150 to 16384x16384.</source>
         <translation>图片尺寸 %1x%2 超出范围。请使用 200x150 到 16384x16384 之间的尺寸。</translation>
+    </message>
+</context>
+<context>
+    <name>StorageSection</name>
+    <message numerus="yes">
+        <source>%1, %n replica(s)</source>
+        <translation>
+            <numerusform>%1，%n 个副本</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log directories</source>
+        <translation>日志目录</translation>
     </message>
 </context>
 <context>
@@ -3719,6 +3809,18 @@ Type its name to continue: %1</source>
         <source>%1 %2</source>
         <translation>%1 %2</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 (%n hit(s))</source>
+        <translation>
+            <numerusform>%1（命中 %n 次）</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%n hit(s), used up)</source>
+        <translation>
+            <numerusform>%1（命中 %n 次，已用完）</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1 acked but lost</source>
         <translation>丢失 %1 条已确认</translation>
@@ -3732,6 +3834,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 at min ISR</source>
         <translation>%1 个刚好等于最小 ISR</translation>
+    </message>
+    <message>
+        <source>%1 at offset %2</source>
+        <translation>%1 的位移 %2</translation>
     </message>
     <message>
         <source>%1 behind</source>
@@ -3748,6 +3854,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 for %2, limit %3: removed at next check</source>
         <translation>%1，已持续 %2（上限 %3）：下次检查时移出</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 小时</translation>
     </message>
     <message>
         <source>%1 internal</source>
@@ -3786,12 +3896,20 @@ Type its name to continue: %1</source>
         <translation>%1 ms</translation>
     </message>
     <message>
+        <source>%1 of %2</source>
+        <translation>%1／%2</translation>
+    </message>
+    <message>
         <source>%1 offline</source>
         <translation>%1 个离线</translation>
     </message>
     <message>
         <source>%1 on broker %2</source>
         <translation>broker %2 上的 %1</translation>
+    </message>
+    <message>
+        <source>%1 processed twice</source>
+        <translation>%1 条重复处理</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -3804,6 +3922,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 since %2</source>
         <translation>%1，自 %2 起</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>%1 条已跳过</translation>
     </message>
     <message>
         <source>%1 to %2</source>
@@ -3878,8 +4000,16 @@ Type its name to continue: %1</source>
         <translation>%1，其中 %2 条已确认</translation>
     </message>
     <message>
+        <source>%1, nearly full</source>
+        <translation>%1，即将写满</translation>
+    </message>
+    <message>
         <source>%1, not %2</source>
         <translation>%1，缺 %2</translation>
+    </message>
+    <message>
+        <source>%1, static member</source>
+        <translation>%1，静态成员</translation>
     </message>
     <message>
         <source>%1, still in the ISR: no running leader to remove it</source>
@@ -3948,6 +4078,12 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n more partition(s)</source>
+        <translation>
+            <numerusform>另有 %n 个分区</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n only here</source>
         <translation>
             <numerusform>只有这里有 %n 条</numerusform>
@@ -4006,6 +4142,10 @@ Type its name to continue: %1</source>
     <message>
         <source>A produce or fetch request in flight to a broker.</source>
         <translation>正在发往 broker 的写入或拉取请求。</translation>
+    </message>
+    <message>
+        <source>A replication throttle limits how fast this replica catches up.</source>
+        <translation>复制限速限制了此副本追赶的速度。</translation>
     </message>
     <message>
         <source>A successful produce response: the records are written as the producer&apos;s acks setting requires.</source>
@@ -4076,6 +4216,14 @@ Type its name to continue: %1</source>
         <translation>这个 broker 的每次副本拉取都会加上这段延迟。</translation>
     </message>
     <message>
+        <source>After processing (at least once)</source>
+        <translation>处理之后（至少一次）</translation>
+    </message>
+    <message>
+        <source>All brokers</source>
+        <translation>所有 broker</translation>
+    </message>
+    <message>
         <source>All brokers are up and there are no faults.</source>
         <translation>所有 broker 都在运行，也没有故障。</translation>
     </message>
@@ -4102,6 +4250,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Back to all partitions</source>
         <translation>返回所有分区</translation>
+    </message>
+    <message>
+        <source>Before processing (at most once)</source>
+        <translation>处理之前（至多一次）</translation>
     </message>
     <message>
         <source>Blocked by a cut link.</source>
@@ -4164,12 +4316,20 @@ Type its name to continue: %1</source>
         <translation>点击可停止、强制终止或挂起这个控制器。</translation>
     </message>
     <message>
+        <source>Commit offsets</source>
+        <translation>提交位移</translation>
+    </message>
+    <message>
         <source>Commit the transaction</source>
         <translation>提交事务</translation>
     </message>
     <message>
         <source>Consumer %1</source>
         <translation>消费者 %1</translation>
+    </message>
+    <message>
+        <source>Consumer protocol (KIP-848)</source>
+        <translation>Consumer 协议（KIP-848）</translation>
     </message>
     <message>
         <source>Consumers</source>
@@ -4200,6 +4360,10 @@ Type its name to continue: %1</source>
         <translation>控制器</translation>
     </message>
     <message>
+        <source>Cooperative rebalancing</source>
+        <translation>协作式再均衡</translation>
+    </message>
+    <message>
         <source>Copied: %1</source>
         <translation>已复制：%1</translation>
     </message>
@@ -4220,8 +4384,16 @@ Type its name to continue: %1</source>
         <translation>延迟</translation>
     </message>
     <message>
+        <source>Delay by %1</source>
+        <translation>延迟 %1</translation>
+    </message>
+    <message>
         <source>Delay by 1 s</source>
         <translation>延迟 1 秒</translation>
+    </message>
+    <message>
+        <source>Delay the link to</source>
+        <translation>延迟链路</translation>
     </message>
     <message>
         <source>Delete the topic</source>
@@ -4234,6 +4406,18 @@ Type its name to continue: %1</source>
     <message>
         <source>Disable unclean leader election</source>
         <translation>关闭 Unclean 选举</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>断开连接</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>磁盘</translation>
+    </message>
+    <message>
+        <source>Disk offline</source>
+        <translation>磁盘离线</translation>
     </message>
     <message>
         <source>Drag to another broker to reassign this replica. Right-click for more options.</source>
@@ -4266,6 +4450,16 @@ Type its name to continue: %1</source>
     <message>
         <source>Each new leader starts a new epoch. A record&apos;s colour shows the epoch in which it was written.</source>
         <translation>每个新 Leader 都会开始新的 epoch。消息的颜色表示写入时的 epoch。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Each record takes %1. A poll returns at most %n record(s).</source>
+        <translation>
+            <numerusform>每条消息耗时 %1。每次 poll 最多返回 %n 条消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Eager rebalancing</source>
+        <translation>Eager 再均衡</translation>
     </message>
     <message>
         <source>Elect preferred leaders of all partitions</source>
@@ -4310,6 +4504,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Explain the lost records</source>
         <translation>解释消息丢失的原因</translation>
+    </message>
+    <message>
+        <source>Fail a disk</source>
+        <translation>使磁盘故障</translation>
+    </message>
+    <message>
+        <source>Fail after writing (REQUEST_TIMED_OUT)</source>
+        <translation>写入后再失败（REQUEST_TIMED_OUT）</translation>
     </message>
     <message>
         <source>Failed</source>
@@ -4413,6 +4615,16 @@ Type its name to continue: %1</source>
         <source>In-sync replicas: the leader and the followers that keep up with it. A follower is removed if it does not catch up within replica.lag.time.max.ms.</source>
         <translation>同步副本集合：Leader 和跟得上它的 Follower。未在 replica.lag.time.max.ms 内追上的 Follower 会被移出。</translation>
     </message>
+    <message numerus="yes">
+        <source>Inject a fault into the next %n request(s)</source>
+        <translation>
+            <numerusform>向接下来的 %n 个请求注入故障</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Injected fault: %1</source>
+        <translation>注入的故障：%1</translation>
+    </message>
     <message>
         <source>Jitter up to 100 ms</source>
         <translation>抖动，最多 100 ms</translation>
@@ -4500,6 +4712,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Link %1 – %2</source>
         <translation>链路 %1 – %2</translation>
+    </message>
+    <message>
+        <source>Log directory %1: %2</source>
+        <translation>日志目录 %1：%2</translation>
+    </message>
+    <message>
+        <source>Log directory offline</source>
+        <translation>日志目录离线</translation>
     </message>
     <message>
         <source>Lost (acks=0)</source>
@@ -4666,8 +4886,24 @@ Type its name to continue: %1</source>
         <translation>已挂起</translation>
     </message>
     <message>
+        <source>Poison record</source>
+        <translation>毒消息</translation>
+    </message>
+    <message>
+        <source>Poll interval exceeded</source>
+        <translation>已超出 poll 间隔</translation>
+    </message>
+    <message>
+        <source>Poll timeout</source>
+        <translation>poll 超时</translation>
+    </message>
+    <message>
         <source>Power loss: kill and lose the last 3 unflushed records of each log</source>
         <translation>断电：强制终止，并丢失每份日志最后 3 条未刷盘的消息</translation>
+    </message>
+    <message>
+        <source>Processing time per record</source>
+        <translation>每条消息的处理时间</translation>
     </message>
     <message>
         <source>Produce</source>
@@ -4710,6 +4946,10 @@ Type its name to continue: %1</source>
         <translation>不在 Leader 日志中的消息。这个副本再次跟随 Leader 时，会截断这些消息。</translation>
     </message>
     <message>
+        <source>Remove an injected fault</source>
+        <translation>移除注入的故障</translation>
+    </message>
+    <message>
         <source>Remove from the cluster</source>
         <translation>从集群移除</translation>
     </message>
@@ -4726,10 +4966,6 @@ Type its name to continue: %1</source>
         <translation>副本 %1</translation>
     </message>
     <message>
-        <source>Replication lag</source>
-        <translation>复制延迟</translation>
-    </message>
-    <message>
         <source>Replication lag of broker %1</source>
         <translation>broker %1 的复制延迟</translation>
     </message>
@@ -4742,6 +4978,10 @@ Type its name to continue: %1</source>
         <translation>重新启动生产者</translation>
     </message>
     <message>
+        <source>Restart with</source>
+        <translation>以指定协议重启</translation>
+    </message>
+    <message>
         <source>Resume</source>
         <translation>恢复</translation>
     </message>
@@ -4752,6 +4992,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Resume the process</source>
         <translation>恢复进程</translation>
+    </message>
+    <message>
+        <source>Retention risk</source>
+        <translation>有过期风险</translation>
+    </message>
+    <message>
+        <source>Retention will overtake it</source>
+        <translation>消息将在读取前过期</translation>
     </message>
     <message>
         <source>Right-click to add delay or packet loss, or to cut the link.</source>
@@ -4830,6 +5078,10 @@ Type its name to continue: %1</source>
         <translation>在这个组再启动一个消费者</translation>
     </message>
     <message>
+        <source>Start another consumer with</source>
+        <translation>以指定协议再启动一个消费者</translation>
+    </message>
+    <message>
         <source>Start another producer</source>
         <translation>再启动一个生产者</translation>
     </message>
@@ -4840,6 +5092,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Start the rack</source>
         <translation>启动整个机架</translation>
+    </message>
+    <message>
+        <source>Start with an empty disk</source>
+        <translation>以空磁盘启动</translation>
     </message>
     <message>
         <source>Starting</source>
@@ -4922,6 +5178,10 @@ Type its name to continue: %1</source>
         <translation>这个 broker 的进程没有在运行。</translation>
     </message>
     <message>
+        <source>The consumer did not poll within %1 (max.poll.interval.ms), so it left the group.</source>
+        <translation>消费者未在 %1（max.poll.interval.ms）内 poll，因此离开了组。</translation>
+    </message>
+    <message>
         <source>The controller fences a broker after %1 without a heartbeat.</source>
         <translation>控制器若 %1 未收到心跳，就会隔离该 broker。</translation>
     </message>
@@ -4952,6 +5212,10 @@ Type its name to continue: %1</source>
     <message>
         <source>The link is already cut.</source>
         <translation>链路已切断。</translation>
+    </message>
+    <message>
+        <source>The log directory is already offline.</source>
+        <translation>此日志目录已离线。</translation>
     </message>
     <message>
         <source>The offset of the next record to be appended.</source>
@@ -5034,6 +5298,10 @@ Type its name to continue: %1</source>
         <translation>副本所在的 broker 已离线。日志仍保留在磁盘上。</translation>
     </message>
     <message>
+        <source>The replica&apos;s log directory is offline, so its requests fail with KAFKA_STORAGE_ERROR.</source>
+        <translation>副本的日志目录已离线，因此对它的请求会以 KAFKA_STORAGE_ERROR 失败。</translation>
+    </message>
+    <message>
         <source>The share group gave up on the record. The start offset stays here until the leader writes a dead letter or that write fails.</source>
         <translation>共享组已放弃这条消息。起始位移会停在这里，直到 Leader 写入死信或写入失败。</translation>
     </message>
@@ -5113,6 +5381,10 @@ Type its name to continue: %1</source>
         <source>This replica was elected since your last action.</source>
         <translation>这个副本是在你上一个操作之后当选的。</translation>
     </message>
+    <message>
+        <source>Throttled</source>
+        <translation>限速中</translation>
+    </message>
     <message numerus="yes">
         <source>Tolerates %n failure(s)</source>
         <translation>
@@ -5134,6 +5406,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Unlike a killed process, a paused process keeps its connections open.</source>
         <translation>与强制终止不同，进程被挂起时连接仍保持打开。</translation>
+    </message>
+    <message>
+        <source>Unlimited</source>
+        <translation>不限</translation>
     </message>
     <message>
         <source>Unreachable</source>
@@ -5282,6 +5558,18 @@ Type its name to continue: %1</source>
         <translation>在高水位之下：消费者可以读取</translation>
     </message>
     <message>
+        <source>blocked</source>
+        <translation>阻塞</translation>
+    </message>
+    <message>
+        <source>blocked at %1</source>
+        <translation>阻塞于 %1</translation>
+    </message>
+    <message>
+        <source>blocked by a poison record at offset %1</source>
+        <translation>被位移 %1 的毒消息阻塞</translation>
+    </message>
+    <message>
         <source>broker %1</source>
         <translation>broker %1</translation>
     </message>
@@ -5308,6 +5596,10 @@ Type its name to continue: %1</source>
     <message>
         <source>can lead only by unclean election</source>
         <translation>须经 Unclean 选举才能担任 Leader</translation>
+    </message>
+    <message>
+        <source>clears in %1</source>
+        <translation>%1后追上</translation>
     </message>
     <message>
         <source>client</source>
@@ -5406,6 +5698,10 @@ Type its name to continue: %1</source>
         <translation>错误 %1</translation>
     </message>
     <message>
+        <source>failed</source>
+        <translation>故障</translation>
+    </message>
+    <message>
         <source>fenced and removed from the ISR</source>
         <translation>已隔离并移出 ISR</translation>
     </message>
@@ -5432,6 +5728,10 @@ Type its name to continue: %1</source>
     <message>
         <source>frozen</source>
         <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>full</source>
+        <translation>已满</translation>
     </message>
     <message>
         <source>gone</source>
@@ -5494,6 +5794,10 @@ Type its name to continue: %1</source>
         <translation>仍在 ISR 中，尚未隔离</translation>
     </message>
     <message>
+        <source>injected</source>
+        <translation>已注入故障</translation>
+    </message>
+    <message>
         <source>internal topic offline</source>
         <translation>内部主题离线</translation>
     </message>
@@ -5512,6 +5816,14 @@ Type its name to continue: %1</source>
     <message>
         <source>killed</source>
         <translation>被强制终止</translation>
+    </message>
+    <message>
+        <source>lag %1</source>
+        <translation>滞后 %1</translation>
+    </message>
+    <message>
+        <source>lag %1, %2</source>
+        <translation>滞后 %1，%2</translation>
     </message>
     <message>
         <source>lag unknown</source>
@@ -5694,6 +6006,14 @@ Type its name to continue: %1</source>
         <translation>离线</translation>
     </message>
     <message>
+        <source>offline, disk failed</source>
+        <translation>离线，磁盘故障</translation>
+    </message>
+    <message>
+        <source>offline, disk full</source>
+        <translation>离线，磁盘已满</translation>
+    </message>
+    <message>
         <source>offset %1</source>
         <translation>位移 %1</translation>
     </message>
@@ -5722,6 +6042,10 @@ Type its name to continue: %1</source>
         <translation>未同步</translation>
     </message>
     <message>
+        <source>overtaken in %1</source>
+        <translation>%1后过期</translation>
+    </message>
+    <message>
         <source>partition %1</source>
         <translation>分区 %1</translation>
     </message>
@@ -5736,6 +6060,10 @@ Type its name to continue: %1</source>
     <message>
         <source>possible data loss</source>
         <translation>可能丢失数据</translation>
+    </message>
+    <message>
+        <source>processed once: %1, processed twice: %2, skipped: %3</source>
+        <translation>处理一次：%1，重复处理：%2，已跳过：%3</translation>
     </message>
     <message>
         <source>producer</source>
@@ -5788,6 +6116,10 @@ Type its name to continue: %1</source>
     <message>
         <source>response</source>
         <translation>响应</translation>
+    </message>
+    <message>
+        <source>retention overtakes it in %1</source>
+        <translation>%1后未读消息将超出保留期限</translation>
     </message>
     <message>
         <source>retried successfully</source>
@@ -5844,6 +6176,10 @@ Type its name to continue: %1</source>
     <message>
         <source>stopped</source>
         <translation>已停止</translation>
+    </message>
+    <message>
+        <source>stopped, no owner</source>
+        <translation>已停止，未分配</translation>
     </message>
     <message>
         <source>the controller</source>
@@ -7241,6 +7577,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>确认后丢失：单击任一行，查看导致丢失的选举</translation>
     </message>
     <message>
+        <source>Consumer delivery report</source>
+        <translation>消费者发送报告</translation>
+    </message>
+    <message>
         <source>Filter the report</source>
         <translation>筛选发送报告</translation>
     </message>
@@ -8207,6 +8547,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>消费者</translation>
     </message>
     <message>
+        <source>Delivery report by consumer group</source>
+        <translation>各消费者组的发送报告</translation>
+    </message>
+    <message>
         <source>Delivery report by producer</source>
         <translation>各生产者的发送报告</translation>
     </message>
@@ -8811,6 +9155,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>&amp;Name</source>
         <translation>名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Protocol</source>
+        <translation>协议(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Static member</source>
+        <translation>静态成员(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Topic</source>

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "ui/caption/incident_caption.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/text.h"
@@ -60,13 +61,18 @@ class Narrator {
     const QString unavailable = unavailability();
     const QString isr = changes_.leaders.empty() && unavailable.isEmpty() ? isrChanges() : QString();
     CaptionText out;
-    out.headline = shortenedForms({action(), lost, unavailable, leaderChanges(true), isr}).mid(0, 1);
-    out.headline += shortenedForms({action(), lost, unavailable, leaderChanges(false), isr});
-    out.explanation = shortenedForms({fencing(), cause(), replication()});
+    const IncidentCaption incident = captionOfIncident(recent_);
+    out.headline = shortenedForms({action(), incident.headline, lost, unavailable, leaderChanges(true), isr}).mid(0, 1);
+    // Where there is no room for both, an incident matters more than the action before it.
+    const QString first = incident.headline.isEmpty() ? action() : incident.headline;
+    out.headline += shortenedForms({first, lost, unavailable, leaderChanges(false), isr});
+    out.explanation = shortenedForms({incident.explanation, fencing(), cause(), replication()});
     if (out.headline.isEmpty()) out.headline = std::exchange(out.explanation, {size()});
     const bool changed = !changes_.leaders.empty() || !changes_.isr.empty() || counts_.under_replicated > 0;
     if (changed) out.mood = CaptionText::Mood::notice;
     if (!lost.isEmpty() || !unavailable.isEmpty()) out.mood = CaptionText::Mood::alarm;
+    out.mood = std::max(out.mood, incident.mood);
+    out.subject = incident.subject;
     for (const EventKind kind : {EventKind::isr_expanded, EventKind::isr_shrunk, EventKind::leader_changed,
                                  EventKind::leader_unclean, EventKind::leader_none, EventKind::records_lost})
       if (const Event* event = latest(kind)) out.subject = event->seq;
@@ -184,6 +190,7 @@ class Narrator {
   }
 
   QString cause() const {
+    if (counts_.offline > 0 && latest(EventKind::log_dir)) return tr("No replica that has every committed record is online.");
     if (counts_.offline > 0) return tr("No replica that has every committed record is running.");
     if (counts_.under_min_isr > 0) return tr("Producers with acks=all get NOT_ENOUGH_REPLICAS.");
     for (const EventKind kind : {EventKind::leader_unclean, EventKind::leader_changed})

@@ -236,14 +236,22 @@ StartConsumerDialog::StartConsumerDialog(HostBridge& b, QWidget* parent) : Comma
   fillTopics(topic_, *b.current());
   addField(tr("&Topic"), topic_);
   topic_->lineEdit()->setAccessibleName(tr("Topic"));
+  protocol_ = new QComboBox(this);
+  protocol_->addItems({QStringLiteral("classic"), QStringLiteral("consumer (KIP-848)")});
+  addField(tr("&Protocol"), protocol_, QStringLiteral("group.protocol"));
   assignor_ = new QComboBox(this);
   assignor_->addItems({QStringLiteral("range"), QStringLiteral("roundrobin"), QStringLiteral("cooperative-sticky")});
   addField(tr("&Assignor"), assignor_, QStringLiteral("partition.assignment.strategy"));
   reset_ = new QComboBox(this);
   reset_->addItems({QStringLiteral("latest"), QStringLiteral("earliest")});
   addField(tr("Auto &offset reset"), reset_, QStringLiteral("auto.offset.reset"));
+  static_member_ = new QCheckBox(this);
+  addField(tr("&Static member"), static_member_, QStringLiteral("group.instance.id"));
+  connect(static_member_, &QCheckBox::toggled, this, &StartConsumerDialog::preview);
+  // With KIP-848, the coordinator assigns the partitions.
+  connect(protocol_, &QComboBox::currentIndexChanged, this, [this](int index) { assignor_->setEnabled(index == 0); });
   for (auto* e : {name_, group_}) connect(e, &QLineEdit::textChanged, this, &StartConsumerDialog::preview);
-  for (auto* c : {topic_, assignor_, reset_}) connect(c, &QComboBox::currentTextChanged, this, &StartConsumerDialog::preview);
+  for (auto* c : {topic_, protocol_, assignor_, reset_}) connect(c, &QComboBox::currentTextChanged, this, &StartConsumerDialog::preview);
   preview();
 }
 
@@ -252,7 +260,9 @@ std::vector<Command> StartConsumerDialog::commands() const {
   c.name = name_->text().toStdString();
   c.group = group_->text().toStdString();
   c.topics = {topic_->currentText().toStdString()};
-  c.settings["partition.assignment.strategy"] = assignor_->currentText().toStdString();
+  if (protocol_->currentIndex() == 0) c.settings["partition.assignment.strategy"] = assignor_->currentText().toStdString();
+  else c.settings["group.protocol"] = "consumer";
+  if (static_member_->isChecked()) c.settings["group.instance.id"] = c.name;
   if (reset_->currentIndex() != 0) c.settings["auto.offset.reset"] = reset_->currentText().toStdString();
   return {c};
 }

@@ -114,7 +114,8 @@ class StartConsumerDialog : public CommandDialog {
 
  private:
   QLineEdit *name_, *group_;
-  QComboBox *topic_, *assignor_, *reset_;
+  QComboBox *topic_, *protocol_, *assignor_, *reset_;
+  QCheckBox* static_member_;
 };
 
 /// Shows what a reassignment would add and remove before it is sent.

@@ -213,6 +213,10 @@ LedgerPanel::LedgerPanel(QWidget* parent) : LivePanel(150, parent) {
   auto* lostProxy = lost_proxy_ = new TableProxy(this);
   ledger_table_ = makeTable(ledger_, ledgerProxy, [] { return tr("Producer delivery report"); }, this);
   lost_table_ = makeTable(lost_, lostProxy, [] { return tr("Records acked but lost"); }, this);
+  processing_ = new ProcessingModel(this);
+  auto* processing_proxy = new TableProxy(this);
+  processing_table_ = makeTable(processing_, processing_proxy, [] { return tr("Consumer delivery report"); }, this);
+  processing_table_->setMinimumHeight(scaled(56));  // The headings and one group.
   lost_box_ = new QWidget(this);
   auto* lostLayout = new QVBoxLayout(lost_box_);
   lostLayout->setContentsMargins(0, 0, 0, 0);
@@ -224,6 +228,7 @@ LedgerPanel::LedgerPanel(QWidget* parent) : LivePanel(150, parent) {
   auto* split = new QSplitter(Qt::Vertical, this);
   split->addWidget(ledger_table_);
   split->addWidget(lost_box_);
+  split->addWidget(processing_table_);
   split->setChildrenCollapsible(false);
   split->setStretchFactor(0, 3);
   split->setStretchFactor(1, 2);
@@ -238,6 +243,9 @@ LedgerPanel::LedgerPanel(QWidget* parent) : LivePanel(150, parent) {
   box->addLayout(head);
   box->addWidget(split, 1);
   lost_box_->hide();
+  processing_table_->hide();
+  connect(filter, &QLineEdit::textChanged, processing_proxy, &TableProxy::setFilterText);
+  onRow(processing_table_, [this](const QVariant& id) { emit selectRequested(Selection::ofGroup(id.toString())); });
   connect(start, &QPushButton::clicked, this, &LedgerPanel::startProducerRequested);
   onRow(ledger_table_, [this](const QVariant& id) { emit selectRequested(Selection::ofProducer(ProducerIndex{id.toInt()})); });
   const auto open = [this](const QModelIndex& index) {
@@ -255,10 +263,13 @@ void LedgerPanel::refresh(const api::Snapshot& snapshot) {
   ledger_->apply(snapshot);
   lost_->apply(snapshot);
   lost_box_->setVisible(lost_->rowCount() > 0);
+  processing_->apply(snapshot);
+  processing_table_->setVisible(processing_->rowCount() > 0);
 }
 
 void LedgerPanel::markListed(const Selection& thing) {
   markRow(ledger_table_, *ledger_, thing.kind == Selection::Kind::producer, thing.client.producer.v);
+  markRow(processing_table_, *processing_, thing.kind == Selection::Kind::group, thing.group.toStdString());
 }
 
 }  // namespace hw::ui

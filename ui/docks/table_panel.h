@@ -8,6 +8,7 @@
 #include "ui/docks/live_panel.h"
 #include "ui/language/language.h"
 #include "ui/models/cluster_models.h"
+#include "ui/models/processing_model.h"
 #include "ui/models/table_proxy.h"
 
 namespace hw::ui {
@@ -92,7 +93,7 @@ class GroupsPanel : public LivePanel {
   QTableView *groups_table_, *members_table_;
 };
 
-/// The producers' ledger, and below it the runs of records that were acknowledged and lost.
+/// The producers' ledger, what the consumer groups processed, and the runs of records that were acknowledged and lost.
 class LedgerPanel : public LivePanel {
   Q_OBJECT
  public:
@@ -112,6 +113,8 @@ class LedgerPanel : public LivePanel {
 
  private:
   LedgerModel* ledger_;
+  ProcessingModel* processing_;
+  QTableView* processing_table_;
   LostModel* lost_;
   TableProxy* lost_proxy_;
   QTableView* ledger_table_;

@@ -15,6 +15,7 @@
 #include "ui/map/map_legend.h"
 #include "ui/map/map_picture.h"
 #include "ui/models/cluster_models.h"
+#include "ui/models/processing_model.h"
 #include "ui/shared/text.h"
 #include "ui/theme/theme_for.h"
 #include "ui/timebar/bar_marks.h"
@@ -276,6 +277,9 @@ Html Report::tables() const {
     return eventLink(EventSeq{seq}, {}).isEmpty() ? QString() : QStringLiteral("#e%1").arg(seq);
   };
   add(tr("Records acked but lost"), lost, elections);
+  ProcessingModel processing;
+  processing.apply(*s_);
+  add(tr("Delivery report by consumer group"), processing);
   add(tr("Partitions"), partitions, {.first_by = PartitionModel::state});
   addHtml(tr("Replicas"), replicas());
   add(tr("Brokers"), brokers);

@@ -1,5 +1,6 @@
 #include "ui/language/core_text.h"
 #include "ui/models/cluster_models.h"
+#include "ui/models/processing_model.h"
 #include "ui/shared/lag_text.h"
 #include "ui/shared/text.h"
 
@@ -176,6 +177,34 @@ QVariant LedgerModel::cell(int at, int column, int role) const {
     case unconfirmed: return count(role, p.unconfirmed);
     case unconfirmed_lost: return count(role, p.unconfirmed_lost, Tone::loss);
     case error: return role == ToneRole ? tone(Tone::trouble) : plain(role, p.error);
+    default: return {};
+  }
+}
+
+ProcessingModel::ProcessingModel(QObject* parent) : KeyedModel(parent) {
+  setColumns([]() -> std::vector<Column> {
+    return {{tr("Consumer group"), {}, false, 130},
+            {tr("Processed once"), tr("Records that the group processed exactly once"), true, 120},
+            {tr("Processed twice"), tr("Records that the group processed two or more times"), true, 120},
+            {tr("Skipped"), tr("Records that the group moved past without processing them"), true, 90}};
+  });
+}
+
+void ProcessingModel::apply(const api::Snapshot& snapshot) {
+  std::vector<ProcessingRow> next;
+  for (const auto& g : snapshot.groups)
+    if (g.processing) next.push_back({g.id, g.processing->processed_once, g.processing->processed_twice, g.processing->skipped});
+  setRows(std::move(next));
+}
+
+QVariant ProcessingModel::cell(int at, int column, int role) const {
+  const ProcessingRow& counts = row(at);
+  if (role == SubjectRole) return qs(counts.group);
+  switch (column) {
+    case group: return role == BoldRole ? QVariant(true) : plain(role, counts.group);
+    case once: return count(role, counts.once);
+    case twice: return count(role, counts.twice, Tone::notice);
+    case skipped: return count(role, counts.skipped, Tone::loss);
     default: return {};
   }
 }

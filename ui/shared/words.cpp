@@ -89,7 +89,7 @@ QString clockText(Time t) {
 }
 
 ReplicaState replicaState(const api::ReplicaView& r) {
-  if (!r.online) return ReplicaState::offline;
+  if (!r.online || r.dir_offline) return ReplicaState::offline;
   if (r.leader) return ReplicaState::leader;
   return r.in_isr ? ReplicaState::in_sync : ReplicaState::out_of_sync;
 }

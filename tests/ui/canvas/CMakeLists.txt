@@ -1,7 +1,7 @@
 # Tests of the canvas, without a core: pictures come from fake_snapshot.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test Widgets)
 
-add_library(test_canvas_fake STATIC fake_snapshot.cpp)
+add_library(test_canvas_fake STATIC fake_snapshot.cpp fake_incidents.cpp)
 target_include_directories(test_canvas_fake PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(test_canvas_fake PUBLIC highwater_canvas)
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <vector>
 
 #include "core/api/snapshot.h"
 
@@ -13,6 +14,10 @@ std::shared_ptr<api::Snapshot> article();
 std::shared_ptr<api::Snapshot> broken();
 /// Every kind of mark at once: frozen, slow, ELR, adding, removing, offline, unclean, cuts, errors, loss, idle consumer.
 std::shared_ptr<api::Snapshot> everything();
+/// The default cluster with log directories, a throttled replica, slow consumers and an injection (fake_incidents.cpp).
+std::shared_ptr<api::Snapshot> incidents();
+/// The healthy cluster, in which partition N belongs to consumer `owners[N]`. The consumers are 2 and 3, and -1 is nobody.
+std::shared_ptr<api::Snapshot> withOwners(const std::vector<int>& owners);
 /// `brokers` x `partitions`, RF 3, a few of them in trouble.
 std::shared_ptr<api::Snapshot> big(int brokers, int partitions);
 /// n brokers, a topic of `partitions` with RF 3, three producers, four consumers.

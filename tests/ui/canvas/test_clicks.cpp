@@ -7,11 +7,13 @@
 #include <QToolTip>
 #include <QtTest>
 
+#include "core/api/source.h"
 #include "fake_snapshot.h"
 #include "ui/canvas/layout/legend.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/canvas/widget/scroll_bars.h"
+#include "ui/language/core_text.h"
 #include "ui/shared/why_not.h"
 
 using namespace hw;
@@ -42,6 +44,25 @@ struct Rig {
   std::vector<Selection> selections;
   QStringList messages;
 };
+
+/// Follows the texts through the submenus. Returns an entry without text if one of them is missing.
+canvas::MenuEntry entryAt(const api::Snapshot& snapshot, const Selection& of, const QStringList& path) {
+  canvas::MenuEntry entry{.children = canvas::menuFor(snapshot, of)};
+  for (const QString& text : path) {
+    const auto found = std::find_if(entry.children.begin(), entry.children.end(), [&](const auto& e) { return e.text.startsWith(text); });
+    entry = found == entry.children.end() ? canvas::MenuEntry{} : canvas::MenuEntry(*found);
+  }
+  return entry;
+}
+
+/// The command of an enabled entry. The test fails if there is none.
+template <class C>
+C commandAt(const api::Snapshot& snapshot, const Selection& of, const QStringList& path) {
+  const canvas::MenuEntry entry = entryAt(snapshot, of, path);
+  const C* command = entry.command && entry.why_not.isEmpty() ? get_if<C>(&*entry.command) : nullptr;
+  if (!command) QTest::qFail(qPrintable("no enabled entry: " + path.join(" > ")), __FILE__, __LINE__);
+  return command ? *command : C{};
+}
 
 }  // namespace
 
@@ -201,6 +222,81 @@ class TestClicks : public QObject {
     QVERIFY(set);
     QCOMPARE(set->key, std::string("min.insync.replicas"));
     QCOMPARE(*set->value, std::string("2"));
+  }
+  void brokerMenuOffersTheFaultTableAndDisks() {
+    const auto s = fake::incidents();
+    const Selection first = Selection::ofBroker(BrokerId{0}), third = Selection::ofBroker(BrokerId{2});
+    cmd::for_each_broker_fault([&]<class C>(const C&) {
+      const auto choices = entryAt(*s, first, {coreSaid(C::fault.label)}).children;
+      QCOMPARE(choices.size(), C::fault.choices.size() + 1);
+      QVERIFY(holds_alternative<C>(*choices.back().command));
+      QCOMPARE(std::count_if(choices.begin(), choices.end(), [](const auto& e) { return e.checked; }), 1);
+    });
+    QVERIFY(entryAt(*s, first, {"Bandwidth", "128 KB"}).checked);
+    QCOMPARE(commandAt<cmd::DiskSize>(*s, first, {"Disk size", "256 KB"}).size, ByteCount{256 << 10});
+    QCOMPARE(commandAt<cmd::FailDisk>(*s, first, {"Fail a disk"}).broker, BrokerId{0});
+    QCOMPARE(commandAt<cmd::FailDisk>(*s, third, {"Fail a disk", "/data/a"}).dir, std::string("/data/a"));
+    QVERIFY(entryAt(*s, third, {"Fail a disk", "/data/b"}).why_not.contains("already offline"));
+    QVERIFY(entryAt(*s, third, {"Start with an empty disk"}).why_not.contains("already running"));
+    QVERIFY(commandAt<cmd::BrokerAction>(*fake::broken(), third, {"Start with an empty disk"}).empty_disk);
+    s->source = std::make_shared<api::SourceView>();
+    QVERIFY(entryAt(*s, first, {"Fail a disk"}).why_not.contains("real cluster"));
+    QVERIFY(entryAt(*s, first, {"Disk size", "256 KB"}).why_not.contains("real cluster"));
+  }
+  void consumerMenuSetsThePollLoopAndTheProtocol() {
+    const auto s = fake::incidents();
+    s->paused = true;
+    const Selection c1 = Selection::ofConsumer(s->consumers[0].index);
+    const auto sets = [&](const QStringList& path) { return commandAt<cmd::ConsumerSet>(*s, c1, path).settings; };
+    QVERIFY(entryAt(*s, c1, {"Processing time", "50 ms"}).checked);
+    QCOMPARE(sets({"Processing time", "1 s"}), (cmd::Settings{{"work.ms", "1000"}}));
+    QCOMPARE(sets({"max.poll.records", "100"}), (cmd::Settings{{"max.poll.records", "100"}}));
+    QCOMPARE(sets({"max.poll.interval.ms", "10 s"}), (cmd::Settings{{"max.poll.interval.ms", "10000"}}));
+    QCOMPARE(sets({"Commit offsets", "Before"}), (cmd::Settings{{"commit", "before"}}));
+    QCOMPARE(sets({"Poison record", "test_repli-1"}), (cmd::Settings{{"poison", "test_repli-1:1192"}}));
+    QCOMPARE(sets({"Poison record", "None"}), (cmd::Settings{{"poison", "none"}}));
+    s->paused = false;  // In 5 s, 50 records per second add 42 to each of the 6 partitions.
+    QCOMPARE(sets({"Poison record", "test_repli-1"}), (cmd::Settings{{"poison", "test_repli-1:1234"}}));
+
+    const auto starts = [&](const QStringList& path) { return commandAt<cmd::ConsumerStart>(*s, c1, path).settings; };
+    QCOMPARE(starts({"Start another consumer with", "Consumer protocol"}), (cmd::Settings{{"group.protocol", "consumer"}}));
+    QCOMPARE(starts({"Start another consumer with", "Eager rebalancing, static"}),
+             (cmd::Settings{{"partition.assignment.strategy", "range"}, {"group.instance.id", "c3"}}));
+    s->consumers[0].running = false;
+    QCOMPARE(starts({"Restart"})["work.ms"], std::string("50"));
+    QCOMPARE(starts({"Restart with", "Cooperative rebalancing, static"})["group.instance.id"], std::string("c1"));
+  }
+  void clientMenusInjectFaults() {
+    const auto s = fake::incidents();
+    s->producers[0].real = true;
+    const Selection orders = Selection::ofProducer(s->producers[0].index), c1 = Selection::ofConsumer(s->consumers[0].index);
+    const auto after = commandAt<cmd::Inject>(*s, orders, {"Inject", "Fail after writing"});
+    QVERIFY(after.api == "Produce" && after.after && after.error == ErrorCode::REQUEST_TIMED_OUT);
+    QVERIFY(after.client == "orders" && after.count == 3);
+    const auto heartbeat = commandAt<cmd::Inject>(*s, c1, {"Inject", "Heartbeat", "Disconnect"});
+    QVERIFY(heartbeat.client == "c1" && heartbeat.effect == cmd::Inject::Effect::disconnect && !heartbeat.after);
+    s->groups[0].type = "consumer";
+    QCOMPARE(commandAt<cmd::Inject>(*s, c1, {"Inject", "ConsumerGroupHeartbeat", "Delay"}).delay, secs(2));
+
+    const auto rules = entryAt(*s, orders, {"Remove an injected fault"}).children;
+    QCOMPARE(rules.size(), std::size_t{1});
+    QVERIFY(rules[0].text.contains("(2 hit") && get<cmd::Uninject>(*rules[0].command).rule == 1);
+    QCOMPARE(entryAt(*s, c1, {"Delay the link to", "All brokers", "1 s"}).further.size(), std::size_t{2});
+    const auto link = commandAt<cmd::ClientLink>(*s, c1, {"Delay the link to", "Broker 2", "200 ms"});
+    QVERIFY(link.client == "c1" && link.broker == BrokerId{2} && link.span == millis(200));
+  }
+  void tooltipsExplainIncidents() {
+    const Rig rig(fake::incidents());
+    for (const auto& [id, words] : std::initializer_list<std::pair<const char*, const char*>>{
+             {"broker/0", "/var/lib/kafka: 1.76 MB of 2 MB, nearly full"},
+             {"broker/1", "Slow disk: 20 ms"},
+             {"cell/test_repli-0/2", "KAFKA_STORAGE_ERROR"},
+             {"cell/test_repli-1/2", "replication throttle"},
+             {"consumer/c1", "test_repli-1: lag 1,204, retention overtakes it in 40 s"},
+             {"consumer/c2", "max.poll.interval.ms"},
+             {"group/g1", "processed twice: 120, skipped: 3"},
+             {"producer/orders", "inject Produce disconnect"}})
+      QVERIFY2(rig.canvas.controlTip(id).contains(words), qPrintable(rig.canvas.controlTip(id)));
   }
   void everyReasonHasASentence() {
     for (int i = 1; i <= static_cast<int>(api::WhyNot::nothing_to_do); ++i)

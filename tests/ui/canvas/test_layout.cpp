@@ -149,9 +149,11 @@ class TestLayout : public QObject {
     view.size = size;
     view.zoom = zoom;
     view.show_control = size.width() > 1300;
-    for (double scale : {1.0, 1.3}) {
+    const auto usual = brokers == 3 ? fake::everything() : fake::healthy(brokers, brokers * 2);
+    std::vector<std::pair<double, std::shared_ptr<api::Snapshot>>> cases{{1.0, usual}, {1.3, usual}};
+    if (brokers == 3) cases.insert(cases.end(), {{1.0, fake::incidents()}, {1.3, fake::incidents()}});
+    for (const auto& [scale, snapshot] : cases) {
       const Fonts f(QGuiApplication::font(), scale);
-      const auto snapshot = brokers == 3 ? fake::everything() : fake::healthy(brokers, brokers * 2);
       const Scene s = makeScene(snapshot, view, f, {}, {});
       for (int c = 0; c < s.layout.columns(); ++c) {
         const HeaderLayout& h = s.headers[static_cast<std::size_t>(c)];
@@ -172,6 +174,48 @@ class TestLayout : public QObject {
         QVERIFY2(outsideOf(c.rect, c.texts).isEmpty(), qPrintable(outsideOf(c.rect, c.texts)));
       QVERIFY2(outsideOf(s.sides.died.rect, s.sides.died.texts).isEmpty(), "died card");
     }
+  }
+  void incidentsAreShownWhereTheyHappen() {
+    const Fonts f(QGuiApplication::font());
+    const Scene s = makeScene(fake::incidents(), {.size = QSizeF(1920, 1080)}, f, {}, {});
+    const auto says = [](const auto& part, const char* words) {
+      return std::any_of(part.texts.begin(), part.texts.end(), [&](const TextBox& t) { return t.text.contains(words); });
+    };
+    QVERIFY(says(s.headers[0], "nearly full") && says(s.headers[0], "128 KB") && says(s.headers[1], "Slow disk"));
+    QCOMPARE(s.headers[0].indicators.gauges.at(0).fraction, 1800.0 / 2048);
+    QVERIFY(!s.headers[2].indicators.gauges.at(0).broken && s.headers[2].indicators.gauges.at(1).broken);
+    const ConsumerCard &slow = s.sides.consumers[0], &blocked = s.sides.consumers[1];
+    QVERIFY(says(slow, "clears in 12 s") && says(slow, "in 40 s") && says(blocked, "blocked") && says(blocked, "Poll interval"));
+    QVERIFY(says(s.sides.groups[0], "stopped") && says(s.sides.groups[0], "120 processed twice"));
+    QVERIFY(says(s.sides.producers[0], "injected") && !says(slow, "injected"));  // The consumer's rule is used up.
+    const auto cell = [&](std::size_t partition) {
+      return cellStateTexts(*findReplica(*s.snapshot->topics[0]->partitions[partition], BrokerId{2}), {}).front();
+    };
+    QCOMPARE(cell(0), QStringLiteral("Log directory offline"));
+    QCOMPARE(cell(1), QStringLiteral("Throttled · 340 behind"));
+  }
+  void aHealthyGroupDrawsNothingNew() {
+    const Fonts f(QGuiApplication::font());
+    const Scene plain = makeScene(fake::article(), {}, f, {}, {});
+    const Scene healthy = makeScene(fake::withOwners({2, 2, 2, 3, 3, 3}), {}, f, {}, {});
+    QCOMPARE(healthy.layout.notes_h, 0.0);
+    QCOMPARE(healthy.sides.consumers.back().rect, plain.sides.consumers.back().rect);
+    // The default cluster starts with a group that waits for its first assignment.
+    const auto joining = fake::withOwners({-1, -1, -1, -1, -1, -1});
+    QCOMPARE(makeScene(joining, {}, f, {}, {}).sides.groups[0].indicators.chips.size(), std::size_t{6});
+    joining->groups[0].processing = api::ProcessingView{};
+    QCOMPARE(makeScene(joining, {}, f, {}, {}).sides.groups[0].rect, plain.sides.groups[0].rect);
+  }
+  void aLongAssignmentListsItsWorstPartitions() {
+    const auto snapshot = fake::withOwners({});
+    auto& partitions = snapshot->groups[0].partitions;
+    for (int i = 0; i < 30; ++i) partitions.push_back({.partition = {TopicIndex{0}, PartitionIndex{i}}, .owner = ConsumerIndex{2}});
+    partitions[20].lag = 5000;
+    partitions[29].blocked_at = Offset{7};
+    const ConsumerCard card = makeScene(snapshot, {}, Fonts(QGuiApplication::font()), {}, {}).sides.consumers[0];
+    QCOMPARE(card.indicators.chips.size(), std::size_t{7});
+    QVERIFY(card.indicators.chips[0].partition.partition.v == 29 && card.indicators.chips[1].partition.partition.v == 20);
+    QVERIFY(card.texts.back().text.startsWith("23 more"));
   }
   // Two missing brokers need more letters than one: the sign of trouble must not stand on them.
   void theSignStandsBesideSeveralMissingBrokers() {

@@ -7,6 +7,8 @@
 
 #include "alike.h"
 #include "fake_snapshot.h"
+#include "ui/canvas/paint/assignment_motion.h"
+#include "ui/canvas/paint/leader_motion.h"
 #include "ui/canvas/paint/row_cache.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/shared/style.h"
@@ -111,6 +113,64 @@ class TestPaint : public QObject {
       c.select(Selection::ofReplica({TopicIndex{0}, PartitionIndex{1}}, BrokerId{0}));
       QVERIFY(same());
       c.showRecords({});
+    }
+  }
+  // A directory fills without an event, so the frame must find out by itself that the header has changed.
+  void aGaugeIsRepaintedAsItsDirectoryFills() {
+    struct Recorder : ClusterCanvas {
+      QRegion painted;
+      void paintEvent(QPaintEvent* event) override {
+        painted += event->region();
+        ClusterCanvas::paintEvent(event);
+      }
+    } c;
+    auto s = fake::incidents();
+    s->packets.clear();
+    c.resize(1280, 720);
+    c.show();
+    QVERIFY(QTest::qWaitForWindowExposed(&c));
+    for (const std::int64_t used : {100 << 10, 500 << 10, 900 << 10, 1900 << 10}) {
+      s = std::make_shared<api::Snapshot>(*s);
+      const auto broker = std::make_shared<api::BrokerView>(*s->brokers[0]);
+      broker->log_dirs[0].used_bytes = used;
+      s->brokers[0] = broker;
+      c.painted = {};
+      c.apply(s);
+      QTRY_VERIFY(c.painted.contains(c.controlRect("broker/0").center().toPoint()));
+    }
+    QVERIFY(alike(c.grab().toImage().convertToFormat(QImage::Format_RGB32), picture(c)));
+  }
+  void aChipTravelsToItsNewOwner() {
+    using namespace hw::ui::canvas;
+    const Fonts f(QGuiApplication::font());
+    const Scene before = makeScene(fake::withOwners({2, 2, 2, 3, 3, 3}), {}, f, {}, {});
+    const Scene after = makeScene(fake::withOwners({2, 2, 3, 3, 3, -1}), {}, f, {}, {});
+    AssignmentMotion motion;
+    const auto chip = [&](int partition) { return motion.chipRect(after, "g1", {TopicIndex{0}, PartitionIndex{partition}}, f); };
+    motion.start(before, *after.snapshot, f, 0);
+    QVERIFY(chip(0).isEmpty());
+    QVERIFY(before.sides.consumers[0].rect.contains(chip(2).center()));
+    QVERIFY(motion.advance(LeaderMotion::kTravelMs - 1));
+    QVERIFY(after.sides.consumers[1].rect.contains(chip(2).center()));
+    QVERIFY(after.sides.groups[0].indicators.chips.at(0).rect.contains(chip(5).center()));
+    QVERIFY(motion.advance(LeaderMotion::kTravelMs) && !motion.advance(LeaderMotion::kTravelMs + 1));
+
+    api::Snapshot rewound = *after.snapshot;
+    rewound.now = Time{};
+    motion.start(before, rewound, f, 0);
+    QVERIFY(chip(2).isEmpty());
+  }
+  void chipsDoNotTravelWithReducedMotion() {
+    for (const bool reduced : {false, true}) {
+      ClusterCanvas c;
+      c.setReducedMotion(reduced);
+      c.resize(1280, 720);
+      for (const auto& s : {fake::withOwners({2, 2, 2, 3, 3, 3}), fake::withOwners({2, 2, 3, 3, 3, 3})}) {
+        s->packets.clear();
+        c.apply(s);
+      }
+      // An exported picture has no chips in it.
+      QCOMPARE(alike(c.grab().toImage().convertToFormat(QImage::Format_RGB32), picture(c)), reduced);
     }
   }
   void onlyChangedRowsArePaintedAgain() {

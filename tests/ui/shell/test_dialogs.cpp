@@ -259,6 +259,9 @@ class TestDialogs : public QObject {
     QCOMPARE(c.name, std::string("c3"));  // c1 and c2 are there
     QCOMPARE(c.group, std::string("g1"));
     QCOMPARE(c.topics.at(0), std::string("test_repli"));
+    named<QComboBox>(&consumer, "Protocol")->setCurrentIndex(1);
+    named<QCheckBox>(&consumer, "Static member")->setChecked(true);
+    QCOMPARE(get<cmd::ConsumerStart>(consumer.commands()[0]).settings, (cmd::Settings{{"group.protocol", "consumer"}, {"group.instance.id", "c3"}}));
     StartProducerDialog producer(bridge, nullptr);
     named<QComboBox>(&producer, "acks")->setCurrentText("1");
     const auto p = get<cmd::ProducerStart>(producer.commands()[0]);

@@ -3,6 +3,7 @@
 
 #include <QComboBox>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QScrollBar>
 #include <QSpinBox>
@@ -395,6 +396,55 @@ class TestDocks : public QObject {
     const auto cuts = core.all<cmd::LinkCut>();
     QCOMPARE(cuts.size(), std::size_t{1});
     QCOMPARE(cuts[0].from, node(BrokerId{1}));
+  }
+
+  void inspectorSetsDiskSizeAndConsumerSpeed() {
+    tests::CoreByHand core(test::calm(), {.paused = true});
+    HostBridge bridge(core);
+    api::Snapshot s = test::articleSnapshot();
+    auto broker = std::make_shared<api::BrokerView>(*s.brokers[0]);
+    broker->disk_size = ByteCount{2 << 20};
+    broker->log_dirs = {{.path = "/data/a", .capacity_bytes = 2 << 20, .replicas = 6, .offline = true, .full = true}};
+    s.brokers[0] = broker;
+    s.consumers[0].poll_loop = api::PollLoopView{.work = millis(50)};
+    std::vector<Command> sent;
+    const auto open = [&](const Selection& thing) {
+      std::unique_ptr<InspectorPage> page(makePage(thing, bridge, nullptr));
+      connect(page.get(), &InspectorPage::commandRequested, this, [&sent](const Command& command) { sent.push_back(command); });
+      page->refresh(s);
+      return page;
+    };
+    auto page = open(Selection::ofBroker(broker->id));
+    const auto forms = page->findChildren<KeyValueForm*>();
+    QVERIFY(std::any_of(forms.begin(), forms.end(), [](auto* form) { return form->value("/data/a").contains("disk full"); }));
+    const ReasonButton* size = buttonNamed(page.get(), "Disk size: 2 MB");
+    QVERIFY(size);
+    size->button()->menu()->actions().at(1)->trigger();
+    QCOMPARE(get<cmd::DiskSize>(sent.at(0)).size, cmd::DiskSize::fault.choices[0]);
+
+    page = open(Selection::ofConsumer(s.consumers[0].index));
+    QSlider* speed = page->findChild<SpanSlider*>()->slider();
+    QCOMPARE(speed->value(), SpanSlider::toTick(millis(50), secs(10)));
+    speed->setValue(speed->maximum());
+    QTRY_COMPARE(sent.size(), std::size_t{2});
+    QCOMPARE(get<cmd::ConsumerSet>(sent[1]).settings, (cmd::Settings{{"work.ms", "10000"}}));
+    QVERIFY(open(Selection::ofConsumer(s.consumers[1].index))->findChild<SpanSlider*>()->isHidden());
+  }
+
+  void ledgerShowsWhatGroupsProcessed() {
+    LedgerPanel panel;
+    panel.show();
+    api::Snapshot s = test::articleSnapshot();
+    panel.apply(test::share(s));
+    const auto tables = panel.findChildren<QTableView*>();
+    auto* table = *std::find_if(tables.begin(), tables.end(), [](auto* t) { return t->accessibleName().startsWith("Consumer"); });
+    QVERIFY(!table->isVisible());
+    s.groups[0].processing = api::ProcessingView{.processed_once = 90, .processed_twice = 7, .skipped = 2};
+    panel.apply(test::share(s));
+    QTRY_VERIFY(table->isVisible());
+    QStringList row;
+    for (int column = 0; column < table->model()->columnCount(); ++column) row << table->model()->index(0, column).data().toString();
+    QCOMPARE(row, (QStringList{"g1", "90", "7", "2"}));
   }
 
   void producerFormSendsOnlyWhatWasChanged() {

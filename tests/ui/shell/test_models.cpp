@@ -3,6 +3,7 @@
 #include <QtTest/QtTest>
 
 #include "pictures.h"
+#include "ui/caption/narration.h"
 #include "ui/models/cluster_models.h"
 #include "ui/models/event_model.h"
 #include "ui/models/table_proxy.h"
@@ -40,6 +41,26 @@ QString cellText(const QAbstractItemModel& m, int row, int column) { return m.in
 class TestModels : public QObject {
   Q_OBJECT
  private slots:
+  void incidentsGetACaption() {
+    const api::Snapshot s = test::articleSnapshot();
+    const auto event = [](int seq, EventKind kind, const char* title) {
+      return Event{.seq = EventSeq{seq}, .kind = kind, .tone = EventTone::trouble, .title = "{3}"_msg, .args = {"", "", "", title}};
+    };
+    const Event full = event(1, EventKind::log_dir, "a directory is full"), overran = event(2, EventKind::processing, "c1 is too slow");
+    const Event rebalance = event(3, EventKind::group_rebalance, "new generation");
+    const CaptionText disk = narrate(s, {.all = {&full, &overran}}, {});
+    QCOMPARE(disk.headline.front(), QStringLiteral("A directory is full."));
+    QVERIFY(disk.mood == CaptionText::Mood::alarm && disk.subject == full.seq);
+    QCOMPARE(narrate(s, {.actions = {&full}, .all = {&full}}, {}).headline.front(), QStringLiteral("A directory is full."));
+
+    RecentEvents recent{.all = {&rebalance, &overran, &rebalance, &rebalance}};
+    QCOMPARE(narrate(s, recent, {}).headline.front(), QStringLiteral("C1 is too slow."));
+    recent.all.push_back(&rebalance);
+    const CaptionText storm = narrate(s, recent, {});
+    QVERIFY(storm.headline.front().startsWith("Rebalance storm: 3 rebalance"));
+    QVERIFY(storm.explanation.front().startsWith("C1 is too slow."));
+  }
+
   void randomDifferences() {
     NumberModel model;
     QAbstractItemModelTester tester(&model, kStrict);

@@ -1,6 +1,7 @@
 #include "ui/canvas/layout/cell_note.h"
 
 #include <algorithm>
+#include <type_traits>
 
 #include "ui/shared/words.h"
 
@@ -10,10 +11,23 @@ namespace {
 // A shorter delay does not leave a follower visibly behind.
 constexpr Duration kNoticeableLag = millis(100);
 
+// A fault that is not a long delay shows only if it holds the follower back by this many records.
+constexpr std::int64_t kNoticeablyBehind = 10;
+
+bool holdsFollowerBack(const BrokerFaults& faults, const api::ReplicaView& replica) {
+  if (!slows_replication(faults)) return false;
+  bool noticeable = replica.behind >= kNoticeablyBehind;
+  cmd::for_each_broker_fault([&]<class C>(const C&) {
+    if constexpr (std::is_same_v<decltype(C::fault.max), Duration>)
+      noticeable = noticeable || (C::fault.slows_replication && faults.*C::fault.field >= kNoticeableLag);
+  });
+  return noticeable;
+}
+
 bool hasSlowFetches(const api::Snapshot& snapshot, const api::PartitionView& partition, const api::ReplicaView& replica) {
   if (replica.frozen || replica.slow >= kNoticeableLag) return true;
   const api::BrokerView* broker = findBroker(snapshot, replica.broker);
-  if (broker && (broker->lag >= kNoticeableLag || broker->disk_delay >= kNoticeableLag)) return true;
+  if (broker && holdsFollowerBack(*broker, replica)) return true;
   const NodeId follower = node(replica.broker);
   const NodeId leader = node(partition.leader);
   return std::any_of(snapshot.links.begin(), snapshot.links.end(), [&](const api::LinkView& link) {
@@ -50,6 +64,8 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
 }
 
 QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note) {
+  if (replica.dir_offline)
+    return {CanvasText::tr("Log directory offline"), CanvasText::tr("Disk offline"), CanvasText::tr("Offline")};
   if (givesNoAnswer(replica)) return {CanvasText::tr("Leader, unreachable"), CanvasText::tr("Unreachable")};
   QString state;
   switch (replicaState(replica)) {
@@ -66,6 +82,10 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
       break;
   }
   const auto with = [&state](const QString& more) { return state + QStringLiteral(" · ") + more; };
+  if (replica.throttled && replica.online) {
+    state = CanvasText::tr("Throttled");
+    return {replica.behind > 0 ? with(CanvasText::tr("%1 behind").arg(countText(replica.behind))) : state, state};
+  }
   const bool fetching = replica.online && (note.lagging || !replica.in_isr);
   if (fetching && replica.behind > 0) {
     const QString behind = CanvasText::tr("%1 behind").arg(countText(replica.behind));

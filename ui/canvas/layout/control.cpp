@@ -1,5 +1,6 @@
 #include "ui/canvas/layout/control.h"
 
+#include "ui/canvas/layout/incident_tips.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/legend.h"
 #include "ui/canvas/layout/menu.h"
@@ -38,6 +39,7 @@ Html cellTip(const api::Snapshot& s, const Control& c) {
   if (!p->elr.empty()) out += QStringLiteral(" \u00a0 Elr: ") + brokerList(p->elr);
   if (r->leader && p->last_stable.v >= 0) out += lineBreak()
     + CanvasText::tr("A transaction has been open since offset %1, the last stable offset (LSO). Consumers with isolation.level=read_committed read only below that offset.").arg(p->last_stable.v);
+  out += replicaStorageTip(*r);
   if (r->frozen) out += lineBreak() + CanvasText::tr("The replica fetcher is frozen.");
   if (r->slow.us > 0) out += lineBreak()
     + CanvasText::tr("The replica fetcher waits %1 before each fetch.").arg(durationText(r->slow));
@@ -157,7 +159,7 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       if (brokerIsDown(*v) || v->state == api::BrokerState::paused)
         out += lineBreak()
             + CanvasText::tr("The controller fences a broker after %1 without a heartbeat.").arg(durationText(v->session_timeout));
-      return out;
+      return out + brokerFaultsTip(*v);
     }
     case ControlKind::power:
       return name + lineBreak() + (c.on ? CanvasText::tr("The broker moves its leaders to other brokers, then shuts down.")
@@ -176,7 +178,7 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
     case ControlKind::partition: return partitionWords(s, c);
     case ControlKind::producer: {
       const auto* p = findProducer(s, c.target.client.producer);
-      return p ? ledgerTip(*p) : name;
+      return p ? ledgerTip(*p) + injectionsTip(s, p->name) : name;
     }
     case ControlKind::consumer: {
       const auto* v = findConsumer(s, c.target.client.consumer);
@@ -184,9 +186,11 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       Html out = name + lineBreak()
           + CanvasText::tr("state %1, records read: %2, lag %3").arg(coreSaid(v->state)).arg(v->records_read).arg(lagText(QString::number(v->lag), v->lag, v->lag_known));
       if (!v->assigned.empty()) out += lineBreak() + CanvasText::tr("partitions %1").arg(assignedText(*v));
+      out += pollLoopTip(s, *v) + injectionsTip(s, v->name);
       if (v->share) return out + lineBreak() + CanvasText::tr("Share group member. Each record is delivered to one member, which locks it while processing it.");
       return out + lineBreak() + CanvasText::tr("A consumer never reads past the high watermark.");
     }
+    case ControlKind::group: return name + groupProcessingTip(s, c.target.group.toStdString());
     case ControlKind::acks: return acksTip(c.value);
     case ControlKind::min_isr: return name + lineBreak() + CanvasText::tr("With fewer in-sync replicas, acks=all writes are rejected.");
     case ControlKind::unclean:

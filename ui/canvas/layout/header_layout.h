@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "ui/canvas/layout/broker_buttons.h"
+#include "ui/canvas/layout/indicators.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/words.h"
 
@@ -19,6 +20,7 @@ struct HeaderLayout {
   BrokerButtons buttons;      // empty: not drawn (tiny header)
   QRectF lag;                 // the slider's place to grab; the track runs in its middle
   bool up = false, down = false;
+  Indicators indicators;
 };
 
 /// `fenced_in`: how long it is not fenced yet, if it will be. `crown`: see above.

@@ -1,4 +1,5 @@
 #include "ui/canvas/layout/layout.h"
+#include "ui/canvas/layout/broker_notes.h"
 #include "ui/shared/words.h"
 
 #include <algorithm>
@@ -138,7 +139,8 @@ std::uint64_t foldKey(const api::PartitionView& p) {
   for (const api::ReplicaView& r : p.replicas) {
     mix(static_cast<std::uint64_t>(r.broker.v + 11));
     mix((r.leader ? 1u : 0u) + (r.online ? 2u : 0u) + (r.in_isr ? 4u : 0u) + (r.in_elr ? 8u : 0u) + (r.adding ? 16u : 0u) +
-        (r.removing ? 32u : 0u) + (r.frozen ? 64u : 0u) + (r.divergent_from.v >= 0 ? 128u : 0u) + (r.slow.us > 0 ? 256u : 0u));
+        (r.removing ? 32u : 0u) + (r.frozen ? 64u : 0u) + (r.divergent_from.v >= 0 ? 128u : 0u) + (r.slow.us > 0 ? 256u : 0u) +
+        (r.dir_offline ? 512u : 0u) + (r.throttled ? 1024u : 0u));
   }
   return h;
 }
@@ -163,7 +165,8 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
     y += l.strip.height() + 14;
   }
   y = std::ceil(y);
-  l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, f)));
+  l.notes_h = brokerNotesHeight(s, l.header_mode, f);
+  l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, f)) + l.notes_h);
   l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : 22);
   const double bottom = (l.legend.isEmpty() ? view.size.height() - kMargin : l.legend.top() - 4) - (l.max_scroll_x > 0 ? 7 : 0);
   l.rows_area = QRectF(l.headers.left(), l.bus.bottom(), l.headers.width(), std::max(40.0, bottom - l.bus.bottom()));

@@ -49,6 +49,7 @@ struct Layout {
   QRectF legend;
   QRectF scroll_bar;       // vertical, with marks of trouble; empty when all rows fit
   QRectF scroll_bar_x;     // horizontal; empty when all columns fit
+  double notes_h = 0;      // The part of `headers` that holds fault notes and log directory gauges.
   double left_lane = 0, right_lane = 0;  // width of the gaps where client links bend
   double column_w = 0, column_gap = 0, column_x0 = 0;
   double row_h = 0, row_gap = 0, content_h = 0, content_w = 0;

@@ -5,6 +5,7 @@
 #include "core/api/settings.h"
 #include "core/api/source.h"
 #include "ui/canvas/layout/broker_menu.h"
+#include "ui/canvas/layout/client_menu.h"
 #include "ui/canvas/layout/controllers_layout.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/why_not.h"
@@ -37,16 +38,10 @@ Entries brokerMenu(const api::Snapshot& s, const api::BrokerView& b) {
   e.push_back(entry(CanvasText::tr("Pause the process (SIGSTOP)"), cmd::BrokerAction{V::pause, b.id}, b.can_pause));
   e.push_back(entry(CanvasText::tr("Resume the process"), cmd::BrokerAction{V::resume, b.id}, b.can_resume));
   e.push_back(entry(CanvasText::tr("Start"), cmd::BrokerAction{V::start, b.id}, b.can_start));
+  e.push_back(entry(CanvasText::tr("Start with an empty disk"), cmd::BrokerAction{.verb = V::start, .broker = b.id, .empty_disk = true}, b.can_start));
   e.push_back(separator());
-  Entries lag, disk;
-  for (std::int64_t ms : {0, 200, 800, 5000, 35000})
-    lag.push_back(checkedEntry(ms == 0 ? CanvasText::tr("None") : durationText(millis(ms)), cmd::LagBroker{b.id, millis(ms)},
-        b.lag == millis(ms)));
-  for (std::int64_t ms : {0, 20, 100, 1000})
-    disk.push_back(checkedEntry(ms == 0 ? CanvasText::tr("None") : durationText(millis(ms)), cmd::SlowDisk{b.id, millis(ms)},
-        b.disk_delay == millis(ms)));
-  e.push_back(submenu(CanvasText::tr("Replication lag"), std::move(lag)));
-  e.push_back(submenu(CanvasText::tr("Slow disk"), std::move(disk)));
+  for (MenuEntry& fault : brokerFaultMenus(b)) e.push_back(std::move(fault));
+  e.push_back(failDiskMenu(b));
   Entries cuts;
   for (const auto& o : s.brokers) {
     if (o->id == b.id) continue;
@@ -224,6 +219,7 @@ Entries producerMenu(const api::Snapshot& s, const api::ProducerView& p) {
   if (!p.real) e.push_back(entry(CanvasText::tr("Send and trace one record"), cmd::ProducerSend{p.name, {}}));
   for (MenuEntry& why : whyMenu(s, p.name, p.last_error, &p.lost)) e.push_back(std::move(why));
   e.push_back(separator());
+  addRequestFaultEntries(e, s, p);
   if (p.real) {
     for (MenuEntry& real : realMenu(QString::fromStdString(p.name))) e.push_back(std::move(real));
     return e;
@@ -257,9 +253,18 @@ Entries producerMenu(const api::Snapshot& s, const api::ProducerView& p) {
   return e;
 }
 
+void addNewMemberEntries(Entries& e, const api::Snapshot& s, const QString& topic, const QString& group) {
+  const std::optional<Command> more = newConsumer(s, topic, group);
+  if (!more) return;
+  e.push_back(entry(CanvasText::tr("Start another consumer in this group"), *more));
+  addProtocolEntries(e, CanvasText::tr("Start another consumer with"), get<cmd::ConsumerStart>(*more));
+}
+
 Entries consumerMenu(const api::Snapshot& s, const api::ConsumerView& c) {
   Entries e = whyMenu(s, c.name, c.last_error, nullptr);
   e.push_back(separator());
+  addPollLoopEntries(e, s, c);
+  addRequestFaultEntries(e, s, c);
   if (c.real) {
     for (MenuEntry& real : realMenu(QString::fromStdString(c.name))) e.push_back(std::move(real));
     return e;
@@ -272,13 +277,15 @@ Entries consumerMenu(const api::Snapshot& s, const api::ConsumerView& c) {
   for (const auto& a : c.assigned) topic = partitionName(s, a.partition).topic;
   if (!c.running) {
     if (auto again = newConsumer(s, tr8(topic), tr8(c.group))) {
-      get<cmd::ConsumerStart>(*again).name = c.name;
-      e.push_back(entry(CanvasText::tr("Restart"), *again));
+      auto& start = get<cmd::ConsumerStart>(*again);
+      start.name = c.name;
+      start.settings.merge(pollLoopSettings(c));
+      e.push_back(entry(CanvasText::tr("Restart"), start));
+      addProtocolEntries(e, CanvasText::tr("Restart with"), start);
     }
   }
   e.push_back(separator());
-  if (auto more = newConsumer(s, tr8(topic), tr8(c.group)))
-    e.push_back(entry(CanvasText::tr("Start another consumer in this group"), *more));
+  addNewMemberEntries(e, s, tr8(topic), tr8(c.group));
   return e;
 }
 
@@ -440,7 +447,7 @@ Entries entriesFor(const api::Snapshot& s, const Selection& of) {
       return {};
     case K::group: {
       Entries e;
-      if (auto more = newConsumer(s, {}, of.group)) e.push_back(entry(CanvasText::tr("Start another consumer in this group"), *more));
+      addNewMemberEntries(e, s, {}, of.group);
       return e;
     }
     case K::link: return linkMenu(s, of.from, of.to);

@@ -153,6 +153,7 @@ ReplicaWords replicaWords(const api::Snapshot& s, const api::PartitionView& p, c
   const api::BrokerView* b = findBroker(s, r.broker);
   if (!b) return {replicaStateWord(replicaState(r)), {}, Icon::broken, replicaTone(replicaState(r))};
   if (isUnnoticed(*b)) return unnoticedWords(s, *b, r);
+  if (r.dir_offline) return {CanvasText::tr("Offline"), CanvasText::tr("Log directory offline"), Icon::broken, Tone::loss};
   if (!r.online) return goneWords(*b, p, r);
   return r.leader ? leaderWords(s, p) : followerWords(s, p, r, close);
 }

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/api/source.h"
+#include "ui/canvas/layout/broker_notes.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/layout/records_words.h"
 #include "ui/shared/coming.h"
@@ -226,6 +227,7 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
     const api::BrokerView& b = *snap.brokers[static_cast<std::size_t>(c)];
     const Duration lag = held.broker == b.id ? held.lag : b.lag;
     s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, coming::untilFenced(snap, b.id), crownOf(snap, b)));
+    layoutBrokerNotes(s.headers.back(), b, l.notes_h, f);
     addHeaderControls(s, c);
   }
   const double add_side = 22 * f.scale(), add_left = l.columnX(l.columns()) - l.column_gap + 6;

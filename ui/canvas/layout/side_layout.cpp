@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "core/api/source.h"
+#include "ui/canvas/layout/client_notes.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/lag_text.h"
@@ -110,7 +111,9 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
     c.texts.push_back(fitting(f, l.labels, loud, loud ? Tone::loss : Tone::text_dim, left, y, value.rect.left() - 4 - left, h));
     y += h;
   }
-  c.rect = QRectF(x, top, w, y + 8 - top);
+  ClientNotes notes(c.texts, c.indicators, f, {left, y}, right - left);
+  notes.addInjected(s, p.name);
+  c.rect = QRectF(x, top, w, notes.bottom() + 8 - top);
   return c;
 }
 
@@ -187,11 +190,14 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
       c.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, reads, right, y, right - left, line));
     y += line;
   }
-  c.rect = QRectF(x, top, w, y + 7 - top);
+  ClientNotes notes(c.texts, c.indicators, f, {left, y}, right - left);
+  notes.addConsumer(s, v);
+  notes.addInjected(s, v.name);
+  c.rect = QRectF(x, top, w, notes.bottom() + 7 - top);
   return c;
 }
 
-GroupHeading layoutGroup(const api::GroupView& g, double x, double y, double w, const Fonts& f) {
+GroupHeading layoutGroup(const api::Snapshot& s, const api::GroupView& g, double x, double y, double w, const Fonts& f) {
   GroupHeading h;
   h.id = QString::fromStdString(g.id);
   const double line = f.height(FontRole::small) + 1, head = f.height(FontRole::body_bold) + 1;
@@ -217,6 +223,10 @@ GroupHeading layoutGroup(const api::GroupView& g, double x, double y, double w, 
   const bool knows_lag = g.coordinator.v >= 0;
   if (knows_lag) h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, CanvasText::tr("Group lag %1").arg(lagText(countText(g.lag), g.lag, g.lag_known)), x + 2, y + line, w - 4, line));
   h.rect = QRectF(x, y - head, w, head + (knows_lag ? 2 : 1) * line);
+  ClientNotes notes(h.texts, h.indicators, f, {x + 2, h.rect.bottom()}, w - 4);
+  notes.addProcessing(g);
+  notes.addStoppedPartitions(s, g);
+  h.rect.setBottom(notes.bottom());
   return h;
 }
 
@@ -300,7 +310,7 @@ void layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, const
       placed[i] = true;
     };
     for (const api::GroupView& g : s.groups) {
-      out.groups.push_back(layoutGroup(g, x, y, w, f));
+      out.groups.push_back(layoutGroup(s, g, x, y, w, f));
       y = out.groups.back().rect.bottom() + 5;
       for (std::size_t i = 0; i < s.consumers.size(); ++i)
         if (s.consumers[i].group == g.id) put(i);
@@ -309,7 +319,7 @@ void layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, const
     // Without a heading of their own, these would seem to belong to the last group.
     const auto has_no_id = [](const api::GroupView& g) { return g.id.empty(); };
     if (!s.groups.empty() && std::none_of(s.groups.begin(), s.groups.end(), has_no_id) && std::count(placed.begin(), placed.end(), false) > 0) {
-      out.groups.push_back(layoutGroup({}, x, y, w, f));
+      out.groups.push_back(layoutGroup(s, {}, x, y, w, f));
       y = out.groups.back().rect.bottom() + 5;
     }
     for (std::size_t i = 0; i < s.consumers.size(); ++i)

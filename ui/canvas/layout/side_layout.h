@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "ui/canvas/layout/icon_names.h"
+#include "ui/canvas/layout/indicators.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/selection.h"
 #include "ui/shared/words.h"
@@ -20,6 +21,7 @@ struct ProducerCard {
   Icon verdict_icon = Icon::ring;
   Tone verdict_tone = Tone::text_dim;
   std::vector<TextBox> texts;
+  Indicators indicators;
 };
 
 struct ConsumerCard {
@@ -27,12 +29,14 @@ struct ConsumerCard {
   QRectF rect, dot;
   bool idle = false;
   std::vector<TextBox> texts;
+  Indicators indicators;
 };
 
 struct GroupHeading {
   QString id;
   QRectF rect;
   std::vector<TextBox> texts;
+  Indicators indicators;
 };
 
 struct DiedCard {

@@ -18,6 +18,8 @@ QColor mix(const QColor& a, const QColor& b, double part_of_b);
 void paintText(QPainter& p, const Fonts& f, const TextBox& box);
 void paintTexts(QPainter& p, const Fonts& f, const std::vector<TextBox>& boxes);
 
+void paintIndicators(QPainter& painter, const Indicators& indicators);
+
 /// How a control looks under the hand.
 struct Touch {
   bool hovered = false, pressed = false;

@@ -53,7 +53,7 @@ void paintTiny(QPainter& p, const api::BrokerView& b, const HeaderLayout& h) {
   p.setRenderHint(QPainter::Antialiasing, false);
   if (h.up) {
     p.fillRect(r, toneColor(Tone::good));
-    if (b.lag.us > 0) p.fillRect(QRectF(r.left(), r.top(), r.width(), 3), toneColor(Tone::trouble));
+    if (b.any()) p.fillRect(QRectF(r.left(), r.top(), r.width(), 3), toneColor(Tone::trouble));
     return;
   }
   p.setPen(QPen(toneColor(brokerStateTone(b)), 1));
@@ -123,6 +123,7 @@ void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const He
     return;
   }
   paintStateGlyph(p, b, h.state_glyph);
+  paintIndicators(p, h.indicators);
   if (!h.crown.isEmpty()) drawIcon(p, Icon::crown, h.crown, toneColor(h.crown_tone));
   if (h.buttons.power.isEmpty()) return paintTexts(p, f, h.texts);
   const QString base = QStringLiteral("broker/%1").arg(b.id.v);

@@ -59,6 +59,7 @@ void paintProducer(QPainter& p, const Fonts& f, const api::ProducerView& v, cons
     }
     drawIcon(p, c.verdict_icon, c.verdict_glyph, toneColor(c.verdict_tone));
   }
+  paintIndicators(p, c.indicators);
   paintTexts(p, f, c.texts);
 }
 
@@ -66,6 +67,7 @@ void paintConsumer(QPainter& p, const Fonts& f, const api::ConsumerView& v, cons
   paintCard(p, c.rect, selected, !v.running || c.idle);
   drawIcon(p, Icon::ring, c.dot.adjusted(-1, -1, 1, 1),
            c.idle ? toneColor(Tone::quiet) : toneColor(Tone::packet_consume));
+  paintIndicators(p, c.indicators);
   paintTexts(p, f, c.texts);
 }
 

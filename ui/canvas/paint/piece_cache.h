@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "ui/canvas/layout/fonts.h"
+#include "ui/canvas/layout/indicators.h"
 
 class QPainter;
 
@@ -36,6 +37,10 @@ class PieceLook {
   }
   void add(const std::vector<TextBox>& texts) {
     for (const TextBox& t : texts) add(t);
+  }
+  void add(const Indicators& indicators) {
+    for (const Gauge& gauge : indicators.gauges) add(PieceLook(gauge.rect, gauge.fraction, gauge.tone, gauge.broken).sum());
+    for (const Chip& chip : indicators.chips) add(PieceLook(chip.rect, chip.tone, chip.dashed).sum());
   }
   std::size_t sum() const { return sum_; }
 

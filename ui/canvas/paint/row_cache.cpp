@@ -122,7 +122,7 @@ RowCache::Frame RowCache::frameOf(const Scene& s, const Selection& selection) {
   f.brokers.push_back(static_cast<int>(l.rows.size()));
   // A fault changes the look of a follower before it changes its partition.
   f.brokers.push_back(static_cast<int>(s.snapshot->links.size()));
-  for (const auto& b : s.snapshot->brokers) f.brokers.push_back(static_cast<int>((b->lag + b->disk_delay).ms()));
+  for (const auto& b : s.snapshot->brokers) f.faults.push_back(*b);
   return f;
 }
 

@@ -64,6 +64,7 @@ class RowCache {
     Level level = Level::middle;
     bool dark = false;
     std::vector<int> brokers;  // state and selection of each column
+    std::vector<BrokerFaults> faults;
     bool operator==(const Frame&) const = default;
   };
   static Frame frameOf(const Scene& s, const Selection& selection);

@@ -18,12 +18,14 @@ QRect alignToBands(const QRect& rect) {
 /// Whether the two differ in nothing but packets, log contents and client counters.
 bool differOnlyInTraffic(const api::Snapshot& before, const api::Snapshot& after) {
   const auto same_broker = [](const auto& a, const auto& b) {
-    return a->id == b->id && a->state == b->state && a->lag == b->lag && a->leads == b->leads;
+    return a->id == b->id && a->state == b->state && a->leads == b->leads && a->log_dirs.size() == b->log_dirs.size() &&
+           static_cast<const BrokerFaults&>(*a) == static_cast<const BrokerFaults&>(*b);
   };
   const auto counts_down = [](const api::Snapshot& snapshot) {
     // The canvas shows nothing about coming changes of a group, and the default cluster starts with one.
     const auto shown = [](const api::Coming& c) {
-      return c.kind != EventKind::group_rebalance && c.kind != EventKind::group_member;
+      return c.kind != EventKind::group_rebalance && c.kind != EventKind::group_member && c.kind != EventKind::processing &&
+             c.kind != EventKind::offsets_expired;
     };
     return snapshot.future && std::any_of(snapshot.future->coming.begin(), snapshot.future->coming.end(), shown);
   };
@@ -40,6 +42,7 @@ canvas::PieceLook lookOfCards(const std::vector<Card>& cards) {
   for (const Card& card : cards) {
     look.add(card.rect);
     look.add(card.texts);
+    look.add(card.indicators);
   }
   return look;
 }
@@ -71,6 +74,7 @@ QRegion CanvasImpl::takeDamage(bool offsets_moved) {
       lookOfCards(scene.sides.producers).sum(),
       canvas::PieceLook(lookOfCards(scene.sides.consumers).sum(), lookOfCards(scene.sides.groups).sum(), scene.sides.died.texts)
           .sum(),
+      layout.notes_h > 0 ? lookOfCards(scene.headers).sum() : 0,
       areaOfCards(scene.sides.producers),
       areaOfCards(scene.sides.consumers) | areaOfCards(scene.sides.groups) | scene.sides.died.rect,
       {}};
@@ -95,6 +99,7 @@ QRegion CanvasImpl::takeDamage(bool offsets_moved) {
   QRegion damage;
   for (std::size_t i = 0; i < next.rows.size() && (offsets_moved || last.snapshot != snapshot); ++i)
     if (last.rows[i] != next.rows[i]) damage += layout.rowRect(first + static_cast<int>(i)).toAlignedRect();
+  if (last.log_dirs != next.log_dirs) damage += layout.headers.toAlignedRect();
   if (last.producers != next.producers)
     damage += (last.producers_area | next.producers_area).adjusted(-4, -4, 4, 4).toAlignedRect();
   if (last.consumers != next.consumers)

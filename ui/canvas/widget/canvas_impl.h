@@ -13,6 +13,7 @@
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
 #include "ui/canvas/layout/scene.h"
+#include "ui/canvas/paint/assignment_motion.h"
 #include "ui/canvas/paint/backdrop.h"
 #include "ui/canvas/paint/leader_motion.h"
 #include "ui/canvas/paint/paint_traffic.h"
@@ -41,6 +42,7 @@ struct CanvasImpl {
   canvas::Traffic traffic;
   canvas::OffsetMotion motion;
   canvas::LeaderMotion crowns;
+  canvas::AssignmentMotion assignments;
   canvas::Backdrop backdrop;
   canvas::SpriteCache sprites;
   canvas::RowCache cache;
@@ -95,7 +97,7 @@ struct CanvasImpl {
     std::shared_ptr<const api::Snapshot> snapshot;
     QRegion packets;
     std::uint64_t links = 0;
-    std::size_t producers = 0, consumers = 0;
+    std::size_t producers = 0, consumers = 0, log_dirs = 0;
     QRectF producers_area, consumers_area;
     std::vector<std::pair<std::uint64_t, double>> rows;  // the version and the first offset of each row in view
   } painted;

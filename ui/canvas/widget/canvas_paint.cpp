@@ -104,6 +104,7 @@ void CanvasImpl::paintPacketsAndAbove(QPainter& p, bool live) {
   p.restore();
   paintFaults(p, fonts, scene, *router);  // what they say can be read also while packets pass
   if (live) crowns.paint(p, scene, fonts);
+  if (live) assignments.paint(p, scene, fonts);
   paintOverlays(p, live);
 }
 
@@ -157,7 +158,7 @@ void CanvasImpl::paintHeaders(QPainter& p, bool live) {
     const Duration lag = held.broker == b.id ? held.lag : b.lag;
     const auto paint_it = [&](QPainter& painter) { paintHeader(painter, fonts, b, h, l.header_mode, lag, snapshot->lag_time_max, hot, down); };
     // A tiny one is a mark, which is as quickly painted.
-    const PieceLook look(h.texts, h.state_glyph, h.crown, h.crown_tone, h.buttons.power, h.lag, b.state, b.registration, b.can_stop, b.can_kill, b.can_pause, b.can_resume, b.can_start,
+    const PieceLook look(h.texts, h.indicators, h.state_glyph, h.crown, h.crown_tone, h.buttons.power, h.lag, b.state, b.registration, b.can_stop, b.can_kill, b.can_pause, b.can_resume, b.can_start,
                          lag.us, snapshot->lag_time_max.us, touchOf(Selection::ofBroker(b.id)));
     piece(p, live && l.header_mode != HeaderMode::tiny, Piece::header, c, l.headerRect(c).adjusted(0, -3, 0, 3), look, paint_it);
     if (scene.compared.all && scene.compared.all->of(b.id)) paintBrokerDifference(p, l.headerRect(c), l.header_mode);
@@ -172,7 +173,7 @@ void CanvasImpl::paintProducers(QPainter& p, bool live) {
   for (const ProducerCard& c : scene.sides.producers) {
     const api::ProducerView& v = snapshot->producers[static_cast<std::size_t>(c.index)];
     const Selection thing = Selection::ofProducer(v.index);
-    const PieceLook look(c.rect, c.texts, c.loud, c.verdict, c.verdict_icon, c.verdict_tone, v.index.v, v.acks, v.running, isChosen(thing), touchOf(thing));
+    const PieceLook look(c.rect, c.texts, c.indicators, c.loud, c.verdict, c.verdict_icon, c.verdict_tone, v.index.v, v.acks, v.running, isChosen(thing), touchOf(thing));
     piece(p, live, Piece::producer, c.index, c.rect, look, [&](QPainter& painter) { paintProducer(painter, fonts, v, c, isChosen(thing), hot); });
   }
   p.restore();
@@ -183,12 +184,15 @@ void CanvasImpl::paintConsumers(QPainter& p, bool live) {
   p.setClipRect(scene.sides.right_clip, Qt::IntersectClip);
   for (std::size_t i = 0; i < scene.sides.groups.size(); ++i) {
     const GroupHeading& g = scene.sides.groups[i];
-    piece(p, live, Piece::group, static_cast<int>(i), g.rect, PieceLook(g.texts), [&](QPainter& painter) { paintTexts(painter, fonts, g.texts); });
+    piece(p, live, Piece::group, static_cast<int>(i), g.rect, PieceLook(g.texts, g.indicators), [&](QPainter& painter) {
+      paintIndicators(painter, g.indicators);
+      paintTexts(painter, fonts, g.texts);
+    });
   }
   for (const ConsumerCard& c : scene.sides.consumers) {
     const api::ConsumerView& v = snapshot->consumers[static_cast<std::size_t>(c.index)];
     const bool chosen = isChosen(Selection::ofConsumer(v.index));
-    piece(p, live, Piece::consumer, c.index, c.rect, PieceLook(c.rect, c.texts, c.idle, v.running, chosen),
+    piece(p, live, Piece::consumer, c.index, c.rect, PieceLook(c.rect, c.texts, c.indicators, c.idle, v.running, chosen),
           [&](QPainter& painter) { paintConsumer(painter, fonts, v, c, chosen); });
   }
   p.restore();

@@ -66,7 +66,8 @@ void CanvasImpl::tick() {
   const bool packets = traffic.advance(t);
   const bool offsets = motion.advance(t - last_tick_ms);
   last_tick_ms = t;
-  if (crowns.advance(t)) {
+  const bool chips = assignments.advance(t);
+  if (crowns.advance(t) || chips) {
     painted = {};
     q->update();
   } else if (std::exchange(fresh, false) || packets || offsets) {
@@ -158,6 +159,7 @@ void ClusterCanvas::apply(std::shared_ptr<const api::Snapshot> s) {
     }
     d_->invalidate(true);
   }
+  if (!d_->reduced_motion) d_->assignments.start(d_->scene, *s, d_->fonts, d_->now());
   d_->snapshot = std::move(s);
   if (rewound) d_->cache.invalidate();
   if (d_->held.broker.v >= 0 && !d_->lag_dragging) {

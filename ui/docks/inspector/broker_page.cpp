@@ -5,6 +5,7 @@
 #include "ui/canvas/layout/controllers_layout.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/docks/inspector/remedy_list.h"
+#include "ui/docks/inspector/storage_section.h"
 #include "ui/shared/other_failures.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -111,6 +112,8 @@ class BrokerPage : public InspectorPage {
     box()->addWidget(disk_);
     QObject::connect(lag_, &SpanSlider::chosen, this, [this](Duration d) { emit commandRequested(cmd::LagBroker{id_, d}); });
     QObject::connect(disk_, &SpanSlider::chosen, this, [this](Duration d) { emit commandRequested(cmd::SlowDisk{id_, d}); });
+    storage_ = new StorageSection(id, [this](const Command& command) { emit commandRequested(command); }, this);
+    box()->addWidget(storage_);
     section(tr("Session"));
     session_ = new KeyValueForm(this);
     box()->addWidget(session_);
@@ -146,6 +149,7 @@ class BrokerPage : public InspectorPage {
     ReasonButton::foldReasons({stop_, kill_, power_loss_, pause_, resume_, start_});
     lag_->setSpan(b->lag);
     disk_->setSpan(b->disk_delay);
+    storage_->apply(s, *b);
     session_->set(tr("registration"), text::registration(b->registration),
                   b->registration == api::Registration::unfenced ? Tone::good : Tone::notice);
     const Duration ago = s.now - b->last_heartbeat;
@@ -182,6 +186,7 @@ class BrokerPage : public InspectorPage {
   QFrame* alarm_;
   ReasonButton *stop_, *kill_, *power_loss_, *pause_, *resume_, *start_;
   SpanSlider *lag_, *disk_;
+  StorageSection* storage_;
 };
 
 }  // namespace

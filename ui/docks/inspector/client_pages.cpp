@@ -3,6 +3,7 @@
 #include "ui/dialogs/transcript_dialog.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/language/core_text.h"
+#include "ui/shared/incident_words.h"
 #include "ui/shared/lag_text.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -140,6 +141,10 @@ class ConsumerPage : public InspectorPage {
   ConsumerPage(ConsumerIndex index, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), index_(index) {
     form_ = new KeyValueForm(this);
     box()->addWidget(form_);
+    work_ = new SpanSlider(tr("processing time per record"), secs(10), this);
+    box()->addWidget(work_);
+    QObject::connect(work_, &SpanSlider::chosen, this,
+                     [this](Duration work) { emit commandRequested(cmd::ConsumerSet{name_, {{"work.ms", std::to_string(work.ms())}}}); });
     about_assigned_ = section({});
     assigned_ = new KeyValueForm(this);
     box()->addWidget(assigned_);
@@ -164,6 +169,7 @@ class ConsumerPage : public InspectorPage {
     form_->set(tr("records read"), text::number(c->records_read));
     form_->setOrHide(tr("lag"), c->share || !c->running ? QString() : lagText(text::number(c->lag), c->lag, c->lag_known), c->lag > 0 ? Tone::text : Tone::text_dim);
     showShare(*c);
+    showPollLoop(*c);
     form_->setOrHide(tr("last error"), text::qs(c->last_error), Tone::trouble);
     why_error_->setVisible(!c->last_error.empty());
     QStringList names;
@@ -177,6 +183,7 @@ class ConsumerPage : public InspectorPage {
                                a.high_watermark.v < 0 ? QStringLiteral("?") : QString::number(a.high_watermark.v), lagText(QString::number(a.lag), a.lag, lag_known));
       if (c->share) where = tr("shared with the group's other members");
       if (a.last_stable.v >= 0) where += tr("; open transaction from offset %1").arg(a.last_stable.v);
+      if (const QString outlook = lagOutlookOf(s, *c, a.partition); !outlook.isEmpty()) where = tr("%1; %2").arg(where, outlook);
       assigned_->set(text::qs(a.name), where, a.lag > 0 && !c->share ? Tone::notice : Tone::text);
     }
     none_->setVisible(c->assigned.empty());
@@ -193,6 +200,21 @@ class ConsumerPage : public InspectorPage {
   }
 
  private:
+  static QString lagOutlookOf(const api::Snapshot& s, const api::ConsumerView& c, TopicPartition id) {
+    const api::GroupView* group = canvas::findGroup(s, c.group);
+    if (!group) return {};
+    for (const api::GroupPartitionView& p : group->partitions)
+      if (p.partition == id) return canvas::lagOutlookTexts(p, s.now).value(0);
+    return {};
+  }
+  void showPollLoop(const api::ConsumerView& c) {
+    const auto& loop = c.poll_loop;
+    work_->setVisible(loop && c.running);
+    if (loop) work_->setSpan(loop->work);
+    form_->setOrHide(QStringLiteral("max.poll.records"), loop ? QString::number(loop->max_poll_records) : QString());
+    form_->setOrHide(QStringLiteral("max.poll.interval.ms"), loop ? QString::number(loop->max_poll_interval.ms()) : QString());
+    form_->setOrHide(tr("poll interval"), loop && loop->overran ? tr("exceeded") : QString(), Tone::loss);
+  }
   /// A member of a share group has records, and no place in a partition.
   void showShare(const api::ConsumerView& c) {
     about_assigned_->setText(c.share ? tr("Assignment") : tr("Assignment: position of high watermark, lag"));
@@ -207,6 +229,7 @@ class ConsumerPage : public InspectorPage {
   QStringList shown_;
   KeyValueForm *form_, *assigned_;
   QLabel *none_, *about_assigned_;
+  SpanSlider* work_;
   ReasonButton *stop_, *kill_, *why_error_, *transcript_;
 };
 
@@ -242,6 +265,13 @@ class GroupPage : public InspectorPage {
     form_->setOrHide(tr("offsets partition"), g->offsets_partition < 0 ? QString() : QStringLiteral("__consumer_offsets-%1").arg(g->offsets_partition));
     form_->set(tr("lag"), g->coordinator == kNoBroker ? tr("unknown") : lagText(text::number(g->lag), g->lag, g->lag_known));
     form_->setOrHide(tr("acquired"), g->share ? tr("%1 record(s)", nullptr, text::plural(g->held)).arg(text::number(g->held)) : QString(), Tone::text);
+    const api::ProcessingView counts = g->processing.value_or(api::ProcessingView{});
+    const auto processed = [&](const QString& key, std::int64_t n, Tone tone) {
+      form_->setOrHide(key, g->processing ? text::number(n) : QString(), n > 0 ? tone : Tone::text_dim);
+    };
+    processed(tr("processed once"), counts.processed_once, Tone::text);
+    processed(tr("processed twice"), counts.processed_twice, Tone::notice);
+    processed(tr("skipped"), counts.skipped, Tone::loss);
     QStringList names;
     for (const auto& [name, owned] : g->members) names << text::qs(name);
     if (names != shown_) members_->clear();

@@ -47,6 +47,8 @@ class ReplicaPage : public InspectorPage {
     full_ = p->name;
     setTitle(tr("%1 on broker %2").arg(text::qs(p->name)).arg(broker_.v));
     form_->set(tr("role"), role(*r), !r->online ? Tone::offline : r->leader ? Tone::leader : r->in_isr ? Tone::in_sync : Tone::out_of_sync);
+    form_->setOrHide(tr("log directory"), r->dir_offline ? tr("offline") : QString(), Tone::loss);
+    form_->setOrHide(tr("throttled"), r->throttled ? tr("yes") : QString(), Tone::notice);
     form_->set(tr("in Isr"), r->in_isr ? tr("yes") : tr("no"), r->in_isr ? Tone::text : Tone::out_of_sync);
     form_->setOrHide(tr("in Elr"), r->in_elr ? tr("yes") : QString());
     form_->setOrHide(tr("reassignment"), r->adding ? tr("being added") : r->removing ? tr("being removed") : QString(), Tone::adding);

@@ -1,0 +1,58 @@
+#include "ui/caption/incident_caption.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "ui/shared/coming.h"
+#include "ui/shared/text.h"
+
+namespace hw::ui {
+namespace {
+
+class IncidentText {
+  Q_DECLARE_TR_FUNCTIONS(Narrator)
+};
+
+// One member that leaves and joins again causes two rebalances.
+constexpr int kRebalancesOfStorm = 3;
+
+/// Counts the rebalances since a consumer first had trouble with its records.
+int rebalancesSinceProcessingTrouble(const RecentEvents& recent) {
+  const auto first = std::find_if(recent.all.begin(), recent.all.end(), [](const Event* event) {
+    return event->kind == EventKind::processing && event->tone >= EventTone::notice;
+  });
+  return static_cast<int>(
+      std::count_if(first, recent.all.end(), [](const Event* event) { return event->kind == EventKind::group_rebalance; }));
+}
+
+IncidentCaption captionOfEvent(const Event& event, const RecentEvents& recent) {
+  IncidentCaption caption{.subject = event.seq};
+  if (recent.actions.empty() || recent.actions.back() != &event)
+    caption.headline = IncidentText::tr("%1.").arg(coming::begun(text::title(event)));
+  if (const QString because = text::because(event); !because.isEmpty())
+    caption.explanation = IncidentText::tr("Cause: %1.").arg(because);
+  if (event.tone >= EventTone::notice) caption.mood = CaptionText::Mood::notice;
+  if (event.tone == EventTone::loss || (event.kind == EventKind::log_dir && event.tone == EventTone::trouble))
+    caption.mood = CaptionText::Mood::alarm;
+
+  const int rebalances = event.kind == EventKind::processing ? rebalancesSinceProcessingTrouble(recent) : 0;
+  if (rebalances >= kRebalancesOfStorm) {
+    caption.explanation = QStringLiteral("%1 %2").arg(caption.headline, caption.explanation).trimmed();
+    caption.headline = IncidentText::tr("Rebalance storm: %n rebalance(s).", nullptr, rebalances);
+    caption.mood = CaptionText::Mood::alarm;
+  }
+  return caption;
+}
+
+}  // namespace
+
+IncidentCaption captionOfIncident(const RecentEvents& recent) {
+  for (const EventKind kind : {EventKind::log_dir, EventKind::processing, EventKind::offsets_expired, EventKind::injected}) {
+    const auto latest =
+        std::find_if(recent.all.rbegin(), recent.all.rend(), [kind](const Event* event) { return event->kind == kind; });
+    if (latest != recent.all.rend()) return captionOfEvent(**latest, recent);
+  }
+  return {};
+}
+
+}  // namespace hw::ui

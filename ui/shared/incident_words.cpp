@@ -1,0 +1,106 @@
+#include "ui/shared/incident_words.h"
+
+#include <algorithm>
+
+#include "ui/language/core_text.h"
+#include "ui/shared/words.h"
+
+namespace hw::ui::canvas {
+namespace {
+
+constexpr double kNearlyFull = 0.8;
+
+QString byteCountText(std::int64_t bytes) { return QString::fromStdString(shown(ByteCount{bytes})); }
+
+// An estimate is not accurate to less than a second.
+QString estimateText(Time at, Time now) {
+  const std::int64_t seconds = std::max<std::int64_t>(1, ((at - now).ms() + 999) / 1000);
+  if (seconds < 120) return CanvasText::tr("%1 s").arg(seconds);
+  if (seconds < 7200) return CanvasText::tr("%1 min").arg(seconds / 60);
+  return CanvasText::tr("%1 h").arg(seconds / 3600);
+}
+
+}  // namespace
+
+QString faultValueText(Duration value) { return value.us == 0 ? CanvasText::tr("None") : durationText(value); }
+
+QString faultValueText(ByteCount value) { return value.v == 0 ? CanvasText::tr("Unlimited") : byteCountText(value.v); }
+
+QString faultText(TextId label, const QString& value) { return CanvasText::tr("%1: %2").arg(coreSaid(label), value); }
+
+std::vector<std::pair<TextId, QString>> faultsThatAreSet(const BrokerFaults& faults) {
+  std::vector<std::pair<TextId, QString>> set;
+  cmd::for_each_broker_fault([&]<class C>(const C&) {
+    const auto value = faults.*C::fault.field;
+    if (value != decltype(value){}) set.emplace_back(C::fault.label, faultValueText(value));
+  });
+  return set;
+}
+
+double usedFraction(const api::LogDirView& dir) {
+  if (dir.capacity_bytes <= 0) return 0;
+  return std::clamp(static_cast<double>(dir.used_bytes) / static_cast<double>(dir.capacity_bytes), 0.0, 1.0);
+}
+
+QStringList logDirTexts(const api::LogDirView& dir) {
+  if (dir.full) return {CanvasText::tr("offline, disk full"), CanvasText::tr("full")};
+  if (dir.offline) return {CanvasText::tr("offline, disk failed"), CanvasText::tr("failed")};
+  const QString used = byteCountText(dir.used_bytes);
+  if (dir.capacity_bytes <= 0) return {used};
+  QStringList forms{CanvasText::tr("%1 of %2").arg(used, byteCountText(dir.capacity_bytes)),
+                    QStringLiteral("%1 %").arg(static_cast<int>(100 * usedFraction(dir)))};
+  if (usedFraction(dir) >= kNearlyFull) forms.prepend(CanvasText::tr("%1, nearly full").arg(forms.front()));
+  return forms;
+}
+
+Tone logDirTone(const api::LogDirView& dir) {
+  if (dir.offline) return Tone::loss;
+  return usedFraction(dir) >= kNearlyFull ? Tone::trouble : Tone::text_dim;
+}
+
+QStringList lagOutlookTexts(const api::GroupPartitionView& partition, Time now) {
+  if (partition.blocked_at) {
+    const QString offset = offsetText(partition.blocked_at->v);
+    return {CanvasText::tr("blocked by a poison record at offset %1").arg(offset), CanvasText::tr("blocked at %1").arg(offset),
+            CanvasText::tr("blocked")};
+  }
+  if (partition.retention_overtakes_at) {
+    const QString left = estimateText(*partition.retention_overtakes_at, now);
+    return {CanvasText::tr("retention overtakes it in %1").arg(left), CanvasText::tr("overtaken in %1").arg(left), left};
+  }
+  if (partition.owner.v < 0) return {CanvasText::tr("stopped, no owner"), CanvasText::tr("stopped")};
+  if (!partition.lag_clears_at) return {};
+  const QString left = estimateText(*partition.lag_clears_at, now);
+  return {CanvasText::tr("clears in %1").arg(left), left};
+}
+
+Tone lagOutlookTone(const api::GroupPartitionView& partition) {
+  if (partition.blocked_at || partition.retention_overtakes_at) return Tone::loss;
+  if (partition.owner.v < 0) return Tone::offline;
+  return partition.lag_clears_at ? Tone::good : Tone::notice;
+}
+
+QString partitionLagText(const api::GroupPartitionView& partition, Time now) {
+  const QString outlook = lagOutlookTexts(partition, now).value(0);
+  const QString lag = countText(partition.lag);
+  return outlook.isEmpty() ? CanvasText::tr("lag %1").arg(lag) : CanvasText::tr("lag %1, %2").arg(lag, outlook);
+}
+
+const api::GroupView* findGroup(const api::Snapshot& snapshot, const std::string& id) {
+  const auto found =
+      std::find_if(snapshot.groups.begin(), snapshot.groups.end(), [&id](const api::GroupView& group) { return group.id == id; });
+  return found == snapshot.groups.end() ? nullptr : &*found;
+}
+
+bool hasActiveInjection(const api::Snapshot& snapshot, const std::string& client) {
+  return std::any_of(snapshot.injections.begin(), snapshot.injections.end(),
+                     [&client](const api::InjectionView& rule) { return rule.active && !client.empty() && rule.client == client; });
+}
+
+QString injectionText(const api::InjectionView& rule) {
+  const int hits = pluralOf(rule.hits);
+  return (rule.active ? CanvasText::tr("%1 (%n hit(s))", nullptr, hits) : CanvasText::tr("%1 (%n hit(s), used up)", nullptr, hits))
+      .arg(QString::fromStdString(rule.command));
+}
+
+}  // namespace hw::ui::canvas
