@@ -5599,7 +5599,7 @@ Type its name to continue: %1</source>
     </message>
     <message>
         <source>clears in %1</source>
-        <translation>%1后追上</translation>
+        <translation>%1 后追上</translation>
     </message>
     <message>
         <source>client</source>
@@ -6043,7 +6043,7 @@ Type its name to continue: %1</source>
     </message>
     <message>
         <source>overtaken in %1</source>
-        <translation>%1后过期</translation>
+        <translation>%1 后过期</translation>
     </message>
     <message>
         <source>partition %1</source>
@@ -6119,7 +6119,7 @@ Type its name to continue: %1</source>
     </message>
     <message>
         <source>retention overtakes it in %1</source>
-        <translation>%1后未读消息将超出保留期限</translation>
+        <translation>%1 后未读消息将超出保留期限</translation>
     </message>
     <message>
         <source>retried successfully</source>

@@ -5599,7 +5599,7 @@ Type its name to continue: %1</source>
     </message>
     <message>
         <source>clears in %1</source>
-        <translation>%1後追上</translation>
+        <translation>%1 後追上</translation>
     </message>
     <message>
         <source>client</source>
@@ -6043,7 +6043,7 @@ Type its name to continue: %1</source>
     </message>
     <message>
         <source>overtaken in %1</source>
-        <translation>%1後過期</translation>
+        <translation>%1 後過期</translation>
     </message>
     <message>
         <source>partition %1</source>
@@ -6119,7 +6119,7 @@ Type its name to continue: %1</source>
     </message>
     <message>
         <source>retention overtakes it in %1</source>
-        <translation>%1後未讀訊息將超過保留期限</translation>
+        <translation>%1 後未讀訊息將超過保留期限</translation>
     </message>
     <message>
         <source>retried successfully</source>

@@ -2,6 +2,7 @@
 #include "core_by_hand.h"
 
 #include <QClipboard>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QCompleter>

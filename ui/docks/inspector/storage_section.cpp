@@ -5,6 +5,7 @@
 #include <type_traits>
 
 #include "core/api/source.h"
+#include "ui/language/core_text.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -18,7 +19,7 @@ StorageSection::StorageSection(BrokerId broker, const std::function<void(const C
   box->setSpacing(scaled(7));
   cmd::for_each_broker_fault([&]<class C>(const C& command) {
     if constexpr (std::is_same_v<decltype(C::fault.max), ByteCount>) {
-      auto* button = new ReasonButton({}, this);
+      auto* button = new ReasonButton(coreSaid(C::fault.label), this);
       auto* menu = new QMenu(button);
       const auto offer = [&](ByteCount value) {
         const Command chosen = C{broker, value};
