@@ -264,6 +264,7 @@ void LedgerPanel::refresh(const api::Snapshot& snapshot) {
   lost_->apply(snapshot);
   lost_box_->setVisible(lost_->rowCount() > 0);
   processing_->apply(snapshot);
+  processing_table_->setMaximumHeight(scaled(34 + 26 * std::max(1, processing_->rowCount())));
   processing_table_->setVisible(processing_->rowCount() > 0);
 }
 

@@ -70,9 +70,13 @@ void layoutBrokerNotes(HeaderLayout& header, const api::BrokerView& broker, doub
     bottom = place.bottom();
   }
   for (const auto& [label, value] : notedFaults(broker)) {
-    header.texts.push_back(textEndingAt(fonts, FontRole::small_bold, Tone::trouble, value, area.right(), bottom, area.width()));
-    if (const double room = header.texts.back().rect.left() - kBetween - area.left(); room > 2 * fonts.height(FontRole::small))
-      header.texts.push_back(textAt(fonts, FontRole::small, Tone::trouble, coreSaid(label), area.left(), bottom, room));
+    // In a narrow column, the label keeps only its first word, and then the value gives way.
+    const QString whole = coreSaid(label);
+    const double room = area.width() - fonts.width(FontRole::small_bold, value) - kBetween;
+    const QString name = fonts.first(FontRole::small, {whole, whole.section(QLatin1Char(' '), 0, 0)}, room);
+    header.texts.push_back(textAt(fonts, FontRole::small, Tone::trouble, name, area.left(), bottom, area.width()));
+    if (fonts.width(FontRole::small, name) <= room)
+      header.texts.push_back(textEndingAt(fonts, FontRole::small_bold, Tone::trouble, value, area.right(), bottom, area.width()));
     bottom += fonts.height(FontRole::small);
   }
 }
