@@ -5746,6 +5746,10 @@ Type its name to continue: %1</source>
         <translation>组 %1：%2</translation>
     </message>
     <message>
+        <source>growing</source>
+        <translation>持续增加</translation>
+    </message>
+    <message>
         <source>has all committed records: can lead when it returns</source>
         <translation>拥有所有已提交的消息：恢复后可担任 Leader</translation>
     </message>

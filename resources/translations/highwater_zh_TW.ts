@@ -5746,6 +5746,10 @@ Type its name to continue: %1</source>
         <translation>群組 %1：%2</translation>
     </message>
     <message>
+        <source>growing</source>
+        <translation>持續增加</translation>
+    </message>
+    <message>
         <source>has all committed records: can lead when it returns</source>
         <translation>擁有所有已提交的訊息：恢復後可擔任 Leader</translation>
     </message>

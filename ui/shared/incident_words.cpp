@@ -58,24 +58,31 @@ Tone logDirTone(const api::LogDirView& dir) {
   return usedFraction(dir) >= kNearlyFull ? Tone::trouble : Tone::text_dim;
 }
 
+bool retentionThreatens(const api::GroupPartitionView& partition, Time now) {
+  return partition.retention_overtakes_at && *partition.retention_overtakes_at - now < secs(3600);
+}
+
 QStringList lagOutlookTexts(const api::GroupPartitionView& partition, Time now) {
   if (partition.blocked_at) {
     const QString offset = offsetText(partition.blocked_at->v);
     return {CanvasText::tr("blocked by a poison record at offset %1").arg(offset), CanvasText::tr("blocked at %1").arg(offset),
             CanvasText::tr("blocked")};
   }
+  const bool threatened = retentionThreatens(partition, now);
+  if (partition.owner.v < 0 && !threatened) return {CanvasText::tr("stopped, no owner"), CanvasText::tr("stopped")};
   if (partition.retention_overtakes_at) {
     const QString left = estimateText(*partition.retention_overtakes_at, now);
-    return {CanvasText::tr("retention overtakes it in %1").arg(left), CanvasText::tr("overtaken in %1").arg(left), left};
+    const QString whole = CanvasText::tr("retention overtakes it in %1").arg(left);
+    if (!threatened) return {whole, CanvasText::tr("growing")};
+    return {whole, CanvasText::tr("overtaken in %1").arg(left), left};
   }
-  if (partition.owner.v < 0) return {CanvasText::tr("stopped, no owner"), CanvasText::tr("stopped")};
   if (!partition.lag_clears_at) return {};
   const QString left = estimateText(*partition.lag_clears_at, now);
   return {CanvasText::tr("clears in %1").arg(left), left};
 }
 
-Tone lagOutlookTone(const api::GroupPartitionView& partition) {
-  if (partition.blocked_at || partition.retention_overtakes_at) return Tone::loss;
+Tone lagOutlookTone(const api::GroupPartitionView& partition, Time now) {
+  if (partition.blocked_at || retentionThreatens(partition, now)) return Tone::loss;
   if (partition.owner.v < 0) return Tone::offline;
   return partition.lag_clears_at ? Tone::good : Tone::notice;
 }

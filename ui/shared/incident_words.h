@@ -25,9 +25,11 @@ double usedFraction(const api::LogDirView& dir);
 QStringList logDirTexts(const api::LogDirView& dir);
 Tone logDirTone(const api::LogDirView& dir);
 
+/// Any lag that grows reaches the retention limit some day. It is a threat if that happens within an hour.
+bool retentionThreatens(const api::GroupPartitionView& partition, Time now);
 /// "clears in 12 s", or what else is known about the partition's lag. The longest form is first, and there may be none.
 QStringList lagOutlookTexts(const api::GroupPartitionView& partition, Time now);
-Tone lagOutlookTone(const api::GroupPartitionView& partition);
+Tone lagOutlookTone(const api::GroupPartitionView& partition, Time now);
 /// "lag 1,204, clears in 12 s".
 QString partitionLagText(const api::GroupPartitionView& partition, Time now);
 

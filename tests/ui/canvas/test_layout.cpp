@@ -9,6 +9,7 @@
 #include "ui/canvas/layout/scene.h"
 #include "ui/canvas/layout/traffic.h"
 #include "ui/canvas/layout/verdict.h"
+#include "ui/shared/incident_words.h"
 
 using namespace hw;
 using namespace hw::ui;
@@ -193,6 +194,14 @@ class TestLayout : public QObject {
     };
     QCOMPARE(cell(0), QStringLiteral("Log directory offline"));
     QCOMPARE(cell(1), QStringLiteral("Throttled · 340 behind"));
+  }
+  void distantRetentionIsNoAlarm() {
+    api::GroupPartitionView partition{.owner = ConsumerIndex{2}, .lag = 500, .retention_overtakes_at = Time{} + secs(7 * 86400)};
+    QCOMPARE(lagOutlookTexts(partition, {}), (QStringList{"retention overtakes it in 168 h", "growing"}));
+    QCOMPARE(lagOutlookTone(partition, {}), Tone::notice);
+    QCOMPARE(lagOutlookTone(partition, *partition.retention_overtakes_at - secs(40)), Tone::loss);
+    partition.owner = ConsumerIndex{-1};
+    QCOMPARE(lagOutlookTexts(partition, {}).back(), QStringLiteral("stopped"));
   }
   void aHealthyGroupDrawsNothingNew() {
     const Fonts f(QGuiApplication::font());

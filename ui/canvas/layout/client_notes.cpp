@@ -15,10 +15,6 @@ namespace {
 constexpr std::int64_t kLagThatMatters = 50;
 constexpr std::size_t kPartitionLines = 8;
 
-bool lagMatters(const api::GroupPartitionView& partition) {
-  return partition.lag > kLagThatMatters || partition.blocked_at || partition.retention_overtakes_at;
-}
-
 /// A group that waits for its first assignment has not stopped.
 bool hasReadRecords(const api::Snapshot& snapshot, const api::GroupView& group) {
   if (group.processing && group.processing->processed_once + group.processing->processed_twice > 0) return true;
@@ -28,8 +24,8 @@ bool hasReadRecords(const api::Snapshot& snapshot, const api::GroupView& group) 
 }
 
 /// Only the magnitude of the lag counts, so that partitions with similar lag do not keep changing places.
-auto urgencyOf(const api::GroupPartitionView& partition) {
-  return std::tuple(partition.blocked_at.has_value(), partition.retention_overtakes_at.has_value(),
+auto urgencyOf(const api::GroupPartitionView& partition, Time now) {
+  return std::tuple(partition.blocked_at.has_value(), retentionThreatens(partition, now),
                     std::bit_width(static_cast<std::uint64_t>(std::max(partition.lag, kLagThatMatters))));
 }
 
@@ -47,9 +43,10 @@ void ClientNotes::addConsumer(const api::Snapshot& snapshot, const api::Consumer
   };
   // A consumer that does work always shows its partitions, so that its card keeps its size while the lag comes and goes.
   const bool works = consumer.poll_loop && consumer.poll_loop->work.us > 0;
-  if (!works && !any_owned(lagMatters)) return;
-  if (any_owned([](const api::GroupPartitionView& partition) { return partition.retention_overtakes_at.has_value(); }))
-    addLine({CanvasText::tr("Retention will overtake it"), CanvasText::tr("Retention risk")}, Tone::loss);
+  const bool threatened = any_owned([&snapshot](const auto& partition) { return retentionThreatens(partition, snapshot.now); });
+  const bool behind = any_owned([](const auto& partition) { return partition.lag > kLagThatMatters || partition.blocked_at; });
+  if (!works && !behind && !threatened) return;
+  if (threatened) addLine({CanvasText::tr("Retention will overtake it"), CanvasText::tr("Retention risk")}, Tone::loss);
   addPartitions(*group, consumer.index, snapshot.now);
 }
 
@@ -93,7 +90,8 @@ void ClientNotes::addPartitions(const api::GroupView& group, ConsumerIndex owner
   }
   const std::size_t omitted = listed.size() > kPartitionLines ? listed.size() - kPartitionLines + 1 : 0;
   if (omitted > 0) {
-    std::stable_sort(listed.begin(), listed.end(), [](const auto* a, const auto* b) { return urgencyOf(*a) > urgencyOf(*b); });
+    std::stable_sort(listed.begin(), listed.end(),
+                     [now](const auto* a, const auto* b) { return urgencyOf(*a, now) > urgencyOf(*b, now); });
     listed.resize(listed.size() - omitted);
   }
   QStringList labels;
@@ -124,7 +122,7 @@ void ClientNotes::addPartition(const api::GroupPartitionView& partition, const Q
 
   const double x = chip.right() + 6;
   const double right = left_ + width_;
-  const Tone tone = lagOutlookTone(partition);
+  const Tone tone = lagOutlookTone(partition, now);
   texts_.push_back(textAt(fonts_, FontRole::small_bold, Tone::text, countText(partition.lag), x, top, right - x, line));
   const double room = right - texts_.back().rect.right() - 6;
   const QStringList outlooks = lagOutlookTexts(partition, now);
