@@ -7,6 +7,7 @@
 #include "ui/shared/lag_text.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 #include "ui/widgets/producer_form.h"
 
 namespace hw::ui {
