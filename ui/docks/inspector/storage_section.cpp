@@ -38,7 +38,9 @@ StorageSection::StorageSection(BrokerId broker, const std::function<void(const C
 
 void StorageSection::apply(const api::Snapshot& snapshot, const api::BrokerView& broker) {
   for (const Limit& limit : limits_) {
-    const QString label = canvas::faultText(limit.fault->label, canvas::faultValueText(broker.*limit.fault->field));
+    const ByteCount value = broker.*limit.fault->field;
+    const QString label =
+        value.v == 0 ? coreSaid(limit.fault->label) : canvas::faultText(limit.fault->label, canvas::faultValueText(value));
     if (QPushButton* button = limit.button->button(); button->text() != label) {
       button->setText(label);
       button->setAccessibleName(label);
