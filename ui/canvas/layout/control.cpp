@@ -1,5 +1,6 @@
 #include "ui/canvas/layout/control.h"
 
+#include "ui/canvas/layout/controllers_layout.h"
 #include "ui/canvas/layout/incident_tips.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/legend.h"
