@@ -28,6 +28,7 @@ bool matters(const World& world, const Event& e) {
   if (!row_of(e.kind).foretold || e.outside || is_internal(world, e.partition)) return false;
   if (e.kind == EventKind::produce_error) return too_few_in_sync(e) || (e.tone >= EventTone::trouble && e.knows<fact::Refusal>() != nullptr);
   if (e.kind == EventKind::group_member || e.kind == EventKind::share_delivery) return e.tone >= EventTone::trouble;
+  if (e.kind == EventKind::log_dir) return e.tone >= EventTone::trouble;
   if (e.kind == EventKind::broker_state) {
     const Broker* b = world.broker(e.broker);
     return b != nullptr && b->state == ProcessState::stopped;
@@ -164,6 +165,7 @@ void Digest::one(const World& world, const Event& e) {
     for (const ProducerIndex p : loss->of) sums_[at].whose.insert(p);
     if (loss->acknowledged) sums_[at].acked += e.count;
   }
+  if (e.kind == EventKind::log_dir) sums_[at].detail = e.args.at(1);
   if (e.kind == EventKind::group_member && e.args.size() > 1) sums_[at].detail = e.args[1];
   if (e.kind == EventKind::controller || e.kind == EventKind::share_delivery) found_[at].phrases = {{e.title, e.args}};
   if (!sums_[at].whose.empty()) sums_[at].name = names_of(world, sums_[at].whose);
@@ -233,6 +235,7 @@ void Digest::say(std::size_t at) {
   };
   switch (c.kind) {
     case EventKind::broker_state: add("forecast.broker_stops"_msg, {broker}); break;
+    case EventKind::log_dir: add("forecast.log_dir_full"_msg, {broker, sum.detail}); break;
     case EventKind::broker_fenced: add("forecast.broker_fenced"_msg, {broker}); break;
     case EventKind::broker_unfenced: add("forecast.broker_unfenced"_msg, {broker}); break;
     case EventKind::share_delivery:

@@ -3,6 +3,7 @@
 #include "core/base/overloaded.h"
 #include "core/cluster/model/streams_state.h"
 #include "core/cluster/replica/idle.h"
+#include "core/cluster/world/causes.h"
 #include "core/history/value_hash.h"
 
 namespace hw::history {
@@ -17,8 +18,8 @@ class Hash : public ValueHash<Hash> {
   void struct_(const State& s) {
     const auto& [preset, seed, config, static_settings, min_isr_default, unclean_default, timers, links, random, inputs, messages, free_places,
                  held, next_corr, next_batch, next_producer_id, meta, controller, quorum, zookeeper, brokers, producers, consumers, external, injections, cause, outside,
-                 link_events, heal_event, clients_still, disk_losses] = s;
-    (void)messages, (void)free_places;
+                 link_events, heal_event, clients_still, disk_losses, bandwidth_limited] = s;
+    (void)messages, (void)free_places, (void)bandwidth_limited;
     all(preset, seed, config, static_settings, min_isr_default, unclean_default, links, random, inputs, next_corr, next_batch, next_producer_id,
         meta, controller, quorum, zookeeper, brokers, producers, consumers, external, cause, outside, link_events, heal_event, clients_still, disk_losses);
     if (!injections.unused()) add(injections);
@@ -32,6 +33,9 @@ class Hash : public ValueHash<Hash> {
     for (const MessagePlace place : held) add_message(place);
     for (const Broker& b : brokers)
       for (const MessagePlace place : b.inbox) add_message(place);
+    for (const Broker& b : brokers)
+      for (const TransferQueue* queue : {&b.sending, &b.receiving})
+        for (const TransferQueue::Transfer& transfer : queue->waiting) add_message(transfer.message);
     for (const ControllerNode& c : quorum.controllers)
       for (const MessagePlace place : c.inbox) add_message(place);
     for (const MessagePlace place : zookeeper.inbox) add_message(place);
@@ -110,11 +114,6 @@ class Hash : public ValueHash<Hash> {
   }
   HW_FIELDS(AbortedTransaction, producer_id, first, last, last_stable)
   HW_FIELDS(BatchFate, producer, tp, count, told, at_large, late, acks, copies, base, epoch, acked_by, election, made, told_at)
-  HW_FIELDS(Broker, id, rack, state, paused_from, state_since, generation, clean_shutdown, start_again, lose_on_start, state_event,
-            fault_event, power_loss, registered, fenced, epoch, applied, next_corr, next_wait, controller, controller_epoch,
-            controllers_tried, asked_controller, heartbeat_corr, heartbeat_sent, config, faults, disk_free, replicas,
-            replica_of_slot, fetchers, waiting_fetches, purgatory, purgatory_watched, inbox, deferred,
-            topics_asked, groups, transactions, shares, sessions, deletes, logger_levels, forwards, throttled_bytes, throttle_window, compaction)
   HW_FIELDS(BrokerConfig, session_timeout, heartbeat_interval, lag_time_max, lag_messages_max, min_isr, unclean, num_partitions,
             default_replication, auto_create, auto_rebalance, imbalance_check, imbalance_percent, unclean_interval,
             fetch_wait_max, fetch_backoff, request_timeout, fetch_bytes, hw_checkpoint, offsets_partitions, offsets_replication,
@@ -130,8 +129,6 @@ class Hash : public ValueHash<Hash> {
             producer_expiration_check, delete_topics, rack_aware_reads, controlled_shutdown, link_delay, client_bytes_max, startup, quorum)
   HW_FIELDS(QuorumConfig, election_timeout, fetch_timeout, backoff_max, request_timeout, idle_max, snapshot_bytes, snapshot_interval, retention_bytes,
             retention_ms, auto_join)
-  HW_FIELDS(BrokerRegistration, id, rack, registered, fenced, shutting_down, epoch, incarnation, shutdown_offset, last_contact,
-            reported, alive_versions)
   HW_FIELDS(ControllerState, next_fence_check, published, updates, config_event, throttles)
   HW_FIELDS(Endpoint, host, port)
   HW_FIELDS(EpochEnd, epoch, end)
@@ -178,8 +175,6 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(ProducerState::Sent, first_seq, last_seq, base)
   HW_FIELDS(RecordRecipe, key, serializer, key_count, key_text, seed, tombstones)
   HW_FIELDS(RemoteReplica, broker, end, caught_up, last_fetch, leader_end_at_last_fetch, log_start, end_changed)
-  HW_FIELDS(Replica, tp, slot, log, hw_checkpoint, hosted, role, leader, epoch, partition_epoch, epoch_start, isr, remotes,
-            pending_isr, waiting, readers, recovering, must_query_epoch, not_before, frozen, slow, fault_event, cut_event)
   HW_FIELDS(Topic, index, name, id, internal, deleted, created, removed, config, slots, event, config_event)
   HW_FIELDS(TopicConfig, overrides, min_isr, unclean, max_message_bytes, unpacked_record_max_bytes, log_append, compact, deletes, before_max_ms,
             after_max_ms, retention_ms, retention_bytes, segment_bytes, segment_ms, dirty_ratio, compaction_lag_min_ms, compaction_lag_max_ms,
@@ -210,7 +205,6 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(msg::FetchPart, tp, offset, log_start, current_epoch, last_epoch, max_bytes, known_hw)
   HW_FIELDS(msg::FetchedPart, tp, error, high_watermark, log_start, last_stable, aborted, diverging, log_end,
             preferred_read_replica, current_epoch, entries)
-  HW_FIELDS(msg::Heartbeat, epoch, metadata, want_shutdown)
   HW_FIELDS(msg::HeartbeatAnswer, error, fenced, should_shutdown, metadata)
   HW_FIELDS(msg::InitProducerIdAnswer, error, producer_id, producer_epoch)
   HW_FIELDS(msg::ListOffsets, parts, replica)
@@ -338,6 +332,7 @@ class Hash : public ValueHash<Hash> {
   void struct_(const txn::LookForSilence&) {}
   void struct_(const txn::LookForTimeouts&) {}
   void struct_(const txn::Nothing&) {}
+#include "core/history/state_hash_brokers.h"
 #include "core/history/state_hash_consumers.h"
 #undef HW_FIELDS
 };

@@ -216,6 +216,7 @@ void add_remedies(const Loss& loss, WhySteps& out) {
            {loss.name, join(run.holders)});
   const Event* by = loss.cut != nullptr && loss.cut->knows<fact::Cut>() != nullptr ? loss.cut : cut_of_heir(loss);
   if (by == nullptr) return;
+  if (by->because == "log.truncated.disk_replaced"_msg) return remedy("why.lost.fix.replace_disk_when_in_sync"_msg, {});
   if (by->knows<fact::Cut>()->power_loss)
     remedy("why.lost.fix.second_in_sync_replica"_msg, {});
   else if (!loss.world.preset.has(Rule::truncates_by_epoch))

@@ -11,6 +11,7 @@
 #include "core/cluster/model/share_record.h"
 #include "core/cluster/model/streams_state.h"
 #include "core/cluster/world/batch_bytes.h"
+#include "core/cluster/world/throttles.h"
 
 namespace hw::api {
 namespace {
@@ -155,7 +156,7 @@ void fill_controls(const World& world, const std::vector<Standing>& standings, P
     view.can_elect_preferred = WhyNot::preferred_not_in_isr;
 
   const bool live = std::any_of(view.replicas.begin(), view.replicas.end(),
-                                [&](const ReplicaView& r) { return may_lead(world, standings, r.broker); });
+                                [&](const ReplicaView& r) { return !r.dir_offline && may_lead(world, standings, r.broker); });
   if (view.leader.v >= 0)
     view.can_elect_unclean = WhyNot::has_leader;
   else if (!live)
@@ -197,6 +198,9 @@ ReplicaView replica_picture(const World& world, const std::vector<Standing>& sta
     return r;
   }
   const PartitionLog& log = replica->log;
+  r.dir_offline = world.broker(id)->is_offline(*replica);
+  r.online = r.online && !r.dir_offline;
+  r.throttled = r.online && !r.in_isr && throttles::applies(world, replica->tp, id);
   r.frozen = replica->frozen;
   r.slow = replica->slow;
   r.log_start = log.start();

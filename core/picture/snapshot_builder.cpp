@@ -4,6 +4,7 @@
 
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/quorum/quorum.h"
+#include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/picture/client_picture.h"
@@ -100,6 +101,15 @@ std::vector<LinkView> link_pictures(const World& world) {
   std::vector<LinkView> out;
   for (const auto& [key, fault] : world.links.faults())
     if (!fault.healthy()) out.push_back(LinkView{key.first, key.second, fault.delay, fault.jitter, fault.loss, fault.cut});
+  return out;
+}
+
+std::vector<LogDirView> log_dir_pictures(const Broker& broker) {
+  std::vector<LogDirView> out;
+  if (broker.disks.dirs.size() == 1 && broker.faults.disk_size.v == 0 && !broker.has_offline_dir()) return out;
+  const std::vector<std::int64_t> used = log_dirs::used_bytes(broker);
+  for (const LogDir& dir : broker.disks.dirs)
+    out.push_back({dir.path, used[out.size()], broker.faults.disk_size.v, dir.replicas, dir.offline, dir.full});
   return out;
 }
 
@@ -302,6 +312,7 @@ void SnapshotBuilder::refresh_brokers(const World& world) {
     for (const ZookeeperSession& s : world.zookeeper.sessions)
       if (s.broker == b.id) view.controls = s.hosted.epoch;
     static_cast<BrokerFaults&>(view) = b.faults;
+    view.log_dirs = log_dir_pictures(b);
     const Counts& c = counts_[i];
     view.leads = c.leads;
     view.preferred = c.preferred;
@@ -321,7 +332,7 @@ WhyNot SnapshotBuilder::can_bring_back(const World& world) const {
   for (const Broker& b : world.brokers) {
     if (!belongs(world, b)) continue;
     const bool down = !b.process_alive() || b.state == ProcessState::paused || b.state == ProcessState::shutting_down;
-    if (down || b.faults.any()) return WhyNot::possible;
+    if (down || b.faults.any() || b.has_offline_dir()) return WhyNot::possible;
   }
   for (const ControllerNode& c : world.quorum.controllers)
     if (!c.left && (c.state != ProcessState::running || c.disk_delay.us > 0)) return WhyNot::possible;

@@ -76,7 +76,7 @@ class Catalog(unittest.TestCase):
             ("Broker", "cordoned.log.dirs"): True,
             ("Broker", "leader.replication.throttled.rate"): True,
             ("Broker", "group.share.min.session.timeout.ms"): True,
-            ("Broker", "follower.replication.throttled.rate"): False,
+            ("Broker", "follower.replication.throttled.rate"): True,
             ("Broker", "num.io.threads"): False,
             ("Topic", "min.insync.replicas"): True,
             ("Topic", "compression.type"): False,

@@ -22,7 +22,6 @@ NAMED_WITHOUT_EFFECT = {
     "compression.type",
     "group.streams.assignors",
     "listeners",
-    "log.dirs",
     "node.id",
     "remote.storage.enable",
     "streams.assignor.name",

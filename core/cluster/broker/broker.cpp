@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "core/base/overloaded.h"
 #include "core/base/words.h"
+#include "core/cluster/broker/broker_parts.h"
 #include "core/cluster/broker/broker_requests.h"
 #include "core/cluster/clients/consumer.h"
 #include "core/cluster/clients/producer.h"
@@ -19,10 +19,11 @@
 #include "core/cluster/replica/delete_records.h"
 #include "core/cluster/replica/fetcher.h"
 #include "core/cluster/replica/idle.h"
+#include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/replica/replica.h"
-#include "core/cluster/replica/retention.h"
 #include "core/cluster/shares/shares.h"
 #include "core/cluster/txn/transactions.h"
+#include "core/cluster/world/bandwidth.h"
 #include "core/cluster/world/bookkeeping.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
@@ -60,22 +61,6 @@ void register_now(World& world, Broker& b) {
   b.heartbeat_corr = ask(world, node(b.id), kControllerNode, msg::RegisterBroker{b.generation, b.clean_shutdown});
 }
 
-void heartbeat_now(World& world, Broker& b) {
-  // In ZooKeeper a session goes on, and nothing else; the controller is asked.
-  if (b.state == ProcessState::shutting_down && world.zookeeper.exists) ask(world, node(b.id), kControllerNode, msg::ControlledShutdown{b.epoch});
-  b.heartbeat_sent = world.now();
-  b.heartbeat_corr = ask(world, node(b.id), kControllerNode, msg::Heartbeat{b.epoch, b.applied, b.state == ProcessState::shutting_down});
-}
-
-void on_heartbeat_timer(World& world, Broker& b) {
-  const bool waits = b.heartbeat_corr != 0 && world.now() - b.heartbeat_sent < b.config.session_timeout / 2;
-  if (waits) return;
-  if (b.registered)
-    heartbeat_now(world, b);
-  else
-    register_now(world, b);
-}
-
 // A power loss takes what was not yet on the disk.
 void lose_unflushed(World& world, Broker& b) {
   if (b.lose_on_start == 0) return;
@@ -85,13 +70,6 @@ void lose_unflushed(World& world, Broker& b) {
       replica::truncate(world, b, r, std::max(r.log.start(), r.log.end() + -b.lose_on_start), "log.truncated.power_loss"_msg,
                         {std::to_string(b.id.v)}, b.power_loss);
   b.lose_on_start = 0;
-}
-
-void on_started(World& world, Broker& b) {
-  CauseScope scope(world, b.state_event);
-  lose_unflushed(world, b);
-  register_now(world, b);
-  plan(world, b, b.config.heartbeat_interval, timer::Task::heartbeat);
 }
 
 /// What a process that has just begun is told of all partitions.
@@ -121,9 +99,6 @@ void on_registered(World& world, Broker& b, const msg::RegisterAnswer& a) {
   heartbeat_now(world, b);
 }
 
-void finish_stop(World& world, Broker& b, ProcessState state, bool clean, TextId title, TextId because,
-                 std::vector<std::string> more = {});
-
 void is_up(World& world, Broker& b, TextId because) {
   CauseScope scope(world, b.state_event);
   b.clean_shutdown = false;  // from now on a kill leaves unflushed work behind
@@ -138,6 +113,7 @@ void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a)
     register_now(world, b);
     return;
   }
+  b.disks.unreported_since.reset();  // A failure sends a heartbeat at once, so this one was sent after it.
   if (world.zookeeper.exists) return;
   b.fenced = a.fenced;
   apply_metadata(world, b, a.metadata);
@@ -198,8 +174,37 @@ void refuse(World& world, const msg::Message& request) {
   answer(world, request, msg::Disconnected{});
 }
 
+}  // namespace
+
+void heartbeat_now(World& world, Broker& b) {
+  // In ZooKeeper a session goes on, and nothing else; the controller is asked.
+  if (b.state == ProcessState::shutting_down && world.zookeeper.exists) ask(world, node(b.id), kControllerNode, msg::ControlledShutdown{b.epoch});
+  b.heartbeat_sent = world.now();
+  b.heartbeat_corr = ask(world, node(b.id), kControllerNode, msg::Heartbeat{b.epoch, b.applied, b.state == ProcessState::shutting_down, log_dirs::offline_replicas(b)});
+}
+
+void on_heartbeat_timer(World& world, Broker& b) {
+  if (b.disks.unreported_since && halts_for_log_dirs(world, b)) return;
+  const bool waits = b.heartbeat_corr != 0 && world.now() - b.heartbeat_sent < b.config.session_timeout / 2;
+  if (waits) return;
+  if (b.registered)
+    heartbeat_now(world, b);
+  else
+    register_now(world, b);
+}
+
+void on_started(World& world, Broker& b) {
+  CauseScope scope(world, b.state_event);
+  lose_unflushed(world, b);
+  log_dirs::load(world, b);
+  if (halts_for_log_dirs(world, b)) return;
+  register_now(world, b);
+  plan(world, b, b.config.heartbeat_interval, timer::Task::heartbeat);
+}
+
 void finish_stop(World& world, Broker& b, ProcessState state, bool clean, TextId title, TextId because, std::vector<std::string> more) {
   idle::wake_all(world, b);
+  bandwidth::on_process_end(world, b);
   disconnect_all(world, b);
   replica::process_ended(world, b, clean);
   for (const MessagePlace at : b.inbox) {
@@ -223,11 +228,14 @@ void finish_stop(World& world, Broker& b, ProcessState state, bool clean, TextId
   b.sessions = FetchSessions{};
   b.deletes.clear();
   b.logger_levels.clear();
+  b.disks.unreported_since.reset();
   set_state(world, b, state, clean ? EventTone::notice : EventTone::loss, title, because, std::move(more));
   if (!std::exchange(b.start_again, false) || !clean) return;
   CauseScope scope(world, b.state_event);
   start(world, b);
 }
+
+namespace {
 
 Error nothing(const Broker& b, TextId text) { return {ErrorCode::INVALID_REQUEST, Text::of(text, b.id.v)}; }
 
@@ -293,7 +301,10 @@ void start(World& world, Broker& b) {
   b.registered = false;
   b.fenced = true;
   b.disk_free = world.now();
+  const bool replaced = std::exchange(b.disks.replaced, false);
+  CauseScope scope(world, replaced ? causes::log_dirs(b) : world.cause);
   set_state(world, b, ProcessState::starting, EventTone::notice, "broker.starting"_msg,
+            replaced ? "broker.starting.empty_disk"_msg : b.has_offline_dir() ? "broker.starting.offline_log_dir"_msg :
             b.generation == 1 ? "broker.starting.new"_msg : b.clean_shutdown ? "broker.starting.log_intact"_msg : "broker.starting.unclean_shutdown"_msg);
   plan(world, b, b.config.startup, timer::Task::start);
 }
@@ -422,78 +433,6 @@ bool on_message(World& world, Broker& b, msg::Message& m, MessagePlace at) {
   CauseScope scope(world, asked.v > 0 || b.state == ProcessState::running ? asked : b.state_event);
   dispatch(world, b, m);
   return true;
-}
-
-namespace {
-
-/// What its process does now and then. It plans the next time itself.
-void on_task(World& world, Broker& b, const timer::OfProcess& t) {
-  using timer::Task;
-  const auto again = [&](Duration after) { schedule(world, after, timer::of_process(t.broker, t.generation, t.task)); };
-  switch (t.task) {
-    case Task::start:
-      return on_started(world, b);
-    case Task::heartbeat:
-      again(b.config.heartbeat_interval);
-      return on_heartbeat_timer(world, b);
-    case Task::isr_check:
-      again(replica::isr_check_interval(world, b));
-      return replica::check_isr(world, b);
-    case Task::hw_checkpoint:
-      again(b.config.hw_checkpoint);
-      for (Replica& r : b.replicas) r.hw_checkpoint = r.log.high_watermark();
-      return;
-    case Task::shutdown_limit:
-      if (b.state == ProcessState::shutting_down) {
-        CauseScope scope(world, b.state_event);
-        finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, "broker.stopped.controlled_shutdown_timed_out"_msg);
-      }
-      return;
-    case Task::retention:
-      again(b.config.retention_check);
-      return retention::on_timer(world, b);
-    case Task::producer_expiry:
-      again(b.config.producer_expiration_check);
-      for (Replica& r : b.replicas) r.log.forget_producers(world.now(), b.config.producer_expiration_ms);
-      return;
-    case Task::compaction:
-      return cleaner::on_timer(world, b);
-  }
-}
-
-struct OnTimer {
-  World& world;
-  Broker& b;
-
-  void operator()(const timer::OfProcess& t) const { on_task(world, b, t); }
-  void operator()(const timer::FetchWait& t) const { replica::on_fetch_wait_over(world, b, t.wait); }
-  void operator()(const timer::FetcherWake& t) const { fetcher::on_wake(world, b, t.leader); }
-  void operator()(const timer::FetcherTimeout& t) const { fetcher::on_timeout(world, b, t.leader); }
-  void operator()(const timer::ProduceTimeout&) const { replica::on_produce_timeout(world, b); }
-  void operator()(const timer::AlterTimeout& t) const { replica::on_alter_timeout(world, b, t.slot); }
-  void operator()(const timer::DeleteTimeout& t) const { replica::on_delete_timeout(world, b, t.request); }
-  void operator()(const timer::OfTransactions& t) const { txn::on_timer(world, b, t.tag); }
-  void operator()(const timer::OfShares& t) const { share::on_timer(world, b, t.tag); }
-  void operator()(const timer::OfGroups& t) const { coordinator::on_timer(world, b, t.tag); }
-  void operator()(const timer::OfCluster&) const {}
-};
-
-/// It belongs to a process that has ended since.
-bool is_void(const Broker& b, const Timer& timer) {
-  bool out = false;
-  visit(Overloaded{[&](const timer::OfProcess& t) { out = t.generation != b.generation; }, [](const timer::OfBroker&) {}, [](const timer::OfCluster&) {}},
-        timer);
-  return out;
-}
-
-}  // namespace
-
-void on_timer(World& world, Broker& b, const Timer& timer) {
-  if (is_void(b, timer)) return;
-  if (b.state == ProcessState::paused)
-    b.deferred.push_back(timer);
-  else
-    visit(OnTimer{world, b}, timer);
 }
 
 }  // namespace broker

@@ -58,7 +58,7 @@ void on_list_offsets(World& world, Broker& broker, const msg::Message& m, const 
     if (seen(world, broker, tp) == nullptr)
       part.error = ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
     else if (r == nullptr || r->role != Replica::Role::leader)
-      part.error = ErrorCode::NOT_LEADER_OR_FOLLOWER;
+      part.error = broker.wrong_role_error(r);
     else if (when == -2)
       part.offset = r->log.start();
     else if (r->log.high_watermark() < r->epoch_start)

@@ -122,6 +122,7 @@ void on_heartbeat(World& world, const msg::Message& m, const msg::Heartbeat& h) 
   }
   b.last_contact = world.now();
   b.reported = h.metadata;
+  set_offline_replicas(world, b, h.offline_replicas);
   if (b.fenced) {
     if (h.want_shutdown)
       reply.should_shutdown = true;
@@ -157,6 +158,7 @@ ErrorCode check_alter(const World& world, const PartitionState& s, BrokerId send
   for (BrokerId id : a.new_isr) {
     if (!contains(s.replicas, id)) return ErrorCode::INVALID_REQUEST;
     if (!world.meta.active(id)) return ErrorCode::INELIGIBLE_REPLICA;
+    if (world.meta.in_offline_dir(id, world.meta.slot_of(a.tp))) return ErrorCode::INELIGIBLE_REPLICA;
   }
   // It has started anew since it caught up, and may have lost what it had.
   if (world.preset.has(Rule::joins_under_its_epoch) && a.joiner_epoch.v >= 0 && a.joiner_epoch != world.meta.broker(a.new_isr.back())->epoch)
@@ -303,6 +305,8 @@ bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts 
   Partition& p = world.meta.partition(slot);
   const PartitionStateRef old = p.versions.back().second;
   const Topic& topic = world.meta.topic(p.tp.topic);
+  for (const BrokerId id : old->replicas)
+    if (world.meta.in_offline_dir(id, slot)) std::erase(how.acceptable, id);
   std::optional<ChangedPartition> changed = change_partition(*old, how, world.preset, elr_min_isr(world, topic));
   if (!changed) return false;
   if (cause.v == 0) cause = world.cause.v != 0 || world.outside ? world.cause : causes::newest(p.isr_event, p.leader_event);
@@ -359,6 +363,7 @@ bool decides(const World& world, const msg::Message& m) {
   if (h == nullptr) return true;
   const BrokerRegistration& b = *world.meta.broker(BrokerId{m.from.id});
   if (!b.registered || b.epoch != h->epoch) return false;
+  if (!knows_offline_replicas(b, h->offline_replicas)) return true;
   return b.fenced ? !h->want_shutdown && h->metadata.v >= b.epoch.v + 1 : h->want_shutdown;
 }
 

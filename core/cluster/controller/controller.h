@@ -36,6 +36,10 @@ struct Gone {
 };
 void lose(World& world, const std::vector<Gone>& brokers);
 void welcome(World& world, const std::vector<ZookeeperSession>& sessions);
+/// Whether the registration has exactly these replicas in offline log directories.
+bool knows_offline_replicas(const BrokerRegistration& registration, const std::vector<Slot>& slots);
+/// A broker reports all of its replicas in offline log directories. They leave their ISRs and cannot be elected.
+void set_offline_replicas(World& world, BrokerRegistration& registration, const std::vector<Slot>& slots);
 /// Gives partitions back to their preferred leaders.
 void rebalance(World& world);
 /// The same by a broker that is the controller no more and decided up to there. ZooKeeper takes it where no newer one has decided since; brokers refuse to hear it.

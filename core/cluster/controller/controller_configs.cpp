@@ -12,6 +12,7 @@
 #include "core/cluster/controller/controller_parts.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/settings/config_catalog.h"
+#include "core/cluster/world/throttles.h"
 #include "core/cluster/world/views.h"
 
 namespace hw::controller {
@@ -89,7 +90,9 @@ void refresh_defaults(World& world) {
     b.config = config;
     auto own = world.meta.dynamic_brokers.find(b.id);
     if (own != world.meta.dynamic_brokers.end()) put_in_force(b.config, world.preset, own->second);
+    if (b.disks.dirs.empty()) b.disks.dirs = configured_log_dirs(world, b.id);
   }
+  throttles::configure(world);
 }
 
 Status set_topic(World& world, const cmd::SetTopic& how) {
@@ -145,11 +148,11 @@ std::string java_set(const Preset& preset, const std::vector<std::string>& words
 }
 
 // In Kafka's words; empty: nothing speaks against it (answers-4.4/cordoned.txt).
-std::string wrong_cordons(BrokerId broker, const std::string& value) {
+std::string wrong_cordons(const Broker& broker, const std::string& value) {
   std::vector<std::string> dirs = split_config_list(value);
   if (std::set(dirs.begin(), dirs.end()).size() < dirs.size()) return "Configuration 'cordoned.log.dirs' values must not be duplicated.";
   if (std::erase(dirs, "*") > 0) return dirs.empty() ? "" : "requirement failed: When cordoned.log.dirs is set to *, it must not contain other values";
-  std::erase(dirs, log_dir_of(broker));
+  for (const LogDir& dir : broker.disks.dirs) std::erase(dirs, dir.path);
   if (dirs.empty()) return {};
   return fmt::format("requirement failed: All entries in cordoned.log.dirs must be present in log.dirs or log.dir. Missing entries : {}", fmt::join(dirs, ", "));
 }
@@ -174,7 +177,7 @@ Status check_broker_settings(const World& world, const cmd::Settings& settings, 
   if (settings.contains("listeners")) of_one.emplace_back("listeners");
   if (!broker && !of_one.empty())
     return refuse("Cannot update these configs at default cluster level, broker id must be specified: " + java_set(world.preset, of_one));
-  if (std::string wrong = cordons ? wrong_cordons(*broker, settings.at(setting::kCordoned)) : ""; !wrong.empty()) return refuse(std::move(wrong));
+  if (std::string wrong = cordons ? wrong_cordons(*world.broker(*broker), settings.at(setting::kCordoned)) : ""; !wrong.empty()) return refuse(std::move(wrong));
   return Done{};
 }
 

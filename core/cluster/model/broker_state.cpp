@@ -1,6 +1,10 @@
 #include "core/cluster/model/broker_state.h"
 
+#include <algorithm>
+
 namespace hw {
+
+bool Broker::has_offline_dir() const { return std::ranges::any_of(disks.dirs, &LogDir::offline); }
 
 const char* state_word(ProcessState state) {
   static constexpr const char* kWords[] = {"starting", "running", "shutting down", "stopped", "killed", "paused"};

@@ -8,6 +8,7 @@
 
 #include "core/api/broker_faults.h"
 #include "core/base/types.h"
+#include "core/cluster/model/disk_state.h"
 #include "core/cluster/model/fetch_session.h"
 #include "core/cluster/model/group_state.h"
 #include "core/cluster/model/messages.h"
@@ -56,6 +57,7 @@ struct Replica {
   PartitionLog log;
   Offset hw_checkpoint;        // what a crash would leave of the high watermark
   bool hosted = true;          // false: the replica was moved away or its topic deleted
+  std::uint8_t dir = 0;        // Its place in Disks::dirs, while it is hosted.
   Role role = Role::none;
   BrokerId leader{-1};
   LeaderEpoch epoch{-1};
@@ -70,6 +72,8 @@ struct Replica {
   bool recovering = false;
   // as follower
   bool must_query_epoch = false;         // preset 0.11: ask before the first fetch
+  bool reached_leader_hw = false;        // Its last fetch in this epoch reached the leader's high watermark, so no throttle holds it back.
+  bool throttle_reported = false;        // An event says that a throttle slows its current catch-up.
   Time not_before;                       // delayed until then (errors, slow fetcher)
   // faults
   bool frozen = false;
@@ -188,8 +192,9 @@ struct Broker {
   std::map<std::int64_t, PendingDelete> deletes;
   std::map<std::string, std::string> logger_levels;  // set by clients; the others log at INFO
   std::map<std::int64_t, std::pair<NodeId, std::int64_t>> forwards;  // corr of what went to the controller -> who asked, corr
-  std::int64_t throttled_bytes = 0;           // sent to throttled replicas in the window below
-  Time throttle_window;
+  Disks disks;
+  ReplicationQuotas quotas;
+  TransferQueue sending, receiving;
   Time compaction = kNever;                   // when it looks at its logs for what to compact; kNever: there is nothing to
 
   bool process_alive() const { return state != ProcessState::stopped && state != ProcessState::killed; }
@@ -199,6 +204,12 @@ struct Broker {
     return place < 0 ? nullptr : &replicas[static_cast<std::size_t>(place)];
   }
   const Replica* replica(Slot slot) const { return const_cast<Broker*>(this)->replica(slot); }
+  bool is_offline(const Replica& r) const { return r.hosted && disks.dirs[r.dir].offline; }
+  bool has_offline_dir() const;
+  /// The error for a request to a replica that does not have the role for it. `r` may be null.
+  ErrorCode wrong_role_error(const Replica* r) const {
+    return r != nullptr && is_offline(*r) ? ErrorCode::KAFKA_STORAGE_ERROR : ErrorCode::NOT_LEADER_OR_FOLLOWER;
+  }
 };
 
 }  // namespace hw

@@ -23,6 +23,8 @@ struct Heartbeat {  // BrokerHeartbeat
   BrokerEpoch epoch;
   MetadataOffset metadata;
   bool want_shutdown = false;
+  /// In ascending order. Kafka sends the offline directories, and the controller knows their replicas from AssignReplicasToDirs.
+  std::vector<Slot> offline_replicas;
 };
 struct HeartbeatAnswer {
   ErrorCode error = ErrorCode::NONE;

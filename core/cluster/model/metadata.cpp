@@ -125,6 +125,13 @@ BrokerRegistration* Metadata::broker(BrokerId id) {
 
 const BrokerRegistration* Metadata::broker(BrokerId id) const { return const_cast<Metadata*>(this)->broker(id); }
 
+bool Metadata::in_offline_dir(BrokerId id, Slot slot, MetadataOffset seen) const {
+  const BrokerRegistration* b = broker(id);
+  if (b == nullptr) return false;
+  const auto found = b->offline_replicas.find(slot);
+  return found != b->offline_replicas.end() && found->second < seen;
+}
+
 bool Metadata::alive_seen(BrokerId id, MetadataOffset seen) const {
   const BrokerRegistration* b = broker(id);
   if (b == nullptr) return false;

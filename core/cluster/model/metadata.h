@@ -82,6 +82,7 @@ struct BrokerRegistration {
   Time last_contact;
   MetadataOffset reported;   // the metadata it has applied, by its last heartbeat
   std::vector<std::pair<MetadataOffset, bool>> alive_versions;  // newest last: unfenced or not
+  std::map<Slot, MetadataOffset> offline_replicas;              // Those in offline log directories, with the record that says so.
   bool active() const { return registered && !fenced && !shutting_down; }
 };
 
@@ -146,6 +147,8 @@ class Metadata {
   BrokerRegistration* broker(BrokerId id);
   const BrokerRegistration* broker(BrokerId id) const;
   bool alive_seen(BrokerId id, MetadataOffset seen) const;
+  /// Whether the broker's replica is in an offline log directory, according to the records before `seen`.
+  bool in_offline_dir(BrokerId id, Slot slot, MetadataOffset seen = MetadataOffset{INT64_MAX}) const;
   bool active(BrokerId id) const {
     const BrokerRegistration* b = broker(id);
     return b != nullptr && b->active();

@@ -40,7 +40,7 @@ struct ConsumerTurn : OfCluster {
 };
 
 /// What a broker's process does now and then.
-enum class Task : std::uint8_t { start, heartbeat, isr_check, hw_checkpoint, shutdown_limit, retention, producer_expiry, compaction };
+enum class Task : std::uint8_t { start, heartbeat, isr_check, hw_checkpoint, shutdown_limit, retention, producer_expiry, compaction, log_dir_failure, transfer };
 struct OfProcess : OfBroker {
   std::int64_t generation = 0;  // of the process: void for the next one
   Task task = Task::start;

@@ -96,7 +96,7 @@ void on_timer(World& world, Broker& broker) {
   if (broker.compaction > world.now()) return;  // settings have changed, and it was done earlier
   broker.compaction = kNever;
   for (Replica& r : broker.replicas)
-    if (is_dirty(world, r)) clean(world, broker, r);
+    if (is_dirty(world, r) && !broker.is_offline(r)) clean(world, broker, r);
   plan(world, broker);
 }
 

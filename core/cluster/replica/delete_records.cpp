@@ -42,7 +42,7 @@ PendingDelete::Part start_delete(World& world, Broker& broker, const std::string
   const Topic& known = world.meta.topic(part.tp.topic);
   if (known.internal) return refuse(ErrorCode::INVALID_TOPIC_EXCEPTION);
   Replica* r = broker.replica(world.meta.slot_of(part.tp));
-  if (r == nullptr || r->role != Replica::Role::leader) return refuse(ErrorCode::NOT_LEADER_OR_FOLLOWER);
+  if (r == nullptr || r->role != Replica::Role::leader) return refuse(broker.wrong_role_error(r));
   if (!log_config(broker.config, known.config).deletes) return refuse(ErrorCode::POLICY_VIOLATION);
   part.wanted = asked.offset == -1 ? r->log.high_watermark() : Offset{asked.offset};
   if (part.wanted.v < 0 || part.wanted > r->log.high_watermark()) return refuse(ErrorCode::OFFSET_OUT_OF_RANGE);

@@ -6,8 +6,10 @@
 #include "core/base/check.h"
 #include "core/cluster/replica/cleaner.h"
 #include "core/cluster/replica/idle.h"
+#include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/replica_leader.h"
+#include "core/cluster/world/throttles.h"
 
 namespace hw::fetcher {
 namespace {
@@ -69,9 +71,11 @@ void take(World& world, Broker& broker, Replica& r, const msg::FetchedPart& part
     if (entry.base != r.log.end()) continue;
     HW_CHECK(!world.preset.has(Rule::epoch_end_names_epoch) || entry.epoch >= r.log.last_epoch(),
              "leader epochs never fall inside a log: " + world.meta.name_of(r.tp));
+    if (!log_dirs::can_write(world, broker, r, entry.batch->size_bytes)) break;
     r.log.append(entry, {config.segment_bytes, config.segment_ms});
     changed = true;
   }
+  r.reached_leader_hw = r.log.end() >= part.high_watermark;
   Offset hw = std::min(part.high_watermark, r.log.end());
   if (hw != r.log.high_watermark() && hw.v >= 0) {
     r.log.set_high_watermark(hw);
@@ -156,6 +160,7 @@ void kick(World& world, Broker& broker, BrokerId leader) {
   if (f == nullptr || f->corr != 0 || f->slots.empty() || !broker.process_alive() || broker.state == ProcessState::paused) return;
   msg::Fetch request = empty_request(broker, *f);
   Time soonest = kNever;
+  const bool may_be_throttled = throttles::may_apply(world, broker, throttles::Side::follower);
   for (Slot slot : f->slots) {
     Replica& r = *broker.replica(slot);
     if (r.frozen) continue;
@@ -166,6 +171,10 @@ void kick(World& world, Broker& broker, BrokerId leader) {
     if (r.must_query_epoch) {
       query_epoch(world, broker, r);
       soonest = std::min(soonest, r.not_before);
+      continue;
+    }
+    if (may_be_throttled && !is_in_sync(broker, r) && throttles::holds_back(world, broker, throttles::Side::follower, r.tp, broker.id)) {
+      soonest = std::min(soonest, world.now() + std::max(broker.config.fetch_backoff, millis(1)));
       continue;
     }
     request.parts.push_back(part_of(r));
@@ -187,6 +196,8 @@ void on_answer(World& world, Broker& broker, const msg::Message& m, const msg::F
   if (f == nullptr || f->corr != m.corr) return;
   f->corr = 0;
   if (!answer.parts.empty()) f->news = world.now();
+  if (throttles::may_apply(world, broker, throttles::Side::follower))
+    throttles::record(world, broker, throttles::Side::follower, answer, broker.config.fetch_bytes);
   for (const msg::FetchedPart& part : answer.parts) {
     Replica* r = broker.replica(world.meta.slot_of(part.tp));
     // What was asked under an older role or epoch does not count any more.

@@ -60,6 +60,7 @@ bool is_quiet(const World& world, const Broker& leader, const Broker& follower, 
   const Replica *led = leader.replica(slot), *mine = follower.replica(slot);
   if (led == nullptr || mine == nullptr || led->role != Replica::Role::leader || mine->leader != leader.id || !same(*mine, asked)) return false;
   if (led->pending_isr || !contains(led->isr, follower.id) || world.controller.throttles.contains(asked.tp)) return false;
+  if (!fetcher::is_in_sync(follower, *mine)) return false;  // A throttle could leave it out of a later fetch.
   return led->log.end() == asked.offset && led->log.high_watermark() == asked.offset && asked.known_hw == asked.offset &&
          led->log.start() == asked.log_start && led->epoch == asked.current_epoch;
 }

@@ -13,6 +13,8 @@ namespace hw::replica {
 void apply_state(World& world, Broker& broker, Slot slot);
 /// The broker's replica of `slot`, also before the broker has heard that it is to host one: faults may wait for it.
 Replica& expect(World& world, Broker& broker, Slot slot);
+/// The replica gives up its role, and keeps its log.
+void stop_serving(World& world, Broker& broker, Replica& r);
 /// The process of the broker ends: roles, waiting requests and fetches are gone; logs stay. `clean`: everything was flushed.
 void process_ended(World& world, Broker& broker, bool clean);
 

@@ -1,11 +1,7 @@
 // Fetch at the leader: what followers and consumers are given, and how long they wait (ReplicaManager.fetchMessages, DelayedFetch,
 // Partition.readRecords and updateFollowerFetchState).
 #include <algorithm>
-#include <optional>
-#include <string_view>
 #include <utility>
-
-#include <fmt/format.h>
 
 #include "core/cluster/replica/cleaning.h"
 #include "core/cluster/replica/delete_records.h"
@@ -13,7 +9,7 @@
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/replica_leader.h"
-#include "core/cluster/settings/config_catalog.h"
+#include "core/cluster/world/throttles.h"
 #include "core/cluster/world/views.h"
 
 namespace hw::replica {
@@ -21,7 +17,7 @@ namespace {
 
 ErrorCode check_leader(const World& world, const Broker& broker, const Replica* r, const msg::FetchPart& part, bool any_replica) {
   if (seen(world, broker, part.tp) == nullptr) return ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
-  if (r == nullptr || r->role == Replica::Role::none) return ErrorCode::NOT_LEADER_OR_FOLLOWER;
+  if (r == nullptr || r->role == Replica::Role::none) return broker.wrong_role_error(r);
   if (r->role != Replica::Role::leader && !any_replica) return ErrorCode::NOT_LEADER_OR_FOLLOWER;
   if (part.current_epoch.v < 0 || !world.preset.has(Rule::fetches_by_epoch)) return ErrorCode::NONE;
   if (part.current_epoch < r->epoch) return ErrorCode::FENCED_LEADER_EPOCH;
@@ -48,35 +44,6 @@ void heard_from(World& world, Broker& broker, Replica& r, const msg::Fetch& requ
   leader::maybe_expand_isr(world, broker, r, *remote, request.replica_epoch);
   leader::advance(world, broker, r);
   if (!broker.deletes.empty()) check_deletes(world, broker);
-}
-
-// Whether "0:1,2:3" or "*" names the replica.
-bool lists_replica(std::string_view list, std::int32_t partition, BrokerId broker) {
-  for (const std::string& word : split_config_list(list))
-    if (word == "*" || word == fmt::format("{}:{}", partition, broker.v)) return true;
-  return false;
-}
-
-// Bytes a second that this leader gives to the follower: a reassignment's own throttle, or the settings with which Kafka's tool makes
-// one (KIP-73; ReplicaManager.shouldLeaderThrottle). Who is in sync is not held back.
-std::optional<std::int64_t> rate_for(const World& world, const Broker& broker, const Replica& r, BrokerId follower) {
-  if (auto it = world.controller.throttles.find(r.tp); it != world.controller.throttles.end())
-    return contains(world.meta.partition(r.slot).now().adding, follower) ? std::optional(it->second) : std::nullopt;
-  auto own = world.meta.dynamic_brokers.find(broker.id);
-  if (own == world.meta.dynamic_brokers.end() || contains(r.isr, follower)) return std::nullopt;
-  auto rate = own->second.find("leader.replication.throttled.rate");
-  const cmd::Settings& settings = world.meta.topic(r.tp.topic).config.overrides;
-  auto list = settings.find("leader.replication.throttled.replicas");
-  if (rate == own->second.end() || list == settings.end() || !lists_replica(list->second, r.tp.partition.v, broker.id)) return std::nullopt;
-  return std::stoll(rate->second);
-}
-
-bool used_up(const World& world, Broker& broker, std::int64_t rate) {
-  if (world.now() - broker.throttle_window >= secs(1)) {
-    broker.throttle_window = world.now();
-    broker.throttled_bytes = 0;
-  }
-  return broker.throttled_bytes >= rate;
 }
 
 struct Read {
@@ -179,11 +146,9 @@ Read read_part(World& world, Broker& broker, const msg::Fetch& request, const ms
       return read;
     }
   }
-  const std::optional<std::int64_t> rate = follower ? rate_for(world, broker, *r, request.replica) : std::nullopt;
-  if (!rate || !used_up(world, broker, *rate)) {
-    read_entries(*r, request, part, limit, left, read);
-    if (rate) broker.throttled_bytes += read.bytes;
-  }
+  const bool throttled = follower && throttles::may_apply(world, broker, throttles::Side::leader) && part.offset < limit &&
+                         !contains(r->isr, request.replica) && throttles::holds_back(world, broker, throttles::Side::leader, part.tp, request.replica);
+  if (!throttled) read_entries(*r, request, part, limit, left, read);
   if (!follower) tell_transactions(r->log, request, read.out);
   read.speaks = read.bytes > 0 || !follower || part.known_hw != read.out.high_watermark || part.log_start < read.out.log_start;
   if (follower && first_look) heard_from(world, broker, *r, request, part, r->log.end());
@@ -194,6 +159,8 @@ void reply(World& world, Broker& broker, NodeId from, std::int64_t corr, const m
   Duration extra;
   if (request.replica.v >= 0)
     if (const Broker* follower = world.broker(request.replica)) extra = follower->faults.lag;
+  if (request.replica.v >= 0 && throttles::may_apply(world, broker, throttles::Side::leader))
+    throttles::record(world, broker, throttles::Side::leader, out, request.max_bytes_each);
   answer(world, node(broker.id), from, corr, std::move(out), extra);
 }
 

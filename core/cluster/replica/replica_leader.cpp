@@ -157,7 +157,7 @@ void resign(World& world, Broker& broker, Replica& r) {
   r.role = Replica::Role::none;
   r.remotes.clear();
   r.pending_isr.reset();
-  for (const WaitingAck& w : waiting) finish_part(world, broker, w, ErrorCode::NOT_LEADER_OR_FOLLOWER);
+  for (const WaitingAck& w : waiting) finish_part(world, broker, w, broker.wrong_role_error(&r));
   wake_readers(world, broker, r);
   ports::resign(world, broker, tp);
   // Followers that wait here for this partition are told at once, so that they go to the new leader.

@@ -5,6 +5,7 @@
 
 #include "core/cluster/replica/cleaner.h"
 #include "core/cluster/replica/compaction.h"
+#include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/replica/log_validator.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/replica_leader.h"
@@ -46,7 +47,7 @@ Replica* leader_for(World& world, Broker& broker, TopicPartition tp, std::int8_t
   }
   Replica* r = broker.replica(world.meta.slot_of(tp));
   if (r == nullptr || r->role != Replica::Role::leader) {
-    why = refuse(tp, ErrorCode::NOT_LEADER_OR_FOLLOWER);
+    why = refuse(tp, broker.wrong_role_error(r));
     return nullptr;
   }
   const std::int32_t min_isr = min_isr_known(world, broker, *r);
@@ -96,6 +97,7 @@ msg::ProducedPart try_append(World& world, Broker& broker, TopicPartition tp, co
     }
     return out;
   }
+  if (!log_dirs::can_write(world, broker, *r, verdict.batch->size_bytes)) return refuse(tp, ErrorCode::KAFKA_STORAGE_ERROR);
   LogEntry entry{r->log.end(), r->epoch, world.now(), std::move(verdict.batch)};
   r->log.append(entry, {config.segment_bytes, config.segment_ms});
   bookkeeping::appended(world, broker, *r, entry);

@@ -5,6 +5,7 @@
 
 #include "core/cluster/replica/fetcher.h"
 #include "core/cluster/replica/idle.h"
+#include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/replica/replica_leader.h"
 #include "core/cluster/world/bookkeeping.h"
 #include "core/cluster/world/ports.h"
@@ -75,7 +76,9 @@ void become_follower(World& world, Broker& broker, Replica& r, const PartitionSt
   r.epoch = s.leader_epoch;
   r.partition_epoch = s.partition_epoch;
   r.isr = s.isr;
+  if (r.throttle_reported && contains(s.isr, broker.id)) r.throttle_reported = false;
   if (new_epoch && s.leader.v >= 0) {
+    r.reached_leader_hw = false;
     r.not_before = world.now();
     if (!world.preset.has(Rule::truncates_by_epoch))
       truncate(world, broker, r, r.log.high_watermark(), "replica.truncated.to_high_watermark"_msg,
@@ -86,14 +89,20 @@ void become_follower(World& world, Broker& broker, Replica& r, const PartitionSt
   fetcher::follow(world, broker, r.slot, before, s.leader);
 }
 
-void drop(World& world, Broker& broker, Replica& r) {
+void give_up_role(World& world, Broker& broker, Replica& r) {
   if (r.role == Replica::Role::leader) leader::resign(world, broker, r);
   fetcher::follow(world, broker, r.slot, r.leader, kNoBroker);
   r.role = Replica::Role::none;
-  r.hosted = false;
   r.leader = kNoBroker;
   r.epoch = kNoEpoch;
   r.partition_epoch = PartitionEpoch{-1};
+}
+
+void drop(World& world, Broker& broker, Replica& r) {
+  give_up_role(world, broker, r);
+  r.hosted = false;
+  --broker.disks.dirs[r.dir].replicas;
+  r.throttle_reported = false;
   r.log.reset_to(Offset{0});
   r.frozen = false;
   r.slow = Duration{};
@@ -101,6 +110,7 @@ void drop(World& world, Broker& broker, Replica& r) {
 
 Replica& host(World& world, Broker& broker, Slot slot) {
   Replica& r = expect(world, broker, slot);
+  if (!r.hosted) log_dirs::place(world, broker, r);
   r.hosted = true;
   return r;
 }
@@ -131,6 +141,7 @@ void apply_state(World& world, Broker& broker, Slot slot) {
   }
   Replica& r = host(world, broker, slot);
   touch(world, r.tp);
+  if (broker.is_offline(r)) return;
   if (s->leader == broker.id) {
     if (r.role == Replica::Role::leader && r.epoch == s->leader_epoch)
       update_leader(world, broker, r, *s);
@@ -139,6 +150,13 @@ void apply_state(World& world, Broker& broker, Slot slot) {
   } else if (s->leader_epoch >= r.epoch) {
     become_follower(world, broker, r, *s);
   }
+}
+
+void stop_serving(World& world, Broker& broker, Replica& r) {
+  give_up_role(world, broker, r);
+  r.must_query_epoch = false;
+  leader::wake_readers(world, broker, r);
+  touch(world, r.tp);
 }
 
 void process_ended(World& world, Broker& broker, bool clean) {
@@ -163,6 +181,8 @@ void process_ended(World& world, Broker& broker, bool clean) {
     touch(world, r.tp);
   }
   broker.compaction = kNever;
+  broker.quotas.leader.samples.clear();
+  broker.quotas.follower.samples.clear();
   broker.fetchers.clear();
   broker.waiting_fetches.clear();
   broker.purgatory.clear();

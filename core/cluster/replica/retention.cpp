@@ -147,7 +147,7 @@ void after_write(World& world, std::int64_t bytes) {
 
 void on_timer(World& world, Broker& broker) {
   for (Replica& r : broker.replicas)
-    if (r.hosted) clean_up(world, broker, r);
+    if (r.hosted && !broker.is_offline(r)) clean_up(world, broker, r);
 }
 
 }  // namespace hw::retention

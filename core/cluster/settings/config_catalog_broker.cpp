@@ -327,6 +327,10 @@ constexpr ConfigDef kBrokerConfigs[] = {
     only("replica.socket.receive.buffer.bytes", T::int32, "65536"),
     // By it a follower only connects; for its fetches it is request.timeout.ms (recorded-rules/follower-asks-again.txt).
     only("replica.socket.timeout.ms", T::int32, "30000"),
+    {.name = "replication.quota.window.num", .type = T::int32, .standard = "11", .min = 1, .max = 10000,
+     .about = "The number of windows over which a broker measures throttled replication.", .hidden = true},
+    {.name = "replication.quota.window.size.seconds", .type = T::int32, .standard = "1", .min = 1, .max = 86400,
+     .about = "The length of each window over which a broker measures throttled replication.", .hidden = true},
     {.name = "request.timeout.ms", .type = T::int32, .standard = "30000", .min = 1,
      .about = "How long a follower waits for a fetch response.", HW_MS(request_timeout)},
     {.name = "share.coordinator.append.linger.ms", .type = T::int32, .standard = "-1", .min = -1, .before = {{"5", {4, 2}}}},

@@ -211,6 +211,7 @@ class Execute {
         r.slow = Duration{};
       }
       if (b.state == ProcessState::paused) (void)broker::act(world_, b, cmd::BrokerVerb::resume, 0);
+      if (b.has_offline_dir()) (void)broker::act(world_, b, cmd::BrokerVerb::stop, 0);  // Only a restart brings a log directory online.
       if (!b.process_alive() || b.state == ProcessState::shutting_down) (void)broker::act(world_, b, cmd::BrokerVerb::start, 0);
       fetcher::kick_all(world_, b);
     }

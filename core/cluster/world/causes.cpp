@@ -69,6 +69,15 @@ EventSeq silence(const World& world, const Broker& broker) {
   return way.v > 0 ? way : newest(world.quorum.event, world.zookeeper.event);  // it was heard by a controller that leads no more
 }
 
+EventSeq log_dirs(const Broker& broker) {
+  EventSeq offline{0}, any{0};
+  for (const LogDir& dir : broker.disks.dirs) {
+    any = newest(any, dir.event);
+    if (dir.offline) offline = newest(offline, dir.event);
+  }
+  return offline.v > 0 ? offline : any;
+}
+
 EventSeq return_of(const World& world, const Broker& broker) {
   EventSeq out = broker.state_event;
   for (const NodeId controller : names_of_controller(world))
@@ -84,6 +93,8 @@ EventSeq lag(const World& world, const Partition& partition, Slot slot, BrokerId
   if (link_is_faulty(world, node(leader), node(follower))) fault = link(world, node(leader), node(follower));
   if (const Replica* r = b->replica(slot); r != nullptr && (r->frozen || r->slow.us > 0)) fault = newest(fault, r->fault_event);
   if (slows_replication(b->faults)) fault = newest(fault, b->fault_event);
+  if (const Replica* r = b->replica(slot); r != nullptr && b->is_offline(*r)) return b->disks.dirs[r->dir].event;
+  if (const Broker* sender = world.broker(leader); sender != nullptr && sender->faults.bandwidth.v > 0) fault = newest(fault, sender->fault_event);
   if (fault.v > 0) return fault;
   const EventSeq changed = catching_up(world, partition, slot, leader, follower);
   return world.preset.has(Rule::lag_by_messages) ? newest(changed, senders(world, world.meta.topic(partition.tp.topic).name)) : changed;
@@ -131,11 +142,16 @@ EventSeq produce_error(const World& world, const Producer& p, TopicPartition tp,
   if (slot.v < 0) return p.event;
   const Partition& partition = world.meta.partition(slot);
   const PartitionState& s = partition.now();
+  if (const Broker* b = world.broker(broker)) {
+    if (const Replica* r = b->replica(slot); r != nullptr && b->is_offline(*r)) return b->disks.dirs[r->dir].event;
+  }
   for (BrokerId id : s.isr) {
     const Broker* b = world.broker(id);
     const bool away = b != nullptr && (!b->working() || (id != s.leader && link_is_faulty(world, node(s.leader), node(id))));
     if (const EventSeq why = away ? lag(world, partition, slot, s.leader, id) : EventSeq{0}; why.v > 0) return why;
   }
+  for (BrokerId id : s.isr)
+    if (const Broker* b = world.broker(id); b != nullptr && b->sending.bytes + b->receiving.bytes > 0) return b->fault_event;
   const Topic& topic = world.meta.topic(tp.topic);
   const EventSeq changed = newest(partition.isr_event, partition.leader_event);
   return changed > topic.event ? changed : newest(p.event, settings(world, topic));

@@ -16,6 +16,8 @@ EventSeq link(const World& world, NodeId a, NodeId b);
 bool link_is_faulty(const World& world, NodeId a, NodeId b);
 /// Why the controller hears nothing of a broker.
 EventSeq silence(const World& world, const Broker& broker);
+/// The newest event about the broker's log directories.
+EventSeq log_dirs(const Broker& broker);
 /// Why it hears of it again.
 EventSeq return_of(const World& world, const Broker& broker);
 /// Why a follower lags behind its leader, or has caught up: the newest event about a fault that still holds, or about anything

@@ -41,11 +41,35 @@ std::string broker_setting(const World& world, BrokerId broker, const std::strin
   return default_of(def, world.preset);
 }
 
+std::vector<LogDir> configured_log_dirs(const World& world, BrokerId broker) {
+  constexpr std::size_t kMost = 32;  // BrokerFaults::failed_disks has a bit for each.
+  std::vector<LogDir> dirs;
+  for (const char* key : {"log.dirs", "log.dir"}) {
+    const auto given = world.static_settings.find(key);
+    if (given == world.static_settings.end() || !dirs.empty()) continue;
+    for (const std::string& path : split_config_list(given->second))
+      if (dirs.size() < kMost && std::ranges::find(dirs, path, &LogDir::path) == dirs.end()) dirs.push_back({.path = path});
+  }
+  if (dirs.empty()) dirs.push_back({.path = log_dir_of(broker)});
+  return dirs;
+}
+
+std::string joined_log_dirs(const Broker& broker) {
+  std::string out;
+  for (const LogDir& dir : broker.disks.dirs) out.append(out.empty() ? "" : ",").append(dir.path);
+  return out;
+}
+
 bool is_cordoned(const World& world, BrokerId broker) {
+  const Broker* b = world.broker(broker);
+  return b != nullptr && std::ranges::all_of(b->disks.dirs, [&](const LogDir& dir) { return is_cordoned(world, broker, dir.path); });
+}
+
+bool is_cordoned(const World& world, BrokerId broker, const std::string& path) {
   // Asked for each replica of an import.
   static const std::string kKey = setting::kCordoned;
   if (!world.meta.dynamic_brokers.contains(broker) && !world.static_settings.contains(kKey)) return false;
-  return std::ranges::any_of(split_config_list(broker_setting(world, broker, kKey)), [&](const std::string& dir) { return dir == "*" || dir == log_dir_of(broker); });
+  return std::ranges::any_of(split_config_list(broker_setting(world, broker, kKey)), [&](const std::string& dir) { return dir == "*" || dir == path; });
 }
 
 std::int64_t wall_ms(const World& world) { return wall_ms(world, world.now()); }

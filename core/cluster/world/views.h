@@ -20,7 +20,13 @@ const Topic* find_topic(const World& world, const Broker& broker, const protocol
 /// What a broker goes by, for settings that are asked for too seldom to have a field in BrokerConfig: its own, that of all brokers, the one
 /// that it was started with, or the default. `key` has a row with a default; one of a later Kafka than the cluster's always has that.
 std::string broker_setting(const World& world, BrokerId broker, const std::string& key);
-/// Whether the broker's one log directory is to get no new replicas (KIP-1066).
+/// The log directories that the broker's settings name, at most 32 of them.
+std::vector<LogDir> configured_log_dirs(const World& world, BrokerId broker);
+/// The paths of its log directories, as in log.dirs.
+std::string joined_log_dirs(const Broker& broker);
+/// Whether the log directory is to get no new replicas (KIP-1066).
+bool is_cordoned(const World& world, BrokerId broker, const std::string& path);
+/// Whether all of the broker's log directories are cordoned.
 bool is_cordoned(const World& world, BrokerId broker);
 /// Milliseconds since 1970 that virtual time stands for now (records' timestamps, commit times).
 std::int64_t wall_ms(const World& world);

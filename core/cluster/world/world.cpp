@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/cluster/world/bandwidth.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/injected.h"
 
@@ -152,16 +153,21 @@ MessageId send(World& world, NodeId from, NodeId to, std::int64_t corr, bool is_
   message.is_answer = is_answer;
   message.id = number_of(world, message);
   message.body = std::move(body);
-  std::optional<Time> arrives = arrival(world, from, to);
-  message.held = !arrives.has_value();
-  message.arrives = arrives ? *arrives + extra : kNever;
   const MessageId id = message.id;
   const MessagePlace place = take_place(world, std::move(message));
-  if (const msg::Message& sent = world.message(place); sent.held)
+  if (!world.bandwidth_limited || !bandwidth::enqueue(world, place, extra)) put_on_link(world, place, extra);
+  return id;
+}
+
+void put_on_link(World& world, MessagePlace place, Duration extra) {
+  msg::Message& sent = world.message(place);
+  const std::optional<Time> arrives = arrival(world, sent.from, sent.to);
+  sent.held = !arrives.has_value();
+  sent.arrives = arrives ? *arrives + extra : kNever;
+  if (sent.held)
     world.held.push_back(place);
   else
     deliver_at(world, sent, place, sent.arrives);
-  return id;
 }
 
 void put_on_way(World& world, msg::Message message) {

@@ -87,7 +87,8 @@ struct State {
   std::map<sim::Links::Key, EventSeq> link_events;  // newest event about each link that ever had a fault
   EventSeq heal_event{0};                   // newest that took the faults of all links away
   bool clients_still = false;               // in a copy that asks "what if": clients do and hear nothing more
-  std::int32_t disk_losses = 0;             // power losses that took unflushed records
+  std::int32_t disk_losses = 0;             // power losses that took unflushed records, and replaced disks
+  bool bandwidth_limited = false;           // Some broker has a bandwidth limit.
 };
 
 /// What watches the run and changes nothing of it.
@@ -129,6 +130,8 @@ struct World : State, Observers {
 
 /// A message that was sent a while ago, as it says, arrives when it says.
 void put_on_way(World& world, msg::Message message);
+/// The message at that place enters its link now, and arrives `extra` later than the link takes. A cut link holds it.
+void put_on_link(World& world, MessagePlace place, Duration extra);
 /// What lies at that place is delivered then, in its order among what else is due. `message`: this one, wherever it is now.
 void deliver_at(World& world, const msg::Message& message, MessagePlace place, Time when);
 /// Of the number of a follower's fetch, or of its answer: the places of follower and leader. Nothing for all others.

@@ -86,6 +86,10 @@ void on_ping(World& world, const msg::Message& m, const msg::Heartbeat& h) {
   else
     reply.error = ErrorCode::STALE_BROKER_EPOCH;
   answer(world, m, reply);
+  // This stands for the znode /log_dir_event_notification and the controller's request that follows (KIP-112).
+  BrokerRegistration& registration = *world.meta.broker(s.broker);
+  if (reply.error == ErrorCode::NONE && !controller::knows_offline_replicas(registration, h.offline_replicas) && can_decide(world))
+    controller::set_offline_replicas(world, registration, h.offline_replicas);
 }
 
 void on_claim(World& world, const msg::Message& m) {

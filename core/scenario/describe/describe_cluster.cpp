@@ -47,6 +47,7 @@ std::string role_word(const World& world, const Broker& broker, const Replica& r
   if (!broker.process_alive()) return state_word(broker.state);
   if (broker.state == ProcessState::paused || broker.state == ProcessState::starting)
     return state_word(broker.state);
+  if (broker.is_offline(replica)) return "offline";
   if (replica.role == Replica::Role::leader) return broker.id == leader && world.meta.active(leader) ? "leader" : "old leader";
   return replica.frozen ? "frozen" : "follower";
 }
@@ -149,6 +150,8 @@ std::string faults_text(const World& world, const Broker& broker) {
     const auto value = broker.faults.*C::fault.field;
     if (value != decltype(value){}) faults.push_back(fmt::format("{} {}", C::fault.word, format_amount(value)));
   });
+  for (const LogDir& dir : broker.disks.dirs)
+    if (dir.offline) faults.push_back(fmt::format("{} {}", dir.path, dir.full ? "full" : "offline"));
   std::int64_t frozen = 0, slow = 0;
   for (const Replica& replica : broker.replicas) {
     if (replica.frozen) ++frozen;

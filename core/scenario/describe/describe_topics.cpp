@@ -175,8 +175,9 @@ Result<std::string> describe_topics(const World& world, const cmd::Describe& wha
 }
 
 Result<std::string> show_health(const World& world) {
-  std::int64_t brokers = 0, serving = 0, partitions = 0, offline = 0, below_min_isr = 0, under_replicated = 0;
+  std::int64_t brokers = 0, serving = 0, partitions = 0, offline = 0, below_min_isr = 0, under_replicated = 0, offline_dirs = 0;
   for (const Broker& broker : world.brokers) {
+    if (belongs(world, broker)) offline_dirs += std::ranges::count_if(broker.disks.dirs, &LogDir::offline);
     brokers += belongs(world, broker);
     serving += broker.state == ProcessState::running && world.meta.active(broker.id);
   }
@@ -193,6 +194,7 @@ Result<std::string> show_health(const World& world) {
                                               : !controllers::may_change(world) || controllers::deciding(world) != nullptr;
   const std::string counts = fmt::format("{} of {} brokers serve, {} controller decides; partitions: {}, offline {}, below min ISR {}, under-replicated {}", serving, brokers,
                                          decides ? "a" : "no", partitions, offline, below_min_isr, under_replicated);
+  if (offline_dirs > 0) return Error{ErrorCode::BROKER_NOT_AVAILABLE, fmt::format("unhealthy: {}; offline log directories: {}", counts, offline_dirs)};
   if (decides && serving == brokers && offline + below_min_isr + under_replicated == 0) return "healthy: " + counts;
   return Error{ErrorCode::BROKER_NOT_AVAILABLE, "unhealthy: " + counts};
 }
@@ -218,7 +220,7 @@ Result<std::string> list_offsets(const World& world, const std::string& name) {
     // A new leader tells no offset before its high watermark has reached what it was elected with
     // (Partition.fetchOffsetForTimestamp).
     // One that has not heard of its election yet is asked again by the tool: what it knows stands for that.
-    const bool answers = replica != nullptr && (replica->role != Replica::Role::leader ||
+    const bool answers = replica != nullptr && !broker->is_offline(*replica) && (replica->role != Replica::Role::leader ||
                                                 replica->log.high_watermark() >= replica->epoch_start);
     if (answers) out += fmt::format("{}:{}:{}\n", name, p, replica->log.high_watermark().v);
     else out += api::no_offset_text(name, p) + '\n';

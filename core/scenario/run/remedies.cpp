@@ -103,6 +103,7 @@ void RemedySearch::choose_acts(const Fared& left_alone) {
     if ((b.process_alive() && b.state != ProcessState::paused) || !belongs(world, b)) continue;
     ++down;
     lines.push_back(fmt::format("{} broker {}", b.state == ProcessState::paused ? "resume" : "start", b.id.v));
+    if (!b.process_alive() && b.has_offline_dir()) lines.push_back(fmt::format("start broker {} disk=empty", b.id.v));
   }
   // Each alone may bring a majority back.
   for (const ControllerNode& c : world.quorum.controllers) {
@@ -124,7 +125,7 @@ void RemedySearch::choose_acts(const Fared& left_alone) {
   for (const std::string& name : offline) lines.push_back("elect unclean " + in_quotes(name));
   for (const auto& [name, in_sync] : refusing)
     if (in_sync > 0) lines.push_back(fmt::format("set topic {} min.insync.replicas={}", in_quotes(name), in_sync));
-  if (lines.size() > 1 || down == 0) lines.emplace_back("bring-back");
+  if (lines.size() > 1 || down == 0 || std::ranges::any_of(world.brokers, &Broker::has_offline_dir)) lines.emplace_back("bring-back");
   for (std::string& line : lines) {
     if (tries_.size() > kMost) return;
     Result<std::vector<Command>> commands = parse_line(line);

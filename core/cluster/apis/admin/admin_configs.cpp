@@ -32,7 +32,7 @@ cmd::Settings static_settings(const World& world, const Broker* broker) {
     if (is_known_broker_config(key)) out[key] = value;
   if (broker == nullptr) return out;
   out["node.id"] = out["broker.id"] = std::to_string(broker->id.v);
-  out["log.dirs"] = log_dir_of(broker->id);
+  out["log.dirs"] = joined_log_dirs(*broker);
   if (!broker->rack.empty()) out["broker.rack"] = broker->rack;
   if (auto at = world.external.endpoints.find(broker->id); at != world.external.endpoints.end()) {
     out["listeners"] = fmt::format("PLAINTEXT://{}:{}", at->second.host, at->second.port);

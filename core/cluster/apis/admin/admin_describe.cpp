@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "core/cluster/apis/admin/admin.h"
+#include "core/cluster/apis/admin/admin_log_dirs.h"
 #include "core/cluster/apis/shared/named_controller.h"
 #include "core/cluster/world/views.h"
 #include "core/cluster/world/world.h"
@@ -20,8 +21,6 @@ namespace {
 
 using protocol::DescribeClusterRequest;
 using protocol::DescribeClusterResponse;
-using protocol::DescribeLogDirsRequest;
-using protocol::DescribeLogDirsResponse;
 using protocol::DescribeTopicPartitionsRequest;
 using protocol::DescribeTopicPartitionsResponse;
 using protocol::Uuid;
@@ -88,7 +87,7 @@ static void describe_cluster(World& world, Broker& broker, const Caller& caller)
 namespace {
 
 DescribeTopicPartitionsResponse::Topic::Partition describe_partition(const World& world, const Broker& broker, std::int32_t index,
-                                                                     const PartitionState& s) {
+                                                                     Slot slot, const PartitionState& s) {
   DescribeTopicPartitionsResponse::Topic::Partition part;
   part.partition_index = index;
   part.leader_id = s.leader.v >= 0 && world.meta.alive_seen(s.leader, broker.applied) ? s.leader.v : -1;
@@ -98,7 +97,7 @@ DescribeTopicPartitionsResponse::Topic::Partition describe_partition(const World
   part.eligible_leader_replicas = plain_ids(s.elr);
   part.last_known_elr = plain_ids(s.last_known_elr);
   for (BrokerId id : s.replicas)
-    if (!world.meta.alive_seen(id, broker.applied)) part.offline_replicas.push_back(id.v);
+    if (!world.meta.alive_seen(id, broker.applied) || world.meta.in_offline_dir(id, slot, broker.applied)) part.offline_replicas.push_back(id.v);
   return part;
 }
 
@@ -154,7 +153,7 @@ class Pages {
         p = count;
         break;
       }
-      row.partitions.push_back(describe_partition(world_, broker_, p, *s));
+      row.partitions.push_back(describe_partition(world_, broker_, p, topic.slots[static_cast<std::size_t>(p)], *s));
       --left_;
     }
     out_.topics.push_back(std::move(row));
@@ -196,63 +195,6 @@ static void describe_topic_partitions(World& world, Broker& broker, const Caller
     return reply(world, caller, std::move(out));
   }
   reply(world, caller, Pages(world, broker, request).take(names));
-}
-
-// ReplicaManager.alterReplicaLogDirs: with one directory a replica is there already, or cannot go where it is sent.
-static ErrorCode move_error(const World& world, const Broker& broker, const std::string& topic_name, std::int32_t partition, const std::string& path) {
-  // TOPIC-N.<32 digits>-future has to be a directory's name.
-  if (topic_name.size() + std::to_string(partition).size() + 41 > 255) return ErrorCode::INVALID_TOPIC_EXCEPTION;
-  if (path != log_dir_of(broker.id)) return ErrorCode::LOG_DIR_NOT_FOUND;
-  const Topic* topic = find_topic(world, broker, topic_name);
-  if (topic == nullptr || partition < 0 || partition >= static_cast<std::int32_t>(topic->slots.size())) return ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
-  const Replica* r = broker.replica(topic->slots[static_cast<std::size_t>(partition)]);
-  return r != nullptr && r->hosted ? ErrorCode::NONE : ErrorCode::REPLICA_NOT_AVAILABLE;
-}
-
-static void alter_replica_log_dirs(World& world, Broker& broker, const Caller& caller) {
-  std::map<std::pair<std::string, std::int32_t>, std::string> wanted;  // of one that is sent to two places the last counts
-  for (const auto& dir : caller.body<protocol::AlterReplicaLogDirsRequest>().dirs)
-    for (const auto& topic : dir.topics)
-      for (const std::int32_t partition : topic.partitions) wanted[{topic.name, partition}] = dir.path;
-  protocol::AlterReplicaLogDirsResponse out;
-  for (const auto& [replica, path] : wanted) {
-    const auto& [topic, partition] = replica;
-    if (out.results.empty() || out.results.back().topic_name != topic) out.results.push_back({topic, {}, {}});
-    out.results.back().partitions.push_back({partition, code(move_error(world, broker, topic, partition, path)), {}});
-  }
-  reply(world, caller, std::move(out));
-}
-
-static void describe_log_dirs(World& world, Broker& broker, const Caller& caller) {
-  // A disk that is as large as a number a tool prints in full; nothing here runs out of it.
-  constexpr std::int64_t kDiskBytes = std::int64_t{1} << 40;
-  const auto& request = caller.body<DescribeLogDirsRequest>();
-  DescribeLogDirsResponse out;
-  DescribeLogDirsResponse::Result dir;
-  dir.log_dir = log_dir_of(broker.id);
-  std::set<std::pair<std::string_view, std::int32_t>> wanted;
-  if (request.topics)
-    for (const auto& topic : *request.topics)
-      for (const std::int32_t partition : topic.partitions) wanted.emplace(topic.topic, partition);
-  std::int64_t used = 0;
-  for (const Topic& topic : world.meta.topics()) {
-    DescribeLogDirsResponse::Result::Topic row;
-    row.name = topic.name;
-    for (std::size_t p = 0; p < topic.slots.size(); ++p) {
-      const Replica* r = broker.replica(topic.slots[p]);
-      if (r == nullptr || !r->hosted) continue;
-      used += r->log.size_bytes();
-      const auto index = static_cast<std::int32_t>(p);
-      if (request.topics && !wanted.contains({topic.name, index})) continue;
-      row.partitions.push_back({index, r->log.size_bytes(), std::max<std::int64_t>(r->log.high_watermark() - r->log.end(), 0), false, {}});
-    }
-    if (!row.partitions.empty()) dir.topics.push_back(std::move(row));
-  }
-  dir.is_cordoned = is_cordoned(world, broker.id);
-  dir.total_bytes = kDiskBytes;
-  dir.usable_bytes = std::max<std::int64_t>(kDiskBytes - used, 0);
-  out.results.push_back(std::move(dir));
-  reply(world, caller, std::move(out));
 }
 
 std::span<const Row> admin_describe_rows() {

@@ -32,7 +32,7 @@ MetadataResponse::Topic describe_topic(const World& world, const Broker& broker,
     part.leader_epoch = s->leader_epoch.v;
     for (BrokerId id : s->replicas) {
       part.replica_nodes.push_back(id.v);
-      if (!world.meta.alive_seen(id, broker.applied)) part.offline_replicas.push_back(id.v);
+      if (!world.meta.alive_seen(id, broker.applied) || world.meta.in_offline_dir(id, topic.slots[i], broker.applied)) part.offline_replicas.push_back(id.v);
     }
     for (BrokerId id : s->isr) part.isr_nodes.push_back(id.v);
     if (s->leader.v < 0 || !world.meta.alive_seen(s->leader, broker.applied)) {

@@ -110,6 +110,8 @@ std::shared_ptr<const FetchResponse> response_of(World& world, Broker& broker, c
       HW_CHECK(next < answer.parts.size() && answer.parts[next].tp == part.part.tp, "a consumer is answered part by part");
       const msg::FetchedPart& fetched = answer.parts[next++];
       data = data_of(world, fetched, context);
+      // Clients that send these versions do not know the error. Produce gets no such conversion (log-directory-failure.txt).
+      if (version <= 5 && fetched.error == ErrorCode::KAFKA_STORAGE_ERROR) data.error_code = code(ErrorCode::NOT_LEADER_OR_FOLLOWER);
       if (version >= 12 && (fetched.error == ErrorCode::NOT_LEADER_OR_FOLLOWER || fetched.error == ErrorCode::FENCED_LEADER_EPOCH))
         tell_leader(world, broker, part.part.tp, version >= 16, *out, data);
       if (!fetched.entries.empty()) gave.insert(key_of(part));

@@ -89,7 +89,7 @@ Found look_up(const World& world, const Broker& broker, TopicPartition tp, std::
   if (when < kEarliestToTier || version < first_version(when)) return refuse(ErrorCode::UNSUPPORTED_VERSION);
   if (tp.topic.v < 0) return refuse(ErrorCode::UNKNOWN_TOPIC_OR_PARTITION);
   const Replica* r = broker.replica(world.meta.slot_of(tp));
-  if (r == nullptr || (r->role != Replica::Role::leader && asks != kDebugger)) return refuse(ErrorCode::NOT_LEADER_OR_FOLLOWER);
+  if (r == nullptr || broker.is_offline(*r) || (r->role != Replica::Role::leader && asks != kDebugger)) return refuse(broker.wrong_role_error(r));
   if (const ErrorCode error = check_epoch(world, *r, current_epoch); error != ErrorCode::NONE) return refuse(error);
   const Offset limit = asks != kConsumer ? r->log.end() : committed ? r->log.last_stable_offset() : r->log.high_watermark();
   // KIP-207: a fresh leader does not know yet how far was committed.
@@ -166,7 +166,7 @@ static void offset_for_leader_epoch(World& world, Broker& broker, const Caller& 
       if (tp.topic.v < 0)
         error = ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
       else if (r == nullptr || r->role != Replica::Role::leader)
-        error = ErrorCode::NOT_LEADER_OR_FOLLOWER;
+        error = broker.wrong_role_error(r);
       else
         error = check_epoch(world, *r, part.current_leader_epoch);
       answer.error_code = code(error);

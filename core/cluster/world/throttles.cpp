@@ -1,0 +1,159 @@
+#include "core/cluster/world/throttles.h"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "core/cluster/settings/config_catalog.h"
+#include "core/cluster/world/causes.h"
+
+namespace hw::throttles {
+namespace {
+
+const char* rate_key(Side side) {
+  return side == Side::leader ? "leader.replication.throttled.rate" : "follower.replication.throttled.rate";
+}
+
+const ReplicationQuota& quota_of(const Broker& broker, Side side) {
+  return side == Side::leader ? broker.quotas.leader : broker.quotas.follower;
+}
+
+/// Kafka takes the rates from dynamic settings only.
+std::optional<std::int64_t> configured_rate(const World& world, BrokerId broker, Side side) {
+  const char* key = rate_key(side);
+  const auto own = world.meta.dynamic_brokers.find(broker);
+  const bool has_own = own != world.meta.dynamic_brokers.end() && own->second.contains(key);
+  const cmd::Settings& settings = has_own ? own->second : world.meta.dynamic_defaults;
+  if (!settings.contains(key)) return std::nullopt;
+  return config_number(broker_configs(), settings, key);
+}
+
+/// Whether a list such as "0:1,2:3" or "*" names the replica.
+bool names_replica(std::string_view list, PartitionIndex partition, BrokerId broker) {
+  const std::string wanted = fmt::format("{}:{}", partition.v, broker.v);
+  const auto is_digit_at = [&](std::size_t at) { return at < list.size() && list[at] >= '0' && list[at] <= '9'; };
+  for (std::size_t at = list.find(wanted); at != std::string_view::npos; at = list.find(wanted, at + 1)) {
+    if ((at == 0 || !is_digit_at(at - 1)) && !is_digit_at(at + wanted.size())) return true;
+  }
+  return list.find('*') != std::string_view::npos;
+}
+
+/// `reassign throttle=` acts as Kafka's tool does: the old replicas are throttled as leaders, and the new ones as followers.
+std::optional<std::int64_t> reassignment_rate(const World& world, BrokerId broker, Side side, TopicPartition tp) {
+  const auto found = world.controller.throttles.find(tp);
+  if (found == world.controller.throttles.end()) return std::nullopt;
+  const std::vector<BrokerId>& adding = world.meta.state(tp).adding;
+  if (adding.empty() || contains(adding, broker) != (side == Side::follower)) return std::nullopt;
+  return found->second;
+}
+
+bool has_expired(const ReplicationQuotas& quotas, const ReplicationQuota::Sample& sample, Time now) {
+  return now - sample.last >= quotas.window * quotas.windows;
+}
+
+bool has_in_sync_follower(const Broker& broker) {
+  return std::ranges::any_of(broker.replicas, [](const Replica& r) { return r.role == Replica::Role::leader && r.isr.size() > 1; });
+}
+
+/// The measured rate is the bytes of the samples divided by the age of the oldest one, which counts as at least one window.
+bool is_exceeded(const World& world, const Broker& broker, Side side, std::int64_t rate) {
+  const ReplicationQuotas& quotas = broker.quotas;
+  std::int64_t bytes = 0;
+  Duration age = quotas.window;
+  for (const ReplicationQuota::Sample& sample : quota_of(broker, side).samples) {
+    if (has_expired(quotas, sample, world.now())) continue;
+    bytes += sample.bytes;
+    age = std::max(age, world.now() - sample.start);
+  }
+  const auto exceeds = [&](Duration span) { return static_cast<double>(bytes) > static_cast<double>(rate) * span.seconds(); };
+  if (!exceeds(age)) return false;
+  // Kafka's leader records a sample for every follower fetch, even an empty one, so in-sync followers keep all windows open.
+  // Those fetches may not be simulated (core/cluster/replica/idle.h), so their effect is computed.
+  return side == Side::follower || !has_in_sync_follower(broker) || exceeds(quotas.window * quotas.windows);
+}
+
+void report_throttled(World& world, const Broker& broker, Side side, Replica& follower_replica, BrokerId follower,
+                      std::int64_t rate) {
+  const TopicPartition tp = follower_replica.tp;
+  Event e;
+  e.kind = EventKind::replica_fault;
+  e.tone = EventTone::notice;
+  e.broker = follower;
+  e.partition = tp;
+  e.title = "replica.throttled"_msg;
+  e.because = "replica.throttled.over_quota"_msg;
+  e.args = {world.meta.name_of(tp), std::to_string(follower.v), std::to_string(broker.id.v), rate_key(side), std::to_string(rate)};
+  e.cause = reassignment_rate(world, broker.id, side, tp) ? world.meta.partition(follower_replica.slot).reassign_event
+                                                          : causes::settings(world, world.meta.topic(tp.topic));
+  follower_replica.fault_event = report(world, std::move(e));
+  follower_replica.throttle_reported = true;
+}
+
+/// Kafka fills the response up to the fetch size, and counts the incomplete batch at its end, which the follower discards.
+std::int64_t counted_bytes(const msg::FetchedPart& part, std::int64_t fetch_bytes) {
+  std::int64_t bytes = 0;
+  for (const LogEntry& entry : part.entries) bytes += entry.batch->size_bytes;
+  const bool more_follows = !part.entries.empty() && part.entries.back().end() < part.high_watermark;
+  return more_follows ? std::max(bytes, fetch_bytes) : bytes;
+}
+
+}  // namespace
+
+void configure(World& world) {
+  const std::int64_t windows = config_number(broker_configs(), world.static_settings, "replication.quota.window.num");
+  const Duration window = secs(config_number(broker_configs(), world.static_settings, "replication.quota.window.size.seconds"));
+  for (Broker& broker : world.brokers) {
+    broker.quotas.windows = windows;
+    broker.quotas.window = window;
+    broker.quotas.leader.rate = configured_rate(world, broker.id, Side::leader);
+    broker.quotas.follower.rate = configured_rate(world, broker.id, Side::follower);
+  }
+}
+
+std::optional<std::int64_t> rate_of(const World& world, const Broker& broker, Side side, TopicPartition tp) {
+  if (const auto rate = reassignment_rate(world, broker.id, side, tp)) return rate;
+  const std::optional<std::int64_t>& rate = quota_of(broker, side).rate;
+  if (!rate) return std::nullopt;
+  const cmd::Settings& settings = world.meta.topic(tp.topic).config.overrides;
+  const auto list =
+      settings.find(side == Side::leader ? "leader.replication.throttled.replicas" : "follower.replication.throttled.replicas");
+  if (list == settings.end() || !names_replica(list->second, tp.partition, broker.id)) return std::nullopt;
+  return rate;
+}
+
+bool holds_back(World& world, const Broker& broker, Side side, TopicPartition tp, BrokerId follower) {
+  const std::optional<std::int64_t> rate = rate_of(world, broker, side, tp);
+  if (!rate || !is_exceeded(world, broker, side, *rate)) return false;
+  // A real client can claim any replica id.
+  Broker* fetching = world.broker(follower);
+  Replica* r = fetching == nullptr ? nullptr : fetching->replica(world.meta.slot_of(tp));
+  if (r != nullptr && !r->throttle_reported) report_throttled(world, broker, side, *r, follower, *rate);
+  return true;
+}
+
+void record(const World& world, Broker& broker, Side side, const msg::FetchAnswer& response, std::int64_t fetch_bytes) {
+  std::int64_t bytes = 0;
+  for (const msg::FetchedPart& part : response.parts) {
+    if (!part.entries.empty() && rate_of(world, broker, side, part.tp)) bytes += counted_bytes(part, fetch_bytes);
+  }
+  if (bytes == 0) return;
+  ReplicationQuotas& quotas = broker.quotas;
+  auto& samples = (side == Side::leader ? quotas.leader : quotas.follower).samples;
+  const Time now = world.now();
+  std::erase_if(samples, [&](const ReplicationQuota::Sample& sample) { return has_expired(quotas, sample, now); });
+  if (samples.empty() || now - samples.back().start >= quotas.window) samples.push_back({now, now, 0});
+  samples.back().last = now;
+  samples.back().bytes += bytes;
+}
+
+bool applies(const World& world, TopicPartition tp, BrokerId follower) {
+  const PartitionState& state = world.meta.state(tp);
+  if (state.leader.v < 0 || contains(state.isr, follower)) return false;
+  const Broker* fetching = world.broker(follower);
+  return fetching != nullptr &&
+         (rate_of(world, *fetching, Side::follower, tp) || rate_of(world, *world.broker(state.leader), Side::leader, tp));
+}
+
+}  // namespace hw::throttles
