@@ -88,5 +88,20 @@ TEST(WireLogDirs, AFailedDirectoryIsReported) {
   EXPECT_TRUE(partitions.at(1).offline_replicas.empty());
 }
 
+TEST(WireBandwidth, ARealConsumerSharesIt) {
+  AdminLab lab(kCluster);
+  lab.say("topic create t assignment=1");
+  lab.say("produce t-0 count=100 record.size=1000");
+  lab.wait(secs(1));
+  lab.say("bandwidth broker 1 100KB");
+  FetchRequest request;
+  auto& topic = request.topics.emplace_back();
+  topic.topic = "t";
+  topic.partitions.emplace_back().partition_max_bytes = 1 << 20;
+  const Time before = lab.world().now();
+  lab.ask<FetchResponse>(1, request, 11);
+  EXPECT_NEAR((lab.world().now() - before).seconds(), 1.0, 0.1);
+}
+
 }  // namespace wire_log_dirs_test
 }  // namespace hw::test
