@@ -4,9 +4,6 @@
 #include <tuple>
 #include <utility>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/world/bandwidth.h"
 #include "core/cluster/world/views.h"
@@ -55,6 +52,17 @@ void assign_dir(Broker& broker, Replica& replica, std::size_t dir) {
   ++broker.disks.dirs[dir].replicas;
 }
 
+/// Commands take no time, so the broker may not have heard of a topic that the previous command created. It has to fail too.
+void place_assigned_replicas(World& world, Broker& broker) {
+  if (!broker.working() || broker.applied == world.meta.offset()) return;
+  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
+    const Partition& partition = world.meta.partitions()[i];
+    if (partition.deleted || !contains(partition.now().replicas, broker.id)) continue;
+    Replica& r = replica::expect(world, broker, Slot{static_cast<std::int32_t>(i)});
+    if (!std::exchange(r.hosted, true)) place(world, broker, r);
+  }
+}
+
 }  // namespace
 
 Status fail(World& world, Broker& broker, const std::string& path) {
@@ -69,6 +77,7 @@ Status fail(World& world, Broker& broker, const std::string& path) {
   if ((broker.faults.failed_disks & disk_bit(dir)) != 0) {
     return refused(Text::of("log_dir.error.already_failed"_msg, broker.id.v, found->path));
   }
+  place_assigned_replicas(world, broker);
   broker.faults.failed_disks |= disk_bit(dir);
   found->full = false;
   set_offline(world, broker, dir,
