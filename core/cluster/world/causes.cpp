@@ -104,6 +104,7 @@ EventSeq catching_up(const World& world, const Partition& partition, Slot slot, 
   const Broker* b = world.broker(follower);
   if (b == nullptr) return EventSeq{0};
   EventSeq out = newest(newest(b->state_event, b->fault_event), link(world, node(leader), node(follower)));
+  if (const Replica* r = b->replica(slot); r != nullptr && r->throttle_reported) return r->fault_event;
   if (const Replica* r = b->replica(slot)) out = newest(out, r->fault_event);
   if (contains(partition.now().adding, follower)) out = newest(out, partition.reassign_event);
   return out;
