@@ -28,6 +28,7 @@ struct SimulatedApis
             SimulatedApi<msg::GroupHeartbeat, ApiKey::heartbeat, msg::GroupHeartbeatAnswer>,
             SimulatedApi<msg::LeaveGroup, ApiKey::leave_group, msg::LeaveAnswer>,
             SimulatedApi<msg::OffsetCommit, ApiKey::offset_commit, msg::OffsetCommitAnswer>,
+            SimulatedApi<msg::ConsumerHeartbeat, ApiKey::consumer_group_heartbeat, msg::ConsumerHeartbeatAnswer>,
             SimulatedApi<msg::ShareHeartbeat, ApiKey::share_group_heartbeat, msg::ShareHeartbeatAnswer>,
             SimulatedApi<msg::ShareFetch, ApiKey::share_fetch, msg::ShareFetchAnswer>> {};
 
