@@ -13,7 +13,7 @@ bool apart(const World& world, NodeId a, NodeId b) { return is_cut(world, a, b) 
 
 // A follower that nobody keeps from following.
 bool should_follow(const World& world, const Broker& b, const Replica& r, BrokerId leader) {
-  return b.state == ProcessState::running && !b.fenced && !r.frozen && !apart(world, node(b.id), node(leader));
+  return b.state == ProcessState::running && !b.fenced && !r.frozen && !b.is_offline(r) && !apart(world, node(b.id), node(leader));
 }
 
 bool partition_settled(const World& world, Slot slot, const Partition& p, Time busy_after) {
@@ -75,6 +75,7 @@ bool is_settled(const World& world, Time busy_after) {
   for (const Broker& b : world.brokers) {
     const BrokerRegistration& r = *world.meta.broker(b.id);
     if (b.state == ProcessState::starting || b.state == ProcessState::shutting_down) return false;
+    if (b.disks.unreported_since && b.working()) return false;
     if (!b.process_alive() && r.registered && !r.fenced) return false;
     if (b.state == ProcessState::paused && r.registered && !r.fenced) return false;
     if (b.state == ProcessState::running && (r.fenced || b.applied < controllers::told(world))) {
