@@ -3,15 +3,17 @@
 #include "core/base/overloaded.h"
 #include "core/cluster/model/streams_state.h"
 #include "core/cluster/replica/idle.h"
-#include "core/cluster/world/causes.h"
-#include "core/history/value_hash.h"
+#include "core/history/state_hash_brokers.h"
+#include "core/history/state_hash_consumers.h"
 
 namespace hw::history {
 namespace {
 
 // Every struct is taken apart by a structured binding: a new field that is not named here is an error of the compiler.
-class Hash : public ValueHash<Hash> {
+class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
   friend ValueHash;
+  using BrokerHash::struct_;
+  using ConsumerHash::struct_;
 
   // --- classes with private parts, and those of which not all counts ------------------------------------------------------
   /// Messages and timers as they will run: neither where they lie nor how they are numbered counts.
@@ -332,8 +334,68 @@ class Hash : public ValueHash<Hash> {
   void struct_(const txn::LookForSilence&) {}
   void struct_(const txn::LookForTimeouts&) {}
   void struct_(const txn::Nothing&) {}
-#include "core/history/state_hash_brokers.h"
-#include "core/history/state_hash_consumers.h"
+  HW_FIELDS(ClientConnection, broker, state, failures, not_before, generation)
+  HW_FIELDS(ClientNetwork, self, next_corr, request_timeout, retry_backoff, retry_backoff_max, metadata_max_age, auto_create, connections,
+            pending, given_up, turn, topics, known, refresh, metadata_corr, refreshed, refresh_not_before, fruitless)
+  HW_FIELDS(ClientRequest, corr, to, what, sent, deadline, batches)
+  HW_FIELDS(PollLoop, active, step, batch, batch_records, polled_at, record_started_at, draining, commit_sent, commit_deadline, target,
+            revocation_committed, member_ids, overran, settings_event, overrun_event)
+  HW_FIELDS(RecordRun, tp, first, end, epoch, has_records)
+  HW_FIELDS(msg::ConsumerHeartbeat, group, member, epoch, instance, rebalance_timeout, topics, owned)
+  HW_FIELDS(msg::ConsumerHeartbeatAnswer, error, text, epoch, interval, assignment)
+  HW_FIELDS(msg::FindCoordinator, group)
+  HW_FIELDS(msg::FindCoordinatorAnswer, error, coordinator)
+  HW_FIELDS(msg::GroupHeartbeatAnswer, error)
+  HW_FIELDS(msg::JoinAnswer, error, generation, member, leader, assignor, members)
+  HW_FIELDS(msg::LeaveAnswer, error)
+  HW_FIELDS(msg::LeaveGroup, group, member)
+  HW_FIELDS(msg::MemberAssignment, member, partitions)
+  HW_FIELDS(msg::MemberSubscription, topics, owned, generation)
+  HW_FIELDS(msg::OffsetCommitAnswer, error)
+  HW_FIELDS(msg::OffsetFetch, group, partitions)
+  HW_FIELDS(msg::OffsetFetchAnswer, error, offsets)
+  HW_FIELDS(msg::ReadUpTo, tp, offset, epoch)
+  HW_FIELDS(msg::SyncAnswer, error, partitions)
+  HW_FIELDS(coordinator::Asker, from, corr, request)
+  HW_FIELDS(coordinator::CommitRequest, group, member, instance, generation, old_version, producer_id, producer_epoch, offsets)
+  HW_FIELDS(coordinator::CommittedOffset, offset, leader_epoch, metadata, committed_ms, expires_ms)
+  HW_FIELDS(coordinator::ConsumerBeatResult, error, text, member, epoch, assignment, heartbeat)
+  HW_FIELDS(coordinator::ConsumerMember, epoch, previous_epoch, step, rack, regex, assignor, topics, wanted, revoking, target, held_since,
+            rebalance_timer, classic, join_timer, sync_timer)
+  HW_FIELDS(coordinator::Gather, asker, left, results, places)
+  HW_FIELDS(coordinator::Group, id, partition, type, state, generation, protocol_type, assignor, leader, state_since_ms,
+            members, pending, offsets, initial_delay, member_added, delay, delay_left, join_timer, sync_timer, storing, because,
+            cause, event, assignment_epoch, assigned_ms, counted, counted_at, initializing, initialized, streams)
+  HW_FIELDS(coordinator::Member, id, client, host, instance, connection, session_timeout, rebalance_timeout, protocols, share,
+            assignment, joining, syncing, is_new, sync_due, session_ends, session_timer, consumer, streams)
+  HW_FIELDS(coordinator::OffsetsReply, topics)
+  HW_FIELDS(coordinator::OffsetsReply::Part, partition, error)
+  HW_FIELDS(coordinator::OffsetsReply::Topic, name, parts)
+  HW_FIELDS(coordinator::PendingTimer, kind, partition, group, member)
+  HW_FIELDS(coordinator::PendingWrite, kind, group, member, partition, generation, asker, reply, gather, offsets, producer_id,
+            shares, leader, protocol, skip_assignment, fetches)
+  HW_FIELDS(coordinator::Protocol, name, metadata)
+  HW_FIELDS(coordinator::State, groups, loaded, loading, writes, timers, gathers, undecided, next_tag, expire_timer, finished,
+            asked_topic)
+  HW_FIELDS(coordinator::ConfiguredTopology, parts, missing, fault)
+  HW_FIELDS(coordinator::ConfiguredTopology::Part, tasks, stateful, changelogs, repartition_sources)
+  HW_FIELDS(coordinator::Endpoint, host, port)
+  HW_FIELDS(coordinator::InternalTopic, name, partitions, replication, settings)
+  HW_FIELDS(coordinator::StreamsBeatResult, error, text, member, epoch, heartbeat, task_offsets, recovery_lag, statuses, tasks,
+            endpoint_epoch, endpoints)
+  HW_FIELDS(coordinator::StreamsBeatResult::At, endpoint, active, standby)
+  HW_FIELDS(coordinator::StreamsGroup, topology, configured, validated_epoch, configs, seen, shutdown_by, endpoint_epoch)
+  HW_FIELDS(coordinator::StreamsMember, process, endpoint, tags, topology_epoch, assigned, revoking, target, offsets, end_offsets)
+  HW_FIELDS(coordinator::Subtopology, sources, repartition_sinks, changelogs, repartition_sources, copartitions)
+  HW_FIELDS(coordinator::Subtopology::Copartition, sources, repartition_sources)
+  HW_FIELDS(coordinator::TaskId, subtopology, partition)
+  HW_FIELDS(coordinator::Tasks, active, standby, warmup)
+  HW_FIELDS(coordinator::Topology, epoch, parts)
+  HW_FIELDS(ShareReading, held, busy_until, answers, accepted, released, rejected, epoch)
+  HW_FIELDS(ShareReading::Held, tp, next, last, deliveries, gaps)
+  HW_FIELDS(Disks, dirs, capacity_event, unreported_since, replaced)
+  HW_FIELDS(ReplicationQuota::Sample, start, last, bytes)
+  HW_FIELDS(TransferQueue, waiting, bytes, free_since)
 #undef HW_FIELDS
 };
 

@@ -207,7 +207,7 @@ void on_posted(World& world, Broker& broker, std::int64_t tag, ErrorCode error) 
   if (it == broker.shares.postings.end()) return;
   Posting& posting = it->second;
   posting.corr = 0;
-  if (error == ErrorCode::NOT_LEADER_OR_FOLLOWER || error == ErrorCode::NETWORK_EXCEPTION) return post_later(world, broker, tag);
+  if (error == ErrorCode::NOT_LEADER_OR_FOLLOWER || error == ErrorCode::NETWORK_EXCEPTION || error == ErrorCode::KAFKA_STORAGE_ERROR) return post_later(world, broker, tag);
   if (error != ErrorCode::NONE)
     return lose_letters(world, broker, tag, posting.of.singly ? posting.last_sent : posting.of.last, "share.dead_letter.not_written.produce_error"_msg,
                         std::string(error_name(error)));
