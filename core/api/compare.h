@@ -28,6 +28,10 @@ struct Fared {
   double twice = 0, out_of_order = 0;
   double no_writes_s = 0;       // time in which a partition took none of a running producer's records (looked at every 100 ms)
   double p50_ms = 0, p99_ms = 0;  // from a batch's first record to its acknowledgement; 0 where none was acknowledged
+  // Sums over the groups of simulated consumers. They are measured only if the run uses the poll loop or varies a consumer setting.
+  double rebalances = 0;
+  double stopped_s = 0;         // The time in which a partition had no owner, summed over the partitions.
+  double processed_twice = 0, skipped = 0;
 };
 
 /// Fared's fields, a row each: for sums, tables and JSON.
@@ -37,6 +41,7 @@ struct FaredColumn {
   TextId title;            // for people
   bool always = false;          // shown also where it is 0 everywhere
   bool harm = false;            // more of it is worse
+  bool of_groups = false;       // JSON omits it where groups were not measured.
 };
 inline constexpr std::array kFaredColumns = std::to_array<FaredColumn>({
     {&Fared::sent, "sent", "compare.column.sent"_msg, true},
@@ -50,6 +55,10 @@ inline constexpr std::array kFaredColumns = std::to_array<FaredColumn>({
     {&Fared::no_writes_s, "no_writes_s", "compare.column.no_writes_seconds"_msg, true, true},
     {&Fared::p50_ms, "latency_p50_ms", "compare.column.latency_p50"_msg, true, true},
     {&Fared::p99_ms, "latency_p99_ms", "compare.column.latency_p99"_msg, true, true},
+    {&Fared::rebalances, "rebalances", "compare.column.rebalances"_msg, false, true, true},
+    {&Fared::stopped_s, "partitions_stopped_s", "compare.column.partitions_stopped"_msg, false, true, true},
+    {&Fared::processed_twice, "processed_twice", "compare.column.processed_twice"_msg, false, true, true},
+    {&Fared::skipped, "skipped", "compare.column.skipped"_msg, false, true, true},
 });
 
 /// One combination.

@@ -38,7 +38,8 @@ bool matters(const World& world, const Event& e) {
 
 /// Groups and clients are told apart by name; brokers and partitions are counted.
 bool is_named(EventKind kind) {
-  return kind == EventKind::group_rebalance || kind == EventKind::group_member || kind == EventKind::share_delivery || kind == EventKind::produce_error;
+  return kind == EventKind::group_rebalance || kind == EventKind::group_member || kind == EventKind::share_delivery || kind == EventKind::produce_error ||
+         kind == EventKind::processing || kind == EventKind::offsets_expired;
 }
 
 /// Those of `a` that are not in `b`.
@@ -167,7 +168,8 @@ void Digest::one(const World& world, const Event& e) {
   }
   if (e.kind == EventKind::log_dir) sums_[at].detail = e.args.at(1);
   if (e.kind == EventKind::group_member && e.args.size() > 1) sums_[at].detail = e.args[1];
-  if (e.kind == EventKind::controller || e.kind == EventKind::share_delivery) found_[at].phrases = {{e.title, e.args}};
+  if (e.kind == EventKind::controller || e.kind == EventKind::share_delivery || e.kind == EventKind::processing || e.kind == EventKind::offsets_expired)
+    found_[at].phrases = {{e.title, e.args}};
   if (!sums_[at].whose.empty()) sums_[at].name = names_of(world, sums_[at].whose);
   say(at);
 }
@@ -239,6 +241,8 @@ void Digest::say(std::size_t at) {
     case EventKind::broker_fenced: add("forecast.broker_fenced"_msg, {broker}); break;
     case EventKind::broker_unfenced: add("forecast.broker_unfenced"_msg, {broker}); break;
     case EventKind::share_delivery:
+    case EventKind::processing:
+    case EventKind::offsets_expired:
     case EventKind::controller: return;  // as the event says it
     case EventKind::isr_shrunk:
       count(sum.count, "forecast.isr_shrinks"_msg, "forecast.isr_shrinks_many"_msg, {sum.name, broker});

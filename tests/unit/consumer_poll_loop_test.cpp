@@ -95,7 +95,7 @@ TEST(CompareConsumers, StaticMembersTradeRebalancesForStoppedTime) {
   EXPECT_EQ(rows[0]["mean"]["rebalances"].get<double>() - rows[1]["mean"]["rebalances"].get<double>(), 2);
   EXPECT_NEAR(rows[1]["mean"]["partitions_stopped_s"].get<double>(), 4, 0.2);
   EXPECT_LT(rows[0]["mean"]["partitions_stopped_s"].get<double>(), 3);
-  EXPECT_THAT(scenario::show_compared(table), HasSubstr("processed twice"));
+  EXPECT_THAT(scenario::show_compared(table), HasSubstr("partitions stopped, s"));
 }
 
 TEST(CompareConsumers, OtherComparisonsKeepTheirColumns) {

@@ -222,14 +222,18 @@ std::optional<std::string> check_groups(const World& world) {
   if (world.disk_losses > 0 || !preset_keeps_logs_alike(world)) return std::nullopt;
   for (const Partition& p : world.meta.partitions())
     if (p.unclean_elections > 0 && world.meta.topic(p.tp.topic).internal) return std::nullopt;
-  std::map<std::pair<std::string, TopicPartition>, std::pair<std::int32_t, std::string>> owners;
+  std::map<std::pair<std::string, TopicPartition>, const Consumer*> owners;
   for (const Consumer& c : world.consumers) {
     if (!c.running || c.settings.share) continue;
     for (const ConsumedPartition& a : c.assigned) {
       auto key = std::make_pair(c.group, a.tp);
-      auto [it, fresh] = owners.try_emplace(key, c.generation, c.name);
-      if (!fresh && it->second.first == c.generation && it->second.second != c.name)
-        return violated(world, a.tp, fmt::format("consumers {} and {} both own it in generation {} of group {}", it->second.second, c.name,
+      auto [it, fresh] = owners.try_emplace(key, &c);
+      const Consumer& other = *it->second;
+      // A replaced static member learns of it only from its next heartbeat. A group that changes its protocol may count from 0 again.
+      const bool comparable = (!c.settings.instance || c.settings.instance != other.settings.instance) &&
+                              c.settings.consumer_protocol == other.settings.consumer_protocol;
+      if (!fresh && comparable && other.generation == c.generation && other.name != c.name)
+        return violated(world, a.tp, fmt::format("consumers {} and {} both own it in generation {} of group {}", other.name, c.name,
                                                  c.generation, c.group));
     }
   }

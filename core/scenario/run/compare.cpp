@@ -15,6 +15,7 @@
 #include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/scenario/describe/describe.h"
+#include "core/scenario/run/compare_consumers.h"
 #include "core/scenario/run/other_settings.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/spelling.h"
@@ -91,9 +92,8 @@ struct Combination {
 
 struct Ran {
   Fared fared;
-  GroupsFared groups;
   Text refused;
-  bool has_cluster = false, uses_poll_loop = false;
+  bool has_cluster = false;
 };
 
 /// Time goes by in small steps, to see when nothing can be written.
@@ -132,8 +132,7 @@ Ran run(const Scenario& scenario, const Combination& how, std::uint64_t seed, Co
   out.has_cluster = session.has_cluster();
   if (!out.has_cluster) return out;
   out.fared = fared(session.cluster().world(), no_writes);
-  out.groups = groups_fared(session.cluster().world(), stopped);
-  out.uses_poll_loop = uses_poll_loop(session.cluster().world());
+  if (!how.consumers.empty() || uses_poll_loop(session.cluster().world())) add_group_outcomes(session.cluster().world(), stopped, out.fared);
   return out;
 }
 
@@ -223,7 +222,7 @@ Result<Comparison> Comparison::begin(Scenario scenario, std::vector<Vary> settin
   if (!as_it_is.has_cluster) return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: the scenario does not create a cluster", scenario.name)};
   Comparison out;
   for (const Vary& v : settings) out.now_.push_back(value_now(scenario, v.name));
-  out.table_ = {{scenario.name, std::move(settings), seeds, combinations, {}}, {}, false};
+  out.table_ = {scenario.name, std::move(settings), seeds, combinations, {}};
   out.scenario_ = std::move(scenario);
   out.produce_ = produce;
   return out;
@@ -259,15 +258,9 @@ bool Comparison::step() {
     row_->mean.*c.field += ran.fared.*c.field / static_cast<double>(table_.seeds);
     row_->worst.*c.field = std::max(row_->worst.*c.field, ran.fared.*c.field);
   }
-  for (const GroupsFaredColumn& c : kGroupsFaredColumns) {
-    groups_.mean.*c.field += ran.groups.*c.field / static_cast<double>(table_.seeds);
-    groups_.worst.*c.field = std::max(groups_.worst.*c.field, ran.groups.*c.field);
-  }
-  table_.shows_groups = table_.shows_groups || ran.uses_poll_loop || !how.consumers.empty();
   if (++seed_ < table_.seeds) return true;
   seed_ = 0;
   table_.rows.push_back(std::move(*row_));
-  table_.groups.push_back(std::exchange(groups_, {}));
   row_.reset();
   return true;
 }
@@ -287,18 +280,12 @@ std::string show_compared(const CompareTable& compared) {
   std::vector<std::vector<std::string>> rows(1);
   for (const Vary& v : compared.settings) rows[0].push_back(v.name);
   for (const api::FaredColumn* c : columns) rows[0].push_back(render(c->title));
-  const auto group_columns = std::span(kGroupsFaredColumns).first(compared.shows_groups ? kGroupsFaredColumns.size() : 0);
-  for (const GroupsFaredColumn& c : group_columns) rows[0].emplace_back(c.title);
   rows[0].emplace_back("");
   for (const Compared& r : compared.rows) {
     std::vector<std::string> line = r.values;
-    const auto add = [&](const std::string& mean, const std::string& worst) {
+    for (const api::FaredColumn* c : columns) {
+      const std::string mean = number(r.mean.*c->field), worst = number(r.worst.*c->field);
       line.push_back(mean == worst ? mean : fmt::format("{} (worst {})", mean, worst));
-    };
-    for (const api::FaredColumn* c : columns) add(number(r.mean.*c->field), number(r.worst.*c->field));
-    for (const GroupsFaredColumn& c : group_columns) {
-      const CompareTable::Groups& groups = compared.groups[rows.size() - 1];
-      add(number(groups.mean.*c.field), number(groups.worst.*c.field));
     }
     line.push_back(!r.refused.empty() ? "refused: " + r.refused : r.present ? "<- current settings" : "");
     rows.push_back(std::move(line));
@@ -307,6 +294,8 @@ std::string show_compared(const CompareTable& compared) {
 }
 
 std::string compared_json(const CompareTable& compared) {
+  // The first assignment counts as a rebalance.
+  const bool has_groups = std::ranges::any_of(compared.rows, [](const Compared& r) { return r.worst.rebalances > 0; });
   nlohmann::ordered_json out;
   out["seeds"] = compared.seeds;
   out["rows"] = nlohmann::ordered_json::array();
@@ -315,11 +304,8 @@ std::string compared_json(const CompareTable& compared) {
     for (std::size_t i = 0; i < r.values.size(); ++i) row["settings"][compared.settings[i].name] = r.values[i];
     row["present"] = r.present;
     if (!r.refused.empty()) row["refused_line"] = r.refused;
-    for (const api::FaredColumn& c : api::kFaredColumns) row["mean"][c.name] = r.mean.*c.field, row["worst"][c.name] = r.worst.*c.field;
-    if (compared.shows_groups) {
-      const CompareTable::Groups& groups = compared.groups[out["rows"].size()];
-      for (const GroupsFaredColumn& c : kGroupsFaredColumns) row["mean"][c.name] = groups.mean.*c.field, row["worst"][c.name] = groups.worst.*c.field;
-    }
+    for (const api::FaredColumn& c : api::kFaredColumns)
+      if (!c.of_groups || has_groups) row["mean"][c.name] = r.mean.*c.field, row["worst"][c.name] = r.worst.*c.field;
     out["rows"].push_back(std::move(row));
   }
   return out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace);

@@ -9,24 +9,14 @@
 #include "core/api/command.h"
 #include "core/api/compare.h"
 #include "core/base/result.h"
-#include "core/scenario/run/compare_consumers.h"
 #include "core/scenario/run/play.h"
 
 namespace hw::scenario {
 
 using api::Compared;
+using api::CompareTable;
 using api::Fared;
 using api::Vary;
-
-struct CompareTable : api::CompareTable {
-  struct Groups {
-    GroupsFared mean, worst;
-  };
-  /// One for each row.
-  std::vector<Groups> groups;
-  /// A consumer setting is varied, or a run uses the poll loop.
-  bool shows_groups = false;
-};
 
 /// "acks=0,1,all". Errors: no values; a setting that nobody knows; a value that Kafka refuses.
 Result<Vary> read_vary(const std::string& text);
@@ -54,7 +44,6 @@ class Comparison {
   std::vector<std::optional<std::string>> now_;  // what the scenario has for each setting
   CompareTable table_;
   std::optional<Compared> row_;                  // under way
-  CompareTable::Groups groups_;                  // of that row
   std::int64_t seed_ = 0;
 };
 

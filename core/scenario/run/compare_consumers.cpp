@@ -63,8 +63,7 @@ bool uses_poll_loop(const World& world) {
   return false;
 }
 
-GroupsFared groups_fared(const World& world, Duration stopped) {
-  GroupsFared out;
+void add_group_outcomes(const World& world, Duration stopped, api::Fared& out) {
   out.stopped_s = stopped.seconds();
   out.rebalances = static_cast<double>(std::count_if(world.events.begin(), world.events.end(), [&](const auto& e) {
     return e->kind == EventKind::group_rebalance && !e->args.empty() &&
@@ -77,7 +76,6 @@ GroupsFared groups_fared(const World& world, Duration stopped) {
       out.skipped += static_cast<double>(totals.skipped);
     }
   }
-  return out;
 }
 
 }  // namespace hw::scenario
