@@ -30,6 +30,7 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Records in one `produce`", "{core/scenario/words/parse_clients.cpp kMostRecords count}"),
         ("Duration in a command, such as `advance`", "{core/scenario/words/reader.h kLongestWait hours}"),
         ("Injected lag, delay or jitter", "{core/cluster/top/execute.cpp kFaultMax hours}"),
+        ("Injection rules", "{core/cluster/apis/gate/injection.cpp kInjectionRulesMax count}"),
         (
             "Event log",
             "The newest {core/cluster/world/world.cpp kEventsMax count} events; "
