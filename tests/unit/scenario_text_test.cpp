@@ -73,6 +73,15 @@ bool same(const T& a, const T& b) {
   }
 }
 
+bool same(const cmd::Inject& a, const cmd::Inject& b) {
+  const auto fields = [](const cmd::Inject& c) { return std::tie(c.api, c.effect, c.error, c.delay, c.topic, c.group, c.client, c.partition, c.broker, c.count, c.rate, c.after); };
+  return fields(a) == fields(b);
+}
+bool same(const cmd::WaitFor& a, const cmd::WaitFor& b) {
+  const auto fields = [](const cmd::WaitFor& c) { return std::tie(c.state, c.rule, c.hits, c.group, c.members, c.partition, c.former_leader, c.offset, c.timeout); };
+  return fields(a) == fields(b);
+}
+
 bool same_command(const Command& a, const Command& b) {
   if (a.index() != b.index()) return false;
   return visit(
@@ -142,6 +151,7 @@ class Draw {
   void one(std::int32_t& out) { out = static_cast<std::int32_t>(number(INT32_MAX)); }
   void one(std::int64_t& out) { out = number(INT32_MAX); }
   void one(MessageId& out) { out = MessageId{number(INT64_MAX - 1) + 1}; }
+  void one(ByteCount& out) { out = ByteCount{number(2000) << (10 * number(3))}; }
   void one(Duration& out) { out = span(); }
   void one(cmd::PartitionName& out) { out = partition(); }
   void one(std::string& out) { out = name(); }
@@ -202,6 +212,7 @@ class Draw {
   void draw(cmd::BrokerAction& c) {
     c = {static_cast<cmd::BrokerVerb>(number(4)), coin() ? std::optional(broker()) : std::nullopt, 0};
     if (c.verb == cmd::BrokerVerb::kill && c.broker) c.lose_records = number(5);
+    c.empty_disk = c.verb == cmd::BrokerVerb::start && c.broker && coin();
   }
   void draw(cmd::LinkDelay& c) { std::tie(c.from, c.to) = link(), c.delay = span(); }
   void draw(cmd::LinkJitter& c) { std::tie(c.from, c.to) = link(), c.jitter = span(); }
@@ -221,6 +232,35 @@ class Draw {
   void draw(cmd::DropBelowMinIsr& c) { c = {partition(), coin() ? "kill" : "stop"}; }
   void draw(cmd::ConsumerStart& c) {
     c = {name(), name(), coin() ? std::vector<std::string>{name()} : std::vector<std::string>{"a", "b c"}, settings()};
+  }
+  void draw(cmd::ConsumerSet& c) { c = {name(), {{"work.ms", value()}}}; }
+  void draw(cmd::Inject& c) {
+    c.api = "Fetch";
+    c.effect = static_cast<cmd::Inject::Effect>(number(2));
+    if (c.effect == cmd::Inject::Effect::error) c.error = ErrorCode::NOT_COORDINATOR;
+    if (c.effect == cmd::Inject::Effect::delay) c.delay = span();
+    one(c.topic), one(c.group), one(c.client), one(c.broker);
+    if (c.topic) one(c.partition);
+    if (coin()) c.count = number(9) + 1;
+    else if (coin()) c.rate = 0.25;
+    c.after = coin();
+  }
+  void draw(cmd::Uninject& c) { c.rule = coin() ? std::optional(number(9) + 1) : std::nullopt; }
+  void draw(cmd::ClientLink& c) {
+    using Change = cmd::ClientLink::Change;
+    c = {static_cast<Change>(number(4)), coin() ? name() : coin() ? "7" : "controller", broker(), coin()};
+    if (c.change == Change::delay || c.change == Change::jitter) c.span = span();
+    if (c.change == Change::loss) c.fraction = 0.25;
+  }
+  void draw(cmd::WaitFor& c) {
+    using State = cmd::WaitFor::State;
+    c.state = static_cast<State>(number(3));
+    c.timeout = span();
+    if (c.state == State::injection) c.rule = number(9) + 1, c.hits = number(9);
+    else if (c.state == State::group) c.group = name(), c.members = number(9) + 1;
+    else c.partition = partition();
+    if (c.state == State::leader) one(c.former_leader);
+    if (c.state == State::offset) c.offset = Offset{number(99)}, c.group = coin() ? name() : "";
   }
   void draw(cmd::ConsumerStop& c) { c = {name(), coin()}; }
   void draw(cmd::Elect& c) {

@@ -17,6 +17,8 @@ using InjectEffect = cmd::Inject::Effect;
 using LinkChange = cmd::ClientLink::Change;
 using WaitState = cmd::WaitFor::State;
 
+/// Marks a client id that would otherwise be read as a node, such as `7`.
+constexpr std::string_view kClientPrefix = "client:";
 constexpr std::int64_t kLargestIndex = std::numeric_limits<std::int32_t>::max();
 
 [[noreturn]] void unknown_name(std::string_view what, const std::string& name, const std::vector<std::string>& known,
@@ -200,6 +202,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::ClientLink> /*type*/) 
   if (!is_client_id(from) && !is_client_id(to)) return read_link_between_nodes(reader, out, link.change);
   link.from_client = is_client_id(from);
   link.client = link.from_client ? from : to;
+  if (link.client.starts_with(kClientPrefix)) link.client.erase(0, kClientPrefix.size());
   const std::string& broker = link.from_client ? to : from;
   if (broker.empty() || broker.find_first_not_of("0123456789") != std::string::npos) {
     throw ParseFault{fmt::format("'{}' is not a link: the other end of a client id must be a broker id, as in app->1", text)};
@@ -216,8 +219,10 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::ClientLink> /*type*/) 
 }
 
 std::string by_hand::write(const cmd::ClientLink& command) {
-  const std::string link = command.from_client ? fmt::format("{}->{}", command.client, command.broker.v)
-                                               : fmt::format("{}->{}", command.broker.v, command.client);
+  const bool is_plain = is_client_id(command.client) && !command.client.starts_with(kClientPrefix);
+  const std::string client = fmt::format("{}{}", is_plain ? "" : kClientPrefix, command.client);
+  const std::string link =
+      command.from_client ? fmt::format("{}->{}", client, command.broker.v) : fmt::format("{}->{}", command.broker.v, client);
   std::string out = fmt::format("{} {}", link_change_word(command.change), in_quotes(link));
   if (command.change == LinkChange::delay || command.change == LinkChange::jitter) out += ' ' + format_duration(command.span);
   if (command.change == LinkChange::loss) out += ' ' + plain::field_text(command.fraction);
