@@ -1849,6 +1849,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
+        <source>Start it with an empty disk, or bring all back.</source>
+        <translation>请以空磁盘启动它，或全部恢复。</translation>
+    </message>
+    <message>
         <source>Step %1 of %2: %3</source>
         <translation>第 %1 步，共 %2 步：%3</translation>
     </message>

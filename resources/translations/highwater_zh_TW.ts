@@ -1849,6 +1849,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
+        <source>Start it with an empty disk, or bring all back.</source>
+        <translation>請以空白磁碟啟動它，或全部恢復。</translation>
+    </message>
+    <message>
         <source>Step %1 of %2: %3</source>
         <translation>第 %1 步，共 %2 步：%3</translation>
     </message>

@@ -47,6 +47,14 @@ IncidentCaption captionOfEvent(const Event& event, const RecentEvents& recent) {
 }  // namespace
 
 IncidentCaption captionOfIncident(const RecentEvents& recent) {
+  // A broker that starts on a broken disk halts again, although no directory changes.
+  const auto halt = std::ranges::find_if(recent.all, [](const Event* event) { return event->title == "broker.halted"_msg; });
+  if (halt != recent.all.end() &&
+      std::ranges::none_of(recent.all, [](const Event* event) { return event->kind == EventKind::log_dir; })) {
+    IncidentCaption caption = captionOfEvent(**halt, recent);
+    caption.explanation += QLatin1Char(' ') + IncidentText::tr("Start it with an empty disk, or bring all back.");
+    return caption;
+  }
   for (const EventKind kind : {EventKind::log_dir, EventKind::processing, EventKind::offsets_expired, EventKind::injected}) {
     const auto latest =
         std::find_if(recent.all.rbegin(), recent.all.rend(), [kind](const Event* event) { return event->kind == kind; });

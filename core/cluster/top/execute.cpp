@@ -395,8 +395,7 @@ Ok Execute::operator()(const cmd::ClientLink& c) {
                   : c.change == Change::loss   ? (*this)(cmd::LinkLoss{a, b, c.fraction})
                   : c.change == Change::cut    ? (*this)(cmd::LinkCut{a, b})
                                                : (*this)(cmd::Heal{std::pair{a, b}});
-  const bool known = producer != nullptr || consumer != nullptr || world_.transcripts.contains(c.client);
-  return !done || known || by_id ? done : said(english("console.link.client_not_seen"_msg, printable(c.client)));
+  return !done || by_id || injected::has_seen_client(world_, c.client) ? done : said(english("console.link.client_not_seen"_msg, printable(c.client)));
 }
 
 Ok Execute::operator()(const cmd::Elect& c) {

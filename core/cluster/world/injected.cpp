@@ -23,6 +23,11 @@ const std::string* client_id(const World& world, NodeId node) {
   return connection == world.external.connections.end() ? nullptr : &connection->second.client_id;
 }
 
+bool has_seen_client(const World& world, const std::string& client) {
+  return world.transcripts.contains(client) || std::ranges::count(world.producers, client, &Producer::name) > 0 ||
+         std::ranges::count(world.consumers, client, &Consumer::name) > 0;
+}
+
 NodeId node_of_client(World& world, const std::string& client) {
   std::vector<std::string>& linked = world.injections.linked_clients;
   if (std::ranges::count(linked, client) == 0) linked.push_back(client);

@@ -12,6 +12,8 @@ namespace hw::injected {
 /// The client id of a simulated client or a connection. It is null for other nodes.
 const std::string* client_id(const World& world, NodeId node);
 
+bool has_seen_client(const World& world, const std::string& client);
+
 /// The end of a link that stands for all connections with this client id, including future ones.
 NodeId node_of_client(World& world, const std::string& client);
 /// Replaces a client with the node of its client id, if that node's link has a fault.

@@ -34,6 +34,9 @@ Result<WaitProgress> injection_progress(const World& world, const cmd::WaitFor& 
   const auto rule = std::ranges::find(world.injections.rules, wait.rule, &InjectionRule::id);
   if (rule == world.injections.rules.end())
     return Error{ErrorCode::INVALID_REQUEST, Text::of("injection.error.unknown_rule"_msg, wait.rule)};
+  if (rule->command.count && *rule->command.count < wait.hits) {
+    return Error{ErrorCode::INVALID_REQUEST, english("console.wait.count_too_low"_msg, rule->id, *rule->command.count, wait.hits)};
+  }
   return WaitProgress{rule->hits >= wait.hits, english("console.wait.injection"_msg, rule->id, rule->hits)};
 }
 

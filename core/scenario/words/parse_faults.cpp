@@ -20,7 +20,7 @@ bool plain::read_link(Reader& reader, Link& out) {
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::Heal>) {
   cmd::Heal heal;
-  const bool both = !reader.at_end() && plain::read_link(reader, heal.link.emplace());
+  const bool both = !reader.take_in_any_case("all") && !reader.at_end() && plain::read_link(reader, heal.link.emplace());
   reader.finish();
   out.emplace_back(heal);
   if (both) out.emplace_back(cmd::Heal{std::pair{heal.link->second, heal.link->first}});

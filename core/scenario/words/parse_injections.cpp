@@ -140,6 +140,8 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Inject> /*type*/) {
     const Word& word = reader.next(kOptions);
     const std::string key = to_lower(word.is_setting() ? word.key() : word.text);
     once(seen, key);
+    if (!word.is_setting() && error_by_name(word.text))
+      throw ParseFault{fmt::format("unknown option '{0}'; did you mean error={0}?", word.text)};
     if (word.is_setting() ? !read_inject_option(key, word.value(), inject) : key != "disconnect") {
       throw ParseFault{fmt::format("unknown option '{}' (expected: {})", key, kOptions)};
     }

@@ -53,6 +53,9 @@ class TestModels : public QObject {
     QVERIFY(disk.mood == CaptionText::Mood::alarm && disk.subject == full.seq);
     QCOMPARE(narrate(s, {.actions = {&full}, .all = {&full}}, {}).headline.front(), QStringLiteral("A directory is full."));
 
+    const Event halted{.seq = EventSeq{4}, .kind = EventKind::broker_state, .title = "broker.halted"_msg, .args = {"0"}};
+    QVERIFY(narrate(s, {.all = {&halted}}, {}).explanation.front().contains("empty disk"));
+
     RecentEvents recent{.all = {&rebalance, &overran, &rebalance, &rebalance}};
     QCOMPARE(narrate(s, recent, {}).headline.front(), QStringLiteral("C1 is too slow."));
     recent.all.push_back(&rebalance);

@@ -68,7 +68,7 @@ class Cluster:
 
     def inject(self, rule: str) -> int:
         """Adds a rule, such as "Produce error=NOT_LEADER_OR_FOLLOWER count=3", and returns its number."""
-        return int(self.run(f"inject {rule}").split()[-1].rstrip("."))
+        return int(self.run(f"inject {rule}").split()[2].rstrip("."))
 
     def hits(self, rule: int) -> int:
         """Returns how many requests the rule has affected."""

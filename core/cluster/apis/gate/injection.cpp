@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/printable.h"
 #include "core/cluster/apis/gate/injection_messages.h"
 #include "core/cluster/apis/shared/wire.h"
 #include "core/cluster/broker/membership.h"
@@ -40,6 +41,16 @@ Status check_rule(World& world, const cmd::Inject& command, const protocol::ApiI
   if (command.partition && std::ranges::none_of(example.partitions, [](const auto& named) { return named.partition >= 0; }))
     return never_named("partition");
   return Done{};
+}
+
+/// A test may add its rules before its topic or client exists, so an unknown name is not an error. It is often a typo, though.
+std::string notes_on_names(const World& world, const cmd::Inject& command) {
+  std::string notes;
+  if (command.topic && world.meta.find(*command.topic) == nullptr)
+    notes += '\n' + english("console.injection.topic_not_seen"_msg, printable(*command.topic));
+  if (command.client && !injected::has_seen_client(world, *command.client))
+    notes += '\n' + english("console.link.client_not_seen"_msg, printable(*command.client));
+  return notes;
 }
 
 Text effect_text(const cmd::Inject& command) {
@@ -128,7 +139,7 @@ Result<std::string> add(World& world, const cmd::Inject& command) {
   rule.random = Random{world.seed * 1000003 + static_cast<std::uint64_t>(rule.id)};
   rule.added = report(world, rule_event(rule, "injection.added"_msg));
   world.injections.rules.push_back(rule);
-  return english("console.injection.added"_msg, rule.id);
+  return english("console.injection.added"_msg, rule.id) + notes_on_names(world, command);
 }
 
 Status remove(World& world, const cmd::Uninject& command) {

@@ -66,7 +66,7 @@ public final class Cluster {
 
   /** Adds a rule, such as "Produce error=NOT_LEADER_OR_FOLLOWER count=3", and returns its number. */
   public int inject(String rule) {
-    return Integer.parseInt(run("inject " + rule).replaceAll("\\D", ""));
+    return Integer.parseInt(run("inject " + rule).split("[ .]")[2]);
   }
 
   /** Returns how many requests the rule has affected. */
