@@ -91,7 +91,7 @@ class Opening {
       opened = here(fault.what());
     }
     if (opened) return std::move(out_);
-    if (saved_.branches.empty() && !damage_.empty()) return bad_session(Text::of("session.file.nothing_readable"_msg, path_, damage_));
+    if (saved_.branches.empty() && !damage_.empty()) return here(Text::of("session.file.nothing_readable"_msg, damage_));
     if (saved_.branches.empty()) return opened.error();
     // Whatever is wrong with the inputs, the user can still see the outcome.
     out_.timeline.reset();

@@ -88,7 +88,7 @@ bool is_client_id(const std::string& end) {
     if (lower.starts_with(prefix) && (prefix != "controller" || lower.size() == prefix.size() || lower[prefix.size()] == '-'))
       return false;
   }
-  return lower.find_first_not_of("0123456789") != std::string::npos && nearest(lower, {"controller", "zookeeper"}).empty();
+  return lower.find_first_not_of("0123456789<->") != std::string::npos && nearest(lower, {"controller", "zookeeper"}).empty();
 }
 
 void read_link_between_nodes(Reader& reader, Commands& out, LinkChange change) {
