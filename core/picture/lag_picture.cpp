@@ -94,14 +94,19 @@ void estimate_lag(const World& world, const PartitionFlow& flow, const MemberLoa
   view.retention_overtakes_at = retention_estimate(world, view.partition, flow, kept_up);
 }
 
-/// The partitions of the topics that the group's members subscribe to or that it has offsets for. Empty if there are too many.
-std::vector<TopicPartition> partitions_of_group(const World& world, const std::string& id, const coordinator::Group* group) {
+std::set<TopicIndex> subscribed_topics(const World& world, const std::string& id) {
   std::set<TopicIndex> topics;
   for (const Consumer& c : world.consumers) {
     if (!c.running || c.group != id) continue;
     for (const std::string& name : c.topics)
       if (const Topic* topic = world.meta.find(name)) topics.insert(topic->index);
   }
+  return topics;
+}
+
+/// The partitions of the topics that the group's members subscribe to or that it has offsets for. Empty if there are too many.
+std::vector<TopicPartition> partitions_of_group(const World& world, const std::string& id, const coordinator::Group* group) {
+  std::set<TopicIndex> topics = subscribed_topics(world, id);
   if (group != nullptr) {
     if (group->offsets.size() > kGroupPartitionsMax) return {};
     for (const auto& [tp, offset] : group->offsets) topics.insert(tp.topic);
@@ -144,6 +149,16 @@ Offset resume_offset(const coordinator::Group* group, const GroupProgress* progr
   const auto found = progress->partitions.find(tp);
   if (found == progress->partitions.end()) return kNoOffset;
   return group == nullptr ? found->second.frontier : found->second.start;
+}
+
+/// Returns the offset that the owner processes next, if it knows one.
+Offset show_owner(const Consumer* owner, GroupPartitionView& row) {
+  if (owner == nullptr) return kNoOffset;
+  row.owner = owner->index;
+  const ConsumedPartition* assigned = find_assigned(owner, row.partition);
+  if (assigned == nullptr) return kNoOffset;
+  if (assigned->blocked_by.v > 0) row.blocked_at = assigned->position;
+  return consumer::next_to_process(*owner, *assigned);
 }
 
 }  // namespace
@@ -194,10 +209,7 @@ void show_group_lag(const World& world, const coordinator::Group* group, GroupVi
     row.name = world.meta.name_of(tp);
     flow.owner = owners[tp];
     flow.log = log_of_leader(world, tp);
-    if (flow.owner != nullptr) row.owner = flow.owner->index;
-    const ConsumedPartition* assigned = find_assigned(flow.owner, tp);
-    flow.next = assigned == nullptr ? kNoOffset : consumer::next_to_process(*flow.owner, *assigned);
-    if (assigned != nullptr && assigned->blocked_by.v > 0) row.blocked_at = assigned->position;
+    flow.next = show_owner(flow.owner, row);
     if (flow.next.v < 0) flow.next = resume_offset(group, progress, tp);
     if (flow.log == nullptr || flow.next.v < 0) continue;
     flow.next = std::max(flow.next, flow.log->start());

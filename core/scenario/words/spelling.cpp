@@ -95,7 +95,8 @@ bool continues_value(const std::string& key, const std::string& value, const Wor
   if (next.quoted || next.is_setting()) return false;
   const std::string joined = value + ' ' + next.text;
   // The unit of a number may be yet another word.
-  if (key == "limit" || key == "since" || key == "timeout" || key == "delay") return parse_duration(joined).ok() || parse_duration(joined + "us").ok();
+  if (key == "limit" || key == "since" || key == "timeout" || key == "delay")
+    return parse_duration(joined).ok() || parse_duration(joined + "us").ok();
   return is_size_key(key) && canonical_value(key, joined) != joined;
 }
 
@@ -119,7 +120,8 @@ std::string canonical_value(std::string_view key, std::string_view value) {
 ByteCount read_size(std::string_view text, std::string_view what) {
   const bool has_unit = text.find_first_not_of("0123456789") != std::string_view::npos;
   const std::optional<std::int64_t> bytes = parse_size(to_lower(text) + (has_unit ? "" : "b"), true);
-  if (!bytes) throw ParseFault{fmt::format("{}: '{}' is not a size (expected: bytes, or a size such as 500KB or 10MB)", what, text)};
+  if (!bytes)
+    throw ParseFault{fmt::format("{}: '{}' is not a size (expected: bytes, or a size such as 500KB or 10MB)", what, text)};
   return ByteCount{*bytes};
 }
 
