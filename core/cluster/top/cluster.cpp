@@ -228,7 +228,8 @@ void Cluster::deliver(MessagePlace place) {
   msg::Message m = std::exchange(world_.message(place), msg::Message{});
   // Of a follower's fetches those count that brought something; whether the others were played or known is nobody's concern.
   if (const auto* fetched = get_if<msg::FetchAnswer>(&m.body); fetched != nullptr && m.to.kind == NodeKind::broker && !fetched->parts.empty()) world_.steps += 2;
-  if (!world_.injections.requests.empty() && m.is_answer && !injection::on_response(world_, m, place)) {
+  const bool may_be_injected = m.is_answer && !world_.injections.requests.empty();
+  if (may_be_injected && !injection::on_response(world_, m, place)) {
     world_.message(place) = std::move(m);
     return;
   }
@@ -255,6 +256,7 @@ void Cluster::deliver(MessagePlace place) {
   } else if (m.to.kind == NodeKind::external) {
     external::on_message(world_, m);
   }
+  if (may_be_injected) world_.cause = EventSeq{0};  // The cause is part of the state, and must not outlast the delivery.
   world_.free_places.push_back(place);
   if (world_.trace_packets) {
     world_.trace.push_back({world_.now(), std::make_shared<const msg::Message>(std::move(m))});

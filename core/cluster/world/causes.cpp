@@ -56,6 +56,12 @@ std::vector<NodeId> names_of_controller(const World& world) {
   return out;
 }
 
+/// The heartbeat went to a former controller, or it reported a failed log directory and so waited for a slow quorum.
+EventSeq late_heartbeat(const World& world, const Broker& broker) {
+  const EventSeq election = newest(world.quorum.event, world.zookeeper.event);
+  return election.v > 0 ? election : log_dirs(broker);
+}
+
 }  // namespace
 
 EventSeq silence(const World& world, const Broker& broker) {
@@ -66,7 +72,7 @@ EventSeq silence(const World& world, const Broker& broker) {
     way = newest(way, one);
   }
   if (broker.state_event.v > 0) return broker.state_event;
-  return way.v > 0 ? way : newest(world.quorum.event, world.zookeeper.event);  // it was heard by a controller that leads no more
+  return way.v > 0 ? way : late_heartbeat(world, broker);
 }
 
 EventSeq log_dirs(const Broker& broker) {
@@ -82,7 +88,7 @@ EventSeq return_of(const World& world, const Broker& broker) {
   EventSeq out = broker.state_event;
   for (const NodeId controller : names_of_controller(world))
     if (controller != node(broker.id)) out = newest(out, link(world, node(broker.id), controller));
-  return out.v > 0 ? out : newest(world.quorum.event, world.zookeeper.event);
+  return out.v > 0 ? out : late_heartbeat(world, broker);
 }
 
 EventSeq lag(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower) {
