@@ -22,8 +22,7 @@ using boost::system::error_code;
 namespace {
 // Enough to keep a client that sends ahead busy; more waits in the kernel.
 constexpr std::size_t kFramesMax = 16, kFrameBytesMax = 16u << 20;
-// Each write costs a turn of the event loop, so a fetch response goes out in as few writes as the socket takes.
-constexpr std::size_t kSentAtOnce = 4u << 20;
+constexpr std::size_t kSentAtOnce = 64 * 1024;
 // A request that is worked on takes more memory than its frame: names and numbers, each with a place of its own. Records stay in the frame,
 // and the log has them.
 constexpr std::size_t kDecoded = 4;
