@@ -50,7 +50,7 @@ std::set<std::string> group_ids(const World& world) {
   return ids;
 }
 
-/// "127.0.0.1:9092": the address of a broker's listener as clients are told it, or else as the window would open it.
+/// "127.0.0.1:9092": the broker's advertised address, or else the one that the window would open.
 std::string address_of(const World& world, BrokerId id) {
   const auto found = world.external.endpoints.find(id);
   if (found != world.external.endpoints.end()) return fmt::format("{}:{}", found->second.host, found->second.port);

@@ -16,7 +16,7 @@ namespace {
 using Effect = cmd::Inject::Effect;
 
 constexpr std::size_t kInjectionRulesMax = 1000;
-/// A busy rule would flood the event log. After so many hits, it reports at most one in each interval.
+/// A busy rule would flood the event log. After this number of hits, it reports at most one in each interval.
 constexpr std::int64_t kHitsAlwaysReported = 10;
 constexpr Duration kHitReportInterval = secs(10);
 /// Some requests never get a response, such as a produce with acks=0.
