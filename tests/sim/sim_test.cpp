@@ -14,7 +14,7 @@ namespace sim_test {
 
 std::string check(const std::string& preset, std::uint64_t seed, std::int64_t runs, bool flaws = false) {
   scenario::CheckOptions options;
-  options.preset = preset;
+  if (!preset.empty()) options.preset = preset;
   options.seed = seed;
   options.runs = runs;
   options.flaws = flaws;
@@ -61,6 +61,9 @@ TEST(Check, NamedSeeds) {
   EXPECT_EQ(check("4.1", 30047395, 1), "") << "a leader that hung confirmed by a min.insync.replicas that came after it was replaced";
   EXPECT_EQ(check("4.1", 30255816, 1), "") << "of a log whose records were all deleted the last one's epoch is not known";
   EXPECT_EQ(check("4.1", 20003259, 1), "") << "a leader that did not hear of its larger ISR went on with the smaller one";
+  EXPECT_EQ(check("", 13555, 1), "") << "a retried write of share group state took the start offset back";
+  for (const std::uint64_t seed : {16448, 19150})
+    EXPECT_EQ(check("", seed, 1), "") << "a restarted broker took a delayed LeaderAndIsr request of its earlier session";
   EXPECT_EQ(check("4.1", 251, 1), "") << "a replica reassigned away stayed in the ELR and led with an empty log";
 }
 

@@ -133,6 +133,10 @@ void on_controlled_shutdown_answer(World& world, Broker& b, const msg::Controlle
 void on_decided(World& world, Broker& b, const msg::Message& m, const msg::Decided& d) {
   // Meant for its earlier life: that connection is gone, and since KIP-380 the request names the session that it is for.
   if ((b.state == ProcessState::starting && m.sent < b.state_since) || world.meta.broker(b.id)->epoch != b.epoch) return answer(world, m, msg::Disconnected{});
+  // The same, for a request that a lossy link delayed until the broker had a new session: it predates that registration.
+  const auto& registrations = world.meta.broker(b.id)->alive_versions;
+  if (b.state == ProcessState::starting && !registrations.empty() && registrations.back().second && d.upto < registrations.back().first)
+    return answer(world, m, msg::Disconnected{});
   if (d.epoch < b.controller_epoch) {
     Event e;
     e.kind = EventKind::controller;

@@ -153,11 +153,12 @@ void serve(World& world, Broker& broker, const Ask& ask, NodeId from, std::int64
   if (ask.what == What::remove && known != nullptr) return write(Kind::tombstone, {});
   if (ask.what == What::write) {
     const bool whole = home->second.updates[key] >= kUpdatesMax;
-    Kept next = ask.kept;
-    if (whole) {
-      next = *known;
-      combine(next, ask.kept);
-    }
+    // A write that was retried can arrive after a later one, and must not take the start offset back.
+    Kept update = ask.kept;
+    if (update.start <= known->start) update.complete = update.start < known->start ? known->complete : std::max(update.complete, known->complete);
+    update.start = std::max(update.start, known->start);
+    Kept next = whole ? *known : update;
+    if (whole) combine(next, update);
     return write(whole ? Kind::whole : Kind::update, std::move(next));
   }
   // A new leader is known from now on, so that the one before it can write no more.
