@@ -22,7 +22,8 @@ using boost::system::error_code;
 namespace {
 // Enough to keep a client that sends ahead busy; more waits in the kernel.
 constexpr std::size_t kFramesMax = 16, kFrameBytesMax = 16u << 20;
-constexpr std::size_t kSentAtOnce = 64 * 1024;
+// A fetch response goes out in one system call, because each further call costs a turn of the event loop.
+constexpr std::size_t kSentAtOnce = 4u << 20;
 // A request that is worked on takes more memory than its frame: names and numbers, each with a place of its own. Records stay in the frame,
 // and the log has them.
 constexpr std::size_t kDecoded = 4;

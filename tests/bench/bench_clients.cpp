@@ -323,7 +323,7 @@ void tell_ratios(const Contender& ours, const Contender& c) {
               median(ours.p99) / median(c.p99));
 }
 
-/// Produce alone, on new clusters in each round, and with how much the rounds differ. `apart`: the clusters have a core, the producer the others.
+/// Produce and consume, on new clusters in each round, and with how much the rounds differ. `apart`: the clusters have a core, the producer the others.
 void measure_pairs(const std::string& program, long count, int rounds, bool apart) {
   cpu_set_t all;
   if (sched_getaffinity(0, sizeof all, &all) != 0 || (apart && CPU_COUNT(&all) < 2)) return;
@@ -333,7 +333,7 @@ void measure_pairs(const std::string& program, long count, int rounds, bool apar
     CPU_CLR(core, &producer);
     CPU_XOR(&clusters, &all, &producer);
   }
-  std::vector<double> ratios[3];
+  std::vector<double> ratios[4];
   for (int round = 0; round < rounds; ++round) {
     sched_setaffinity(0, sizeof all, &clusters);  // threads and children inherit it
     const Serve serve(program);
@@ -346,12 +346,17 @@ void measure_pairs(const std::string& program, long count, int rounds, bool apar
         rate[who] = produce(who == 0 ? serve.servers : mock.servers, count, 100, kAcks[i], "5", 0, d);
       }
       ratios[i].push_back(rate[0] / rate[1]);
+      if (i > 0) continue;
+      // Only now do both hold the same records. Later the mock drops the oldest, and the client reads further ahead from Highwater.
+      for (const int who : {round % 2, 1 - round % 2}) rate[who] = consume(who == 0 ? serve.servers : mock.servers, count);
+      ratios[3].push_back(rate[0] / rate[1]);
     }
   }
   sched_setaffinity(0, sizeof all, &all);
   std::printf("highwater / mock, %d pairs of new clusters, %s: produce", rounds, apart ? "on a core of their own" : "on the producer's cores");
   for (std::vector<double>& of : ratios) {
     std::sort(of.begin(), of.end());
+    if (&of == &ratios[3]) std::printf(", consume");
     std::printf(" %.2f (%.2f to %.2f)", median(of), of[of.size() / 4], of[of.size() * 3 / 4]);
   }
   std::printf("; in brackets the middle half\n");

@@ -265,11 +265,11 @@ TEST_F(Ports, WhatNobodyReadsIsNotKeptForAll) {
   how.waiting_bytes_max = 4u << 20;
   open(how);
   run("topic create wide partitions=20000 replication=3");
-  // Each answer is about a megabyte.
+  // Each answer is about a megabyte, and the kernel's send buffer takes the first few of a connection.
   std::vector<Socket> deaf;
   for (int i = 0; i < 12; ++i) {
     deaf.emplace_back(ports_[0], 4096);
-    deaf.back().send(metadata(i));
+    for (int request = 0; request < 10; ++request) deaf.back().send(metadata(i));
   }
   expect_event("the client is not reading a response of ");
   expect_event("and the buffers of all clients exceed 4 MiB in total");
