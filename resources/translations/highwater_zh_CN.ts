@@ -1849,6 +1849,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
+        <source>Records arrive faster than its consumers process them.</source>
+        <translation>消息到达的速度超过消费者的处理速度。</translation>
+    </message>
+    <message>
         <source>Start it with an empty disk, or bring all back.</source>
         <translation>请以空磁盘启动它，或全部恢复。</translation>
     </message>
@@ -1867,6 +1871,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The first in-sync replica in each replica list was elected.</source>
         <translation>每个副本列表中的第一个同步副本当选。</translation>
+    </message>
+    <message>
+        <source>The lag of group %1 is growing.</source>
+        <translation>组 %1 的滞后持续增加。</translation>
     </message>
     <message>
         <source>The reassignment removed the old leader, so the first in-sync replica of the new list was elected.</source>

@@ -1849,6 +1849,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
+        <source>Records arrive faster than its consumers process them.</source>
+        <translation>訊息到達的速度超過消費者的處理速度。</translation>
+    </message>
+    <message>
         <source>Start it with an empty disk, or bring all back.</source>
         <translation>請以空白磁碟啟動它，或全部恢復。</translation>
     </message>
@@ -1867,6 +1871,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The first in-sync replica in each replica list was elected.</source>
         <translation>每個副本清單中的第一個同步副本當選。</translation>
+    </message>
+    <message>
+        <source>The lag of group %1 is growing.</source>
+        <translation>群組 %1 的落後持續增加。</translation>
     </message>
     <message>
         <source>The reassignment removed the old leader, so the first in-sync replica of the new list was elected.</source>

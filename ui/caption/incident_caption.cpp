@@ -15,6 +15,8 @@ class IncidentText {
 
 // One member that leaves and joins again causes two rebalances.
 constexpr int kRebalancesOfStorm = 3;
+// A consumer that keeps up is often a few records behind.
+constexpr std::int64_t kLagOfCaption = 50;
 
 /// Counts the rebalances since a consumer first had trouble with its records.
 int rebalancesSinceProcessingTrouble(const RecentEvents& recent) {
@@ -44,9 +46,36 @@ IncidentCaption captionOfEvent(const Event& event, const RecentEvents& recent) {
   return caption;
 }
 
+/// Lag grows without an event, so it is read from the snapshot.
+IncidentCaption captionOfGrowingLag(const api::Snapshot& snapshot) {
+  for (const api::GroupView& group : snapshot.groups) {
+    std::int64_t lag = 0;
+    bool growing = false;
+    for (const api::GroupPartitionView& partition : group.partitions) {
+      lag += partition.lag;
+      const api::ConsumerView* owner = findConsumer(snapshot, partition.owner);
+      const bool works = owner != nullptr && owner->running && owner->poll_loop && owner->poll_loop->work.us > 0;
+      growing = growing || (works && partition.retention_overtakes_at);
+    }
+    if (growing && lag > kLagOfCaption)
+      return {.headline = IncidentText::tr("The lag of group %1 is growing.").arg(text::qs(group.id)),
+              .explanation = IncidentText::tr("Records arrive faster than its consumers process them."),
+              .mood = CaptionText::Mood::notice};
+  }
+  return {};
+}
+
+/// Groups also rebalance when a cluster starts or a coordinator moves, which is not what the user asked about.
+IncidentCaption captionOfRebalance(const RecentEvents& recent) {
+  if (recent.actions.empty() || recent.actions.back()->client.consumer.v < 0) return {};
+  const auto latest = std::find_if(recent.all.rbegin(), recent.all.rend(),
+                                   [](const Event* event) { return event->kind == EventKind::group_rebalance; });
+  return latest == recent.all.rend() ? IncidentCaption{} : captionOfEvent(**latest, recent);
+}
+
 }  // namespace
 
-IncidentCaption captionOfIncident(const RecentEvents& recent) {
+IncidentCaption captionOfIncident(const api::Snapshot& snapshot, const RecentEvents& recent) {
   // A broker that starts on a broken disk halts again, although no directory changes.
   const auto halt = std::ranges::find_if(recent.all, [](const Event* event) { return event->title == "broker.halted"_msg; });
   if (halt != recent.all.end() &&
@@ -60,7 +89,8 @@ IncidentCaption captionOfIncident(const RecentEvents& recent) {
         std::find_if(recent.all.rbegin(), recent.all.rend(), [kind](const Event* event) { return event->kind == kind; });
     if (latest != recent.all.rend()) return captionOfEvent(**latest, recent);
   }
-  return {};
+  const IncidentCaption lag = captionOfGrowingLag(snapshot);
+  return lag.headline.isEmpty() ? captionOfRebalance(recent) : lag;
 }
 
 }  // namespace hw::ui

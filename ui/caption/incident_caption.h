@@ -14,6 +14,6 @@ struct IncidentCaption {
 };
 
 /// Returns the most serious of the recent incidents. The caption is empty if there is none.
-IncidentCaption captionOfIncident(const RecentEvents& recent);
+IncidentCaption captionOfIncident(const api::Snapshot& snapshot, const RecentEvents& recent);
 
 }  // namespace hw::ui

@@ -61,12 +61,12 @@ class Narrator {
     const QString unavailable = unavailability();
     const QString isr = changes_.leaders.empty() && unavailable.isEmpty() ? isrChanges() : QString();
     CaptionText out;
-    const IncidentCaption incident = captionOfIncident(recent_);
+    const IncidentCaption incident = captionOfIncident(snapshot_, recent_);
     out.headline = shortenedForms({action(), incident.headline, lost, unavailable, leaderChanges(true), isr}).mid(0, 1);
     // Where there is no room for both, an incident matters more than the action before it.
     const QString first = incident.headline.isEmpty() ? action() : incident.headline;
     out.headline += shortenedForms({first, lost, unavailable, leaderChanges(false), isr});
-    out.explanation = shortenedForms({incident.explanation, fencing(), cause(), replication()});
+    out.explanation = shortenedForms({incident.explanation, fencing(), cause(incident), replication()});
     if (out.headline.isEmpty()) out.headline = std::exchange(out.explanation, {size()});
     const bool changed = !changes_.leaders.empty() || !changes_.isr.empty() || counts_.under_replicated > 0;
     if (changed) out.mood = CaptionText::Mood::notice;
@@ -189,14 +189,14 @@ class Narrator {
     return tr("Its session timed out after %1.").arg(text::span(broker->session_timeout));
   }
 
-  QString cause() const {
+  QString cause(const IncidentCaption& incident) const {
     if (counts_.offline > 0 && latest(EventKind::log_dir)) return tr("No replica that has every committed record is online.");
     if (counts_.offline > 0) return tr("No replica that has every committed record is running.");
     if (counts_.under_min_isr > 0) return tr("Producers with acks=all get NOT_ENOUGH_REPLICAS.");
     for (const EventKind kind : {EventKind::leader_unclean, EventKind::leader_changed})
       if (const Event* event = latest(kind); event && event->knows<fact::Election>()) return reasonForLeader(*event);
     if (const Event* shrunk = latest(EventKind::isr_shrunk); shrunk && !text::because(*shrunk).isEmpty())
-      return tr("Cause: %1.").arg(text::because(*shrunk));
+      return incident.explanation.isEmpty() ? tr("Cause: %1.").arg(text::because(*shrunk)) : QString();
     if (latest(EventKind::isr_expanded)) return tr("A follower joins the ISR when it has caught up with the leader.");
     return {};
   }

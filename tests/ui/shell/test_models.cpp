@@ -64,6 +64,29 @@ class TestModels : public QObject {
     QVERIFY(storm.explanation.front().startsWith("C1 is too slow."));
   }
 
+  void growingLagAndRebalancesGetACaption() {
+    api::Snapshot s = test::articleSnapshot();
+    const Event started{.seq = EventSeq{1}, .kind = EventKind::client_started, .title = "{0}"_msg, .args = {"c2 started"}};
+    const Event rebalance{.seq = EventSeq{2}, .kind = EventKind::group_rebalance, .title = "{0}"_msg, .args = {"generation 2"}};
+    QVERIFY(!narrate(s, {.all = {&rebalance}}, {}).headline.front().contains("Generation 2"));
+    Event action = started;
+    action.client.consumer = ConsumerIndex{0};
+    QCOMPARE(narrate(s, {.actions = {&action}, .all = {&action, &rebalance}}, {}).headline.front(),
+             QStringLiteral("C2 started. Generation 2."));
+
+    api::ConsumerView slow;
+    slow.index = ConsumerIndex{0};
+    slow.running = true;
+    slow.poll_loop = api::PollLoopView{.work = secs(1)};
+    s.consumers = {slow};
+    s.groups.assign(1, {});
+    s.groups[0].id = "billing";
+    s.groups[0].partitions = {{.owner = slow.index, .lag = 400, .lag_clears_at = Time{} + secs(60)}};
+    QVERIFY(!narrate(s, {}, {}).headline.front().contains("lag"));
+    s.groups[0].partitions = {{.owner = slow.index, .lag = 400, .retention_overtakes_at = Time{} + secs(60)}};
+    QCOMPARE(narrate(s, {}, {}).headline.front(), QStringLiteral("The lag of group billing is growing."));
+  }
+
   void randomDifferences() {
     NumberModel model;
     QAbstractItemModelTester tester(&model, kStrict);

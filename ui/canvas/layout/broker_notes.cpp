@@ -32,6 +32,7 @@ void layoutLogDir(HeaderLayout& header, const api::LogDirView& dir, const QStrin
     header.texts.push_back(textAt(fonts, FontRole::small, Tone::text_dim, name, place.left(), place.top(), place.width()));
   if (fonts.width(role, state) <= place.width())
     header.texts.push_back(textEndingAt(fonts, role, tone, state, place.right(), place.top(), place.width()));
+  if (!dir.offline && dir.capacity_bytes <= 0) return;
   header.indicators.gauges.push_back({QRectF(place.left(), place.bottom() - kDirGaugeHeight - 2, place.width(), kDirGaugeHeight),
                                       dir.offline ? 1 : usedFraction(dir), tone, dir.offline && !dir.full});
 }
