@@ -63,7 +63,7 @@ def run_schema(suite):
     """What our protocol says, beside what the message definitions and classes of Kafka's own client library say."""
     libs = install.kafka(BUILD / "kafka-newer", NEWER)
     protocol = HERE.parent / "protocol"
-    jars = [libs / f"kafka-{name}-{NEWER}.jar" for name in ("clients", "transaction-coordinator", "share-coordinator")]
+    jars = [libs / f"kafka-{name}-{NEWER}.jar" for name in ("clients", "transaction-coordinator", "share-coordinator", "metadata")]
 
     def passes(words):
         result = subprocess.run([str(word) for word in words], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,

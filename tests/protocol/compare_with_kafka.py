@@ -102,10 +102,11 @@ class Comparison:
 
 def load(jars, name):
     """Null where none of the jars has it."""
-    jar = next((jar for jar in jars if f"common/message/{name}.json" in jar.namelist()), None)
+    paths = (f"common/message/{name}.json", f"common/metadata/{name}.json")
+    jar, path = next(((jar, path) for jar in jars for path in paths if path in jar.namelist()), (None, None))
     if jar is None:
         return None
-    text = jar.read(f"common/message/{name}.json").decode("utf-8")
+    text = jar.read(path).decode("utf-8")
     return json.loads(re.sub(r"^\s*//.*$", "", text, flags=re.MULTILINE))
 
 

@@ -14,6 +14,7 @@
 #include "core/protocol/generated/headers.h"
 #include "core/protocol/generated/inspect.h"
 #include "core/protocol/generated/logs.h"
+#include "core/protocol/generated/metadata_log.h"
 #include "core/protocol/generated/offsets.h"
 #include "core/protocol/generated/share_groups.h"
 #include "core/protocol/generated/share_log.h"
