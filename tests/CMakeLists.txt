@@ -14,15 +14,21 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
+# The tests' own code runs briefly and takes about half as long to compile without optimization. The product stays optimized.
+if(HW_UNITY AND NOT HIGHWATER_BENCH AND NOT HIGHWATER_FUZZ AND NOT MSVC)
+  add_compile_options(-O0)
+endif()
+
 # What tests of several folders use.
 set_source_files_properties(where.cpp PROPERTIES COMPILE_DEFINITIONS HW_TESTS_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
 add_library(tests_common STATIC core_by_hand.cpp core_by_hand.h lines.cpp lines.h where.cpp where.h)
 target_include_directories(tests_common PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(tests_common PUBLIC highwater_core)
 
-# Inline functions stand in the objects of tests too, and the linker takes the first: under sanitizers that is the program's.
+# Inline functions stand in the objects of tests too, and the linker takes the first. That must be the program's, which is optimized
+# or sanitized.
 function(hw_program_first target)
-  if(HIGHWATER_SANITIZE OR HIGHWATER_COVERAGE)
+  if(HIGHWATER_SANITIZE OR HIGHWATER_COVERAGE OR (HW_UNITY AND LINUX))
     list(TRANSFORM ARGN REPLACE "(.+)" "$<TARGET_FILE:\\1>")
     target_link_options(${target} PRIVATE LINKER:--whole-archive ${ARGN} LINKER:--no-whole-archive)
   endif()
