@@ -40,6 +40,8 @@ struct PollLoopView {
   std::optional<Time> poll_due;
   /// The member exceeded its poll interval and has not rejoined yet.
   bool overran = false;
+  /// "before" or "after", as the `commit` setting has it. It is empty for automatic commits.
+  std::string commit;
 };
 
 /// A partition of a topic that a consumer group subscribes to.

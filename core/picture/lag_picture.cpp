@@ -175,6 +175,7 @@ void show_poll_loop(const World& world, const Consumer& c, ConsumerView& view) {
   if (c.real || c.settings.share) return;
   PollLoopView& loop = view.poll_loop.emplace();
   loop.work = c.settings.work;
+  if (c.settings.commit != CommitMode::automatic) loop.commit = c.settings.commit == CommitMode::before ? "before" : "after";
   loop.max_poll_records = c.settings.max_poll_records;
   loop.max_poll_interval = c.settings.max_poll_interval;
   loop.overran = c.running && (c.loop.overran || (c.loop.overrun_event.v > 0 && c.generation < 0));

@@ -128,8 +128,8 @@ void addPollLoopEntries(std::vector<MenuEntry>& entries, const api::Snapshot& sn
     interval.children.push_back(
         choice(durationText(time), "max.poll.interval.ms", std::to_string(time.ms()), loop.max_poll_interval == time));
   const MenuEntry commit{.text = CanvasText::tr("Commit offsets"),
-                         .children = {choice(CanvasText::tr("Before processing (at most once)"), "commit", "before", false),
-                                      choice(CanvasText::tr("After processing (at least once)"), "commit", "after", false)}};
+                         .children = {choice(CanvasText::tr("Before processing (at most once)"), "commit", "before", loop.commit == "before"),
+                                      choice(CanvasText::tr("After processing (at least once)"), "commit", "after", loop.commit == "after")}};
   entries.insert(entries.end(), {work, records, interval, commit, poisonMenu(snapshot, consumer), MenuEntry{}});
 }
 
