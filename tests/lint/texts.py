@@ -8,8 +8,8 @@ import lint
 MACHINE = re.compile(r"(?<![\w.}/])/(?:wo" r"rk/|ro" r"ot\b|ho" r"me/\w|Use" r"rs/\w)")
 SOURCE = (".h", ".hpp", ".cpp", ".py", ".cmake", ".json", ".sh", ".qrc", ".svg", ".desktop", ".clang-format", ".editorconfig",
           "CMakeLists.txt", "/run", "/test", "/setup.sh")
-BYTES = ("tests/fuzz/corpus/", "tests/data/imports/damaged/", "tests/data/inputs/")
-PICTURES = (".png", ".ico", ".jpg", ".gif", ".qm", ".hwsession")
+BYTES = ("tests/fuzz/corpus/", "tests/data/imports/damaged/", "tests/data/inputs/", "tests/fuzz/corpus-incident/segment")
+PICTURES = (".png", ".ico", ".jpg", ".gif", ".qm", ".hwsession", ".log.gz", ".checkpoint", "/00000000000000000000.log")
 
 
 def check(root):
