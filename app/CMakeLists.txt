@@ -1,7 +1,7 @@
 # The programs: options and wiring. The rules live in core/, the window in ui/.
 find_package(CLI11 REQUIRED)
 
-add_library(highwater_program STATIC program.cpp manual.cpp standard_output.cpp)
+add_library(highwater_program STATIC program.cpp manual.cpp replay_command.cpp standard_output.cpp)
 target_compile_definitions(highwater_program PUBLIC HIGHWATER_VERSION="${PROJECT_VERSION}")
 target_link_libraries(highwater_program PUBLIC highwater_core CLI11::CLI11 Boost::headers)
 

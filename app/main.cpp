@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "app/program.h"
+#include "app/replay_command.h"
 #include "core/api/link.h"
 #include "core/base/printable.h"
 #include "core/scenario/run/session_file.h"
@@ -69,7 +70,8 @@ hw::ui::WindowOptions options_of(const WindowArguments& arguments, bool theme_gi
   return options;
 }
 
-int run_window(const WindowArguments& arguments, bool theme_given, int& argc, char** argv) {
+int run_window(hw::app::Window& window, const WindowArguments& arguments, bool theme_given, int& argc, char** argv) {
+  if (arguments.file.ends_with(".hwreplay") && !arguments.from_desktop) return hw::app::run_replay({.paths = {arguments.file}}, &window);
   // A faulty file is told where it was named: on a terminal before the window opens, after a double click in the window.
   if (!arguments.file.empty() && !arguments.from_desktop) {
     const hw::Result<std::string> linked = hw::api::read_link(arguments.file);
@@ -125,6 +127,14 @@ hw::Result<Session> session_of(const std::string& file, std::optional<hw::Time> 
   return session;
 }
 
+hw::Result<std::unique_ptr<hw::api::Host>> host_for_shot(const std::string& file, std::optional<hw::Time> at) {
+  if (hw::replay::is_incident_path(file)) return hw::app::replay_host_at(file, at);
+  hw::Result<Session> session = session_of(file, at);
+  if (!session.ok()) return session.error();
+  session.value().show_topic_ids(true);
+  return std::unique_ptr<hw::api::Host>(std::make_unique<hw::server::CoreThread>(std::move(session.value()), hw::server::CoreThread::Options{true, 1}));
+}
+
 int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   const auto size = read_size(arguments.size);
   if (!size) return fail(fmt::format("--size {}: expected WIDTHxHEIGHT from 320x240 to 7680x4320", arguments.size));
@@ -133,10 +143,9 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", arguments.out}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
-  hw::Result<Session> session = session_of(arguments.file, at.value());
-  if (!session.ok()) return fail(session.error().text);
-  session.value().show_topic_ids(true);
-  hw::server::CoreThread host(std::move(session.value()), {true, 1});
+  const hw::Result<std::unique_ptr<hw::api::Host>> made = host_for_shot(arguments.file, at.value());
+  if (!made.ok()) return fail(made.error().text);
+  hw::api::Host& host = *made.value();
   hw::ui::ShotOptions options;
   options.path = arguments.out;
   std::tie(options.width, options.height) = *size;
@@ -161,6 +170,7 @@ std::string report_path(const ReportArguments& arguments) {
 }
 
 int run_report(const ReportArguments& arguments, int& argc, char** argv) {
+  if (hw::replay::is_incident_path(arguments.file)) return hw::app::report_incident(arguments.file, arguments.out, arguments.title);
   if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", report_path(arguments)}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
@@ -217,7 +227,7 @@ CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
 }
 
 void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
-  shot.add_option("FILE", arguments.file, "Scenario file (.hw). If omitted, the default cluster is used");
+  shot.add_option("FILE", arguments.file, "Scenario file (.hw), saved replay (.hwreplay) or folder of logs. If omitted, the default cluster is used");
   shot.add_option("--out", arguments.out, "Output file (.png or .svg)")->required();
   shot.add_option("--at", arguments.at, "Virtual time of the screenshot, such as 12s (default: the end of the scenario)");
   shot.add_option("--size", arguments.size, "WIDTHxHEIGHT")->capture_default_str();
@@ -235,7 +245,7 @@ void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
 }
 
 void add_report_options(CLI::App& report, ReportArguments& arguments) {
-  report.add_option("FILE", arguments.file, "A scenario file (.hw) or a session file (.hwsession)")->required();
+  report.add_option("FILE", arguments.file, "A scenario file (.hw), a session file (.hwsession), or an incident: a saved replay (.hwreplay), a log or a folder of logs")->required();
   report.add_option("-o,--out", arguments.out, "Output HTML file (default: FILE with the extension .html)");
   report.add_option("--at", arguments.at, "Virtual time of the report, such as 12s (default: the end of the run)");
   report.add_option("--title", arguments.title, "Title of the report");
@@ -259,7 +269,7 @@ class QtWindow final : public hw::app::Window {
   int run() override {
     if (shot_command_->parsed()) return run_shot(shot_, argc_, argv_);
     if (report_command_->parsed()) return run_report(report_, argc_, argv_);
-    return run_window(window_, theme_->count() > 0, argc_, argv_);
+    return run_window(*this, window_, theme_->count() > 0, argc_, argv_);
   }
   bool has_display() const override { return hw::ui::hasDisplay(); }
   int show(hw::api::Host& host) override { return ended(host, hw::ui::runWindow(host, argc_, argv_, options_of(window_, theme_->count() > 0))); }

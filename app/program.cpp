@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "app/manual.h"
+#include "app/replay_command.h"
 #include "app/standard_output.h"
 #include "core/api/link.h"
 #include "core/base/printable.h"
@@ -15,6 +16,7 @@
 #include "core/lab/check.h"
 #include "core/lab/executor.h"
 #include "core/lab/tool.h"
+#include "core/replay/tool.h"
 #include "core/scenario/run/check.h"
 #include "core/scenario/run/output_paths.h"
 #include "core/scenario/run/play.h"
@@ -354,6 +356,9 @@ class Commands {
     lab.add_flag("--text", as_text_, "Prints events instead of opening a window, and reads queries and commands from standard "
                                      "input");
 
+    add_replay_options(add("replay", "Replays a real incident from its metadata log and broker logs, in a window or as text (--text)",
+                           [this, window] { return run_replay(replay_, window); }), replay_);
+
     add_compare_options(add("compare", "Runs a scenario with each combination of settings, and compares acknowledged, lost "
                                        "and rejected records",
                             [this, window] { return run_compare(compare_, window); }), compare_, window);
@@ -385,6 +390,7 @@ class Commands {
   importer::ToolOptions import_;
   attach::ToolOptions attach_;
   lab::ToolOptions lab_;
+  replay::ToolOptions replay_;
   CompareArguments compare_;
   CheckArguments check_;
   std::string word_;

@@ -1,5 +1,5 @@
 # One library. The folders are levels: base, system, sim, log, protocol, api, cluster, history, scenario (words, describe, run), importer, picture, engine,
-# server, attach, lab; each includes only those before it in that list (tests/lint/include_levels.py checks it).
+# server, attach, lab, replay; each includes only those before it in that list (tests/lint/include_levels.py checks it).
 file(GLOB_RECURSE HW_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 # What stands below cluster/ is compiled by itself: everything above shares a precompiled header with the cluster in it.
 set(HW_BELOW_SOURCES ${HW_CORE_SOURCES})
@@ -10,7 +10,8 @@ add_library(highwater_below OBJECT ${HW_BELOW_SOURCES})
 set(HW_MESSAGES ${CMAKE_SOURCE_DIR}/resources/messages)
 add_custom_command(OUTPUT embedded_messages.cpp
   COMMAND ${CMAKE_COMMAND} -DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp -P ${HW_MESSAGES}/embed.cmake
-  DEPENDS ${HW_MESSAGES}/embed.cmake ${HW_MESSAGES}/en.txt ${HW_MESSAGES}/en-0.1.0.txt VERBATIM)
+  DEPENDS ${HW_MESSAGES}/embed.cmake ${HW_MESSAGES}/en.txt ${HW_MESSAGES}/en-0.1.0.txt
+          ${CMAKE_SOURCE_DIR}/resources/incidents/example.hwreplay VERBATIM)
 add_library(highwater_messages OBJECT ${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp)
 set_target_properties(highwater_messages PROPERTIES UNITY_BUILD OFF)
 add_library(highwater_core STATIC ${HW_CORE_SOURCES} $<TARGET_OBJECTS:highwater_below> $<TARGET_OBJECTS:highwater_messages>)
@@ -32,7 +33,7 @@ foreach(target highwater_below highwater_core)
                         OpenSSL::SSL ZLIB::ZLIB ${HW_LIB_isal} ${HW_LIB_lz4} ${HW_LIB_zstd} ${HW_LIB_snappy} ${HW_LIB_re2} ${HW_LIB_yaml-cpp})
 endforeach()
 hw_unity_groups(highwater_below ".")
-hw_unity_groups(highwater_core "cluster/apis" "cluster" "scenario|importer" "remote|attach|lab|server" ".")
+hw_unity_groups(highwater_core "cluster/apis" "cluster" "scenario|importer" "remote|attach|lab|server" "replay" ".")
 target_compile_definitions(highwater_core PRIVATE HIGHWATER_VERSION="${PROJECT_VERSION}")
 set(HW_PCH <algorithm> <cstdint> <map> <memory> <optional> <string> <string_view> <variant> <vector> <fmt/format.h>)
 if(NOT CMAKE_UNITY_BUILD)  # A single unit gains nothing from a precompiled header.

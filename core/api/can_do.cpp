@@ -86,6 +86,7 @@ WhyNot can_do(const SourceView* source, const Command& command) {
   if (source == nullptr) return WhyNot::possible;
   return visit([&]<class C>(const C&) {
     if constexpr (C::sort == cmd::Sort::question) return WhyNot::possible;
+    if (source->kind == EngineKind::replay) return WhyNot::simulation_only;
     if constexpr (kByHand<C>)
       if (source->kind == EngineKind::lab) return WhyNot::possible;
     if constexpr (kAdministration<C>) return source->unlocked ? WhyNot::possible : WhyNot::read_only;

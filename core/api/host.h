@@ -157,6 +157,10 @@ class Host {
   virtual CommandId import(ImportWanted wanted) = 0;
   /// The commands of the branch shown, up to the moment shown, as a scenario file.
   virtual CommandId save_scenario(std::string path) = 0;
+  /// Writes the post-mortem page of a replay. Other hosts return 0, which is never answered.
+  virtual CommandId save_incident_report(const std::string& /*path*/) { return 0; }
+  /// Stops reading the files of a replay.
+  virtual void cancel_reading() {}
 
   /// The partitions whose replicas need their records in the snapshot (those drawn close up). Others carry none when the
   /// cluster has more than 2,000 replicas; smaller clusters carry all.

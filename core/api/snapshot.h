@@ -20,7 +20,9 @@ namespace hw::api {
 /// What a broker process does now.
 enum class BrokerState : std::uint8_t {
   starting, running, shutting_down, stopped, killed, paused,
-  gone  // of a real cluster that does not list it as alive: it is down or cut off, nobody here can tell
+  gone,  // of a real cluster that does not list it as alive: it is down or cut off, nobody here can tell
+  fenced,  // In a replay: the controller fenced it, and the logs do not say whether its process runs.
+  unknown  // In a replay: the logs do not say.
 };
 /// What the controller thinks of it: `fenced` brokers lead nothing and are in no ISR.
 enum class Registration : std::uint8_t { none, fenced, unfenced, in_controlled_shutdown };
@@ -156,6 +158,7 @@ struct ReplicaView {
   std::vector<RecordCell> tail;      // newest last; only where detail is given (see Host::set_detail)
   bool dir_offline = false;          // Its log directory is offline.
   bool throttled = false;            // A replication throttle applies to it while it catches up.
+  bool role_known = true;            // False in a replay whose logs do not say whether it leads or is in sync.
   bool operator==(const ReplicaView&) const = default;
 };
 
@@ -167,7 +170,10 @@ struct ToldOtherwise {
   bool operator==(const ToldOtherwise&) const = default;
 };
 
-enum class PartitionTrouble : std::uint8_t { none, at_min_isr, under_replicated, under_min_isr, offline };
+enum class PartitionTrouble : std::uint8_t { none, at_min_isr, under_replicated, under_min_isr, offline, unknown };
+
+/// The leader of a partition in a replay whose logs do not name one.
+inline constexpr BrokerId kUnknownBroker{-2};
 
 struct PartitionView {
   TopicPartition id;
@@ -176,7 +182,8 @@ struct PartitionView {
   LeaderEpoch leader_epoch;
   PartitionEpoch partition_epoch;
   std::vector<BrokerId> isr, elr, last_known_elr, adding, removing;
-  std::int32_t min_isr = 1;
+  bool isr_known = true;             // False in a replay whose logs do not have the ISR. `isr` is then empty.
+  std::int32_t min_isr = 1;          // -1 in a replay whose logs do not have it
   bool recovering = false;           // elected uncleanly, not yet replicated again
   PartitionTrouble trouble = PartitionTrouble::none;  // the worst that holds
   bool under_replicated = false, at_min_isr = false, under_min_isr = false;
@@ -203,6 +210,7 @@ struct TopicView {
   std::int32_t replication_factor = 0;
   std::vector<std::pair<std::string, std::string>> settings;  // overrides
   bool unclean_enabled = false;
+  bool unclean_known = true;  // False in a replay whose logs do not have the setting.
   std::vector<std::shared_ptr<const PartitionView>> partitions;
 };
 

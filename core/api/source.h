@@ -15,8 +15,11 @@ namespace hw::api {
 enum class EngineKind : std::uint8_t {
   simulation,
   attached,  // a real cluster somewhere
-  lab        // real brokers that were started here
+  lab,       // real brokers that were started here
+  replay     // the history of a real cluster, read from its logs
 };
+
+struct ReplayView;  // replay.h
 
 /// How far a `find` on a real cluster has come.
 struct SearchProgress {
@@ -46,11 +49,13 @@ struct SourceView {
   std::string other_addresses;      // where brokers whose own addresses lead nowhere may be, as --map takes it: "broker1:9092=localhost:9092"; a guess
   std::int64_t requests_per_minute = 0;  // asked of it by this window
   std::optional<SearchProgress> search;  // Set while a `find` is running.
+  std::shared_ptr<const ReplayView> replay;  // Set if `kind` is replay.
   bool operator==(const SourceView&) const = default;
 };
 /// A real cluster that was started elsewhere: nobody breaks its brokers from here or knows how one ended, and a change of it is no game.
 /// `source` null: a simulation.
 inline bool is_elsewhere(const SourceView* source) { return source != nullptr && source->kind != EngineKind::lab; }
+inline bool is_replay(const Snapshot& snapshot) { return snapshot.source && snapshot.source->kind == EngineKind::replay; }
 /// Only whoever started the brokers can do that, or answer it.
 bool is_by_hand(const Command& command);
 /// Whether that cluster can be asked for it from here; `source` null: it is a simulation, which can do all.

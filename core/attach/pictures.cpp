@@ -112,7 +112,7 @@ std::vector<std::shared_ptr<const api::BrokerView>> broker_pictures(const remote
 
 }  // namespace
 
-std::shared_ptr<api::Snapshot> Pictures::paint(const remote::Seen& seen, const Course& course, const Numbers* numbers, bool unlocked,
+std::shared_ptr<api::Snapshot> Pictures::paint(const remote::Seen& seen, const IndexOf& index_of, const Numbers* numbers, bool unlocked,
                                                std::shared_ptr<const api::WhatIfTable> what_if) {
   std::set<BrokerId> alive;
   for (const auto& [id, b] : seen.brokers)
@@ -129,7 +129,7 @@ std::shared_ptr<api::Snapshot> Pictures::paint(const remote::Seen& seen, const C
     Painted& painted = topics_[name];
     if (painted.from != t || painted.numbers != known) {
       auto view = std::make_shared<api::TopicView>();
-      view->index = course.index_of(name);
+      view->index = index_of(name);
       view->name = name;
       view->topic_id = t->id;
       view->internal = t->internal;

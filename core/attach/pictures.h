@@ -1,6 +1,7 @@
 // What the window is shown of a real cluster: the same picture as of a simulation, with what is not known left open. One thread.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -39,7 +40,12 @@ class Pictures {
  public:
   /// Brokers, topics, groups; the rest of the snapshot is the caller's. `numbers` null: of the past, of which they are not kept.
   /// `what_if` may be null.
-  std::shared_ptr<api::Snapshot> paint(const remote::Seen& seen, const Course& course, const Numbers* numbers, bool unlocked, std::shared_ptr<const api::WhatIfTable> what_if);
+  std::shared_ptr<api::Snapshot> paint(const remote::Seen& seen, const Course& course, const Numbers* numbers, bool unlocked, std::shared_ptr<const api::WhatIfTable> what_if) {
+    return paint(seen, [&course](const std::string& topic) { return course.index_of(topic); }, numbers, unlocked, std::move(what_if));
+  }
+  /// The same for a history that numbers its topics itself.
+  using IndexOf = std::function<TopicIndex(const std::string&)>;
+  std::shared_ptr<api::Snapshot> paint(const remote::Seen& seen, const IndexOf& index_of, const Numbers* numbers, bool unlocked, std::shared_ptr<const api::WhatIfTable> what_if);
 
  private:
   struct Painted {

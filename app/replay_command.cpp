@@ -1,0 +1,56 @@
+#include "app/replay_command.h"
+
+#include <filesystem>
+#include <iostream>
+
+#include <CLI/CLI.hpp>
+
+namespace hw::app {
+
+void add_replay_options(CLI::App& command, replay::ToolOptions& options) {
+  CLI::Option* paths = command.add_option("PATH", options.paths,
+                                          "Files or folders of one cluster: __cluster_metadata-0 or its dump, server.log, "
+                                          "state-change.log, controller.log, the output of "
+                                          "kafka-topics --describe, or one saved replay. Use - for standard input");
+  command.add_flag("--example", options.example, "Replays the example incident")->excludes(paths);
+  CLI::Option* text = command.add_flag("--text", options.text, "Prints the summary and the events instead of opening a window");
+  command.add_flag("--json", options.json, "Prints the summary, the events and every partition state as JSON")->excludes(text);
+  CLI::Option* report = command.add_option("--report", options.report, "Writes a post-mortem page (HTML)");
+  command.add_option("--title", options.title, "Title of the post-mortem page")->needs(report);
+  command.add_option("--save", options.save, "Saves the replay (.hwreplay), which opens without the logs");
+  CLI::Option* simulate =
+      command.add_option("--simulate", options.simulate, "Writes a scenario (.hw) that repeats the broker failures, for `compare`");
+  command
+      .add_option("--at", options.at,
+                  "Moment at which that scenario starts, such as 14:03:07 (UTC) or 12s (default: just before the first failure)")
+      ->needs(simulate);
+  command.footer("Exits with status 2 if part of the input is damaged. The readable part is still shown.");
+}
+
+int run_replay(const replay::ToolOptions& options, Window* window) {
+  if (!options.opens_window()) return replay::run_tool(options, std::cout, std::cerr);
+  Result<replay::ReplayInput> input = replay::input_of(options);
+  if (!input) return fail(input.error().text);
+  if (window == nullptr) return fail("this program has no window. Use --text to print the summary and the events instead");
+  if (!window->has_display()) return fail("no display is available. Use --text to print the summary and the events instead");
+  return window->show(*replay::make_replay_host(std::move(input.value())));
+}
+
+int report_incident(const std::string& path, const std::string& out, const std::string& title) {
+  std::error_code ignored;
+  std::filesystem::path beside = std::filesystem::absolute(path, ignored).lexically_normal();
+  if (!beside.has_filename()) beside = beside.parent_path();
+  if (!std::filesystem::is_directory(beside, ignored)) beside.replace_extension();
+  return replay::run_tool({.paths = {path}, .report = out.empty() ? beside.string() + ".html" : out, .title = title}, std::cout,
+                          std::cerr);
+}
+
+Result<std::unique_ptr<api::Host>> replay_host_at(const std::string& path, std::optional<Time> at) {
+  Result<replay::ReplayInput> input = replay::input_of({.paths = {path}});
+  if (!input) return input.error();
+  std::unique_ptr<api::Host> host = replay::make_replay_host(std::move(input.value()));
+  if (at) host->seek(*at);
+  return host;
+}
+
+}  // namespace hw::app

@@ -1,0 +1,67 @@
+// The summary of an incident that is replayed from its logs, as the window shows it. Plain data.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/api/event.h"
+
+namespace hw::api {
+
+/// The first line of a scenario that continues an incident. The window labels such a run as simulated.
+inline constexpr const char* kSimulatedIncidentMark = "# Simulated, not observed.";
+
+/// The line or record that a statement rests on.
+struct Evidence {
+  /// "server.log:120", or "00000000000000000000.log, offset 41".
+  std::string place;
+  /// Its text without secrets. It is empty if the input was too large to keep every line.
+  std::string quote;
+};
+
+/// The questions of a summary, in the order in which they are shown.
+enum class SummarySection : std::uint8_t { damage, first_failure, availability, unclean_elections, truncations, brokers, inputs };
+
+struct Statement {
+  SummarySection section = SummarySection::inputs;
+  EventTone tone = EventTone::quiet;
+  Text text;
+  /// The moment that it is about, if any.
+  std::optional<Time> at;
+  BrokerId broker{-1};
+  TopicPartition partition;
+  std::vector<Evidence> evidence;
+};
+
+inline TextId heading_of(SummarySection section) {
+  switch (section) {
+    case SummarySection::damage:
+      return "replay.section.damage"_msg;
+    case SummarySection::first_failure:
+      return "replay.section.first_failure"_msg;
+    case SummarySection::availability:
+      return "replay.section.availability"_msg;
+    case SummarySection::unclean_elections:
+      return "replay.section.unclean_elections"_msg;
+    case SummarySection::truncations:
+      return "replay.section.truncations"_msg;
+    case SummarySection::brokers:
+      return "replay.section.brokers"_msg;
+    case SummarySection::inputs:
+      break;
+  }
+  return "replay.section.inputs"_msg;
+}
+
+struct ReplayView {
+  /// From 0 to 1. It is set only while the files are being read.
+  std::optional<double> progress;
+  /// False while reading, and if the files hold nothing to replay. The summary then says why.
+  bool has_history = false;
+  /// Ordered by section.
+  std::vector<Statement> summary;
+};
+
+}  // namespace hw::api

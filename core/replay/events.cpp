@@ -1,0 +1,189 @@
+// Words the steps of a timeline. Events of partitions use the same messages as those of a simulation.
+#include <fmt/format.h>
+
+#include "core/base/printable.h"
+#include "core/replay/timeline.h"
+
+namespace hw::replay {
+namespace {
+
+struct BrokerWording {
+  EventKind kind;
+  EventTone tone;
+  TextId title;
+  /// Says how it explains a change of a partition.
+  TextId as_cause;
+};
+
+BrokerWording broker_wording(const BrokerChange& change) {
+  if (change.happening == BrokerHappening::became_controller)
+    return {EventKind::controller, EventTone::notice, "attach.controller.changed"_msg};
+  if (change.happening == BrokerHappening::log_dir_failure)
+    return {EventKind::log_dir, EventTone::trouble, "replay.broker.log_dir_failed"_msg};
+  switch (change.status) {
+    case BrokerStatus::starting:
+      return {EventKind::broker_registered, EventTone::notice, "replay.broker.starting"_msg, "replay.cause.restarted"_msg};
+    case BrokerStatus::running:
+      return {EventKind::broker_unfenced, EventTone::good, "replay.broker.running"_msg, "replay.cause.running"_msg};
+    case BrokerStatus::shutting_down:
+      return {EventKind::broker_state, EventTone::trouble, "replay.broker.shutting_down"_msg, "replay.cause.shut_down"_msg};
+    case BrokerStatus::stopped:
+      return {EventKind::broker_fenced, EventTone::trouble, "replay.broker.stopped"_msg, "replay.cause.shut_down"_msg};
+    case BrokerStatus::fenced:
+      return {EventKind::broker_fenced, EventTone::loss, "replay.broker.fenced"_msg, "replay.cause.fenced"_msg};
+    case BrokerStatus::removed:
+      return {EventKind::broker_state, EventTone::notice, "replay.broker.removed"_msg, "replay.cause.removed"_msg};
+    case BrokerStatus::unknown:
+      break;
+  }
+  return {EventKind::warning, EventTone::notice, "replay.broker.log_ends"_msg};
+}
+
+Text number_or_unknown(std::int64_t number) { return number < 0 ? Text("replay.unknown"_msg) : Text(std::to_string(number)); }
+
+Text leader_text(std::int32_t leader) { return leader == kNoLeader ? Text("broker.list.none"_msg) : number_or_unknown(leader); }
+
+Text brokers_text(const BrokerLists& lists, ListId list) {
+  return list == kUnknownList ? Text("replay.unknown"_msg)
+         : list == kEmptyList ? Text("broker.list.none"_msg)
+                              : Text(list_text(lists[list]));
+}
+
+void word_broker(Event& event, const BrokerChange& change) {
+  event.title = broker_wording(change).title;
+  event.args.emplace_back(std::to_string(change.node));
+  if (change.happening != BrokerHappening::became_controller) event.broker = BrokerId{change.node};
+  if (change.happening == BrokerHappening::session_timeout) event.because = "replay.cause.session_timeout"_msg;
+  if (change.happening == BrokerHappening::unclean_restart) event.because = "replay.cause.unclean_restart"_msg;
+  // The caption tells what happened since the last event from outside. A broker's failure or return is one.
+  event.outside = change.sets_status() && change.status != BrokerStatus::stopped && change.status != BrokerStatus::unknown;
+}
+
+void word_election(Event& event, const PartitionState& before, const PartitionState& state, const BrokerLists& lists) {
+  event.args.push_back(leader_text(before.leader));
+  if (state.leader >= 0) event.args.push_back(leader_text(state.leader));
+  event.args.push_back(number_or_unknown(state.leader_epoch));
+  event.title = state.leader == kUnknownLeader ? "replay.partition.unknown"_msg
+                : state.leader == kNoLeader    ? "election.partition_offline"_msg
+                : state.unclean                ? "election.unclean_leader_elected"_msg
+                                               : "election.leader_changed"_msg;
+  if (before.leader == kUnknownLeader || state.leader == kUnknownLeader) return;
+  event.facts = fact::Election{BrokerId{before.leader}, BrokerId{state.leader}, LeaderEpoch{state.leader_epoch},
+                               lists[before.replicas],  lists[before.isr],      lists[before.elr]};
+}
+
+void word_isr(Event& event, const PartitionState& before, const PartitionState& state, const BrokerLists& lists) {
+  event.title = "isr.changed"_msg;
+  event.args.push_back(brokers_text(lists, before.isr));
+  event.args.push_back(brokers_text(lists, state.isr));
+  if (before.isr != kUnknownList) event.facts = fact::Isr{lists[before.isr], lists[state.isr]};
+  if (state.lagging) event.because = "replay.cause.lagging"_msg;
+}
+
+void word_truncation(Event& event, const Truncation& truncation, bool as_loss) {
+  event.broker = BrokerId{truncation.broker};
+  event.args.push_back(number_or_unknown(truncation.broker));
+  if (as_loss) {
+    event.title = "replay.partition.records_lost"_msg;
+    event.count = truncation.committed_end - truncation.first;
+    event.args.push_back(offset_range_text(truncation.first, truncation.committed_end));
+    return;
+  }
+  event.title = "replay.partition.truncated"_msg;
+  event.args.push_back(number_or_unknown(truncation.end));
+  event.args.push_back(number_or_unknown(truncation.first));
+  if (truncation.end < 0) return;
+  event.count = truncation.end - truncation.first;
+  event.facts = fact::Cut{Offset{truncation.end}, Offset{truncation.first}};
+}
+
+}  // namespace
+
+std::pair<EventKind, EventTone> Timeline::kind_of(const Step& step) const {
+  switch (step.kind) {
+    case Step::Kind::broker: {
+      const BrokerWording wording = broker_wording(broker_change(step));
+      return {wording.kind, wording.tone};
+    }
+    case Step::Kind::topic_created:
+      return {EventKind::topic_created, EventTone::notice};
+    case Step::Kind::topic_deleted:
+      return {EventKind::topic_deleted, EventTone::notice};
+    case Step::Kind::leader:
+      if (state_of(step).leader == kUnknownLeader) return {EventKind::warning, EventTone::notice};
+      if (state_of(step).leader == kNoLeader) return {EventKind::leader_none, EventTone::loss};
+      if (state_of(step).unclean) return {EventKind::leader_unclean, EventTone::loss};
+      return {EventKind::leader_changed, EventTone::notice};
+    case Step::Kind::isr:
+      // A change from an unknown ISR is neither a shrink nor an expansion.
+      if (state_before(step).isr == kUnknownList) return {EventKind::topic_changed, EventTone::notice};
+      if (incident_.lists[state_of(step).isr].size() < incident_.lists[state_before(step).isr].size())
+        return {EventKind::isr_shrunk, EventTone::trouble};
+      return {EventKind::isr_expanded, EventTone::good};
+    case Step::Kind::reassignment:
+      return {EventKind::reassignment, EventTone::notice};
+    case Step::Kind::truncation:
+      return {EventKind::truncated, EventTone::trouble};
+    case Step::Kind::loss:
+      break;
+  }
+  return {EventKind::records_lost, EventTone::loss};
+}
+
+Event Timeline::event(std::size_t index) const {
+  const Step& step = steps_[index];
+  Event event;
+  event.seq = EventSeq{static_cast<std::int64_t>(index) + 1};
+  event.time = time_of(step.ms);
+  std::tie(event.kind, event.tone) = kind_of(step);
+  event.cause = EventSeq{std::int64_t{step.cause} + 1};
+  // The first three arguments belong to the cause.
+  event.args = {"", "", ""};
+  if (const Step* cause = step.cause < 0 ? nullptr : &steps_[static_cast<std::size_t>(step.cause)];
+      cause && cause->kind == Step::Kind::broker) {
+    event.because = broker_wording(broker_change(*cause)).as_cause;
+    event.args[0] = std::to_string(broker_change(*cause).node);
+  }
+  if (step.topic >= 0) {
+    event.partition = {TopicIndex{step.topic}, PartitionIndex{step.partition}};
+    event.args.emplace_back(step.partition < 0 ? topic(step.topic).name : partition_name(topic(step.topic), step.partition));
+  }
+  switch (step.kind) {
+    case Step::Kind::broker:
+      word_broker(event, broker_change(step));
+      break;
+    case Step::Kind::topic_created:
+    case Step::Kind::topic_deleted:
+      event.title = step.kind == Step::Kind::topic_created ? "replay.topic.created"_msg : "attach.topic.deleted"_msg;
+      break;
+    case Step::Kind::leader:
+      word_election(event, state_before(step), state_of(step), incident_.lists);
+      break;
+    case Step::Kind::isr:
+      word_isr(event, state_before(step), state_of(step), incident_.lists);
+      break;
+    case Step::Kind::reassignment:
+      event.title = state_of(step).adding == kEmptyList && state_of(step).removing == kEmptyList
+                        ? "replay.partition.reassignment_ended"_msg
+                        : "attach.reassignment.started"_msg;
+      event.args.push_back(brokers_text(incident_.lists, state_of(step).replicas));
+      break;
+    case Step::Kind::truncation:
+    case Step::Kind::loss:
+      word_truncation(event, incident_.truncations[static_cast<std::size_t>(step.index)], step.kind == Step::Kind::loss);
+      break;
+  }
+  return event;
+}
+
+std::string event_line(const Event& event) {
+  const std::string because = render(event.because, event.args);
+  return printable(fmt::format("{:10.3f} {:16} {}{}", event.time.seconds(), row_of(event.kind).name,
+                               render(event.title, event.args), because.empty() ? "" : " (" + because + ")"));
+}
+
+Text offset_range_text(std::int64_t first, std::int64_t end) {
+  return end - first == 1 ? Text::of("replay.offsets.one"_msg, first) : Text::of("replay.offsets.range"_msg, first, end - 1);
+}
+
+}  // namespace hw::replay

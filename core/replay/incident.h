@@ -1,0 +1,228 @@
+// What the inputs say happened to a cluster. It is built once and then only read, by any thread.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
+
+#include "core/base/text.h"
+#include "core/base/types.h"
+
+namespace hw::replay {
+
+/// Milliseconds since 1970. A broker log has no time zone, so its times are read as UTC.
+using UnixMs = std::int64_t;
+/// The year 2200. The limit keeps times in microseconds from overflowing.
+inline constexpr UnixMs kLatestTime = 7258118400000;
+
+inline constexpr std::int32_t kNoLeader = -1;
+inline constexpr std::int32_t kUnknownLeader = -2;
+
+/// These limit what a short, faulty input can make the program allocate.
+inline constexpr std::int32_t kPartitionsMax = 500000;
+inline constexpr std::size_t kReplicasMax = 100;
+
+using BrokerList = std::vector<BrokerId>;
+using ListId = std::int32_t;
+inline constexpr ListId kUnknownList = -1;
+inline constexpr ListId kEmptyList = 0;
+
+/// Stores each distinct list of brokers once, because millions of partition states share a few lists.
+class BrokerLists {
+ public:
+  BrokerLists() { add({}); }
+  ListId add(const BrokerList& brokers);
+  /// An unknown list reads as an empty one.
+  const BrokerList& operator[](ListId id) const { return lists_[static_cast<std::size_t>(id < 0 ? kEmptyList : id)]; }
+  bool has(ListId id, std::int32_t broker) const;
+  /// Log lines print the same ISR in different orders.
+  bool same_members(ListId a, ListId b) const;
+
+ private:
+  std::vector<BrokerList> lists_;
+  std::unordered_map<std::string, ListId> ids_;
+};
+
+enum class InputKind : std::uint8_t { metadata_log, metadata_dump, broker_log, describe };
+
+struct InputFile {
+  std::string name;
+  InputKind kind = InputKind::broker_log;
+};
+
+/// A line of a text file, or the offset of a record in a metadata log.
+struct Source {
+  /// An index into Incident::files, or -1.
+  std::int32_t file = -1;
+  /// An index into Incident::quotes, or -1.
+  std::int32_t quote = -1;
+  std::int64_t position = 0;
+};
+
+/// A partition from `ms` until its next state. Unknown epochs and offsets are -1.
+struct PartitionState {
+  UnixMs ms = 0;
+  Source source;
+  /// The log end offset at which the leader started this epoch.
+  std::int64_t start_offset = -1;
+  std::int32_t leader = kUnknownLeader;
+  std::int32_t leader_epoch = -1;
+  std::int32_t partition_epoch = -1;
+  ListId replicas = kUnknownList;
+  ListId isr = kUnknownList;
+  ListId elr = kEmptyList;
+  ListId last_known_elr = kEmptyList;
+  ListId adding = kEmptyList;
+  ListId removing = kEmptyList;
+  /// The leader was chosen by an unclean election.
+  bool unclean = false;
+  /// The leader removed followers that had fallen behind.
+  bool lagging = false;
+  /// `replicas` holds only the brokers that were seen with a replica, by id.
+  bool partial_replicas = false;
+  /// States before this one are missing from the inputs.
+  bool after_gap = false;
+  /// The state is only where the inputs begin, or where the partition does. It is no change.
+  bool initial = false;
+};
+
+/// Only these settings are kept, all as numbers, so no secret can enter an incident through a config record or a config line.
+enum class Setting : std::uint8_t { min_isr, unclean_election, session_timeout_ms, lag_time_max_ms };
+inline constexpr std::array<std::string_view, 4> kSettingNames = {"min.insync.replicas", "unclean.leader.election.enable",
+                                                                  "broker.session.timeout.ms", "replica.lag.time.max.ms"};
+std::optional<Setting> setting_named(std::string_view name);
+/// Reads "true", "false" or a positive number. Anything else is -1.
+std::int32_t setting_value(std::string_view text);
+
+struct SettingChange {
+  UnixMs ms = 0;
+  Setting setting = Setting::min_isr;
+  /// -1 removes the override.
+  std::int32_t value = -1;
+};
+
+struct TopicHistory {
+  std::string name;
+  std::string id;
+  /// Absent if the topic is older than the inputs.
+  std::optional<UnixMs> created;
+  std::optional<UnixMs> deleted;
+  Source source;
+  Source deletion_source;
+  /// From then on `settings` has all overrides of the topic.
+  std::optional<UnixMs> settings_known_from;
+  std::vector<SettingChange> settings;
+  /// By partition number, each oldest first. A partition that no input mentions has no states.
+  std::vector<std::vector<PartitionState>> partitions;
+};
+
+enum class BrokerStatus : std::uint8_t { unknown, starting, running, shutting_down, stopped, fenced, removed };
+
+enum class BrokerHappening : std::uint8_t {
+  /// The status at the start of the inputs.
+  initial,
+  status_change,
+  /// Fenced, and a log line names the session timeout as the cause.
+  session_timeout,
+  /// It starts without a clean shutdown file.
+  unclean_restart,
+  log_dir_failure,
+  became_controller,
+};
+
+struct BrokerChange {
+  UnixMs ms = 0;
+  Source source;
+  /// A dedicated controller appears only with `became_controller`.
+  std::int32_t node = -1;
+  BrokerHappening happening = BrokerHappening::status_change;
+  /// It does not apply to `log_dir_failure` and `became_controller`.
+  BrokerStatus status = BrokerStatus::unknown;
+
+  bool sets_status() const { return happening < BrokerHappening::log_dir_failure; }
+};
+
+/// How it is known whether truncated records had been committed.
+enum class CommitEvidence : std::uint8_t {
+  /// Those below `committed_end` were below a logged high watermark. Nothing is known of the others.
+  high_watermark,
+  /// All were committed, because the broker had been the leader and the only in-sync replica, with min ISR 1.
+  sole_isr_member,
+  /// None was committed, because every election since the broker was last in sync was clean.
+  clean_elections,
+};
+
+/// A replica removed the offsets from `first` to just before `end`.
+struct Truncation {
+  UnixMs ms = 0;
+  Source source;
+  /// The line or record behind `evidence`.
+  Source evidence_source;
+  std::int32_t topic = 0;
+  std::int32_t partition = 0;
+  std::int32_t broker = -1;
+  std::int64_t first = 0;
+  /// -1 if no line has the log end offset before the truncation.
+  std::int64_t end = -1;
+  /// The offsets from `first` to just before this one had been committed.
+  std::int64_t committed_end = 0;
+  CommitEvidence evidence = CommitEvidence::high_watermark;
+};
+
+/// Something that the reader should know about the inputs.
+struct Note {
+  /// Part of the input was unreadable or rejected, so nothing in the summary is an all-clear.
+  bool is_damage = false;
+  Text text;
+};
+
+struct Incident {
+  std::vector<InputFile> files;
+  std::vector<std::string> quotes;
+  BrokerLists lists;
+  std::string cluster_id;
+  /// The simulation preset that is nearest to the cluster's Kafka version. It is empty if that is unknown.
+  std::string preset;
+  /// The rack of every broker, which is empty if it is unknown.
+  std::map<std::int32_t, std::string> brokers;
+  /// Brokers whose own log is among the inputs. Only they can show a truncation.
+  std::vector<std::int32_t> brokers_with_logs;
+  /// Oldest first.
+  std::vector<BrokerChange> broker_changes;
+  std::vector<TopicHistory> topics;
+  /// Cluster-wide dynamic defaults, oldest first.
+  std::vector<SettingChange> cluster_settings;
+  /// From server.properties, as the nodes logged it.
+  std::map<Setting, std::int32_t> static_settings;
+  std::vector<Truncation> truncations;
+  std::vector<Note> notes;
+
+  bool is_empty() const { return broker_changes.empty() && topics.empty(); }
+  bool is_damaged() const;
+  /// The value that applies to the topic at that time, or -1 if it is unknown.
+  std::int32_t setting_at(const TopicHistory& topic, Setting setting, UnixMs ms) const;
+  /// Keeps the text of a line or record and returns its index, or -1 when too many are kept. `rare` ones have more room.
+  std::int32_t add_quote(std::string_view text, bool rare);
+  bool has_room_for_quote(bool rare) const;
+  /// The quoted text, safe to print and without secrets.
+  std::string quote_of(const Source& source) const;
+  /// "server.log:120", or "00000000000000000000.log, offset 41".
+  std::string place_of(const Source& source) const;
+
+  std::size_t quoted_bytes = 0;
+};
+
+/// The last state at or before `ms`, or null.
+const PartitionState* state_at(const std::vector<PartitionState>& states, UnixMs ms);
+/// For a state whose assignment is unknown: adds its leader, its ISR and `broker`, if it is not -1, to the replicas that were seen.
+void add_seen_replicas(PartitionState& state, BrokerLists& lists, std::int32_t broker = -1);
+std::string partition_name(const TopicHistory& topic, std::int32_t partition);
+/// "1,2,3", or "" for none.
+std::string list_text(const BrokerList& brokers);
+
+}  // namespace hw::replay

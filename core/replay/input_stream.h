@@ -1,0 +1,71 @@
+// Reads a file, a pipe or bytes in pieces, and unpacks gzip. It never writes. One thread, except for ReadProgress.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/base/result.h"
+
+struct gzFile_s;
+
+namespace hw::replay {
+
+/// Shared with the thread that shows the progress or cancels.
+struct ReadProgress {
+  std::atomic<std::int64_t> bytes_read{0};
+  /// The size of all files on the disk. Pipes count as 0.
+  std::atomic<std::int64_t> bytes{0};
+  std::atomic<bool> cancelled{false};
+
+  /// From 0 to 1.
+  double fraction() const;
+};
+
+class InputStream {
+ public:
+  /// "-" is standard input. The stream ends early once `progress` is cancelled.
+  static Result<InputStream> open(const std::string& path, ReadProgress& progress);
+  explicit InputStream(std::string bytes) : buffer_(std::move(bytes)) {}
+
+  /// The next `count` bytes, or fewer at the end. The view is valid until the next call.
+  std::string_view peek(std::size_t count);
+  /// `count` is at most what peek() returned.
+  void skip(std::size_t count);
+  /// The number of unpacked bytes that were consumed.
+  std::int64_t position() const { return position_; }
+
+  /// Prepares next_line() for UTF-16 and for files whose lines end with CR alone.
+  void detect_text_encoding();
+  /// The next line without its end. A line of more than a megabyte comes in pieces, which share a line number.
+  std::optional<std::string_view> next_line();
+  std::int64_t line_number() const { return line_number_; }
+  /// Whether the last line had no line end, so it may have been cut off.
+  bool line_is_unterminated() const { return unterminated_; }
+
+  /// Why the stream ended early. It is empty otherwise.
+  const std::string& failure() const { return failure_; }
+
+ private:
+  struct Closer {
+    void operator()(gzFile_s* file) const;
+  };
+  InputStream() = default;
+  bool read_more();
+
+  std::unique_ptr<gzFile_s, Closer> file_;
+  ReadProgress* progress_ = nullptr;
+  std::int64_t reported_bytes_ = 0;
+  std::string buffer_;
+  std::size_t consumed_ = 0;
+  std::int64_t position_ = 0;
+  std::int64_t line_number_ = 0;
+  char line_end_ = '\n';
+  bool unterminated_ = false;
+  std::string failure_;
+};
+
+}  // namespace hw::replay

@@ -1,0 +1,26 @@
+// The names of enumerators in saved replays and in JSON, in the order of their enums. Programs and files depend on them.
+#pragma once
+
+#include <array>
+#include <string_view>
+
+namespace hw::replay {
+
+inline constexpr auto kInputKindNames =
+    std::to_array<std::string_view>({"metadata_log", "metadata_dump", "broker_log", "describe"});
+inline constexpr auto kStatusNames =
+    std::to_array<std::string_view>({"unknown", "starting", "running", "shutting_down", "stopped", "fenced", "removed"});
+inline constexpr auto kHappeningNames = std::to_array<std::string_view>(
+    {"initial", "status_change", "session_timeout", "unclean_restart", "log_dir_failure", "became_controller"});
+inline constexpr auto kEvidenceNames = std::to_array<std::string_view>({"high_watermark", "sole_isr_member", "clean_elections"});
+inline constexpr auto kConditionNames =
+    std::to_array<std::string_view>({"under_replicated", "under_min_isr", "offline", "unknown"});
+inline constexpr auto kSectionNames = std::to_array<std::string_view>(
+    {"damage", "first_failure", "availability", "unclean_elections", "truncations", "brokers", "inputs"});
+
+template <std::size_t size, class Enum>
+std::string_view name_in(const std::array<std::string_view, size>& names, Enum value) {
+  return names.at(static_cast<std::size_t>(value));
+}
+
+}  // namespace hw::replay

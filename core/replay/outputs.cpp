@@ -1,0 +1,149 @@
+#include "core/replay/outputs.h"
+
+#include <ostream>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "core/replay/names.h"
+#include "core/replay/wall_time.h"
+
+namespace hw::replay {
+namespace {
+
+using nlohmann::json;
+
+json known_or_null(std::int64_t value) { return value < 0 ? json() : json(value); }
+
+/// Writes the object piece by piece, because its lists can have millions of entries.
+class JsonWriter {
+ public:
+  JsonWriter(const Replay& replay, std::ostream& out)
+      : replay_(replay), timeline_(replay.timeline), incident_(timeline_.incident()), out_(out) {}
+
+  void write() {
+    out_ << fmt::format(R"({{"complete":{},"cluster_id":{},"begin_ms":{},"end_ms":{})", !incident_.is_damaged(),
+                        text_of(incident_.cluster_id.empty() ? json() : json(incident_.cluster_id)), timeline_.begin(),
+                        timeline_.end());
+    put_list("summary", [this] {
+      for (const api::Statement& statement : replay_.summary) put_statement(statement);
+    });
+    put_list("episodes", [this] {
+      for (const Episode& episode : replay_.episodes) put_episode(episode);
+    });
+    put_list("truncations", [this] {
+      for (const Truncation& truncation : incident_.truncations) put_truncation(truncation);
+    });
+    put_list("events", [this] {
+      for (std::size_t i = 0; i < timeline_.steps().size(); ++i) put_event(i);
+    });
+    put_list("states", [this] {
+      for (const TopicHistory& topic : incident_.topics) put_states(topic);
+    });
+    out_ << "}\n";
+  }
+
+ private:
+  static std::string text_of(const json& value) { return value.dump(-1, ' ', false, json::error_handler_t::replace); }
+
+  template <class Fill>
+  void put_list(const char* key, const Fill& fill) {
+    out_ << ",\n\"" << key << "\":[";
+    is_first_ = true;
+    fill();
+    out_ << ']';
+  }
+
+  void put(const json& entry) { out_ << (std::exchange(is_first_, false) ? "\n" : ",\n") << text_of(entry); }
+
+  json place(const Source& source) const { return source.file < 0 ? json() : json(incident_.place_of(source)); }
+
+  json brokers(ListId list) const {
+    json ids = list == kUnknownList ? json() : json::array();
+    for (const BrokerId id : incident_.lists[list]) ids.push_back(id.v);
+    return ids;
+  }
+
+  void put_statement(const api::Statement& statement) {
+    json sources = json::array();
+    for (const api::Evidence& evidence : statement.evidence)
+      sources.push_back({{"place", evidence.place}, {"quote", evidence.quote}});
+    put({{"section", name_in(kSectionNames, statement.section)},
+         {"text", statement.text.english()},
+         {"ms", statement.at ? json(timeline_.ms_of(*statement.at)) : json()},
+         {"sources", sources}});
+  }
+
+  void put_episode(const Episode& episode) {
+    put({{"partition", partition_name(timeline_.topic(episode.topic), episode.partition)},
+         {"condition", name_in(kConditionNames, episode.condition)},
+         {"from_ms", episode.from},
+         {"to_ms", episode.to},
+         {"open", episode.is_open},
+         {"source", place(episode.begin)}});
+  }
+
+  void put_truncation(const Truncation& truncation) {
+    put({{"ms", truncation.ms},
+         {"partition", partition_name(timeline_.topic(truncation.topic), truncation.partition)},
+         {"broker", known_or_null(truncation.broker)},
+         {"first_offset", truncation.first},
+         {"end_offset", known_or_null(truncation.end)},
+         {"committed_end_offset", truncation.committed_end},
+         {"evidence", name_in(kEvidenceNames, truncation.evidence)},
+         {"source", place(truncation.source)}});
+  }
+
+  void put_event(std::size_t index) {
+    const Step& step = timeline_.steps()[index];
+    const Event event = timeline_.event(index);
+    put({{"number", event.seq.v},
+         {"ms", step.ms},
+         {"kind", row_of(event.kind).name},
+         {"text", render(event.title, event.args)},
+         {"because", render(event.because, event.args)},
+         {"cause", step.cause < 0 ? json() : json(event.cause.v)},
+         {"broker", known_or_null(event.broker.v)},
+         {"partition", step.partition < 0 ? json() : json(partition_name(timeline_.topic(step.topic), step.partition))},
+         {"source", place(timeline_.source_of(step))}});
+  }
+
+  void put_states(const TopicHistory& topic) {
+    for (std::int32_t partition = 0; partition < std::ssize(topic.partitions); ++partition)
+      for (const PartitionState& state : topic.partitions[static_cast<std::size_t>(partition)])
+        put({{"partition", partition_name(topic, partition)},
+             {"ms", std::max(state.ms, timeline_.begin())},
+             {"leader", state.leader == kUnknownLeader ? json() : json(state.leader)},
+             {"leader_epoch", known_or_null(state.leader_epoch)},
+             {"partition_epoch", known_or_null(state.partition_epoch)},
+             {"isr", brokers(state.isr)},
+             {"replicas", brokers(state.partial_replicas ? kUnknownList : state.replicas)},
+             {"unclean", state.unclean},
+             {"source", place(state.source)}});
+  }
+
+  const Replay& replay_;
+  const Timeline& timeline_;
+  const Incident& incident_;
+  std::ostream& out_;
+  bool is_first_ = true;
+};
+
+}  // namespace
+
+void write_text(const Replay& replay, std::ostream& out) {
+  const Timeline& timeline = replay.timeline;
+  std::optional<api::SummarySection> section;
+  for (const api::Statement& statement : replay.summary) {
+    if (std::exchange(section, statement.section) != statement.section) out << render(api::heading_of(statement.section)) << '\n';
+    out << "  " << (statement.at ? time_of_day_text(timeline.ms_of(*statement.at)) + "  " : "") << statement.text << '\n';
+    for (const api::Evidence& evidence : statement.evidence) out << "                see " << evidence.place << '\n';
+  }
+  if (timeline.steps().empty()) return;
+  out << "\nEvents, in seconds since " << wall_time_text(timeline.begin()) << " UTC\n";
+  for (std::size_t i = 0; i < timeline.steps().size(); ++i) out << event_line(timeline.event(i)) << '\n';
+}
+
+void write_json(const Replay& replay, std::ostream& out) { JsonWriter(replay, out).write(); }
+
+}  // namespace hw::replay

@@ -1,0 +1,157 @@
+// Rebuilds the states of one partition from the lines of several logs. Epochs decide the order, because clocks differ.
+#include <algorithm>
+#include <tuple>
+
+#include "core/replay/joining.h"
+
+namespace hw::replay {
+namespace {
+
+using SeenKind = Observation::Kind;
+
+struct OrderedLine {
+  /// The line's leader epoch, or else that of the line before it.
+  std::int32_t leader_epoch = -1;
+  const Observation* line = nullptr;
+
+  auto key() const { return std::tuple(leader_epoch, line->state.partition_epoch, line->state.ms); }
+};
+
+/// "ISR updated" has only a partition epoch, and with ZooKeeper, "Leader starts" has only a leader epoch.
+std::vector<OrderedLine> lines_in_order(const std::vector<Observation>& lines) {
+  std::map<std::int32_t, std::int32_t> leader_epoch_from;
+  for (const Observation& line : lines)
+    if (line.is_state() && line.state.leader_epoch >= 0 && line.state.partition_epoch >= 0)
+      leader_epoch_from.emplace(line.state.partition_epoch, line.state.leader_epoch);
+  std::vector<OrderedLine> order;
+  std::map<std::int32_t, std::int32_t> epoch_of_writer;
+  std::int32_t latest_epoch = -1;
+  for (const Observation& line : lines) {
+    if (!line.is_state()) continue;
+    std::int32_t epoch = line.state.leader_epoch;
+    if (epoch >= 0) {
+      latest_epoch = std::max(latest_epoch, epoch);
+      if (line.kind == SeenKind::leader_start) epoch_of_writer[line.writer] = epoch;
+    } else {
+      // The writer leads the epoch that it last started, unless a later one began before this partition epoch.
+      const auto after = leader_epoch_from.upper_bound(line.state.partition_epoch);
+      const auto own = epoch_of_writer.find(line.writer);
+      epoch = own != epoch_of_writer.end() ? own->second : latest_epoch;
+      if (after != leader_epoch_from.begin()) epoch = std::max(epoch, std::prev(after)->second);
+      if (after != leader_epoch_from.end()) epoch = std::min(epoch, after->second);
+    }
+    order.push_back({epoch, &line});
+  }
+  std::stable_sort(order.begin(), order.end(), [](const OrderedLine& a, const OrderedLine& b) { return a.key() < b.key(); });
+  return order;
+}
+
+PartitionState state_of(const Observation& line) {
+  PartitionState state = line.state;
+  if ((line.kind == SeenKind::leader_start || line.kind == SeenKind::isr_update) && line.writer >= 0) state.leader = line.writer;
+  return state;
+}
+
+/// Adds what another line says about the same state. A line is never early, so the earliest time is the best.
+void merge_into(PartitionState& state, const Observation& line) {
+  const PartitionState more = state_of(line);
+  if (more.unclean || (!state.unclean && state.isr == kUnknownList && more.isr != kUnknownList)) state.source = more.source;
+  state.ms = std::min(state.ms, more.ms);
+  state.unclean = state.unclean || more.unclean;
+  if (more.leader != kUnknownLeader) state.leader = more.leader;
+  state.leader_epoch = std::max(state.leader_epoch, more.leader_epoch);
+  state.partition_epoch = std::max(state.partition_epoch, more.partition_epoch);
+  state.start_offset = std::max(state.start_offset, more.start_offset);
+  // Brokers print the ISR as a set, and controllers in its real order.
+  const bool has_order = line.kind == SeenKind::registration || line.kind == SeenKind::zookeeper_state;
+  if (more.isr != kUnknownList && (state.isr == kUnknownList || has_order)) state.isr = more.isr;
+  if (more.replicas != kUnknownList) state.replicas = more.replicas;
+  for (const auto list :
+       {&PartitionState::elr, &PartitionState::last_known_elr, &PartitionState::adding, &PartitionState::removing})
+    if (more.*list != kEmptyList) state.*list = more.*list;
+}
+
+bool is_same_state(const PartitionState& state, const Observation& line, const BrokerLists& lists) {
+  if (state.partition_epoch >= 0) return state.partition_epoch == line.state.partition_epoch;
+  // So far only lines without a partition epoch described the start of this leader epoch.
+  if (line.kind == SeenKind::isr_update) return false;
+  return state.isr == kUnknownList || line.state.isr == kUnknownList || lists.same_members(state.isr, line.state.isr);
+}
+
+/// Fills in what the state before it implies.
+void continue_from(const PartitionState& before, PartitionState& state, bool same_leader_epoch, const BrokerLists& lists) {
+  const bool has_versions = before.partition_epoch >= 0 && state.partition_epoch >= 0;
+  const bool skips_epoch = before.leader_epoch >= 0 && state.leader_epoch > before.leader_epoch + 1;
+  state.after_gap = has_versions ? state.partition_epoch > before.partition_epoch + 1 : skips_epoch;
+  if (same_leader_epoch && state.leader == kUnknownLeader) state.leader = before.leader;
+  if (state.leader_epoch < 0 && state.leader == before.leader && !state.after_gap) state.leader_epoch = before.leader_epoch;
+  // Before Kafka 3.2, no line names an unclean election. It shows in a new leader that was not in the ISR just before.
+  const bool is_new_leader = state.leader >= 0 && state.leader != before.leader;
+  const bool was_eligible = lists.has(before.isr, state.leader) || lists.has(before.elr, state.leader);
+  state.unclean = state.unclean && is_new_leader;
+  if (is_new_leader && has_versions && !state.after_gap && before.isr != kUnknownList && !was_eligible) state.unclean = true;
+}
+
+/// Marks the unclean election that a new leader's "marked as RECOVERING" line is about.
+void mark_recovering(std::vector<PartitionState>& states, const Observation& line) {
+  constexpr std::int64_t kLateMs = 2000;
+  for (auto state = states.rbegin(); state != states.rend(); ++state) {
+    if (state->ms > line.state.ms + kLateMs || state->start_offset < 0 || state->leader != line.writer) continue;
+    if (!std::exchange(state->unclean, true)) state->source = line.state.source;
+    return;
+  }
+}
+
+/// An assignment that a line states holds until the next one. Before the first, only the brokers that were seen are known.
+void fill_replicas(std::vector<PartitionState>& states, const std::vector<Observation>& lines, BrokerLists& lists) {
+  PartitionState known;
+  for (const Observation& line : lines) {
+    if (line.kind == SeenKind::assignment && !states.empty() && states.front().replicas == kUnknownList)
+      states.front().replicas = line.state.replicas;
+    if (line.kind == SeenKind::follower_start && !lists.has(known.replicas, line.writer))
+      add_seen_replicas(known, lists, line.writer);
+  }
+  known.partial_replicas = true;
+  for (PartitionState& state : states) {
+    if (state.replicas == kUnknownList) {
+      state.replicas = known.replicas;
+      state.partial_replicas = known.partial_replicas;
+    }
+    const BrokerList& isr = lists[state.isr];
+    // A member that the assignment lacks shows a reassignment.
+    const bool has_all = std::all_of(isr.begin(), isr.end(), [&](BrokerId id) { return lists.has(state.replicas, id.v); });
+    if (!has_all || (state.leader >= 0 && !lists.has(state.replicas, state.leader))) add_seen_replicas(state, lists);
+    known = state;
+  }
+}
+
+}  // namespace
+
+std::vector<PartitionState> states_from_lines(const std::vector<Observation>& lines, Incident& incident) {
+  std::vector<PartitionState> states;
+  std::vector<std::int32_t> order_epochs;
+  std::vector<bool> from_zookeeper;
+  for (const auto& [leader_epoch, line] : lines_in_order(lines)) {
+    if (states.empty() || leader_epoch != order_epochs.back() || !is_same_state(states.back(), *line, incident.lists)) {
+      states.push_back(state_of(*line));
+      order_epochs.push_back(leader_epoch);
+      from_zookeeper.push_back(false);
+    }
+    merge_into(states.back(), *line);
+    if (line->kind == SeenKind::zookeeper_state) from_zookeeper.back() = true;
+  }
+  for (std::size_t i = 1; i < states.size(); ++i) {
+    const bool named_unclean = states[i].unclean;
+    continue_from(states[i - 1], states[i], order_epochs[i] == order_epochs[i - 1], incident.lists);
+    // With KRaft, an eligible leader replica also comes from outside the ISR.
+    if (!from_zookeeper[i]) states[i].unclean = named_unclean;
+  }
+  for (std::size_t i = states.size(); i > 1; --i) states[i - 2].ms = std::min(states[i - 2].ms, states[i - 1].ms);
+  for (const Observation& line : lines)
+    if (line.kind == SeenKind::recovering) mark_recovering(states, line);
+  if (!states.empty()) states.front().initial = states.front().leader_epoch == 0 && states.front().partition_epoch <= 0;
+  fill_replicas(states, lines, incident.lists);
+  return states;
+}
+
+}  // namespace hw::replay

@@ -1,0 +1,253 @@
+#include "core/replay/read_incident.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "core/base/printable.h"
+#include "core/base/strings.h"
+#include "core/replay/joining.h"
+#include "core/replay/log_line.h"
+#include "core/replay/readers.h"
+#include "core/replay/replay_file.h"
+#include "core/replay/text_scan.h"
+
+namespace hw {
+/// resources/messages/embed.cmake defines it.
+std::string_view embedded_example_incident();
+}  // namespace hw
+
+namespace hw::replay {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t kHeadBytes = std::size_t{64} << 10;
+constexpr std::size_t kDescribeBytesMax = std::size_t{128} << 20;
+constexpr std::size_t kFilesMax = 20000;
+
+/// A log directory also holds data partitions, indexes and small files of Kafka's own.
+bool may_be_input(const fs::path& path) {
+  const std::string name = path.filename().string();
+  const std::string folder = path.parent_path().filename().string();
+  const bool is_segment = name.size() > 20 && std::all_of(name.begin(), name.begin() + 20, is_digit);
+  const bool in_partition = folder.find('-') != std::string::npos &&
+                            (is_digit(folder.back()) || folder.ends_with("-delete") || folder.ends_with("-future"));
+  std::error_code ignored;
+  const bool is_beside_data = fs::exists(path.parent_path() / "leader-epoch-checkpoint", ignored);
+  if (is_segment && in_partition && is_beside_data && folder != "__cluster_metadata-0") return false;
+  for (const std::string_view ending : {"index", ".snapshot", "-checkpoint", "bootstrap.checkpoint", "partition.metadata",
+                                        "quorum-state", ".properties", ".part", ".hwreplay", ".html", ".hw", ".md"})
+    if (name.ends_with(ending)) return false;
+  return !name.starts_with('.');
+}
+
+std::vector<std::string> files_below(const std::string& folder) {
+  std::vector<std::string> files;
+  std::error_code error;
+  for (fs::recursive_directory_iterator it(folder, error), end; !error && it != end && files.size() <= kFilesMax;
+       it.increment(error))
+    if (std::error_code ignored; it->is_regular_file(ignored) && may_be_input(it->path())) files.push_back(it->path().string());
+  std::sort(files.begin(), files.end());
+  // Opening the folder as a file reports that it was not listed in full.
+  if (error || files.size() > kFilesMax) files.push_back(folder);
+  return files;
+}
+
+/// meta.properties lies in the log directory, beside the folder of the metadata log.
+std::string cluster_id_near(const fs::path& segment, ReadProgress& progress) {
+  for (const fs::path& folder : {segment.parent_path(), segment.parent_path().parent_path()}) {
+    if (std::error_code ignored; !fs::is_regular_file(folder / "meta.properties", ignored)) continue;
+    Result<InputStream> in = InputStream::open((folder / "meta.properties").string(), progress);
+    if (in) return std::string(leading_name(text_after(in.value().peek(kHeadBytes), "cluster.id=")).substr(0, 22));
+  }
+  return {};
+}
+
+bool has_log_line(std::string_view head) {
+  for (std::string_view rest = head; !rest.empty(); rest = text_after(rest, "\n"))
+    if (read_log_line(rest.substr(0, rest.find('\n')))) return true;
+  return false;
+}
+
+std::string preset_of(const FileFacts& file) {
+  const std::int32_t major = leading_int(file.kafka_version).value_or(0);
+  const std::int32_t minor = int_after(file.kafka_version, ".").value_or(0);
+  if (file.has_zookeeper) return "2.8";
+  // Confluent's versions, from 6 on, have numbers of their own.
+  if (major == 3) return "3.9";
+  if (major == 4) return minor >= 4 ? "4.4" : "4.1";
+  return {};
+}
+
+class IncidentReader {
+ public:
+  /// Reads one file, and returns its index. A file that the user did not name may be anything.
+  std::int32_t read(InputStream& in, const std::string& name, const std::string& folder, bool was_named) {
+    const std::int32_t file = collected_.add_file(printable(name), InputKind::metadata_log);
+    collected_.file(file).folder = folder;
+    const bool is_known = read_by_content(in, file);
+    if (!in.failure().empty())
+      collected_.add_damage(Text::of("replay.input.ends_early"_msg, collected_.file_name(file), in.position(), in.failure()));
+    if (!is_known && in.failure().empty()) {
+      const Text text = Text::of("replay.input.unknown_format"_msg, collected_.file_name(file));
+      was_named ? collected_.add_damage(text) : skipped_.push_back(file);
+      ++collected_.file(file).problems;
+    }
+    return file;
+  }
+
+  Collected& collected() { return collected_; }
+
+  Incident finish() {
+    if (saved_ && collected_.files.size() == 1 && !collected_.incident.is_damaged()) return std::move(*saved_);
+    if (saved_) collected_.add_damage("replay.input.saved_with_others"_msg);
+    reject_other_clusters(collected_);
+    const MetadataCoverage metadata = apply_metadata(collected_);
+    const std::vector<LoggedPartition> partitions = place_log_lines(collected_);
+    align_clocks(collected_, metadata, partitions);
+    join_broker_lines(collected_, metadata);
+    join_partition_lines(collected_, partitions);
+    for (const auto& [file, text] : described_) read_describe(text, file, collected_);
+    complete_brokers();
+    report_files();
+    return std::move(collected_.incident);
+  }
+
+ private:
+  bool read_by_content(InputStream& in, std::int32_t file) {
+    const auto set_kind = [&](InputKind kind) { collected_.incident.files[static_cast<std::size_t>(file)].kind = kind; };
+    if (looks_like_segment(in.peek(kHeadBytes))) {
+      read_metadata_log(in, file, collected_);
+      return true;
+    }
+    in.detect_text_encoding();
+    const std::string_view head = in.peek(kHeadBytes);
+    // A segment that was just rolled, and a log that was just rotated, are empty.
+    if (head.empty()) return true;
+    if (is_replay_file(head)) {
+      saved_ = read_replay_file(in, collected_.file_name(file));
+      return true;
+    }
+    if (has_substring(head, "baseOffset: ") || has_substring(head, "payload: {\"type\":")) {
+      set_kind(InputKind::metadata_dump);
+      read_metadata_dump(in, file, collected_);
+      return true;
+    }
+    if (has_substring(head, "Replicas:") && has_substring(head, "Topic:") && !has_log_line(head)) {
+      set_kind(InputKind::describe);
+      described_.emplace_back(file, in.peek(kDescribeBytesMax));
+      return true;
+    }
+    // An archive has the text of its files in it, but also their headers and binary files.
+    if (head.substr(0, 512).find('\0') != std::string_view::npos) return false;
+    set_kind(InputKind::broker_log);
+    return read_broker_log(in, file, collected_) > 0;
+  }
+
+  /// A broker can appear only in an ISR or an assignment.
+  void complete_brokers() {
+    Incident& incident = collected_.incident;
+    std::set<ListId> lists;
+    for (const TopicHistory& topic : incident.topics)
+      for (const std::vector<PartitionState>& states : topic.partitions)
+        for (const PartitionState& state : states) lists.insert(state.replicas);
+    for (const ListId list : lists)
+      for (const BrokerId broker : incident.lists[list]) incident.brokers.try_emplace(broker.v);
+  }
+
+  void report_files() {
+    std::vector<std::int32_t> irrelevant;
+    for (std::int32_t index = 0; index < std::ssize(collected_.files); ++index) {
+      const FileFacts& file = collected_.file(index);
+      if (file.facts == 0 && file.problems == 0) irrelevant.push_back(index);
+      const std::string preset = file.rejected ? std::string() : preset_of(file);
+      if (!preset.empty() && (collected_.incident.preset.empty() || file.has_zookeeper)) collected_.incident.preset = preset;
+    }
+    if (!irrelevant.empty()) collected_.add_note(Text::of("replay.input.nothing_relevant"_msg, some_names(irrelevant)));
+    if (!skipped_.empty()) collected_.add_note(Text::of("replay.input.skipped"_msg, some_names(skipped_)));
+    if (collected_.incident.is_empty()) collected_.add_damage("replay.input.nothing_to_replay"_msg);
+  }
+
+  Text some_names(const std::vector<std::int32_t>& files) const {
+    constexpr std::size_t kNamed = 3;
+    std::string names;
+    for (std::size_t i = 0; i < std::min(files.size(), kNamed); ++i)
+      names.append(i == 0 ? "" : ", ").append(collected_.file_name(files[i]));
+    return files.size() <= kNamed ? Text(names) : Text::of("replay.input.and_more_files"_msg, names, files.size() - kNamed);
+  }
+
+  Collected collected_;
+  std::optional<Incident> saved_;
+  std::vector<std::pair<std::int32_t, std::string>> described_;
+  std::vector<std::int32_t> skipped_;
+};
+
+bool is_folder(const std::string& path) {
+  std::error_code ignored;
+  return fs::is_directory(path, ignored);
+}
+
+/// The part of the paths that is the same for all. It is left out of the names, which makes them short and keeps the user's folders
+/// out of a report.
+std::size_t common_folder_length(const std::vector<std::string>& files) {
+  std::string_view common = files.empty() ? std::string_view() : files.front();
+  for (const std::string& file : files)
+    common = common.substr(0, static_cast<std::size_t>(std::ranges::mismatch(common, file).in1 - common.begin()));
+  return common.find_last_of("/\\") + 1;
+}
+
+}  // namespace
+
+std::vector<std::string> input_files(const std::vector<std::string>& paths) {
+  std::vector<std::string> files;
+  std::set<fs::path> seen;
+  for (const std::string& path : paths)
+    for (std::string& file : is_folder(path) ? files_below(path) : std::vector{path}) {
+      std::error_code error;
+      const fs::path real = fs::canonical(file, error);
+      if (error || seen.insert(real).second) files.push_back(std::move(file));
+    }
+  return files;
+}
+
+Incident read_incident(const std::vector<std::string>& paths, ReadProgress& progress) {
+  const std::vector<std::string> files = input_files(paths);
+  for (const std::string& file : files) {
+    std::error_code error;
+    const std::uintmax_t size = fs::file_size(file, error);
+    if (!error) progress.bytes += static_cast<std::int64_t>(size);
+  }
+  const std::size_t common = common_folder_length(files);
+  IncidentReader reader;
+  for (const std::string& file : files) {
+    Result<InputStream> in = InputStream::open(file, progress);
+    if (!in || is_folder(file)) {
+      const Text cause = in ? Text("replay.input.folder_not_listed"_msg) : in.error().text;
+      reader.collected().add_damage(Text::of("replay.input.cannot_open"_msg, printable(file), cause));
+      continue;
+    }
+    const bool was_named = std::find(paths.begin(), paths.end(), file) != paths.end();
+    const std::int32_t index = reader.read(in.value(), file.substr(common), fs::path(file).parent_path().string(), was_named);
+    FileFacts& facts = reader.collected().file(index);
+    if (reader.collected().incident.files.back().kind == InputKind::metadata_log)
+      facts.cluster_id = cluster_id_near(file, progress);
+    if (progress.cancelled) break;
+  }
+  if (!progress.cancelled) return reader.finish();
+  Incident cancelled;
+  cancelled.notes.push_back({true, "replay.input.cancelled"_msg});
+  return cancelled;
+}
+
+Incident read_incident(std::vector<NamedBytes> files) {
+  IncidentReader reader;
+  for (NamedBytes& file : files) {
+    InputStream in(std::move(file.bytes));
+    reader.read(in, file.name, fs::path(file.name).parent_path().string(), true);
+  }
+  return reader.finish();
+}
+
+Incident example_incident() { return read_incident({{"example.hwreplay", std::string(embedded_example_incident())}}); }
+
+}  // namespace hw::replay

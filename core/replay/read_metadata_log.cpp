@@ -1,0 +1,165 @@
+// Reads the segments and snapshots of __cluster_metadata-0.
+#include <algorithm>
+#include <filesystem>
+
+#include "core/protocol/batch.h"
+#include "core/protocol/message.h"
+#include "core/replay/metadata_sink.h"
+#include "core/replay/readers.h"
+#include "core/replay/text_scan.h"
+
+namespace hw::replay {
+namespace {
+
+// KRaft writes batches of at most 8 MiB.
+constexpr std::int32_t kBatchBytesMax = 16 << 20;
+// The checksum covers a batch from its attributes on.
+constexpr std::size_t kChecksummedFrom = 21;
+constexpr std::size_t kMagicAt = 16;
+
+constexpr std::int16_t kLeaderChangeControl = 2;
+constexpr std::int16_t kSnapshotHeaderControl = 3;
+constexpr std::int16_t kSnapshotFooterControl = 4;
+// Kafka 4.4 has the types up to this one, except for three numbers that it never used.
+constexpr std::uint32_t kLastRecordType = 29;
+
+class SegmentReader {
+ public:
+  SegmentReader(InputStream& in, std::int32_t file, Collected& collected)
+      : in_(in), file_(file), collected_(collected), sink_(collected, file) {}
+
+  void read() {
+    const std::string name = std::filesystem::path(collected_.file_name(file_)).filename().string();
+    is_snapshot_ = name.find(".checkpoint") != std::string::npos;
+    if (is_snapshot_) sink_.begin_part(leading_number<std::int64_t>(name).value_or(0));
+    while (!stopped_ && !in_.peek(1).empty()) read_batch();
+    if (is_snapshot_ && !stopped_ && !has_footer_) report("replay.input.snapshot_incomplete"_msg);
+  }
+
+ private:
+  void report(TextId problem, const Text& detail = {}) {
+    collected_.add_damage(file_, Text::of(problem, collected_.file_name(file_), in_.position(), detail));
+  }
+
+  void stop(TextId problem) {
+    report(problem);
+    stopped_ = true;
+  }
+
+  void read_batch() {
+    const std::string_view head = in_.peek(protocol::kBatchHeaderBytes);
+    if (head.size() < protocol::kBatchHeaderBytes) return stop("replay.input.torn_batch"_msg);
+    if (!looks_like_segment(head)) return stop("replay.input.no_batch"_msg);
+    const std::size_t size = protocol::kBatchPrefixBytes + static_cast<std::size_t>(protocol::Reader(head.substr(8)).int32());
+    const std::string_view bytes = in_.peek(size);
+    const Result<protocol::BatchHeader> header = protocol::read_batch_header(bytes);
+    if (!header) return stop(bytes.size() < size ? "replay.input.torn_batch"_msg : "replay.input.no_batch"_msg);
+    if (protocol::crc32c(bytes.substr(kChecksummedFrom)) == header.value().crc) {
+      read_records({header.value(), bytes});
+    } else {
+      report("replay.input.bad_checksum"_msg, std::to_string(header.value().base_offset));
+    }
+    in_.skip(size);
+  }
+
+  void read_records(const protocol::BatchView& batch) {
+    sink_.begin_batch(batch.header.leader_epoch);
+    failure_ = {};
+    const Status walked = protocol::each_record(batch, protocol::kUnpackedMax, [&](const protocol::RecordView& record) {
+      sink_.begin_record(record.offset, record.timestamp_ms, record.offset);
+      if (batch.header.is_control()) return read_control(record);
+      read_value(record);
+    });
+    if (!walked) failure_ = walked.error().text;
+    if (stopped_) return;
+    if (failure_.empty() && sink_.end_batch(batch.header.base_offset, batch.header.last_offset(), batch.header.max_timestamp_ms))
+      return;
+    report("replay.input.bad_record"_msg, failure_.empty() ? Text("replay.input.impossible_value"_msg) : failure_);
+  }
+
+  void read_control(const protocol::RecordView& record) {
+    protocol::Reader key(record.key.value_or(""));
+    protocol::Reader value(record.value.value_or(""));
+    // Both begin with a version.
+    key.int16();
+    value.int16();
+    const std::int16_t type = key.int16();
+    if (type == kLeaderChangeControl) sink_.add_leader_change(value.int32());
+    if (type == kSnapshotHeaderControl && !is_snapshot_) return stop("replay.input.snapshot_renamed"_msg);
+    if (type == kSnapshotHeaderControl) sink_.add_snapshot_header(value.int64());
+    has_footer_ = type == kSnapshotFooterControl;
+  }
+
+  template <class Record>
+  void decode(std::string_view body, std::uint32_t version) {
+    const Result<Record> record = protocol::decode<Record>(body, static_cast<std::int16_t>(std::min(version, 32767U)));
+    if (record) return sink_.add(record.value());
+    failure_ = record.error().text;
+  }
+
+  void read_value(const protocol::RecordView& record) {
+    if (stopped_) return;
+    protocol::Reader value(record.value.value_or(""));
+    const std::uint32_t frame = value.unsigned_varint();
+    const std::uint32_t type = value.unsigned_varint();
+    const std::uint32_t version = value.unsigned_varint();
+    // The records of a data partition must never be shown, not even in an error.
+    if (value.failed() || frame != 1 || record.key) return stop("replay.input.not_metadata"_msg);
+    const std::string_view body = value.take(value.left());
+    switch (type) {
+      case 0:
+        return decode<protocol::RegisterBrokerRecord>(body, version);
+      case 1:
+        return decode<protocol::UnregisterBrokerRecord>(body, version);
+      case 2:
+        return decode<protocol::TopicRecord>(body, version);
+      case 3:
+        return decode<protocol::PartitionRecord>(body, version);
+      case 4:
+        return decode<protocol::ConfigRecord>(body, version);
+      case 5:
+        return decode<protocol::PartitionChangeRecord>(body, version);
+      case 7:
+        return decode<protocol::FenceBrokerRecord>(body, version);
+      case 8:
+        return decode<protocol::UnfenceBrokerRecord>(body, version);
+      case 9:
+        return decode<protocol::RemoveTopicRecord>(body, version);
+      case 12:
+        return decode<protocol::FeatureLevelRecord>(body, version);
+      case 17:
+        return decode<protocol::BrokerRegistrationChangeRecord>(body, version);
+      case 23:
+        return sink_.add_marker(MetadataRecord::Kind::begin_transaction);
+      case 24:
+        return sink_.add_marker(MetadataRecord::Kind::end_transaction);
+      case 25:
+        return sink_.add_marker(MetadataRecord::Kind::abort_transaction);
+      case 28:
+        return decode<protocol::ClearElrRecord>(body, version);
+      default:
+        if (type > kLastRecordType) sink_.count_unknown_type(std::to_string(type));
+    }
+  }
+
+  InputStream& in_;
+  std::int32_t file_;
+  Collected& collected_;
+  MetadataSink sink_;
+  bool is_snapshot_ = false;
+  bool has_footer_ = false;
+  bool stopped_ = false;
+  Text failure_;
+};
+
+}  // namespace
+
+bool looks_like_segment(std::string_view head) {
+  if (head.size() <= kMagicAt || head[kMagicAt] != 2) return false;
+  const std::int32_t length = protocol::Reader(head.substr(8)).int32();
+  return length >= static_cast<std::int32_t>(protocol::kBatchHeaderBytes - protocol::kBatchPrefixBytes) && length <= kBatchBytesMax;
+}
+
+void read_metadata_log(InputStream& in, std::int32_t file, Collected& collected) { SegmentReader(in, file, collected).read(); }
+
+}  // namespace hw::replay

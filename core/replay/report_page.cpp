@@ -1,0 +1,200 @@
+// The post-mortem page: the summary with its source lines, a chart of brokers and partitions over time, and the events.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "core/replay/names.h"
+#include "core/replay/outputs.h"
+#include "core/replay/wall_time.h"
+
+namespace hw::replay {
+namespace {
+
+constexpr std::size_t kLanesMax = 40;
+constexpr std::size_t kBarsPerLaneMax = 300;
+constexpr std::size_t kEventRowsMax = 2000;
+constexpr int kLabelWidth = 190;
+constexpr int kPlotWidth = 760;
+constexpr int kLaneHeight = 22;
+
+constexpr std::string_view kPageStyle = R"css(
+:root { color-scheme: light dark; --dim: #767676; --loss: #d1342c }
+body { font: 15px/1.5 system-ui, sans-serif; max-width: 980px; margin: 2em auto; padding: 0 1em }
+h2 { font-size: 1.15em; margin: 1.4em 0 .3em } p { margin: .4em 0 } .loss { color: var(--loss) }
+time, summary, .dim { color: var(--dim) } details { font-size: .85em; margin-left: 1.5em } code { overflow-wrap: anywhere }
+table { border-collapse: collapse; font-size: .9em } td, th { padding: 2px 12px 2px 0; text-align: left; vertical-align: top }
+svg { width: 100% } svg text { font-size: 12px; fill: currentColor }
+.lane { fill: #8882 } .running { fill: #3c9a5f } .starting, .shutting_down, .under_replicated { fill: #e0b341 }
+.stopped, .removed { fill: #777 } .under_min_isr { fill: #e87d2a } .fenced, .offline { fill: #d1342c } .unknown { fill: #9ab8 }
+)css";
+
+std::string html_text(std::string_view text) {
+  std::string out;
+  for (const char c : text) {
+    if (c == '<' || c == '>' || c == '&' || c == '"') {
+      out += fmt::format("&#{};", static_cast<int>(c));
+    } else {
+      out += c;
+    }
+  }
+  return out;
+}
+
+std::string spaced(std::string_view name) {
+  std::string words(name);
+  std::replace(words.begin(), words.end(), '_', ' ');
+  return words == "under min isr" ? "under min ISR" : words == "under replicated" ? "under-replicated" : words;
+}
+
+std::string summary_html(const Replay& replay) {
+  std::string html;
+  std::optional<api::SummarySection> section;
+  for (const api::Statement& statement : replay.summary) {
+    if (std::exchange(section, statement.section) != statement.section)
+      html += fmt::format("<h2>{}</h2>\n", render(api::heading_of(statement.section)));
+    html += fmt::format("<p{}>{}{}</p>\n", statement.tone == EventTone::loss ? " class=loss" : "",
+                        statement.at ? fmt::format("<time>{}</time> ", time_of_day_text(replay.timeline.ms_of(*statement.at))) : "",
+                        html_text(statement.text.english()));
+    for (const api::Evidence& evidence : statement.evidence)
+      html += fmt::format("<details><summary>{}</summary><code>{}</code></details>\n", html_text(evidence.place),
+                          evidence.quote.empty() ? "See that place in the input." : html_text(evidence.quote));
+  }
+  return html;
+}
+
+/// One lane for each broker that had trouble or, in a small cluster, each broker, and one for each of the worst partitions.
+class LaneChart {
+ public:
+  explicit LaneChart(const Replay& replay) : replay_(replay), timeline_(replay.timeline) {}
+
+  std::string html() {
+    add_brokers();
+    add_partitions();
+    const int bottom = kLaneHeight * lanes_ + 14;
+    for (int tick = 0; tick <= 4; ++tick) {
+      const UnixMs ms = timeline_.begin() + (timeline_.end() - timeline_.begin()) * tick / 4;
+      svg_ += fmt::format(R"(<text x="{:.0f}" y="{}" text-anchor="{}">{}</text>)", x_of(ms), bottom, tick == 4 ? "end" : "middle",
+                          wall_time_text(ms).substr(5, 14));
+    }
+    int x = 0;
+    for (const char* name :
+         {"running", "starting", "stopped", "fenced", "under_replicated", "under_min_isr", "offline", "unknown"}) {
+      svg_ += fmt::format(R"(<rect class="{}" x="{}" y="{}" width="12" height="12"/><text x="{}" y="{}">{}</text>)", name, x,
+                          bottom + 14, x + 16, bottom + 24, spaced(name));
+      x += 120;
+    }
+    return fmt::format(
+        "<h2>Timeline</h2>\n<svg viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"Brokers and partitions over time\">{}</svg>\n{}",
+        kLabelWidth + kPlotWidth, bottom + 32, svg_,
+        is_cut_ ? "<p class=dim>The chart shows only the most affected brokers and partitions.</p>\n" : "");
+  }
+
+ private:
+  double x_of(UnixMs ms) const {
+    return kLabelWidth + kPlotWidth * timeline_.time_of(ms).seconds() / timeline_.time_of(timeline_.end()).seconds();
+  }
+
+  void begin_lane(const std::string& label) {
+    const std::string shown = label.size() > 28 ? "..." + label.substr(label.size() - 25) : label;
+    svg_ += fmt::format("\n<text x=\"0\" y=\"{}\">{}</text>", kLaneHeight * lanes_ + 13, html_text(shown));
+    ++lanes_;
+    bars_ = 0;
+    add_bar("lane", timeline_.begin(), timeline_.end());
+  }
+
+  void add_bar(std::string_view name, UnixMs from, UnixMs to) {
+    is_cut_ = is_cut_ || ++bars_ > kBarsPerLaneMax;
+    if (bars_ > kBarsPerLaneMax) return;
+    const std::string tip =
+        name == "lane" ? ""
+                       : fmt::format("<title>{}: {} for {}</title>", time_of_day_text(from), spaced(name), span_text(to - from));
+    svg_ += fmt::format(R"(<rect class="{}" x="{:.1f}" y="{}" width="{:.1f}" height="16">{}</rect>)", name, x_of(from),
+                        kLaneHeight * (lanes_ - 1), std::max(1.0, x_of(to) - x_of(from)), tip);
+  }
+
+  void add_brokers() {
+    std::map<std::int32_t, std::vector<const BrokerChange*>> by_broker;
+    for (const BrokerChange& change : timeline_.incident().broker_changes)
+      if (change.sets_status()) by_broker[change.node].push_back(&change);
+    std::vector<std::pair<std::int32_t, std::vector<const BrokerChange*>>> lanes(by_broker.begin(), by_broker.end());
+    keep_first(lanes, [](const auto& a, const auto& b) { return a.second.size() > b.second.size(); });
+    for (const auto& [broker, changes] : lanes) {
+      begin_lane(fmt::format("Broker {}", broker));
+      for (std::size_t i = 0; i < changes.size(); ++i)
+        add_bar(name_in(kStatusNames, changes[i]->status), changes[i]->ms,
+                i + 1 < changes.size() ? changes[i + 1]->ms : timeline_.end());
+    }
+  }
+
+  void add_partitions() {
+    struct Lane {
+      /// The time offline, and the time under min ISR.
+      std::pair<std::int64_t, std::int64_t> harm;
+      std::vector<const Episode*> episodes;
+    };
+    std::vector<Lane> lanes;
+    for (const Episode& episode : replay_.episodes) {
+      const Episode* last = lanes.empty() ? nullptr : lanes.back().episodes.back();
+      if (last == nullptr || last->topic != episode.topic || last->partition != episode.partition) lanes.emplace_back();
+      lanes.back().episodes.push_back(&episode);
+      if (episode.condition == Episode::Condition::offline) lanes.back().harm.first += episode.to - episode.from;
+      if (episode.condition == Episode::Condition::under_min_isr) lanes.back().harm.second += episode.to - episode.from;
+    }
+    keep_first(lanes, [](const Lane& a, const Lane& b) { return a.harm > b.harm; });
+    for (const Lane& lane : lanes) {
+      begin_lane(partition_name(timeline_.topic(lane.episodes.front()->topic), lane.episodes.front()->partition));
+      for (const Episode* episode : lane.episodes)
+        add_bar(name_in(kConditionNames, episode->condition), episode->from, episode->to);
+    }
+  }
+
+  template <class Lanes, class Worse>
+  void keep_first(Lanes& lanes, const Worse& worse) {
+    if (lanes.size() <= kLanesMax) return;
+    std::stable_sort(lanes.begin(), lanes.end(), worse);
+    lanes.resize(kLanesMax);
+    is_cut_ = true;
+  }
+
+  const Replay& replay_;
+  const Timeline& timeline_;
+  std::string svg_;
+  int lanes_ = 0;
+  std::size_t bars_ = 0;
+  bool is_cut_ = false;
+};
+
+std::string events_html(const Timeline& timeline) {
+  const std::size_t count = timeline.steps().size();
+  const std::size_t first = count <= kEventRowsMax ? 0 : std::min(first_failure(timeline).value_or(0), count - kEventRowsMax);
+  std::string html = "<h2>Events</h2>\n";
+  if (count > kEventRowsMax)
+    html += fmt::format(
+        "<p class=dim>{} of {} events, from the first failure on. <code>highwater replay --text</code> prints all.</p>\n",
+        kEventRowsMax, count);
+  html += "<table><tr><th>Time (UTC)<th>Event<th>Cause<th>Source\n";
+  for (std::size_t i = first; i < std::min(count, first + kEventRowsMax); ++i) {
+    const Event event = timeline.event(i);
+    html += fmt::format("<tr{}><td>{}<td>{}<td>{}<td class=dim>{}\n", event.tone == EventTone::loss ? " class=loss" : "",
+                        time_of_day_text(timeline.steps()[i].ms), html_text(render(event.title, event.args)),
+                        html_text(render(event.because, event.args)),
+                        html_text(timeline.incident().place_of(timeline.source_of(timeline.steps()[i]))));
+  }
+  return html + "</table>\n";
+}
+
+}  // namespace
+
+std::string report_page(const Replay& replay, const std::string& title) {
+  const std::string heading =
+      html_text(title.empty() ? "Kafka incident of " + wall_time_text(replay.timeline.begin()).substr(0, 10) : title);
+  return fmt::format(
+      "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n<meta name=viewport "
+      "content=\"width=device-width\">\n<title>{0}</title>\n"
+      "<style>{1}</style>\n<h1>{0}</h1>\n<p class=dim>Read from the cluster's logs by Highwater. Nothing here is simulated. Times "
+      "are in "
+      "UTC.</p>\n{2}{3}{4}</html>\n",
+      heading, kPageStyle, summary_html(replay), LaneChart(replay).html(), events_html(replay.timeline));
+}
+
+}  // namespace hw::replay

@@ -1,0 +1,171 @@
+#include "core/replay/timeline.h"
+
+#include <tuple>
+
+namespace hw::replay {
+namespace {
+
+// A broker's change explains what its partitions do for this long.
+constexpr std::int64_t kExplainsMs = 60000;
+// The timeline shows this much before the first change and after the last.
+constexpr std::int64_t kMarginMs = 2000;
+
+bool is_moving(const PartitionState& state) { return state.adding != kEmptyList || state.removing != kEmptyList; }
+
+/// Finds the cause of each step while the steps go by in order.
+class CauseLinker {
+ public:
+  explicit CauseLinker(const Timeline& timeline) : timeline_(timeline), lists_(timeline.incident().lists) {}
+
+  std::int32_t cause_of(const Step& step, std::int32_t number) {
+    switch (step.kind) {
+      case Step::Kind::broker:
+        if (timeline_.broker_change(step).sets_status()) broker_steps_[timeline_.broker_change(step).node] = number;
+        return -1;
+      case Step::Kind::leader:
+        if (timeline_.state_of(step).unclean) unclean_steps_[{step.topic, step.partition}] = number;
+        return timeline_.state_of(step).unclean ? -1 : of_election(step);
+      case Step::Kind::isr:
+        return timeline_.state_of(step).unclean ? -1 : of_isr_change(step);
+      case Step::Kind::truncation: {
+        const auto election = unclean_steps_.find({step.topic, step.partition});
+        const Truncation& truncation = timeline_.incident().truncations[static_cast<std::size_t>(step.index)];
+        last_truncation_ = number;
+        return election == unclean_steps_.end() || truncation.committed_end == truncation.first ? -1 : election->second;
+      }
+      case Step::Kind::loss:
+        return last_truncation_;
+      default:
+        return -1;
+    }
+  }
+
+ private:
+  /// The broker's recent step, if it left the broker running or not as wanted.
+  std::int32_t recent_step(std::int32_t broker, bool running, UnixMs now) const {
+    const auto found = broker_steps_.find(broker);
+    if (found == broker_steps_.end()) return -1;
+    const Step& step = timeline_.steps()[static_cast<std::size_t>(found->second)];
+    const BrokerStatus status = timeline_.broker_change(step).status;
+    const bool fits = status != BrokerStatus::unknown && (status == BrokerStatus::running) == running;
+    return fits && now - step.ms <= kExplainsMs ? found->second : -1;
+  }
+
+  std::int32_t of_election(const Step& step) const {
+    const PartitionState& before = timeline_.state_before(step);
+    if (before.leader != kNoLeader) return recent_step(before.leader, false, step.ms);
+    // The new leader's return explains the election only if the partition was waiting for it.
+    const std::int32_t back = recent_step(timeline_.state_of(step).leader, true, step.ms);
+    return back >= 0 && timeline_.steps()[static_cast<std::size_t>(back)].ms >= before.ms ? back : -1;
+  }
+
+  std::int32_t of_isr_change(const Step& step) const {
+    const ListId before = timeline_.state_before(step).isr;
+    const ListId after = timeline_.state_of(step).isr;
+    std::int32_t cause = -1;
+    if (before == kUnknownList) return cause;
+    for (const BrokerId broker : lists_[before])
+      if (!lists_.has(after, broker.v)) cause = std::max(cause, recent_step(broker.v, false, step.ms));
+    for (const BrokerId broker : lists_[after])
+      if (!lists_.has(before, broker.v)) cause = std::max(cause, recent_step(broker.v, true, step.ms));
+    return cause;
+  }
+
+  const Timeline& timeline_;
+  const BrokerLists& lists_;
+  std::map<std::int32_t, std::int32_t> broker_steps_;
+  std::map<std::pair<std::int32_t, std::int32_t>, std::int32_t> unclean_steps_;
+  std::int32_t last_truncation_ = -1;
+};
+
+}  // namespace
+
+Timeline::Timeline(Incident incident) : incident_(std::move(incident)), begin_(kLatestTime) {
+  const auto include = [this](UnixMs ms) {
+    // The states from kafka-topics --describe have no time.
+    if (ms > 0) begin_ = std::min(begin_, ms);
+    end_ = std::max(end_, ms);
+  };
+  for (std::int32_t i = 0; const BrokerChange& change : incident_.broker_changes) {
+    include(change.ms);
+    if (change.happening != BrokerHappening::initial) steps_.push_back({.ms = change.ms, .index = i});
+    ++i;
+  }
+  for (std::int32_t t = 0; t < std::ssize(incident_.topics); ++t) {
+    const TopicHistory& history = topic(t);
+    if (history.created) steps_.push_back({.ms = *history.created, .topic = t, .kind = Step::Kind::topic_created});
+    if (history.deleted) steps_.push_back({.ms = *history.deleted, .topic = t, .kind = Step::Kind::topic_deleted});
+    for (std::int32_t p = 0; const std::vector<PartitionState>& states : history.partitions) {
+      if (!states.empty()) include(states.front().ms);
+      add_partition_steps(t, p++);
+    }
+  }
+  for (std::int32_t i = 0; const Truncation& truncation : incident_.truncations) {
+    steps_.push_back({truncation.ms, i, truncation.topic, truncation.partition, -1, Step::Kind::truncation});
+    if (truncation.committed_end > truncation.first)
+      steps_.push_back({truncation.ms, i, truncation.topic, truncation.partition, -1, Step::Kind::loss});
+    ++i;
+  }
+  // A record about a broker comes last in its batch, but is the cause of the others, so it is added first and stays there.
+  std::stable_sort(steps_.begin(), steps_.end(), [](const Step& a, const Step& b) { return a.ms < b.ms; });
+  if (!steps_.empty()) include(steps_.front().ms);
+  if (!steps_.empty()) include(steps_.back().ms);
+  begin_ = std::min(begin_, end_);
+  end_ += kMarginMs;
+  link_causes();
+}
+
+void Timeline::add_partition_steps(std::int32_t topic_index, std::int32_t partition) {
+  const std::size_t count = topic(topic_index).partitions[static_cast<std::size_t>(partition)].size();
+  for (std::int32_t i = 0; i < static_cast<std::int32_t>(count); ++i) {
+    Step step{.index = i, .topic = topic_index, .partition = partition};
+    const PartitionState& state = state_of(step);
+    const PartitionState& before = state_before(step);
+    if (i == 0 && state.initial) continue;
+    step.ms = state.ms;
+    const auto add = [&](Step::Kind kind) { steps_.emplace_back(step).kind = kind; };
+    if (state.leader != before.leader || state.unclean) add(Step::Kind::leader);
+    if (state.isr != kUnknownList && !incident_.lists.same_members(state.isr, before.isr)) add(Step::Kind::isr);
+    if (is_moving(state) != is_moving(before) && state.leader != kUnknownLeader && !state.partial_replicas)
+      add(Step::Kind::reassignment);
+  }
+}
+
+void Timeline::link_causes() {
+  CauseLinker linker(*this);
+  for (std::int32_t number = 0; Step & step : steps_) step.cause = linker.cause_of(step, number++);
+}
+
+std::size_t Timeline::steps_until(UnixMs ms) const {
+  return static_cast<std::size_t>(std::partition_point(steps_.begin(), steps_.end(), [ms](const Step& s) { return s.ms <= ms; }) -
+                                  steps_.begin());
+}
+
+const PartitionState& Timeline::state_of(const Step& step) const {
+  return topic(step.topic).partitions[static_cast<std::size_t>(step.partition)][static_cast<std::size_t>(step.index)];
+}
+
+const PartitionState& Timeline::state_before(const Step& step) const {
+  static constexpr PartitionState kNothingKnown;
+  if (step.index == 0) return kNothingKnown;
+  return topic(step.topic).partitions[static_cast<std::size_t>(step.partition)][static_cast<std::size_t>(step.index) - 1];
+}
+
+Source Timeline::source_of(const Step& step) const {
+  switch (step.kind) {
+    case Step::Kind::broker:
+      return broker_change(step).source;
+    case Step::Kind::topic_created:
+      return topic(step.topic).source;
+    case Step::Kind::topic_deleted:
+      return topic(step.topic).deletion_source;
+    case Step::Kind::truncation:
+      return incident_.truncations[static_cast<std::size_t>(step.index)].source;
+    case Step::Kind::loss:
+      return incident_.truncations[static_cast<std::size_t>(step.index)].evidence_source;
+    default:
+      return state_of(step).source;
+  }
+}
+
+}  // namespace hw::replay

@@ -1,0 +1,71 @@
+// An incident as a sequence of events, and the snapshot of each moment. Events are made on demand, because there can be millions.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "core/api/event.h"
+#include "core/replay/incident.h"
+
+namespace hw::replay {
+
+/// One event, as a reference into the incident.
+struct Step {
+  enum class Kind : std::uint8_t { broker, topic_created, topic_deleted, leader, isr, reassignment, truncation, loss };
+
+  UnixMs ms = 0;
+  /// An index into the broker changes, the truncations or the states of the partition.
+  std::int32_t index = 0;
+  std::int32_t topic = -1;
+  std::int32_t partition = -1;
+  /// The index of the step that led to it, or -1.
+  std::int32_t cause = -1;
+  Kind kind = Kind::broker;
+};
+
+/// It does not change, so any thread can read it.
+class Timeline {
+ public:
+  explicit Timeline(Incident incident);
+
+  const Incident& incident() const { return incident_; }
+  /// Oldest first. The event of step `i` has the number `i + 1`.
+  const std::vector<Step>& steps() const { return steps_; }
+  /// Time{0} is at `begin()`.
+  UnixMs begin() const { return begin_; }
+  UnixMs end() const { return end_; }
+  Time time_of(UnixMs ms) const { return Time{(std::clamp(ms, begin_, end_) - begin_) * 1000}; }
+  UnixMs ms_of(Time time) const { return std::clamp(begin_ + time.us / 1000, begin_, end_); }
+  std::size_t steps_until(UnixMs ms) const;
+
+  const TopicHistory& topic(std::int32_t index) const { return incident_.topics[static_cast<std::size_t>(index)]; }
+  /// These apply to the steps of a partition. Nothing is known of the state before the first.
+  const PartitionState& state_of(const Step& step) const;
+  const PartitionState& state_before(const Step& step) const;
+  const BrokerChange& broker_change(const Step& step) const {
+    return incident_.broker_changes[static_cast<std::size_t>(step.index)];
+  }
+
+  Source source_of(const Step& step) const;
+  /// Cheaper than the whole event.
+  std::pair<EventKind, EventTone> kind_of(const Step& step) const;
+  Event event(std::size_t step) const;
+
+ private:
+  void add_partition_steps(std::int32_t topic, std::int32_t partition);
+  void link_causes();
+
+  Incident incident_;
+  std::vector<Step> steps_;
+  UnixMs begin_ = 0;
+  UnixMs end_ = 0;
+};
+
+/// The line that `attach --text` prints for an event.
+std::string event_line(const Event& event);
+/// "10 to 16", or "10" for a single offset.
+Text offset_range_text(std::int64_t first, std::int64_t end);
+
+}  // namespace hw::replay
