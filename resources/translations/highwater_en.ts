@@ -186,6 +186,13 @@
             <numerusform>Rebalance storm: %n rebalances.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The logs do not have the state of %n partition(s).</source>
+        <translation>
+            <numerusform>The logs do not have the state of %n partition.</numerusform>
+            <numerusform>The logs do not have the state of %n partitions.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>PartitionPage</name>

@@ -1411,6 +1411,40 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     </message>
 </context>
 <context>
+    <name>IncidentDock</name>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+</context>
+<context>
+    <name>IncidentFiles</name>
+    <message>
+        <source>Export report</source>
+        <translation>导出报告</translation>
+    </message>
+    <message>
+        <source>HTML files (*.html)</source>
+        <translation>HTML 文件 (*.html)</translation>
+    </message>
+    <message>
+        <source>Replay an incident</source>
+        <translation>回放事故</translation>
+    </message>
+    <message>
+        <source>Replays (*.hwreplay)</source>
+        <translation>回放文件 (*.hwreplay)</translation>
+    </message>
+    <message>
+        <source>Save replay</source>
+        <translation>保存回放</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已保存 %1</translation>
+    </message>
+</context>
+<context>
     <name>LedgerModel</name>
     <message>
         <source>Acked but lost</source>
@@ -1876,6 +1910,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>The lag of group %1 is growing.</source>
         <translation>组 %1 的滞后持续增加。</translation>
     </message>
+    <message numerus="yes">
+        <source>The logs do not have the state of %n partition(s).</source>
+        <translation>
+            <numerusform>日志中没有 %n 个分区的状态。</numerusform>
+        </translation>
+    </message>
     <message>
         <source>The reassignment removed the old leader, so the first in-sync replica of the new list was elected.</source>
         <translation>重新分配移除了旧 Leader，因此新列表中的第一个同步副本当选。</translation>
@@ -2097,6 +2137,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>min.insync.replicas</source>
         <translation>min.insync.replicas</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
 </context>
 <context>
     <name>PartitionPage</name>
@@ -2249,6 +2293,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>unclean election</source>
         <translation>Unclean 选举</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -2760,6 +2808,10 @@ Type its name to continue: %1</source>
         <source>unfenced</source>
         <translation>已解除隔离</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
 </context>
 <context>
     <name>Things</name>
@@ -2871,6 +2923,10 @@ Type its name to continue: %1</source>
     <message>
         <source>unclean.leader.election.enable</source>
         <translation>unclean.leader.election.enable</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -3067,6 +3123,10 @@ Type its name to continue: %1</source>
         <translation>选举所有首选 Leader(&amp;E)</translation>
     </message>
     <message>
+        <source>&amp;Example incident</source>
+        <translation>示例事故(&amp;E)</translation>
+    </message>
+    <message>
         <source>&amp;File</source>
         <translation>文件(&amp;F)</translation>
     </message>
@@ -3195,6 +3255,10 @@ Type its name to continue: %1</source>
         <translation>Broker、主题、分区、组、客户端、消息或事件</translation>
     </message>
     <message>
+        <source>A replay has no connection to a cluster.</source>
+        <translation>回放没有连接到任何集群。</translation>
+    </message>
+    <message>
         <source>A&amp;dd a broker</source>
         <translation>添加 broker(&amp;D)</translation>
     </message>
@@ -3301,6 +3365,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Fra&amp;me rate</source>
         <translation>帧率(&amp;M)</translation>
+    </message>
+    <message>
+        <source>From &amp;log files or a saved replay…</source>
+        <translation>从日志文件或已保存的回放(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>From a &amp;folder of logs…</source>
+        <translation>从日志文件夹(&amp;F)…</translation>
     </message>
     <message>
         <source>Full screen on or off</source>
@@ -3453,6 +3525,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Presentation mode on or off: full screen, large text, no panels</source>
         <translation>开启或关闭放映模式：全屏、大字、没有面板</translation>
+    </message>
+    <message>
+        <source>Re&amp;play an incident</source>
+        <translation>回放事故(&amp;P)</translation>
     </message>
     <message>
         <source>Record&amp;s of one partition</source>
@@ -3954,6 +4030,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 under-replicated</source>
         <translation>%1 个副本不足</translation>
+    </message>
+    <message>
+        <source>%1 unknown</source>
+        <translation>%1 个未知</translation>
     </message>
     <message>
         <source>%1 unread</source>
@@ -4598,6 +4678,10 @@ Type its name to continue: %1</source>
         <translation>ISR 为空</translation>
     </message>
     <message>
+        <source>ISR unknown</source>
+        <translation>ISR 未知</translation>
+    </message>
+    <message>
         <source>Idempotence</source>
         <translation>幂等性</translation>
     </message>
@@ -5230,6 +5314,10 @@ Type its name to continue: %1</source>
         <translation>此日志目录已离线。</translation>
     </message>
     <message>
+        <source>The logs do not have the leader or the ISR at this time.</source>
+        <translation>日志中没有此刻的 Leader 或 ISR。</translation>
+    </message>
+    <message>
         <source>The offset of the next record to be appended.</source>
         <translation>下一条要追加的消息的位移。</translation>
     </message>
@@ -5414,6 +5502,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Unclean election</source>
         <translation>Unclean 选举</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
     </message>
     <message>
         <source>Unlike a killed process, a paused process keeps its connections open.</source>
@@ -5946,6 +6038,10 @@ Type its name to continue: %1</source>
         <translation>最小 ISR %1</translation>
     </message>
     <message>
+        <source>min ISR unknown</source>
+        <translation>最小 ISR 未知</translation>
+    </message>
+    <message>
         <source>min.insync.replicas: with fewer in-sync replicas, acks=all writes are rejected.</source>
         <translation>min.insync.replicas：ISR 中的副本少于此数时，acks=all 的写入会被拒绝。</translation>
     </message>
@@ -6000,6 +6096,10 @@ Type its name to continue: %1</source>
     <message>
         <source>not in the leader&apos;s log since %1</source>
         <translation>从 %1 起不在 Leader 的日志里</translation>
+    </message>
+    <message>
+        <source>not in the logs</source>
+        <translation>日志未记载</translation>
     </message>
     <message>
         <source>not preferred</source>
@@ -6240,6 +6340,10 @@ Type its name to continue: %1</source>
     <message>
         <source>under-replicated</source>
         <translation>副本不足</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
     <message>
         <source>unreachable</source>
@@ -7527,6 +7631,29 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>none</source>
         <translation>无</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::IncidentPanel</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Export report…</source>
+        <translation>导出报告…</translation>
+    </message>
+    <message>
+        <source>Reading the logs…</source>
+        <translation>正在读取日志…</translation>
+    </message>
+    <message>
+        <source>Save replay…</source>
+        <translation>保存回放…</translation>
+    </message>
+    <message>
+        <source>Summary of the incident</source>
+        <translation>事故摘要</translation>
     </message>
 </context>
 <context>
@@ -9114,16 +9241,40 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>在新窗口以模拟方式打开当前的状态。在模拟中停止 broker 不会影响真实集群。</translation>
     </message>
     <message>
+        <source>Open this moment as a simulation that repeats the later broker failures. Compare can then try other settings.</source>
+        <translation>将此刻打开为模拟，并重演之后的 broker 故障。随后可用“比较”尝试其他设置。</translation>
+    </message>
+    <message>
         <source>Real cluster %1</source>
         <translation>真实集群 %1</translation>
+    </message>
+    <message>
+        <source>Replay of %1</source>
+        <translation>%1 的回放</translation>
     </message>
     <message>
         <source>Simulate</source>
         <translation>模拟</translation>
     </message>
     <message>
+        <source>Simulate from here</source>
+        <translation>从此处模拟</translation>
+    </message>
+    <message>
+        <source>Simulated</source>
+        <translation>模拟</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
         <source>The brokers advertise addresses that are unreachable from this machine. Enter addresses that reach them.</source>
         <translation>从本机无法连接 broker 公布的地址。请输入可以连接到它们的地址。</translation>
+    </message>
+    <message>
+        <source>This run repeats the broker failures of an incident with simulated producers. Its results were not observed.</source>
+        <translation>此次运行以模拟的生产者重演事故中的 broker 故障。其结果并非实际观测所得。</translation>
     </message>
     <message>
         <source>Unlock…</source>

@@ -1411,6 +1411,40 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     </message>
 </context>
 <context>
+    <name>IncidentDock</name>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+</context>
+<context>
+    <name>IncidentFiles</name>
+    <message>
+        <source>Export report</source>
+        <translation>匯出報告</translation>
+    </message>
+    <message>
+        <source>HTML files (*.html)</source>
+        <translation>HTML 檔案 (*.html)</translation>
+    </message>
+    <message>
+        <source>Replay an incident</source>
+        <translation>重播事故</translation>
+    </message>
+    <message>
+        <source>Replays (*.hwreplay)</source>
+        <translation>重播檔 (*.hwreplay)</translation>
+    </message>
+    <message>
+        <source>Save replay</source>
+        <translation>儲存重播</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已儲存 %1</translation>
+    </message>
+</context>
+<context>
     <name>LedgerModel</name>
     <message>
         <source>Acked but lost</source>
@@ -1876,6 +1910,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>The lag of group %1 is growing.</source>
         <translation>群組 %1 的落後持續增加。</translation>
     </message>
+    <message numerus="yes">
+        <source>The logs do not have the state of %n partition(s).</source>
+        <translation>
+            <numerusform>日誌中沒有 %n 個分割區的狀態。</numerusform>
+        </translation>
+    </message>
     <message>
         <source>The reassignment removed the old leader, so the first in-sync replica of the new list was elected.</source>
         <translation>重新指派移除了舊 Leader，因此新清單中的第一個同步副本當選。</translation>
@@ -2097,6 +2137,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>min.insync.replicas</source>
         <translation>min.insync.replicas</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
 </context>
 <context>
     <name>PartitionPage</name>
@@ -2249,6 +2293,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>unclean election</source>
         <translation>Unclean 選舉</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -2760,6 +2808,10 @@ Type its name to continue: %1</source>
         <source>unfenced</source>
         <translation>已解除隔離</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
 </context>
 <context>
     <name>Things</name>
@@ -2871,6 +2923,10 @@ Type its name to continue: %1</source>
     <message>
         <source>unclean.leader.election.enable</source>
         <translation>unclean.leader.election.enable</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -3067,6 +3123,10 @@ Type its name to continue: %1</source>
         <translation>選舉所有偏好 Leader(&amp;E)</translation>
     </message>
     <message>
+        <source>&amp;Example incident</source>
+        <translation>範例事故(&amp;E)</translation>
+    </message>
+    <message>
         <source>&amp;File</source>
         <translation>檔案(&amp;F)</translation>
     </message>
@@ -3195,6 +3255,10 @@ Type its name to continue: %1</source>
         <translation>Broker、主題、分割區、群組、用戶端、訊息或事件</translation>
     </message>
     <message>
+        <source>A replay has no connection to a cluster.</source>
+        <translation>重播沒有連線到任何叢集。</translation>
+    </message>
+    <message>
         <source>A&amp;dd a broker</source>
         <translation>新增 broker(&amp;D)</translation>
     </message>
@@ -3301,6 +3365,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Fra&amp;me rate</source>
         <translation>畫面更新率(&amp;M)</translation>
+    </message>
+    <message>
+        <source>From &amp;log files or a saved replay…</source>
+        <translation>從日誌檔或已儲存的重播(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>From a &amp;folder of logs…</source>
+        <translation>從日誌資料夾(&amp;F)…</translation>
     </message>
     <message>
         <source>Full screen on or off</source>
@@ -3453,6 +3525,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Presentation mode on or off: full screen, large text, no panels</source>
         <translation>開啟或關閉簡報模式：全螢幕、大字、沒有面板</translation>
+    </message>
+    <message>
+        <source>Re&amp;play an incident</source>
+        <translation>重播事故(&amp;P)</translation>
     </message>
     <message>
         <source>Record&amp;s of one partition</source>
@@ -3954,6 +4030,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 under-replicated</source>
         <translation>%1 個副本不足</translation>
+    </message>
+    <message>
+        <source>%1 unknown</source>
+        <translation>%1 個未知</translation>
     </message>
     <message>
         <source>%1 unread</source>
@@ -4598,6 +4678,10 @@ Type its name to continue: %1</source>
         <translation>ISR 為空</translation>
     </message>
     <message>
+        <source>ISR unknown</source>
+        <translation>ISR 未知</translation>
+    </message>
+    <message>
         <source>Idempotence</source>
         <translation>冪等性</translation>
     </message>
@@ -5230,6 +5314,10 @@ Type its name to continue: %1</source>
         <translation>這個日誌目錄已經離線。</translation>
     </message>
     <message>
+        <source>The logs do not have the leader or the ISR at this time.</source>
+        <translation>日誌中沒有此刻的 Leader 或 ISR。</translation>
+    </message>
+    <message>
         <source>The offset of the next record to be appended.</source>
         <translation>下一則要附加的訊息的位移。</translation>
     </message>
@@ -5414,6 +5502,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Unclean election</source>
         <translation>Unclean 選舉</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
     </message>
     <message>
         <source>Unlike a killed process, a paused process keeps its connections open.</source>
@@ -5946,6 +6038,10 @@ Type its name to continue: %1</source>
         <translation>最小 ISR %1</translation>
     </message>
     <message>
+        <source>min ISR unknown</source>
+        <translation>最小 ISR 未知</translation>
+    </message>
+    <message>
         <source>min.insync.replicas: with fewer in-sync replicas, acks=all writes are rejected.</source>
         <translation>min.insync.replicas：ISR 中的副本少於此數時，acks=all 的寫入會被拒絕。</translation>
     </message>
@@ -6000,6 +6096,10 @@ Type its name to continue: %1</source>
     <message>
         <source>not in the leader&apos;s log since %1</source>
         <translation>從 %1 起不在 Leader 的日誌裡</translation>
+    </message>
+    <message>
+        <source>not in the logs</source>
+        <translation>日誌未記載</translation>
     </message>
     <message>
         <source>not preferred</source>
@@ -6240,6 +6340,10 @@ Type its name to continue: %1</source>
     <message>
         <source>under-replicated</source>
         <translation>副本不足</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
     <message>
         <source>unreachable</source>
@@ -7527,6 +7631,29 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>none</source>
         <translation>無</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::IncidentPanel</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Export report…</source>
+        <translation>匯出報告…</translation>
+    </message>
+    <message>
+        <source>Reading the logs…</source>
+        <translation>正在讀取日誌…</translation>
+    </message>
+    <message>
+        <source>Save replay…</source>
+        <translation>儲存重播…</translation>
+    </message>
+    <message>
+        <source>Summary of the incident</source>
+        <translation>事故摘要</translation>
     </message>
 </context>
 <context>
@@ -9114,16 +9241,40 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>在新視窗以模擬方式開啟目前的狀態。在模擬中停止 broker 不會影響真實叢集。</translation>
     </message>
     <message>
+        <source>Open this moment as a simulation that repeats the later broker failures. Compare can then try other settings.</source>
+        <translation>將此刻開啟為模擬，並重演之後的 broker 故障。接著可用「比較」嘗試其他設定。</translation>
+    </message>
+    <message>
         <source>Real cluster %1</source>
         <translation>真實叢集 %1</translation>
+    </message>
+    <message>
+        <source>Replay of %1</source>
+        <translation>%1 的重播</translation>
     </message>
     <message>
         <source>Simulate</source>
         <translation>模擬</translation>
     </message>
     <message>
+        <source>Simulate from here</source>
+        <translation>從此處模擬</translation>
+    </message>
+    <message>
+        <source>Simulated</source>
+        <translation>模擬</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
         <source>The brokers advertise addresses that are unreachable from this machine. Enter addresses that reach them.</source>
         <translation>從這台電腦連不到 broker 公告的位址。請輸入可以連到它們的位址。</translation>
+    </message>
+    <message>
+        <source>This run repeats the broker failures of an incident with simulated producers. Its results were not observed.</source>
+        <translation>此次執行以模擬的生產者重演事故中的 broker 故障。其結果並非實際觀測所得。</translation>
     </message>
     <message>
         <source>Unlock…</source>

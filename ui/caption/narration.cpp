@@ -22,6 +22,7 @@ struct PartitionCounts {
   int leader_down = 0;
   int under_min_isr = 0;
   int under_replicated = 0;
+  int unknown = 0;
 };
 
 PartitionCounts countPartitions(const api::Snapshot& snapshot) {
@@ -32,6 +33,7 @@ PartitionCounts countPartitions(const api::Snapshot& snapshot) {
       const canvas::RowTrouble trouble = canvas::rowTrouble(*partition);
       ++counts.all;
       counts.offline += trouble == canvas::RowTrouble::offline;
+      counts.unknown += trouble == canvas::RowTrouble::unknown;
       counts.leader_down += trouble == canvas::RowTrouble::no_answer;
       counts.under_min_isr += trouble == canvas::RowTrouble::under_min_isr;
       counts.under_replicated += partition->under_replicated && trouble < canvas::RowTrouble::under_min_isr;
@@ -122,6 +124,9 @@ class Narrator {
       case api::BrokerState::killed:
       case api::BrokerState::gone:
         return tr("%1 killed (SIGKILL).").arg(brokers(alike));
+      case api::BrokerState::fenced:
+      case api::BrokerState::unknown:
+        return tr("%1.").arg(coming::begun(text::title(last)));
       case api::BrokerState::paused:
         return tr("%1 paused (SIGSTOP).").arg(brokers(alike));
       case api::BrokerState::starting:
@@ -221,6 +226,7 @@ class Narrator {
 
   QString replication() const {
     if (counts_.under_replicated > 0) return tr("%n partition(s) under-replicated.", nullptr, counts_.under_replicated);
+    if (counts_.unknown > 0) return tr("The logs do not have the state of %n partition(s).", nullptr, counts_.unknown);
     if (counts_.all == 0) return tr("There are no topics.");
     return unavailability().isEmpty() ? tr("All replicas are in sync.") : QString();
   }

@@ -38,6 +38,7 @@ BrokerTrouble brokerTrouble(const api::BrokerView& b) {
   switch (b.state) {
     case api::BrokerState::killed:
     case api::BrokerState::gone: return BrokerTrouble::killed;
+    case api::BrokerState::unknown: return BrokerTrouble::none;
     case api::BrokerState::stopped: return BrokerTrouble::stopped;
     case api::BrokerState::paused: return BrokerTrouble::paused;
     case api::BrokerState::shutting_down: return BrokerTrouble::leaving;
@@ -79,7 +80,7 @@ Census census(const api::Snapshot& s, bool internal) {
         const bool floor = p.at_min_isr && !p.under_min_isr && p.trouble != api::PartitionTrouble::offline;
         if (leaders) {
           out.at_floor += floor;
-          out.not_preferred += p.leader.v >= 0 && p.leader != p.preferred;
+          out.not_preferred += p.leader.v >= 0 && p.preferred.v >= 0 && p.leader != p.preferred;
           look.mix(static_cast<std::uint64_t>(at.topic) << 40 ^ static_cast<std::uint64_t>(at.partition) << 8 ^ trouble);
           look.mix(static_cast<std::uint64_t>(p.leader.v) << 8 ^ p.isr.size());
         }

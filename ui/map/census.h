@@ -39,7 +39,7 @@ struct Rack {
 
 struct Census {
   std::vector<std::vector<Mark>> tiles;   // by place in Snapshot::brokers: troubled partitions first, of equal ones leaders first
-  std::array<std::int32_t, 8> partitions{};  // by RowTrouble: each counts once, under its worst
+  std::array<std::int32_t, 9> partitions{};  // by RowTrouble: each counts once, under its worst
   std::int32_t at_floor = 0;              // of those that take writes: one loss more, and they refuse them
   std::int32_t not_preferred = 0;         // led by another broker than the first of Replicas, whatever else is wrong
   std::array<std::int32_t, 6> brokers{};  // by BrokerTrouble
@@ -59,7 +59,7 @@ inline bool suits(const api::Snapshot& snapshot) { return snapshot.brokers.size(
 const api::PartitionView& partitionOf(const api::Snapshot& snapshot, Place at);
 
 /// All partitions by RowTrouble, each under its worst, in the order of the snapshot.
-using ByTrouble = std::array<std::vector<Place>, 8>;
+using ByTrouble = std::array<std::vector<Place>, 9>;
 ByTrouble byTrouble(const api::Snapshot& snapshot, bool internal_topics = false);
 
 /// Partitions that are not well, worst first; what only waits for its preferred leader is not among them.

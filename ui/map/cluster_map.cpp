@@ -199,7 +199,7 @@ void ClusterMap::showCounts(const map::Census& c) {
   setCount(groups, c.stuck_groups, tr("%n group(s) stuck", nullptr, c.stuck_groups), tr("The coordinator of these groups is unavailable.") + QLatin1Char(' ') + pick);
   bool any = false;
   for (const QPushButton* button : counts_) any = any || !button->isHidden();
-  well_->setVisible(!any);
+  well_->setVisible(!any && c.of(RowTrouble::unknown) == 0);
   arrangeCounts();
 }
 

@@ -110,7 +110,7 @@ void MapPicture::paintChip(QPainter& p, const QRectF& rect, const Mark& m, Broke
   const double line = fonts_.height(FontRole::small), side = line - 4, y = rect.center().y() - line / 2;
   const canvas::ReplicaState state = canvas::replicaState(*r);
   const Icon sign = state == canvas::ReplicaState::leader ? Icon::crown : state == canvas::ReplicaState::in_sync ? Icon::tick
-                    : state == canvas::ReplicaState::offline ? Icon::cross : Icon::hourglass;
+                    : state == canvas::ReplicaState::offline ? Icon::cross : state == canvas::ReplicaState::unknown ? Icon::question : Icon::hourglass;
   canvas::drawIcon(p, sign, QRectF(rect.left() + 3, rect.center().y() - side / 2, side, side), toneColor(canvas::replicaTone(state)));
   const double left = rect.left() + side + 7, right = rect.right() - 4;
   QString name = QString::fromStdString(part.name);

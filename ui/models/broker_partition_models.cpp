@@ -17,7 +17,7 @@ QVariant loudNumber(int role, std::int64_t n, Tone loud) {
   return {};
 }
 QVariant plainNumber(int role, std::int64_t n) {
-  if (role == Qt::DisplayRole) return text::number(n);
+  if (role == Qt::DisplayRole) return text::knownNumber(n);
   if (role == SortRole) return static_cast<qlonglong>(n);
   return {};
 }
@@ -134,7 +134,7 @@ QVariant PartitionModel::cell(int at, int column, int role) const {
       return canvas::brokerList(ids);
     }
     case isr:
-      if (role == Qt::DisplayRole) return canvas::brokerList(p.isr);
+      if (role == Qt::DisplayRole) return p.isr_known ? canvas::brokerList(p.isr) : tr("unknown");
       return role == ToneRole && p.under_replicated ? tone(Tone::notice) : QVariant();
     case elr: return role == Qt::DisplayRole ? QVariant(canvas::brokerList(p.elr)) : QVariant();
     case state:
@@ -185,7 +185,7 @@ QVariant TopicModel::cell(int at, int column, int role) const {
     case replication: return plainNumber(role, t.replication_factor);
     case min_isr: return plainNumber(role, t.partitions.empty() ? 1 : t.partitions.front()->min_isr);
     case unclean:
-      if (role == Qt::DisplayRole) return t.unclean_enabled ? tr("on") : tr("off");
+      if (role == Qt::DisplayRole) return !t.unclean_known ? tr("unknown") : t.unclean_enabled ? tr("on") : tr("off");
       return role == ToneRole && t.unclean_enabled ? tone(Tone::notice) : QVariant();
     case under_replicated: return loudNumber(role, count([](const auto& p) { return p->under_replicated; }), Tone::notice);
     case offline: return loudNumber(role, count([](const auto& p) { return p->leader == kNoBroker; }), Tone::loss);

@@ -32,9 +32,11 @@ QString span(Duration span) {
 
 QString plusSpan(Duration value) { return QLatin1Char('+') + span(value); }
 
-QString broker(BrokerId id) { return id == kNoBroker ? Text::tr("none") : QString::number(id.v); }
+QString broker(BrokerId id) { return id == kNoBroker ? Text::tr("none") : id == api::kUnknownBroker ? Text::tr("unknown") : QString::number(id.v); }
 
 QString number(std::int64_t n) { return QLocale().toString(static_cast<qlonglong>(n)); }
+
+QString knownNumber(std::int64_t n) { return n < 0 ? QStringLiteral("\u2013") : number(n); }
 
 int plural(std::int64_t n) { return pluralOf(n); }
 

@@ -20,6 +20,8 @@ QString plusSpan(Duration span);
 QString broker(BrokerId id);
 /// "1,234,567" in the desktop's way.
 QString number(std::int64_t n);
+/// The same, but a dash for a negative number, which stands for an unknown one.
+QString knownNumber(std::int64_t n);
 /// The number that chooses between singular and plural: Qt's translations take an int.
 int plural(std::int64_t n);
 /// "0.25×".

@@ -11,7 +11,7 @@ namespace hw::ui::canvas {
 
 using api::BrokerState;
 
-bool brokerIsDown(const api::BrokerView& b) { return b.state == BrokerState::stopped || b.state == BrokerState::killed || b.state == BrokerState::gone; }
+bool brokerIsDown(const api::BrokerView& b) { return b.state == BrokerState::stopped || b.state == BrokerState::killed || b.state == BrokerState::gone || b.state == BrokerState::fenced; }
 
 bool brokerIsUp(const api::BrokerView& b) {
   return b.state == BrokerState::running && b.registration == api::Registration::unfenced;
@@ -25,6 +25,8 @@ QString brokerStateWord(const api::BrokerView& b) {
     case BrokerState::killed: return CanvasText::tr("Killed");
     case BrokerState::paused: return CanvasText::tr("Paused");
     case BrokerState::gone: return CanvasText::tr("Gone");
+    case BrokerState::fenced: return CanvasText::tr("Fenced");
+    case BrokerState::unknown: return CanvasText::tr("Unknown");
     case BrokerState::running: break;
   }
   return b.registration == api::Registration::fenced ? CanvasText::tr("Fenced") : CanvasText::tr("Up");
@@ -36,7 +38,9 @@ Tone brokerStateTone(const api::BrokerView& b) {
     case BrokerState::starting:
     case BrokerState::shutting_down: return Tone::notice;
     case BrokerState::stopped: return Tone::offline;
+    case BrokerState::unknown: return Tone::text_dim;
     case BrokerState::killed:
+    case BrokerState::fenced:
     case BrokerState::gone: return Tone::loss;
     default: return Tone::trouble;
   }
@@ -72,14 +76,19 @@ QString rateText(double r) {
 
 namespace {
 std::optional<std::int64_t> clock_origin_ms;
+bool clock_is_utc = false;
 }
 
-void setClockOrigin(std::optional<std::int64_t> unix_ms) { clock_origin_ms = unix_ms; }
+void setClockOrigin(std::optional<std::int64_t> unix_ms, bool utc) {
+  clock_origin_ms = unix_ms;
+  clock_is_utc = utc;
+}
 
 QString clockText(Time t) {
   const std::int64_t ms = t.us / 1000;
   if (clock_origin_ms) {
     const QDateTime at = QDateTime::fromMSecsSinceEpoch(*clock_origin_ms + ms);
+    if (clock_is_utc) return at.toUTC().toString(QStringLiteral("HH:mm:ss"));
     return at.toString(at.date() == QDate::currentDate() ? QStringLiteral("HH:mm:ss") : QStringLiteral("MM-dd HH:mm:ss"));
   }
   return QStringLiteral("%1:%2.%3")
@@ -91,6 +100,7 @@ QString clockText(Time t) {
 ReplicaState replicaState(const api::ReplicaView& r) {
   if (!r.online || r.dir_offline) return ReplicaState::offline;
   if (r.leader) return ReplicaState::leader;
+  if (!r.role_known) return ReplicaState::unknown;
   return r.in_isr ? ReplicaState::in_sync : ReplicaState::out_of_sync;
 }
 
@@ -106,6 +116,7 @@ QString replicaStateWord(ReplicaState s) {
     case ReplicaState::in_sync: return CanvasText::tr("in sync");
     case ReplicaState::out_of_sync: return CanvasText::tr("out of sync");
     case ReplicaState::offline: return CanvasText::tr("offline");
+    case ReplicaState::unknown: return CanvasText::tr("unknown");
   }
   return {};
 }
@@ -116,6 +127,7 @@ Tone replicaTone(ReplicaState s) {
     case ReplicaState::in_sync: return Tone::in_sync;
     case ReplicaState::out_of_sync: return Tone::out_of_sync;
     case ReplicaState::offline: return Tone::offline;
+    case ReplicaState::unknown: return Tone::text_dim;
   }
   return Tone::text;
 }
@@ -128,7 +140,8 @@ RowTrouble rowTrouble(const api::PartitionView& p) {
   if (p.recovering) return RowTrouble::unclean;
   if (p.trouble == T::under_replicated) return RowTrouble::under_replicated;
   if (p.trouble == T::at_min_isr) return RowTrouble::at_min_isr;
-  if (p.leader != p.preferred) return RowTrouble::not_preferred;
+  if (p.trouble == T::unknown) return RowTrouble::unknown;
+  if (p.leader != p.preferred && p.preferred != api::kUnknownBroker) return RowTrouble::not_preferred;
   return RowTrouble::none;
 }
 
@@ -136,6 +149,7 @@ QString rowTroubleWord(RowTrouble t) {
   switch (t) {
     case RowTrouble::none: return {};
     case RowTrouble::not_preferred: return CanvasText::tr("not preferred leader");
+    case RowTrouble::unknown: return CanvasText::tr("not in the logs");
     case RowTrouble::at_min_isr: return CanvasText::tr("at min ISR");
     case RowTrouble::unclean: return CanvasText::tr("unclean");
     case RowTrouble::under_replicated: return CanvasText::tr("under-replicated");
@@ -149,6 +163,7 @@ QString rowTroubleWord(RowTrouble t) {
 Tone rowTroubleTone(RowTrouble t) {
   switch (t) {
     case RowTrouble::none: return Tone::text_dim;
+    case RowTrouble::unknown:
     case RowTrouble::not_preferred: return Tone::text_dim;
     case RowTrouble::at_min_isr: return Tone::notice;
     case RowTrouble::under_replicated: return Tone::trouble;

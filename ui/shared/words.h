@@ -38,10 +38,11 @@ QString rateText(double per_second);
 /// "00:47.400"; of a real cluster the wall clock's time, "14:03:07".
 QString clockText(Time t);
 /// The picture is of a real cluster, whose Time{0} was then; nothing: of a simulation. GUI thread.
-void setClockOrigin(std::optional<std::int64_t> unix_ms);
+/// A replay shows UTC, in which it also reads the times of broker logs.
+void setClockOrigin(std::optional<std::int64_t> unix_ms, bool utc = false);
 
 /// What a replica is, in one word: the worst thing first.
-enum class ReplicaState { leader, in_sync, out_of_sync, offline };
+enum class ReplicaState { leader, in_sync, out_of_sync, offline, unknown };
 ReplicaState replicaState(const api::ReplicaView& replica);
 /// It is offline, and the controller still counts on it as leader.
 bool givesNoAnswer(const api::ReplicaView& replica);
@@ -51,7 +52,7 @@ QString replicaStateWord(ReplicaState state);
 Tone replicaTone(ReplicaState state);
 
 /// What a row says of its partition. `none` when all is well; `no_answer`: the controller still counts on a leader that clients do not reach.
-enum class RowTrouble { none, not_preferred, at_min_isr, unclean, under_replicated, under_min_isr, no_answer, offline };
+enum class RowTrouble { none, not_preferred, unknown, at_min_isr, unclean, under_replicated, under_min_isr, no_answer, offline };
 RowTrouble rowTrouble(const api::PartitionView& partition);
 QString rowTroubleWord(RowTrouble trouble);
 Tone rowTroubleTone(RowTrouble trouble);

@@ -26,6 +26,7 @@
 #include "ui/shell/files.h"
 #include "ui/shell/focus.h"
 #include "ui/shell/frames.h"
+#include "ui/shell/incident_files.h"
 #include "ui/shell/panels.h"
 #include "ui/shell/presenter.h"
 #include "ui/shell/session_keeper.h"
@@ -69,7 +70,7 @@ void Actions::addTime() {
        .help = tr("Pause just before an election, a rejected write or data loss, and skip long waits")});
   add({.id = "time.step_back", .menu = menu, .text = tr("Step &back"), .plain = {Qt::Key_Left}, .does = [this] { parts_.time.stepBack(); },
        .help_keys = tr("Left, Page Up"), .help = tr("Step back to just before the previous notable event")});
-  add({.id = "time.backwards", .menu = menu, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .simulated = true});
+  add({.id = "time.backwards", .menu = menu, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .simulated = true, .in_replay = true});
   add({.id = "time.undo", .menu = menu, .text = tr("&Undo"), .keys = QKeySequence::Undo,
        .does = [this] { parts_.bridge.host().undo(); },
        .why_not = [this] { return parts_.bridge.current()->time.undo.empty() ? tr("There is no command to undo") : QString(); }, .simulated = true, .line_before = true});
@@ -105,11 +106,11 @@ void Actions::addSpeaker() {
   for (int id = 0; id <= 9; ++id)
     add({.id = "select.broker_" + std::to_string(id), .plain = {Qt::Key_0 + id}, .does = [this, id] { selectBroker(BrokerId{id}); },
          .help_keys = QStringLiteral("0 … 9"), .help = id == 0 ? tr("Select the broker with that id") : QString()});
-  add({.id = "speed.slower", .text = tr("Slower"), .plain = {Qt::Key_BracketLeft}, .does = [this] { parts_.top.slower(); }, .simulated = true,
+  add({.id = "speed.slower", .text = tr("Slower"), .plain = {Qt::Key_BracketLeft}, .does = [this] { parts_.top.slower(); }, .simulated = true, .in_replay = true,
        .help_keys = QStringLiteral("[  ]  \\"),
        .help = tr("Slower, faster, back to 1×")});
-  add({.id = "speed.faster", .text = tr("Faster"), .plain = {Qt::Key_BracketRight}, .does = [this] { parts_.top.faster(); }, .simulated = true});
-  add({.id = "speed.normal", .text = tr("Normal speed"), .plain = {Qt::Key_Backslash}, .does = [this] { parts_.top.normalSpeed(); }, .simulated = true});
+  add({.id = "speed.faster", .text = tr("Faster"), .plain = {Qt::Key_BracketRight}, .does = [this] { parts_.top.faster(); }, .simulated = true, .in_replay = true});
+  add({.id = "speed.normal", .text = tr("Normal speed"), .plain = {Qt::Key_Backslash}, .does = [this] { parts_.top.normalSpeed(); }, .simulated = true, .in_replay = true});
   add({.id = "console.line", .keys = QKeySequence(Qt::CTRL | Qt::Key_K), .does = [this] { parts_.panels.goTo(parts_.panels.console()); },
        .help = tr("Go to the console")});
   add({.id = "menu", .keys = QKeySequence(Qt::Key_F10), .does = [this] { menu_->setActiveAction(menu_->actions().value(0)); }, .help = tr("Menu")});
@@ -339,23 +340,29 @@ void Actions::addFiles() {
        .does = [this] { parts_.files.askImport(); }, .simulated = true, .help = tr("Paste the output of kafka-topics --describe or kcat to simulate the loss of a broker")});
   add({.id = "file.attach", .menu = menu, .text = tr("Attach to a &real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
        .does = [this] { parts_.files.askAttach(parts_.settings); }, .help = tr("Open a running cluster read-only in a new window")});
+  add({.id = "file.replay_example", .menu = InMenu::replay, .text = tr("&Example incident"), .does = [this] { parts_.files.incidents().openExample(); }});
+  add({.id = "file.replay_folder", .menu = InMenu::replay, .text = tr("From a &folder of logs…"), .does = [this] { parts_.files.incidents().askFolder(); }});
+  add({.id = "file.replay_files", .menu = InMenu::replay, .text = tr("From &log files or a saved replay…"), .does = [this] { parts_.files.incidents().askFiles(); }});
+  const auto replay = [this] { return api::is_replay(*parts_.bridge.current()); };
   const auto looked_at = [this] { return parts_.bridge.current()->source ? QString() : tr("This action applies only to a real cluster. This window already shows a simulation."); };
   add({.id = "file.break_copy", .menu = menu, .text = tr("Si&mulate this cluster"), .does = [this] { parts_.files.breakCopy(); }, .why_not = looked_at});
-  add({.id = "file.unlock", .menu = menu, .text = tr("&Unlock or lock the real cluster"), .does = [this] { parts_.files.toggleLock(); }, .why_not = looked_at});
+  add({.id = "file.unlock", .menu = menu, .text = tr("&Unlock or lock the real cluster"), .does = [this] { parts_.files.toggleLock(); },
+       .why_not = [=] { return replay() ? tr("A replay has no connection to a cluster.") : looked_at(); }});
   add({.id = "file.open_session", .menu = menu, .text = tr("Open s&ession…"), .keys = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_O),
        .does = [this] { parts_.files.askSession(); }, .simulated = true, .line_before = true});
   menuOf(InMenu::recent);
-  add({.id = "file.save_session", .menu = menu, .text = tr("&Save session"), .keys = QKeySequence::Save, .does = [this] { parts_.work.save(); }, .simulated = true,
+  add({.id = "file.save_session", .menu = menu, .text = tr("&Save session"), .keys = QKeySequence::Save, .does = [this, replay] { replay() ? parts_.files.incidents().save() : parts_.work.save(); }, .simulated = true, .in_replay = true,
        .help = tr("Save the session: this run, with all its branches")});
   add({.id = "file.save_session_as", .menu = menu, .text = tr("Sa&ve session as…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
-       .does = [this] { parts_.work.saveAs(); }, .simulated = true});
+       .does = [this, replay] { replay() ? parts_.files.incidents().save() : parts_.work.saveAs(); }, .simulated = true, .in_replay = true});
   add({.id = "file.save_scenario", .menu = menu, .text = tr("Save as s&cenario…"), .does = [this] { parts_.files.saveAsScenario(); }});
   add({.id = "file.save_picture", .menu = menu, .text = tr("Save screens&hot…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_E),
        .does = [this] { parts_.files.savePicture(); }});
   add({.id = "file.export_canvas", .menu = menu, .text = tr("E&xport canvas as PNG or SVG…"), .does = [this] { parts_.files.savePictureOf(parts_.views.widget()); }});
   add({.id = "file.export_animation", .menu = menu, .text = tr("Export &animation…"),
        .does = [this] { parts_.files.exportAnimation(parts_.time, parts_.canvas); }, .simulated = true});
-  add({.id = "file.export_report", .menu = menu, .text = tr("Export &report…"), .does = [this] { parts_.files.exportReport(); }, .simulated = true});
+  add({.id = "file.export_report", .menu = menu, .text = tr("Export &report…"),
+       .does = [this, replay] { replay() ? parts_.files.incidents().exportReport() : parts_.files.exportReport(); }, .simulated = true, .in_replay = true});
   add({.id = "file.copy_link", .menu = menu, .text = tr("Copy the run as a lin&k"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C),
        .does = [this] { parts_.files.sharing().copyLink(); }, .line_before = true});
   add({.id = "file.copy_scenario", .menu = menu, .text = tr("Cop&y the run as a scenario"), .does = [this] { parts_.files.sharing().copyScenario(); }});

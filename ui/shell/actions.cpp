@@ -104,6 +104,7 @@ QString Actions::titleOf(InMenu menu) const {
     case InMenu::none: break;
     case InMenu::file: return tr("&File");
     case InMenu::recent: return tr("&Recent runs");
+    case InMenu::replay: return tr("Re&play an incident");
     case InMenu::cluster: return tr("&Cluster");
     case InMenu::demos: return tr("De&mos");
     case InMenu::accident: return tr("F&ailure scenarios on this cluster");
@@ -123,7 +124,7 @@ QString Actions::titleOf(InMenu menu) const {
 QMenu* Actions::menuOf(InMenu menu) {
   if (const auto found = menus_.find(menu); found != menus_.end()) return found->second;
   QMenu* in = nullptr;
-  if (menu == InMenu::recent) in = menuOf(InMenu::file);
+  if (menu == InMenu::recent || menu == InMenu::replay) in = menuOf(InMenu::file);
   if (menu == InMenu::broker || menu == InMenu::accident || menu == InMenu::demos) in = menuOf(InMenu::cluster);
   if (menu == InMenu::theme || menu == InMenu::language || menu == InMenu::frames || menu == InMenu::panels) in = menuOf(InMenu::view);
   if (menu == InMenu::broker || menu == InMenu::panels) in->addSeparator();
@@ -198,7 +199,7 @@ QString Actions::whyNot(std::string_view id) const {
 QString Actions::whyNot(const Command& command) const { return text::reason(api::can_do(parts_.bridge.current()->source.get(), command)); }
 
 QString Actions::whyNot(const Action& row) const {
-  if (row.simulated && parts_.bridge.current()->source) return text::reason(api::WhyNot::simulation_only);
+  if (row.simulated && parts_.bridge.current()->source && !(row.in_replay && api::is_replay(*parts_.bridge.current()))) return text::reason(api::WhyNot::simulation_only);
   return row.why_not ? row.why_not() : QString();
 }
 

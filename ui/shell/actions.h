@@ -44,7 +44,7 @@ struct KeyLine;
 struct KeyRow;
 struct WordLine;
 
-enum class InMenu { none, file, recent, cluster, demos, accident, broker, time, view, theme, language, frames, panels, help };
+enum class InMenu { none, file, recent, replay, cluster, demos, accident, broker, time, view, theme, language, frames, panels, help };
 
 /// To add one, add its row in action_rows.cpp.
 struct Action {
@@ -56,6 +56,7 @@ struct Action {
   std::function<void()> does;
   std::function<QString()> why_not; // empty: it can be done. None: it always can
   bool simulated = false;           // a real cluster cannot do it
+  bool in_replay = false;           // A replay can do it, although `simulated` is set.
   bool says_why = false;            // not greyed: it tells the reason when it is chosen
   std::function<bool()> on;         // has a tick then
   bool line_before = false;         // in its menu

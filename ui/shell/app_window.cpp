@@ -9,6 +9,7 @@
 #include <QTimer>
 #include <algorithm>
 
+#include "core/api/replay.h"
 #include "ui/export/shot.h"
 #include "ui/language/language.h"
 #include "ui/shared/signs.h"
@@ -63,6 +64,7 @@ constexpr int kFindsOutMs = 10000;
 /// All that is found out on copies of the cluster is there: the future and what would help come first, then the price of each death, then what the run
 /// was like.
 bool foundOut(const api::Snapshot& s) {
+  if (api::is_replay(s)) return !s.source->replay->progress;
   for (const api::BranchView& b : s.time.branches)
     if (b.id == s.time.branch && b.metrics->empty()) return false;
   const auto due = [](const api::IfDiedRow& row) { return row.alive && !row.known; };
@@ -113,9 +115,9 @@ int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& opti
     window.work().setKeeper(keeper.get());
     if (const QStringList left = keeper->leftBehind(); !left.isEmpty()) window.files().offerSession(left.first(), *keeper);
   }
-  if (options.scenario.empty())
+  if (options.scenario.empty() && !api::is_replay(*host.latest()))
     window.showFirstHint();
-  else
+  else if (!api::is_replay(*host.latest()))
     QTimer::singleShot(0, &window, [&] { window.files().open(QString::fromStdString(options.scenario)); });
   return QApplication::exec();
 }

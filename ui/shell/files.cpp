@@ -27,6 +27,7 @@
 #include "ui/shared/file_error.h"
 #include "ui/shared/save_path.h"
 #include "ui/shared/text.h"
+#include "ui/shell/incident_files.h"
 #include "ui/shell/panels.h"
 #include "ui/shell/session_keeper.h"
 #include "ui/shell/session_progress.h"
@@ -38,6 +39,7 @@ namespace hw::ui {
 
 Files::Files(QMainWindow& window, HostBridge& bridge, Panels& panels, Work& work)
     : QObject(&window), bridge_(bridge), panels_(panels), window_(window), work_(work), runner_(new ScenarioRunner(bridge, this)), sharing_(new Sharing(*this, bridge)),
+      incidents_(new IncidentFiles(*this, window, bridge)),
       starter_([](const QStringList& arguments) {
         // In the folder that brings its own libraries, the program that runs is their loader.
         return QProcess::startDetached(qEnvironmentVariable("HIGHWATER_LAUNCHER", QCoreApplication::applicationFilePath()), arguments);
@@ -53,6 +55,7 @@ Files::Files(QMainWindow& window, HostBridge& bridge, Panels& panels, Work& work
 void Files::open(const QString& what) {
   if (api::is_link(what.toStdString())) return sharing_->openText(what);
   const QString path = what.startsWith(QLatin1String("file:")) ? QUrl(what).toLocalFile() : what;
+  if (path.endsWith(QLatin1String(".hwreplay"))) return incidents_->open({path});
   if (QFile file(path); file.open(QIODevice::ReadOnly) && api::holds_session(file.peek(api::kSessionPeekBytes).toStdString())) return openSession(path);
   openScenario(path);
 }
@@ -65,7 +68,7 @@ void Files::openScenario(const QString& path) {
   work_.leave([this, path] {
     QString error;
     panels_.raise(panels_.console());
-    if (runner_->start(path, &error)) return;
+    if (runner_->start(path, &error)) return emit scenarioStarted(path);
     panels_.console().note(error, Tone::trouble);
     emit messageRequested(error.section(QLatin1Char('\n'), 0, 0));  // one for each line that cannot be read
   });
@@ -116,11 +119,13 @@ void Files::select(const api::Imported::Place& place, std::uint64_t cluster) {
   look();
 }
 
+void Files::openWindow(const QStringList& arguments) {
+  if (!starter_(arguments)) emit messageRequested(tr("Could not open a new window."));
+}
+
 void Files::askAttach(QSettings* settings) {
   auto* dialog = new AttachDialog(settings, &window_);
-  connect(dialog, &AttachDialog::chosen, this, [this](const QStringList& arguments) {
-    if (!starter_(arguments)) emit messageRequested(tr("Could not open a new window."));
-  });
+  connect(dialog, &AttachDialog::chosen, this, &Files::openWindow);
   // Opened on a cluster whose brokers are not where they say, it has a guess.
   if (const auto& source = bridge_.current()->source; source && !source->other_addresses.empty())
     dialog->propose(text::qs(source->bootstrap), text::qs(source->other_addresses));

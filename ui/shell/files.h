@@ -17,6 +17,7 @@ namespace hw::ui {
 class ClusterCanvas;
 class ExportDialog;
 class HostBridge;
+class IncidentFiles;
 class Panels;
 class ScenarioRunner;
 class SessionKeeper;
@@ -32,6 +33,7 @@ class Files : public QObject {
   /// Whatever a desktop hands to the program: a scenario, a lesson, a session or a link.
   void open(const QString& what);
   Sharing& sharing() { return *sharing_; }
+  IncidentFiles& incidents() { return *incidents_; }
   /// Runs a scenario file; a lesson opens in its panel.
   void openScenario(const QString& path);
   void openLesson(const QString& path);
@@ -57,6 +59,8 @@ class Files : public QObject {
   /// Starts this program once more, with these arguments; false: it does not start. For tests another one may take its place.
   using Starter = std::function<bool(const QStringList&)>;
   void setStarter(Starter starter) { starter_ = std::move(starter); }
+  /// Starts the program once more, and reports a failure.
+  void openWindow(const QStringList& arguments);
   void saveAsScenario();
   void savePicture();
   /// Asks for a path, and saves one part of the window as PNG or SVG.
@@ -70,6 +74,8 @@ class Files : public QObject {
  signals:
   void messageRequested(const QString& text);
   void selectionRequested(const Selection& selection);
+  /// A scenario file is about to replace the cluster.
+  void scenarioStarted(const QString& path);
 
  private:
   /// Once the cluster of that number is shown.
@@ -84,6 +90,7 @@ class Files : public QObject {
   Work& work_;
   ScenarioRunner* runner_;
   Sharing* sharing_;
+  IncidentFiles* incidents_;
   Starter starter_;
 };
 

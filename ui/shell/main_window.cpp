@@ -38,6 +38,7 @@
 #include "ui/shell/captions.h"
 #include "ui/shell/demonstration.h"
 #include "ui/shell/frames.h"
+#include "ui/shell/incident_dock.h"
 #include "ui/shell/offsets_preview.h"
 #include "ui/shell/outcome_table.h"
 #include "ui/shell/panel_bar.h"
@@ -140,6 +141,7 @@ void MainWindow::build() {
   canvas_->setShowDetails(settings_ && settings_->value(QStringLiteral("window/details")).toBool());
   source_ = new SourceBar(centre);
   column->insertWidget(0, source_);
+  incident_ = new IncidentDock(*this, bridge_, *files_, *source_, *selected_);
   stage_ = new Stage(*this, bridge_, *canvas_, *presenter_, *top_, panels_->lessons());
   demonstration_ = new Demonstration(bridge_, *canvas_, *outcome_, this);
   actions_ = new Actions(menu(), {*this, bridge_, *canvas_, *top_, *time_, *plots_, *panels_, *focus_, *selected_, *files_, *work_, *presenter_, *frames_, *demonstration_, *demos_, *panel_bar, *stage_, *views_, settings_});
@@ -296,7 +298,7 @@ void MainWindow::onSnapshot(const std::shared_ptr<const api::Snapshot>& s) {
     if (shown_cluster_ != 0) statusBar()->clearMessage();
   }
   shown_cluster_ = s->cluster;
-  canvas::setClockOrigin(s->source ? std::optional(s->source->began_unix_ms) : std::nullopt);
+  canvas::setClockOrigin(s->source ? std::optional(s->source->began_unix_ms) : std::nullopt, api::is_replay(*s));
   canvas_->apply(s);
   beside_->apply(s);
   views_->apply(s);
@@ -317,6 +319,7 @@ void MainWindow::showAll() {
   const std::shared_ptr<const api::Snapshot> s = bridge_.current();
   if (std::exchange(told_, s) == s) return;
   source_->apply(*s);
+  incident_->apply(*s);
   top_->apply(*s);
   outcome_->apply(*s);
   time_->apply(s);

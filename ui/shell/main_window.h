@@ -25,6 +25,7 @@ class ClusterMap;
 class DemoPlayer;
 class Demonstration;
 class Frames;
+class IncidentDock;
 class OutcomeTable;
 class Plots;
 class Selected;
@@ -128,6 +129,7 @@ class MainWindow : public QMainWindow {
   Captions* captions_;
   api::RecordsWanted canvas_records_;
   SourceBar* source_;
+  IncidentDock* incident_;
   Stage* stage_;
   Actions* actions_;
   QLabel* last_command_;

@@ -6,6 +6,7 @@
 #include <QLocale>
 #include <QPushButton>
 
+#include "core/api/replay.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
@@ -25,7 +26,7 @@ QString wallTime(const api::SourceView& source, Time time) {
 
 }  // namespace
 
-SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this)), state_(new QLabel(this)), lock_(new QPushButton(this)), copy_(new QPushButton(this)), addresses_(new QPushButton(this)), search_(new SearchStatus(this)) {
+SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this)), state_(new QLabel(this)), lock_(new QPushButton(this)), copy_(new QPushButton(this)), addresses_(new QPushButton(this)), summary_(new QPushButton(this)), search_(new SearchStatus(this)) {
   setObjectName(QStringLiteral("SourceBar"));
   auto* box = new QHBoxLayout(this);
   box->setContentsMargins(scaled(10), scaled(4), scaled(10), scaled(4));
@@ -39,15 +40,18 @@ SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this))
   box->addWidget(state_, 1);
   box->addWidget(search_, 1);
   box->addWidget(addresses_);
+  box->addWidget(summary_);
   box->addWidget(copy_);
   box->addWidget(lock_);
-  for (QPushButton* b : {lock_, copy_, addresses_}) b->setAutoDefault(false);
+  for (QPushButton* b : {lock_, copy_, addresses_, summary_}) b->setAutoDefault(false);
   inEveryLanguage(this, [this] {
     lock_->setText(tr("Unlock…"));
     lock_->setAccessibleName(lock_->text());
     addresses_->setText(tr("Addresses…"));
     addresses_->setAccessibleName(addresses_->text());
     addresses_->setToolTip(tr("The brokers advertise addresses that are unreachable from this machine. Enter addresses that reach them."));
+    summary_->setText(tr("Summary"));
+    summary_->setAccessibleName(summary_->text());
     copy_->setText(tr("Simulate"));
     copy_->setAccessibleName(copy_->text());
     copy_->setToolTip(tr("Open the current state as a simulation in a new window. Stopping brokers there does not affect the real cluster."));
@@ -56,8 +60,32 @@ SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this))
 }
 
 void SourceBar::apply(const api::Snapshot& s) {
-  setVisible(s.source != nullptr);
-  if (s.source) say(s);
+  const bool replay = api::is_replay(s), simulated = !s.source && s.cluster == simulated_incident_;
+  setVisible(s.source != nullptr || simulated);
+  summary_->setVisible(replay);
+  copy_->setVisible(!simulated);
+  lock_->setVisible(!simulated && !replay);
+  if (s.source && !replay) return say(s);
+  search_->hide();
+  addresses_->hide();
+  if (replay) return sayReplay(s);
+  name_->setText(tr("Simulated"));
+  state_->setText(tr("This run repeats the broker failures of an incident with simulated producers. Its results were not observed."));
+}
+
+void SourceBar::sayReplay(const api::Snapshot& s) {
+  const api::SourceView& source = *s.source;
+  name_->setText(tr("Replay of %1").arg(text::qs(source.name)));
+  QStringList words;
+  const QDateTime at = QDateTime::fromMSecsSinceEpoch(source.began_unix_ms + s.now.us / 1000).toUTC();
+  if (source.replay->has_history) words << at.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss 'UTC'"));
+  if (source.controller >= 0) words << tr("active controller: node %1").arg(source.controller);
+  if (!source.trouble.empty()) words << coreSaid(source.trouble);
+  state_->setText(words.join(QStringLiteral("  ·  ")));
+  copy_->setEnabled(source.replay->has_history);
+  copy_->setText(tr("Simulate from here"));
+  copy_->setAccessibleName(copy_->text());
+  copy_->setToolTip(tr("Open this moment as a simulation that repeats the later broker failures. Compare can then try other settings."));
 }
 
 void SourceBar::say(const api::Snapshot& s) {

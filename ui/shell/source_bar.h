@@ -25,15 +25,21 @@ class SourceBar : public QWidget {
   QPushButton* addressesButton() const { return addresses_; }
   /// Visible while a `find` is running.
   QPushButton* cancelSearchButton() const;
+  /// Visible in a replay.
+  QPushButton* summaryButton() const { return summary_; }
+  /// That cluster simulates how an incident would go on, and the bar says so.
+  void setSimulatedIncident(std::uint64_t cluster) { simulated_incident_ = cluster; }
   /// What it says, as one line.
   QString said() const;
 
  private:
   void say(const api::Snapshot& snapshot);
+  void sayReplay(const api::Snapshot& snapshot);
 
   QLabel *name_, *state_;
-  QPushButton *lock_, *copy_, *addresses_;
+  QPushButton *lock_, *copy_, *addresses_, *summary_;
   SearchStatus* search_;
+  std::uint64_t simulated_incident_ = 0;
 };
 
 }  // namespace hw::ui

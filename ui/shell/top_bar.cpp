@@ -8,6 +8,7 @@
 #include <QToolTip>
 #include <cmath>
 
+#include "core/api/source.h"
 #include "ui/language/language.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
@@ -171,6 +172,7 @@ void TopBar::normalSpeed() { speed_->setValue(speedToTick(1)); }
 void TopBar::apply(const api::Snapshot& s) {
   if (const bool real = s.source != nullptr; real != real_) {
     real_ = real;
+    replay_ = api::is_replay(s);
     name(clock_, tr("Time"), real_ ? tr("Wall-clock time") : tr("Virtual time since the cluster started"));
     fitTexts();
   }
@@ -219,7 +221,7 @@ void TopBar::fitTexts() {
   for (int tier = 0; tier < 4; ++tier) {
     for (const Demo demo : kDemos) demoButton(demo)->setText(tier < 2 ? demoTitle(demo) : demoShortTitle(demo));
     speed_->setFixedWidth(scaled(tier < 1 ? 110 : 60));
-    for (QWidget* w : std::initializer_list<QWidget*>{speed_, speed_text_}) w->setVisible(tier < 3 && !real_);
+    for (QWidget* w : std::initializer_list<QWidget*>{speed_, speed_text_}) w->setVisible(tier < 3 && (!real_ || replay_));
     demos_label_->setVisible(tier < 3);
     preset_->setVisible(!real_);
     controls_->invalidate();

@@ -66,6 +66,7 @@ class TopBar : public QWidget {
   QElapsedTimer touched_;
   bool paused_ = false;
   bool real_ = false;       // a real cluster: its time is the clock's
+  bool replay_ = false;     // Its history is played at a chosen speed.
   bool backwards_ = false;  // the slider changes the speed, not the way
 };
 

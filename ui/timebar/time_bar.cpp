@@ -113,7 +113,7 @@ void TimeBar::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   reverse_->setEnabled(!begin);
   undo_->setEnabled(!time.undo.empty());
   redo_->setEnabled(!time.redo.empty());
-  live_->setEnabled(!time.live);
+  live_->setEnabled(!time.live && !api::is_replay(*snapshot));
   redo_->setVisible(redo_->isEnabled());
   live_->setVisible(live_->isEnabled());
   name(undo_, tr("Undo"), time.undo.empty() ? tr("There is no command to undo") : tr("Go to just before: %1").arg(text::qs(time.undo)));
@@ -130,6 +130,7 @@ void TimeBar::say() {
     words = tr("History: an action here starts a new branch");
   if (!time.live && !time.seeking && snapshot_->now <= time.begin)
     words = tr("Start of the recording.") + QLatin1Char(' ') + words;
+  if (api::is_replay(*snapshot_)) words.clear();
   if (words != sentence_->text()) sentence_->setText(words);
   sentence_->setVisible(!words.isEmpty());
 }

@@ -18,6 +18,7 @@ Icon stateIcon(ReplicaState s) {
     case ReplicaState::in_sync: return Icon::tick;
     case ReplicaState::out_of_sync: return Icon::warning;
     case ReplicaState::offline: return Icon::broken;
+    case ReplicaState::unknown: return Icon::question;
   }
   return Icon::circle;
 }

@@ -77,6 +77,8 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
     case ReplicaState::out_of_sync:
       state = CanvasText::tr("Out of sync");
       break;
+    case ReplicaState::unknown:
+      return {CanvasText::tr("Unknown")};
     case ReplicaState::offline:
       state = CanvasText::tr("Offline");
       break;

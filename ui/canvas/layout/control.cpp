@@ -56,8 +56,9 @@ QString partitionTip(const api::Snapshot& s, const Control& c) {
   if (!p) return {};
   const RowTrouble t = rowTrouble(*p);
   QString out = QString::fromStdString(p->name) + QStringLiteral(": ");
+  if (t == RowTrouble::unknown) return out + CanvasText::tr("The logs do not have the leader or the ISR at this time.");
   out += p->leader.v < 0 ? CanvasText::tr("no leader") : CanvasText::tr("leader %1, epoch %2").arg(p->leader.v).arg(p->leader_epoch.v);
-  out += QStringLiteral(", Isr: %1, min ISR %2").arg(brokerList(p->isr)).arg(p->min_isr);
+  out += QStringLiteral(", Isr: %1, min ISR %2").arg(p->isr_known ? brokerList(p->isr) : QStringLiteral("?"), p->min_isr < 0 ? QStringLiteral("?") : QString::number(p->min_isr));
   if (t != RowTrouble::none) out += QStringLiteral(". ") + rowTroubleWord(t);
   if (t == RowTrouble::not_preferred) out += QStringLiteral(": ") + CanvasText::tr("the preferred leader is broker %1").arg(p->preferred.v);
   return out;

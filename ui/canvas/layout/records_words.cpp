@@ -134,13 +134,14 @@ const api::RecordsView* recordsOf(const api::Snapshot& s, const api::PartitionVi
 }
 
 QString isrText(const api::PartitionView& p) {
+  if (!p.isr_known) return CanvasText::tr("ISR unknown");
   return p.isr.empty() ? CanvasText::tr("ISR empty") : QStringLiteral("ISR ") + brokerList(p.isr);
 }
 
 QString missingList(const api::PartitionView& p) {
   std::vector<BrokerId> missing;
   for (const api::ReplicaView& r : p.replicas)
-    if (!inList(p.isr, r.broker) && !r.adding) missing.push_back(r.broker);
+    if (p.isr_known && !inList(p.isr, r.broker) && !r.adding) missing.push_back(r.broker);
   return brokerList(missing);
 }
 

@@ -57,7 +57,7 @@ void addRowControls(Scene& s, int row) {
 }
 
 QStringList troubleSummary(const api::TopicView& t, Tone& tone) {
-  int offline = 0, no_answer = 0, under_min = 0, under = 0, at_min = 0;
+  int offline = 0, no_answer = 0, under_min = 0, under = 0, at_min = 0, unknown = 0;
   for (const auto& p : t.partitions) {
     if (rowTrouble(*p) == RowTrouble::no_answer) {
       ++no_answer;
@@ -68,6 +68,7 @@ QStringList troubleSummary(const api::TopicView& t, Tone& tone) {
       case api::PartitionTrouble::under_min_isr: ++under_min; break;
       case api::PartitionTrouble::under_replicated: ++under; break;
       case api::PartitionTrouble::at_min_isr: ++at_min; break;
+      case api::PartitionTrouble::unknown: ++unknown; break;
       case api::PartitionTrouble::none: break;
     }
   }
@@ -77,6 +78,7 @@ QStringList troubleSummary(const api::TopicView& t, Tone& tone) {
   if (under_min) parts << CanvasText::tr("%1 under min ISR").arg(under_min);
   if (under) parts << CanvasText::tr("%1 under-replicated").arg(under);
   if (at_min) parts << CanvasText::tr("%1 at min ISR").arg(at_min);
+  if (unknown) parts << CanvasText::tr("%1 unknown").arg(unknown);
   tone = offline || no_answer || under_min ? Tone::loss : under ? Tone::trouble : Tone::notice;
   return parts;
 }
@@ -182,8 +184,10 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
       CanvasText::tr("replication factor %1").arg(t.replication_factor)};
   const int min_isr = t.partitions.empty() ? 1 : t.partitions.front()->min_isr;
   if (h.settings.controls.empty())
-    facts << CanvasText::tr("min ISR %1").arg(min_isr)
-          << (t.unclean_enabled ? CanvasText::tr("unclean election on") : CanvasText::tr("unclean election off"));
+    facts << (min_isr < 0 ? CanvasText::tr("min ISR unknown") : CanvasText::tr("min ISR %1").arg(min_isr));
+  if (h.settings.controls.empty() && t.unclean_known)
+    facts << (t.unclean_enabled ? CanvasText::tr("unclean election on") : CanvasText::tr("unclean election off"));
+  if (t.replication_factor < 0) facts.removeAt(1);
   while (!facts.isEmpty()) {
     const QString text = facts.join(QStringLiteral("  ·  "));
     if (f.width(FontRole::small, text) <= room_end - x) {

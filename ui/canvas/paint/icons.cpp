@@ -133,6 +133,10 @@ void drawSign(QPainter& p, Icon icon, const QColor& c) {
       p.drawLine(QLineF(4, 12, 12, 4));
       break;
     case Icon::differs: strokes(p, c, 1.9, {QLineF(2.6, 5.8, 13.4, 5.8), QLineF(2.6, 10.4, 13.4, 10.4), QLineF(11, 2.2, 5, 14)}); break;
+    case Icon::question:
+      strokes(p, c, 1.8, {QLineF(4.6, 5, 6.2, 2.8), QLineF(6.2, 2.8, 9.8, 2.8), QLineF(9.8, 2.8, 11.4, 5.2), QLineF(11.4, 5.2, 8, 8.4),
+                          QLineF(8, 8.4, 8, 10), QLineF(8, 13.2, 8, 13.4)});
+      break;
     case Icon::swap:
       strokes(p, c, 1.6, {QLineF(2.5, 5.2, 13, 5.2), QLineF(10.4, 2.6, 13, 5.2), QLineF(10.4, 7.8, 13, 5.2),
                           QLineF(13.5, 11, 3, 11), QLineF(5.6, 8.4, 3, 11), QLineF(5.6, 13.6, 3, 11)});

@@ -22,6 +22,7 @@ void paintFrame(QPainter& p, const CellLayout& c, const api::ReplicaView& r, Lev
       fill = mix(toneColor(Tone::panel), toneColor(Tone::out_of_sync), 0.05);
       break;
     }
+    case ReplicaState::unknown: pen.setDashPattern({1, 3}); break;
     case ReplicaState::offline: {
       pen.setColor(toneColor(Tone::quiet));
       pen.setDashPattern({3, 3});

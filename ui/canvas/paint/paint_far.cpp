@@ -23,6 +23,7 @@ void paintMark(QPainter& p, const QRectF& m, ReplicaState state, bool divergent)
       p.fillRect(QRectF(m.right() - w, m.top(), w, h), toneColor(Tone::out_of_sync));
       break;
     }
+    case ReplicaState::unknown: p.fillRect(m, withAlpha(toneColor(Tone::text_dim), 70)); break;
     case ReplicaState::offline: {
       const QColor c = toneColor(Tone::quiet);
       if (h >= 4 && m.width() >= 4) {

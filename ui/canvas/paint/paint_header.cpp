@@ -17,6 +17,8 @@ void paintStateGlyph(QPainter& p, const api::BrokerView& b, const QRectF& r) {
     case api::BrokerState::starting:
     case api::BrokerState::shutting_down: icon = Icon::hourglass; break;
     case api::BrokerState::stopped: icon = Icon::ring; break;
+    case api::BrokerState::fenced: icon = Icon::broken; break;
+    case api::BrokerState::unknown: icon = Icon::question; break;
     case api::BrokerState::killed:
     case api::BrokerState::gone: icon = Icon::cross; break;
     case api::BrokerState::paused: icon = Icon::pause; break;

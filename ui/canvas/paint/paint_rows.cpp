@@ -25,6 +25,7 @@ void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& l, bool selected
   if (!l.glyph.isEmpty()) {
     const Icon icon = l.trouble >= RowTrouble::no_answer       ? Icon::broken
                       : l.trouble == RowTrouble::not_preferred ? Icon::swap
+                      : l.trouble == RowTrouble::unknown       ? Icon::question
                       : l.trouble == RowTrouble::at_min_isr    ? Icon::diamond
                       : l.trouble == RowTrouble::under_min_isr || l.trouble == RowTrouble::unclean ? Icon::bang
                                                                                                    : Icon::warning;

@@ -28,7 +28,7 @@ std::vector<ScrollMark> troubleMarks(const api::Snapshot& s, const Layout& l) {
   std::vector<ScrollMark> out;
   for (int y = 0; y < n; ++y)
     if (const RowTrouble t = worst[static_cast<std::size_t>(y)]; t >= RowTrouble::at_min_isr)
-      out.push_back({y, 0.25 + 0.15 * (static_cast<int>(t) - 1), rowTroubleTone(t), t >= RowTrouble::unclean ? 255 : 110});
+      out.push_back({y, 0.25 + 0.15 * (static_cast<int>(t) - static_cast<int>(RowTrouble::unknown)), rowTroubleTone(t), t >= RowTrouble::unclean ? 255 : 110});
   return out;
 }
 

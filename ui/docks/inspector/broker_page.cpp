@@ -70,9 +70,10 @@ class ClusterPage : public InspectorPage {
     if (s.source) {
       form_->set(tr("controller"), s.source->controller < 0 ? tr("unknown") : QString::number(s.source->controller));
       form_->set(tr("cluster id"), text::qs(s.source->cluster_id));
-      form_->set(tr("polling"), tr("%1 requests/min").arg(s.source->requests_per_minute));
+      if (!api::is_replay(s)) form_->set(tr("polling"), tr("%1 requests/min").arg(s.source->requests_per_minute));
     }
-    form_->set(tr("unclean election"), unclean > 0 ? tr("on for %n topic(s)", nullptr, unclean) : tr("off"),
+    const bool unclean_known = std::all_of(s.topics.begin(), s.topics.end(), [](const auto& t) { return t->unclean_known; });
+    form_->set(tr("unclean election"), unclean > 0 ? tr("on for %n topic(s)", nullptr, unclean) : unclean_known ? tr("off") : tr("unknown"),
                unclean > 0 ? Tone::notice : Tone::text);
     simulated(tr("replica.lag.time.max.ms"), QString::number(s.lag_time_max.ms()));
     form_->setOrHide(tr("replica.lag.max.messages"), s.lag_messages_max < 0 ? QString() : QString::number(s.lag_messages_max));

@@ -196,19 +196,19 @@ class PartitionPage : public InspectorPage {
     form_->set(tr("state"), text::trouble(*p), text::troubleTone(*p));
     form_->set(tr("leader"), text::broker(p->leader), p->leader == kNoBroker ? Tone::loss : Tone::leader);
     form_->set(tr("preferred"), text::broker(p->preferred), p->leader == p->preferred ? Tone::text : Tone::notice);
-    form_->set(tr("leader epoch"), text::number(p->leader_epoch.v));
-    form_->set(tr("partition epoch"), text::number(p->partition_epoch.v));
+    form_->set(tr("leader epoch"), text::knownNumber(p->leader_epoch.v));
+    form_->set(tr("partition epoch"), text::knownNumber(p->partition_epoch.v));
     form_->set(tr("Replicas"), canvas::brokerList(replicas));
-    form_->set(tr("Isr"), p->isr.empty() ? tr("empty") : canvas::brokerList(p->isr), p->under_replicated ? Tone::notice : Tone::in_sync);
+    form_->set(tr("Isr"), !p->isr_known ? tr("unknown") : p->isr.empty() ? tr("empty") : canvas::brokerList(p->isr), p->under_replicated ? Tone::notice : Tone::in_sync);
     form_->setOrHide(tr("Elr"), canvas::brokerList(p->elr));
     form_->setOrHide(tr("LastKnownElr"), canvas::brokerList(p->last_known_elr));
     form_->setOrHide(tr("adding"), canvas::brokerList(p->adding), Tone::adding);
     form_->setOrHide(tr("removing"), canvas::brokerList(p->removing), Tone::adding);
     form_->setOrHide(tr("racks"), doubledRack(s, replicas), Tone::notice);
-    form_->set(tr("min ISR"), text::number(p->min_isr), p->under_min_isr ? Tone::trouble : Tone::text);
+    form_->set(tr("min ISR"), text::knownNumber(p->min_isr), p->under_min_isr ? Tone::trouble : Tone::text);
     if (const auto* lead = findReplica(*p, p->leader)) {
-      form_->set(tr("log end offset"), text::number(lead->leo.v));
-      form_->set(tr("high watermark"), text::number(lead->hw.v), lead->hw < lead->leo ? Tone::high_watermark : Tone::text);
+      form_->set(tr("log end offset"), text::knownNumber(lead->leo.v));
+      form_->set(tr("high watermark"), text::knownNumber(lead->hw.v), lead->hw < lead->leo ? Tone::high_watermark : Tone::text);
       form_->setOrHide(tr("compacted records"), p->compacted == 0 ? QString() : text::number(p->compacted));
       form_->setOrHide(tr("last stable offset"), p->last_stable.v < 0 ? QString() : tr("%1: a transaction is open").arg(p->last_stable.v), Tone::notice);
     }

@@ -1,0 +1,156 @@
+// The window on a replay: the summary, seeking, unknown states, and the ways to open, save and simulate one.
+#include <QAction>
+#include <QDropEvent>
+#include <QMimeData>
+#include <QPushButton>
+#include <QTemporaryDir>
+#include <QTextBrowser>
+#include <thread>
+
+#include "core/api/replay.h"
+#include "core/replay/host.h"
+#include "core/replay/read_incident.h"
+#include "core/server/core_thread.h"
+#include "tests/ui/hand_window.h"
+#include "ui/caption/caption_strip.h"
+#include "ui/docks/incident_panel.h"
+#include "ui/shared/words.h"
+#include "ui/shell/source_bar.h"
+#include "where.h"
+
+using namespace hw;
+using namespace hw::ui;
+
+class TestReplay : public QObject {
+  Q_OBJECT
+  static constexpr int kWaitMs = 60000;
+  std::unique_ptr<api::Host> host_;
+  std::unique_ptr<MainWindow> window_;
+  QList<QStringList> started_;
+
+  static std::string incident(const std::string& name) { return tests::folder() + "/data/incidents/" + name; }
+  const api::Snapshot& now() { return *window_->bridge().current(); }
+  QTextBrowser* summary() { return window_->findChild<IncidentPanel*>()->findChild<QTextBrowser*>(); }
+  const api::PartitionView& partition(const std::string& name) {
+    for (const auto& topic : now().topics)
+      for (const auto& one : topic->partitions)
+        if (one->name == name) return *one;
+    qFatal("no such partition");
+  }
+
+  void show(std::unique_ptr<api::Host> host) {
+    window_.reset();
+    host_ = std::move(host);
+    window_ = std::make_unique<MainWindow>(*host_);
+    window_->files().setStarter([this](const QStringList& arguments) { return (started_ << arguments, true); });
+    window_->resize(1280, 720);
+    window_->show();
+  }
+
+  void replay(const std::string& name) {
+    const std::string path = incident(name);
+    show(replay::make_replay_host({name, {path}, [path](auto& progress) { return replay::read_incident({path}, progress); }}));
+    QTRY_VERIFY_WITH_TIMEOUT(now().source->replay->has_history && summary()->toPlainText().contains("First failure"), kWaitMs);
+  }
+
+  void pick(const char* words) {
+    const auto& all = now().source->replay->summary;
+    const auto found =
+        std::find_if(all.begin(), all.end(), [&](const auto& s) { return s.text.english().find(words) != std::string::npos; });
+    QVERIFY(found != all.end());
+    const Time at = *found->at;
+    emit summary()->anchorClicked(QUrl(QStringLiteral("#%1").arg(found - all.begin())));
+    QTRY_VERIFY_WITH_TIMEOUT(now().now == at, kWaitMs);
+  }
+
+ private slots:
+  void init() {
+    applyStyle(*qApp, {});
+    started_.clear();
+  }
+  void cleanup() {
+    window_.reset();
+    host_.reset();
+  }
+
+  void aStatementLeadsToItsMomentAndItsLine() {
+    replay("kraft-4.1.2/logs");
+    QVERIFY(now().paused && partition("clicks-0").isr.size() == 2);
+    pick("was offline");
+    QCOMPARE(partition("clicks-0").leader, kNoBroker);
+    QCOMPARE(window_->selection().partition, partition("clicks-0").id);
+    QCOMPARE(canvas::brokerStateWord(*findBroker(now(), BrokerId{2})), QStringLiteral("Fenced"));
+    QVERIFY(!summary()->toPlainText().contains("Truncating to offset 9"));
+    pick("truncated offsets");
+    QVERIFY(summary()->toPlainText().contains("Truncating to offset 9"));
+    QCOMPARE(now().lost, (std::vector<api::LostCount>{{partition("clicks-0").id, 7}}));
+
+    window_->bridge().setSpeed(1000);
+    window_->bridge().setPaused(false);
+    QTRY_VERIFY_WITH_TIMEOUT(now().paused && now().now == now().time.end, kWaitMs);
+    QCOMPARE(partition("clicks-0").isr.size(), 2U);
+  }
+
+  void whatTheLogsLackIsUnknown() {
+    replay("zookeeper-2.8.2/logs/node-2/state-change.log.gz");
+    host_->seek(Time{} + secs(1));
+    QTRY_VERIFY_WITH_TIMEOUT(now().now == Time{} + secs(1), kWaitMs);
+    const api::PartitionView& followed = partition("orders-0");
+    QVERIFY(canvas::rowTrouble(followed) == canvas::RowTrouble::unknown && followed.min_isr < 0);
+    QVERIFY(canvas::replicaState(followed.replicas.at(0)) == canvas::ReplicaState::unknown);
+    QCOMPARE(canvas::brokerStateWord(*findBroker(now(), BrokerId{1})), QStringLiteral("Unknown"));
+    QVERIFY(!narrate(now(), {}, {}).headline.join(' ').contains("in sync"));
+  }
+
+  void simulateFromHereOpensALabelledSimulation() {
+    replay("kraft-4.1.2/logs");
+    window_->source().copyButton()->click();
+    QTRY_COMPARE_WITH_TIMEOUT(started_.size(), 1, kWaitMs);
+    show(std::make_unique<server::CoreThread>(tests::session({"cluster brokers=1"})));
+    QVERIFY(!window_->source().isVisible());
+    window_->files().open(started_[0][0]);
+    QTRY_VERIFY_WITH_TIMEOUT(window_->source().isVisible() && now().producers.size() == 2, kWaitMs);
+    QVERIFY(window_->source().said().startsWith("Simulated"));
+    QFile::remove(started_[0][0]);
+  }
+
+  void savingNeverReplacesAnInput() {
+    const QTemporaryDir folder;
+    const QString input = folder.filePath("0.log");
+    QVERIFY(QFile::copy(QString::fromStdString(incident("lab-4.1.2/00000000000000000000.log")), input));
+    const std::vector<std::string> paths{folder.path().toStdString()};
+    show(replay::make_replay_host({"copy", paths, [paths](auto& progress) { return replay::read_incident(paths, progress); }}));
+    QList<bool> saved;
+    for (const QString& path : {input, folder.filePath("a.hwreplay")})
+      window_->bridge().saveSession(path, this, [&saved](const api::CommandResult& result) { saved << result.ok; });
+    QTRY_COMPARE_WITH_TIMEOUT(saved, (QList<bool>{false, true}), kWaitMs);
+  }
+
+  void readingCanBeCancelled() {
+    const auto until_cancelled = [](replay::ReadProgress& progress) {
+      while (!progress.cancelled) std::this_thread::yield();
+      return replay::read_incident({incident("kraft-4.1.2")}, progress);
+    };
+    show(replay::make_replay_host({"slow", {}, until_cancelled}));
+    window_->findChild<IncidentPanel*>()->findChild<QPushButton*>("cancel")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(summary()->toPlainText().contains("Reading was cancelled."), kWaitMs);
+    QVERIFY(!now().source->replay->has_history && !window_->source().copyButton()->isEnabled());
+  }
+
+  void theMenuAndDroppedFilesOpenAReplay() {
+    show(std::make_unique<server::CoreThread>(tests::session({"cluster brokers=1"})));
+    window_->findChild<QAction*>("file.replay_example")->trigger();
+    QMimeData files;
+    files.setUrls({QUrl::fromLocalFile("/logs/a.log"), QUrl::fromLocalFile("/logs/b.log")});
+    QDragEnterEvent enter({10, 10}, Qt::CopyAction | Qt::MoveAction, &files, Qt::LeftButton, {});
+    QDropEvent drop({10, 10}, Qt::CopyAction | Qt::MoveAction, &files, Qt::LeftButton, {});
+    QApplication::sendEvent(window_.get(), &enter);
+    QApplication::sendEvent(window_.get(), &drop);
+    QTRY_COMPARE_WITH_TIMEOUT(
+        started_, (QList<QStringList>{{"replay", "--example"}, {"replay", "--", "/logs/a.log", "/logs/b.log"}}), kWaitMs);
+    QCOMPARE(drop.dropAction(), Qt::CopyAction);
+  }
+};
+
+QTEST_MAIN(TestReplay)
+#include "test_replay.moc"
