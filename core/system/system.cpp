@@ -107,6 +107,8 @@ void close_all_at_exec() {
 
 int own_process() { return ::getpid(); }
 
+void keep_descriptors_from_children() { close_all_at_exec(); }
+
 std::int64_t memory_bytes() { return std::max<std::int64_t>(0, ::sysconf(_SC_PHYS_PAGES)) * ::sysconf(_SC_PAGESIZE); }
 
 void let_others_go_first() {
@@ -276,6 +278,9 @@ Child child_of(int process) {
 }  // namespace
 
 int own_process() { return static_cast<int>(::GetCurrentProcessId()); }
+
+// A child inherits handles only if its parent asks for that.
+void keep_descriptors_from_children() {}
 
 std::int64_t memory_bytes() {
   MEMORYSTATUSEX status{sizeof status};

@@ -13,6 +13,8 @@
 namespace hw::os {
 
 int own_process();
+/// Programs that start afterwards inherit none of the files and sockets that are open now, except the three standard streams.
+void keep_descriptors_from_children();
 /// Of the machine; 0: not known.
 std::int64_t memory_bytes();
 /// The calling thread runs when no other wants to. This and the next two are wishes: a system that cannot does nothing.

@@ -16,8 +16,8 @@ FORBIDDEN = [(re.compile(pattern), sentence) for pattern, sentence in [
     (r"\bstd::hash\s*<[^>]*>\s*[({]", "differs from one standard library to the next"),
     (r"\b(secure_)?getenv\s*\(", "reads the environment; what a run depends on is in its journal"),
     (r"\bthis_thread\b|\bstd::j?thread\b|\bstd::async\b|\bthread_local\b", "knows threads; only core/engine, server, remote, attach and lab do"),
-    # Writing a file cannot change a run.
-    (r"\bos::(?!(back_memory|OutputFile|FileAccess|FileContent|replace_files?|names_descriptor|follow_symbolic_links)\b)\w+", "asks the operating system"),
+    # Writing a file, or keeping it from a child process, cannot change a run.
+    (r"\bos::(?!(back_memory|OutputFile|FileAccess|FileContent|replace_files?|names_descriptor|follow_symbolic_links|keep_descriptors_from_children)\b)\w+", "asks the operating system"),
     (r"\b__(DATE|TIME|TIMESTAMP)__\b", "differs from build to build"),
     (r"\bstd::locale\b|\bsetlocale\s*\(", "depends on the person's language"),
 ]]
