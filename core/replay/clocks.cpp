@@ -10,7 +10,7 @@ namespace {
 
 // The metadata log is compared like a node's log.
 constexpr std::int32_t kMetadataClock = INT32_MAX;
-// A busy broker can log a change this late. Smaller offsets cannot be told from that, and epochs order the changes anyway.
+// A busy broker can log a change this late. Smaller offsets cannot be distinguished from that, and epochs order the changes anyway.
 constexpr std::int64_t kToleranceMs = 2000;
 constexpr std::int64_t kZoneStepMs = std::int64_t{15} * 60000;
 constexpr std::int64_t kZoneToleranceMs = 30000;
@@ -141,9 +141,13 @@ void report_offsets(Collected& collected, const Clocks& clocks, std::int32_t ref
     (offset == offsets.end() ? uncompared : by_offset[offset->second]).emplace_back(node);
   }
   by_offset.erase(0);
-  for (const auto& [offset, nodes] : by_offset)
+  // Time zones are at most 14 hours from UTC, which the metadata log uses, and 26 hours from each other.
+  const std::int64_t plausible_ms = std::int64_t{reference == kMetadataClock ? 15 : 27} * 3600 * 1000;
+  for (const auto& [offset, nodes] : by_offset) {
     collected.add_note(Text::of(offset > 0 ? "replay.clock.ahead"_msg : "replay.clock.behind"_msg, list_text(nodes),
                                 span_text(std::abs(offset)), other));
+    if (std::abs(offset) > plausible_ms) collected.add_damage(Text::of("replay.clock.implausible"_msg, list_text(nodes), other));
+  }
   if (!uncompared.empty()) collected.add_note(Text::of("replay.clock.not_compared"_msg, list_text(uncompared), other));
 }
 

@@ -95,4 +95,15 @@ std::optional<std::string_view> InputStream::next_line() {
   return line;
 }
 
+std::optional<std::string_view> InputStream::next_log_line() {
+  constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
+  const std::optional<std::string_view> read = next_line();
+  if (!read || !has_substring(*read, kNoBreakSpace)) return read;
+  std::string_view line = *read;
+  plain_line_.clear();
+  for (std::size_t at = 0; (at = line.find(kNoBreakSpace)) != std::string_view::npos; line.remove_prefix(at + kNoBreakSpace.size()))
+    plain_line_.append(line.substr(0, at)).push_back(' ');
+  return plain_line_.append(line);
+}
+
 }  // namespace hw::replay

@@ -42,8 +42,10 @@ class InputStream {
   void detect_text_encoding();
   /// The next line without its end. A line of more than a megabyte comes in pieces, which share a line number.
   std::optional<std::string_view> next_line();
+  /// The same with plain spaces, because a log that was copied from a web page or a ticket has no-break spaces.
+  std::optional<std::string_view> next_log_line();
   std::int64_t line_number() const { return line_number_; }
-  /// Whether the last line had no line end, so it may have been cut off.
+  /// Whether the last line had no line end, so it may be incomplete.
   bool line_is_unterminated() const { return unterminated_; }
 
   /// Why the stream ended early. It is empty otherwise.
@@ -60,6 +62,7 @@ class InputStream {
   ReadProgress* progress_ = nullptr;
   std::int64_t reported_bytes_ = 0;
   std::string buffer_;
+  std::string plain_line_;
   std::size_t consumed_ = 0;
   std::int64_t position_ = 0;
   std::int64_t line_number_ = 0;

@@ -22,8 +22,8 @@ class ClusterIdentity {
 
   /// How the file contradicts the others, or an empty text.
   Text conflict_with(const FileFacts& file) const {
-    if (!cluster_id.empty() && !file.cluster_id.empty())
-      return cluster_id == file.cluster_id ? Text() : Text::of("replay.input.other_cluster_id"_msg, file.cluster_id, cluster_id);
+    if (!cluster_id_.empty() && !file.cluster_id.empty())
+      return cluster_id_ == file.cluster_id ? Text() : Text::of("replay.input.other_cluster_id"_msg, file.cluster_id, cluster_id_);
     for (const EpochStart& start : file.epoch_starts)
       if (const auto same = batches_.find({start.epoch, start.offset}); same != batches_.end() && same->second != start.ms)
         return Text::of("replay.input.other_record"_msg, start.offset);
@@ -38,15 +38,14 @@ class ClusterIdentity {
   }
 
   void accept(const FileFacts& file) {
-    if (cluster_id.empty()) cluster_id = file.cluster_id;
+    if (cluster_id_.empty()) cluster_id_ = file.cluster_id;
     topic_ids_.insert(file.topic_ids.begin(), file.topic_ids.end());
     for (const EpochStart& start : file.epoch_starts) batches_.emplace(std::pair(start.epoch, start.offset), start.ms);
   }
 
-  std::string cluster_id;
-
  private:
   const Collected& collected_;
+  std::string cluster_id_;
   std::set<std::string> deleted_topics_;
   std::set<std::pair<std::int32_t, std::int32_t>> topic_ids_;
   std::map<std::pair<std::int32_t, std::int64_t>, UnixMs> batches_;
@@ -56,38 +55,88 @@ bool names_its_cluster(const FileFacts& file) {
   return !file.cluster_id.empty() || !file.topic_ids.empty() || !file.epoch_starts.empty();
 }
 
-}  // namespace
-
-void reject_other_clusters(Collected& collected) {
-  std::vector<std::int32_t> order(collected.files.size());
-  std::iota(order.begin(), order.end(), 0);
-  // The metadata log decides, because it has the ids of all topics.
-  std::stable_partition(order.begin(), order.end(), [&](std::int32_t index) { return !collected.file(index).ranges.empty(); });
-
+/// For each file, why it belongs to another cluster, or an empty text. `foreign` has that reason for some cluster ids.
+std::vector<Text> find_conflicts(const Collected& collected, const std::vector<std::size_t>& order,
+                                 const std::map<std::string, Text>& foreign) {
   ClusterIdentity identity(collected);
+  std::vector<Text> conflicts(collected.files.size());
   std::set<std::string> accepted_folders;
-  std::map<std::string, Text> rejected_folders;
-  for (const std::int32_t index : order) {
-    FileFacts& file = collected.file(index);
-    const Text conflict = identity.conflict_with(file);
-    file.rejected = !conflict.empty();
-    if (file.rejected) {
-      rejected_folders.emplace(file.folder, conflict);
-      collected.add_damage(Text::of("replay.input.other_cluster"_msg, collected.file_name(index), conflict));
+  std::set<std::string> rejected_folders;
+  std::set<std::string> foreign_folders;
+  for (const std::size_t index : order) {
+    const FileFacts& file = collected.files[index];
+    const auto known = foreign.find(file.cluster_id);
+    conflicts[index] = known != foreign.end() ? known->second : identity.conflict_with(file);
+    if (known != foreign.end()) foreign_folders.insert(file.folder);
+    if (!conflicts[index].empty()) {
+      rejected_folders.insert(file.folder);
     } else if (names_its_cluster(file)) {
       identity.accept(file);
       accepted_folders.insert(file.folder);
     }
   }
   // A server.log often has no id, but the state-change.log beside it does.
-  for (const std::int32_t index : order) {
-    FileFacts& file = collected.file(index);
-    if (file.rejected || file.facts == 0 || !rejected_folders.contains(file.folder) || accepted_folders.contains(file.folder))
-      continue;
-    file.rejected = true;
-    collected.add_damage(Text::of("replay.input.other_cluster"_msg, collected.file_name(index), "replay.input.same_folder"_msg));
+  for (const std::size_t index : order) {
+    const FileFacts& file = collected.files[index];
+    const bool has_no_own_cluster = file.cluster_id.empty() && file.ranges.empty();
+    const bool in_other_folder = (rejected_folders.contains(file.folder) && !accepted_folders.contains(file.folder)) ||
+                                 (foreign_folders.contains(file.folder) && has_no_own_cluster);
+    if (conflicts[index].empty() && file.facts > 0 && in_other_folder) conflicts[index] = "replay.input.same_folder"_msg;
   }
-  collected.incident.cluster_id = identity.cluster_id;
+  return conflicts;
+}
+
+/// A dump has topic ids but no cluster id, and a ZooKeeper broker's server.log has only the cluster id. The controller.log beside
+/// it shows that this id is another cluster's.
+std::map<std::string, Text> foreign_cluster_ids(const Collected& collected, const std::vector<Text>& conflicts) {
+  std::set<std::pair<std::int32_t, std::int32_t>> recorded;
+  for (std::size_t index = 0; index < conflicts.size(); ++index)
+    if (const FileFacts& file = collected.files[index]; !file.ranges.empty() && conflicts[index].empty())
+      recorded.insert(file.topic_ids.begin(), file.topic_ids.end());
+  if (recorded.empty()) return {};
+  std::set<std::string> rejected_folders;
+  std::set<std::string> confirmed_folders;
+  for (std::size_t index = 0; index < conflicts.size(); ++index) {
+    const FileFacts& file = collected.files[index];
+    if (!conflicts[index].empty()) {
+      rejected_folders.insert(file.folder);
+    } else if (std::any_of(file.topic_ids.begin(), file.topic_ids.end(), [&](const auto& id) { return recorded.contains(id); })) {
+      confirmed_folders.insert(file.folder);
+    }
+  }
+  std::map<std::string, Text> foreign;
+  for (const FileFacts& file : collected.files)
+    if (!file.cluster_id.empty() && rejected_folders.contains(file.folder))
+      foreign.emplace(file.cluster_id, Text::of("replay.input.other_cluster_topics"_msg, file.cluster_id));
+  for (std::size_t index = 0; index < conflicts.size(); ++index)
+    if (conflicts[index].empty() && confirmed_folders.contains(collected.files[index].folder))
+      foreign.erase(collected.files[index].cluster_id);
+  return foreign;
+}
+
+}  // namespace
+
+void reject_other_clusters(Collected& collected) {
+  std::vector<std::size_t> order(collected.files.size());
+  std::iota(order.begin(), order.end(), 0);
+  // The metadata log decides, because it has the ids of all topics.
+  std::stable_partition(order.begin(), order.end(), [&](std::size_t index) { return !collected.files[index].ranges.empty(); });
+
+  std::vector<Text> conflicts = find_conflicts(collected, order, {});
+  const auto first_id = [&] {
+    const auto found = std::find_if(order.begin(), order.end(), [&](std::size_t index) {
+      return conflicts[index].empty() && !collected.files[index].cluster_id.empty();
+    });
+    return found == order.end() ? std::string() : collected.files[*found].cluster_id;
+  };
+  if (const auto foreign = foreign_cluster_ids(collected, conflicts); foreign.contains(first_id()))
+    conflicts = find_conflicts(collected, order, foreign);
+  for (const std::size_t index : order) {
+    collected.files[index].rejected = !conflicts[index].empty();
+    if (collected.files[index].rejected)
+      collected.add_damage(Text::of("replay.input.other_cluster"_msg, collected.incident.files[index].name, conflicts[index]));
+  }
+  collected.incident.cluster_id = first_id();
 }
 
 }  // namespace hw::replay

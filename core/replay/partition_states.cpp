@@ -55,7 +55,9 @@ PartitionState state_of(const Observation& line) {
 /// Adds what another line says about the same state. A line is never early, so the earliest time is the best.
 void merge_into(PartitionState& state, const Observation& line) {
   const PartitionState more = state_of(line);
-  if (more.unclean || (!state.unclean && state.isr == kUnknownList && more.isr != kUnknownList)) state.source = more.source;
+  // A ZooKeeper controller's line is the decision itself, and the brokers' lines repeat it.
+  const bool says_more = line.kind == SeenKind::zookeeper_state || (state.isr == kUnknownList && more.isr != kUnknownList);
+  if (more.unclean || (!state.unclean && says_more)) state.source = more.source;
   state.ms = std::min(state.ms, more.ms);
   state.unclean = state.unclean || more.unclean;
   if (more.leader != kUnknownLeader) state.leader = more.leader;

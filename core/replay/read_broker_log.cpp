@@ -40,19 +40,25 @@ class BrokerLogReader {
 
   std::int64_t read() {
     std::int64_t lines = 0;
-    while (const std::optional<std::string_view> text = in_.next_line()) {
+    // In Kafka's default layout, each line ends with the logger's name in parentheses.
+    bool lines_end_with_logger = false;
+    bool is_cut = false;
+    while (const std::optional<std::string_view> text = in_.next_log_line()) {
+      is_cut = in_.line_is_unterminated() && lines_end_with_logger && !trim(*text).empty() && !trim(*text).ends_with(')');
       const std::optional<LogLine> line = read_log_line(*text);
       if (!line) {
         read_config_line(*text);
         continue;
       }
       ++lines;
+      lines_end_with_logger = text->ends_with(')');
       line_ = *line;
       choose_log();
       read_message();
       log_->last_ms = line_.ms;
       log_->last_line = in_.line_number();
     }
+    if (is_cut && in_.failure().empty()) report_bad_line();
     return lines;
   }
 
@@ -65,6 +71,11 @@ class BrokerLogReader {
     std::int64_t last_line = 0;
     bool has_shut_down = false;
   };
+
+  void report_bad_line() {
+    if (std::exchange(bad_line_, in_.line_number()) != in_.line_number())
+      collected_.add_damage(file_, Text::of("replay.input.bad_line"_msg, collected_.file_name(file_), bad_line_));
+  }
 
   void choose_log() {
     auto found = logs_.find(line_.container);
@@ -108,10 +119,9 @@ class BrokerLogReader {
     const std::string_view number = dash == std::string_view::npos ? "" : line.partition.substr(dash + 1);
     const bool is_named =
         dash != 0 && !number.empty() && std::all_of(number.begin(), number.end(), is_digit) && leading_int(number);
-    // A last line that was cut off can end in the middle of a number.
+    // An incomplete last line can end in the middle of a number.
     const bool is_cut = in_.line_is_unterminated() && is_digit(line_.text.back());
-    if (!line.is_whole || !is_named || is_cut || collected_.partition_names.size() >= kPartitionsMax)
-      return collected_.add_damage(file_, Text::of("replay.input.bad_line"_msg, collected_.file_name(file_), in_.line_number()));
+    if (!line.is_whole || !is_named || is_cut || collected_.partition_names.size() >= kPartitionsMax) return report_bad_line();
 
     Observation& seen = line.observation;
     seen.state.ms = line_.ms;
@@ -165,6 +175,7 @@ class BrokerLogReader {
     const bool elected_in_zookeeper = leading_int(message) && has_substring(message, " successfully elected as the controller");
     if (elected_in_zookeeper || message.starts_with("Becoming the active controller"))
       add_change(writer(), BrokerStatus::unknown, BrokerHappening::became_controller);
+    if (message.starts_with("New topics: ")) read_topic_ids(message);
     if (message.starts_with("Creating new QuorumController with clusterId "))
       collected_.file(file_).cluster_id = leading_name(text_after(message, "clusterId ")).substr(0, 22);
     const std::string_view registration = message.starts_with("Replayed ") ? text_after(message, "RegisterBrokerRecord(") : "";
@@ -172,6 +183,15 @@ class BrokerLogReader {
       BrokerObservation& seen = add_change(broker, BrokerStatus::starting);
       seen.broker_epoch = long_after(registration, "brokerEpoch=").value_or(-1);
       seen.only_for_clocks = true;
+    }
+  }
+
+  /// With ZooKeeper, only the controller logs topic ids.
+  void read_topic_ids(std::string_view rest) {
+    while (!(rest = text_after(rest, "TopicIdReplicaAssignment(")).empty()) {
+      const std::string_view topic = leading_name(rest);
+      if (std::string_view id = rest.substr(topic.size()); skip_prefix(id, ",Some(") && has_substring(id, ")"))
+        collected_.file(file_).topic_ids.emplace(collected_.names.add(topic), collected_.names.add(leading_name(id)));
     }
   }
 
@@ -252,6 +272,7 @@ class BrokerLogReader {
   InputStream& in_;
   std::int32_t file_;
   Collected& collected_;
+  std::int64_t bad_line_ = 0;
   std::map<std::string, Log, std::less<>> logs_;
   Log* log_ = nullptr;
   /// Its views are valid only until the next line is read.

@@ -5,6 +5,7 @@
 
 #include "core/base/printable.h"
 #include "core/base/strings.h"
+#include "core/cluster/settings/rules.h"
 #include "core/replay/joining.h"
 #include "core/replay/log_line.h"
 #include "core/replay/readers.h"
@@ -69,13 +70,12 @@ bool has_log_line(std::string_view head) {
   return false;
 }
 
-std::string preset_of(const FileFacts& file) {
-  const std::int32_t major = leading_int(file.kafka_version).value_or(0);
-  const std::int32_t minor = int_after(file.kafka_version, ".").value_or(0);
+std::string preset_for_log(const FileFacts& file) {
   if (file.has_zookeeper) return "2.8";
-  // Confluent's versions, from 6 on, have numbers of their own.
-  if (major == 3) return "3.9";
-  if (major == 4) return minor >= 4 ? "4.4" : "4.1";
+  const std::int32_t generation = leading_int(file.kafka_version).value_or(0);
+  // The oldest KRaft preset also stands for the 3.x releases before it. Confluent's versions, from 6 on, have numbers of their own.
+  if (generation == 3) return "3.9";
+  if (generation == 4) return preset_beside(file.kafka_version.starts_with("4.0") ? "4.1" : file.kafka_version);
   return {};
 }
 
@@ -160,7 +160,7 @@ class IncidentReader {
     for (std::int32_t index = 0; index < std::ssize(collected_.files); ++index) {
       const FileFacts& file = collected_.file(index);
       if (file.facts == 0 && file.problems == 0) irrelevant.push_back(index);
-      const std::string preset = file.rejected ? std::string() : preset_of(file);
+      const std::string preset = file.rejected ? std::string() : preset_for_log(file);
       if (!preset.empty() && (collected_.incident.preset.empty() || file.has_zookeeper)) collected_.incident.preset = preset;
     }
     if (!irrelevant.empty()) collected_.add_note(Text::of("replay.input.nothing_relevant"_msg, some_names(irrelevant)));

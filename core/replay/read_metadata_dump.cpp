@@ -72,7 +72,7 @@ class DumpReader {
       : in_(in), file_(file), collected_(collected), sink_(collected, file) {}
 
   void read() {
-    while (const std::optional<std::string_view> line = in_.next_line()) read_line(*line);
+    while (const std::optional<std::string_view> line = in_.next_log_line()) read_line(*line);
     end_batch();
   }
 

@@ -184,7 +184,7 @@ class ReplayFileReader {
     return read;
   }
 
-  std::int32_t broker(const json& value) {
+  std::int32_t broker(const json& value) const {
     const std::int32_t id = small(value, 0);
     require(incident.brokers.contains(id));
     return id;

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/api/replay.h"
+#include "core/cluster/settings/rules.h"
 #include "core/importer/layout.h"
 #include "core/replay/moments.h"
 #include "core/replay/wall_time.h"
@@ -36,7 +37,7 @@ class ScenarioWriter {
  public:
   ScenarioWriter(const Timeline& timeline, UnixMs fork) : timeline_(timeline), incident_(timeline.incident()), fork_(fork) {
     const auto logged = incident_.static_settings.find(Setting::session_timeout_ms);
-    const std::int64_t usual = incident_.preset == "2.8" ? kDefaultZookeeperTimeoutMs : kDefaultSessionTimeoutMs;
+    const std::int64_t usual = is_kraft() ? kDefaultSessionTimeoutMs : kDefaultZookeeperTimeoutMs;
     session_timeout_ms_ = logged == incident_.static_settings.end() ? usual : logged->second;
     start_ = fork - session_timeout_ms_ - kWarmUpMs;
   }
@@ -121,7 +122,7 @@ class ScenarioWriter {
       act(broker, verb, ms);
   }
 
-  /// A broker that is unfenced without a restart had only hung, or had been cut off.
+  /// A broker that is unfenced without a restart had only hung, or had been unreachable.
   bool returns_without_restart(const Step& fenced) const {
     const auto& changes = incident_.broker_changes;
     const std::int32_t broker = timeline_.broker_change(fenced).node;
@@ -156,9 +157,14 @@ class ScenarioWriter {
     if (topic == layout_.topics.end() || topic->settings.contains(kUncleanSetting)) return;
     assumptions_.insert(
         fmt::format("An unclean election that was requested by hand is repeated by setting {} for a second.", kUncleanSetting));
-    if (incident_.preset != "2.8") layout_.settings["unclean.leader.election.interval.ms"] = "500";
+    if (is_kraft()) layout_.settings["unclean.leader.election.interval.ms"] = "500";
     actions_.push_back({step.ms, cmd::SetTopic{name, kUncleanSetting, "true"}});
     actions_.push_back({step.ms + 1000, cmd::SetTopic{name, kUncleanSetting, std::nullopt}});
+  }
+
+  bool is_kraft() const {
+    const std::optional<Preset> preset = find_preset(incident_.preset);
+    return !preset || preset->has(Rule::kraft);
   }
 
   std::string setup_text() {

@@ -35,6 +35,7 @@ class SummaryWriter {
       add_first_failure();
       add_episodes(Episode::Condition::offline);
       add_episodes(Episode::Condition::under_min_isr);
+      add_detection_delay();
       add_unclean_elections();
       add_truncations();
       add_most_involved();
@@ -112,6 +113,15 @@ class SummaryWriter {
               event.because.empty() ? Text::of("replay.summary.sentence"_msg, title)
                                     : Text::of("replay.summary.sentence_with_cause"_msg, title, Text(event.because, event.args)),
               timeline_.steps()[*index]);
+    if (!is_complete_) add(Section::first_failure, EventTone::notice, "replay.summary.earlier_failure_possible"_msg);
+  }
+
+  /// The periods begin when a controller notices a failure, but clients notice it at once.
+  void add_detection_delay() {
+    const auto& changes = incident_.broker_changes;
+    if (std::any_of(changes.begin(), changes.end(),
+                    [](const BrokerChange& change) { return change.status == BrokerStatus::fenced; }))
+      add(Section::availability, EventTone::quiet, "replay.summary.detection_delay"_msg);
   }
 
   void add_episodes(Episode::Condition condition) {
@@ -200,10 +210,10 @@ class SummaryWriter {
     if (!brokers_without_logs_.empty()) {
       add(Section::truncations, EventTone::notice,
           Text::of("replay.summary.truncations_unknown"_msg, list_text(brokers_without_logs_)));
-    } else if (all.empty()) {
-      // After an unclean election, the old leader truncates only when it returns.
-      add_none(Section::truncations, "replay.summary.no_truncation"_msg, is_complete_ && unclean_elections_ == 0);
+    } else if (all.empty() && unclean_elections_ == 0) {
+      add_none(Section::truncations, "replay.summary.no_truncation"_msg, is_complete_);
     }
+    if (all.empty() && unclean_elections_ > 0) add(Section::truncations, EventTone::trouble, "replay.summary.loss_possible"_msg);
   }
 
   void add_most_involved() {
@@ -232,9 +242,10 @@ class SummaryWriter {
     std::size_t tied = 0;
     for (const auto& [broker, involvement] : brokers) {
       if (most != std::pair(involvement.isr_exits, involvement.times_down) || ++tied > kEpisodesListed) continue;
-      Statement& statement =
-          add_about(Section::brokers, EventTone::notice,
-                    Text::of("replay.summary.most_involved"_msg, broker, most.first, most.second), *involvement.first);
+      // Logs that show no failure of the broker do not prove that it stayed up.
+      Text text = most.second == 0 ? Text::of("replay.summary.most_isr_exits"_msg, broker, most.first)
+                                   : Text::of("replay.summary.most_involved"_msg, broker, most.first, most.second);
+      Statement& statement = add_about(Section::brokers, EventTone::notice, std::move(text), *involvement.first);
       statement.broker = BrokerId{broker};
       statement.partition = {};
     }

@@ -51,7 +51,7 @@ class Timeline {
   Source source_of(const Step& step) const;
   /// Cheaper than the whole event.
   std::pair<EventKind, EventTone> kind_of(const Step& step) const;
-  Event event(std::size_t step) const;
+  Event event(std::size_t index) const;
 
  private:
   void add_partition_steps(std::int32_t topic, std::int32_t partition);

@@ -35,7 +35,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   std::string bytes(reinterpret_cast<const char*>(data), size);
   if (size % 8 != 0) repair_checksums(bytes);
   Incident incident = read_incident({{"a.log", std::move(bytes)}});
-  HW_CHECK(!incident.is_empty() || incident.is_damaged(), "an input without a history is reported");
+  if (incident.is_empty()) HW_CHECK(incident.is_damaged(), "an input without a history is reported");
   std::size_t partitions = 0;
   for (const TopicHistory& topic : incident.topics) {
     partitions += topic.partitions.size();

@@ -28,6 +28,8 @@ EXCEPTIONS = {
     "core/attach/course.h": r"ofstream",
     # It copies a formatted data directory into the lab's new folder.
     "core/lab/cluster.cpp": r"fs::copy",
+    # It opens logs for reading only.
+    "core/replay/input_stream.cpp": r"gzopen",
     # This is Attachment::save().
     "core/attach/host.cpp": r"->save\(",
 }

@@ -155,7 +155,7 @@ class RecordedIncidents(ReplayCase):
             ["clicks-0: broker 1 became the leader in an unclean election, with log end offset 9."],
         )
         self.assertRegex(
-            texts(replay, "truncations")[0], "^clicks-0: broker 2 truncated offsets 9 to 15. The records had been committed"
+            texts(replay, "truncations")[0], "^clicks-0: broker 2 truncated offsets 9 to 15. Committed records were lost"
         )
         self.assertRegex(texts(replay, "availability")[0], r"^clicks-0 was offline for \d")
         for statement in replay["summary"]:
@@ -233,7 +233,7 @@ class MetadataLog(ReplayCase):
             texts(replay, "damage"), [f"torn.log, byte {at}: the last batch is incomplete. Everything before it was read."]
         )
         self.assertRegex(texts(replay, "availability")[0], "^clicks-0 was offline for at least")
-        self.assertRegex(texts(replay, "unclean_elections")[0], "not an all-clear")
+        self.assertRegex(texts(replay, "unclean_elections")[0], "not conclusive")
 
     def test_states_are_unknown_after_a_bad_checksum(self):
         data = bytearray(SEGMENT.read_bytes())
@@ -261,6 +261,7 @@ class BrokerLogs(ReplayCase):
         layouts = {
             "compose": lambda node, line: f"\x1b[36m{node}  |\x1b[0m {line}",
             "kubectl": lambda node, line: f"[pod/{node}/kafka] 2026-12-26T19:20:00.123456789Z {line}",
+            "copied from a web page": lambda node, line: f"{node} | " + line.replace(" at ", "\u00a0at\u00a0"),
             "strimzi": lambda node, line: f"{node} | " + LINE_TIME.sub(r"\1", line) + " [main]",
             "strimzi for Kafka 4": lambda node, line: (
                 f"{node} | " + re.sub(r"^\[(.{23})\] (\w+) ", r"\1 \2  [main] Partition:66 - ", line)
@@ -365,7 +366,7 @@ class BrokerLogs(ReplayCase):
             "[Controller id=3] Currently active brokers in the cluster: HashSet(2, 3)",
         ]
         log = "".join(f"[2026-12-26 10:00:{i}0,000] INFO {line} (logger)\n" for i, line in enumerate(lines))
-        self.assertEqual(texts(self.replay(self.write("a.log", log)), "first_failure"), ["Broker 1 fenced."])
+        self.assertEqual(texts(self.replay(self.write("a.log", log)), "first_failure")[0], "Broker 1 fenced.")
 
     def test_a_cut_line_and_a_cut_archive_are_reported(self):
         text = logs_of(ZOOKEEPER)[pathlib.Path("node-1/state-change.log")]
@@ -379,6 +380,26 @@ class BrokerLogs(ReplayCase):
         self.assertRegex(" ".join(texts(replay, "damage")), r"cut.log.gz is unreadable after byte \d+: unexpected end of file")
         self.assertIn(("orders-0", 1, 0, [1, 2, 3], False), history(replay))
 
+    def test_a_log_that_ends_within_any_line_is_reported(self):
+        text = logs_of(KRAFT)[pathlib.Path("node-1/server.log")]
+        self.replay(self.write("whole.log", text.rstrip()))
+        replay = self.replay(self.write("cut.log", text[:-30]), status=2)
+        self.assertEqual(len(texts(replay, "damage")), 1)
+        self.assertRegex(texts(replay, "damage")[0], f"^cut.log:{text.count(chr(10))}: the line is incomplete")
+
+    def test_partial_input_says_what_may_be_missing(self):
+        self.assertIn("an earlier failure may be missing", texts(self.replay(ZOOKEEPER / "node-2"), "first_failure")[-1])
+        self.assertIn("Records may have been lost", texts(self.replay(DUMP), "truncations")[-1])
+
+    def test_a_zookeeper_election_cites_the_controller(self):
+        election = next(s for s in self.replay(ZOOKEEPER)["summary"] if s["section"] == "unclean_elections")
+        self.assertIn("from OfflinePartition to OnlinePartition", election["sources"][0]["quote"])
+
+    def test_an_offset_that_no_time_zone_explains_is_a_problem(self):
+        late = {name: text.replace("[2026-12-26 ", "[2026-12-28 ") for name, text in logs_of(KRAFT).items()}
+        replay = self.replay(METADATA, *self.write_logs(late), status=2)
+        self.assertIn("No time zone explains", texts(replay, "damage")[0])
+
 
 class BadInput(ReplayCase):
     def test_files_of_another_cluster_are_left_out(self):
@@ -386,6 +407,7 @@ class BadInput(ReplayCase):
         for ours, theirs in (
             (METADATA, SEGMENT),
             (KRAFT, other),
+            (DUMP, ZOOKEEPER),
             (KRAFT / "node-1", other / "node-2"),
             (ZOOKEEPER, other / "node-100" / "controller.log.gz"),
         ):
@@ -442,7 +464,7 @@ class Outputs(ReplayCase):
         self.assertEqual(texts(self.replay(frozen), "truncations"), texts(self.replay(ZOOKEEPER), "truncations"))
         lines = frozen.read_text().splitlines(keepends=True)
         self.assertRegex(
-            texts(self.replay(self.write("cut.hwreplay", "".join(lines[:-1])), status=2), "damage")[0], "cut off after line"
+            texts(self.replay(self.write("cut.hwreplay", "".join(lines[:-1])), status=2), "damage")[0], "incomplete after line"
         )
         newer = self.write("new.hwreplay", "".join(lines).replace('"version":1', '"version":2'))
         self.assertRegex(texts(self.replay(newer, status=2), "damage")[0], "has format version 2")
