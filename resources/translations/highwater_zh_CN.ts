@@ -1903,6 +1903,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>ISR 是空的，因此选出合格的 Leader 副本（ELR）。</translation>
     </message>
     <message>
+        <source>The controller has not elected a new leader yet.</source>
+        <translation>控制器尚未选出新的 Leader。</translation>
+    </message>
+    <message>
         <source>The first in-sync replica in each replica list was elected.</source>
         <translation>每个副本列表中的第一个同步副本当选。</translation>
     </message>
@@ -6832,12 +6836,20 @@ Type its name to continue: %1</source>
         <translation>要比较的设置和值</translation>
     </message>
     <message>
+        <source>Simulated incident</source>
+        <translation>模拟的事故</translation>
+    </message>
+    <message>
         <source>Slow followers, then leader failure</source>
         <translation>Follower 变慢后 Leader 故障</translation>
     </message>
     <message>
         <source>This result is from a built-in scenario. To view the run, open its file in resources/accidents.</source>
         <translation>此结果来自内置场景。要查看运行过程，请打开 resources/accidents 中对应的文件。</translation>
+    </message>
+    <message>
+        <source>To view a run, let the simulation finish and compare the current run.</source>
+        <translation>要查看某次运行，请等模拟结束后再比较当前运行。</translation>
     </message>
     <message>
         <source>setting=value,value</source>
@@ -9219,6 +9231,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Allow changes to the cluster. You must type its name to confirm.</source>
         <translation>允许更改这个集群。必须输入集群名称以确认。</translation>
+    </message>
+    <message>
+        <source>Compare settings</source>
+        <translation>比较设置</translation>
     </message>
     <message>
         <source>Last updated %1 ago.</source>

@@ -1903,6 +1903,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>ISR 是空的，因此選出合格的 Leader 副本（ELR）。</translation>
     </message>
     <message>
+        <source>The controller has not elected a new leader yet.</source>
+        <translation>控制器尚未選出新的 Leader。</translation>
+    </message>
+    <message>
         <source>The first in-sync replica in each replica list was elected.</source>
         <translation>每個副本清單中的第一個同步副本當選。</translation>
     </message>
@@ -6832,12 +6836,20 @@ Type its name to continue: %1</source>
         <translation>要比較的設定和值</translation>
     </message>
     <message>
+        <source>Simulated incident</source>
+        <translation>模擬的事故</translation>
+    </message>
+    <message>
         <source>Slow followers, then leader failure</source>
         <translation>Follower 變慢後 Leader 故障</translation>
     </message>
     <message>
         <source>This result is from a built-in scenario. To view the run, open its file in resources/accidents.</source>
         <translation>此結果來自內建情境。若要檢視執行過程，請開啟 resources/accidents 中對應的檔案。</translation>
+    </message>
+    <message>
+        <source>To view a run, let the simulation finish and compare the current run.</source>
+        <translation>若要檢視某次執行，請等模擬結束後再比較目前的執行。</translation>
     </message>
     <message>
         <source>setting=value,value</source>
@@ -9219,6 +9231,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Allow changes to the cluster. You must type its name to confirm.</source>
         <translation>允許變更這個叢集。必須輸入叢集名稱以確認。</translation>
+    </message>
+    <message>
+        <source>Compare settings</source>
+        <translation>比較設定</translation>
     </message>
     <message>
         <source>Last updated %1 ago.</source>

@@ -19,6 +19,8 @@ constexpr std::size_t kPartitionsNamed = 3;
 struct PartitionCounts {
   int all = 0;
   int offline = 0;
+  /// Offline in a replay although a member of the ISR is up, as while a ZooKeeper controller takes over.
+  int awaiting_election = 0;
   int leader_down = 0;
   int under_min_isr = 0;
   int under_replicated = 0;
@@ -33,6 +35,11 @@ PartitionCounts countPartitions(const api::Snapshot& snapshot) {
       const canvas::RowTrouble trouble = canvas::rowTrouble(*partition);
       ++counts.all;
       counts.offline += trouble == canvas::RowTrouble::offline;
+      if (trouble == canvas::RowTrouble::offline && api::is_replay(snapshot))
+        counts.awaiting_election += std::any_of(partition->isr.begin(), partition->isr.end(), [&snapshot](BrokerId id) {
+          const auto broker = findBroker(snapshot, id);
+          return broker && broker->state == api::BrokerState::running;
+        });
       counts.unknown += trouble == canvas::RowTrouble::unknown;
       counts.leader_down += trouble == canvas::RowTrouble::no_answer;
       counts.under_min_isr += trouble == canvas::RowTrouble::under_min_isr;
@@ -119,13 +126,16 @@ class Narrator {
     }
     switch (broker->state) {
       case api::BrokerState::shutting_down:
+        if (api::is_replay(snapshot_)) return tr("%1.").arg(coming::begun(text::title(last)));
+        [[fallthrough]];
       case api::BrokerState::stopped:
         return tr("%1 stopped.").arg(brokers(alike));
       case api::BrokerState::killed:
       case api::BrokerState::gone:
         return tr("%1 killed (SIGKILL).").arg(brokers(alike));
-      case api::BrokerState::fenced:
       case api::BrokerState::unknown:
+        return {};
+      case api::BrokerState::fenced:
         return tr("%1.").arg(coming::begun(text::title(last)));
       case api::BrokerState::paused:
         return tr("%1 paused (SIGSTOP).").arg(brokers(alike));
@@ -195,6 +205,7 @@ class Narrator {
   }
 
   QString cause(const IncidentCaption& incident) const {
+    if (counts_.awaiting_election > 0) return tr("The controller has not elected a new leader yet.");
     if (counts_.offline > 0 && latest(EventKind::log_dir)) return tr("No replica that has every committed record is online.");
     if (counts_.offline > 0) return tr("No replica that has every committed record is running.");
     if (counts_.under_min_isr > 0) return tr("Producers with acks=all get NOT_ENOUGH_REPLICAS.");

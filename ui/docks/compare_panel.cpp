@@ -13,6 +13,11 @@
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
+namespace {
+
+constexpr const char* kIncident = "simulated-incident.hw";
+
+}  // namespace
 
 ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150, parent), bridge_(bridge) {
   accident_ = new QComboBox(this);
@@ -85,7 +90,15 @@ void ComparePanel::fillAccidents() {
                                                    {"network-cut", tr("Network partition")},
                                                    {"rolling-restart", tr("Rolling restart")}};
   for (const auto& [file, title] : known) accident_->addItem(title, QStringLiteral(":/accidents/%1.hw").arg(QLatin1String(file)));
+  if (!incident_.isEmpty()) accident_->addItem(tr("Simulated incident"), QLatin1String(kIncident));
   accident_->setCurrentIndex(chosen);
+}
+
+void ComparePanel::setIncident(const QByteArray& scenario) {
+  incident_ = scenario;
+  fillAccidents();
+  accident_->setCurrentIndex(accident_->count() - 1);
+  vary_->setText(QStringLiteral("min.insync.replicas=1,2 unclean.leader.election.enable=true,false"));
 }
 
 void ComparePanel::say(const QString& sentence) {
@@ -102,7 +115,8 @@ void ComparePanel::run() {
   if (const auto s = snapshot()) cluster_ = s->cluster;
   if (!own_) {
     QFile file(path);
-    if (file.open(QIODevice::ReadOnly)) wanted.scenario = file.readAll().toStdString();
+    if (path == QLatin1String(kIncident)) wanted.scenario = incident_.toStdString();
+    else if (file.open(QIODevice::ReadOnly)) wanted.scenario = file.readAll().toStdString();
     wanted.name = path.section(QLatin1Char('/'), -1).toStdString();
   }
   say(tr("Running all combinations…"));
@@ -122,6 +136,8 @@ void ComparePanel::open(int place) {
   const int row = model_->find(place);
   if (row < 0) return;
   const CompareRow& r = model_->row(row);
+  if (!own_ && accident_->currentData() == QLatin1String(kIncident))
+    return emit messageRequested(tr("To view a run, let the simulation finish and compare the current run."));
   if (!own_) return emit messageRequested(tr("This result is from a built-in scenario. To view the run, open its file in resources/accidents."));
   if (!snapshot() || snapshot()->cluster != cluster_) return;
   std::vector<std::pair<std::string, std::string>> settings;
@@ -141,6 +157,11 @@ void ComparePanel::refresh(const api::Snapshot& s) {
   model_->show(outdated ? nullptr : s.compared.get());
   if (outdated) say({});
   for (int i = 0; i < model_->columnCount(); ++i) table_->setColumnHidden(i, model_->isIdle(i));
+  // Rows can differ only at the end of a long list of settings.
+  for (int row = 0; row < model_->rowCount(); ++row) {
+    const int needed = table_->fontMetrics().horizontalAdvance(CompareModel::settingsOf(model_->row(row))) + scaled(24);
+    table_->setColumnWidth(0, std::max(table_->columnWidth(0), std::min(needed, table_->viewport()->width() * 3 / 5)));
+  }
   chart_->show(*model_);
   chart_->setVisible(model_->rowCount() > 0);
   save_->setEnabled(model_->rowCount() > 0);

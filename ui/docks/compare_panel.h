@@ -29,6 +29,8 @@ class ComparePanel : public LivePanel {
   CompareModel* model() const { return model_; }
   CompareChart* chart() const { return chart_; }
   QLabel* said() const { return said_; }
+  /// Offers the whole scenario of a simulated incident, and chooses it. The current run has only the part that has played.
+  void setIncident(const QByteArray& scenario);
 
  public slots:
   void run();
@@ -49,6 +51,7 @@ class ComparePanel : public LivePanel {
   void open(int place);
 
   HostBridge& bridge_;
+  QByteArray incident_;
   QComboBox* accident_;
   QLineEdit* vary_;
   QSpinBox* seeds_;

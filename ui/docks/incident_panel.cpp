@@ -1,9 +1,11 @@
 #include "ui/docks/incident_panel.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QHBoxLayout>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QTextBlock>
 #include <QTextBrowser>
 #include <QVBoxLayout>
 
@@ -23,13 +25,21 @@ QString statementLink(int index, const QString& label, Tone tone) {
       .arg(QString::number(index), incidentColour(tone), label.toHtmlEscaped());
 }
 
+/// The end of a place, such as "metadata offset 36" or "broker-1/server.log:412". The picked statement shows its places in full.
+QString shortPlace(const QString& place) {
+  const qsizetype offset = place.lastIndexOf(QLatin1String(", offset "));
+  return offset >= 0 ? QStringLiteral("metadata") + place.mid(offset + 1) : place.section(QLatin1Char('/'), -2);
+}
+
 QString statementHtml(const api::Statement& statement, int index, bool with_quotes) {
   const Tone tone = statement.tone == EventTone::loss ? Tone::loss : Tone::text;
   QString html = QStringLiteral("<p style=\"margin-top:0; margin-bottom:7px; color:%1\">").arg(incidentColour(tone));
   if (statement.at) html += statementLink(index, text::clock(*statement.at), Tone::accent) + QLatin1Char(' ');
   html += coreSaid(statement.text).toHtmlEscaped();
   for (const api::Evidence& evidence : statement.evidence) {
-    html += QStringLiteral("<br><small>%1</small>").arg(statementLink(index, text::qs(evidence.place), Tone::text_dim));
+    const QString place = text::qs(evidence.place);
+    html += with_quotes ? QStringLiteral("<br>") : QStringLiteral(" ");
+    html += QStringLiteral("<small>%1</small>").arg(statementLink(index, with_quotes ? place : shortPlace(place), Tone::text_dim));
     if (with_quotes && !evidence.quote.empty())
       html += QStringLiteral("<br><small><code style=\"color:%1\">%2</code></small>")
                   .arg(incidentColour(Tone::text), text::qs(evidence.quote).toHtmlEscaped());
@@ -100,10 +110,24 @@ void IncidentPanel::showSummary() {
   summary_->verticalScrollBar()->setValue(scrolled);
 }
 
+void IncidentPanel::scrollToPicked() {
+  const QString link = QStringLiteral("#%1").arg(picked_);
+  for (QTextBlock block = summary_->document()->begin(); block.isValid(); block = block.next()) {
+    const auto formats = block.textFormats();
+    if (std::none_of(formats.begin(), formats.end(), [&link](const auto& range) { return range.format.anchorHref() == link; }))
+      continue;
+    const QRect rect = summary_->document()->documentLayout()->blockBoundingRect(block).toAlignedRect();
+    QScrollBar* bar = summary_->verticalScrollBar();
+    bar->setValue(std::min(rect.top(), std::max(bar->value(), rect.bottom() - summary_->viewport()->height())));
+    return;
+  }
+}
+
 void IncidentPanel::pick(int index) {
   if (index < 0 || index >= std::ssize(replay_->summary)) return;
   picked_ = index;
   showSummary();
+  scrollToPicked();
   emit statementPicked(replay_->summary[static_cast<std::size_t>(index)]);
 }
 

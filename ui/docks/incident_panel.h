@@ -26,6 +26,7 @@ class IncidentPanel : public QWidget {
 
  private:
   void showSummary();
+  void scrollToPicked();
   void pick(int index);
 
   QProgressBar* progress_;

@@ -6,22 +6,30 @@
 
 #include "core/api/replay.h"
 #include "ui/bridge/host_bridge.h"
+#include "ui/docks/compare_panel.h"
 #include "ui/docks/dock.h"
 #include "ui/docks/incident_panel.h"
 #include "ui/shared/selected.h"
 #include "ui/shared/style.h"
 #include "ui/shell/files.h"
 #include "ui/shell/incident_files.h"
+#include "ui/shell/panels.h"
 #include "ui/shell/source_bar.h"
 
 namespace hw::ui {
 
-IncidentDock::IncidentDock(QMainWindow& window, HostBridge& bridge, Files& files, SourceBar& source, Selected& selected)
+IncidentDock::IncidentDock(QMainWindow& window, HostBridge& bridge, Files& files, Panels& panels, SourceBar& source,
+                           Selected& selected)
     : QObject(&window), window_(window), bridge_(bridge), files_(files), source_(source), selected_(selected) {
-  connect(&files, &Files::scenarioStarted, this, [this](const QString& path) {
+  connect(&files, &Files::scenarioStarted, this, [this, &panels](const QString& path) {
     QFile file(path);
-    if (file.open(QIODevice::ReadOnly) && file.peek(64).startsWith(api::kSimulatedIncidentMark))
-      source_.setSimulatedIncident(bridge_.current()->cluster + 1);
+    if (!file.open(QIODevice::ReadOnly) || !file.peek(64).startsWith(api::kSimulatedIncidentMark)) return;
+    source_.setSimulatedIncident(bridge_.current()->cluster + 1);
+    panels.compare().setIncident(file.readAll());
+  });
+  connect(source.compareButton(), &QPushButton::clicked, this, [&panels] {
+    panels.goTo(panels.compare());
+    panels.compare().run();
   });
 }
 

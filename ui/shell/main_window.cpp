@@ -141,7 +141,7 @@ void MainWindow::build() {
   canvas_->setShowDetails(settings_ && settings_->value(QStringLiteral("window/details")).toBool());
   source_ = new SourceBar(centre);
   column->insertWidget(0, source_);
-  incident_ = new IncidentDock(*this, bridge_, *files_, *source_, *selected_);
+  incident_ = new IncidentDock(*this, bridge_, *files_, *panels_, *source_, *selected_);
   stage_ = new Stage(*this, bridge_, *canvas_, *presenter_, *top_, panels_->lessons());
   demonstration_ = new Demonstration(bridge_, *canvas_, *outcome_, this);
   actions_ = new Actions(menu(), {*this, bridge_, *canvas_, *top_, *time_, *plots_, *panels_, *focus_, *selected_, *files_, *work_, *presenter_, *frames_, *demonstration_, *demos_, *panel_bar, *stage_, *views_, settings_});

@@ -26,7 +26,7 @@ QString wallTime(const api::SourceView& source, Time time) {
 
 }  // namespace
 
-SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this)), state_(new QLabel(this)), lock_(new QPushButton(this)), copy_(new QPushButton(this)), addresses_(new QPushButton(this)), summary_(new QPushButton(this)), search_(new SearchStatus(this)) {
+SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this)), state_(new QLabel(this)), lock_(new QPushButton(this)), copy_(new QPushButton(this)), addresses_(new QPushButton(this)), summary_(new QPushButton(this)), compare_(new QPushButton(this)), search_(new SearchStatus(this)) {
   setObjectName(QStringLiteral("SourceBar"));
   auto* box = new QHBoxLayout(this);
   box->setContentsMargins(scaled(10), scaled(4), scaled(10), scaled(4));
@@ -41,9 +41,10 @@ SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this))
   box->addWidget(search_, 1);
   box->addWidget(addresses_);
   box->addWidget(summary_);
+  box->addWidget(compare_);
   box->addWidget(copy_);
   box->addWidget(lock_);
-  for (QPushButton* b : {lock_, copy_, addresses_, summary_}) b->setAutoDefault(false);
+  for (QPushButton* b : {lock_, copy_, addresses_, summary_, compare_}) b->setAutoDefault(false);
   inEveryLanguage(this, [this] {
     lock_->setText(tr("Unlock…"));
     lock_->setAccessibleName(lock_->text());
@@ -52,6 +53,8 @@ SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this))
     addresses_->setToolTip(tr("The brokers advertise addresses that are unreachable from this machine. Enter addresses that reach them."));
     summary_->setText(tr("Summary"));
     summary_->setAccessibleName(summary_->text());
+    compare_->setText(tr("Compare settings"));
+    compare_->setAccessibleName(compare_->text());
     copy_->setText(tr("Simulate"));
     copy_->setAccessibleName(copy_->text());
     copy_->setToolTip(tr("Open the current state as a simulation in a new window. Stopping brokers there does not affect the real cluster."));
@@ -63,6 +66,7 @@ void SourceBar::apply(const api::Snapshot& s) {
   const bool replay = api::is_replay(s), simulated = !s.source && s.cluster == simulated_incident_;
   setVisible(s.source != nullptr || simulated);
   summary_->setVisible(replay);
+  compare_->setVisible(simulated);
   copy_->setVisible(!simulated);
   lock_->setVisible(!simulated && !replay);
   if (s.source && !replay) return say(s);

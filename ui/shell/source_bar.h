@@ -27,6 +27,7 @@ class SourceBar : public QWidget {
   QPushButton* cancelSearchButton() const;
   /// Visible in a replay.
   QPushButton* summaryButton() const { return summary_; }
+  QPushButton* compareButton() const { return compare_; }
   /// That cluster simulates how an incident would go on, and the bar says so.
   void setSimulatedIncident(std::uint64_t cluster) { simulated_incident_ = cluster; }
   /// What it says, as one line.
@@ -37,7 +38,7 @@ class SourceBar : public QWidget {
   void sayReplay(const api::Snapshot& snapshot);
 
   QLabel *name_, *state_;
-  QPushButton *lock_, *copy_, *addresses_, *summary_;
+  QPushButton *lock_, *copy_, *addresses_, *summary_, *compare_;
   SearchStatus* search_;
   std::uint64_t simulated_incident_ = 0;
 };

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/api/replay.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -24,7 +25,10 @@ namespace {
 constexpr Duration kShortest = millis(50);
 // Behind the newest moment there is room for what comes: so much, or a quarter of a long run.
 constexpr Duration kAhead = secs(60);
-Duration withRoom(Duration run) { return run + std::max(kAhead, run / 4); }
+Duration withRoom(const api::Snapshot& snapshot, Duration run) {
+  // A replay does not grow.
+  return api::is_replay(snapshot) ? std::max(kShortest, run + run / 50) : run + std::max(kAhead, run / 4);
+}
 constexpr int kMargin = 8;
 constexpr double kNear = 6;
 constexpr int kScrollBar = 8;
@@ -98,7 +102,7 @@ void TimeTrack::keepInSight() {
   }
   if (follows_) {
     first_ = begin;
-    last_ = begin + withRoom(end - begin);
+    last_ = begin + withRoom(*snapshot_, end - begin);
     return;
   }
   // The moment shown stays in sight while it moves; whoever looks elsewhere while it stands still may.
@@ -167,7 +171,7 @@ void TimeTrack::zoom(double factor, double aroundX) {
   const double share = std::clamp((aroundX - kMargin) / std::max(1, width() - 2 * kMargin), 0.0, 1.0);
   Duration run{};
   for (const api::BranchView& b : time().branches) run = std::max(run, b.end - time().begin);
-  const Duration whole = withRoom(run);
+  const Duration whole = withRoom(*snapshot_, run);
   const auto wanted = static_cast<std::int64_t>(static_cast<double>((last_ - first_).us) * factor);
   const Duration span{std::clamp(wanted, kShortest.us, whole.us)};
   follows_ = span == whole;

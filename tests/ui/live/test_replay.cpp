@@ -1,4 +1,13 @@
 // The window on a replay: the summary, seeking, unknown states, and the ways to open, save and simulate one.
+// The core comes before Qt, whose macro `slots` is a name in the core.
+#include "core/api/replay.h"
+#include "core/replay/host.h"
+#include "core/replay/read_incident.h"
+#include "core/server/core_thread.h"
+
+#include <sys/socket.h>
+#include <unistd.h>
+
 #include <QAction>
 #include <QDropEvent>
 #include <QMimeData>
@@ -7,13 +16,11 @@
 #include <QTextBrowser>
 #include <thread>
 
-#include "core/api/replay.h"
-#include "core/replay/host.h"
-#include "core/replay/read_incident.h"
-#include "core/server/core_thread.h"
 #include "tests/ui/hand_window.h"
 #include "ui/caption/caption_strip.h"
+#include "ui/docks/compare_panel.h"
 #include "ui/docks/incident_panel.h"
+#include "ui/shared/text.h"
 #include "ui/shared/words.h"
 #include "ui/shell/source_bar.h"
 #include "where.h"
@@ -112,6 +119,36 @@ class TestReplay : public QObject {
     QTRY_VERIFY_WITH_TIMEOUT(window_->source().isVisible() && now().producers.size() == 2, kWaitMs);
     QVERIFY(window_->source().said().startsWith("Simulated"));
     QFile::remove(started_[0][0]);
+
+    // The comparison covers the whole incident, although the window has played only its start.
+    window_->source().compareButton()->click();
+    const auto* panel = window_->findChild<ComparePanel*>();
+    QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible() && panel->model()->rowCount() == 4, kWaitMs);
+    const auto lost = [panel](int row) { return panel->model()->index(row, 3).data(SortRole).toDouble(); };
+    QCOMPARE(CompareModel::settingsOf(panel->model()->row(0)), "min.insync.replicas=1, unclean.leader.election.enable=true");
+    QVERIFY(lost(0) > 0 && lost(1) == 0 && lost(2) == 0);
+  }
+
+  void aNewWindowInheritsNoSocket() {
+    QTemporaryDir folder;
+    QFile launcher(folder.filePath("launcher"));
+    QVERIFY(launcher.open(QIODevice::WriteOnly));
+    launcher.write("#!/bin/sh\nls -l /proc/self/fd/ >\"$0.part\" </dev/null 2>&1 && mv \"$0.part\" \"$0.out\"\n");
+    launcher.close();
+    launcher.setPermissions(QFile::ReadOwner | QFile::ExeOwner);
+    qputenv("HIGHWATER_LAUNCHER", launcher.fileName().toLocal8Bit());
+    const int inheritable = ::socket(AF_INET, SOCK_STREAM, 0);
+    QVERIFY(inheritable >= 0);
+    server::CoreThread host(tests::session({"cluster brokers=1"}));
+    MainWindow window(host);
+    window.findChild<QAction*>("file.replay_example")->trigger();
+    QFile descriptors(launcher.fileName() + ".out");
+    QTRY_VERIFY_WITH_TIMEOUT(descriptors.exists(), kWaitMs);
+    QVERIFY(descriptors.open(QIODevice::ReadOnly));
+    const QByteArray listed = descriptors.readAll();
+    QVERIFY2(listed.contains("/dev/null") && !listed.contains("socket:"), listed);
+    ::close(inheritable);
+    qunsetenv("HIGHWATER_LAUNCHER");
   }
 
   void savingNeverReplacesAnInput() {

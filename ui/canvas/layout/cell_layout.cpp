@@ -148,7 +148,7 @@ void placeBottomLine(CellLayout& out, const api::PartitionView& p, const api::Re
 }
 
 void placeFarEnd(CellLayout& out, const api::ReplicaView& r, const OffsetScale& scale, const Fonts& f) {
-  if (static_cast<double>(r.leo.v) > scale.start || r.leo.v == 0) return;
+  if (static_cast<double>(r.leo.v) > scale.start || r.leo.v <= 0) return;
   const double h = std::min(out.bar.height(), f.height(FontRole::small));
   const QString text = CanvasText::tr("ends at %1").arg(offsetText(r.leo.v));
   const QRectF arrow(out.bar.left() + 2, out.bar.center().y() - 5, 10, 10);

@@ -127,9 +127,10 @@ void addPollLoopEntries(std::vector<MenuEntry>& entries, const api::Snapshot& sn
   for (const Duration time : {secs(5), secs(10), secs(30), secs(300)})
     interval.children.push_back(
         choice(durationText(time), "max.poll.interval.ms", std::to_string(time.ms()), loop.max_poll_interval == time));
-  const MenuEntry commit{.text = CanvasText::tr("Commit offsets"),
-                         .children = {choice(CanvasText::tr("Before processing (at most once)"), "commit", "before", loop.commit == "before"),
-                                      choice(CanvasText::tr("After processing (at least once)"), "commit", "after", loop.commit == "after")}};
+  const MenuEntry commit{
+      .text = CanvasText::tr("Commit offsets"),
+      .children = {choice(CanvasText::tr("Before processing (at most once)"), "commit", "before", loop.commit == "before"),
+                   choice(CanvasText::tr("After processing (at least once)"), "commit", "after", loop.commit == "after")}};
   entries.insert(entries.end(), {work, records, interval, commit, poisonMenu(snapshot, consumer), MenuEntry{}});
 }
 

@@ -23,6 +23,11 @@ QString stateText(const api::BrokerView& b, std::optional<Duration> fenced_in, c
   return state;
 }
 
+/// A broker that the logs say nothing about may lead partitions that they do not mention.
+QString leadersText(const api::BrokerView& b) {
+  return b.state == api::BrokerState::unknown && b.leads == 0 ? QString() : CanvasText::tr("%n leader(s)", nullptr, b.leads);
+}
+
 /// The brokers of a real cluster have no buttons: they stop and fail where they run.
 bool breakable(const api::BrokerView& b) { return b.can_kill != api::WhyNot::simulation_only; }
 
@@ -55,7 +60,7 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
   y += row + 2;
   const double line = f.height(FontRole::small);
   h.state_glyph = QRectF(left, y + 1.5, line - 3, line - 3);
-  const QString leads = CanvasText::tr("%n leader(s)", nullptr, b.leads);
+  const QString leads = leadersText(b);
   const double x = h.state_glyph.right() + 5, beside = right - x - f.width(FontRole::small, leads) - 8;
   // A countdown has the line to itself where there is no room for both.
   const QString state = stateText(b, fenced_in, f, fenced_in ? right - x : beside);
@@ -94,7 +99,7 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
   const QString state = stateText(b, fenced_in, f, right - x);
   const FontRole role = f.width(FontRole::small_bold, state) <= right - x ? FontRole::small_bold : FontRole::small;
   if (f.width(role, state) <= right - x) h.texts.push_back(textAt(f, role, brokerStateTone(b), state, x, y, right - x, small));
-  const QString leads = CanvasText::tr("%n leader(s)", nullptr, b.leads);
+  const QString leads = leadersText(b);
   const double end = std::max(x, h.texts.back().rect.right() + 8);
   if (f.width(FontRole::small, leads) < right - end)
     h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, right - end, small));

@@ -1,6 +1,7 @@
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/broker_notes.h"
 #include "ui/shared/words.h"
+#include "core/api/replay.h"
 
 #include <algorithm>
 #include <cmath>
@@ -148,6 +149,8 @@ std::uint64_t foldKey(const api::PartitionView& p) {
 Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   Layout l;
   l.view = view;
+  // Logs do not show clients, so a replay gives their room to the brokers.
+  if (api::is_replay(s)) l.view.sides = false;
   for (std::size_t i = 0; i < s.brokers.size(); ++i) l.column_of.emplace(s.brokers[i]->id.v, static_cast<int>(i));
   buildRows(l, s);
   placeSides(l, f);
@@ -166,7 +169,8 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   }
   y = std::ceil(y);
   l.notes_h = brokerNotesHeight(s, l.header_mode, f);
-  l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, f)) + l.notes_h);
+  const double unused_buttons = api::is_replay(s) && l.header_mode != HeaderMode::tiny ? 24 * f.scale() : 0;
+  l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, f) - unused_buttons) + l.notes_h);
   l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : 22);
   const double bottom = (l.legend.isEmpty() ? view.size.height() - kMargin : l.legend.top() - 4) - (l.max_scroll_x > 0 ? 7 : 0);
   l.rows_area = QRectF(l.headers.left(), l.bus.bottom(), l.headers.width(), std::max(40.0, bottom - l.bus.bottom()));

@@ -76,7 +76,10 @@ void paintColumnPanel(QPainter& p, const api::BrokerView& b, const QRectF& rect,
   }
   QPen pen(toneColor(Tone::panel_border), 1.2);
   QColor fill = mix(toneColor(Tone::window), toneColor(Tone::panel), 0.6);
-  if (!brokerIsUp(b)) {
+  if (b.state == api::BrokerState::unknown) {
+    pen.setDashPattern({1, 3});
+    pen.setColor(toneColor(Tone::quiet));
+  } else if (!brokerIsUp(b)) {
     pen.setDashPattern({5, 4});
     pen.setColor(toneColor(brokerIsDown(b) ? Tone::quiet : Tone::trouble));
     fill = mix(toneColor(Tone::window), toneColor(Tone::offline_fill), 0.8);
