@@ -61,7 +61,9 @@ def clang_tool(name: str) -> str:
 
 def cpp_checks(root: Path, files: list[str]) -> Iterator[Check]:
     if sources := [name for name in files if name.endswith((".cpp", ".h", ".hpp"))]:
-        yield Check("clang-format", [clang_tool("clang-format"), "--dry-run", "--Werror", *sources])
+        # The layout of generated files is their generator's.
+        if written := [name for name in sources if "generated" not in Path(name).parts]:
+            yield Check("clang-format", [clang_tool("clang-format"), "--dry-run", "--Werror", *written])
         for name, arguments in tidy.runs(root, sources):
             yield Check(f"clang-tidy {name}", [clang_tool("clang-tidy"), *arguments])
 
