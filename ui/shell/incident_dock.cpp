@@ -9,6 +9,7 @@
 #include "ui/docks/compare_panel.h"
 #include "ui/docks/dock.h"
 #include "ui/docks/incident_panel.h"
+#include "ui/language/language.h"
 #include "ui/shared/selected.h"
 #include "ui/shared/style.h"
 #include "ui/shell/files.h"
@@ -27,6 +28,8 @@ IncidentDock::IncidentDock(QMainWindow& window, HostBridge& bridge, Files& files
     source_.setSimulatedIncident(bridge_.current()->cluster + 1);
     panels.compare().setIncident(file.readAll());
   });
+  // A paused replay gets no new snapshot that would bring the other language.
+  connect(&Language::instance(), &Language::changed, this, [this] { source_.apply(*bridge_.current()); });
   connect(source.compareButton(), &QPushButton::clicked, this, [&panels] {
     panels.goTo(panels.compare());
     panels.compare().run();

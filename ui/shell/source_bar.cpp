@@ -70,6 +70,7 @@ void SourceBar::apply(const api::Snapshot& s) {
   copy_->setVisible(!simulated);
   lock_->setVisible(!simulated && !replay);
   if (s.source && !replay) return say(s);
+  if (!replay && !simulated) return;
   search_->hide();
   addresses_->hide();
   if (replay) return sayReplay(s);
