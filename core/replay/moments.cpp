@@ -203,7 +203,9 @@ std::shared_ptr<api::Snapshot> SnapshotPainter::paint(const Timeline& timeline, 
   const std::map<std::int32_t, BrokerStatus> statuses = broker_statuses(incident, ms);
   for (std::shared_ptr<const api::BrokerView>& shared : snapshot->brokers) {
     auto broker = std::make_shared<api::BrokerView>(*shared);
-    show_status(*broker, statuses.at(broker->id.v));
+    // Damaged input can name a leader that is no known broker.
+    const auto status = statuses.find(broker->id.v);
+    show_status(*broker, status == statuses.end() ? BrokerStatus::unknown : status->second);
     shared = std::move(broker);
   }
   snapshot->lost = lost_until(incident, ms);
