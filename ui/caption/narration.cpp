@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/api/source.h"
 #include "ui/caption/incident_caption.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"

@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/api/replay.h"
+#include "core/api/source.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"

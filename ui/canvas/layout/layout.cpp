@@ -1,7 +1,7 @@
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/broker_notes.h"
 #include "ui/shared/words.h"
-#include "core/api/replay.h"
+#include "core/api/source.h"
 
 #include <algorithm>
 #include <cmath>
