@@ -6,7 +6,9 @@ import socket
 import time
 import unittest
 
-from released import TIMEOUT_S, ReleasedTest, json_of, lines_of, shape
+from released import TIMEOUT_S, ReleasedTest, for_each_release, json_of, lines_of, releases_with, shape
+
+NEEDS_WINDOW = re.compile(r"shot|report|compare --html|- --(?!help|version)")
 
 
 def options_in(manual):
@@ -23,6 +25,10 @@ def options_in(manual):
     return found
 
 
+def all_lines_of(name):
+    return [line for release in releases_with(name) for line in lines_of(release / name)]
+
+
 class Commands(ReleasedTest):
     def shell(self, line):
         return self.call("sh", "-c", line)
@@ -37,34 +43,35 @@ class Commands(ReleasedTest):
         return found
 
     def test_options_with_their_choices_and_defaults(self):
-        self.assert_still_offered(lines_of("options.txt"), options_in(self.output("highwater", "manual", "man")))
+        self.assert_lists_still_offered("options.txt", options_in(self.output("highwater", "manual", "man")))
 
     def test_options_of_the_program_without_a_window(self):
-        frozen = [
-            line for line in lines_of("options.txt") if not re.match(r"shot|report|compare --html|- --(?!help|version)", line)
-        ]
+        frozen = [line for line in all_lines_of("options.txt") if not NEEDS_WINDOW.match(line)]
         self.assert_still_offered(frozen, options_in(self.output("highwater-cli", "manual", "man")))
 
-    def test_exit_statuses(self):
-        for case in lines_of("commands.txt"):
+    @for_each_release("commands.txt")
+    def test_exit_statuses(self, release):
+        for case in lines_of(release / "commands.txt"):
             status, line = case.split(maxsplit=1)
             with self.subTest(line):
                 done = self.shell(line)
                 self.assertEqual(done.returncode, int(status), done.stdout + done.stderr)
 
     def test_each_option_is_used_by_a_frozen_command(self):
-        cases = lines_of("commands.txt") + [f"highwater - {line} " for line in lines_of("window.txt")]
-        for command, option in (line.split()[:2] for line in lines_of("options.txt") if " " in line):
+        cases = all_lines_of("commands.txt") + [f"highwater - {line} " for line in all_lines_of("window.txt")]
+        for command, option in (line.split()[:2] for line in all_lines_of("options.txt") if " " in line):
             used = re.compile(rf"highwater {command} (.* )?{option}\b(?!-)")
             self.assertTrue(option in ("--help", "--version") or any(map(used.search, cases)), f"{command} {option}")
 
-    def test_json_keys_and_types(self):
-        for line, frozen in json_of("json.json").items():
+    @for_each_release("json.json")
+    def test_json_keys_and_types(self, release):
+        for line, frozen in json_of(release / "json.json").items():
             with self.subTest(line):
                 self.assert_still_offered(frozen, self.json_shape(line))
 
-    def test_the_window_starts_with_its_options(self):
-        for line in lines_of("window.txt"):
+    @for_each_release("window.txt")
+    def test_the_window_starts_with_its_options(self, release):
+        for line in lines_of(release / "window.txt"):
             with self.subTest(line), socket.socket() as probe:
                 probe.bind(("127.0.0.1", 0))
                 port = probe.getsockname()[1]

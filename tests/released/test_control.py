@@ -6,7 +6,7 @@ import socket
 import unittest
 import urllib.request
 
-from released import TIMEOUT_S, ReleasedTest, json_of, lines_of
+from released import TIMEOUT_S, ReleasedTest, for_each_release, json_of
 
 ADDRESS = r"127\.0\.0\.1:\d+"
 
@@ -27,8 +27,8 @@ class Control(ReleasedTest):
         self.addCleanup(stream.close)
         return stream
 
-    def converse(self, requests, responses):
-        for exchange in json_of("control.json"):
+    def converse(self, release, requests, responses):
+        for exchange in json_of(release / "control.json"):
             requests.write(exchange["send"])
             requests.flush()
             response = json.loads(responses.readline())
@@ -52,35 +52,39 @@ class Control(ReleasedTest):
         self.assertEqual(([broker["id"] for broker in ready["brokers"]], ready["pid"]), ([1, 2, 3], process.pid))
         self.assertRegex(ready["control"], ADDRESS)
 
-    def test_the_control_port(self):
+    @for_each_release("control.json")
+    def test_the_control_port(self, release):
         process, ready = self.serve("--control", "0")
         stream = self.connect(ready)
-        self.converse(stream, stream)
+        self.converse(release, stream, stream)
         print("quit", file=stream, flush=True)
         self.assertIs(json.loads(stream.readline())["ok"], True)
         self.assertEqual(process.wait(TIMEOUT_S), 0)
 
-    def test_the_same_protocol_on_standard_input(self):
+    @for_each_release("control.json")
+    def test_the_same_protocol_on_standard_input(self, release):
         process, _ = self.serve("--end-with-stdin")
-        self.converse(process.stdin, process.stdout)
+        self.converse(release, process.stdin, process.stdout)
         process.stdin.close()
         self.assertEqual(process.wait(TIMEOUT_S), 2, "a line was refused")
 
     def metrics(self):
         _, ready = self.serve("--control", "0", "--metrics", "0", "--topic", "t:1:3", "--set", "group.initial.rebalance.delay.ms=0")
-        self.output("highwater", "ctl", "--control", ready["control"], "consumer start c group=g topic=t", "settle")
+        # A partition has a lag only after its group has committed an offset.
+        consumer = "consumer start c group=g topic=t auto.offset.reset=earliest commit=after"
+        self.output("highwater", "ctl", "--control", ready["control"], "produce t-0 count=1", consumer, "wait offset t-0 1 group=g")
         direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
         # The metrics follow the cluster once a second.
         for _ in range(TIMEOUT_S):
             with direct.open(ready["metrics"], timeout=TIMEOUT_S) as response:
                 text = response.read().decode()
-            if 'consumergroup="g"' in text:
+            if re.search(r'\bgroup="g"', text):
                 break
             self.output("highwater", "ctl", "--control", ready["control"], "advance 500ms")
         return metrics_in(text)
 
     def test_metric_names_types_and_labels(self):
-        self.assert_still_offered(lines_of("metrics.txt"), self.metrics())
+        self.assert_lists_still_offered("metrics.txt", self.metrics())
 
 
 if __name__ == "__main__":

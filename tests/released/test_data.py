@@ -1,69 +1,101 @@
 """Files that released versions have stored open whole, and give the results that they gave then."""
 
+import json
 import re
 import shutil
 import unittest
 
-from released import FROZEN, HERE, ReleasedTest, json_of
+from released import HERE, ReleasedTest, for_each_release, json_of, lines_of
+
+# Each stored link, and the file that it contains.
+LINKS = {
+    "0.1.0/data/scenario.link": "0.1.0/accidents/slow-follower.hw",
+    "0.1.0/data/session.link": "0.1.0/data/branches.hwsession",
+    "0.2.0/data/linked.link": "0.2.0/data/linked.hwsession",
+}
+# The keys of `replay --json` that hold results. The other keys hold wording, which may change.
+REPLAY_RESULTS = {
+    "episodes": ("partition", "condition", "from_ms", "to_ms", "open"),
+    "truncations": ("partition", "ms", "broker", "first_offset", "end_offset", "committed_end_offset", "evidence"),
+    "states": ("partition", "ms", "leader", "leader_epoch", "partition_epoch", "isr", "replicas", "unclean"),
+    "events": ("partition", "ms", "kind", "broker"),
+    "summary": ("section", "ms"),
+}
+
+
+def results_in(replay):
+    """One line for the incident, and one for each entry of its lists."""
+    yield "incident " + json.dumps([replay[key] for key in ("complete", "cluster_id", "begin_ms", "end_ms")])
+    for name, keys in REPLAY_RESULTS.items():
+        yield from (f"{name} {json.dumps([entry[key] for key in keys])}" for entry in replay[name])
 
 
 class Data(ReleasedTest):
     def expected(self, name):
-        return (FROZEN / "data" / f"{name}.expected").read_text(encoding="utf-8")
+        return (self.folder / f"{name}.expected").read_text(encoding="utf-8")
 
     def install(self, name, folder):
         (self.folder / folder).mkdir(parents=True)
         shutil.copy(self.folder / name, self.folder / folder)
 
-    def test_sessions_end_with_their_results(self):
-        for name, session in json_of("sessions.json").items():
+    @for_each_release("data/*.hwsession.expected")
+    def test_sessions_end_with_their_results(self, release):
+        for name, session in json_of(release / "sessions.json").items():
             with self.subTest(name):
                 done = self.call("print_session", name, *session["questions"])
                 self.assertEqual((done.returncode, done.stdout), (0, self.expected(name)), done.stderr)
                 if session["replays exactly"]:
                     self.assertEqual(done.stderr, "", "the replay differs from the saved run")
 
-    def test_the_program_reports_each_session(self):
-        for name, session in json_of("sessions.json").items():
+    @for_each_release("sessions.json")
+    def test_the_program_reports_each_session(self, release):
+        for name, session in json_of(release / "sessions.json").items():
             with self.subTest(name):
-                self.output("highwater", "report", name, "--out", "report.html")
+                done = self.call("highwater", "report", name, "--out", "report.html")
+                self.assertEqual(done.returncode, 0, done.stderr)
+                if session["replays exactly"]:
+                    self.assertEqual(done.stderr, "", "the replay differs from the saved run")
                 text = re.sub(r"<[^>]*>", " ", (self.folder / "report.html").read_text(encoding="utf-8"))
                 for pattern in session["report shows"]:
                     self.assertIsNotNone(re.search(pattern, text), pattern)
 
-    def test_records_of_real_clients_are_whole(self):
-        for offset, parts in enumerate(json_of("sessions.json")["clients.hwsession"]["records"]):
+    @for_each_release("data/clients.hwsession")
+    def test_records_of_real_clients_are_whole(self, release):
+        for offset, parts in enumerate(json_of(release / "sessions.json")["clients.hwsession"]["records"]):
             record = self.output("print_session", "clients.hwsession", f"record payments-0 {offset}")
             for part in parts:
                 self.assertIn(part, record)
 
     def test_links_give_their_files(self):
-        links = {"scenario.link": "accidents/slow-follower.hw", "session.link": "data/branches.hwsession"}
-        for name, original in links.items():
-            link = (self.folder / name).read_text().strip()
-            self.assertEqual(self.output("highwater", "link", link), (FROZEN / original).read_text(encoding="utf-8"))
+        for name, original in LINKS.items():
+            with self.subTest(name):
+                link = (HERE / name).read_text().strip()
+                self.assertEqual(self.output("highwater", "link", link), (HERE / original).read_text(encoding="utf-8"))
 
-    def test_links_open(self):
+    @for_each_release("data/scenario.link")
+    def test_links_open(self, _release):
         self.output("highwater", "play", (self.folder / "scenario.link").read_text().strip())
 
-    def test_attach_shows_the_stored_history(self):
-        self.assert_attach_shows(self.expected("shop.jsonl"))
+    @for_each_release("data/*.hwreplay")
+    def test_saved_replays_give_their_results(self, release):
+        for file in sorted(release.glob("data/*.hwreplay")):
+            with self.subTest(file.name):
+                replay = json.loads(self.output("highwater", "replay", file.name, "--json"))
+                self.assert_still_offered(lines_of(self.folder / f"{file.name}.expected"), results_in(replay))
 
-    def test_attach_shows_a_stored_history_of_version_2(self):
-        shutil.copy(HERE / "0.2.0/data/shop.jsonl", self.folder)
-        self.assert_attach_shows((HERE / "0.2.0/data/shop.jsonl.expected").read_text(encoding="utf-8"))
-
-    def assert_attach_shows(self, expected_events):
+    @for_each_release("data/shop.jsonl")
+    def test_attach_shows_the_stored_history(self, _release):
         self.install("shop.jsonl", "data/Highwater/Highwater/clusters")
         _, ready = self.serve("--racks", "a,b,c", "--topic", "orders:2:3")
         printed = self.output("highwater", "attach", "--text", "--name", "shop", ready["bootstrap_servers"], given="topics\nquit\n")
         events = re.findall(r"^ *(\d+\.\d{3} [a-z_]+) +(.*)", printed, re.MULTILINE)
-        expected = [line.split("\t") for line in expected_events.splitlines()]
+        expected = [line.split("\t") for line in self.expected("shop.jsonl").splitlines()]
         self.assertEqual([event for event, _ in events[: len(expected)]], [event for event, _ in expected])
         for (_, text), (_, pattern) in zip(events, expected, strict=False):
             self.assertRegex(text, pattern)
 
-    def test_the_window_takes_the_stored_settings(self):
+    @for_each_release("data/Highwater.conf")
+    def test_the_window_takes_the_stored_settings(self, _release):
         self.install("Highwater.conf", "config/Highwater")
         # A window is made to fit its screen, and Qt's offscreen platform has a small one by default.
         (self.folder / "screen.json").write_text('{"screens": [{"name": "a", "x": 0, "y": 0, "width": 1440, "height": 900}]}')

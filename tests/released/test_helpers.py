@@ -7,7 +7,7 @@ import ast
 import re
 import unittest
 
-from released import HERE, ReleasedTest, lines_of
+from released import HERE, ReleasedTest
 
 CLIENTS = HERE.parents[1] / "clients"
 
@@ -74,8 +74,7 @@ APIS = {"pytest": python_api, "go": go_api, "junit": junit_api}
 class Helpers(ReleasedTest):
     def test_public_api(self):
         for name, api in APIS.items():
-            with self.subTest(name):
-                self.assert_still_offered(lines_of(f"api-{name}.txt"), list(api()))
+            self.assert_lists_still_offered(f"api-{name}.txt", list(api()))
 
 
 if __name__ == "__main__":

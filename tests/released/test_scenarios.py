@@ -2,16 +2,15 @@
 
 import unittest
 
-from released import FROZEN, ReleasedTest
+from released import HERE, ReleasedTest, releases_with
 
 
 class Scenarios(ReleasedTest):
     def test_each_file_plays_as_it_was_recorded(self):
         for folder in ("scenarios", "lessons", "accidents", "examples"):
-            files = sorted((FROZEN / folder).glob("*.hw"))
-            self.assertTrue(files, folder)
+            files = [file for release in releases_with(f"{folder}/*.hw") for file in sorted(release.glob(f"{folder}/*.hw"))]
             for file in files:
-                with self.subTest(f"{folder}/{file.name}"):
+                with self.subTest(file.relative_to(HERE).as_posix()):
                     self.assertIn("\n----\n", file.read_text(encoding="utf-8"), "the file expects nothing")
                     self.output("highwater", "play", file)
 
