@@ -1,9 +1,9 @@
 #include "core/attach/changes.h"
+#include "core/base/json.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 namespace hw::attach {
 namespace {
@@ -155,12 +155,12 @@ std::string to_json(const Line& line) {
   Json out{{"ms", line.unix_ms}};
   if (line.between_ms > 0) out["between_ms"] = line.between_ms;
   visit(Writer{out}, line.change);
-  return out.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return json_text(out);
 }
 
 Result<Line> from_json(const std::string& text) {
   try {
-    const Json j = Json::parse(text);
+    const Json j = parse_json_or_throw(text);
     return Line{j.at("ms"), j.value("between_ms", std::int64_t{0}), read_change(j)};
   } catch (const Json::exception& error) {
     return Error{ErrorCode::INVALID_REQUEST, error.what()};

@@ -3,11 +3,11 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <system_error>
 #include <utility>
 
+#include "core/base/json.h"
 #include "core/system/private_files.h"
 
 namespace hw::attach {
@@ -19,7 +19,7 @@ constexpr std::uintmax_t kLongestFile = 32 << 20;
 /// Returns nothing if the line is not a header, and null if the header has no version.
 std::optional<nlohmann::json> version_in_header(const std::string& line) {
   if (line.find(kHistoryFormat) == std::string::npos) return std::nullopt;
-  const nlohmann::json header = nlohmann::json::parse(line, nullptr, false);
+  const nlohmann::json header = parse_json(line);
   if (!header.contains("format") || header.at("format") != kHistoryFormat) return std::nullopt;
   return std::make_optional(header.value("version", nlohmann::json()));
 }
@@ -67,7 +67,7 @@ Status open_history(const std::string& path, std::ofstream& file) {
   const bool is_new = !old.seekg(-1, std::ios::end).get(last);
   file.open(path, std::ios::binary | std::ios::app);
   if (!file) return history_not_writable(path, std::strerror(errno));
-  if (is_new) file << nlohmann::json{{"format", kHistoryFormat}, {"version", kHistoryVersion}}.dump() << '\n';
+  if (is_new) file << json_text(nlohmann::json{{"format", kHistoryFormat}, {"version", kHistoryVersion}}) << '\n';
   if (last != '\n') file << '\n';
   if (const Status flushed = flush_history(file); !flushed) return history_not_writable(path, flushed.error().text);
   return Done{};

@@ -4,8 +4,8 @@
 #include <map>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "core/base/json.h"
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/pieces.h"
@@ -257,31 +257,31 @@ std::string reassignment_json(const std::vector<cmd::Reassign>& moves, std::size
   std::string out = "{\"version\":1,\"partitions\":[";
   for (std::size_t i = from; i < moves.size() && i - from < most; ++i) {
     const std::vector<std::string> dirs(moves[i].replicas.size(), "\"any\"");
-    out += fmt::format("{}{{\"topic\":{},\"partition\":{},\"replicas\":[{}],\"log_dirs\":[{}]}}", i == from ? "" : ",", nlohmann::json(moves[i].partition.topic).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace),
+    out += fmt::format("{}{{\"topic\":{},\"partition\":{},\"replicas\":[{}],\"log_dirs\":[{}]}}", i == from ? "" : ",", json_text(nlohmann::json(moves[i].partition.topic)),
                        moves[i].partition.partition, hw::join(moves[i].replicas), fmt::join(dirs, ","));
   }
   return out + "]}";
 }
 
 std::string metadata_json(const Layout& layout) {
-  using Json = nlohmann::ordered_json;
+  using OrderedJson = nlohmann::ordered_json;
   const auto ids = [](const std::vector<BrokerId>& list) {
-    Json out = Json::array();
+    OrderedJson out = OrderedJson::array();
     for (const BrokerId id : list) out.push_back({{"id", id.v}});
     return out;
   };
-  Json out{{"brokers", Json::array()}, {"topics", Json::array()}};
+  OrderedJson out{{"brokers", OrderedJson::array()}, {"topics", OrderedJson::array()}};
   for (const LayoutBroker& b : layout.brokers)
     if (!b.down) out["brokers"].push_back({{"id", b.id.v}, {"name", b.host}});
   for (const LayoutTopic& t : layout.topics) {
-    Json topic{{"topic", t.name}, {"partitions", Json::array()}};
+    OrderedJson topic{{"topic", t.name}, {"partitions", OrderedJson::array()}};
     for (std::size_t i = 0; i < t.partitions.size(); ++i) {
       const LayoutPartition& p = t.partitions[i];
       topic["partitions"].push_back({{"partition", i}, {"leader", p.leader.value_or(p.replicas.front()).v}, {"replicas", ids(p.replicas)}, {"isrs", ids(p.isr.value_or(p.replicas))}});
     }
     out["topics"].push_back(std::move(topic));
   }
-  return out.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return json_text(out);
 }
 
 }  // namespace hw::importer

@@ -3,8 +3,8 @@
 #include <map>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "core/base/json.h"
 #include "core/base/secrets.h"
 #include "core/base/words.h"
 #include "core/importer/pieces.h"
@@ -152,10 +152,10 @@ Account log_dirs(const Json& doc, const Line& line, Found& found) {
 
 /// Kafka's tools print a document as one line, which a terminal wraps anywhere, also inside a string or a number.
 Json parse_document(std::string text) {
-  Json out = Json::parse(text, nullptr, false);
+  Json out = parse_json(text);
   if (!out.is_discarded()) return out;
   std::erase(text, '\n');
-  return Json::parse(text);
+  return parse_json_or_throw(text);
 }
 
 bool take(const Json& doc, const Line& line, bool is_plan, Found& found) {
@@ -164,7 +164,7 @@ bool take(const Json& doc, const Line& line, bool is_plan, Found& found) {
   // A topic inside kcat's output has "partitions" too, and is no reassignment.
   else if (doc.contains("partitions") && doc.at("partitions").is_array() && !doc.contains("topic")) found.accounts.push_back(assignment(doc, line, is_plan, found));
   else if (doc.contains("brokers") && doc.contains("version")) found.accounts.push_back(log_dirs(doc, line, found));
-  else return doc.contains("kind") && read_resources(doc.dump(), line, found);
+  else return doc.contains("kind") && read_resources(json_text(doc), line, found);
   return true;
 }
 

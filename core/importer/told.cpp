@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
@@ -143,36 +143,36 @@ std::string told_plan(const Layout& layout) {
 }
 
 std::string as_json(const Layout& layout, const std::vector<Remark>& remarks, const std::vector<Loss>& losses, const std::vector<LossSearch>& searches) {
-  using Json = nlohmann::ordered_json;
-  Json out;
+  using OrderedJson = nlohmann::ordered_json;
+  OrderedJson out;
   out["complete"] = std::none_of(remarks.begin(), remarks.end(), [](const Remark& r) { return r.is_damage(); });
-  for (const char* list : {"problems", "errors", "warnings", "assumptions", "ignored"}) out[list] = Json::array();
+  for (const char* list : {"problems", "errors", "warnings", "assumptions", "ignored"}) out[list] = OrderedJson::array();
   for (const Remark& r : remarks)
     out[r.is_damage() ? "errors" : r.kind == Remark::Kind::ignored ? "ignored" : word(r.kind) + std::string("s")].push_back({{"file", r.line.file}, {"line", r.line.number}, {"text", r.text}});
-  out["voters"] = Json::array();
+  out["voters"] = OrderedJson::array();
   for (const LayoutVoter& v : layout.voters) out["voters"].push_back({{"id", v.id.v}, {"rack", v.rack}, {"combined", layout.broker(v.id) != nullptr}, {"down", v.down}});
-  out["brokers"] = Json::array();
+  out["brokers"] = OrderedJson::array();
   for (const LayoutBroker& b : layout.brokers) out["brokers"].push_back({{"id", b.id.v}, {"rack", b.rack}, {"host", b.host}, {"down", b.down}});
   out["topics"] = layout.topics.size();
   out["partitions"] = layout.partition_count();
-  out["advice"] = Json::array();
+  out["advice"] = OrderedJson::array();
   for (const Advice& a : advice_on(layout)) out["advice"].push_back({{"text", a.text}, {"partition", a.place.topic.empty() ? "" : shown(a.place)}, {"partitions", a.count}});
-  out["searches"] = Json::array();
+  out["searches"] = OrderedJson::array();
   for (const LossSearch& s : searches) out["searches"].push_back({{"any", s.at_once}, {"checked", s.checked}, {"failing", s.failing}, {"listed", s.simulated}});
-  out["losses"] = Json::array();
+  out["losses"] = OrderedJson::array();
   for (const Loss& l : losses) {
-    Json one{{"without", l.what}, {"brokers", Json::array()}, {"offline", l.offline}, {"under_min_isr", l.refuse}, {"at_min_isr", l.at_floor}, {"leaders_moved", Json::array()}};
+    OrderedJson one{{"without", l.what}, {"brokers", OrderedJson::array()}, {"offline", l.offline}, {"under_min_isr", l.refuse}, {"at_min_isr", l.at_floor}, {"leaders_moved", OrderedJson::array()}};
     one["possible_data_loss"] = l.unclean;
     one["quorum_lost"] = l.quorum_lost();
     one["writes_time_out"] = l.blocked;
     for (const BrokerId id : l.lost) one["brokers"].push_back(id.v);
     for (const Moved& m : l.moved) one["leaders_moved"].push_back({{"partition", m.partition}, {"from", m.from.v}, {"to", m.to.v}});
-    one["counts"] = Json::array();
+    one["counts"] = OrderedJson::array();
     for (const auto& [id, c] : l.brokers)
       one["counts"].push_back({{"broker", id.v}, {"leaders_before", c.first.leaders}, {"leaders_after", c.second.leaders}, {"replicas", c.first.replicas}});
     out["losses"].push_back(std::move(one));
   }
-  return out.dump(2, ' ', false, Json::error_handler_t::replace);  // a file name need not be UTF-8
+  return json_text(out, 2);  // a file name need not be UTF-8
 }
 
 }  // namespace hw::importer

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
-#include <nlohmann/json.hpp>
 
 #include "core/base/decode.h"
+#include "core/base/json.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/remote/scram.h"
@@ -32,7 +32,7 @@ nlohmann::json jwt_claims(std::string_view token) {
   payload.append((4 - payload.size() % 4) % 4, '=');
   const Result<std::string> json = from_base64(payload);
   if (!json.ok()) return nullptr;
-  return nlohmann::json::parse(json.value(), nullptr, false);
+  return parse_json(json.value());
 }
 
 }  // namespace
@@ -50,7 +50,7 @@ std::optional<BearerToken> parse_bearer_token(std::string_view text) {
 }
 
 std::optional<BearerToken> parse_token_response(std::string_view json) {
-  nlohmann::json response = nlohmann::json::parse(json, nullptr, false);
+  nlohmann::json response = parse_json(json);
   if (!response.is_object() || !response["access_token"].is_string()) return std::nullopt;
   std::optional<BearerToken> token = parse_bearer_token(response["access_token"].get<std::string>());
   // expires_in takes precedence, because it does not depend on this machine's clock. Some servers send it as a string.

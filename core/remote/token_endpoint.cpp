@@ -10,10 +10,10 @@
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 #include <memory>
-#include <nlohmann/json.hpp>
 #include <string_view>
 #include <tuple>
 
+#include "core/base/json.h"
 #include "core/base/strings.h"
 #include "core/remote/coroutines.h"
 #include "core/remote/scram.h"
@@ -54,7 +54,7 @@ std::string format_token_request(const TokenEndpoint& endpoint) {
 
 /// The fields of an error response (RFC 6749, section 5.2). The rest of a body is never shown, because it may repeat the request.
 std::string oauth_error_of(const TokenEndpoint& endpoint, const std::string& body) {
-  nlohmann::json json = nlohmann::json::parse(body, nullptr, false);
+  nlohmann::json json = parse_json(body);
   if (!json.is_object() || !json["error"].is_string()) return {};
   std::string text = json["error"].get<std::string>();
   if (json["error_description"].is_string()) text += " (" + json["error_description"].get<std::string>() + ")";

@@ -3,8 +3,7 @@
 #include <array>
 #include <type_traits>
 
-#include <nlohmann/json.hpp>
-
+#include "core/base/json.h"
 #include "core/base/strings.h"
 #include "core/protocol/batch_build.h"
 #include "core/replay/metadata_sink.h"
@@ -168,7 +167,7 @@ class DumpReader {
     // The library's message is not shown, because it quotes the input, which may hold a secret.
     try {
       Record record;
-      const nlohmann::json parsed = nlohmann::json::parse(payload);
+      const nlohmann::json parsed = parse_json_or_throw(payload);
       JsonFields fields(parsed.at("data"));
       Record::visit(record, fields);
       sink_.add(record);

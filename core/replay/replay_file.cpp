@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include <nlohmann/json.hpp>
-
+#include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/strings.h"
 #include "core/replay/names.h"
@@ -65,7 +64,7 @@ class ReplayFileWriter {
 
  private:
   // commit() reports a failed write.
-  void put(const json& line) { (void)file_.write(line.dump(-1, ' ', false, json::error_handler_t::replace) + '\n'); }
+  void put(const json& line) { (void)file_.write(json_text(line) + '\n'); }
 
   json source(const Source& source) const {
     return source.file < 0 ? json() : json::array({source.file, source.position, incident_.quote_of(source)});
@@ -276,12 +275,12 @@ Incident read_replay_file(InputStream& in, const std::string& name) {
   ReplayFileReader reader;
   Text problem;
   try {
-    const json version = json::parse(in.next_line().value_or("")).at("version");
-    if (version != kReplayFileVersion) problem = Text::of("replay.file.other_version"_msg, name, printable(version.dump()));
+    const json version = parse_json_or_throw(in.next_line().value_or("")).at("version");
+    if (version != kReplayFileVersion) problem = Text::of("replay.file.other_version"_msg, name, printable(json_text(version)));
     while (problem.empty()) {
       const std::optional<std::string_view> line = in.next_line();
       if (!line) problem = Text::of("replay.file.cut_off"_msg, name, in.line_number());
-      if (line && !trim(*line).empty() && reader.take(json::parse(*line))) return std::move(reader.incident);
+      if (line && !trim(*line).empty() && reader.take(parse_json_or_throw(*line))) return std::move(reader.incident);
     }
   } catch (const std::exception&) {
     problem = Text::of("replay.file.damaged"_msg, name, in.line_number());

@@ -6,10 +6,10 @@
 
 #include <boost/asio/ip/tcp.hpp>
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "core/base/command_reader.h"
 #include "core/base/decode.h"
+#include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/remote/address.h"
@@ -28,7 +28,7 @@ Result<remote::Address> control_address(const CtlOptions& options) {
   Result<std::string> text = scenario::read_text_file(options.ready_file);
   if (text) text = decode_text(text.value());
   if (!text) return text.error();
-  auto ready = nlohmann::ordered_json::parse(text.value(), nullptr, false);
+  auto ready = parse_ordered_json(text.value());
   if (ready.is_object() && ready["control"].is_string()) return remote::read_address(ready["control"].get<std::string>());
   constexpr std::string_view kName = "control=";
   std::istringstream lines(text.value());
@@ -57,7 +57,7 @@ int send_line(boost::asio::ip::tcp::iostream& stream, const std::string& line, c
     err << english("console.ctl.error.no_response"_msg, redact_secrets(line), stream.error().message());
     return 2;
   }
-  auto answer = nlohmann::ordered_json::parse(text, nullptr, false);
+  auto answer = parse_ordered_json(text);
   if (!answer.is_object() || !answer["ok"].is_boolean() || !answer["output"].is_string() || !answer["error"].is_string()) {
     err << wording_of("console.ctl.error.not_a_control_port"_msg);
     return 2;

@@ -1,9 +1,9 @@
 #include "core/server/desk.h"
 
 #include <boost/asio/post.hpp>
-#include <nlohmann/json.hpp>
 
 #include "core/base/command_input.h"
+#include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
@@ -19,7 +19,7 @@ LineKind kind_of_line(std::string_view line) {
 
 std::string answer_json(const api::CommandResult& result) {
   const nlohmann::ordered_json out{{"ok", result.ok}, {"output", result.output}, {"error", result.error}};
-  return out.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return json_text(out);
 }
 
 Desk::Desk(boost::asio::io_context& loop, api::Host& core, std::function<void()> failed) : core_(core) {

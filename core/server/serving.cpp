@@ -7,9 +7,9 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 #include <re2/re2.h>
 
+#include "core/base/json.h"
 #include "core/remote/address.h"
 #include "core/scenario/run/output_paths.h"
 #include "core/scenario/run/play.h"
@@ -126,7 +126,7 @@ class Serving {
       brokers.push_back({{"id", i + 1}, {"host", brokers_[i].host}, {"port", brokers_[i].port}, {"rack", or_null(racks_.at(i))}});
     const Json all{{"bootstrap_servers", bootstrap_}, {"brokers", brokers},        {"control", or_null(control_at_)}, {"metrics", or_null(metrics_at_)},
                    {"pid", os::own_process()},        {"preset", options_.preset}, {"seed", options_.seed}};
-    return all.dump(-1, ' ', false, Json::error_handler_t::replace) + '\n';
+    return json_text(all) + '\n';
   }
 
   bool may_be_replaced() const {

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "core/api/transactions_text.h"
+#include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/txn/transactions.h"
@@ -36,8 +36,8 @@ std::string byte_by_byte(std::string_view bytes) {
 std::string field(std::string_view name, const std::optional<std::string_view>& bytes) {
   if (!bytes) return fmt::format("\n{}: none", name);
   std::string out = fmt::format("\n{} ({} bytes): {}", name, bytes->size(), printable(wire::shown_text(bytes)));
-  const auto json = nlohmann::json::parse(*bytes, nullptr, false);
-  if (json.is_structured()) out += "\n" + printable_lines(json.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
+  const auto json = parse_json(*bytes);
+  if (json.is_structured()) out += "\n" + printable_lines(json_text(json, 2));
   return out + byte_by_byte(*bytes);
 }
 

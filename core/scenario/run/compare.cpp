@@ -7,10 +7,10 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "core/api/settings.h"
 #include "core/base/command_input.h"
+#include "core/base/json.h"
 #include "core/base/secret_lines.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/world/topic_rules.h"
@@ -308,7 +308,7 @@ std::string compared_json(const CompareTable& compared) {
       if (!c.of_groups || has_groups) row["mean"][c.name] = r.mean.*c.field, row["worst"][c.name] = r.worst.*c.field;
     out["rows"].push_back(std::move(row));
   }
-  return out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace);
+  return json_text(out, 2);
 }
 
 }  // namespace hw::scenario

@@ -1,16 +1,16 @@
+#include "core/base/json.h"
 #include "core/scenario/run/junit.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 namespace hw::scenario {
 namespace {
 
 /// Outputs may hold any bytes, of a record or a file's name; XML takes neither what is no UTF-8 nor control characters.
 std::string xml_text(const std::string& text) {
-  const std::string valid = nlohmann::json::parse(nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  const std::string valid = parse_json_or_throw(json_text(nlohmann::json(text)));
   std::string out;
   for (const char c : valid) {
     if (c == '&' || c == '<' || c == '>' || c == '"') out += fmt::format("&#{};", static_cast<int>(c));

@@ -8,10 +8,10 @@
 #include <ostream>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "core/api/link.h"
 #include "core/base/check.h"
+#include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/secret_lines.h"
 #include "core/scenario/run/expected_output.h"
@@ -171,7 +171,7 @@ class Player {
     object["error"] = error_json(answer);
     object["time_us"] = executor_->now().us;
     if (step.expected) object["as_expected"] = matches;
-    out_ << object.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) << '\n';
+    out_ << json_text(object) << '\n';
   }
 
   int record() {

@@ -7,10 +7,10 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "core/api/link.h"
 #include "core/base/decode.h"
+#include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/apis/gate/frames.h"
@@ -107,7 +107,7 @@ class Opening {
       look(0);
       if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
       if (!is_flat(line)) return here(Text::of("session.file.line_too_complex"_msg, kValuesMax));
-      const json value = json::parse(line, nullptr, false);
+      const json value = parse_json(line);
       if (value.is_discarded() && source_.at_unterminated_line()) damage_ = "session.file.truncated"_msg;
       if (!damage_.empty()) break;
       if (value.is_discarded()) return here("session.file.invalid_json"_msg);
@@ -160,7 +160,7 @@ class Opening {
   Status begin(const json& head) {
     if (!head.is_object() || head.value("format", "") != "hwsession") return here("session.file.missing_header"_msg);
     if (head.at("version") != 1 && head.at("version") != 2)
-      return here(Text::of("session.file.unsupported_version"_msg, head.at("version").dump()));
+      return here(Text::of("session.file.unsupported_version"_msg, json_text(head.at("version"))));
     version_ = number(head.at("version"));
     saved_.program = printable(head.value("program", "unknown"));
     saved_.preset = printable(head.value("preset", ""));

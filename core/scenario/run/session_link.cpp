@@ -1,9 +1,8 @@
 // Turns a session file into a link. A link holds the session as plain text, because the link compresses it again.
 #include <fmt/format.h>
 
-#include <nlohmann/json.hpp>
-
 #include "core/api/link.h"
+#include "core/base/json.h"
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/run/session_outcome.h"
 #include "core/scenario/run/session_stream.h"
@@ -23,7 +22,7 @@ Result<std::string> plain_session(const std::string& path, bool with_details) {
   while (out.size() <= api::kLinkedBytesMax && source.read_line(line)) {
     if (line.find_first_not_of(" \t\r") == std::string::npos) continue;
     if (line.size() > api::kLinkedBytesMax) return line;
-    json value = json::parse(line);
+    json value = parse_json_or_throw(line);
     if (out.empty() && value.contains("compression")) {
       source.decompress_rest();
       value.erase("compression");
@@ -37,7 +36,7 @@ Result<std::string> plain_session(const std::string& path, bool with_details) {
       input.erase("bytes");
       input["frame"] = fmt::format("{:02x}", fmt::join(first, first + bytes.size(), ""));
     }
-    out += value.dump() + '\n';
+    out += json_text(value) + '\n';
   }
   if (source.fault() != SessionSource::Fault::none)
     return Error{ErrorCode::INVALID_REQUEST, Text::of("{0}: {1}"_msg, path, "session.file.damaged"_msg)};

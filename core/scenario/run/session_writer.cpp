@@ -1,9 +1,9 @@
 #include "core/scenario/run/session_writer.h"
 
 #include <map>
-#include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/base/json.h"
 #include "core/cluster/apis/gate/frames.h"
 #include "core/scenario/run/session_outcome.h"
 #include "core/scenario/run/session_stream.h"
@@ -15,7 +15,7 @@ namespace {
 
 using nlohmann::json;
 
-std::string session_line(const json& value) { return value.dump(-1, ' ', false, json::error_handler_t::replace) + "\n"; }
+std::string session_line(const json& value) { return json_text(value) + "\n"; }
 
 json position_json(const history::Place& place) { return json::array({place.at.us, place.inputs}); }
 

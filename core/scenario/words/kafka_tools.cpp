@@ -5,9 +5,9 @@
 #include <set>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "core/base/command_input.h"
+#include "core/base/json.h"
 #include "core/base/strings.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/grammar.h"
@@ -264,7 +264,7 @@ Commands leader_election(const std::vector<Word>& words, PastedOptions& call) {
 
 /// {"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[2,3]}]}
 std::vector<cmd::Reassign> read_plan(const std::string& text, PastedOptions& call) {
-  const nlohmann::json plan = nlohmann::json::parse(text, nullptr, false);
+  const nlohmann::json plan = parse_json(text);
   if (plan.is_discarded() || !plan.is_object() || !plan.contains("partitions") || !plan["partitions"].is_array())
     throw ParseFault{
         R"(the reassignment is not JSON of the form {"version":1,"partitions":[{"topic":...,"partition":...,"replicas":[...]}]})"};
