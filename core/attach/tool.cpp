@@ -1,4 +1,5 @@
 #include "core/attach/tool.h"
+#include "core/attach/event_line.h"
 
 #include <algorithm>
 #include <chrono>
@@ -47,8 +48,7 @@ class Printer {
     }
     for (const Event& e : host_.take_events(10000, nullptr)) {
       if (e.tone == EventTone::quiet) continue;
-      const std::string because = render(e.because, e.args);
-      out_ << printable(fmt::format("{:10.3f} {:16} {}{}", e.time.seconds(), row_of(e.kind).name, render(e.title, e.args), because.empty() ? "" : " (" + because + ")")) << std::endl;
+      out_ << event_line(e) << std::endl;
     }
     if (s->source) print_status(*s->source);
     bool answered = false;

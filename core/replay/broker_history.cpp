@@ -16,8 +16,8 @@ std::optional<BrokerStatus> next_status(BrokerStatus now, const BrokerChange& li
   using enum BrokerStatus;
   if (line.happening == BrokerHappening::initial) return now == unknown ? std::optional(line.status) : std::nullopt;
   if (line.status == fenced && now == shutting_down) return stopped;
-  const bool is_down = now == stopped || now == fenced || now == starting;
-  if (line.status == now || (is_down && (line.status == fenced || line.status == unknown))) return std::nullopt;
+  const bool was_down = now == stopped || now == fenced || now == starting;
+  if (line.status == now || (was_down && (line.status == fenced || line.status == unknown))) return std::nullopt;
   if (now == stopped && line.status == shutting_down) return std::nullopt;
   return line.status;
 }

@@ -1,7 +1,4 @@
 // Words the steps of a timeline. Events of partitions use the same messages as those of a simulation.
-#include <fmt/format.h>
-
-#include "core/base/printable.h"
 #include "core/replay/timeline.h"
 
 namespace hw::replay {
@@ -174,12 +171,6 @@ Event Timeline::event(std::size_t index) const {
       break;
   }
   return event;
-}
-
-std::string event_line(const Event& event) {
-  const std::string because = render(event.because, event.args);
-  return printable(fmt::format("{:10.3f} {:16} {}{}", event.time.seconds(), row_of(event.kind).name,
-                               render(event.title, event.args), because.empty() ? "" : " (" + because + ")"));
 }
 
 Text offset_range_text(std::int64_t first, std::int64_t end) {

@@ -123,6 +123,11 @@ struct TopicHistory {
 
 enum class BrokerStatus : std::uint8_t { unknown, starting, running, shutting_down, stopped, fenced, removed };
 
+/// A broker whose status is unknown does not count as down.
+constexpr bool is_down(BrokerStatus status) {
+  return status != BrokerStatus::running && status != BrokerStatus::shutting_down && status != BrokerStatus::unknown;
+}
+
 enum class BrokerHappening : std::uint8_t {
   /// The status at the start of the inputs.
   initial,

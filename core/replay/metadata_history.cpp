@@ -39,8 +39,8 @@ std::optional<UnixMs> add_gaps(Collected& collected) {
   for (const FileFacts& file : collected.files)
     if (!file.rejected) ranges.insert(ranges.end(), file.ranges.begin(), file.ranges.end());
   if (ranges.empty()) return std::nullopt;
-  std::sort(ranges.begin(), ranges.end(),
-            [](const auto& a, const auto& b) { return std::tie(a.first, a.end) < std::tie(b.first, b.end); });
+  std::stable_sort(ranges.begin(), ranges.end(),
+                   [](const auto& a, const auto& b) { return std::tie(a.first, a.end) < std::tie(b.first, b.end); });
   if (ranges.front().first > 0 && ranges.front().first != ranges.front().end)
     collected.add_note(Text::of("replay.input.starts_late"_msg, ranges.front().first));
   OffsetRange covered = ranges.front();
@@ -168,8 +168,8 @@ class MetadataHistory {
     Broker& broker = brokers_[record.number];
     incident_.brokers.try_emplace(record.number);
     if (status == BrokerStatus::fenced && broker.status == BrokerStatus::shutting_down) status = BrokerStatus::stopped;
-    const bool is_down = broker.status == BrokerStatus::stopped || broker.status == BrokerStatus::starting;
-    if (status == broker.status || (status == BrokerStatus::fenced && is_down)) return;
+    const bool was_down = broker.status == BrokerStatus::stopped || broker.status == BrokerStatus::starting;
+    if (status == broker.status || (status == BrokerStatus::fenced && was_down)) return;
     broker.status = status;
     add_happening(record, record.in_snapshot ? BrokerHappening::initial : BrokerHappening::status_change, status);
   }

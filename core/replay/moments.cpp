@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/api/metrics.h"
+#include "core/cluster/model/internal_topics.h"
 
 namespace hw::replay {
 namespace {
@@ -16,8 +17,7 @@ remote::SeenTopicRef seen_topic(const Incident& incident, const TopicHistory& hi
   auto topic = std::make_shared<remote::SeenTopic>();
   topic->name = history.name;
   topic->id = history.id;
-  topic->internal =
-      history.name == "__consumer_offsets" || history.name == "__transaction_state" || history.name == "__share_group_state";
+  topic->internal = is_internal_topic(history.name);
   if (const std::int32_t min_isr = incident.setting_at(history, Setting::min_isr, ms); min_isr > 0)
     topic->settings["min.insync.replicas"] = std::to_string(min_isr);
   if (const std::int32_t unclean = incident.setting_at(history, Setting::unclean_election, ms); unclean >= 0)
@@ -170,9 +170,8 @@ remote::Seen seen_at(const Timeline& timeline, UnixMs ms) {
   seen.cluster_id = incident.cluster_id;
   seen.controller = controller_at(incident, ms);
   for (const auto& [id, status] : broker_statuses(incident, ms)) {
-    const bool alive = status == BrokerStatus::running || status == BrokerStatus::shutting_down || status == BrokerStatus::unknown;
     const auto rack = incident.brokers.find(id);
-    seen.brokers[BrokerId{id}] = {BrokerId{id}, {"", 0}, rack == incident.brokers.end() ? "" : rack->second, alive};
+    seen.brokers[BrokerId{id}] = {BrokerId{id}, {"", 0}, rack == incident.brokers.end() ? "" : rack->second, !is_down(status)};
   }
   for (const TopicHistory& topic : incident.topics)
     if (exists_at(topic, ms)) seen.topics[topic.name] = seen_topic(incident, topic, ms);

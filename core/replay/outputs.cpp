@@ -3,8 +3,9 @@
 #include <ostream>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "core/attach/event_line.h"
+#include "core/base/json.h"
 #include "core/replay/names.h"
 #include "core/replay/wall_time.h"
 
@@ -44,7 +45,7 @@ class JsonWriter {
   }
 
  private:
-  static std::string text_of(const json& value) { return value.dump(-1, ' ', false, json::error_handler_t::replace); }
+  static std::string text_of(const json& value) { return json_text(value); }
 
   template <class Fill>
   void put_list(const char* key, const Fill& fill) {
@@ -141,7 +142,7 @@ void write_text(const Replay& replay, std::ostream& out) {
   }
   if (timeline.steps().empty()) return;
   out << "\nEvents, in seconds since " << wall_time_text(timeline.begin()) << " UTC\n";
-  for (std::size_t i = 0; i < timeline.steps().size(); ++i) out << event_line(timeline.event(i)) << '\n';
+  for (std::size_t i = 0; i < timeline.steps().size(); ++i) out << attach::event_line(timeline.event(i)) << '\n';
 }
 
 void write_json(const Replay& replay, std::ostream& out) { JsonWriter(replay, out).write(); }

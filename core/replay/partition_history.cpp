@@ -65,16 +65,11 @@ std::int32_t topic_at(const Incident& incident, const LoggedPartition& partition
   return alive == partition.topics.end() ? partition.topics.back() : *alive;
 }
 
-const BrokerChange* status_change_at(const StatusChanges& statuses, std::int32_t broker, UnixMs ms) {
+BrokerStatus status_at(const StatusChanges& statuses, std::int32_t broker, UnixMs ms) {
   const auto found = statuses.find(broker);
-  if (found == statuses.end()) return nullptr;
+  if (found == statuses.end()) return BrokerStatus::unknown;
   const auto after = std::partition_point(found->second.begin(), found->second.end(), [ms](const auto* c) { return c->ms <= ms; });
-  return after == found->second.begin() ? nullptr : *std::prev(after);
-}
-
-bool is_down_status(const BrokerChange* change) {
-  return change != nullptr && change->status != BrokerStatus::running && change->status != BrokerStatus::shutting_down &&
-         change->status != BrokerStatus::unknown;
+  return after == found->second.begin() ? BrokerStatus::unknown : (*std::prev(after))->status;
 }
 
 /// When the leader of `state` next went down, if it did before `until`.
@@ -103,7 +98,7 @@ void add_states_after_falls(std::vector<PartitionState>& states, const StatusCha
     if (next != nullptr && next->ms - fall->ms < kElectionMs && !next->after_gap) continue;
     const BrokerList& replicas = lists[state.replicas];
     const bool all_down = !state.partial_replicas && std::all_of(replicas.begin(), replicas.end(), [&](BrokerId id) {
-      return is_down_status(status_change_at(statuses, id.v, fall->ms));
+      return is_down(status_at(statuses, id.v, fall->ms));
     });
     all.push_back({.ms = fall->ms,
                    .source = fall->source,

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/attach/event_line.h"
 #include "core/attach/questions.h"
 #include "core/replay/moments.h"
 #include "core/scenario/words/command_text.h"
@@ -23,7 +24,7 @@ scenario::Answer list_events(const Timeline& timeline, UnixMs ms, const cmd::Eve
     const std::string_view kind = row_of(timeline.kind_of(timeline.steps()[i]).first).name;
     if (!wanted.kinds.empty() && std::find(wanted.kinds.begin(), wanted.kinds.end(), kind) == wanted.kinds.end()) continue;
     if (++lines > kEventLinesMax) return rejection(Text::of("replay.error.too_many_events"_msg, kEventLinesMax));
-    answer.output += fmt::format("{}{}", lines == 1 ? "" : "\n", event_line(timeline.event(i)));
+    answer.output += fmt::format("{}{}", lines == 1 ? "" : "\n", attach::event_line(timeline.event(i)));
   }
   return answer;
 }
@@ -49,7 +50,7 @@ scenario::Answer explain(const Timeline& timeline, const cmd::Why& why) {
                                            .because = "{1}"_msg,
                                            .args = {Text(event.title, event.args), evidence}});
     answer.output =
-        fmt::format("{}\n           {}{}{}", event_line(event), evidence, answer.output.empty() ? "" : "\n", answer.output);
+        fmt::format("{}\n           {}{}{}", attach::event_line(event), evidence, answer.output.empty() ? "" : "\n", answer.output);
   }
   return answer;
 }

@@ -68,12 +68,11 @@ class ScenarioWriter {
  private:
   void add_brokers() {
     for (const auto& [id, status] : broker_statuses(incident_, fork_)) {
-      const bool is_down =
-          status != BrokerStatus::running && status != BrokerStatus::unknown && status != BrokerStatus::shutting_down;
       if (status == BrokerStatus::unknown) assumptions_.insert("Brokers whose state is unknown are assumed to run.");
       const auto rack = incident_.brokers.find(id);
-      layout_.brokers.push_back({.id = BrokerId{id}, .rack = rack == incident_.brokers.end() ? "" : rack->second, .down = is_down});
-      if (is_down) down_[id] = cmd::BrokerVerb::start;
+      layout_.brokers.push_back(
+          {.id = BrokerId{id}, .rack = rack == incident_.brokers.end() ? "" : rack->second, .down = is_down(status)});
+      if (is_down(status)) down_[id] = cmd::BrokerVerb::start;
       if (status == BrokerStatus::shutting_down) fail(id, cmd::BrokerVerb::stop, fork_);
     }
     layout_.settings["broker.session.timeout.ms"] = std::to_string(session_timeout_ms_);

@@ -63,8 +63,6 @@ class Timeline {
   UnixMs end_ = 0;
 };
 
-/// The line that `attach --text` prints for an event.
-std::string event_line(const Event& event);
 /// "10 to 16", or "10" for a single offset.
 Text offset_range_text(std::int64_t first, std::int64_t end);
 

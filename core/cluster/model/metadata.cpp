@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "core/cluster/model/internal_topics.h"
+
 namespace hw {
 
 namespace {
@@ -78,7 +80,7 @@ Topic& Metadata::add_topic(std::string name, std::string id, TopicConfig config)
   t.index = TopicIndex{static_cast<std::int32_t>(topics_.size())};
   t.name = name;
   t.id = std::move(id);
-  t.internal = name == "__consumer_offsets" || name == "__transaction_state" || name == "__share_group_state";
+  t.internal = is_internal_topic(name);
   t.config = std::move(config);
   t.created = append({MetadataRecord::Kind::topic, t.index.v});
   by_name_[name] = t.index;

@@ -11,6 +11,7 @@
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/apis/admin/admin_log_dirs.h"
 #include "core/cluster/apis/shared/named_controller.h"
+#include "core/cluster/model/internal_topics.h"
 #include "core/cluster/world/views.h"
 #include "core/cluster/world/world.h"
 #include "core/protocol/generated/cluster.h"
@@ -133,7 +134,7 @@ class Pages {
     DescribeTopicPartitionsResponse::Topic row;
     row.name = name;
     row.error_code = code(check_topic_name(name) ? ErrorCode::UNKNOWN_TOPIC_OR_PARTITION : ErrorCode::INVALID_TOPIC_EXCEPTION);
-    row.is_internal = name == "__consumer_offsets" || name == "__transaction_state" || name == "__share_group_state";
+    row.is_internal = is_internal_topic(name);
     row.topic_authorized_operations = kTopicOperations;
     out_.topics.push_back(std::move(row));
   }

@@ -8,6 +8,7 @@
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/groups/coordinator_streams.h"
+#include "core/cluster/model/internal_topics.h"
 #include "core/cluster/settings/config.h"
 #include "core/protocol/generated/streams_groups.h"
 #include "core/protocol/generated/streams_inspect.h"
@@ -22,11 +23,6 @@ using coordinator::StreamsBeatResult;
 using coordinator::TaskId;
 
 constexpr std::int8_t kNoDescriptionStored = 1;  // TopologyDescriptionStatus
-
-// Topic.isInternal
-bool is_internal_topic(const std::string& name) {
-  return name == "__consumer_offsets" || name == "__transaction_state" || name == "__share_group_state";
-}
 
 StreamsBeatResult refusal(ErrorCode error, std::string text) {
   StreamsBeatResult out;
@@ -208,7 +204,7 @@ StreamsDescribed::Group::Member describe_streams_member(const coordinator::Membe
 }
 
 std::vector<StreamsDescribed::TopicInfo> describe_topics(std::vector<coordinator::InternalTopic> topics) {
-  std::sort(topics.begin(), topics.end(), [](const auto& a, const auto& b) { return a.name < b.name; });
+  std::stable_sort(topics.begin(), topics.end(), [](const auto& a, const auto& b) { return a.name < b.name; });
   std::vector<StreamsDescribed::TopicInfo> out;
   for (const coordinator::InternalTopic& topic : topics) {
     auto& row = out.emplace_back();
