@@ -10,7 +10,7 @@ namespace hw::api {
 
 std::string transactions_text(std::vector<TransactionLine> lines) {
   if (lines.empty()) return {};
-  std::sort(lines.begin(), lines.end(), [](const TransactionLine& a, const TransactionLine& b) { return a.id < b.id; });
+  std::stable_sort(lines.begin(), lines.end(), [](const TransactionLine& a, const TransactionLine& b) { return a.id < b.id; });
   for (TransactionLine& t : lines) t.id = printable(t.id);
   std::size_t width = 16;
   for (const TransactionLine& t : lines) width = std::max(width, t.id.size());

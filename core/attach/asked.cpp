@@ -269,7 +269,7 @@ awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote
         std::sort(a.begin(), a.end());
         std::sort(b.begin(), b.end());
         if (says.leader != known->leader || a != b) others.push_back(std::move(says));
-        std::sort(others.begin(), others.end(), [](const auto& x, const auto& y) { return x.by < y.by; });
+        std::stable_sort(others.begin(), others.end(), [](const auto& x, const auto& y) { return x.by < y.by; });
       }
     });
   }

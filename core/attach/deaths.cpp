@@ -28,7 +28,7 @@ history::WhatIfTable renamed(history::WhatIfTable table, const World& copy, cons
     }
     std::vector<history::Heir> heirs(row.heirs.begin(), row.heirs.end());
     for (history::Heir& h : heirs) h.partition = known(h.partition);
-    std::sort(heirs.begin(), heirs.end(), [](const history::Heir& a, const history::Heir& b) { return a.partition < b.partition; });
+    std::stable_sort(heirs.begin(), heirs.end(), [](const history::Heir& a, const history::Heir& b) { return a.partition < b.partition; });
     row.heirs = std::move(heirs);
   }
   return table;

@@ -58,7 +58,7 @@ std::vector<BrokerId> coordinator_candidates(const Watcher& watcher, const remot
     if (broker.alive) out.push_back(id);
   }
   for (const api::GroupView& known : watcher.numbers().groups) {
-    if (known.id == group) std::partition(out.begin(), out.end(), [&](BrokerId id) { return id == known.coordinator; });
+    if (known.id == group) std::stable_partition(out.begin(), out.end(), [&](BrokerId id) { return id == known.coordinator; });
   }
   return out;
 }

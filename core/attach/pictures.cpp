@@ -148,7 +148,7 @@ std::shared_ptr<api::Snapshot> Pictures::paint(const remote::Seen& seen, const I
     out->topics.push_back(painted.view);
   }
   std::erase_if(topics_, [&](const auto& t) { return !seen.topics.contains(t.first); });
-  std::sort(out->topics.begin(), out->topics.end(), [](const auto& a, const auto& b) { return a->index < b->index; });
+  std::stable_sort(out->topics.begin(), out->topics.end(), [](const auto& a, const auto& b) { return a->index < b->index; });
   out->brokers = broker_pictures(seen, out->topics, what_if_.get());
   out->what_if = what_if_;
   if (numbers != nullptr) {

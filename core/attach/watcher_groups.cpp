@@ -147,8 +147,8 @@ void Watcher::update_lag() {
     for (const GroupTold& group : groups) add_group_with_lag(group, current, high_watermark_of, course_, numbers_);
   }
   const auto by_id = [](const auto& a, const auto& b) { return a.id < b.id; };
-  std::sort(numbers_.groups.begin(), numbers_.groups.end(), by_id);
-  std::sort(numbers_.tables.begin(), numbers_.tables.end(), by_id);
+  std::stable_sort(numbers_.groups.begin(), numbers_.groups.end(), by_id);
+  std::stable_sort(numbers_.tables.begin(), numbers_.tables.end(), by_id);
   if (had_groups || !numbers_.groups.empty()) ++numbers_.changes;
 }
 

@@ -49,7 +49,7 @@ bool is_of_time(std::string_view text, std::int64_t unix_ms) {
 }
 
 void keep_newest(std::vector<api::FoundRecord>& found) {
-  std::sort(found.begin(), found.end(), [](const api::FoundRecord& a, const api::FoundRecord& b) {
+  std::stable_sort(found.begin(), found.end(), [](const api::FoundRecord& a, const api::FoundRecord& b) {
     if (a.written != b.written) return a.written > b.written;
     return a.partition != b.partition ? a.partition < b.partition : a.offset > b.offset;
   });

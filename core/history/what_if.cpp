@@ -298,10 +298,10 @@ bool WhatIf::finish(Cluster& base) {
   r.result.settled = r.settled;
   r.result.quorum_lost = quorum::can_elect(world) && !quorum::can_elect(r.course.cluster().world());
   r.result.possible_loss = std::move(r.possible_loss);
-  std::sort(r.partitions.begin(), r.partitions.end(), worse);
+  std::stable_sort(r.partitions.begin(), r.partitions.end(), worse);
   if (r.partitions.size() > kIfDiedPartitionsMax) r.partitions.resize(kIfDiedPartitionsMax);
   r.result.partitions = std::move(r.partitions);
-  std::sort(r.heirs.begin(), r.heirs.end(), [](const Heir& a, const Heir& b) { return a.partition < b.partition; });
+  std::stable_sort(r.heirs.begin(), r.heirs.end(), [](const Heir& a, const Heir& b) { return a.partition < b.partition; });
   const auto set_as_set = [&] {
     found_.as_set = r.result;
     found_.heirs = std::move(r.heirs);

@@ -42,7 +42,7 @@ void add_differences(const Found& found, api::Imported& out) {
         out.choices.push_back({i + 1, fmt::format("{}, {}", shown(found.accounts[i].line), name_of(found.accounts[i].format))});
     }
   }
-  std::sort(out.choices.begin(), out.choices.end(), [](const auto& a, const auto& b) { return a.number < b.number; });
+  std::stable_sort(out.choices.begin(), out.choices.end(), [](const auto& a, const auto& b) { return a.number < b.number; });
 }
 
 void add_about(const Place& place, Kind kind, hw::Text text, std::vector<api::Imported::Remark>& out) { out.push_back({kind, shown(place), std::move(text), place}); }

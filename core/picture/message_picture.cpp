@@ -214,7 +214,7 @@ std::vector<PacketView> packet_pictures(const World& world, std::size_t arrived_
     std::nth_element(out.begin(), out.begin() + static_cast<std::ptrdiff_t>(max), out.end(), before);
     out.resize(max);
   }
-  std::sort(out.begin(), out.end(), [](const PacketView& a, const PacketView& b) { return a.id < b.id; });
+  std::stable_sort(out.begin(), out.end(), [](const PacketView& a, const PacketView& b) { return std::pair(a.id, a.sent) < std::pair(b.id, b.sent); });
   return out;
 }
 

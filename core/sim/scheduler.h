@@ -61,7 +61,7 @@ class Scheduler {
   /// All that is to come, as it will run.
   std::vector<Entry> in_order() const {
     std::vector<Entry> out = heap_;
-    std::sort(out.begin(), out.end(), [](const Entry& a, const Entry& b) { return Later{}(b, a); });
+    std::stable_sort(out.begin(), out.end(), [](const Entry& a, const Entry& b) { return Later{}(b, a); });
     return out;
   }
 

@@ -13,6 +13,8 @@ FORBIDDEN = [(re.compile(pattern), sentence) for pattern, sentence in [
      r"|\bstd::(shuffle|sample)\b", "differs from one standard library to the next; core/base/random.h has its own"),
     (r"\bunordered_(multi)?(map|set)\b", "has an order that depends on hashes; use std::map, std::set or a sorted vector"),
     (r"\bstd::(multi)?(map|set)\s*<\s*(const\s+)?[\w:]+(\s+const)?\s*\*", "is ordered by addresses, which differ from run to run"),
+    (r"\bstd::sort\([^,;]*,[^,;]*,|\branges::sort\([^,;]*,|\b(std|ranges)::(partition|partial_sort)\(",
+     "leaves the order of ties to the standard library; use std::stable_sort or std::stable_partition"),
     (r"\bstd::hash\s*<[^>]*>\s*[({]", "differs from one standard library to the next"),
     (r"\b(secure_)?getenv\s*\(", "reads the environment; what a run depends on is in its journal"),
     (r"\bthis_thread\b|\bstd::j?thread\b|\bstd::async\b|\bthread_local\b", "knows threads; only core/engine, server, remote, attach and lab do"),
@@ -45,11 +47,13 @@ PLANTED = {
     "core/sim/dist.cpp": ("std::uniform_int_distribution<int> d;\nstd::shuffle(a, b, g);\n", 2),
     "core/cluster/hash.h": ("std::unordered_map<int, int> m;\nstd::unordered_set<int> s;\n#include <unordered_map>\n", 3),
     "core/cluster/address.h": ("std::map<Broker*, int> m;\nstd::set<const Broker *> s;\nauto h = std::hash<int>{}(i);\n", 3),
+    "core/cluster/ties.cpp": ("std::sort(v.begin(), v.end(), by_name);\nstd::ranges::sort(v, by_name);\nstd::partition(a, b, p);\n", 3),
     "core/log/env.cpp": ('auto p = std::getenv("HOME");\nauto d = __DATE__;\nthread_local int i;\nstd::locale l;\n', 4),
 }
 CLEAN = {
     "core/sim/ok.cpp": "// std::unordered_map would be faster; rand() no\nTime time(int i);\nauto a = world.clock();\nauto b = now.time();\n"
                        'auto c = operand(3);\nauto s = "time(0)";\nstd::map<int, Broker*> m;\nauto e = sim::clock();\n',
+    "core/sim/sorts.cpp": "std::sort(v.begin(), v.end());\nstd::ranges::sort(v);\nstd::stable_sort(v.begin(), v.end(), by_name);\n",
     "core/server/ok.cpp": "std::chrono::steady_clock::now();\nstd::unordered_map<int, int> m;\n",
     "ui/ok.cpp": "std::unordered_map<int, int> m;\n",
 }

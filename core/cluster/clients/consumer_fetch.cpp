@@ -118,7 +118,7 @@ bool out_of_range(World& world, Consumer& c, ConsumedPartition& p, BrokerId from
 class Aborted {
  public:
   explicit Aborted(const msg::FetchedPart& in) : coming_(in.aborted) {
-    std::sort(coming_.begin(), coming_.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+    std::stable_sort(coming_.begin(), coming_.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
   }
   bool has(const LogEntry& entry) {
     for (; next_ < coming_.size() && coming_[next_].second <= entry.base; ++next_) open_.insert(coming_[next_].first);

@@ -126,7 +126,7 @@ class Sticky {
   }
 
   void assign_active() {
-    std::sort(active_.begin(), active_.end(), [](const TaskId& a, const TaskId& b) {
+    std::stable_sort(active_.begin(), active_.end(), [](const TaskId& a, const TaskId& b) {
       return a.partition != b.partition ? a.partition < b.partition : a.subtopology < b.subtopology;
     });
     std::erase_if(active_, [&](const TaskId& task) {
@@ -147,7 +147,7 @@ class Sticky {
   }
 
   void assign_standbys() {
-    std::sort(stateful_.begin(), stateful_.end(), [](const TaskId& a, const TaskId& b) {
+    std::stable_sort(stateful_.begin(), stateful_.end(), [](const TaskId& a, const TaskId& b) {
       return a.partition != b.partition ? a.partition > b.partition : a.subtopology > b.subtopology;
     });
     std::vector<std::pair<TaskId, std::int32_t>> rest;

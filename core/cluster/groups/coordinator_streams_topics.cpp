@@ -191,7 +191,7 @@ class Plan {
     std::vector<InternalTopic> out = topics;
     for (InternalTopic& topic : out)
       if (const auto at = counts_.find(topic.name); topic.partitions == 0 && at != counts_.end()) topic.partitions = at->second;
-    std::sort(out.begin(), out.end(), [](const InternalTopic& a, const InternalTopic& b) { return a.name < b.name; });
+    std::stable_sort(out.begin(), out.end(), [](const InternalTopic& a, const InternalTopic& b) { return a.name < b.name; });
     return out;
   }
 

@@ -13,14 +13,14 @@ namespace {
 using Shares = std::map<std::string, std::vector<TopicPartition>>;
 
 std::vector<TopicSize> by_name(std::vector<TopicSize> topics) {
-  std::sort(topics.begin(), topics.end(), [](const TopicSize& a, const TopicSize& b) { return a.name < b.name; });
+  std::stable_sort(topics.begin(), topics.end(), [](const TopicSize& a, const TopicSize& b) { return a.name < b.name; });
   return topics;
 }
 
 std::vector<const Member*> by_id(const std::vector<Member>& members) {
   std::vector<const Member*> sorted;
   for (const Member& m : members) sorted.push_back(&m);
-  std::sort(sorted.begin(), sorted.end(), [](const Member* a, const Member* b) { return a->id < b->id; });
+  std::stable_sort(sorted.begin(), sorted.end(), [](const Member* a, const Member* b) { return a->id < b->id; });
   return sorted;
 }
 

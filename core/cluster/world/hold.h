@@ -19,7 +19,8 @@ inline void hold_link(World& world, const msg::Message& first, Time until) {
     if (m.from == first.from && m.to == first.to && place(m) >= own_place && !m.held && m.arrives >= world.now())
       behind.push_back(&m);
   }
-  std::sort(behind.begin(), behind.end(), [&](const msg::Message* a, const msg::Message* b) { return place(*a) < place(*b); });
+  std::stable_sort(behind.begin(), behind.end(),
+                   [&](const msg::Message* a, const msg::Message* b) { return place(*a) < place(*b); });
   for (msg::Message* m : behind) {
     m->arrives = std::max(m->arrives, until);
     until = m->arrives + micros(1);

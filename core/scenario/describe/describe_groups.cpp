@@ -144,7 +144,7 @@ api::ShareGroupTable share_table_of(const World& world, const Home& home) {
     place = {world.meta.topic(tp.topic).name, tp.partition.v, kept == nullptr ? Offset{-1} : kept->start, -1};
     if (place.start.v >= 0 && kept->complete >= 0 && end) place.lag = std::max<std::int64_t>(0, *end - place.start - kept->complete);
   }
-  std::sort(out.offsets.begin(), out.offsets.end(), [](const auto& a, const auto& b) { return std::tie(a.topic, a.partition) < std::tie(b.topic, b.partition); });
+  std::stable_sort(out.offsets.begin(), out.offsets.end(), [](const auto& a, const auto& b) { return std::tie(a.topic, a.partition) < std::tie(b.topic, b.partition); });
   return out;
 }
 

@@ -242,7 +242,7 @@ Result<std::string> describe_configs(const World& world, const cmd::Configs& wha
       std::vector<const Topic*> topics;
       for (const Topic& topic : world.meta.topics())
         if (!topic.deleted) topics.push_back(&topic);
-      std::sort(topics.begin(), topics.end(), [](const Topic* a, const Topic* b) { return a->name < b->name; });
+      std::stable_sort(topics.begin(), topics.end(), [](const Topic* a, const Topic* b) { return a->name < b->name; });
       for (const Topic* topic : topics) append_topic_configs(world, *topic, out);
     }
   } else if (what.name == "default") {

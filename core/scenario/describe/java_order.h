@@ -26,7 +26,7 @@ inline std::uint32_t java_buckets(std::size_t count) {
 /// Sorts names by bucket; those of one bucket by name.
 template <class T, class Name>
 void sort_as_java_map(std::vector<T>& items, std::uint32_t buckets, Name name) {
-  std::sort(items.begin(), items.end(), [&](const T& a, const T& b) {
+  std::stable_sort(items.begin(), items.end(), [&](const T& a, const T& b) {
     const std::uint32_t x = java_spread_hash(name(a)) & (buckets - 1), y = java_spread_hash(name(b)) & (buckets - 1);
     return x != y ? x < y : name(a) < name(b);
   });
