@@ -1,12 +1,12 @@
 #include "core/cluster/settings/config.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
 #include <fmt/format.h>
 
 #include "core/base/check.h"
+#include "core/base/parse_double.h"
 #include "core/cluster/settings/config_catalog.h"
 
 namespace hw {
@@ -40,11 +40,7 @@ std::string words_of(const ConfigDef& def, std::int64_t n) {
 std::int64_t config_number_of(const ConfigDef& def, const std::string& value) {
   if (def.type == ConfigType::text || def.type == ConfigType::list) return place_of_words(def, value);
   if (def.type == ConfigType::boolean) return read_config_bool(def.name, value).value() ? 1 : 0;
-  if (def.type == ConfigType::real) {
-    double real = 0;
-    std::from_chars(value.data(), value.data() + value.size(), real);
-    return std::llround(real * kMillion);
-  }
+  if (def.type == ConfigType::real) return std::llround(parse_double(value).value_or(0) * kMillion);
   return read_config_number(def.name, value, def.type).value();
 }
 

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "core/api/settings.h"
+#include "core/base/parse_double.h"
 #include "core/cluster/settings/config.h"
 
 namespace hw {
@@ -176,10 +177,9 @@ Status check_number(const ConfigDef& def, std::string_view value) {
 }
 
 Status check_real(const ConfigDef& def, std::string_view value) {
-  double d = 0;
-  auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), d);
-  if (error != std::errc{} || end != value.data() + value.size() || value.empty())
-    return invalid_config_value(def.name, value, "Not a number of type DOUBLE");
+  const std::optional<double> parsed = parse_double(value);
+  if (!parsed) return invalid_config_value(def.name, value, "Not a number of type DOUBLE");
+  const double d = *parsed;
   if (def.min != kNoMin && d < static_cast<double>(def.min))
     return invalid_config_value(def.name, value, fmt::format("Value must be at least {}", def.min));
   if (def.max != kNoMax && d > static_cast<double>(def.max))

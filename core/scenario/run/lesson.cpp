@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/base/command_input.h"
+#include "core/base/parse_double.h"
 #include "core/base/strings.h"
 #include "core/base/words.h"
 #include "core/scenario/run/play.h"
@@ -222,9 +223,8 @@ void LessonReader::read_show(std::size_t line, std::string_view rest) {
 }
 
 void LessonReader::read_speed(std::size_t line, std::string_view rest) {
-  double speed = 0;
-  const auto [end, error] = std::from_chars(rest.data(), rest.data() + rest.size(), speed);
-  if (rest.empty() || error != std::errc() || end != rest.data() + rest.size() || !(speed >= 0.01 && speed <= 1000))
+  const double speed = parse_double(rest).value_or(0);
+  if (!(speed >= 0.01 && speed <= 1000))
     return say_(line, fmt::format("'{}' is not a valid speed (expected: 0.01 to 1000 virtual seconds per real second)", rest));
   scenario_.lesson->steps.back().speed = speed;
 }

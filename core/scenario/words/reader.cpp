@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/parse_double.h"
 #include "core/base/strings.h"
 #include "core/scenario/words/command_text.h"
 
@@ -205,10 +206,9 @@ Duration read_duration(std::string_view text, std::string_view what) {
 
 double read_percent(std::string_view text) {
   const std::string_view number = text.substr(0, text.size() - (text.ends_with('%') ? 1 : 0));
-  double value = 0;
-  const auto [end, error] = std::from_chars(number.data(), number.data() + number.size(), value);
-  if (!text.ends_with('%') || number.empty() || error != std::errc() || end != number.data() + number.size())
-    throw ParseFault{fmt::format("'{}' is not a percentage (for example, 10%)", text)};
+  const std::optional<double> parsed = parse_double(number);
+  if (!text.ends_with('%') || !parsed) throw ParseFault{fmt::format("'{}' is not a percentage (for example, 10%)", text)};
+  const double value = *parsed;
   if (!(value >= 0 && value <= 100)) throw ParseFault{fmt::format("{} is out of range (0% to 100%)", text)};
   return value / 100;
 }
