@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "core/base/strings.h"
-#include "core/protocol/generated/dispatch.h"
 #include "core/protocol/struct_view.h"
 
 namespace hw::protocol {
@@ -19,29 +18,18 @@ struct ViewedStruct {
   StructView view;
 };
 
-template <class M>
-ViewedStruct viewed_struct(M* body, bool fills_null_lists = false) {
-  ViewedStruct out{{static_cast<const void*>(body), +[](const void* p) { delete static_cast<const M*>(p); }}, {}};
-  out.view.fills_null_lists = fills_null_lists;
-  M::visit(*body, out.view);
-  return out;
-}
+const ApiMessages& messages_of(ApiKey api) { return *find_api_messages(static_cast<std::int16_t>(api)); }
 
 /// The caller only reads through this view.
 StructView view_of_request(ApiKey api, const void* request) {
-  StructView view;
-  with_api(static_cast<std::int16_t>(api),
-           [&]<class Request, class Response>() { Request::visit(*static_cast<Request*>(const_cast<void*>(request)), view); });
-  return view;
+  return StructView::of(*messages_of(api).request.type, const_cast<void*>(request));
 }
 
 /// A copy of `response`, or a new response if it is null.
 ViewedStruct copy_of_response(ApiKey api, const void* response) {
-  ViewedStruct out;
-  with_api(static_cast<std::int16_t>(api), [&]<class Request, class Response>() {
-    out = viewed_struct(response == nullptr ? new Response() : new Response(*static_cast<const Response*>(response)));
-  });
-  return out;
+  const MessageType& message = messages_of(api).response;
+  const std::shared_ptr<void> body = response == nullptr ? message.make() : message.copy(response);
+  return {body, StructView::of(*message.type, body.get())};
 }
 
 template <class Test>
@@ -185,10 +173,15 @@ RequestSubject subject_of(ApiKey api, const void* request) {
 }
 
 RequestSubject example_subject(ApiKey api) {
-  ViewedStruct example;
-  with_api(static_cast<std::int16_t>(api), [&]<class Request, class Response>() { example = viewed_struct(new Request(), true); });
-  give_each_list_an_item(example.view);
-  return subject_of(api, example.body.get());
+  const MessageType& request = messages_of(api).request;
+  const std::shared_ptr<void> example = request.make();
+  // A view omits null lists.
+  for (const FieldInfo& field : request.type->fields) {
+    if (field.type->kind == TypeKind::nullable && field.type->element->kind == TypeKind::array)
+      field.type->container.append(field.in(example.get()));
+  }
+  give_each_list_an_item(view_of_request(api, example.get()));
+  return subject_of(api, example.get());
 }
 
 std::shared_ptr<const void> empty_response(ApiKey api, std::int16_t version, const void* request) {

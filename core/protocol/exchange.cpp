@@ -30,7 +30,7 @@ void skip_tags(Reader& in) {
 Error refused(const OpenedRequest& request, std::string_view sentence) {
   return {ErrorCode::UNSUPPORTED_VERSION,
           fmt::format("{} v{} from client {}: {}", api_name(request.header.request_api_key), request.version,
-                      request.header.client_id ? quoted(*request.header.client_id) : "without an id", sentence)};
+                      request.header.client_id ? protocol::quoted(*request.header.client_id) : "without an id", sentence)};
 }
 
 }  // namespace
@@ -96,6 +96,22 @@ Writer begin_request(const ApiInfo& api, std::int16_t version, std::int32_t corr
 WireBytes finish_frame(Writer& writer) {
   writer.patch_front(static_cast<std::int32_t>(writer.size() - sizeof(std::int32_t)));
   return writer.finish();
+}
+
+Result<WireBytes> response_frame(const MessageInfo& info, const TypeInfo& type, const void* response, std::int16_t version,
+                                 std::int32_t correlation_id) {
+  Writer out = begin_response(*find_api(info.api_key), version, correlation_id);
+  const Status written = encode(info, type, response, version, out);
+  if (!written) return written.error();
+  return finish_frame(out);
+}
+
+Result<WireBytes> request_frame(const MessageInfo& info, const TypeInfo& type, const void* request, std::int16_t version,
+                                std::int32_t correlation_id, const std::optional<std::string>& client_id) {
+  Writer out = begin_request(*find_api(info.api_key), version, correlation_id, client_id);
+  const Status written = encode(info, type, request, version, out);
+  if (!written) return written.error();
+  return finish_frame(out);
 }
 
 WireBytes refuse_api_versions(std::int32_t correlation_id) {

@@ -46,22 +46,20 @@ Writer begin_request(const ApiInfo& api, std::int16_t version, std::int32_t corr
 WireBytes finish_frame(Writer& writer);
 
 /// A whole frame with an answer.
+Result<WireBytes> response_frame(const MessageInfo& info, const TypeInfo& type, const void* response, std::int16_t version,
+                                 std::int32_t correlation_id);
 template <class Response>
 Result<WireBytes> response_frame(const Response& response, std::int16_t version, std::int32_t correlation_id) {
-  Writer out = begin_response(*find_api(Response::kMessage.api_key), version, correlation_id);
-  const Status written = encode(response, version, out);
-  if (!written) return written.error();
-  return finish_frame(out);
+  return response_frame(Response::kMessage, Response::kType, &response, version, correlation_id);
 }
 
 /// A whole frame with a request.
+Result<WireBytes> request_frame(const MessageInfo& info, const TypeInfo& type, const void* request, std::int16_t version,
+                                std::int32_t correlation_id, const std::optional<std::string>& client_id);
 template <class Request>
 Result<WireBytes> request_frame(const Request& request, std::int16_t version, std::int32_t correlation_id,
                                 const std::optional<std::string>& client_id) {
-  Writer out = begin_request(*find_api(Request::kMessage.api_key), version, correlation_id, client_id);
-  const Status written = encode(request, version, out);
-  if (!written) return written.error();
-  return finish_frame(out);
+  return request_frame(Request::kMessage, Request::kType, &request, version, correlation_id, client_id);
 }
 
 /// The answer to an ApiVersions request of an unknown version: error 35 and one row, the known versions of ApiVersions itself. A

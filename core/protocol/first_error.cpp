@@ -1,51 +1,35 @@
 #include "core/protocol/first_error.h"
 
 #include <string_view>
-#include <type_traits>
-#include <vector>
 
-#include "core/protocol/generated/dispatch.h"
+#include "core/protocol/type_table.h"
 
 namespace hw::protocol {
 namespace {
 
-class FirstError {
- public:
+std::int16_t first_error_in(const TypeInfo& type, const void* value) {
   std::int16_t found = 0;
-
-  template <class T>
-  void field(const FieldSpec& spec, const T& value) {
-    if (found != 0) return;
-    if constexpr (std::is_same_v<T, std::int16_t>) {
-      if (std::string_view(spec.name) == "ErrorCode") found = value;
-    } else {
-      below(value);
-    }
+  if (type.kind == TypeKind::array && type.element->kind == TypeKind::structure) {
+    const Elements elements = type.container.elements(value);
+    for (std::size_t i = 0; i < elements.count && found == 0; ++i) found = first_error_in(*type.element, elements[i]);
   }
-  template <class T, class D>
-  void tagged(const FieldSpec&, const T&, const D&) {}
-
-  template <class T>
-  void below(const T& value) {
-    if constexpr (requires { T::kIsStructure; }) T::visit(value, *this);
+  for (const FieldInfo& field : type.fields) {
+    if (field.is_tagged()) continue;
+    const TypeKind kind = field.type->kind;
+    if (kind == TypeKind::structure || kind == TypeKind::array)
+      found = first_error_in(*field.type, field.in(value));
+    else if (kind == TypeKind::int16 && value_as<std::int16_t>(field.in(value)) != 0 && std::string_view(field.spec.name) == "ErrorCode")
+      found = value_as<std::int16_t>(field.in(value));
+    if (found != 0) break;
   }
-  template <class T>
-  void below(const std::vector<T>& value) {
-    if constexpr (requires { T::kIsStructure; })
-      for (const T& one : value)
-        if (found == 0) below(one);
-  }
-};
+  return found;
+}
 
 }  // namespace
 
 std::int16_t first_error(std::int16_t api_key, const void* response) {
-  FirstError look;
-  with_api(api_key, [&]<class Request, class Response>() {
-    const auto& answer = *static_cast<const Response*>(response);
-    Response::visit(answer, look);
-  });
-  return look.found;
+  const ApiMessages* api = find_api_messages(api_key);
+  return api == nullptr ? 0 : first_error_in(*api->response.type, response);
 }
 
 }  // namespace hw::protocol

@@ -25,6 +25,9 @@ struct FieldSpec {
   bool classic = false;  // the old length prefix also in flexible versions
 };
 
+/// The layout of a struct or a field, in type_table.h.
+struct TypeInfo;
+
 /// One message.
 struct MessageInfo {
   const char* name = "";        // "Metadata request"

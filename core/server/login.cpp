@@ -8,7 +8,6 @@
 
 #include "core/base/words.h"
 #include "core/protocol/generated/access.h"
-#include "core/protocol/generated/dispatch.h"
 
 namespace hw::server {
 namespace {
@@ -62,22 +61,14 @@ std::optional<std::string> scram_name(std::string_view text) {
   return out;
 }
 
-/// The error code of an answer as a whole; those of its rows have none here.
-struct SetError {
-  template <class T>
-  void field(const protocol::FieldSpec& spec, T& value) {
-    if constexpr (std::is_same_v<T, std::int16_t>)
-      if (std::string_view(spec.name) == "ErrorCode") value = static_cast<std::int16_t>(ErrorCode::ILLEGAL_SASL_STATE);
-  }
-  template <class T, class D>
-  void tagged(const protocol::FieldSpec&, T&, const D&) {}
-};
+Login::Step answered(Result<protocol::WireBytes> bytes, std::optional<Text> end) {
+  if (!bytes.ok()) return {false, std::nullopt, bytes.error().text};
+  return {false, std::move(bytes.value()), std::move(end)};
+}
 
 template <class Response>
 Login::Step answered(const Response& response, const OpenedRequest& in, std::optional<Text> end = {}) {
-  Result<protocol::WireBytes> bytes = protocol::response_frame(response, in.version, in.header.correlation_id);
-  if (!bytes.ok()) return {false, std::nullopt, bytes.error().text};
-  return {false, std::move(bytes.value()), std::move(end)};
+  return answered(protocol::response_frame(response, in.version, in.header.correlation_id), std::move(end));
 }
 
 Error refused(Text text) { return {ErrorCode::SASL_AUTHENTICATION_FAILED, std::move(text)}; }
@@ -168,14 +159,14 @@ Login::Step Login::bare_token(std::string_view token) {
 }
 
 Login::Step Login::out_of_turn(const OpenedRequest& in) {
-  Step out;
-  protocol::with_api(static_cast<std::int16_t>(in.api->key), [&]<class Request, class Response>() {
-    Response answer;
-    SetError code;
-    Response::visit(answer, code);
-    out = answered(answer, in, Text::of("sasl.server.request_during_authentication"_msg, in.api->name));
-  });
-  return out;
+  const protocol::MessageType& message = protocol::find_api_messages(static_cast<std::int16_t>(in.api->key))->response;
+  const std::shared_ptr<void> answer = message.make();
+  // Only the answer as a whole gets an error code; it has no rows here.
+  for (const protocol::FieldInfo& field : message.type->fields)
+    if (std::string_view(field.spec.name) == "ErrorCode" && field.type->kind == protocol::TypeKind::int16)
+      protocol::value_as<std::int16_t>(field.in(answer.get())) = static_cast<std::int16_t>(ErrorCode::ILLEGAL_SASL_STATE);
+  return answered(protocol::response_frame(*message.info, *message.type, answer.get(), in.version, in.header.correlation_id),
+                  Text::of("sasl.server.request_during_authentication"_msg, in.api->name));
 }
 
 Login::Step Login::ended(const Text& answer_text) const {

@@ -46,6 +46,19 @@ TEST(RoundTrip, ManyRandomMessages) {
   });
 }
 
+TEST(RoundTrip, ACopyByTheTypeTableEqualsItsOriginal) {
+  Random random{3};
+  for (const ApiInfo& api : all_apis()) {
+    const MessageType& type = find_api_messages(static_cast<std::int16_t>(api.key))->response;
+    bool equal = false;
+    with_api(static_cast<std::int16_t>(api.key), [&]<class Request, class Response>() {
+      const auto message = samples::sample<Response>(Kind::random, api.versions.to, true, random);
+      equal = type.type == &Response::kType && value_as<Response>(type.copy(&message).get()) == message;
+    });
+    EXPECT_TRUE(equal) << api.name;
+  }
+}
+
 TEST(RoundTrip, FieldsOutsideTheVersionAreLeftOut) {
   // Filled as the last version has it, written as an older one: what is read back has Kafka's defaults for the rest.
   Random random{3};

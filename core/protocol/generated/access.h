@@ -23,6 +23,7 @@ struct DescribeAclsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeAcls request", 29, {1, 3}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeAclsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ResourceTypeFilter", {0}}, s.resource_type_filter);
@@ -44,6 +45,7 @@ struct DescribeAclsResponse {
       std::int8_t permission_type = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Acl&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Principal", {0}}, s.principal);
@@ -58,6 +60,7 @@ struct DescribeAclsResponse {
     std::vector<Acl> acls;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ResourceType", {0}}, s.resource_type);
@@ -73,6 +76,7 @@ struct DescribeAclsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeAcls response", 29, {1, 3}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeAclsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -93,6 +97,7 @@ struct CreateAclsRequest {
     std::int8_t permission_type = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Creation&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ResourceType", {0}}, s.resource_type);
@@ -108,6 +113,7 @@ struct CreateAclsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreateAcls request", 30, {1, 3}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const CreateAclsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Creations", {0}}, s.creations);
@@ -120,6 +126,7 @@ struct CreateAclsResponse {
     std::optional<std::string> error_message{std::in_place};
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Result&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -131,6 +138,7 @@ struct CreateAclsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreateAcls response", 30, {1, 3}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const CreateAclsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -149,6 +157,7 @@ struct DeleteAclsRequest {
     std::int8_t permission_type = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Filter&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ResourceTypeFilter", {0}}, s.resource_type_filter);
@@ -164,6 +173,7 @@ struct DeleteAclsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteAcls request", 31, {1, 3}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteAclsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Filters", {0}}, s.filters);
@@ -184,6 +194,7 @@ struct DeleteAclsResponse {
       std::int8_t permission_type = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const MatchingAcl&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"ErrorCode", {0}}, s.error_code);
@@ -202,6 +213,7 @@ struct DeleteAclsResponse {
     std::vector<MatchingAcl> matching_acls;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const FilterResult&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -214,6 +226,7 @@ struct DeleteAclsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteAcls response", 31, {1, 3}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteAclsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -225,6 +238,7 @@ struct SaslHandshakeRequest {
   std::string mechanism;
   static constexpr MessageInfo kMessage{"SaslHandshake request", 17, {0, 1}, kLastVersion};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const SaslHandshakeRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Mechanism", {0}}, s.mechanism);
@@ -236,6 +250,7 @@ struct SaslHandshakeResponse {
   std::vector<std::string> mechanisms;
   static constexpr MessageInfo kMessage{"SaslHandshake response", 17, {0, 1}, kLastVersion};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const SaslHandshakeResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ErrorCode", {0}}, s.error_code);
@@ -248,6 +263,7 @@ struct SaslAuthenticateRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"SaslAuthenticate request", 36, {0, 2}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const SaslAuthenticateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"AuthBytes", {0}}, s.auth_bytes);
@@ -262,6 +278,7 @@ struct SaslAuthenticateResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"SaslAuthenticate response", 36, {0, 2}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const SaslAuthenticateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ErrorCode", {0}}, s.error_code);

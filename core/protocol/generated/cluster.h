@@ -18,6 +18,7 @@ struct MetadataRequest {
     std::optional<std::string> name{std::in_place};
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {10}}, s.topic_id);
@@ -31,6 +32,7 @@ struct MetadataRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Metadata request", 3, {0, 13}, 9};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const MetadataRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Topics", {0}, {1}}, s.topics);
@@ -48,6 +50,7 @@ struct MetadataResponse {
     std::optional<std::string> rack;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Broker&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"NodeId", {0}}, s.node_id);
@@ -67,6 +70,7 @@ struct MetadataResponse {
       std::vector<std::int32_t> offline_replicas;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"ErrorCode", {0}}, s.error_code);
@@ -86,6 +90,7 @@ struct MetadataResponse {
     std::int32_t topic_authorized_operations = -2147483648;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -106,6 +111,7 @@ struct MetadataResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Metadata response", 3, {0, 13}, 9};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const MetadataResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {3}}, s.throttle_time_ms);
@@ -127,6 +133,7 @@ struct ApiVersionsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ApiVersions request", 18, {0, 5}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ApiVersionsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ClientSoftwareName", {3}}, s.client_software_name);
@@ -143,6 +150,7 @@ struct ApiVersionsResponse {
     std::int16_t max_version = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const ApiVersion&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ApiKey", {0}}, s.api_key);
@@ -156,6 +164,7 @@ struct ApiVersionsResponse {
     std::int16_t max_version = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const SupportedFeature&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {3}}, s.name);
@@ -169,6 +178,7 @@ struct ApiVersionsResponse {
     std::int16_t min_version_level = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const FinalizedFeature&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {3}}, s.name);
@@ -186,6 +196,7 @@ struct ApiVersionsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ApiVersions response", 18, {0, 5}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ApiVersionsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ErrorCode", {0}}, s.error_code);
@@ -205,6 +216,7 @@ struct DescribeClusterRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeCluster request", 60, {0, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeClusterRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"IncludeClusterAuthorizedOperations", {0}}, s.include_cluster_authorized_operations);
@@ -222,6 +234,7 @@ struct DescribeClusterResponse {
     bool is_fenced = false;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Broker&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"BrokerId", {0}}, s.broker_id);
@@ -242,6 +255,7 @@ struct DescribeClusterResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeCluster response", 60, {0, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeClusterResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

@@ -19,6 +19,7 @@ struct DescribeConfigsRequest {
     std::optional<std::vector<std::string>> configuration_keys{std::in_place};
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ResourceType", {0}}, s.resource_type);
@@ -32,6 +33,7 @@ struct DescribeConfigsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeConfigs request", 32, {1, 4}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeConfigsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Resources", {0}}, s.resources);
@@ -49,6 +51,7 @@ struct DescribeConfigsResponse {
         std::int8_t source = 0;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Synonym&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"Name", {1}}, s.name);
@@ -66,6 +69,7 @@ struct DescribeConfigsResponse {
       std::optional<std::string> documentation{std::in_place};
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Config&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {0}}, s.name);
@@ -85,6 +89,7 @@ struct DescribeConfigsResponse {
     std::vector<Config> configs;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -99,6 +104,7 @@ struct DescribeConfigsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeConfigs response", 32, {1, 4}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeConfigsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -113,6 +119,7 @@ struct AlterConfigsRequest {
       std::optional<std::string> value{std::in_place};
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Config&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {0}}, s.name);
@@ -124,6 +131,7 @@ struct AlterConfigsRequest {
     std::vector<Config> configs;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ResourceType", {0}}, s.resource_type);
@@ -136,6 +144,7 @@ struct AlterConfigsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterConfigs request", 33, {0, 2}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AlterConfigsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Resources", {0}}, s.resources);
@@ -151,6 +160,7 @@ struct AlterConfigsResponse {
     std::string resource_name;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -164,6 +174,7 @@ struct AlterConfigsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterConfigs response", 33, {0, 2}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AlterConfigsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -179,6 +190,7 @@ struct IncrementalAlterConfigsRequest {
       std::optional<std::string> value{std::in_place};
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Config&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {0}}, s.name);
@@ -191,6 +203,7 @@ struct IncrementalAlterConfigsRequest {
     std::vector<Config> configs;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ResourceType", {0}}, s.resource_type);
@@ -203,6 +216,7 @@ struct IncrementalAlterConfigsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"IncrementalAlterConfigs request", 44, {0, 1}, 1};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const IncrementalAlterConfigsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Resources", {0}}, s.resources);
@@ -218,6 +232,7 @@ struct IncrementalAlterConfigsResponse {
     std::string resource_name;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -231,6 +246,7 @@ struct IncrementalAlterConfigsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"IncrementalAlterConfigs response", 44, {0, 1}, 1};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const IncrementalAlterConfigsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -243,6 +259,7 @@ struct ListConfigResourcesRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListConfigResources request", 74, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ListConfigResourcesRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ResourceTypes", {1}}, s.resource_types);
@@ -255,6 +272,7 @@ struct ListConfigResourcesResponse {
     std::int8_t resource_type = 16;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ResourceName", {0}}, s.resource_name);
@@ -267,6 +285,7 @@ struct ListConfigResourcesResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListConfigResources response", 74, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ListConfigResourcesResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

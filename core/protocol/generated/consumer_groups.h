@@ -18,6 +18,7 @@ struct ConsumerGroupHeartbeatRequest {
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const OwnedTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -37,6 +38,7 @@ struct ConsumerGroupHeartbeatRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ConsumerGroupHeartbeat request", 68, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ConsumerGroupHeartbeatRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -59,6 +61,7 @@ struct ConsumerGroupHeartbeatResponse {
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const AssignedTopic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"TopicId", {0}}, s.topic_id);
@@ -68,6 +71,7 @@ struct ConsumerGroupHeartbeatResponse {
     std::vector<AssignedTopic> topic_partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const MemberAssignment&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicPartitions", {0}}, s.topic_partitions);
@@ -83,6 +87,7 @@ struct ConsumerGroupHeartbeatResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ConsumerGroupHeartbeat response", 68, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ConsumerGroupHeartbeatResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -101,6 +106,7 @@ struct ConsumerGroupDescribeRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ConsumerGroupDescribe request", 69, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ConsumerGroupDescribeRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupIds", {0}}, s.group_ids);
@@ -116,6 +122,7 @@ struct ConsumerGroupDescribeResponse {
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const AssignedTopic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"TopicId", {0}}, s.topic_id);
@@ -126,6 +133,7 @@ struct ConsumerGroupDescribeResponse {
     std::vector<AssignedTopic> topic_partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const MemberAssignment&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicPartitions", {0}}, s.topic_partitions);
@@ -146,6 +154,7 @@ struct ConsumerGroupDescribeResponse {
       std::int8_t member_type = -1;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Member&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"MemberId", {0}}, s.member_id);
@@ -172,6 +181,7 @@ struct ConsumerGroupDescribeResponse {
     std::int32_t authorized_operations = -2147483648;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -190,6 +200,7 @@ struct ConsumerGroupDescribeResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ConsumerGroupDescribe response", 69, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ConsumerGroupDescribeResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

@@ -19,6 +19,7 @@ struct ProduceRequest {
       std::optional<Records> records;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Index", {0}}, s.index);
@@ -30,6 +31,7 @@ struct ProduceRequest {
     std::vector<Partition> partition_data;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0, 12}}, s.name);
@@ -44,6 +46,7 @@ struct ProduceRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Produce request", 0, {3, 13}, 9};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ProduceRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TransactionalId", {3}, {3}}, s.transactional_id);
@@ -61,6 +64,7 @@ struct ProduceResponse {
         std::optional<std::string> batch_index_error_message;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const RecordError&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"BatchIndex", {8}}, s.batch_index);
@@ -72,6 +76,7 @@ struct ProduceResponse {
         std::int32_t leader_epoch = -1;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Leader&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"LeaderId", {10}}, s.leader_id);
@@ -88,6 +93,7 @@ struct ProduceResponse {
       Leader current_leader;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Index", {0}}, s.index);
@@ -105,6 +111,7 @@ struct ProduceResponse {
     std::vector<Partition> partition_responses;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0, 12}}, s.name);
@@ -119,6 +126,7 @@ struct ProduceResponse {
     std::optional<std::string> rack;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Node&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"NodeId", {10}}, s.node_id);
@@ -133,6 +141,7 @@ struct ProduceResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Produce response", 0, {3, 13}, 9};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ProduceResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Responses", {0}}, s.responses);
@@ -147,6 +156,7 @@ struct FetchRequest {
     std::int64_t replica_epoch = -1;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Replica&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ReplicaId", {15}}, s.replica_id);
@@ -165,6 +175,7 @@ struct FetchRequest {
       std::int64_t high_watermark = 9223372036854775807;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const FetchPartition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -182,6 +193,7 @@ struct FetchRequest {
     std::vector<FetchPartition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const FetchTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {0, 12}}, s.topic);
@@ -195,6 +207,7 @@ struct FetchRequest {
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const ForgottenTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {7, 12}}, s.topic);
@@ -217,6 +230,7 @@ struct FetchRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Fetch request", 1, {4, 18}, 12};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const FetchRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.tagged({"ClusterId", {12}, {12}, 0}, s.cluster_id, std::nullopt);
@@ -242,6 +256,7 @@ struct FetchResponse {
         std::int64_t end_offset = -1;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const EpochEnd&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"Epoch", {12}}, s.epoch);
@@ -253,6 +268,7 @@ struct FetchResponse {
         std::int32_t leader_epoch = -1;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Leader&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"LeaderId", {12}}, s.leader_id);
@@ -264,6 +280,7 @@ struct FetchResponse {
         std::int32_t epoch = -1;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Snapshot&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"EndOffset", {0}}, s.end_offset);
@@ -275,6 +292,7 @@ struct FetchResponse {
         std::int64_t first_offset = 0;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const AbortedTransaction&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"ProducerId", {4}}, s.producer_id);
@@ -294,6 +312,7 @@ struct FetchResponse {
       std::optional<Records> records;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -314,6 +333,7 @@ struct FetchResponse {
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const FetchableTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {0, 12}}, s.topic);
@@ -328,6 +348,7 @@ struct FetchResponse {
     std::optional<std::string> rack;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Node&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"NodeId", {16}}, s.node_id);
@@ -344,6 +365,7 @@ struct FetchResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Fetch response", 1, {4, 18}, 12};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const FetchResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {1}}, s.throttle_time_ms);

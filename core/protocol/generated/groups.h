@@ -19,6 +19,7 @@ struct FindCoordinatorRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"FindCoordinator request", 10, {0, 6}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const FindCoordinatorRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Key", {0, 3}}, s.key);
@@ -37,6 +38,7 @@ struct FindCoordinatorResponse {
     std::optional<std::string> error_message{std::in_place};
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Coordinator&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Key", {4}}, s.key);
@@ -57,6 +59,7 @@ struct FindCoordinatorResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"FindCoordinator response", 10, {0, 6}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const FindCoordinatorResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {1}}, s.throttle_time_ms);
@@ -75,6 +78,7 @@ struct JoinGroupRequest {
     Bytes metadata;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Protocol&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -92,6 +96,7 @@ struct JoinGroupRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"JoinGroup request", 11, {0, 9}, 6};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const JoinGroupRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -112,6 +117,7 @@ struct JoinGroupResponse {
     Bytes metadata;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Member&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"MemberId", {0}}, s.member_id);
@@ -131,6 +137,7 @@ struct JoinGroupResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"JoinGroup response", 11, {0, 9}, 6};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const JoinGroupResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {2}}, s.throttle_time_ms);
@@ -151,6 +158,7 @@ struct SyncGroupRequest {
     Bytes assignment;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const MemberAssignment&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"MemberId", {0}}, s.member_id);
@@ -167,6 +175,7 @@ struct SyncGroupRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"SyncGroup request", 14, {0, 5}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const SyncGroupRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -188,6 +197,7 @@ struct SyncGroupResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"SyncGroup response", 14, {0, 5}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const SyncGroupResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {1}}, s.throttle_time_ms);
@@ -206,6 +216,7 @@ struct HeartbeatRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Heartbeat request", 12, {0, 4}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const HeartbeatRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -221,6 +232,7 @@ struct HeartbeatResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Heartbeat response", 12, {0, 4}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const HeartbeatResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {1}}, s.throttle_time_ms);
@@ -235,6 +247,7 @@ struct LeaveGroupRequest {
     std::optional<std::string> reason;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Member&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"MemberId", {3}}, s.member_id);
@@ -248,6 +261,7 @@ struct LeaveGroupRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"LeaveGroup request", 13, {0, 5}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const LeaveGroupRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -263,6 +277,7 @@ struct LeaveGroupResponse {
     std::int16_t error_code = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Member&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"MemberId", {3}}, s.member_id);
@@ -276,6 +291,7 @@ struct LeaveGroupResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"LeaveGroup response", 13, {0, 5}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const LeaveGroupResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {1}}, s.throttle_time_ms);
@@ -290,6 +306,7 @@ struct ListGroupsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListGroups request", 16, {0, 5}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ListGroupsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"StatesFilter", {4}}, s.states_filter);
@@ -305,6 +322,7 @@ struct ListGroupsResponse {
     std::string group_type;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"GroupId", {0}}, s.group_id);
@@ -319,6 +337,7 @@ struct ListGroupsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListGroups response", 16, {0, 5}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ListGroupsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {1}}, s.throttle_time_ms);
@@ -333,6 +352,7 @@ struct DescribeGroupsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeGroups request", 15, {0, 6}, 5};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeGroupsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Groups", {0}}, s.groups);
@@ -351,6 +371,7 @@ struct DescribeGroupsResponse {
       Bytes member_assignment;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Member&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"MemberId", {0}}, s.member_id);
@@ -371,6 +392,7 @@ struct DescribeGroupsResponse {
     std::int32_t authorized_operations = -2147483648;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -388,6 +410,7 @@ struct DescribeGroupsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeGroups response", 15, {0, 6}, 5};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeGroupsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {1}}, s.throttle_time_ms);
@@ -400,6 +423,7 @@ struct DeleteGroupsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteGroups request", 42, {0, 3}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteGroupsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupsNames", {0}}, s.groups_names);
@@ -413,6 +437,7 @@ struct DeleteGroupsResponse {
     std::optional<std::string> error_message;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"GroupId", {0}}, s.group_id);
@@ -425,6 +450,7 @@ struct DeleteGroupsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteGroups response", 42, {0, 3}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteGroupsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

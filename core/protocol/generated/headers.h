@@ -21,6 +21,7 @@ struct RequestHeader {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"RequestHeader", -1, {1, 2}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const RequestHeader&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"RequestApiKey", {0}}, s.request_api_key);
@@ -35,6 +36,7 @@ struct ResponseHeader {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ResponseHeader", -1, {0, 1}, 1};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ResponseHeader&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"CorrelationId", {0}}, s.correlation_id);
@@ -47,6 +49,7 @@ struct ConsumerProtocolSubscription {
     std::string topic;
     std::vector<std::int32_t> partitions;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TopicPartitions&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {1}}, s.topic);
@@ -60,6 +63,7 @@ struct ConsumerProtocolSubscription {
   std::optional<std::string> rack_id;
   static constexpr MessageInfo kMessage{"ConsumerProtocolSubscription", -1, {0, 3}, kLastVersion};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ConsumerProtocolSubscription&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Topics", {0}}, s.topics);
@@ -76,6 +80,7 @@ struct ConsumerProtocolAssignment {
     std::string topic;
     std::vector<std::int32_t> partitions;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TopicPartitions&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {0}}, s.topic);
@@ -86,6 +91,7 @@ struct ConsumerProtocolAssignment {
   std::optional<Bytes> user_data;
   static constexpr MessageInfo kMessage{"ConsumerProtocolAssignment", -1, {0, 3}, kLastVersion};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ConsumerProtocolAssignment&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"AssignedPartitions", {0}}, s.assigned_partitions);
@@ -98,6 +104,7 @@ struct EndTxnMarker {
   std::int32_t coordinator_epoch = 0;
   static constexpr MessageInfo kMessage{"EndTxnMarker", -1, {0, 0}, kLastVersion};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const EndTxnMarker&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"CoordinatorEpoch", {0}}, s.coordinator_epoch);

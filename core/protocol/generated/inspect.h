@@ -17,6 +17,7 @@ struct DescribeTopicPartitionsRequest {
     std::string name;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -27,6 +28,7 @@ struct DescribeTopicPartitionsRequest {
     std::int32_t partition_index = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const PageCursor&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicName", {0}}, s.topic_name);
@@ -39,6 +41,7 @@ struct DescribeTopicPartitionsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeTopicPartitions request", 75, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeTopicPartitionsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Topics", {0}}, s.topics);
@@ -61,6 +64,7 @@ struct DescribeTopicPartitionsResponse {
       std::vector<std::int32_t> offline_replicas;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"ErrorCode", {0}}, s.error_code);
@@ -82,6 +86,7 @@ struct DescribeTopicPartitionsResponse {
     std::int32_t topic_authorized_operations = -2147483648;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -97,6 +102,7 @@ struct DescribeTopicPartitionsResponse {
     std::int32_t partition_index = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const PageCursor&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicName", {0}}, s.topic_name);
@@ -109,6 +115,7 @@ struct DescribeTopicPartitionsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeTopicPartitions response", 75, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeTopicPartitionsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -123,6 +130,7 @@ struct DescribeQuorumRequest {
       std::int32_t partition_index = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -132,6 +140,7 @@ struct DescribeQuorumRequest {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicName", {0}}, s.topic_name);
@@ -142,6 +151,7 @@ struct DescribeQuorumRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeQuorum request", 55, {0, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeQuorumRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Topics", {0}}, s.topics);
@@ -157,6 +167,7 @@ struct DescribeQuorumResponse {
     std::int64_t last_caught_up_timestamp = -1;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const ReplicaState&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ReplicaId", {0}}, s.replica_id);
@@ -178,6 +189,7 @@ struct DescribeQuorumResponse {
       std::vector<ReplicaState> observers;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -194,6 +206,7 @@ struct DescribeQuorumResponse {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicName", {0}}, s.topic_name);
@@ -207,6 +220,7 @@ struct DescribeQuorumResponse {
       std::uint16_t port = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Listener&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {2}}, s.name);
@@ -218,6 +232,7 @@ struct DescribeQuorumResponse {
     std::vector<Listener> listeners;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Node&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"NodeId", {2}}, s.node_id);
@@ -231,6 +246,7 @@ struct DescribeQuorumResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeQuorum response", 55, {0, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeQuorumResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ErrorCode", {0}}, s.error_code);
@@ -247,6 +263,7 @@ struct AlterReplicaLogDirsRequest {
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {0}}, s.name);
@@ -257,6 +274,7 @@ struct AlterReplicaLogDirsRequest {
     std::vector<Topic> topics;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Dir&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Path", {0}}, s.path);
@@ -267,6 +285,7 @@ struct AlterReplicaLogDirsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterReplicaLogDirs request", 34, {1, 2}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AlterReplicaLogDirsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Dirs", {0}}, s.dirs);
@@ -280,6 +299,7 @@ struct AlterReplicaLogDirsResponse {
       std::int16_t error_code = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -290,6 +310,7 @@ struct AlterReplicaLogDirsResponse {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicName", {0}}, s.topic_name);
@@ -301,6 +322,7 @@ struct AlterReplicaLogDirsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterReplicaLogDirs response", 34, {1, 2}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AlterReplicaLogDirsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -314,6 +336,7 @@ struct DescribeLogDirsRequest {
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const LogDirTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {0}}, s.topic);
@@ -324,6 +347,7 @@ struct DescribeLogDirsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeLogDirs request", 35, {1, 5}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeLogDirsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Topics", {0}, {0}}, s.topics);
@@ -340,6 +364,7 @@ struct DescribeLogDirsResponse {
         bool is_future_key = false;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Partition&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -352,6 +377,7 @@ struct DescribeLogDirsResponse {
       std::vector<Partition> partitions;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {0}}, s.name);
@@ -366,6 +392,7 @@ struct DescribeLogDirsResponse {
     bool is_cordoned = false;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Result&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -382,6 +409,7 @@ struct DescribeLogDirsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeLogDirs response", 35, {1, 5}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeLogDirsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -396,6 +424,7 @@ struct DescribeProducersRequest {
     std::vector<std::int32_t> partition_indexes;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -406,6 +435,7 @@ struct DescribeProducersRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeProducers request", 61, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeProducersRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Topics", {0}}, s.topics);
@@ -424,6 +454,7 @@ struct DescribeProducersResponse {
         std::int64_t current_txn_start_offset = -1;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Producer&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"ProducerId", {0}}, s.producer_id);
@@ -440,6 +471,7 @@ struct DescribeProducersResponse {
       std::vector<Producer> active_producers;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -452,6 +484,7 @@ struct DescribeProducersResponse {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -463,6 +496,7 @@ struct DescribeProducersResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeProducers response", 61, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeProducersResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

@@ -20,6 +20,7 @@ struct ListOffsetsRequest {
       std::int64_t timestamp = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -31,6 +32,7 @@ struct ListOffsetsRequest {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -44,6 +46,7 @@ struct ListOffsetsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListOffsets request", 2, {1, 11}, 6};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ListOffsetsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ReplicaId", {0}}, s.replica_id);
@@ -63,6 +66,7 @@ struct ListOffsetsResponse {
       std::int32_t leader_epoch = -1;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -76,6 +80,7 @@ struct ListOffsetsResponse {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -87,6 +92,7 @@ struct ListOffsetsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListOffsets response", 2, {1, 11}, 6};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ListOffsetsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {2}}, s.throttle_time_ms);
@@ -102,6 +108,7 @@ struct OffsetForLeaderEpochRequest {
       std::int32_t leader_epoch = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const OffsetPartition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -113,6 +120,7 @@ struct OffsetForLeaderEpochRequest {
     std::vector<OffsetPartition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const OffsetTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {0}}, s.topic);
@@ -124,6 +132,7 @@ struct OffsetForLeaderEpochRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetForLeaderEpoch request", 23, {2, 4}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const OffsetForLeaderEpochRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ReplicaId", {3}}, s.replica_id);
@@ -140,6 +149,7 @@ struct OffsetForLeaderEpochResponse {
       std::int64_t end_offset = -1;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const EpochEnd&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"ErrorCode", {0}}, s.error_code);
@@ -152,6 +162,7 @@ struct OffsetForLeaderEpochResponse {
     std::vector<EpochEnd> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const OffsetTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {0}}, s.topic);
@@ -163,6 +174,7 @@ struct OffsetForLeaderEpochResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetForLeaderEpoch response", 23, {2, 4}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const OffsetForLeaderEpochResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {2}}, s.throttle_time_ms);
@@ -177,6 +189,7 @@ struct DeleteRecordsRequest {
       std::int64_t offset = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -187,6 +200,7 @@ struct DeleteRecordsRequest {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -198,6 +212,7 @@ struct DeleteRecordsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteRecords request", 21, {0, 2}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteRecordsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Topics", {0}}, s.topics);
@@ -213,6 +228,7 @@ struct DeleteRecordsResponse {
       std::int16_t error_code = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -224,6 +240,7 @@ struct DeleteRecordsResponse {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -235,6 +252,7 @@ struct DeleteRecordsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteRecords response", 21, {0, 2}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteRecordsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

@@ -21,6 +21,7 @@ struct RegisterBrokerRecord {
     std::int16_t security_protocol = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const BrokerEndpoint&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -35,6 +36,7 @@ struct RegisterBrokerRecord {
     std::int16_t max_supported_version = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const BrokerFeature&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -56,6 +58,7 @@ struct RegisterBrokerRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"RegisterBrokerRecord", -1, {0, 4}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const RegisterBrokerRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"BrokerId", {0}}, s.broker_id);
@@ -78,6 +81,7 @@ struct UnregisterBrokerRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"UnregisterBrokerRecord", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const UnregisterBrokerRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"BrokerId", {0}}, s.broker_id);
@@ -91,6 +95,7 @@ struct TopicRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"TopicRecord", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const TopicRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Name", {0}}, s.name);
@@ -115,6 +120,7 @@ struct PartitionRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"PartitionRecord", -1, {0, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const PartitionRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"PartitionId", {0}}, s.partition_id);
@@ -141,6 +147,7 @@ struct ConfigRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ConfigRecord", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ConfigRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ResourceType", {0}}, s.resource_type);
@@ -165,6 +172,7 @@ struct PartitionChangeRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"PartitionChangeRecord", -1, {0, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const PartitionChangeRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"PartitionId", {0}}, s.partition_id);
@@ -187,6 +195,7 @@ struct FenceBrokerRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"FenceBrokerRecord", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const FenceBrokerRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Id", {0}}, s.id);
@@ -200,6 +209,7 @@ struct UnfenceBrokerRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"UnfenceBrokerRecord", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const UnfenceBrokerRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Id", {0}}, s.id);
@@ -212,6 +222,7 @@ struct RemoveTopicRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"RemoveTopicRecord", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const RemoveTopicRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TopicId", {0}}, s.topic_id);
@@ -224,6 +235,7 @@ struct FeatureLevelRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"FeatureLevelRecord", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const FeatureLevelRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Name", {0}}, s.name);
@@ -241,6 +253,7 @@ struct BrokerRegistrationChangeRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"BrokerRegistrationChangeRecord", -1, {0, 3}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const BrokerRegistrationChangeRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"BrokerId", {0}}, s.broker_id);
@@ -257,6 +270,7 @@ struct ClearElrRecord {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ClearElrRecord", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ClearElrRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TopicName", {0}}, s.topic_name);

@@ -21,6 +21,7 @@ struct OffsetCommitRequest {
       std::optional<std::string> committed_metadata{std::in_place};
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -34,6 +35,7 @@ struct OffsetCommitRequest {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0, 9}}, s.name);
@@ -50,6 +52,7 @@ struct OffsetCommitRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetCommit request", 8, {2, 10}, 8};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const OffsetCommitRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -68,6 +71,7 @@ struct OffsetCommitResponse {
       std::int16_t error_code = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -79,6 +83,7 @@ struct OffsetCommitResponse {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0, 9}}, s.name);
@@ -91,6 +96,7 @@ struct OffsetCommitResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetCommit response", 8, {2, 10}, 8};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const OffsetCommitResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {3}}, s.throttle_time_ms);
@@ -104,6 +110,7 @@ struct OffsetFetchRequest {
     std::vector<std::int32_t> partition_indexes;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0, 7}}, s.name);
@@ -117,6 +124,7 @@ struct OffsetFetchRequest {
       std::vector<std::int32_t> partition_indexes;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {8, 9}}, s.name);
@@ -130,6 +138,7 @@ struct OffsetFetchRequest {
     std::optional<std::vector<Topic>> topics{std::in_place};
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"GroupId", {8}}, s.group_id);
@@ -145,6 +154,7 @@ struct OffsetFetchRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetFetch request", 9, {1, 10}, 6};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const OffsetFetchRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0, 7}}, s.group_id);
@@ -164,6 +174,7 @@ struct OffsetFetchResponse {
       std::int16_t error_code = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0, 7}}, s.partition_index);
@@ -177,6 +188,7 @@ struct OffsetFetchResponse {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0, 7}}, s.name);
@@ -193,6 +205,7 @@ struct OffsetFetchResponse {
         std::int16_t error_code = 0;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Partition&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"PartitionIndex", {8}}, s.partition_index);
@@ -207,6 +220,7 @@ struct OffsetFetchResponse {
       std::vector<Partition> partitions;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {8, 9}}, s.name);
@@ -219,6 +233,7 @@ struct OffsetFetchResponse {
     std::int16_t error_code = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"GroupId", {8}}, s.group_id);
@@ -233,6 +248,7 @@ struct OffsetFetchResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetFetch response", 9, {1, 10}, 6};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const OffsetFetchResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {3}}, s.throttle_time_ms);
@@ -247,6 +263,7 @@ struct OffsetDeleteRequest {
     struct Partition {
       std::int32_t partition_index = 0;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -255,6 +272,7 @@ struct OffsetDeleteRequest {
     std::string name;
     std::vector<Partition> partitions;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -265,6 +283,7 @@ struct OffsetDeleteRequest {
   std::vector<Topic> topics;
   static constexpr MessageInfo kMessage{"OffsetDelete request", 47, {0, 0}, kLastVersion};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const OffsetDeleteRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -278,6 +297,7 @@ struct OffsetDeleteResponse {
       std::int32_t partition_index = 0;
       std::int16_t error_code = 0;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -287,6 +307,7 @@ struct OffsetDeleteResponse {
     std::string name;
     std::vector<Partition> partitions;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -298,6 +319,7 @@ struct OffsetDeleteResponse {
   std::vector<Topic> topics;
   static constexpr MessageInfo kMessage{"OffsetDelete response", 47, {0, 0}, kLastVersion};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const OffsetDeleteResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ErrorCode", {0}}, s.error_code);

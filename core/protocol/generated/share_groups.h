@@ -21,6 +21,7 @@ struct ShareGroupHeartbeatRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareGroupHeartbeat request", 76, {1, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ShareGroupHeartbeatRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -38,6 +39,7 @@ struct ShareGroupHeartbeatResponse {
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const AssignedTopic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"TopicId", {0}}, s.topic_id);
@@ -47,6 +49,7 @@ struct ShareGroupHeartbeatResponse {
     std::vector<AssignedTopic> topic_partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const MemberAssignment&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicPartitions", {0}}, s.topic_partitions);
@@ -62,6 +65,7 @@ struct ShareGroupHeartbeatResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareGroupHeartbeat response", 76, {1, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ShareGroupHeartbeatResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -80,6 +84,7 @@ struct ShareGroupDescribeRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareGroupDescribe request", 77, {1, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ShareGroupDescribeRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupIds", {0}}, s.group_ids);
@@ -97,6 +102,7 @@ struct ShareGroupDescribeResponse {
           std::vector<std::int32_t> partitions;
           std::vector<UnknownTag> unknown_tags;
           static constexpr bool kIsStructure = true;
+          static const TypeInfo kType;
           bool operator==(const AssignedTopic&) const = default;
           template <class S, class V> static void visit(S& s, V& v) {
             v.field({"TopicId", {0}}, s.topic_id);
@@ -107,6 +113,7 @@ struct ShareGroupDescribeResponse {
         std::vector<AssignedTopic> topic_partitions;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const MemberAssignment&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"TopicPartitions", {0}}, s.topic_partitions);
@@ -121,6 +128,7 @@ struct ShareGroupDescribeResponse {
       MemberAssignment assignment;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Member&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"MemberId", {0}}, s.member_id);
@@ -143,6 +151,7 @@ struct ShareGroupDescribeResponse {
     std::int32_t authorized_operations = -2147483648;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -161,6 +170,7 @@ struct ShareGroupDescribeResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareGroupDescribe response", 77, {1, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ShareGroupDescribeResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -175,6 +185,7 @@ struct DescribeShareGroupOffsetsRequest {
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"TopicName", {0}}, s.topic_name);
@@ -185,6 +196,7 @@ struct DescribeShareGroupOffsetsRequest {
     std::optional<std::vector<Topic>> topics{std::in_place};
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"GroupId", {0}}, s.group_id);
@@ -195,6 +207,7 @@ struct DescribeShareGroupOffsetsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeShareGroupOffsets request", 90, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeShareGroupOffsetsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Groups", {0}}, s.groups);
@@ -213,6 +226,7 @@ struct DescribeShareGroupOffsetsResponse {
         std::optional<std::string> error_message;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Partition&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -228,6 +242,7 @@ struct DescribeShareGroupOffsetsResponse {
       std::vector<Partition> partitions;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"TopicName", {0}}, s.topic_name);
@@ -241,6 +256,7 @@ struct DescribeShareGroupOffsetsResponse {
     std::optional<std::string> error_message;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"GroupId", {0}}, s.group_id);
@@ -254,6 +270,7 @@ struct DescribeShareGroupOffsetsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeShareGroupOffsets response", 90, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeShareGroupOffsetsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -268,6 +285,7 @@ struct AlterShareGroupOffsetsRequest {
       std::int64_t start_offset = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -278,6 +296,7 @@ struct AlterShareGroupOffsetsRequest {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicName", {0}}, s.topic_name);
@@ -289,6 +308,7 @@ struct AlterShareGroupOffsetsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterShareGroupOffsets request", 91, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AlterShareGroupOffsetsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -304,6 +324,7 @@ struct AlterShareGroupOffsetsResponse {
       std::optional<std::string> error_message;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -316,6 +337,7 @@ struct AlterShareGroupOffsetsResponse {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicName", {0}}, s.topic_name);
@@ -330,6 +352,7 @@ struct AlterShareGroupOffsetsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterShareGroupOffsets response", 91, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AlterShareGroupOffsetsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -344,6 +367,7 @@ struct DeleteShareGroupOffsetsRequest {
     std::string topic_name;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicName", {0}}, s.topic_name);
@@ -354,6 +378,7 @@ struct DeleteShareGroupOffsetsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteShareGroupOffsets request", 92, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteShareGroupOffsetsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -369,6 +394,7 @@ struct DeleteShareGroupOffsetsResponse {
     std::optional<std::string> error_message;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicName", {0}}, s.topic_name);
@@ -384,6 +410,7 @@ struct DeleteShareGroupOffsetsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteShareGroupOffsets response", 92, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteShareGroupOffsetsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

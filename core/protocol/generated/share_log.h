@@ -19,6 +19,7 @@ struct ShareSnapshotKey {
   std::int32_t partition = 0;
   static constexpr MessageInfo kMessage{"ShareSnapshotKey", -1, {0, 0}, kLastVersion};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ShareSnapshotKey&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0, 0}}, s.group_id);
@@ -35,6 +36,7 @@ struct ShareSnapshotValue {
     std::int16_t delivery_count = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const StateBatch&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"FirstOffset", {0}}, s.first_offset);
@@ -54,6 +56,7 @@ struct ShareSnapshotValue {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareSnapshotValue", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ShareSnapshotValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"SnapshotEpoch", {0}}, s.snapshot_epoch);
@@ -75,6 +78,7 @@ struct ShareUpdateValue {
     std::int16_t delivery_count = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const StateBatch&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"FirstOffset", {0}}, s.first_offset);
@@ -91,6 +95,7 @@ struct ShareUpdateValue {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareUpdateValue", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ShareUpdateValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"SnapshotEpoch", {0}}, s.snapshot_epoch);

@@ -21,6 +21,7 @@ struct ShareFetchRequest {
         std::vector<std::int8_t> acknowledge_types;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const AcknowledgementBatch&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"FirstOffset", {0}}, s.first_offset);
@@ -33,6 +34,7 @@ struct ShareFetchRequest {
       std::vector<AcknowledgementBatch> acknowledgement_batches;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const FetchPartition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -44,6 +46,7 @@ struct ShareFetchRequest {
     std::vector<FetchPartition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const FetchTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -55,6 +58,7 @@ struct ShareFetchRequest {
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const ForgottenTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -76,6 +80,7 @@ struct ShareFetchRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareFetch request", 78, {1, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ShareFetchRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}, {0}}, s.group_id);
@@ -101,6 +106,7 @@ struct ShareFetchResponse {
         std::int32_t leader_epoch = 0;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Leader&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"LeaderId", {0}}, s.leader_id);
@@ -113,6 +119,7 @@ struct ShareFetchResponse {
         std::int16_t delivery_count = 0;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Acquired&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"FirstOffset", {0}}, s.first_offset);
@@ -130,6 +137,7 @@ struct ShareFetchResponse {
       std::vector<Acquired> acquired_records;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -146,6 +154,7 @@ struct ShareFetchResponse {
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -159,6 +168,7 @@ struct ShareFetchResponse {
     std::optional<std::string> rack;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Node&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"NodeId", {0}}, s.node_id);
@@ -176,6 +186,7 @@ struct ShareFetchResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareFetch response", 78, {1, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ShareFetchResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -196,6 +207,7 @@ struct ShareAcknowledgeRequest {
         std::vector<std::int8_t> acknowledge_types;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const AcknowledgementBatch&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"FirstOffset", {0}}, s.first_offset);
@@ -207,6 +219,7 @@ struct ShareAcknowledgeRequest {
       std::vector<AcknowledgementBatch> acknowledgement_batches;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const AcknowledgePartition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -217,6 +230,7 @@ struct ShareAcknowledgeRequest {
     std::vector<AcknowledgePartition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const AcknowledgeTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -231,6 +245,7 @@ struct ShareAcknowledgeRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareAcknowledge request", 79, {1, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ShareAcknowledgeRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}, {0}}, s.group_id);
@@ -249,6 +264,7 @@ struct ShareAcknowledgeResponse {
         std::int32_t leader_epoch = 0;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Leader&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"LeaderId", {0}}, s.leader_id);
@@ -261,6 +277,7 @@ struct ShareAcknowledgeResponse {
       Leader current_leader;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -273,6 +290,7 @@ struct ShareAcknowledgeResponse {
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -286,6 +304,7 @@ struct ShareAcknowledgeResponse {
     std::optional<std::string> rack;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Node&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"NodeId", {0}}, s.node_id);
@@ -303,6 +322,7 @@ struct ShareAcknowledgeResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareAcknowledge response", 79, {1, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ShareAcknowledgeResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

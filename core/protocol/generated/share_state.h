@@ -20,6 +20,7 @@ struct InitializeShareGroupStateRequest {
       std::int64_t start_offset = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -31,6 +32,7 @@ struct InitializeShareGroupStateRequest {
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -42,6 +44,7 @@ struct InitializeShareGroupStateRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"InitializeShareGroupState request", 83, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const InitializeShareGroupStateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -57,6 +60,7 @@ struct InitializeShareGroupStateResponse {
       std::optional<std::string> error_message;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -68,6 +72,7 @@ struct InitializeShareGroupStateResponse {
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -78,6 +83,7 @@ struct InitializeShareGroupStateResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"InitializeShareGroupState response", 83, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const InitializeShareGroupStateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Results", {0}}, s.results);
@@ -91,6 +97,7 @@ struct ReadShareGroupStateRequest {
       std::int32_t leader_epoch = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -101,6 +108,7 @@ struct ReadShareGroupStateRequest {
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -112,6 +120,7 @@ struct ReadShareGroupStateRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ReadShareGroupState request", 84, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -129,6 +138,7 @@ struct ReadShareGroupStateResponse {
         std::int16_t delivery_count = 0;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const StateBatch&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"FirstOffset", {0}}, s.first_offset);
@@ -145,6 +155,7 @@ struct ReadShareGroupStateResponse {
       std::vector<StateBatch> state_batches;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -159,6 +170,7 @@ struct ReadShareGroupStateResponse {
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -169,6 +181,7 @@ struct ReadShareGroupStateResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ReadShareGroupState response", 84, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Results", {0}}, s.results);
@@ -185,6 +198,7 @@ struct WriteShareGroupStateRequest {
         std::int16_t delivery_count = 0;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const StateBatch&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"FirstOffset", {0}}, s.first_offset);
@@ -201,6 +215,7 @@ struct WriteShareGroupStateRequest {
       std::vector<StateBatch> state_batches;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -215,6 +230,7 @@ struct WriteShareGroupStateRequest {
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -226,6 +242,7 @@ struct WriteShareGroupStateRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"WriteShareGroupState request", 85, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const WriteShareGroupStateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -241,6 +258,7 @@ struct WriteShareGroupStateResponse {
       std::optional<std::string> error_message;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -252,6 +270,7 @@ struct WriteShareGroupStateResponse {
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -262,6 +281,7 @@ struct WriteShareGroupStateResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"WriteShareGroupState response", 85, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const WriteShareGroupStateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Results", {0}}, s.results);
@@ -274,6 +294,7 @@ struct DeleteShareGroupStateRequest {
       std::int32_t partition = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -283,6 +304,7 @@ struct DeleteShareGroupStateRequest {
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -294,6 +316,7 @@ struct DeleteShareGroupStateRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteShareGroupState request", 86, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteShareGroupStateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -309,6 +332,7 @@ struct DeleteShareGroupStateResponse {
       std::optional<std::string> error_message;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -320,6 +344,7 @@ struct DeleteShareGroupStateResponse {
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -330,6 +355,7 @@ struct DeleteShareGroupStateResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteShareGroupState response", 86, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteShareGroupStateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Results", {0}}, s.results);
@@ -343,6 +369,7 @@ struct ReadShareGroupStateSummaryRequest {
       std::int32_t leader_epoch = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -353,6 +380,7 @@ struct ReadShareGroupStateSummaryRequest {
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -364,6 +392,7 @@ struct ReadShareGroupStateSummaryRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ReadShareGroupStateSummary request", 87, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateSummaryRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -383,6 +412,7 @@ struct ReadShareGroupStateSummaryResponse {
       std::int32_t delivery_complete_count = -1;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Partition", {0}}, s.partition);
@@ -398,6 +428,7 @@ struct ReadShareGroupStateSummaryResponse {
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TopicId", {0}}, s.topic_id);
@@ -408,6 +439,7 @@ struct ReadShareGroupStateSummaryResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ReadShareGroupStateSummary response", 87, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateSummaryResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Results", {0}}, s.results);

@@ -18,6 +18,7 @@ struct StreamsGroupHeartbeatRequest {
     std::string value;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const KeyValue&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Key", {0}}, s.key);
@@ -31,6 +32,7 @@ struct StreamsGroupHeartbeatRequest {
     std::vector<KeyValue> topic_configs;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TopicInfo&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -44,6 +46,7 @@ struct StreamsGroupHeartbeatRequest {
     std::uint16_t port = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Endpoint&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Host", {0}}, s.host);
@@ -56,6 +59,7 @@ struct StreamsGroupHeartbeatRequest {
     std::int64_t offset = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TaskOffset&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"SubtopologyId", {0}}, s.subtopology_id);
@@ -68,6 +72,7 @@ struct StreamsGroupHeartbeatRequest {
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"SubtopologyId", {0}}, s.subtopology_id);
@@ -82,6 +87,7 @@ struct StreamsGroupHeartbeatRequest {
         std::vector<std::int16_t> repartition_source_topics;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const CopartitionGroup&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"SourceTopics", {0}}, s.source_topics);
@@ -98,6 +104,7 @@ struct StreamsGroupHeartbeatRequest {
       std::vector<CopartitionGroup> copartition_groups;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Subtopology&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"SubtopologyId", {0}}, s.subtopology_id);
@@ -113,6 +120,7 @@ struct StreamsGroupHeartbeatRequest {
     std::vector<Subtopology> subtopologies;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topology&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Epoch", {0}}, s.epoch);
@@ -139,6 +147,7 @@ struct StreamsGroupHeartbeatRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupHeartbeat request", 88, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupHeartbeatRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -167,6 +176,7 @@ struct StreamsGroupHeartbeatResponse {
     std::string status_detail;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Status&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"StatusCode", {0}}, s.status_code);
@@ -178,6 +188,7 @@ struct StreamsGroupHeartbeatResponse {
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TopicPartition&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {0}}, s.topic);
@@ -189,6 +200,7 @@ struct StreamsGroupHeartbeatResponse {
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"SubtopologyId", {0}}, s.subtopology_id);
@@ -200,6 +212,7 @@ struct StreamsGroupHeartbeatResponse {
     std::uint16_t port = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Endpoint&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Host", {0}}, s.host);
@@ -212,6 +225,7 @@ struct StreamsGroupHeartbeatResponse {
     std::vector<TopicPartition> standby_partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const EndpointToPartitions&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"UserEndpoint", {0}}, s.user_endpoint);
@@ -238,6 +252,7 @@ struct StreamsGroupHeartbeatResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupHeartbeat response", 88, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupHeartbeatResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

@@ -19,6 +19,7 @@ struct StreamsGroupDescribeRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupDescribe request", 89, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupDescribeRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupIds", {0}}, s.group_ids);
@@ -33,6 +34,7 @@ struct StreamsGroupDescribeResponse {
     std::uint16_t port = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Endpoint&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Host", {0}}, s.host);
@@ -45,6 +47,7 @@ struct StreamsGroupDescribeResponse {
     std::int64_t offset = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TaskOffset&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"SubtopologyId", {0}}, s.subtopology_id);
@@ -57,6 +60,7 @@ struct StreamsGroupDescribeResponse {
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"SubtopologyId", {0}}, s.subtopology_id);
@@ -69,6 +73,7 @@ struct StreamsGroupDescribeResponse {
     std::vector<TaskIds> warmup_tasks;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Assignment&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ActiveTasks", {0}}, s.active_tasks);
@@ -81,6 +86,7 @@ struct StreamsGroupDescribeResponse {
     std::string value;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const KeyValue&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Key", {0}}, s.key);
@@ -94,6 +100,7 @@ struct StreamsGroupDescribeResponse {
     std::vector<KeyValue> topic_configs;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TopicInfo&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -111,6 +118,7 @@ struct StreamsGroupDescribeResponse {
     std::vector<std::string> successors;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TopologyDescriptionNode&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {1}}, s.name);
@@ -131,6 +139,7 @@ struct StreamsGroupDescribeResponse {
         std::vector<TopicInfo> repartition_source_topics;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Subtopology&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"SubtopologyId", {0}}, s.subtopology_id);
@@ -144,6 +153,7 @@ struct StreamsGroupDescribeResponse {
       std::optional<std::vector<Subtopology>> subtopologies;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Topology&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Epoch", {0}}, s.epoch);
@@ -168,6 +178,7 @@ struct StreamsGroupDescribeResponse {
       bool is_classic = false;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Member&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"MemberId", {0}}, s.member_id);
@@ -193,6 +204,7 @@ struct StreamsGroupDescribeResponse {
         std::vector<TopologyDescriptionNode> nodes;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const DescribedSubtopology&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"SubtopologyId", {1}}, s.subtopology_id);
@@ -204,6 +216,7 @@ struct StreamsGroupDescribeResponse {
         TopologyDescriptionNode processor;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const GlobalStore&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"Source", {1}}, s.source);
@@ -214,6 +227,7 @@ struct StreamsGroupDescribeResponse {
       std::vector<GlobalStore> global_stores;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const TopologyDescription&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Subtopologies", {1}}, s.subtopologies);
@@ -234,6 +248,7 @@ struct StreamsGroupDescribeResponse {
     std::optional<std::string> assignor_name;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -255,6 +270,7 @@ struct StreamsGroupDescribeResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupDescribe response", 89, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupDescribeResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -272,6 +288,7 @@ struct StreamsGroupTopologyDescriptionUpdateRequest {
     std::vector<std::string> successors;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TopologyDescriptionNode&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -288,6 +305,7 @@ struct StreamsGroupTopologyDescriptionUpdateRequest {
       std::vector<TopologyDescriptionNode> nodes;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const DescribedSubtopology&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"SubtopologyId", {0}}, s.subtopology_id);
@@ -299,6 +317,7 @@ struct StreamsGroupTopologyDescriptionUpdateRequest {
       TopologyDescriptionNode processor;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const GlobalStore&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Source", {0}}, s.source);
@@ -309,6 +328,7 @@ struct StreamsGroupTopologyDescriptionUpdateRequest {
     std::vector<GlobalStore> global_stores;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TopologyDescription&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Subtopologies", {0}}, s.subtopologies);
@@ -322,6 +342,7 @@ struct StreamsGroupTopologyDescriptionUpdateRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupTopologyDescriptionUpdate request", 93, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupTopologyDescriptionUpdateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"GroupId", {0}}, s.group_id);
@@ -338,6 +359,7 @@ struct StreamsGroupTopologyDescriptionUpdateResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupTopologyDescriptionUpdate response", 93, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupTopologyDescriptionUpdateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

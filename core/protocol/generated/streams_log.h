@@ -18,6 +18,7 @@ struct StreamsGroupMetadataValue {
     std::string value;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const LastAssignmentConfig&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Key", {0, 0}}, s.key);
@@ -31,6 +32,7 @@ struct StreamsGroupMetadataValue {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupMetadataValue", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupMetadataValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Epoch", {0, 0}}, s.epoch);
@@ -46,6 +48,7 @@ struct StreamsGroupMemberMetadataValue {
     std::uint16_t port = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Endpoint&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Host", {0, 0}}, s.host);
@@ -57,6 +60,7 @@ struct StreamsGroupMemberMetadataValue {
     std::string value;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const KeyValue&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Key", {0, 0}}, s.key);
@@ -75,6 +79,7 @@ struct StreamsGroupMemberMetadataValue {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupMemberMetadataValue", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupMemberMetadataValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"InstanceId", {0, 0}, {0, 0}}, s.instance_id);
@@ -95,6 +100,7 @@ struct StreamsGroupTargetAssignmentMetadataValue {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupTargetAssignmentMetadataValue", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupTargetAssignmentMetadataValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"AssignmentEpoch", {0, 0}}, s.assignment_epoch);
@@ -108,6 +114,7 @@ struct StreamsGroupTargetAssignmentMemberValue {
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"SubtopologyId", {0, 0}}, s.subtopology_id);
@@ -120,6 +127,7 @@ struct StreamsGroupTargetAssignmentMemberValue {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupTargetAssignmentMemberValue", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupTargetAssignmentMemberValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ActiveTasks", {0, 0}}, s.active_tasks);
@@ -135,6 +143,7 @@ struct StreamsGroupCurrentMemberAssignmentValue {
     std::vector<std::int32_t> assignment_epochs;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"SubtopologyId", {0, 0}}, s.subtopology_id);
@@ -154,6 +163,7 @@ struct StreamsGroupCurrentMemberAssignmentValue {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupCurrentMemberAssignmentValue", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupCurrentMemberAssignmentValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"MemberEpoch", {0, 0}}, s.member_epoch);
@@ -175,6 +185,7 @@ struct StreamsGroupTopologyValue {
       std::string value;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const TopicConfig&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Key", {0, 0}}, s.key);
@@ -187,6 +198,7 @@ struct StreamsGroupTopologyValue {
     std::vector<TopicConfig> topic_configs;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TopicInfo&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0, 0}}, s.name);
@@ -202,6 +214,7 @@ struct StreamsGroupTopologyValue {
       std::vector<std::int16_t> repartition_source_topics;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const CopartitionGroup&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"SourceTopics", {0, 0}}, s.source_topics);
@@ -218,6 +231,7 @@ struct StreamsGroupTopologyValue {
     std::vector<CopartitionGroup> copartition_groups;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Subtopology&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"SubtopologyId", {0, 0}}, s.subtopology_id);
@@ -234,6 +248,7 @@ struct StreamsGroupTopologyValue {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupTopologyValue", -1, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const StreamsGroupTopologyValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Epoch", {0, 0}}, s.epoch);

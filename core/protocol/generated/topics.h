@@ -19,6 +19,7 @@ struct CreateTopicsRequest {
       std::vector<std::int32_t> broker_ids;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Assignment&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -30,6 +31,7 @@ struct CreateTopicsRequest {
       std::optional<std::string> value{std::in_place};
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Config&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {0}}, s.name);
@@ -43,6 +45,7 @@ struct CreateTopicsRequest {
     std::vector<Config> configs;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -58,6 +61,7 @@ struct CreateTopicsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreateTopics request", 19, {2, 7}, 5};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const CreateTopicsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Topics", {0}}, s.topics);
@@ -76,6 +80,7 @@ struct CreateTopicsResponse {
       bool is_sensitive = false;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Config&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {5}}, s.name);
@@ -95,6 +100,7 @@ struct CreateTopicsResponse {
     std::optional<std::vector<Config>> configs{std::in_place};
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -112,6 +118,7 @@ struct CreateTopicsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreateTopics response", 19, {2, 7}, 5};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const CreateTopicsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {2}}, s.throttle_time_ms);
@@ -125,6 +132,7 @@ struct DeleteTopicsRequest {
     Uuid topic_id;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {6}, {6}}, s.name);
@@ -137,6 +145,7 @@ struct DeleteTopicsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteTopics request", 20, {1, 6}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteTopicsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Topics", {6}}, s.topics);
@@ -153,6 +162,7 @@ struct DeleteTopicsResponse {
     std::optional<std::string> error_message;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}, {6}}, s.name);
@@ -166,6 +176,7 @@ struct DeleteTopicsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteTopics response", 20, {1, 6}, 4};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DeleteTopicsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {1}}, s.throttle_time_ms);
@@ -179,6 +190,7 @@ struct CreatePartitionsRequest {
       std::vector<std::int32_t> broker_ids;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Assignment&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"BrokerIds", {0}}, s.broker_ids);
@@ -189,6 +201,7 @@ struct CreatePartitionsRequest {
     std::optional<std::vector<Assignment>> assignments{std::in_place};
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -202,6 +215,7 @@ struct CreatePartitionsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreatePartitions request", 37, {0, 3}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const CreatePartitionsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Topics", {0}}, s.topics);
@@ -217,6 +231,7 @@ struct CreatePartitionsResponse {
     std::optional<std::string> error_message;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -229,6 +244,7 @@ struct CreatePartitionsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreatePartitions response", 37, {0, 3}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const CreatePartitionsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -242,6 +258,7 @@ struct ElectLeadersRequest {
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const ElectTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {0}}, s.topic);
@@ -254,6 +271,7 @@ struct ElectLeadersRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ElectLeaders request", 43, {0, 2}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ElectLeadersRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ElectionType", {1}}, s.election_type);
@@ -270,6 +288,7 @@ struct ElectLeadersResponse {
       std::optional<std::string> error_message{std::in_place};
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionId", {0}}, s.partition_id);
@@ -281,6 +300,7 @@ struct ElectLeadersResponse {
     std::vector<Partition> partition_result;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const ElectTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {0}}, s.topic);
@@ -293,6 +313,7 @@ struct ElectLeadersResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ElectLeaders response", 43, {0, 2}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ElectLeadersResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -308,6 +329,7 @@ struct AlterPartitionReassignmentsRequest {
       std::optional<std::vector<std::int32_t>> replicas;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -318,6 +340,7 @@ struct AlterPartitionReassignmentsRequest {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -330,6 +353,7 @@ struct AlterPartitionReassignmentsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterPartitionReassignments request", 45, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AlterPartitionReassignmentsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TimeoutMs", {0}}, s.timeout_ms);
@@ -346,6 +370,7 @@ struct AlterPartitionReassignmentsResponse {
       std::optional<std::string> error_message{std::in_place};
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -357,6 +382,7 @@ struct AlterPartitionReassignmentsResponse {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -371,6 +397,7 @@ struct AlterPartitionReassignmentsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterPartitionReassignments response", 45, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AlterPartitionReassignmentsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -387,6 +414,7 @@ struct ListPartitionReassignmentsRequest {
     std::vector<std::int32_t> partition_indexes;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -398,6 +426,7 @@ struct ListPartitionReassignmentsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListPartitionReassignments request", 46, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ListPartitionReassignmentsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TimeoutMs", {0}}, s.timeout_ms);
@@ -414,6 +443,7 @@ struct ListPartitionReassignmentsResponse {
       std::vector<std::int32_t> removing_replicas;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -426,6 +456,7 @@ struct ListPartitionReassignmentsResponse {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -439,6 +470,7 @@ struct ListPartitionReassignmentsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListPartitionReassignments response", 46, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ListPartitionReassignmentsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

@@ -17,6 +17,7 @@ struct TransactionLogKey {
   std::string transactional_id;
   static constexpr MessageInfo kMessage{"TransactionLogKey", -1, {0, 0}, kLastVersion};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const TransactionLogKey&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TransactionalId", {0, 0}}, s.transactional_id);
@@ -29,6 +30,7 @@ struct TransactionLogValue {
     std::vector<std::int32_t> partition_ids;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const PartitionsSchema&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Topic", {0}}, s.topic);
@@ -49,6 +51,7 @@ struct TransactionLogValue {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"TransactionLogValue", -1, {0, 1}, 1};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const TransactionLogValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ProducerId", {0}}, s.producer_id);

@@ -20,6 +20,7 @@ struct InitProducerIdRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"InitProducerId request", 22, {0, 5}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const InitProducerIdRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TransactionalId", {0}, {0}}, s.transactional_id);
@@ -37,6 +38,7 @@ struct InitProducerIdResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"InitProducerId response", 22, {0, 5}, 2};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const InitProducerIdResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -53,6 +55,7 @@ struct AddPartitionsToTxnRequest {
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -67,6 +70,7 @@ struct AddPartitionsToTxnRequest {
     std::vector<Topic> topics;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Transaction&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TransactionalId", {4}}, s.transactional_id);
@@ -84,6 +88,7 @@ struct AddPartitionsToTxnRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddPartitionsToTxn request", 24, {0, 5}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AddPartitionsToTxnRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Transactions", {4}}, s.transactions);
@@ -101,6 +106,7 @@ struct AddPartitionsToTxnResponse {
       std::int16_t partition_error_code = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -111,6 +117,7 @@ struct AddPartitionsToTxnResponse {
     std::vector<PartitionResult> results_by_partition;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TopicResult&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -122,6 +129,7 @@ struct AddPartitionsToTxnResponse {
     std::vector<TopicResult> topic_results;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const TransactionResult&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TransactionalId", {4}}, s.transactional_id);
@@ -135,6 +143,7 @@ struct AddPartitionsToTxnResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddPartitionsToTxn response", 24, {0, 5}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AddPartitionsToTxnResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -152,6 +161,7 @@ struct AddOffsetsToTxnRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddOffsetsToTxn request", 25, {0, 4}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AddOffsetsToTxnRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TransactionalId", {0}}, s.transactional_id);
@@ -167,6 +177,7 @@ struct AddOffsetsToTxnResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddOffsetsToTxn response", 25, {0, 4}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AddOffsetsToTxnResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -182,6 +193,7 @@ struct EndTxnRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"EndTxn request", 26, {0, 5}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const EndTxnRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TransactionalId", {0}}, s.transactional_id);
@@ -199,6 +211,7 @@ struct EndTxnResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"EndTxn response", 26, {0, 5}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const EndTxnResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -217,6 +230,7 @@ struct TxnOffsetCommitRequest {
       std::optional<std::string> committed_metadata{std::in_place};
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -230,6 +244,7 @@ struct TxnOffsetCommitRequest {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0, 5}}, s.name);
@@ -248,6 +263,7 @@ struct TxnOffsetCommitRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"TxnOffsetCommit request", 28, {0, 6}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const TxnOffsetCommitRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TransactionalId", {0}}, s.transactional_id);
@@ -268,6 +284,7 @@ struct TxnOffsetCommitResponse {
       std::int16_t error_code = 0;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -279,6 +296,7 @@ struct TxnOffsetCommitResponse {
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0, 5}}, s.name);
@@ -291,6 +309,7 @@ struct TxnOffsetCommitResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"TxnOffsetCommit response", 28, {0, 6}, 3};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const TxnOffsetCommitResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -305,6 +324,7 @@ struct WriteTxnMarkersRequest {
       std::vector<std::int32_t> partition_indexes;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {0}}, s.name);
@@ -319,6 +339,7 @@ struct WriteTxnMarkersRequest {
     std::int8_t transaction_version = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Marker&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ProducerId", {0}}, s.producer_id);
@@ -333,6 +354,7 @@ struct WriteTxnMarkersRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"WriteTxnMarkers request", 27, {1, 2}, 1};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const WriteTxnMarkersRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Markers", {0}}, s.markers);
@@ -347,6 +369,7 @@ struct WriteTxnMarkersResponse {
         std::int16_t error_code = 0;
         std::vector<UnknownTag> unknown_tags;
         static constexpr bool kIsStructure = true;
+        static const TypeInfo kType;
         bool operator==(const Partition&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
           v.field({"PartitionIndex", {0}}, s.partition_index);
@@ -357,6 +380,7 @@ struct WriteTxnMarkersResponse {
       std::vector<Partition> partitions;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Name", {0}}, s.name);
@@ -367,6 +391,7 @@ struct WriteTxnMarkersResponse {
     std::vector<Topic> topics;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Marker&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ProducerId", {0}}, s.producer_id);
@@ -377,6 +402,7 @@ struct WriteTxnMarkersResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"WriteTxnMarkers response", 27, {1, 2}, 1};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const WriteTxnMarkersResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Markers", {0}}, s.markers);
@@ -391,6 +417,7 @@ struct ListTransactionsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListTransactions request", 66, {0, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ListTransactionsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"StateFilters", {0}}, s.state_filters);
@@ -407,6 +434,7 @@ struct ListTransactionsResponse {
     std::string transaction_state;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Transaction&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"TransactionalId", {0}}, s.transactional_id);
@@ -421,6 +449,7 @@ struct ListTransactionsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListTransactions response", 66, {0, 2}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const ListTransactionsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -435,6 +464,7 @@ struct DescribeTransactionsRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeTransactions request", 65, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeTransactionsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TransactionalIds", {0}}, s.transactional_ids);
@@ -448,6 +478,7 @@ struct DescribeTransactionsResponse {
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
       static constexpr bool kIsStructure = true;
+      static const TypeInfo kType;
       bool operator==(const TopicPartitions&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
         v.field({"Topic", {0}}, s.topic);
@@ -464,6 +495,7 @@ struct DescribeTransactionsResponse {
     std::vector<TopicPartitions> topics;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Transaction&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"ErrorCode", {0}}, s.error_code);
@@ -481,6 +513,7 @@ struct DescribeTransactionsResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeTransactions response", 65, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const DescribeTransactionsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

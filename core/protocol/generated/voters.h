@@ -19,6 +19,7 @@ struct AddRaftVoterRequest {
     std::uint16_t port = 0;
     std::vector<UnknownTag> unknown_tags;
     static constexpr bool kIsStructure = true;
+    static const TypeInfo kType;
     bool operator==(const Listener&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
@@ -35,6 +36,7 @@ struct AddRaftVoterRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddRaftVoter request", 80, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AddRaftVoterRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ClusterId", {0}, {0}}, s.cluster_id);
@@ -53,6 +55,7 @@ struct AddRaftVoterResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddRaftVoter response", 80, {0, 1}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const AddRaftVoterResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
@@ -68,6 +71,7 @@ struct RemoveRaftVoterRequest {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"RemoveRaftVoter request", 81, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const RemoveRaftVoterRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ClusterId", {0}, {0}}, s.cluster_id);
@@ -83,6 +87,7 @@ struct RemoveRaftVoterResponse {
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"RemoveRaftVoter response", 81, {0, 0}, 0};
   static constexpr bool kIsStructure = true;
+  static const TypeInfo kType;
   bool operator==(const RemoveRaftVoterResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);

@@ -69,22 +69,29 @@ def member(field):
     return f"{cpp_type(field)} {snake(field.name)} = {value};"
 
 
-def visit_line(field):
+def field_spec(field):
     spec = [f'"{field.name}"', version_range(field.versions)]
-    if field.nullable:
-        spec.append(version_range(field.null))
-    text = "{" + ", ".join(spec) + "}"
+    if field.nullable or field.tag >= 0 or field.classic:
+        spec.append(version_range(field.null) if field.nullable else "kNeverNull")
     if field.tag >= 0:
-        null = version_range(field.null) if field.nullable else "kNeverNull"
-        text = f'{{"{field.name}", {version_range(field.versions)}, {null}, {field.tag}}}'
-        value = standard(field)
-        if value != "std::nullopt":
-            value = f"{cpp_type(field)}{{{'' if value.endswith('{}') else value}}}"
-        return f"v.tagged({text}, s.{snake(field.name)}, {value});"
-    if field.classic:
-        null = version_range(field.null) if field.nullable else "kNeverNull"
-        text = f'{{"{field.name}", {version_range(field.versions)}, {null}, -1, true}}'
-    return f"v.field({text}, s.{snake(field.name)});"
+        spec.append(str(field.tag))
+    elif field.classic:
+        spec += ["-1", "true"]
+    return "{" + ", ".join(spec) + "}"
+
+
+def tag_default(field, kind):
+    """The value with which a tagged field is omitted. `kind` is how the field's type is written at that place."""
+    value = standard(field)
+    if value == "std::nullopt":
+        return value
+    return f"{kind}{{{'' if value.endswith('{}') else value}}}"
+
+
+def visit_line(field):
+    if field.tag >= 0:
+        return f"v.tagged({field_spec(field)}, s.{snake(field.name)}, {tag_default(field, cpp_type(field))});"
+    return f"v.field({field_spec(field)}, s.{snake(field.name)});"
 
 
 def structure(name, fields, message, indent, top=False):
@@ -107,6 +114,7 @@ def structure(name, fields, message, indent, top=False):
         facts = f'"{label}", {message.key}, {version_range(message.versions)}, {flexible}'
         yield f"{pad}  static constexpr MessageInfo kMessage{{{facts}}};"
     yield f"{pad}  static constexpr bool kIsStructure = true;"
+    yield f"{pad}  static const TypeInfo kType;"
     yield f"{pad}  bool operator==(const {name}&) const = default;"
     yield f"{pad}  template <class S, class V> static void visit(S& s, V& v) {{"
     for field in fields:
@@ -127,12 +135,44 @@ def header(family):
     yield "}  // namespace hw::protocol"
 
 
+def type_table(path, fields, message):
+    """The tables of the struct with this qualified name, after those of the structs inside it."""
+    name = "::".join(path)
+    if len(path) == 1:
+        for shared, inner in message.structs.items():
+            yield from type_table([*path, shared], inner, message)
+    for field in fields:
+        if field.fields is not None:
+            yield from type_table([*path, field.type], field.fields, message)
+    rows = f"k{''.join(path)}Fields" if fields else "{}"
+    if fields:
+        yield f"constexpr FieldInfo {rows}[] = {{"
+        for field in fields:
+            kind = f"decltype({name}::{snake(field.name)})"
+            test = f", [](const void* value) {{ return value_as<{kind}>(value) == {tag_default(field, kind)}; }}" if field.tag >= 0 else ""
+            yield f"    {{{field_spec(field)}, TypeOf<{kind}>::kInfo, offsetof({name}, {snake(field.name)}){test}}},"
+        yield "};"
+    tags = f", offsetof({name}, unknown_tags)" if message.flexible != schema.NONE else ""
+    yield f"constinit const TypeInfo {name}::kType{{TypeKind::structure, sizeof({name}), {rows}{tags}}};\n"
+
+
 def source(family):
     yield MADE.format(f"{family.name}.schema") + f'#include "core/protocol/generated/{family.name}.h"\n'
-    yield '#include "core/protocol/codec.h"\n\nnamespace hw::protocol {\n'
+    yield '#include "core/protocol/type_table_builder.h"\n\nnamespace hw::protocol {\n'
     for message in family.messages:
-        yield f"HW_PROTOCOL_CODEC({message.name})"
-    yield "\n}  // namespace hw::protocol"
+        yield from type_table([message.name], message.fields, message)
+    yield "}  // namespace hw::protocol"
+
+
+def api_messages(apis):
+    yield MADE.format("*.schema") + '#include "core/protocol/generated/dispatch.h"'
+    yield '#include "core/protocol/type_table_builder.h"\n\nnamespace hw::protocol {\n'
+    yield "template <class Request, class Response>"
+    yield "constexpr ApiMessages kApiMessages{message_type<Request>(), message_type<Response>()};\n"
+    yield "const ApiMessages* find_api_messages(std::int16_t api_key) {\n  switch (static_cast<ApiKey>(api_key)) {"
+    for api in apis:
+        yield f"    case ApiKey::{snake(api.name)}:\n      return &kApiMessages<{api.name}Request, {api.name}Response>;"
+    yield "  }\n  return nullptr;\n}\n\n}  // namespace hw::protocol"
 
 
 def api_rows(apis):
@@ -167,7 +207,7 @@ def dispatch(families, apis):
 
 
 README = """# generated
-Structs and codecs of all messages, made from `core/protocol/schema` by `generate.py` there and checked in so that a build needs no
+Structs and type tables of all messages, made from `core/protocol/schema` by `generate.py` there and checked in so that a build needs no
 Python. Never changed by hand: a test compares them with what the generator would write.
 """
 
@@ -181,6 +221,7 @@ def outputs():
         out[f"{family.name}.cpp"] = "\n".join(source(family)) + "\n"
     out["api_rows.h"] = "\n".join(api_rows(apis)) + "\n"
     out["dispatch.h"] = "\n".join(dispatch(families, apis)) + "\n"
+    out["api_messages.cpp"] = "\n".join(api_messages(apis)) + "\n"
     return out
 
 

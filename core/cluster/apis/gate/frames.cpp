@@ -3,20 +3,20 @@
 #include <fmt/format.h>
 
 #include "core/protocol/failure.h"
-#include "core/protocol/generated/dispatch.h"
+#include "core/protocol/generated/configs.h"
 
 namespace hw::wire {
 namespace {
 
 // Kafka's answer to a request whose answer cannot be written: an error's sentence that quotes a long name is longer than a string may be.
-template <class Response>
-Result<protocol::WireBytes> failure_frame(Response response, const wire::Request& request) {
-  protocol::Failure failure;
-  Response::visit(response, failure);
+Result<protocol::WireBytes> failure_frame(const protocol::MessageType& message, const wire::Answer& answer) {
+  const wire::Request& request = *answer.request;
+  const std::shared_ptr<void> response = message.copy(answer.body.get());
+  protocol::turn_into_failure(*message.type, response.get());
   // The one answer of this kind that says more.
-  if constexpr (std::is_same_v<Response, protocol::DescribeConfigsResponse>)
-    for (auto& row : response.results) row.error_message = error_text(ErrorCode::UNKNOWN_SERVER_ERROR);
-  return protocol::response_frame(response, request.version, request.correlation_id);
+  if (request.api == protocol::ApiKey::describe_configs)
+    for (auto& row : protocol::value_as<protocol::DescribeConfigsResponse>(response.get()).results) row.error_message = error_text(ErrorCode::UNKNOWN_SERVER_ERROR);
+  return protocol::response_frame(*message.info, *message.type, response.get(), request.version, request.correlation_id);
 }
 
 }  // namespace
@@ -40,37 +40,32 @@ Result<ReadFrame> read_frame(protocol::Frame frame, std::int32_t connection) {
   request->client_id = in.header.client_id;
   request->connection = connection;
   request->size_bytes = static_cast<std::int64_t>(size);
-  Status read = Done{};
   // Kafka does not mind bytes after the last field, and librdkafka 2.0.2 ends its ListGroups requests with one too many.
   protocol::ReadLimits limits;
   limits.trailing_bytes = true;
   limits.memory_bytes = kRequestBytesMax;
-  protocol::with_api(static_cast<std::int16_t>(in.api->key), [&]<class Request, class Response>() {
-    Result<Request> body = protocol::decode_body<Request>(in, limits);
-    if (body)
-      request->body = shared_body(std::move(body.value()));
-    else
-      read = body.error();
-  });
+  const protocol::MessageType& message = protocol::find_api_messages(static_cast<std::int16_t>(in.api->key))->request;
+  std::shared_ptr<void> body = message.make();
+  const Status read = protocol::decode(*message.info, *message.type, body.get(), in.body, in.version, in.frame.owner, limits);
   if (!read) return read.error();
+  request->body = std::move(body);
   out.request = std::move(request);
   return out;
 }
 
 Result<protocol::WireBytes> write_frame(const wire::Request& request) {
-  Result<protocol::WireBytes> out = Error{ErrorCode::UNSUPPORTED_VERSION, wording_of("console.protocol.error.request_not_in_schema"_msg)};
-  protocol::with_api(static_cast<std::int16_t>(request.api), [&]<class Message, class Response>() {
-    out = protocol::request_frame(request.as<Message>(), request.version, request.correlation_id, request.client_id);
-  });
-  return out;
+  const protocol::ApiMessages* api = protocol::find_api_messages(static_cast<std::int16_t>(request.api));
+  if (api == nullptr) return Error{ErrorCode::UNSUPPORTED_VERSION, wording_of("console.protocol.error.request_not_in_schema"_msg)};
+  return protocol::request_frame(*api->request.info, *api->request.type, request.body.get(), request.version, request.correlation_id, request.client_id);
 }
 
 Result<protocol::WireBytes> write_frame(const wire::Answer& answer) {
-  Result<protocol::WireBytes> out = Error{ErrorCode::UNSUPPORTED_VERSION, wording_of("console.protocol.error.response_not_in_schema"_msg)};
-  protocol::with_api(static_cast<std::int16_t>(answer.request->api), [&]<class Request, class Response>() {
-    out = protocol::response_frame(answer.as<Response>(), answer.request->version, answer.request->correlation_id);
-    if (!out) out = failure_frame(answer.as<Response>(), *answer.request);
-  });
+  const wire::Request& request = *answer.request;
+  const protocol::ApiMessages* api = protocol::find_api_messages(static_cast<std::int16_t>(request.api));
+  if (api == nullptr) return Error{ErrorCode::UNSUPPORTED_VERSION, wording_of("console.protocol.error.response_not_in_schema"_msg)};
+  const protocol::MessageType& message = api->response;
+  Result<protocol::WireBytes> out = protocol::response_frame(*message.info, *message.type, answer.body.get(), request.version, request.correlation_id);
+  if (!out) out = failure_frame(message, answer);
   return out;
 }
 
