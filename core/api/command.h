@@ -434,6 +434,8 @@ inline Sort sort_of(const Command& command) {
 
 }  // namespace hw::cmd
 
+extern template struct hw::choice::Table<hw::cmd::Commands>;
+
 namespace hw {
 using cmd::Command;
 }

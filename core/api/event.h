@@ -149,6 +149,7 @@ struct Nothing {};
 struct Kinds : Types<Nothing, Election, Isr, Cut, Loss, Link, Refusal> {};
 }  // namespace fact
 using Facts = Choice<fact::Kinds>;
+extern template struct choice::Table<fact::Kinds>;
 
 /// One line of the event log. The messages `title` and `because` share `args`.
 struct Event {

@@ -418,6 +418,14 @@ struct RecordsView;    // records.h
 struct RecordsWanted;
 
 struct Snapshot {
+  // These are in snapshot.cpp, or every unit that handles a snapshot would compile them again.
+  Snapshot();
+  Snapshot(const Snapshot& other);
+  Snapshot(Snapshot&& other) noexcept;
+  Snapshot& operator=(const Snapshot& other);
+  Snapshot& operator=(Snapshot&& other) noexcept;
+  ~Snapshot();
+
   std::uint64_t number = 0;
   Time now;
   double speed = 1;                   // below 0: backwards

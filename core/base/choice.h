@@ -39,11 +39,20 @@ constexpr Acts acts_of() {
             [](void* to, void* from) noexcept { ::new (to) T(std::move(*static_cast<T*>(from))); },
             [](void* value) noexcept { static_cast<T*>(value)->~T(); }};
 }
-template <class T>
-inline constexpr Acts kActs = acts_of<T>();
 
 template <class List>
-inline constexpr auto kTable = []<class... T>(const Types<T...>&) { return std::array{&kActs<T>...}; }(List{});
+inline constexpr std::size_t kCount = []<class... T>(const Types<T...>&) { return sizeof...(T); }(List{});
+
+/// Filling this compiles the copy, move and destructor of every type in the list. For a long list, declare it `extern template`
+/// beside the list and instantiate it in one source file.
+template <class List>
+struct Table {
+  static const std::array<Acts, kCount<List>> kActs;
+};
+template <class List>
+constinit const std::array<Acts, kCount<List>> Table<List>::kActs =
+    []<class... T>(const Types<T...>&) { return std::array<Acts, sizeof...(T)>{acts_of<T>()...}; }(List{});
+
 template <class List>
 inline constexpr std::size_t kRoom = []<class... T>(const Types<T...>&) { return std::max({sizeof(T)...}); }(List{});
 template <class List>
@@ -56,7 +65,7 @@ inline constexpr std::size_t kPlace = []<class... T>(const Types<T...>&) {
   return place;
 }(List{});
 template <class List, class X>
-concept Listed = kPlace<List, X> < kTable<List>.size();
+concept Listed = kPlace<List, X> < kCount<List>;
 
 template <class T, class... Rest>
 T first_of(const Types<T, Rest...>&);
@@ -106,7 +115,7 @@ class Choice {
   const void* value() const { return room_; }
 
  private:
-  const choice::Acts& acts() const { return *choice::kTable<List>[place_]; }
+  const choice::Acts& acts() const { return choice::Table<List>::kActs[place_]; }
   void take(Choice& other) noexcept {
     if (acts().move != nullptr)
       acts().move(room_, other.room_);

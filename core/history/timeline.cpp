@@ -6,6 +6,8 @@
 #include "core/base/check.h"
 #include "core/base/words.h"
 
+template struct hw::choice::Table<hw::history::Inputs>;
+
 namespace hw::history {
 namespace {
 

@@ -34,6 +34,13 @@ Place place_of(const World& world);
 /// Anything that comes from outside: a command, or what real clients do.
 struct Inputs : Types<Command, external::Input> {};
 using Input = Choice<Inputs>;
+
+}  // namespace hw::history
+
+extern template struct hw::choice::Table<hw::history::Inputs>;
+
+namespace hw::history {
+
 /// Gives it to the cluster. A command that fails here failed when it was first given, too, and then was not recorded.
 void apply(Cluster& cluster, const Input& input);
 

@@ -18,15 +18,8 @@
 namespace hw::remote {
 
 /// Nobody waits for it. What it throws comes out of the loop's run().
-inline void spawn(const boost::asio::any_io_executor& on, boost::asio::awaitable<void> what) {
-  boost::asio::co_spawn(on, std::move(what), [](const std::exception_ptr& fault) {
-    if (fault) std::rethrow_exception(fault);
-  });
-}
+void spawn(const boost::asio::any_io_executor& on, boost::asio::awaitable<void> what);
 
-inline boost::asio::awaitable<void> pause(Duration span) {
-  boost::asio::steady_timer timer(co_await boost::asio::this_coro::executor, std::chrono::microseconds(span.us));
-  co_await timer.async_wait(boost::asio::as_tuple(boost::asio::use_awaitable));
-}
+boost::asio::awaitable<void> pause(Duration span);
 
 }  // namespace hw::remote

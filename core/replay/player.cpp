@@ -43,7 +43,9 @@ std::vector<UnixMs> change_times(const Timeline& timeline) {
 }  // namespace
 
 std::shared_ptr<api::Snapshot> snapshot_while_reading(const std::string& name, double progress) {
-  return with_source({.paused = true},
+  api::Snapshot snapshot;
+  snapshot.paused = true;
+  return with_source(std::move(snapshot),
                      {.name = name, .replay = std::make_shared<const api::ReplayView>(api::ReplayView{.progress = progress})});
 }
 

@@ -397,6 +397,12 @@ struct Bodies
             ShareFetchAnswer, share::Ask, share::Told, Disconnected, ConsumerHeartbeat, ConsumerHeartbeatAnswer> {};
 using Body = Choice<Bodies>;
 
+}  // namespace hw::msg
+
+extern template struct hw::choice::Table<hw::msg::Bodies>;
+
+namespace hw::msg {
+
 /// A message on its way. `corr` ties an answer to its request; the sender of the request chose it.
 struct Message {
   MessageId id;

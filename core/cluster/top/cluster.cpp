@@ -114,6 +114,13 @@ std::string cluster_id_of(std::uint64_t seed) {
 
 }  // namespace
 
+Cluster::Cluster() = default;
+Cluster::Cluster(const Cluster&) = default;
+Cluster::Cluster(Cluster&&) noexcept = default;
+Cluster& Cluster::operator=(const Cluster& other) { return *this = Cluster(other); }
+Cluster& Cluster::operator=(Cluster&&) noexcept = default;
+Cluster::~Cluster() = default;
+
 Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
   Status fine = check_shape(how);
   if (!fine) return fine.error();

@@ -25,6 +25,13 @@ struct Outcome {
 
 class Cluster {
  public:
+  // These are in cluster.cpp, or every unit that holds a cluster would compile them again.
+  Cluster(const Cluster& other);
+  Cluster(Cluster&& other) noexcept;
+  Cluster& operator=(const Cluster& other);
+  Cluster& operator=(Cluster&& other) noexcept;
+  ~Cluster();
+
   /// Errors: unknown preset, no brokers, double ids, racks that do not match, a setting Kafka refuses.
   static Result<Cluster> create(const cmd::CreateCluster& how);
 
@@ -65,7 +72,7 @@ class Cluster {
   World& world() { return world_; }
 
  private:
-  Cluster() = default;
+  Cluster();
   void run(const Timer& timer);
   void deliver(MessagePlace place);
   void finish_moment() { advance_to(now()); }

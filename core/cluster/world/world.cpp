@@ -13,7 +13,7 @@ namespace hw {
 World::World() = default;
 World::World(const World&) = default;
 World::World(World&&) noexcept = default;
-World& World::operator=(const World&) = default;
+World& World::operator=(const World& other) { return *this = World(other); }
 World& World::operator=(World&&) noexcept = default;
 World::~World() = default;
 

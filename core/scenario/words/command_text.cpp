@@ -1,6 +1,7 @@
 #include "core/scenario/words/command_text.h"
 
 #include <algorithm>
+#include <span>
 
 #include <fmt/format.h>
 
@@ -30,9 +31,8 @@ std::string meaning_of(const Syntax& syntax) {
 }
 
 /// Adds the forms of one command: a new word, or more forms of one that others began.
-template <class T>
-void add_rows(std::vector<Syntax>& table) {
-  for (const cmd::Row& row : T::rows) {
+void add_rows(std::vector<Syntax>& table, std::span<const cmd::Row> rows, void (*read)(Reader&, Commands&)) {
+  for (const cmd::Row& row : rows) {
     const std::string_view word = first_word(row);
     auto found = std::find_if(table.begin(), table.end(), [&](const Syntax& syntax) { return syntax.word == word; });
     if (found == table.end()) found = table.insert(table.end(), Syntax{word, "", {}, {}});
@@ -44,7 +44,7 @@ void add_rows(std::vector<Syntax>& table) {
       const std::string_view second = form.at_word() ? form.next() : std::string_view();
       std::string expected(second.empty() ? form.peek() : second);
       if (!second.empty() && !form.at_end() && !form.at_word() && !form.peek().starts_with('[')) expected += ' ' + std::string(form.peek());
-      found->forms.push_back({second, expected.substr(0, expected.find('[')), read_command<T>});
+      found->forms.push_back({second, expected.substr(0, expected.find('[')), read});
     }
   }
 }
@@ -68,7 +68,7 @@ void Syntax::read(Reader& reader, Commands& out) const {
 const std::vector<Syntax>& all_syntax() {
   static const std::vector<Syntax> table = [] {
     std::vector<Syntax> out;
-    [&]<class... T>(const Types<T...>&) { (add_rows<T>(out), ...); }(cmd::Commands{});
+    [&]<class... T>(const Types<T...>&) { (add_rows(out, T::rows, read_command<T>), ...); }(cmd::Commands{});
     return out;
   }();
   return table;
