@@ -98,6 +98,12 @@ DescribePanel::DescribePanel(HostBridge& bridge, QWidget* parent) : LivePanel(25
 
 QWidget* DescribePanel::focusTarget() { return view_; }
 
+int DescribePanel::heightForLines(int lines) const {
+  const int text = lines * (view_->fontMetrics().lineSpacing() + 1) + 2 * static_cast<int>(view_->document()->documentMargin());
+  const int frame = view_->contentsMargins().top() + view_->contentsMargins().bottom() + view_->horizontalScrollBar()->sizeHint().height();
+  return layout()->sizeHint().height() - view_->sizeHint().height() + frame + text;
+}
+
 QString DescribePanel::text() const { return text_; }
 
 void DescribePanel::setLastCommand(const QString& line, const QString& tool) {

@@ -35,6 +35,8 @@ class DescribePanel : public LivePanel {
   QString text() const;
   /// The same without the columns that say nothing new in any row: so that Leader, Replicas and Isr are seen whole.
   static QString shortened(const QString& text);
+  /// The height at which this many lines of output need no scrolling. It depends on the system's monospace font.
+  int heightForLines(int lines) const;
   /// Sets the columns again after the text size changed.
   void realign();
   /// The command of the last click, for people to learn from.

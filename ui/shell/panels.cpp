@@ -187,8 +187,10 @@ void Panels::raise(const QWidget& panel) {
   dock->raise();
   // Events and the console are read line by line, and leave more room to the canvas than the tables do.
   const bool lines = &panel == events_ || &panel == console_;
-  const int usual_height = lines ? std::max(scaled(150), window_.height() * 22 / 100)
-                                 : std::max(scaled(&panel == compare_ ? 340 : 240), window_.height() * (&panel == compare_ ? 45 : 30) / 100);
+  int usual_height = lines ? std::max(scaled(150), window_.height() * 22 / 100)
+                           : std::max(scaled(&panel == compare_ ? 340 : 240), window_.height() * (&panel == compare_ ? 45 : 30) / 100);
+  // The default topic has a heading and six partitions.
+  if (&panel == describe_) usual_height = std::max(usual_height, describe_->heightForLines(7) + dock->titleBarWidget()->sizeHint().height());
   if (opens && area == Qt::BottomDockWidgetArea && (opens_area || (bottom_height_ == 0 && given_height_ < usual_height))) {
     given_height_ = bottom_height_ > 0 ? bottom_height_ : usual_height;
     window_.resizeDocks({dock}, {given_height_}, Qt::Vertical);
