@@ -301,9 +301,12 @@ void applyStyle(QApplication& app, const StyleOptions& given) {
   // A font once made keeps the order of the others it asks; only one that differs asks in the order of the language now in force.
   font.setStyleStrategy(Language::instance().name() == QLatin1String("zh_CN") ? QFont::PreferQuality : QFont::PreferDefault);
   font.setPixelSize(scaled(static_cast<int>(kOwnPixels)));
+  // A new style sheet polishes every widget again, which takes most of the time of a change of language.
+  const QString sheet = styleSheet(options);
+  if (font == QApplication::font() && Theme::instance().palette() == QApplication::palette() && sheet == app.styleSheet()) return;
   QApplication::setFont(font);
   QApplication::setPalette(Theme::instance().palette());
-  app.setStyleSheet(styleSheet(options));
+  app.setStyleSheet(sheet);
 }
 
 }  // namespace hw::ui
