@@ -1,13 +1,12 @@
 """Runs the steps of a CI plan in order and reports the result of each one.
 
-The plan comes on standard input, one step per line: KIND MINUTES COMMAND. MINUTES is the time that the step needs. A step is not
-started with less time left, and it is stopped at the deadline.
+The plan comes on standard input, one step per line: KIND COMMAND.
 
-    required   always runs to its end, and must pass
-    check      must not fail, but may be skipped
+    required   must pass
+    check      must pass, but is skipped if it exits with status 77, which means that its tools could not be fetched
     external   like check, but runs a second time if it fails: its tests are third-party code
 
-A command that cannot fetch its tools exits with status 77 and counts as skipped.
+A step that is stopped at the deadline, or that cannot start before it, fails.
 """
 
 import argparse
@@ -22,12 +21,11 @@ import sys
 import threading
 import time
 from dataclasses import dataclass
+from pathlib import Path
 
 NOT_FETCHED = 77
 KINDS = ("required", "check", "external")
 COUNTS = re.compile(r"(\d+) passed, (\d+) failed(?:, (\d+) skipped)?")
-# A step that is stopped prints no counts, so its failures are recognized in the lines that it has printed by then.
-FINDING = re.compile(r"\*\*\*(Failed|Exception|Timeout)|^  failed  |^(FAILED|MISSED|DIFFERENT) ")
 
 
 class Verdict(enum.Enum):
@@ -39,7 +37,6 @@ class Verdict(enum.Enum):
 @dataclass(frozen=True)
 class Step:
     kind: str
-    minutes: float
     command: str
 
 
@@ -64,8 +61,6 @@ class Execution:
     status: int | None = None
     # The last line of counts. None means that the command printed none.
     counts: Counts | None = None
-    # The number of lines that report a failed test.
-    findings: int = 0
 
 
 @dataclass(frozen=True)
@@ -80,10 +75,10 @@ def read_plan(text: str) -> list[Step]:
     for number, line in enumerate(text.splitlines(), 1):
         if not line.strip() or line.lstrip().startswith("#"):
             continue
-        match = re.fullmatch(rf"\s*({'|'.join(KINDS)})\s+(\d+(?:\.\d+)?)\s+(.+)", line)
+        match = re.fullmatch(rf"\s*({'|'.join(KINDS)})\s+(.+)", line)
         if not match:
-            sys.exit(f"Line {number} of the plan is not KIND MINUTES COMMAND, with KIND one of {', '.join(KINDS)}: {line}")
-        steps.append(Step(match[1], float(match[2]), match[3]))
+            sys.exit(f"Line {number} of the plan is not KIND COMMAND, with KIND one of {', '.join(KINDS)}: {line}")
+        steps.append(Step(match[1], match[2]))
     if not steps:
         sys.exit("The plan has no steps.")
     return steps
@@ -95,8 +90,6 @@ def relay_output(process: subprocess.Popen[str], execution: Execution) -> None:
         print(line, end="", flush=True)
         if match := COUNTS.fullmatch(line.strip()):
             execution.counts = Counts(*(int(number) for number in match.groups("0")))
-        elif FINDING.search(line):
-            execution.findings += 1
 
 
 def end_process_group(process: subprocess.Popen[str]) -> None:
@@ -133,9 +126,7 @@ def execute(command: str, deadline: float) -> Execution:
 def judge(execution: Execution) -> Result:
     counts = execution.counts
     if execution.status is None:
-        if failed := max(execution.findings, counts.failed if counts else 0):
-            return Result(Verdict.FAILED, Counts(failed=failed), "stopped at the deadline, after a failure")
-        return Result(Verdict.SKIPPED, Counts(skipped=1), "stopped at the deadline")
+        return Result(Verdict.FAILED, Counts(failed=1), "stopped at the deadline")
     if counts and counts.failed:
         return Result(Verdict.FAILED, counts)
     if execution.status == NOT_FETCHED:
@@ -148,36 +139,55 @@ def judge(execution: Execution) -> Result:
 
 
 def run_step(step: Step, deadline: float) -> Result:
-    if step.kind == "required":
-        result = judge(execute(step.command, math.inf))
-        return Result(Verdict.FAILED, Counts(failed=1), result.remark) if result.verdict is Verdict.SKIPPED else result
-    if time.monotonic() + 60 * step.minutes > deadline:
-        return Result(Verdict.SKIPPED, Counts(skipped=1), f"needs {step.minutes:g} min, more than was left")
+    if time.monotonic() >= deadline:
+        return Result(Verdict.FAILED, Counts(failed=1), "not started before the deadline")
     first = judge(execute(step.command, deadline))
+    if step.kind == "required" and first.verdict is Verdict.SKIPPED:
+        return Result(Verdict.FAILED, Counts(failed=1), first.remark)
     if step.kind != "external" or first.verdict is not Verdict.FAILED:
         return first
     print(f"\n=== Second and last attempt: {step.command}", flush=True)
     second = judge(execute(step.command, deadline))
-    # An attempt that did not finish does not clear the failure of the first.
+    # An attempt that was skipped does not clear the failure of the first.
     return first if second.verdict is Verdict.SKIPPED else Result(second.verdict, second.counts, "second attempt")
+
+
+def cpu_seconds() -> float:
+    """The CPU time of all steps so far. It omits processes that a step did not wait for."""
+    times = os.times()
+    return times.children_user + times.children_system
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--minutes", type=float, default=math.inf, help="the deadline, counted from now")
-    deadline = time.monotonic() + 60 * parser.parse_args().minutes
+    parser.add_argument("--summary", type=Path, default=Path(os.devnull), help="the file that keeps the result and time of each step")
+    parser.add_argument("words", nargs="*", metavar="WORD", help="run only the steps whose command contains one of these words")
+    options = parser.parse_args()
+    deadline = time.monotonic() + 60 * options.minutes
+    steps = read_plan(sys.stdin.read())
+    if unknown := [word for word in options.words if not any(word in step.command.split() for step in steps)]:
+        sys.exit(f"No step has the word {', '.join(unknown)}. The steps are:\n" + "\n".join(f"  {step.command}" for step in steps))
+    if options.words:
+        steps = [step for step in steps if set(options.words) & set(step.command.split())]
     # The steps have process groups of their own, so a signal to this process has to unwind it to reach them.
     signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
+    options.summary.parent.mkdir(parents=True, exist_ok=True)
     summary = []
     total = Counts()
-    for step in read_plan(sys.stdin.read()):
-        print(f"\n=== {step.command}", flush=True)
-        began = time.monotonic()
-        result = run_step(step, deadline)
-        total += result.counts
-        remark = f"; {result.remark}" if result.remark else ""
-        summary.append(f"{result.verdict.value:8}{time.monotonic() - began:5.0f} s  {step.command} ({result.counts}{remark})")
-        print(summary[-1], flush=True)
+    # Each line is written at once, so that a run that is killed leaves the results that it had.
+    with options.summary.open("w", encoding="utf-8", buffering=1) as kept:
+        for step in steps:
+            print(f"\n=== {step.command}", flush=True)
+            began, cpu_before = time.monotonic(), cpu_seconds()
+            result = run_step(step, deadline)
+            total += result.counts
+            remark = f"; {result.remark}" if result.remark else ""
+            times = f"{time.monotonic() - began:5.0f} s {cpu_seconds() - cpu_before:5.0f} CPU s"
+            summary.append(f"{result.verdict.value:8}{times}  {step.command} ({result.counts}{remark})")
+            print(summary[-1], flush=True)
+            print(summary[-1], file=kept)
+        print(total, file=kept)
     print("\n=== Summary", *summary, total, sep="\n")
     return 1 if total.failed or not total.passed else 0
 

@@ -9,7 +9,7 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-GREEN = "required 0 echo 5 passed, 0 failed\n"
+GREEN = "required echo 5 passed, 0 failed\n"
 
 
 def run(*words, given="", **options):
@@ -24,35 +24,47 @@ def run_plan(plan, minutes="10"):
 
 class Steps(unittest.TestCase):
     def test_the_last_line_adds_up_all_steps(self):
-        self.assertEqual(run_plan(GREEN + "check 1 echo 2 passed, 0 failed, 1 skipped"), (0, "7 passed, 0 failed, 1 skipped"))
+        self.assertEqual(run_plan(GREEN + "check echo 2 passed, 0 failed, 1 skipped"), (0, "7 passed, 0 failed, 1 skipped"))
 
     def test_any_failed_step_fails_the_run_and_later_steps_still_run(self):
         for command in ("exit 3", "kill -SEGV $$", "echo 0 passed, 1 failed", "echo 0 passed, 0 failed"):
-            self.assertEqual(run_plan(f"check 1 {command}\n{GREEN}"), (1, "5 passed, 1 failed, 0 skipped"), command)
+            self.assertEqual(run_plan(f"check {command}\n{GREEN}"), (1, "5 passed, 1 failed, 0 skipped"), command)
 
     def test_a_step_without_its_tools_is_skipped_unless_it_is_required(self):
-        self.assertEqual(run_plan(GREEN + "check 1 exit 77"), (0, "5 passed, 0 failed, 1 skipped"))
-        self.assertEqual(run_plan(GREEN + "required 0 exit 77"), (1, "5 passed, 1 failed, 0 skipped"))
+        self.assertEqual(run_plan(GREEN + "check exit 77"), (0, "5 passed, 0 failed, 1 skipped"))
+        self.assertEqual(run_plan(GREEN + "required exit 77"), (1, "5 passed, 1 failed, 0 skipped"))
 
-    def test_a_step_that_does_not_fit_is_skipped(self):
-        self.assertEqual(run_plan(GREEN + "check 11 exit 1"), (0, "5 passed, 0 failed, 1 skipped"))
-        self.assertEqual(run_plan(GREEN + "check 0 sleep 1000", "0.01"), (0, "5 passed, 0 failed, 1 skipped"))
+    def test_running_out_of_time_fails_the_step_and_those_after_it(self):
+        for kind in ("required", "check", "external"):
+            self.assertEqual(run_plan(f"{kind} sleep 1000\n{GREEN}", "0.01"), (1, "0 passed, 2 failed, 0 skipped"), kind)
 
-    def test_a_finding_counts_although_the_deadline_stops_its_step(self):
-        plan = "check 0 echo 'Test #3: unit.A ...***Failed'; sleep 1000"
-        self.assertEqual(run_plan(plan, "0.1"), (1, "0 passed, 1 failed, 0 skipped"))
+    def test_the_summary_file_has_each_step_with_its_time(self):
+        with tempfile.TemporaryDirectory() as folder:
+            run(ROOT / ".ci/steps.py", "--summary", "build/summary.txt", given=GREEN + "check exit 3", cwd=folder)
+            lines = pathlib.Path(folder, "build/summary.txt").read_text().splitlines()
+        self.assertRegex(lines[0], r"^passed +\d+ s +\d+ CPU s  echo 5 passed")
+        self.assertRegex(lines[1], r"^FAILED +\d+ s +\d+ CPU s  exit 3")
+        self.assertEqual(lines[2:], ["5 passed, 1 failed, 0 skipped"])
+
+    def test_words_select_steps_and_an_unknown_word_fails(self):
+        self.assertEqual(run(ROOT / ".ci/steps.py", "echo", given=GREEN + "check exit 3"), (0, "5 passed, 0 failed, 0 skipped"))
+        self.assertEqual(run(ROOT / ".ci/steps.py", "echo", "ehco", given=GREEN)[0], 1)
+
+    def test_ci_requires_the_tests_the_linters_and_the_sanitizers(self):
+        plan = (ROOT / ".ci/run").read_text().split("nightly)")[0]
+        self.assertEqual(re.findall(r"^required +(.*)", plan, re.MULTILINE), ["./test", "./test lint", ".ci/sanitize"])
 
     def test_only_an_external_suite_is_retried_and_only_once(self):
         passes_at = "echo >> attempts; test $(wc -l < attempts) -eq {}"
-        self.assertEqual(run_plan("external 1 " + passes_at.format(2))[0], 0)
-        self.assertEqual(run_plan("external 1 " + passes_at.format(3))[0], 1)
-        self.assertEqual(run_plan("check 1 " + passes_at.format(2))[0], 1)
+        self.assertEqual(run_plan("external " + passes_at.format(2))[0], 0)
+        self.assertEqual(run_plan("external " + passes_at.format(3))[0], 1)
+        self.assertEqual(run_plan("check " + passes_at.format(2))[0], 1)
 
     def test_a_skipped_retry_does_not_clear_the_failure(self):
-        self.assertEqual(run_plan(GREEN + "external 1 test -e tried && exit 77; touch tried; exit 1")[0], 1)
+        self.assertEqual(run_plan(GREEN + "external test -e tried && exit 77; touch tried; exit 1")[0], 1)
 
     def test_a_plan_that_is_not_understood_fails(self):
-        for plan in ("", GREEN + "chekc 1 true"):
+        for plan in ("", GREEN + "chekc true"):
             self.assertEqual(run_plan(plan)[0], 1)
 
 
