@@ -1,8 +1,15 @@
 cmake_minimum_required(VERSION 3.25)
-project(Highwater VERSION 0.2.0 LANGUAGES CXX)
+# Clang compiles unoptimized code in about half of GCC's time, so the presets for source builds take it unless CXX names a compiler.
+if(HIGHWATER_PREFER_CLANG AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
+  find_program(HW_CLANG NAMES clang++-19)
+  if(HW_CLANG)
+    set(CMAKE_CXX_COMPILER ${HW_CLANG} CACHE FILEPATH "The C++ compiler")
+  endif()
+endif()
+project(Highwater VERSION 0.3.0 LANGUAGES CXX)
 # The day of this version: every time that a package holds, so that two builds give the same bytes.
 if(NOT DEFINED ENV{SOURCE_DATE_EPOCH})
-  set(ENV{SOURCE_DATE_EPOCH} 1798156800)
+  set(ENV{SOURCE_DATE_EPOCH} 1798329600)
 endif()
 set(HW_RELEASE_EPOCH $ENV{SOURCE_DATE_EPOCH})
 set(CMAKE_AUTORCC_OPTIONS --format-version 1)  # later ones have the times of the files
@@ -11,8 +18,9 @@ option(HIGHWATER_UI "Build the Qt window (off: core, play, check only; no Qt nee
 option(HIGHWATER_TESTS "Build the tests" ON)
 option(HIGHWATER_BENCH "Build the benchmarks" OFF)
 option(HIGHWATER_COVERAGE "The core counts what of it runs (Clang)" OFF)
+option(HIGHWATER_QUICK_BUILD "Optimize only the code whose speed users notice (docs/building.md)" OFF)
+option(HIGHWATER_PREFER_CLANG "Compile with Clang 19 if it is installed" OFF)
 set(HIGHWATER_SANITIZE "" CACHE STRING "Sanitizers for the program's own code, not for its tests: address,undefined")
-set(HIGHWATER_SANITIZE_OPTIONS "" CACHE STRING "More compiler options for the sanitized code, such as -O0")
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -40,15 +48,30 @@ endif()
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-restrict> $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>
                     $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
-
-# The tests are about 70 programs that each link most of the product. mold links one in a fraction of the default linker's time.
-find_program(HW_MOLD mold)
-if(HW_MOLD AND HIGHWATER_TESTS AND NOT HIGHWATER_BENCH AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-  add_link_options(-fuse-ld=mold)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  # Without a time in it, a precompiled header is the same each time, and ccache can keep the units that use it.
+  add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
+  # Clang 19 reports that libstdc++ 12's own std::stable_sort calls a deprecated function.
+  if(CMAKE_CXX_COMPILER_VERSION MATCHES "^19")
+    add_compile_options(-Wno-deprecated-declarations)
+  endif()
 endif()
-# The test build checks every format string at compile time, so a build without tests does not pay for that again.
-if(NOT HIGHWATER_TESTS OR HIGHWATER_BENCH)
-  add_compile_definitions(FMT_CONSTEVAL=)
+
+set(HW_COLD_OPTIONS)
+if(HIGHWATER_QUICK_BUILD AND NOT MSVC)
+  set(HW_COLD_OPTIONS -O0)
+  # Inlining only small functions leaves much less code to optimize.
+  add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-mllvm -inline-threshold=50>")
+  # The sanitizer build checks the format strings at compile time, so this one need not.
+  if(NOT HIGHWATER_SANITIZE)
+    add_compile_definitions(FMT_CONSTEVAL=)
+  endif()
+endif()
+
+# Every change links several programs, and mold links one in a fraction of the default linker's time.
+find_program(HW_MOLD mold)
+if(HW_MOLD AND LINUX AND (HIGHWATER_QUICK_BUILD OR HIGHWATER_SANITIZE))
+  add_link_options(-fuse-ld=mold)
 endif()
 
 find_package(fmt REQUIRED)
@@ -61,9 +84,9 @@ if(HIGHWATER_UI)
   find_package(GIF 5 REQUIRED)
 endif()
 
-# hw_unity_groups(TARGET REGEX...): in a unity build, each source joins the group of the first regular expression that its path matches.
-# Most of the compiler's time goes into templates, which each unit instantiates and optimizes again. So folders that use the same
-# libraries share a unit. The dev preset compiles file by file.
+# hw_unity_groups(TARGET REGEX...): in a unity build, each source joins the unit of the first regular expression that its path matches.
+# Most of the compiler's time goes into templates, which each unit instantiates again. So files that use the same libraries share a
+# unit, up to the size at which a change to one file would take too long (docs/building.md).
 function(hw_unity_groups target)
   if(NOT CMAKE_UNITY_BUILD)
     return()
@@ -76,7 +99,8 @@ function(hw_unity_groups target)
     foreach(pattern ${ARGN})
       if(name MATCHES "^(${pattern})")
         string(REGEX REPLACE "^\\.$" rest group ${pattern})
-        string(MAKE_C_IDENTIFIER ${group} group)
+        string(REGEX REPLACE "[^A-Za-z]+" _ group ${group})
+        string(SUBSTRING ${group} 0 32 group)
         set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
         break()
       endif()
@@ -84,12 +108,45 @@ function(hw_unity_groups target)
   endforeach()
 endfunction()
 
-# Tests are compiled as without sanitizers: most of a build is tests, and after `./test` ccache has them already.
+# hw_part(NAME OF LIBRARY FROM VARIABLE [COLD] [PRECOMPILE HEADER...] UNITS REGEX...): moves the sources that match one of the units out
+# of VARIABLE, and compiles them into the library with the library's settings. A quick build does not optimize a COLD part.
+function(hw_part name)
+  cmake_parse_arguments(PARSE_ARGV 1 part COLD "OF;FROM" "PRECOMPILE;UNITS")
+  list(JOIN part_UNITS | any_unit)
+  set(taken)
+  set(left)
+  foreach(source ${${part_FROM}})
+    cmake_path(RELATIVE_PATH source OUTPUT_VARIABLE path)
+    if(path MATCHES "^(${any_unit})")
+      list(APPEND taken ${source})
+    else()
+      list(APPEND left ${source})
+    endif()
+  endforeach()
+  set(${part_FROM} ${left} PARENT_SCOPE)
+  add_library(${name} OBJECT ${taken})
+  target_link_libraries(${name} PRIVATE ${part_OF}_settings)
+  target_sources(${part_OF} PRIVATE $<TARGET_OBJECTS:${name}>)
+  hw_unity_groups(${name} ${part_UNITS})
+  if(part_PRECOMPILE)
+    target_precompile_headers(${name} PRIVATE ${part_PRECOMPILE})
+  endif()
+  if(part_COLD)
+    target_compile_options(${name} PRIVATE ${HW_COLD_OPTIONS})
+  endif()
+  # Every object has its own copy of the inline functions that it uses, and the linker keeps the first. That must be an optimized or
+  # instrumented one, so these objects go before all others.
+  if(HIGHWATER_SANITIZE OR HIGHWATER_COVERAGE OR (HIGHWATER_QUICK_BUILD AND NOT part_COLD))
+    target_link_options(${part_OF} INTERFACE $<TARGET_OBJECTS:${name}>)
+  endif()
+endfunction()
+
+# Tests are compiled as without sanitizers: their own code is not what the sanitizers are meant to check.
 get_directory_property(HW_TEST_OPTIONS COMPILE_OPTIONS)
 if(HIGHWATER_SANITIZE)
   # Each access is checked by address already; the fuzzers are built with the whole of undefined.
   add_compile_options(-fsanitize=${HIGHWATER_SANITIZE} -fno-sanitize=null,alignment,object-size,vptr -fno-sanitize-recover=all
-                      -fno-omit-frame-pointer -g1 -Wno-maybe-uninitialized ${HIGHWATER_SANITIZE_OPTIONS})
+                      -fno-omit-frame-pointer -g1 $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
   add_link_options(-fsanitize=${HIGHWATER_SANITIZE})
 endif()
 if(HIGHWATER_COVERAGE)

@@ -8,6 +8,8 @@ build_packages='
 cmake                          CMake 3.25 or newer
 ninja-build                    Ninja
 g++                            a C++20 compiler, GCC 12 or newer
+clang-19|g++                   Clang 19, which builds Highwater faster (optional)
+mold                           mold, a faster linker (optional)
 pkg-config                     pkg-config
 ccache                         ccache (optional)
 qt6-base-dev                   Qt 6.4 or newer: Core, Gui, Widgets, Test
@@ -19,6 +21,7 @@ libgl1-mesa-dev                OpenGL headers, which Qt asks for
 libboost1.81-dev|libboost-dev  Boost 1.81 or newer (headers, Asio)
 libcli11-dev                   CLI11
 libfmt-dev                     fmt 9 or newer
+libfast-float-dev              fast_float
 nlohmann-json3-dev             nlohmann-json 3.11 or newer
 libisal-dev                    Intel ISA-L (CRC32C)
 liblz4-dev                     LZ4
@@ -32,7 +35,6 @@ libgif-dev                     giflib
 fonts-dejavu-core              DejaVu fonts, or any other
 '
 test_packages='
-mold                           mold, a faster linker (optional)
 libgtest-dev                   GoogleTest
 libgmock-dev                   GoogleMock
 libbenchmark-dev               Google Benchmark
@@ -71,9 +73,13 @@ desktop-file-utils             desktop-file-validate
 imagemagick                    ImageMagick
 '
 
+sanitizer_packages='
+libclang-rt-19-dev|g++         the runtime of the sanitizers
+'
+
 fuzz_packages='
-clang                          Clang
-libclang-rt-14-dev|clang       the runtime of its fuzzer and sanitizers
+clang-19                       Clang 19
+libclang-rt-19-dev             the runtime of its fuzzer, sanitizers and coverage
 '
 
 lint_packages='
@@ -201,15 +207,21 @@ check_tools() {
   done
 }
 
-# build PRESET [TARGET...]: configures when needed and builds into build/PRESET. Quiet unless it fails: a progress line on a
-# terminal, a line every 30 s elsewhere, nothing when all is up to date. The whole output is kept in build/PRESET/build.log.
+# The folder of a preset. ./run and ./test share one, so the tests run the program that users run, and it is compiled only once.
+build_folder() {
+  if [ "$1" = test ]; then echo build/release; else echo "build/$1"; fi
+}
+
+# build PRESET [TARGET...]: configures when needed and builds into its folder. Quiet unless it fails: a progress line on a
+# terminal, a line every 30 s elsewhere, nothing when all is up to date. The whole output is kept in build.log there.
 build() {
   preset=$1
   shift
-  dir=$root/build/$preset
+  folder=$(build_folder "$preset")
+  dir=$root/$folder
   log=$dir/build.log
-  mkdir -p "$dir" || fail "Cannot write to build/$preset."
-  : >"$log" || fail "Cannot write to build/$preset."
+  mkdir -p "$dir" || fail "Cannot write to $folder."
+  : >"$log" || fail "Cannot write to $folder."
   configure || return 1
   rm -f "$dir/.status"
   [ $# -gt 0 ] || set -- all
@@ -223,7 +235,7 @@ build() {
   [ "$(cat "$dir/.status")" = 0 ] && return 0
   # From the first failed command on; what ninja says before it is only progress.
   awk '/^FAILED:|CMake Error|^ninja: error/ { on = 1 } on { print; if (++n == 80) { print "..."; exit } }' "$log" >&2
-  say "The build failed; all of its output is in build/$preset/build.log."
+  say "The build failed; all of its output is in $folder/build.log."
   return 1
 }
 
@@ -235,26 +247,34 @@ cache_fits() {
   done
 }
 
+# Whether the folder is configured for $preset. The configuration with tests serves ./run as well.
+is_configured() {
+  [ -f "$dir/build.ninja" ] || return 1
+  case $preset:$(cat "$dir/.configured" 2>/dev/null) in
+    "$preset:$preset ${HIGHWATER_WARNINGS-}" | release:test\ *) ;;
+    *) return 1 ;;
+  esac
+}
+
 configure() {
   fresh=
-  if [ -f "$dir/CMakeCache.txt" ] && ! cache_fits; then
+  # A preset that has changed may want another compiler, which CMake chooses only for an empty cache.
+  if [ -f "$dir/CMakeCache.txt" ] && { ! cache_fits || [ -n "$(find "$root/CMakePresets.json" -newer "$dir/.configured" 2>&1)" ]; }; then
     fresh=--fresh
-  elif [ -f "$dir/build.ninja" ] && [ -f "$dir/.configured" ] &&
-    [ -z "$(find "$root/CMakePresets.json" -newer "$dir/.configured")" ] &&
-    [ "$(cat "$dir/.configured")" = "${HIGHWATER_WARNINGS-}" ]; then
+  elif is_configured; then
     return 0
   fi
   werror=OFF
   [ "${HIGHWATER_WARNINGS-}" != error ] || werror=ON
   # The mark is made before: a preset changed meanwhile is seen at the next start.
-  printf '%s\n' "${HIGHWATER_WARNINGS-}" >"$dir/.configuring"
+  printf '%s\n' "$preset ${HIGHWATER_WARNINGS-}" >"$dir/.configuring"
   # shellcheck disable=SC2086
   if (cd "$root" && cmake --preset "$preset" -DCMAKE_COMPILE_WARNING_AS_ERROR=$werror $fresh) >"$log" 2>&1; then
     mv "$dir/.configuring" "$dir/.configured"
     return 0
   fi
   awk '/CMake Error/ { on = 1 } on { print; if (++n == 40) exit }' "$log" >&2
-  say "CMake could not set up the build; all of its output is in build/$preset/build.log."
+  say "CMake could not set up the build; all of its output is in $folder/build.log."
   return 1
 }
 
@@ -274,7 +294,7 @@ report_periodically() {
   while sleep 1 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
     [ "$(date +%s)" -ge $due ] || continue
     steps=$(sed -n 's|^\[\([0-9]*\)/\([0-9]*\)\] [BLG].*|\1 of \2|p' "$log" | tail -n 1)
-    say "Building Highwater (build/$preset): ${steps:-0} steps done after $((due - began)) s"
+    say "Building Highwater ($folder): ${steps:-0} steps done after $((due - began)) s"
     due=$((due + 30))
   done
 }
@@ -293,13 +313,13 @@ show_progress() {
     if [ -t 2 ]; then
       counts=${line%%]*}
       counts=${counts#?}
-      printf '\rBuilding Highwater (%s): %s%s   ' "$preset" "$counts" "$(time_left "${counts%/*}" "${counts#*/}")" >&2
+      printf '\rBuilding Highwater (%s): %s%s   ' "$folder" "$counts" "$(time_left "${counts%/*}" "${counts#*/}")" >&2
     elif [ -z "$shown" ]; then
-      say "Building Highwater (build/$preset) ..."
+      say "Building Highwater ($folder) ..."
     fi
     shown=yes
   done
   [ -n "$shown" ] || return 0
   [ ! -t 2 ] || printf '\r\033[K' >&2
-  say "Build of build/$preset took $(($(date +%s) - began)) s."
+  say "Build of $folder took $(($(date +%s) - began)) s."
 }

@@ -1,5 +1,6 @@
 # The programs: options and wiring. The rules live in core/, the window in ui/.
 find_package(CLI11 REQUIRED)
+add_compile_options(${HW_COLD_OPTIONS})
 
 add_library(highwater_program STATIC program.cpp manual.cpp replay_command.cpp standard_output.cpp)
 target_compile_definitions(highwater_program PUBLIC HIGHWATER_VERSION="${PROJECT_VERSION}")

@@ -1,20 +1,14 @@
 # One library. The folders are levels: base, system, sim, log, protocol, api, cluster, history, scenario (words, describe, run), importer, picture, engine,
 # server, attach, lab, replay; each includes only those before it in that list (tests/lint/include_levels.py checks it).
 file(GLOB_RECURSE HW_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
-# What stands below cluster/ is compiled by itself: everything above shares a precompiled header with the cluster in it.
-set(HW_BELOW_SOURCES ${HW_CORE_SOURCES})
-list(FILTER HW_BELOW_SOURCES INCLUDE REGEX "/core/(base|system|sim|log|protocol)/")
-list(FILTER HW_CORE_SOURCES EXCLUDE REGEX "/core/(base|system|sim|log|protocol)/")
-add_library(highwater_below OBJECT ${HW_BELOW_SOURCES})
 # The catalogs are a unit of their own, so that rewording a message compiles nothing else.
 set(HW_MESSAGES ${CMAKE_SOURCE_DIR}/resources/messages)
 add_custom_command(OUTPUT embedded_messages.cpp
   COMMAND ${CMAKE_COMMAND} -DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp -P ${HW_MESSAGES}/embed.cmake
   DEPENDS ${HW_MESSAGES}/embed.cmake ${HW_MESSAGES}/en.txt ${HW_MESSAGES}/en-0.1.0.txt
           ${CMAKE_SOURCE_DIR}/resources/incidents/example.hwreplay VERBATIM)
-add_library(highwater_messages OBJECT ${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp)
-set_target_properties(highwater_messages PROPERTIES UNITY_BUILD OFF)
-add_library(highwater_core STATIC ${HW_CORE_SOURCES} $<TARGET_OBJECTS:highwater_below> $<TARGET_OBJECTS:highwater_messages>)
+add_library(highwater_core STATIC ${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp)
+set_target_properties(highwater_core PROPERTIES UNITY_BUILD OFF)
 # What core/protocol needs: CRC32C, and Kafka's codecs; core/base/pattern: RE2; core/importer: yaml-cpp; core/remote and core/server: OpenSSL.
 find_package(ZLIB REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
@@ -22,21 +16,50 @@ foreach(library isal lz4 zstd snappy re2 yaml-cpp)
   find_library(HW_LIB_${library} ${library} REQUIRED)
 endforeach()
 # Where they are not the system's own: Homebrew, vcpkg.
-foreach(header isa-l/crc.h lz4frame.h zstd.h snappy.h re2/re2.h yaml-cpp/yaml.h)
+foreach(header isa-l/crc.h lz4frame.h zstd.h snappy.h re2/re2.h yaml-cpp/yaml.h fast_float/fast_float.h)
   string(MAKE_C_IDENTIFIER HW_INCLUDE_${header} where)
   find_path(${where} ${header} REQUIRED)
   include_directories(SYSTEM ${${where}})
 endforeach()
-foreach(target highwater_below highwater_core)
-  target_include_directories(${target} PUBLIC ${CMAKE_SOURCE_DIR})
-  target_link_libraries(${target} PUBLIC fmt::fmt Threads::Threads PRIVATE nlohmann_json::nlohmann_json Boost::headers
-                        OpenSSL::SSL ZLIB::ZLIB ${HW_LIB_isal} ${HW_LIB_lz4} ${HW_LIB_zstd} ${HW_LIB_snappy} ${HW_LIB_re2} ${HW_LIB_yaml-cpp})
-endforeach()
-hw_unity_groups(highwater_below ".")
-hw_unity_groups(highwater_core "cluster/apis" "cluster" "scenario|importer" "remote|attach|lab|server" "replay" ".")
-target_compile_definitions(highwater_core PRIVATE HIGHWATER_VERSION="${PROJECT_VERSION}")
-set(HW_PCH <algorithm> <cstdint> <map> <memory> <optional> <string> <string_view> <variant> <vector> <fmt/format.h>)
-if(NOT CMAKE_UNITY_BUILD)  # A single unit gains nothing from a precompiled header.
-  target_precompile_headers(highwater_below PRIVATE ${HW_PCH})
-endif()
-target_precompile_headers(highwater_core PRIVATE ${HW_PCH} ${CMAKE_CURRENT_SOURCE_DIR}/cluster/world/world.h)
+target_include_directories(highwater_core PUBLIC ${CMAKE_SOURCE_DIR})
+# Asio's own functions are compiled once, in server/asio_library.cpp.
+target_compile_definitions(highwater_core PUBLIC BOOST_ASIO_SEPARATE_COMPILATION)
+target_link_libraries(highwater_core PUBLIC fmt::fmt Threads::Threads
+                      PRIVATE OpenSSL::SSL ZLIB::ZLIB ${HW_LIB_isal} ${HW_LIB_lz4} ${HW_LIB_zstd} ${HW_LIB_snappy} ${HW_LIB_re2} ${HW_LIB_yaml-cpp})
+add_library(highwater_core_settings INTERFACE)
+target_include_directories(highwater_core_settings INTERFACE ${CMAKE_SOURCE_DIR})
+target_compile_definitions(highwater_core_settings INTERFACE BOOST_ASIO_SEPARATE_COMPILATION HIGHWATER_VERSION="${PROJECT_VERSION}")
+target_link_libraries(highwater_core_settings INTERFACE fmt::fmt Threads::Threads nlohmann_json::nlohmann_json Boost::headers OpenSSL::SSL ZLIB::ZLIB)
+
+# A source belongs to the first unit that matches its path, so a new file needs no change here. docs/building.md has the rules.
+set(from OF highwater_core FROM HW_CORE_SOURCES)
+set(cluster ${CMAKE_CURRENT_SOURCE_DIR}/cluster/top/cluster.h <algorithm> <functional> <fmt/format.h>)
+set(network ${cluster} ${CMAKE_CURRENT_SOURCE_DIR}/api/host.h <boost/asio.hpp>)
+
+# These are below cluster/, so they cannot share its precompiled header. Of the messages, Produce, Fetch and the metadata log are hot.
+hw_part(core_wire ${from} UNITS "base|system|sim|log|protocol/([a-z_]+|generated/(data|headers|metadata_log))\\.cpp")
+hw_part(core_tables ${from} COLD UNITS "protocol/generated")
+hw_part(core_network ${from} COLD PRECOMPILE ${network} UNITS
+  "remote|server/(control_port|ctl|desk|login|metrics|play_live|secure|serve|serving|session_files)"
+  "attach/[a-e]"
+  "attach"
+  "lab")
+hw_part(core_cold ${from} COLD PRECOMPILE ${cluster} UNITS
+  "cluster/apis/(admin|groups|txn)"
+  "history/(why|stuck)|api/(.*_text|answers|output|saved_run|child_process)|cluster/(groups/coordinator_streams|settings/config_catalog_|top/execute)"
+  "scenario/describe|scenario/words/(command_text|format|kafka_tools|offset|parse|tool_line|topic)"
+  "scenario/run/([^sw]|scenario_file|session_link|session_outcome)|replay/(events|host|outputs|player|questions|report_page|simulation|summary|tool)"
+  "importer/(advice|commands|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)")
+hw_part(core_hot ${from} PRECOMPILE ${cluster} UNITS
+  "cluster/(model|settings|top)"
+  "cluster/world|api"
+  "cluster/(replica|broker|controller)"
+  "cluster/(clients|quorum|zookeeper)"
+  "cluster/(groups|shares|txn)"
+  "cluster/apis"
+  "history/state_hash"
+  "history|scenario"
+  "engine|picture"
+  "server"
+  "importer|replay/(read|input|log_line|replay_file)"
+  ".")

@@ -1,33 +1,25 @@
-# Two libraries, so that the canvas builds and is tested without the window around it:
-#   highwater_canvas  ui/theme, ui/language, ui/shared, ui/canvas; the translations
-#   highwater_ui      everything else in ui/; link this one
+# The window, as the library highwater_ui.
+file(GLOB_RECURSE HW_UI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
 
-file(GLOB_RECURSE HW_UI_SOURCES CONFIGURE_DEPENDS
-     ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-# The canvas is a unity group of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
-set(HW_CANVAS_SOURCES ${HW_UI_SOURCES})
-list(FILTER HW_CANVAS_SOURCES INCLUDE REGEX "/ui/canvas/")
-set(HW_BELOW_CANVAS ${HW_UI_SOURCES})
-list(FILTER HW_BELOW_CANVAS INCLUDE REGEX "/ui/(language|shared|theme)/")
-list(FILTER HW_UI_SOURCES EXCLUDE REGEX "/ui/(canvas|language|shared|theme)/")
+add_library(highwater_ui STATIC)
+set_target_properties(highwater_ui PROPERTIES LINKER_LANGUAGE CXX)
+target_link_libraries(highwater_ui PUBLIC highwater_core Qt6::Widgets Qt6::Svg PRIVATE GIF::GIF)
+add_library(highwater_ui_settings INTERFACE)
+target_include_directories(highwater_ui_settings INTERFACE ${CMAKE_SOURCE_DIR})
+target_link_libraries(highwater_ui_settings INTERFACE fmt::fmt Qt6::Widgets Qt6::Svg GIF::GIF)
 
-set(HW_UI_PCH <algorithm> <cstdint> <functional> <memory> <optional> <string> <vector>
-              ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot.h <QtWidgets/QtWidgets>)
-
-function(hw_ui_library name)
-  add_library(${name} STATIC ${ARGN})
-  set_target_properties(${name} PROPERTIES AUTOMOC ON LINKER_LANGUAGE CXX)
-  target_include_directories(${name} PUBLIC ${CMAKE_SOURCE_DIR})
-  target_link_libraries(${name} PUBLIC highwater_core Qt6::Widgets Qt6::Svg)
-  hw_unity_groups(${name} "canvas" "docks|models|dialogs" "export|map|timebar|caption|demos" ".")
-  set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${name}_autogen/mocs_compilation.cpp PROPERTIES UNITY_GROUP rest)
-endfunction()
-
-hw_ui_library(highwater_canvas ${HW_BELOW_CANVAS} ${HW_CANVAS_SOURCES})
-target_precompile_headers(highwater_canvas PRIVATE ${HW_UI_PCH})
-hw_ui_library(highwater_ui ${HW_UI_SOURCES})
-target_precompile_headers(highwater_ui REUSE_FROM highwater_canvas)
-target_link_libraries(highwater_ui PUBLIC highwater_canvas PRIVATE GIF::GIF)
+set(from OF highwater_ui FROM HW_UI_SOURCES)
+set(precompiled <algorithm> <cstdint> <functional> <memory> <optional> <string> <vector>
+                ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot.h <QtWidgets/QtWidgets>)
+# What runs for every frame. The canvas has units of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
+hw_part(ui_hot ${from} PRECOMPILE ${precompiled} UNITS
+  "canvas/layout/.*cpp"
+  "canvas/.*cpp"
+  "(bridge/|map/|theme/|export/gif_writer|shared/(signs|text)|timebar/(curves|plots|track)).*cpp")
+# This part has all headers, for moc.
+hw_part(ui_cold ${from} COLD PRECOMPILE ${precompiled} UNITS "docks|models" "shell|dialogs" ".")
+set_target_properties(ui_cold PROPERTIES AUTOMOC ON)
+set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/ui_cold_autogen/mocs_compilation.cpp PROPERTIES UNITY_GROUP rest)
 
 # Lessons and accidents, inside the program.
 file(GLOB HW_LESSONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/lessons/*.hw)
@@ -38,10 +30,10 @@ qt_add_resources(highwater_ui lessons PREFIX /lessons BASE ${CMAKE_SOURCE_DIR}/r
 # Translations: resources/translations/*.ts become .qm inside the program. `update_translations` brings the .ts files up to date with
 # the sources and lists what is to be translated (ui/README.md).
 file(GLOB HW_TRANSLATIONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/*.ts)
-qt_add_lrelease(highwater_canvas TS_FILES ${HW_TRANSLATIONS} QM_FILES_OUTPUT_VARIABLE HW_QM OPTIONS -silent)
-qt_add_resources(highwater_canvas translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${HW_QM} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
+qt_add_lrelease(highwater_ui TS_FILES ${HW_TRANSLATIONS} QM_FILES_OUTPUT_VARIABLE HW_QM OPTIONS -silent)
+qt_add_resources(highwater_ui translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${HW_QM} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 file(GLOB HW_CATALOGS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/messages/zh_*.txt)
-qt_add_resources(highwater_canvas messages PREFIX /messages BASE ${CMAKE_SOURCE_DIR}/resources/messages FILES ${HW_CATALOGS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
+qt_add_resources(highwater_ui messages PREFIX /messages BASE ${CMAKE_SOURCE_DIR}/resources/messages FILES ${HW_CATALOGS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 find_package(Python3 COMPONENTS Interpreter)
 if(Python3_FOUND)
   add_custom_target(update_translations

@@ -95,10 +95,10 @@ def run_lab(suite):
         suite.add(re.sub(r"(?<=[a-z])(?=[A-Z])", " ", name), "passed" if how == "OK" else "failed", "" if how == "OK" else result.stdout[-2000:])
     assert names, result.stdout[-2000:]
     assert result.returncode == 0 or suite.count("failed"), f"exit status {result.returncode}\n{result.stdout[-2000:]}"
-    window = program.with_name("test_lab")
+    window = program.with_name("test_window")
     if window.exists():
         with suite.case("a lesson runs on real brokers, in the window"):
-            seen = subprocess.run([window], env={**os.environ, "HIGHWATER_KAFKA": str(libs), "QT_QPA_PLATFORM": "offscreen"}, stdin=subprocess.DEVNULL,
+            seen = subprocess.run([window, "ui.live.lab"], env={**os.environ, "HIGHWATER_KAFKA": str(libs), "QT_QPA_PLATFORM": "offscreen"}, stdin=subprocess.DEVNULL,
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=LIMIT, check=False)
             assert seen.returncode == 0 and " 0 skipped" in seen.stdout, seen.stdout[-2000:]
     with suite.case("a stop, an election and a reassignment are answered as by a simulation"):

@@ -16,6 +16,7 @@ ROOT = HERE.parents[1]
 WORK = ROOT / "build" / "mutants"
 SOURCES, BUILD = WORK / "source", WORK / "build"
 FLAGS = ["-G", "Ninja", "-DCMAKE_BUILD_TYPE=RelWithDebInfo", "-DCMAKE_CXX_FLAGS_RELWITHDEBINFO=-O0 -D_GLIBCXX_ASSERTIONS",
+         "-DHIGHWATER_PREFER_CLANG=ON", "-DHIGHWATER_QUICK_BUILD=ON",
          "-DCMAKE_UNITY_BUILD=ON", "-DCMAKE_UNITY_BUILD_BATCH_SIZE=10", "-DHIGHWATER_UI=OFF"]
 TESTS = {"unit", "sim", "protocol"}
 PATIENCE_S = 300
@@ -123,8 +124,7 @@ def prepare(faults):
         for reader, table in READERS.values():
             file.write(f"set_source_files_properties({SOURCES / reader} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON "
                        f"COMPILE_DEFINITIONS {table}={table}Here)\n")
-    linker = ["-DCMAKE_EXE_LINKER_FLAGS=-fuse-ld=mold"] if shutil.which("mold") else []
-    configured = run("cmake", "-S", SOURCES, "-B", BUILD, *FLAGS, *linker)
+    configured = run("cmake", "-S", SOURCES, "-B", BUILD, *FLAGS)
     if configured.returncode != 0:
         sys.exit(configured.stdout)
     targets = sorted({target for target, _ in map(command_of, (fault.test for fault in faults)) if target})

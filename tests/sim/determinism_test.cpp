@@ -10,6 +10,7 @@
 #include "core/scenario/run/session.h"
 #include "lines.h"
 #include "where.h"
+#include "tests/seeds.h"
 
 namespace hw {
 namespace determinism_test {
@@ -186,8 +187,8 @@ TEST(Determinism, WhatHappensElsewhereChangesNothingHere) {
   EXPECT_NE(run({}, "2"), alone) << "chance has a say";
 }
 
-TEST(Determinism, RandomRunsTo100) { random_runs(1, 101); }
-TEST(Determinism, RandomRunsTo200) { random_runs(101, 201); }
+TEST(Determinism, RandomRunsTo100) { random_runs(1, hw::tests::seeds(16, 101)); }
+TEST(Determinism, RandomRunsTo200) { random_runs(101, hw::tests::seeds(116, 201)); }
 
 }  // namespace determinism_test
 }  // namespace hw

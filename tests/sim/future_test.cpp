@@ -9,6 +9,7 @@
 
 #include "core/history/foresight.h"
 #include "core/scenario/run/check.h"
+#include "tests/seeds.h"
 
 namespace hw::history {
 namespace future_test {
@@ -83,7 +84,7 @@ std::optional<std::string> compare(const Cluster& start) {
 
 TEST(Future, WhatIsAnnouncedAndLeftAloneHappensAndNothingElse) {
   scenario::CheckOptions options;
-  options.runs = number_of("HIGHWATER_FUTURE_RUNS", 300);
+  options.runs = number_of("HIGHWATER_FUTURE_RUNS", hw::tests::seeds(100, 300));
   options.seed = static_cast<std::uint64_t>(number_of("HIGHWATER_FUTURE_SEED", 1));
   options.seconds = 15;
   std::int64_t looked = 0;

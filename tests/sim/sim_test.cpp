@@ -8,6 +8,7 @@
 #include "core/cluster/top/cluster.h"
 #include "core/scenario/run/check.h"
 #include "lines.h"
+#include "tests/seeds.h"
 
 namespace hw {
 namespace sim_test {
@@ -22,26 +23,26 @@ std::string check(const std::string& preset, std::uint64_t seed, std::int64_t ru
   return scenario::run_check(options, out) == 0 ? "" : out.str();
 }
 
-TEST(Check, RandomFaultsOfKafka41) { EXPECT_EQ(check("4.1", 1, 400), ""); }
+TEST(Check, RandomFaultsOfKafka41) { EXPECT_EQ(check("4.1", 1, tests::seeds(100, 400)), ""); }
 TEST(Check, RandomFaultsOfKafka44WithControllersThatFail) {
   scenario::CheckOptions options;
   options.preset = "4.4";
   options.controllers = 3;
-  options.runs = 200;
+  options.runs = tests::seeds(50, 200);
   std::ostringstream out;
   EXPECT_EQ(scenario::run_check(options, out), 0) << out.str();
 }
-TEST(Check, RandomFaultsOfKafka28) { EXPECT_EQ(check("2.8", 1, 200), ""); }
+TEST(Check, RandomFaultsOfKafka28) { EXPECT_EQ(check("2.8", 1, tests::seeds(50, 200)), ""); }
 TEST(Check, RandomFaultsOfCompactedTopics) {
   scenario::CheckOptions options;
   options.preset = "4.4";
   options.compacted = true;
-  options.runs = 200;
+  options.runs = tests::seeds(50, 200);
   std::ostringstream out;
   EXPECT_EQ(scenario::run_check(options, out), 0) << out.str();
 }
-TEST(Check, RandomFaultsOfKafka011) { EXPECT_EQ(check("0.11", 1, 200), ""); }
-TEST(Check, RandomFaultsOfKafka08) { EXPECT_EQ(check("0.8", 1, 200), ""); }
+TEST(Check, RandomFaultsOfKafka011) { EXPECT_EQ(check("0.11", 1, tests::seeds(50, 200)), ""); }
+TEST(Check, RandomFaultsOfKafka08) { EXPECT_EQ(check("0.8", 1, tests::seeds(50, 200)), ""); }
 
 // A follower of 0.8 cuts its log to its own high watermark (KIP-101).
 TEST(Check, FindsTheKnownFlawOfTheAgeThatHasIt) {

@@ -13,7 +13,7 @@
 #include "core/cluster/txn/transactions.h"
 #include "core/protocol/generated/transactions.h"
 
-namespace hw::testing {
+namespace hw::transaction_fixtures {
 
 struct TxnBook {
   enum class Outcome { open, committed, aborted, unknown } outcome = Outcome::open;
@@ -328,4 +328,4 @@ class TxnClient {
   Time deadline_, not_before_{INT64_MIN / 2};
 };
 
-}  // namespace hw::testing
+}  // namespace hw::transaction_fixtures

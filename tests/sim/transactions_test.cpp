@@ -4,12 +4,13 @@
 #include <fmt/format.h>
 
 #include "sim/transactions_clients.h"
+#include "tests/seeds.h"
 
 namespace hw {
 namespace transactions_test {
 
-using testing::TxnBook;
-using testing::TxnClient;
+using transaction_fixtures::TxnBook;
+using transaction_fixtures::TxnClient;
 
 class TxnSim {
  public:
@@ -166,12 +167,14 @@ class TxnSim {
     log.read(log.start(), log.last_stable_offset(), INT64_MAX / 2, entries);
     if (entries.empty()) return out;
     const auto aborted = log.aborted(log.start(), entries.back().end());
+    // For each producer, the last offset of each aborted transaction by its first. Those of one producer do not overlap.
+    std::map<std::int64_t, std::map<Offset, Offset>> ranges;
+    for (const AbortedTransaction& a : aborted) ranges[a.producer_id][a.first] = a.last;
     for (const LogEntry& e : entries) {
       if (e.batch->control) continue;
-      const bool drop = std::any_of(aborted.begin(), aborted.end(), [&](const AbortedTransaction& a) {
-        return a.producer_id == e.batch->producer_id && a.first <= e.base && e.base < a.last;
-      });
-      if (!drop) out.insert(e.batch->id);
+      const std::map<Offset, Offset>& own = ranges[e.batch->producer_id];
+      const auto after = own.upper_bound(e.base);
+      if (after == own.begin() || e.base >= std::prev(after)->second) out.insert(e.batch->id);
     }
     return out;
   }
@@ -296,15 +299,16 @@ class TxnSim {
 
 TEST(TransactionsSim, WholeOrNotAtAllUnderRandomFaults) {
   std::size_t committed = 0, aborted = 0;
-  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+  const std::uint64_t seeds = hw::tests::seeds(3, 10);
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     TxnSim sim(seed);
     EXPECT_EQ(sim.go(), "") << "seed " << seed;
     committed += sim.committed();
     aborted += sim.aborted();
   }
   // The schedules leave enough alive for the test to mean something.
-  EXPECT_GT(committed, 1000u);
-  EXPECT_GT(aborted, 300u);
+  EXPECT_GT(committed, 100 * seeds);
+  EXPECT_GT(aborted, 30 * seeds);
 }
 
 }  // namespace transactions_test

@@ -1,5 +1,4 @@
 // The precompiled header of the window tests. The core comes before Qt, which defines `slots` as a macro.
-// QtTest is left out: it depends on macros that differ from folder to folder.
 #pragma once
 
 // clang-format off
@@ -14,4 +13,7 @@
 #include "tests/lines.h"
 
 #include <QtWidgets/QtWidgets>
+#include <QtTest/QtTest>
+
+#include "tests/ui/hand_window.h"
 // clang-format on

@@ -16,6 +16,7 @@
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/words/command_text.h"
 #include "where.h"
+#include "tests/seeds.h"
 
 namespace hw::scenario {
 namespace damaged_files_test {
@@ -83,7 +84,7 @@ TEST(DamagedFiles, AScenarioCutAtEachByteReadsOrSaysWhere) {
 TEST(DamagedFiles, AScenarioWithPiecesGoneDoubledAndChanged) {
   Random random{13};
   for (const std::string& text : example_files())
-    for (int i = 0; i < 200; ++i) read_scenario(damaged(text, random));
+    for (int i = 0; i < tests::seeds(50, 200); ++i) read_scenario(damaged(text, random));
 }
 
 /// Version 1, with two branches, a frame of a client, and all kinds of lines.

@@ -142,7 +142,7 @@ class Draw {
   Command command() {
     T out;
     if constexpr (requires { draw(out); }) draw(out);
-    else std::apply([this](auto&... field) { (one(field), ...); }, plain::fields_of(out));
+    else std::apply([&](auto&... field) { (this->one(field), ...); }, plain::fields_of(out));
     return out;
   }
 

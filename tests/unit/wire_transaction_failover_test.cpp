@@ -10,8 +10,8 @@
 namespace hw {
 namespace wire_transaction_failover_test {
 
-using testing::Pid;
-using testing::TxnRun;
+using transaction_fixtures::Pid;
+using transaction_fixtures::TxnRun;
 using Numbers = std::vector<std::int64_t>;
 
 TEST(Failover, ADecisionOutlivesItsCoordinator) {

@@ -13,7 +13,7 @@
 #include "core/protocol/generated/transaction_log.h"
 #include "core/protocol/generated/transactions.h"
 
-namespace hw::testing {
+namespace hw::transaction_fixtures {
 
 /// A producer's identity, as InitProducerId gave it.
 struct Pid {
@@ -230,4 +230,4 @@ class TxnRun {
   std::int32_t next_connection_ = 1;
 };
 
-}  // namespace hw::testing
+}  // namespace hw::transaction_fixtures

@@ -8,8 +8,8 @@
 namespace hw {
 namespace wire_transaction_test {
 
-using testing::Pid;
-using testing::TxnRun;
+using transaction_fixtures::Pid;
+using transaction_fixtures::TxnRun;
 using Numbers = std::vector<std::int64_t>;
 
 TEST(ProducerIds, TwoBrokersNeverGiveTheSame) {

@@ -8,6 +8,7 @@
 #include "core/cluster/world/controllers.h"
 #include "core/history/state_hash.h"
 #include "lines.h"
+#include "tests/seeds.h"
 
 namespace hw {
 namespace zookeeper_test {
@@ -144,7 +145,7 @@ TEST(Zookeeper, ABrokerThatIsCutFromItLosesItsSessionAndLeadsOnUntilItHears) {
 
 /// Faults of all kinds, each event followed by the invariants; and the same again, which ends alike.
 TEST(Zookeeper, FaultsOfAllKindsBreakNoInvariantAndAreRepeated) {
-  for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+  for (std::uint64_t seed = 1; seed <= hw::tests::seeds(10U, 30U); ++seed) {
     std::uint64_t hashes[2];
     for (std::uint64_t& hash : hashes) {
       Random random{seed};

@@ -27,6 +27,7 @@ class EventModel : public TableModel {
   void setShownUpTo(qint64 seq);
   void clear();
   int rowCount(const QModelIndex& parent = {}) const override;
+  using QObject::event;
   const Event& event(int row) const { return events_[static_cast<std::size_t>(row)]; }
   /// Null when it is not (or no longer) here.
   const Event* find(EventSeq seq) const;

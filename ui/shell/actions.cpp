@@ -58,7 +58,7 @@ void Actions::bindButtons() {
       {parts_.top.playButton(), "time.pause"},        {parts_.top.stepButton(), "time.step"},
       {parts_.top.lessonsButton(), "help.lessons"},   {parts_.top.presentButton(), "view.stage"},
       {parts_.time.undoButton(), "time.undo"},        {parts_.time.redoButton(), "time.redo"},         {parts_.time.liveButton(), "time.live"}};
-  for (const auto& [button, id] : all) connect(button, &QAbstractButton::clicked, this, [this, id = id] { run(std::string_view(id)); });
+  for (const auto& [button, id] : all) connect(button, &QAbstractButton::clicked, this, [this, name = id] { run(std::string_view(name)); });
   for (const Demo demo : kDemos) connect(parts_.top.demoButton(demo), &QAbstractButton::clicked, this, [this, demo] { run(std::string_view(demoId(demo))); });
 }
 

@@ -9,7 +9,10 @@
 #include <functional>
 
 #include "fake_snapshot.h"
+#include "tests/ui/window_program.h"
 #include "ui/canvas/widget/cluster_canvas.h"
+
+namespace bench_frames_tool {
 
 using namespace hw;
 using namespace hw::ui;
@@ -50,7 +53,7 @@ void measure(const char* name, QSize size, std::shared_ptr<api::Snapshot> s, int
 
 }  // namespace
 
-int main(int argc, char** argv) {
+int run(int argc, char** argv) {
   QApplication app(argc, argv);
   measure("3x6x3, packets, one row changes", {1440, 900}, fake::article(), 6, {});
   measure("3x6x3, packets, nothing changes", {1440, 900}, fake::article(), 0, {});
@@ -64,3 +67,7 @@ int main(int argc, char** argv) {
   });
   return 0;
 }
+
+const hw::tests::WindowCommand kTool("canvas_bench", run);
+
+}  // namespace bench_frames_tool

@@ -102,7 +102,7 @@ ConsumerView makeConsumer(int index, const std::string& name, const std::string&
   c.name = name;
   c.group = group;
   c.state = partitions.empty() ? "idle" : "stable";
-  c.standing = partitions.empty() ? ConsumerState::idle : ConsumerState::stable;
+  c.standing = partitions.empty() ? api::ConsumerState::idle : api::ConsumerState::stable;
   c.lag = partitions.empty() ? 0 : 3;
   for (int p : partitions)
     c.assigned.push_back({{TopicIndex{0}, PartitionIndex{p}}, "test_repli-" + std::to_string(p), Offset{1190}, Offset{1190},

@@ -1,4 +1,4 @@
-// Paints made-up clusters to PNG files, to be looked at: test_canvas_render FOLDER [NAME]
+// Paints made-up clusters to PNG files, to be looked at: canvas_pictures FOLDER [NAME]
 #include <QApplication>
 #include <QDir>
 #include <QElapsedTimer>
@@ -8,8 +8,11 @@
 #include <functional>
 
 #include "fake_snapshot.h"
+#include "tests/ui/window_program.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/theme/theme.h"
+
+namespace render_tool {
 
 using namespace hw;
 using namespace hw::ui;
@@ -41,7 +44,7 @@ void take(const Shot& shot, const QString& folder) {
 
 }  // namespace
 
-int main(int argc, char** argv) {
+int run(int argc, char** argv) {
   QApplication app(argc, argv);
   const QString folder = argc > 1 ? QString::fromLocal8Bit(argv[1]) : QStringLiteral(".");
   QDir().mkpath(folder);
@@ -76,3 +79,7 @@ int main(int argc, char** argv) {
     if (argc < 3 || QString::fromLatin1(s.name).startsWith(QString::fromLocal8Bit(argv[2]))) take(s, folder);
   return 0;
 }
+
+const hw::tests::WindowCommand kTool("canvas_pictures", run);
+
+}  // namespace render_tool

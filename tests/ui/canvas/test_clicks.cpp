@@ -9,12 +9,15 @@
 
 #include "core/api/source.h"
 #include "fake_snapshot.h"
+#include "tests/ui/window_program.h"
 #include "ui/canvas/layout/legend.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/canvas/widget/scroll_bars.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/why_not.h"
+
+namespace test_clicks {
 
 using namespace hw;
 using namespace hw::ui;
@@ -432,5 +435,8 @@ class TestClicks : public QObject {
   }
 };
 
-QTEST_MAIN(TestClicks)
+HW_WINDOW_SUITE("ui.canvas.clicks", TestClicks)
+
+}  // namespace test_clicks
+
 #include "test_clicks.moc"

@@ -7,10 +7,13 @@
 
 #include "alike.h"
 #include "fake_snapshot.h"
+#include "tests/ui/window_program.h"
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/difference_words.h"
 #include "ui/canvas/paint/row_cache.h"
 #include "ui/canvas/widget/cluster_canvas.h"
+
+namespace test_differences {
 
 using namespace hw;
 using namespace hw::ui;
@@ -270,5 +273,8 @@ class TestDifferences : public QObject {
   }
 };
 
-QTEST_MAIN(TestDifferences)
+HW_WINDOW_SUITE("ui.canvas.differences", TestDifferences)
+
+}  // namespace test_differences
+
 #include "test_differences.moc"

@@ -3,6 +3,7 @@
 #include <QtTest>
 
 #include "fake_snapshot.h"
+#include "tests/ui/window_program.h"
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/layout/routes.h"
@@ -10,6 +11,8 @@
 #include "ui/canvas/layout/traffic.h"
 #include "ui/canvas/layout/verdict.h"
 #include "ui/shared/incident_words.h"
+
+namespace test_layout {
 
 using namespace hw;
 using namespace hw::ui;
@@ -383,5 +386,8 @@ class TestLayout : public QObject {
   }
 };
 
-QTEST_MAIN(TestLayout)
+HW_WINDOW_SUITE("ui.canvas.layout", TestLayout)
+
+}  // namespace test_layout
+
 #include "test_layout.moc"

@@ -7,12 +7,15 @@
 
 #include "alike.h"
 #include "fake_snapshot.h"
+#include "tests/ui/window_program.h"
 #include "ui/canvas/paint/assignment_motion.h"
 #include "ui/canvas/paint/leader_motion.h"
 #include "ui/canvas/paint/row_cache.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/shared/style.h"
 #include "ui/theme/theme.h"
+
+namespace test_paint {
 
 using namespace hw;
 using namespace hw::ui;
@@ -240,5 +243,8 @@ class TestPaint : public QObject {
   }
 };
 
-QTEST_MAIN(TestPaint)
+HW_WINDOW_SUITE("ui.canvas.paint", TestPaint)
+
+}  // namespace test_paint
+
 #include "test_paint.moc"

@@ -2,7 +2,10 @@
 #include <QtTest>
 #include <cmath>
 
+#include "tests/ui/window_program.h"
 #include "ui/theme/theme.h"
+
+namespace test_theme {
 
 using namespace hw::ui;
 
@@ -99,5 +102,8 @@ class TestTheme : public QObject {
   }
 };
 
-QTEST_MAIN(TestTheme)
+HW_WINDOW_SUITE("ui.canvas.theme", TestTheme)
+
+}  // namespace test_theme
+
 #include "test_theme.moc"

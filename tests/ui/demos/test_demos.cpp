@@ -7,6 +7,8 @@
 #include "core/base/strings.h"
 #include "core/scenario/run/session_file.h"
 #include "painted_texts.h"
+#include "tests/seeds.h"
+#include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/demos/demo_player.h"
 #include "ui/language/language.h"
@@ -15,6 +17,8 @@
 #include "ui/shell/stage.h"
 #include "ui/shell/top_bar.h"
 #include "ui/shell/work.h"
+
+namespace test_demos {
 
 using namespace hw;
 using namespace hw::ui;
@@ -189,7 +193,7 @@ class TestDemos : public QObject, private HandWindow {
 
   void hasTheSameResultAfterRandomActions() {
     open();
-    for (unsigned seed = 1; seed <= 50; ++seed) {
+    for (unsigned seed = 1; seed <= tests::seeds(5U, 50U); ++seed) {
       std::mt19937 random(seed);
       for (const Demo demo : kDemos) {
         for (int i = 0; i < 6; ++i) actAtRandom(random);
@@ -272,5 +276,8 @@ class TestDemos : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestDemos)
+HW_WINDOW_SUITE("ui.demos", TestDemos)
+
+}  // namespace test_demos
+
 #include "test_demos.moc"

@@ -18,6 +18,7 @@
 #include <QToolButton>
 
 #include "painted_texts.h"
+#include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/describe_panel.h"
@@ -29,6 +30,8 @@
 #include "ui/map/map_picture.h"
 #include "ui/shell/views.h"
 #include "ui/timebar/track.h"
+
+namespace test_first_screen {
 
 using namespace hw;
 using namespace hw::ui;
@@ -395,5 +398,8 @@ class TestFirstScreen : public QObject, private HandWindow {
   QImage paintedAgain() { return canvas().grab().toImage().convertToFormat(QImage::Format_RGB32); }
 };
 
-QTEST_MAIN(TestFirstScreen)
+HW_WINDOW_SUITE("ui.first_screen", TestFirstScreen)
+
+}  // namespace test_first_screen
+
 #include "test_first_screen.moc"

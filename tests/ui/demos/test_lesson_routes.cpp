@@ -1,7 +1,14 @@
 // Every lesson can be finished by mouse alone, by Page Down alone, and in presentation mode, also after a wrong action and an undo.
 #include "tests/ui/lessons/lesson_window.h"
 
+#include "tests/ui/window_program.h"
 #include "ui/shell/stage.h"
+
+namespace test_lesson_routes {
+
+using namespace hw;
+using namespace hw::ui;
+using namespace hw::ui::lesson_test;
 
 class TestLessonRoutes : public LessonWindow {
   Q_OBJECT
@@ -107,5 +114,8 @@ class TestLessonRoutes : public LessonWindow {
   }
 };
 
-QTEST_MAIN(TestLessonRoutes)
+HW_WINDOW_SUITE("ui.lesson_routes", TestLessonRoutes)
+
+}  // namespace test_lesson_routes
+
 #include "test_lesson_routes.moc"

@@ -13,10 +13,13 @@ PATIENCE_S = 120
 def wait_for(what, probe):
     """Returns the first true result of probe()."""
     deadline = time.monotonic() + PATIENCE_S
+    # A probe reads the whole window through D-Bus, so a long wait asks less and less often.
+    pause_s = 0.1
     while time.monotonic() < deadline:
         if found := probe():
             return found
-        time.sleep(0.1)
+        time.sleep(pause_s)
+        pause_s = min(2 * pause_s, 1)
     raise AssertionError(f"Timed out waiting for {what}")
 
 

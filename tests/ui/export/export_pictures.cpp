@@ -11,14 +11,17 @@
 #include <QImageReader>
 #include <QTextStream>
 
+#include "tests/ui/window_program.h"
 #include "ui/export/dialogs.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 
+namespace export_pictures_tool {
+
 using namespace hw;
 using namespace hw::ui;
 
-int main(int argc, char** argv) {
+int run(int argc, char** argv) {
   QApplication app(argc, argv);
   QTextStream out(stdout);
   const QStringList words = QApplication::arguments();
@@ -73,3 +76,7 @@ int main(int argc, char** argv) {
   }
   return 0;
 }
+
+const hw::tests::WindowCommand kTool("export_pictures", run);
+
+}  // namespace export_pictures_tool

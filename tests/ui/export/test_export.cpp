@@ -22,6 +22,8 @@
 
 #include <functional>
 
+#include "tests/ui/window_program.h"
+#include "tests/where.h"
 #include "ui/export/dialogs.h"
 #include "ui/shared/html.h"
 #include "ui/language/language.h"
@@ -29,6 +31,8 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/theme/theme_for.h"
+
+namespace test_export {
 
 using namespace hw;
 using namespace hw::ui;
@@ -102,7 +106,7 @@ class TestExport : public QObject {
     QVERIFY(becomes([](const Snapshot& s) { return s.brokers.size() >= 3 && s.time.recorded; }));
   }
   void openLoss() {
-    const auto scenario = scenario::load_scenario(HW_TESTS_DIR "/scenarios/golden-d1-acks1-loss.hw");
+    const auto scenario = scenario::load_scenario(tests::folder() + "/scenarios/golden-d1-acks1-loss.hw");
     QVERIFY(scenario.ok());
     auto session = scenario::run_scenario(scenario.value());
     QVERIFY(session.ok());
@@ -511,7 +515,7 @@ class TestExport : public QObject {
     QTRY_VERIFY_WITH_TIMEOUT(saved, 10000);
     const auto program = [](const QStringList& arguments) {
       QProcess process;
-      process.start(QStringLiteral(HW_PROGRAM), QStringList{QStringLiteral("report"), QStringLiteral("--language"), QStringLiteral("en")} + arguments);
+      process.start(qEnvironmentVariable("HIGHWATER_PROGRAM"), QStringList{QStringLiteral("report"), QStringLiteral("--language"), QStringLiteral("en")} + arguments);
       process.waitForFinished(60000);
       return std::pair{process.exitCode(), QString::fromUtf8(process.readAllStandardOutput() + process.readAllStandardError())};
     };
@@ -526,7 +530,7 @@ class TestExport : public QObject {
     const auto [early, words] = program({path("s.hwsession"), QStringLiteral("--at"), QStringLiteral("3s"), QStringLiteral("--out"), path("t.html")});
     QVERIFY2(early == 0, qPrintable(words));
     QVERIFY(!read("t.html").contains(QStringLiteral("Broker 2 killed")) && read("t.html").contains(QStringLiteral("00:03.000")));
-    const QString scenario = QStringLiteral(HW_TESTS_DIR "/scenarios/golden-d1-acks1-loss.hw");
+    const QString scenario = QString::fromStdString(tests::folder() + "/scenarios/golden-d1-acks1-loss.hw");
     const auto [third, text] = program({scenario, QStringLiteral("--at"), QStringLiteral("12s"), QStringLiteral("-o"), path("u.html"), QStringLiteral("--title"), QStringLiteral("d1")});
     QVERIFY2(third == 0, qPrintable(text));
     QVERIFY(read("u.html").contains(QStringLiteral("<h1>d1</h1>")) && read("u.html").contains(QStringLiteral("57–161")));
@@ -554,5 +558,8 @@ class TestExport : public QObject {
   }
 };
 
-QTEST_MAIN(TestExport)
+HW_WINDOW_SUITE("ui.export", TestExport)
+
+}  // namespace test_export
+
 #include "test_export.moc"

@@ -26,6 +26,8 @@
 
 #include <algorithm>
 
+#include "tests/ui/window_program.h"
+#include "tests/where.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/events_panel.h"
 #include "ui/export/dialogs.h"
@@ -33,6 +35,8 @@
 #include "ui/language/language.h"
 #include "ui/shared/text.h"
 #include "ui/shell/top_bar.h"
+
+namespace test_language {
 
 using namespace hw;
 using namespace hw::ui;
@@ -312,7 +316,7 @@ class TestLanguage : public QObject, private HandWindow {
     const QRegularExpression letter(QStringLiteral("[A-Za-z]"));
     QStringList files;
     for (const char* folder : {"/tests/scenarios", "/resources/lessons"}) {
-      const QDir dir(QStringLiteral(HW_ROOT) + QLatin1String(folder));
+      const QDir dir(QString::fromStdString(tests::folder() + "/..") + QLatin1String(folder));
       for (const auto& name : dir.entryList({QStringLiteral("*.hw")})) files << dir.filePath(name);
     }
     QVERIFY(files.size() > 20);
@@ -458,5 +462,8 @@ class TestLanguage : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestLanguage)
+HW_WINDOW_SUITE("ui.language", TestLanguage)
+
+}  // namespace test_language
+
 #include "test_language.moc"

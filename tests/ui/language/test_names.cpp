@@ -15,6 +15,7 @@
 #include <cstring>
 
 #include "painted_texts.h"
+#include "tests/ui/window_program.h"
 #include "ui/docks/dock.h"
 #include "ui/docks/inspector/inspector_panel.h"
 #include "ui/docks/why_panel.h"
@@ -27,6 +28,8 @@
 #include "ui/shell/views.h"
 #include "ui/timebar/time_bar.h"
 #include "ui/timebar/track.h"
+
+namespace test_names {
 
 using namespace hw;
 using namespace hw::ui;
@@ -298,5 +301,8 @@ class TestNames : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestNames)
+HW_WINDOW_SUITE("ui.names", TestNames)
+
+}  // namespace test_names
+
 #include "test_names.moc"

@@ -8,6 +8,8 @@
 #include <QTabWidget>
 
 #include "painted_texts.h"
+#include "tests/ui/window_program.h"
+#include "tests/where.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/dialogs/import_dialog.h"
 #include "ui/dialogs/import_plan.h"
@@ -23,6 +25,8 @@
 #include "ui/shell/views.h"
 #include "ui/timebar/plots.h"
 #include "ui/timebar/side_by_side.h"
+
+namespace test_texts {
 
 using namespace hw;
 using namespace hw::ui;
@@ -54,7 +58,7 @@ class TestTexts : public QObject, private HandWindow {
     if (kept_.contains(name)) return;
     kept_ << name;
     if (const QString folder = qEnvironmentVariable("HIGHWATER_STATES"); !folder.isEmpty()) QVERIFY(window.grab().save(QDir(folder).filePath(name)));
-    QVERIFY2(QFile::exists(QStringLiteral(HW_ROOT "/tests/ui/states/") + name), qPrintable(name + QStringLiteral(" is not in tests/ui/states: see its README")));
+    QVERIFY2(QFile::exists(QString::fromStdString(tests::folder() + "/ui/states/") + name), qPrintable(name + QStringLiteral(" is not in tests/ui/states: see its README")));
   }
   /// Paints the window as it is in each language and size, and says what is not whole.
   /// `part`: all that is new in this state, and all of it that is kept.
@@ -295,9 +299,12 @@ class TestTexts : public QObject, private HandWindow {
     qInfo("%d pictures looked at", looked_);
     if (QCoreApplication::arguments().size() > 1) return;  // only some of them
     kept_.sort();
-    QCOMPARE(QDir(QStringLiteral(HW_ROOT "/tests/ui/states")).entryList({QStringLiteral("*.png")}, QDir::Files, QDir::Name), kept_);
+    QCOMPARE(QDir(QString::fromStdString(tests::folder() + "/ui/states")).entryList({QStringLiteral("*.png")}, QDir::Files, QDir::Name), kept_);
   }
 };
 
-QTEST_MAIN(TestTexts)
+HW_WINDOW_SUITE("ui.texts", TestTexts)
+
+}  // namespace test_texts
+
 #include "test_texts.moc"

@@ -21,8 +21,8 @@
 #include "ui/lessons/lessons_panel.h"
 #include "ui/theme/theme.h"
 
-using namespace hw;
-using namespace hw::ui;
+namespace hw::ui::lesson_test {
+
 using api::Snapshot;
 using Phase = LessonPlayer::Phase;
 using Verdict = ChoiceButton::Verdict;
@@ -79,3 +79,5 @@ class LessonWindow : public QObject, protected HandWindow {
     QVERIFY(QTest::qWaitForWindowActive(window_.get()));
   }
 };
+
+}  // namespace hw::ui::lesson_test

@@ -10,6 +10,7 @@
 #include <cstdio>
 
 #include "painted_texts.h"
+#include "tests/ui/window_program.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/export/shot.h"
 #include "ui/language/language.h"
@@ -18,6 +19,8 @@
 #include "ui/shared/style.h"
 #include "ui/shell/main_window.h"
 #include "ui/theme/theme.h"
+
+namespace lessons_pictures_tool {
 
 using namespace hw::ui;
 
@@ -40,7 +43,7 @@ void settle(MainWindow& window) {
 
 }  // namespace
 
-int main(int argc, char** argv) {
+int run(int argc, char** argv) {
   if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
   QApplication app(argc, argv);
   const QStringList args = QApplication::arguments();
@@ -129,3 +132,7 @@ int main(int argc, char** argv) {
   shoot(QStringLiteral("list"));
   return 0;
 }
+
+const hw::tests::WindowCommand kTool("lessons_pictures", run);
+
+}  // namespace lessons_pictures_tool

@@ -1,5 +1,12 @@
 // Waits, and going back and forth in a lesson: what it did is recorded, and what a person does is theirs.
 #include "tests/ui/lessons/lesson_window.h"
+#include "tests/ui/window_program.h"
+
+namespace test_lesson_time {
+
+using namespace hw;
+using namespace hw::ui;
+using namespace hw::ui::lesson_test;
 
 class TestLessonTime : public LessonWindow {
   Q_OBJECT
@@ -262,5 +269,8 @@ class TestLessonTime : public LessonWindow {
   }
 };
 
-QTEST_MAIN(TestLessonTime)
+HW_WINDOW_SUITE("ui.lesson_time", TestLessonTime)
+
+}  // namespace test_lesson_time
+
 #include "test_lesson_time.moc"

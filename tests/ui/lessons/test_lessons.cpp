@@ -1,5 +1,12 @@
 // Lessons in the window: by mouse and keys, and each of them from its first step to its last.
 #include "tests/ui/lessons/lesson_window.h"
+#include "tests/ui/window_program.h"
+
+namespace test_lessons {
+
+using namespace hw;
+using namespace hw::ui;
+using namespace hw::ui::lesson_test;
 
 class TestLessons : public LessonWindow {
   Q_OBJECT
@@ -337,5 +344,8 @@ class TestLessons : public LessonWindow {
   std::set<int> taken_;
 };
 
-QTEST_MAIN(TestLessons)
+HW_WINDOW_SUITE("ui.lessons", TestLessons)
+
+}  // namespace test_lessons
+
 #include "test_lessons.moc"

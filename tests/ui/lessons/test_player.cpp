@@ -4,8 +4,11 @@
 
 #include <QtTest/QtTest>
 
+#include "tests/ui/window_program.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/lessons/lesson_player.h"
+
+namespace test_player {
 
 using namespace hw;
 using namespace hw::ui;
@@ -231,5 +234,8 @@ class TestPlayer : public QObject {
   }
 };
 
-QTEST_MAIN(TestPlayer)
+HW_WINDOW_SUITE("ui.player", TestPlayer)
+
+}  // namespace test_player
+
 #include "test_player.moc"

@@ -13,10 +13,13 @@
 #include <QMessageBox>
 #include <QPushButton>
 
+#include "tests/ui/window_program.h"
 #include "ui/dialogs/attach_dialog.h"
 #include "ui/docks/console_panel.h"
 #include "ui/shell/source_bar.h"
 #include "ui/shell/top_bar.h"
+
+namespace test_attached {
 
 using namespace hw;
 using namespace hw::ui;
@@ -290,5 +293,8 @@ class TestAttached : public QObject {
   }
 };
 
-QTEST_MAIN(TestAttached)
+HW_WINDOW_SUITE("ui.live.attached", TestAttached)
+
+}  // namespace test_attached
+
 #include "test_attached.moc"

@@ -8,10 +8,13 @@
 #include <QLineEdit>
 #include <QPushButton>
 
+#include "tests/ui/window_program.h"
 #include "ui/models/cluster_models.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/search_status.h"
 #include "ui/shell/source_bar.h"
+
+namespace test_attached_search {
 
 using namespace hw;
 using namespace hw::ui;
@@ -113,5 +116,8 @@ class TestAttachedSearch : public QObject {
   }
 };
 
-QTEST_MAIN(TestAttachedSearch)
+HW_WINDOW_SUITE("ui.live.attached_search", TestAttachedSearch)
+
+}  // namespace test_attached_search
+
 #include "test_attached_search.moc"

@@ -10,8 +10,11 @@
 
 #include <sstream>
 
+#include "tests/ui/window_program.h"
 #include "ui/lessons/lesson_page.h"
 #include "ui/lessons/lessons_panel.h"
+
+namespace test_lab {
 
 using namespace hw;
 using namespace hw::ui;
@@ -80,5 +83,8 @@ class TestLab : public QObject {
   }
 };
 
-QTEST_MAIN(TestLab)
+HW_WINDOW_SUITE("ui.live.lab", TestLab)
+
+}  // namespace test_lab
+
 #include "test_lab.moc"

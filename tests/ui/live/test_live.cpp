@@ -10,8 +10,11 @@
 
 #include <algorithm>
 
+#include "tests/ui/window_program.h"
 #include "ui/shared/selection.h"
 #include "ui/theme/theme.h"
+
+namespace test_live {
 
 using namespace hw;
 using namespace hw::ui;
@@ -282,5 +285,8 @@ class TestLive : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestLive)
+HW_WINDOW_SUITE("ui.live", TestLive)
+
+}  // namespace test_live
+
 #include "test_live.moc"

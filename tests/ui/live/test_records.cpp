@@ -7,11 +7,14 @@
 #include <algorithm>
 #include <map>
 
+#include "tests/ui/window_program.h"
 #include "ui/canvas/layout/caption_layout.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/layout/routes.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/language/language.h"
+
+namespace test_records {
 
 using namespace hw;
 using namespace hw::ui;
@@ -336,5 +339,8 @@ class TestRecords : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestRecords)
+HW_WINDOW_SUITE("ui.live.records", TestRecords)
+
+}  // namespace test_records
+
 #include "test_records.moc"

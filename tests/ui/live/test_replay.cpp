@@ -17,6 +17,7 @@
 #include <thread>
 
 #include "tests/ui/hand_window.h"
+#include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/docks/compare_panel.h"
 #include "ui/docks/incident_panel.h"
@@ -24,6 +25,8 @@
 #include "ui/shared/words.h"
 #include "ui/shell/source_bar.h"
 #include "where.h"
+
+namespace test_replay {
 
 using namespace hw;
 using namespace hw::ui;
@@ -189,5 +192,8 @@ class TestReplay : public QObject {
   }
 };
 
-QTEST_MAIN(TestReplay)
+HW_WINDOW_SUITE("ui.live.replay", TestReplay)
+
+}  // namespace test_replay
+
 #include "test_replay.moc"

@@ -6,11 +6,14 @@
 
 #include "fake_snapshot.h"
 #include "painted_texts.h"
+#include "tests/ui/window_program.h"
 #include "ui/language/language.h"
 #include "ui/map/causes.h"
 #include "ui/map/cluster_map.h"
 #include "ui/shared/style.h"
 #include "ui/theme/theme.h"
+
+namespace map_pictures_tool {
 
 using namespace hw::ui;
 
@@ -32,7 +35,7 @@ double took(Fn fn) {
 
 }  // namespace
 
-int main(int argc, char** argv) {
+int run(int argc, char** argv) {
   if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
   QApplication app(argc, argv);
   const QString folder = argc > 1 ? QString::fromLocal8Bit(argv[1]) : QStringLiteral(".");
@@ -69,3 +72,7 @@ int main(int argc, char** argv) {
   }
   return 0;
 }
+
+const hw::tests::WindowCommand kTool("map_pictures", run);
+
+}  // namespace map_pictures_tool

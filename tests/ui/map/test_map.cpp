@@ -5,6 +5,7 @@
 #include <QStackedWidget>
 
 #include "painted_texts.h"
+#include "tests/ui/window_program.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/events_panel.h"
 #include "ui/docks/table_panel.h"
@@ -14,6 +15,8 @@
 #include "ui/map/cluster_map.h"
 #include "ui/shared/text.h"
 #include "ui/shell/views.h"
+
+namespace test_map {
 
 using namespace hw;
 using namespace hw::ui;
@@ -279,5 +282,8 @@ class TestMap : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestMap)
+HW_WINDOW_SUITE("ui.map", TestMap)
+
+}  // namespace test_map
+
 #include "test_map.moc"

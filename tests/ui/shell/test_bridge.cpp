@@ -7,7 +7,10 @@
 
 #include "pictures.h"
 #include "runs.h"
+#include "tests/ui/window_program.h"
 #include "ui/bridge/host_bridge.h"
+
+namespace test_bridge {
 
 using namespace hw;
 using namespace hw::ui;
@@ -115,5 +118,8 @@ class TestBridge : public QObject {
   }
 };
 
-QTEST_MAIN(TestBridge)
+HW_WINDOW_SUITE("shell.bridge", TestBridge)
+
+}  // namespace test_bridge
+
 #include "test_bridge.moc"

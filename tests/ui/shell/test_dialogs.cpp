@@ -15,12 +15,15 @@
 #include <QtTest/QtTest>
 
 #include "runs.h"
+#include "tests/ui/window_program.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/dialogs/import_dialog.h"
 #include "ui/dialogs/import_plan.h"
 #include "ui/shared/style.h"
 #include "ui/widgets/controls.h"
 #include "ui/widgets/settings_edit.h"
+
+namespace test_dialogs {
 
 using namespace hw;
 using namespace hw::ui;
@@ -306,5 +309,8 @@ class TestDialogs : public QObject {
   }
 };
 
-QTEST_MAIN(TestDialogs)
+HW_WINDOW_SUITE("shell.dialogs", TestDialogs)
+
+}  // namespace test_dialogs
+
 #include "test_dialogs.moc"

@@ -12,6 +12,7 @@
 
 #include "pictures.h"
 #include "runs.h"
+#include "tests/ui/window_program.h"
 #include "ui/docks/console_panel.h"
 #include "ui/docks/describe_panel.h"
 #include "ui/docks/events_panel.h"
@@ -21,6 +22,8 @@
 #include "ui/docks/why_panel.h"
 #include "ui/shared/style.h"
 #include "ui/widgets/producer_form.h"
+
+namespace test_docks {
 
 using namespace hw;
 using namespace hw::ui;
@@ -473,5 +476,8 @@ class TestDocks : public QObject {
   }
 };
 
-QTEST_MAIN(TestDocks)
+HW_WINDOW_SUITE("shell.docks", TestDocks)
+
+}  // namespace test_docks
+
 #include "test_docks.moc"

@@ -11,12 +11,15 @@
 #include <string>
 
 #include "runs.h"
+#include "tests/ui/window_program.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/console_panel.h"
 #include "ui/docks/events_panel.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/top_bar.h"
 #include "ui/timebar/time_bar.h"
+
+namespace test_keys {
 
 using namespace hw;
 using namespace hw::ui;
@@ -201,5 +204,8 @@ class TestKeys : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestKeys)
+HW_WINDOW_SUITE("shell.keys", TestKeys)
+
+}  // namespace test_keys
+
 #include "test_keys.moc"

@@ -7,12 +7,15 @@
 #include <QTemporaryDir>
 #include <QTreeWidget>
 
+#include "tests/ui/window_program.h"
 #include "ui/dialogs/keys_dialog.h"
 #include "ui/docks/console_panel.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/frames.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/presenter.h"
+
+namespace test_locator {
 
 using namespace hw;
 using namespace hw::ui;
@@ -156,5 +159,8 @@ class TestLocator : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestLocator)
+HW_WINDOW_SUITE("shell.locator", TestLocator)
+
+}  // namespace test_locator
+
 #include "test_locator.moc"

@@ -3,11 +3,14 @@
 #include <QtTest/QtTest>
 
 #include "pictures.h"
+#include "tests/ui/window_program.h"
 #include "ui/caption/narration.h"
 #include "ui/models/cluster_models.h"
 #include "ui/models/event_model.h"
 #include "ui/models/table_proxy.h"
 #include "ui/shared/text.h"
+
+namespace test_models {
 
 using namespace hw;
 using namespace hw::ui;
@@ -348,5 +351,8 @@ class TestModels : public QObject {
   }
 };
 
-QTEST_MAIN(TestModels)
+HW_WINDOW_SUITE("shell.models", TestModels)
+
+}  // namespace test_models
+
 #include "test_models.moc"

@@ -5,9 +5,12 @@
 #include <QtTest/QtTest>
 
 #include "core/scenario/run/play.h"
+#include "tests/ui/window_program.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/bridge/scenario_runner.h"
 #include "where.h"
+
+namespace test_runner {
 
 using namespace hw;
 using namespace hw::ui;
@@ -141,5 +144,8 @@ class TestRunner : public QObject {
   }
 };
 
-QTEST_MAIN(TestRunner)
+HW_WINDOW_SUITE("shell.runner", TestRunner)
+
+}  // namespace test_runner
+
 #include "test_runner.moc"

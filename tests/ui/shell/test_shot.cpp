@@ -8,9 +8,12 @@
 #include <QTemporaryDir>
 
 #include "runs.h"
+#include "tests/ui/window_program.h"
 #include "ui/docks/events_panel.h"
 #include "ui/export/shot.h"
 #include "ui/models/event_model.h"
+
+namespace test_shot {
 
 using namespace hw;
 using namespace hw::ui;
@@ -113,5 +116,8 @@ class TestShot : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestShot)
+HW_WINDOW_SUITE("shell.shot", TestShot)
+
+}  // namespace test_shot
+
 #include "test_shot.moc"

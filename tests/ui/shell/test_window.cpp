@@ -14,6 +14,7 @@
 #include <QTreeWidget>
 
 #include "runs.h"
+#include "tests/ui/window_program.h"
 #include "ui/dialogs/import_dialog.h"
 #include "ui/docks/console_panel.h"
 #include "ui/docks/events_panel.h"
@@ -23,6 +24,8 @@
 #include "ui/models/event_model.h"
 #include "ui/shell/files.h"
 #include "ui/shell/top_bar.h"
+
+namespace test_window {
 
 using namespace hw;
 using namespace hw::ui;
@@ -395,5 +398,8 @@ class TestWindow : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestWindow)
+HW_WINDOW_SUITE("shell.window", TestWindow)
+
+}  // namespace test_window
+
 #include "test_window.moc"

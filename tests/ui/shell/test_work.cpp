@@ -13,12 +13,15 @@
 #include <QTableView>
 #include <QTemporaryDir>
 
+#include "tests/ui/window_program.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/shell/files.h"
 #include "ui/shell/session_keeper.h"
 #include "ui/shell/sharing.h"
 #include "ui/shell/work.h"
 #include "where.h"
+
+namespace test_work {
 
 using namespace hw;
 using namespace hw::ui;
@@ -231,5 +234,8 @@ class TestWork : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestWork)
+HW_WINDOW_SUITE("shell.work", TestWork)
+
+}  // namespace test_work
+
 #include "test_work.moc"

@@ -8,6 +8,7 @@
 #include <QTemporaryDir>
 #include <QtTest/QtTest>
 
+#include "tests/ui/window_program.h"
 #include "ui/export/shot.h"
 #include "ui/shared/style.h"
 #include "ui/shell/main_window.h"
@@ -16,6 +17,8 @@
 #include "ui/timebar/other_settings_dialog.h"
 #include "ui/timebar/side_by_side.h"
 #include "ui/timebar/time_bar.h"
+
+namespace test_beside {
 
 using namespace hw;
 using namespace hw::ui;
@@ -292,5 +295,8 @@ class TestBeside : public QObject, private TimeWindow {
   }
 };
 
-QTEST_MAIN(TestBeside)
+HW_WINDOW_SUITE("ui.beside", TestBeside)
+
+}  // namespace test_beside
+
 #include "test_beside.moc"

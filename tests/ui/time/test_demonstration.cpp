@@ -17,7 +17,10 @@
 #include <QMenu>
 #include <QPushButton>
 
+#include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
+
+namespace test_demonstration {
 
 using namespace hw;
 using namespace hw::ui;
@@ -212,5 +215,8 @@ class TestDemonstration : public QObject, private TimeWindow {
   }
 };
 
-QTEST_MAIN(TestDemonstration)
+HW_WINDOW_SUITE("ui.demonstration", TestDemonstration)
+
+}  // namespace test_demonstration
+
 #include "test_demonstration.moc"

@@ -3,10 +3,13 @@
 
 #include <QtTest/QtTest>
 
+#include "tests/ui/window_program.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/lessons/lesson_player.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/timebar/next_line.h"
+
+namespace test_future {
 
 using namespace hw;
 using namespace hw::ui;
@@ -127,5 +130,8 @@ class TestFuture : public QObject, private TimeWindow {
   }
 };
 
-QTEST_MAIN(TestFuture)
+HW_WINDOW_SUITE("ui.future", TestFuture)
+
+}  // namespace test_future
+
 #include "test_future.moc"

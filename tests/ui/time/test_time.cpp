@@ -7,6 +7,7 @@
 #include <QTemporaryDir>
 #include <QtTest/QtTest>
 
+#include "tests/ui/window_program.h"
 #include "ui/docks/events_panel.h"
 #include "ui/models/event_model.h"
 #include "ui/shared/style.h"
@@ -16,6 +17,8 @@
 #include "ui/timebar/plots.h"
 #include "ui/timebar/side_by_side.h"
 #include "ui/timebar/time_bar.h"
+
+namespace test_time {
 
 using namespace hw;
 using namespace hw::ui;
@@ -288,5 +291,8 @@ class TestTime : public QObject, private TimeWindow {
   }
 };
 
-QTEST_MAIN(TestTime)
+HW_WINDOW_SUITE("ui.time", TestTime)
+
+}  // namespace test_time
+
 #include "test_time.moc"

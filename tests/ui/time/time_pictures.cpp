@@ -9,11 +9,14 @@
 #include <functional>
 #include <thread>
 
+#include "tests/ui/window_program.h"
 #include "ui/export/shot.h"
 #include "ui/shared/style.h"
 #include "ui/shell/main_window.h"
 #include "ui/theme/theme.h"
 #include "ui/timebar/side_by_side.h"
+
+namespace time_pictures_tool {
 
 using namespace hw;
 using namespace hw::ui;
@@ -108,7 +111,7 @@ void lanes(const QString& folder) {
 
 }  // namespace
 
-int main(int argc, char** argv) {
+int run(int argc, char** argv) {
   QApplication app(argc, argv);
   applyStyle(app, {});
   const QString folder = argc > 1 ? QString::fromLocal8Bit(argv[1]) : QStringLiteral(".");
@@ -119,3 +122,7 @@ int main(int argc, char** argv) {
   if (only.isEmpty() || only == QLatin1String("lanes")) lanes(folder);
   return 0;
 }
+
+const hw::tests::WindowCommand kTool("time_pictures", run);
+
+}  // namespace time_pictures_tool

@@ -10,12 +10,15 @@
 #include <QTableView>
 #include <QToolButton>
 
+#include "tests/ui/window_program.h"
 #include "ui/docks/events_panel.h"
 #include "ui/docks/inspector/inspector_panel.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/docks/what_if_panel.h"
 #include "ui/docks/why_panel.h"
 #include "ui/theme/theme.h"
+
+namespace test_why {
 
 using namespace hw;
 using namespace hw::ui;
@@ -216,5 +219,8 @@ class TestWhy : public QObject, private HandWindow {
   }
 };
 
-QTEST_MAIN(TestWhy)
+HW_WINDOW_SUITE("ui.why", TestWhy)
+
+}  // namespace test_why
+
 #include "test_why.moc"

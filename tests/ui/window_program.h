@@ -1,0 +1,24 @@
+// All window tests are one program, `test_window NAME [ARGUMENTS]`, because each further program would compile and link the same
+// headers again. Several files are compiled as one unit, so each file has a namespace that is named as the file is.
+#pragma once
+
+#include <QApplication>
+#include <QtTest/QTest>
+
+namespace hw::tests {
+
+/// Adds a name to the program. Define one as a constant at namespace scope.
+struct WindowCommand {
+  WindowCommand(const char* name, int (*run)(int argc, char** argv));
+};
+
+/// Does what QTEST_MAIN does.
+int runWindowSuite(QObject* (*create)(), int argc, char** argv);
+
+}  // namespace hw::tests
+
+/// Registers a QtTest class. CMake reads these lines, and gives each suite to ctest under its name.
+#define HW_WINDOW_SUITE(name, Suite)                                                        \
+  const hw::tests::WindowCommand kSuite(name, [](int argc, char** argv) {                   \
+    return hw::tests::runWindowSuite([]() -> QObject* { return new (Suite); }, argc, argv); \
+  });
