@@ -47,7 +47,7 @@ struct TypeOf<std::vector<T>> {
   static void clear(void* array, std::size_t capacity) {
     static_cast<Array*>(array)->clear();
     // Only elements of a fixed size on the wire are ever reserved, and each reserve() is more code to compile.
-    if constexpr (!requires { T::kIsStructure; }) static_cast<Array*>(array)->reserve(capacity);
+    if constexpr (!requires { T::kType; }) static_cast<Array*>(array)->reserve(capacity);
   }
   static void* append(void* array) { return &static_cast<Array*>(array)->emplace_back(); }
 

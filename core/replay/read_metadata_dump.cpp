@@ -51,7 +51,7 @@ class JsonFields {
 
   template <class Value>
   static void read(const nlohmann::json& node, std::vector<Value>& values) {
-    if constexpr (!requires { Value::kIsStructure; })
+    if constexpr (!requires { Value::kType; })
       for (const nlohmann::json& element : node.get_ref<const nlohmann::json::array_t&>()) read(element, values.emplace_back());
   }
 

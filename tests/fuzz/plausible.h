@@ -76,7 +76,7 @@ class Learned {
     if (field == "MemberEpoch") numbers_["GenerationId"] = number;
   }
   template <class T>
-    requires requires { T::kIsStructure; }
+    requires requires { T::kType; }
   void note(std::string_view, const T& value, Reader& reader) { T::visit(value, reader); }
   template <class T>
   void note(std::string_view field, const std::vector<T>& values, Reader& reader) {
@@ -87,7 +87,7 @@ class Learned {
     if (value) note(field, *value, reader);
   }
   template <class T>
-    requires(!requires { T::kIsStructure; } && !std::integral<T>)
+    requires(!requires { T::kType; } && !std::integral<T>)
   void note(std::string_view, const T&, Reader&) {}
 
   std::map<std::string, std::string, std::less<>> texts_;
@@ -160,7 +160,7 @@ class Plausible {
     for (std::size_t n = choices_.byte() % 4; n > 0; --n) fill(spec, value.emplace_back());
   }
   template <class T>
-    requires requires { T::kIsStructure; }
+    requires requires { T::kType; }
   void fill(const protocol::FieldSpec&, T& value) { structure(value); }
   template <class T>
   void fill(const protocol::FieldSpec& spec, std::optional<T>& value) {

@@ -95,7 +95,7 @@ class Filler {
     --depth_;
   }
   template <class T>
-    requires requires { T::kIsStructure; }
+    requires requires { T::kType; }
   void fill(const FieldSpec&, T& value) {
     structure(value);
   }

@@ -63,7 +63,7 @@ class Long {
     value.clear();
     for (std::size_t i = 0; i < (is_long ? size_ : 1); ++i) {
       if (is_long) at_ = i;
-      if constexpr (requires { T::kIsStructure; })
+      if constexpr (requires { T::kType; })
         T::visit(value.emplace_back(), *this);
       else
         fill(spec, value.emplace_back());
@@ -71,7 +71,7 @@ class Long {
     --level_;
   }
   template <class T>
-    requires requires { T::kIsStructure; }
+    requires requires { T::kType; }
   void fill(const FieldSpec&, T& value) {
     T::visit(value, *this);
   }

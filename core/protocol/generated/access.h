@@ -22,7 +22,6 @@ struct DescribeAclsRequest {
   std::int8_t permission_type = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeAcls request", 29, {1, 3}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeAclsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -44,7 +43,6 @@ struct DescribeAclsResponse {
       std::int8_t operation = 0;
       std::int8_t permission_type = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Acl&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -59,7 +57,6 @@ struct DescribeAclsResponse {
     std::int8_t pattern_type = 3;
     std::vector<Acl> acls;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -75,7 +72,6 @@ struct DescribeAclsResponse {
   std::vector<Resource> resources;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeAcls response", 29, {1, 3}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeAclsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -96,7 +92,6 @@ struct CreateAclsRequest {
     std::int8_t operation = 0;
     std::int8_t permission_type = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Creation&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -112,7 +107,6 @@ struct CreateAclsRequest {
   std::vector<Creation> creations;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreateAcls request", 30, {1, 3}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const CreateAclsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -125,7 +119,6 @@ struct CreateAclsResponse {
     std::int16_t error_code = 0;
     std::optional<std::string> error_message{std::in_place};
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Result&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -137,7 +130,6 @@ struct CreateAclsResponse {
   std::vector<Result> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreateAcls response", 30, {1, 3}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const CreateAclsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -156,7 +148,6 @@ struct DeleteAclsRequest {
     std::int8_t operation = 0;
     std::int8_t permission_type = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Filter&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -172,7 +163,6 @@ struct DeleteAclsRequest {
   std::vector<Filter> filters;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteAcls request", 31, {1, 3}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteAclsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -193,7 +183,6 @@ struct DeleteAclsResponse {
       std::int8_t operation = 0;
       std::int8_t permission_type = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const MatchingAcl&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -212,7 +201,6 @@ struct DeleteAclsResponse {
     std::optional<std::string> error_message{std::in_place};
     std::vector<MatchingAcl> matching_acls;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const FilterResult&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -225,7 +213,6 @@ struct DeleteAclsResponse {
   std::vector<FilterResult> filter_results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteAcls response", 31, {1, 3}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteAclsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -237,7 +224,6 @@ struct DeleteAclsResponse {
 struct SaslHandshakeRequest {
   std::string mechanism;
   static constexpr MessageInfo kMessage{"SaslHandshake request", 17, {0, 1}, kLastVersion};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const SaslHandshakeRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -249,7 +235,6 @@ struct SaslHandshakeResponse {
   std::int16_t error_code = 0;
   std::vector<std::string> mechanisms;
   static constexpr MessageInfo kMessage{"SaslHandshake response", 17, {0, 1}, kLastVersion};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const SaslHandshakeResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -262,7 +247,6 @@ struct SaslAuthenticateRequest {
   Bytes auth_bytes;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"SaslAuthenticate request", 36, {0, 2}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const SaslAuthenticateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -277,7 +261,6 @@ struct SaslAuthenticateResponse {
   std::int64_t session_lifetime_ms = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"SaslAuthenticate response", 36, {0, 2}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const SaslAuthenticateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -17,7 +17,6 @@ struct MetadataRequest {
     Uuid topic_id;
     std::optional<std::string> name{std::in_place};
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -31,7 +30,6 @@ struct MetadataRequest {
   bool include_topic_authorized_operations = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Metadata request", 3, {0, 13}, 9};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const MetadataRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -49,7 +47,6 @@ struct MetadataResponse {
     std::int32_t port = 0;
     std::optional<std::string> rack;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Broker&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -69,7 +66,6 @@ struct MetadataResponse {
       std::vector<std::int32_t> isr_nodes;
       std::vector<std::int32_t> offline_replicas;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -89,7 +85,6 @@ struct MetadataResponse {
     std::vector<Partition> partitions;
     std::int32_t topic_authorized_operations = -2147483648;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -110,7 +105,6 @@ struct MetadataResponse {
   std::int16_t error_code = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Metadata response", 3, {0, 13}, 9};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const MetadataResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -132,7 +126,6 @@ struct ApiVersionsRequest {
   std::int32_t node_id = -1;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ApiVersions request", 18, {0, 5}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ApiVersionsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -149,7 +142,6 @@ struct ApiVersionsResponse {
     std::int16_t min_version = 0;
     std::int16_t max_version = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const ApiVersion&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -163,7 +155,6 @@ struct ApiVersionsResponse {
     std::int16_t min_version = 0;
     std::int16_t max_version = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const SupportedFeature&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -177,7 +168,6 @@ struct ApiVersionsResponse {
     std::int16_t max_version_level = 0;
     std::int16_t min_version_level = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const FinalizedFeature&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -195,7 +185,6 @@ struct ApiVersionsResponse {
   bool zk_migration_ready = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ApiVersions response", 18, {0, 5}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ApiVersionsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -215,7 +204,6 @@ struct DescribeClusterRequest {
   bool include_fenced_brokers = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeCluster request", 60, {0, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeClusterRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -233,7 +221,6 @@ struct DescribeClusterResponse {
     std::optional<std::string> rack;
     bool is_fenced = false;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Broker&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -254,7 +241,6 @@ struct DescribeClusterResponse {
   std::int32_t cluster_authorized_operations = -2147483648;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeCluster response", 60, {0, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeClusterResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -18,7 +18,6 @@ struct DescribeConfigsRequest {
     std::string resource_name;
     std::optional<std::vector<std::string>> configuration_keys{std::in_place};
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -32,7 +31,6 @@ struct DescribeConfigsRequest {
   bool include_documentation = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeConfigs request", 32, {1, 4}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeConfigsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -50,7 +48,6 @@ struct DescribeConfigsResponse {
         std::optional<std::string> value{std::in_place};
         std::int8_t source = 0;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Synonym&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -68,7 +65,6 @@ struct DescribeConfigsResponse {
       std::int8_t config_type = 0;
       std::optional<std::string> documentation{std::in_place};
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Config&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -88,7 +84,6 @@ struct DescribeConfigsResponse {
     std::string resource_name;
     std::vector<Config> configs;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -103,7 +98,6 @@ struct DescribeConfigsResponse {
   std::vector<Resource> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeConfigs response", 32, {1, 4}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeConfigsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -118,7 +112,6 @@ struct AlterConfigsRequest {
       std::string name;
       std::optional<std::string> value{std::in_place};
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Config&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -130,7 +123,6 @@ struct AlterConfigsRequest {
     std::string resource_name;
     std::vector<Config> configs;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -143,7 +135,6 @@ struct AlterConfigsRequest {
   bool validate_only = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterConfigs request", 33, {0, 2}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AlterConfigsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -159,7 +150,6 @@ struct AlterConfigsResponse {
     std::int8_t resource_type = 0;
     std::string resource_name;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -173,7 +163,6 @@ struct AlterConfigsResponse {
   std::vector<Resource> responses;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterConfigs response", 33, {0, 2}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AlterConfigsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -189,7 +178,6 @@ struct IncrementalAlterConfigsRequest {
       std::int8_t config_operation = 0;
       std::optional<std::string> value{std::in_place};
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Config&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -202,7 +190,6 @@ struct IncrementalAlterConfigsRequest {
     std::string resource_name;
     std::vector<Config> configs;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -215,7 +202,6 @@ struct IncrementalAlterConfigsRequest {
   bool validate_only = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"IncrementalAlterConfigs request", 44, {0, 1}, 1};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const IncrementalAlterConfigsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -231,7 +217,6 @@ struct IncrementalAlterConfigsResponse {
     std::int8_t resource_type = 0;
     std::string resource_name;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -245,7 +230,6 @@ struct IncrementalAlterConfigsResponse {
   std::vector<Resource> responses;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"IncrementalAlterConfigs response", 44, {0, 1}, 1};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const IncrementalAlterConfigsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -258,7 +242,6 @@ struct ListConfigResourcesRequest {
   std::vector<std::int8_t> resource_types;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListConfigResources request", 74, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ListConfigResourcesRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -271,7 +254,6 @@ struct ListConfigResourcesResponse {
     std::string resource_name;
     std::int8_t resource_type = 16;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -284,7 +266,6 @@ struct ListConfigResourcesResponse {
   std::vector<Resource> config_resources;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListConfigResources response", 74, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ListConfigResourcesResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

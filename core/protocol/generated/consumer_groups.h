@@ -17,7 +17,6 @@ struct ConsumerGroupHeartbeatRequest {
     Uuid topic_id;
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const OwnedTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -37,7 +36,6 @@ struct ConsumerGroupHeartbeatRequest {
   std::optional<std::vector<OwnedTopic>> topic_partitions;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ConsumerGroupHeartbeat request", 68, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ConsumerGroupHeartbeatRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -60,7 +58,6 @@ struct ConsumerGroupHeartbeatResponse {
       Uuid topic_id;
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const AssignedTopic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -70,7 +67,6 @@ struct ConsumerGroupHeartbeatResponse {
     };
     std::vector<AssignedTopic> topic_partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const MemberAssignment&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -86,7 +82,6 @@ struct ConsumerGroupHeartbeatResponse {
   std::optional<MemberAssignment> assignment;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ConsumerGroupHeartbeat response", 68, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ConsumerGroupHeartbeatResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -105,7 +100,6 @@ struct ConsumerGroupDescribeRequest {
   bool include_authorized_operations = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ConsumerGroupDescribe request", 69, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ConsumerGroupDescribeRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -121,7 +115,6 @@ struct ConsumerGroupDescribeResponse {
       std::string topic_name;
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const AssignedTopic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -132,7 +125,6 @@ struct ConsumerGroupDescribeResponse {
     };
     std::vector<AssignedTopic> topic_partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const MemberAssignment&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -153,7 +145,6 @@ struct ConsumerGroupDescribeResponse {
       MemberAssignment target_assignment;
       std::int8_t member_type = -1;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Member&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -180,7 +171,6 @@ struct ConsumerGroupDescribeResponse {
     std::vector<Member> members;
     std::int32_t authorized_operations = -2147483648;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -199,7 +189,6 @@ struct ConsumerGroupDescribeResponse {
   std::vector<Group> groups;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ConsumerGroupDescribe response", 69, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ConsumerGroupDescribeResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -68,7 +68,7 @@ constinit const TypeInfo ProduceResponse::Node::kType{TypeKind::structure, sizeo
 constexpr FieldInfo kProduceResponseFields[] = {
     {{"Responses", {0}}, TypeOf<decltype(ProduceResponse::responses)>::kInfo, offsetof(ProduceResponse, responses)},
     {{"ThrottleTimeMs", {1}}, TypeOf<decltype(ProduceResponse::throttle_time_ms)>::kInfo, offsetof(ProduceResponse, throttle_time_ms)},
-    {{"NodeEndpoints", {10}, kNeverNull, 0}, TypeOf<decltype(ProduceResponse::node_endpoints)>::kInfo, offsetof(ProduceResponse, node_endpoints), [](const void* value) { return value_as<decltype(ProduceResponse::node_endpoints)>(value) == decltype(ProduceResponse::node_endpoints){}; }},
+    {{"NodeEndpoints", {10}, kNeverNull, 0}, TypeOf<decltype(ProduceResponse::node_endpoints)>::kInfo, offsetof(ProduceResponse, node_endpoints), [](const void* value) { return value_as<decltype(ProduceResponse::node_endpoints)>(value).empty(); }},
 };
 constinit const TypeInfo ProduceResponse::kType{TypeKind::structure, sizeof(ProduceResponse), kProduceResponseFields, offsetof(ProduceResponse, unknown_tags)};
 
@@ -179,7 +179,7 @@ constexpr FieldInfo kFetchResponseFields[] = {
     {{"ErrorCode", {7}}, TypeOf<decltype(FetchResponse::error_code)>::kInfo, offsetof(FetchResponse, error_code)},
     {{"SessionId", {7}}, TypeOf<decltype(FetchResponse::session_id)>::kInfo, offsetof(FetchResponse, session_id)},
     {{"Responses", {0}}, TypeOf<decltype(FetchResponse::responses)>::kInfo, offsetof(FetchResponse, responses)},
-    {{"NodeEndpoints", {16}, kNeverNull, 0}, TypeOf<decltype(FetchResponse::node_endpoints)>::kInfo, offsetof(FetchResponse, node_endpoints), [](const void* value) { return value_as<decltype(FetchResponse::node_endpoints)>(value) == decltype(FetchResponse::node_endpoints){}; }},
+    {{"NodeEndpoints", {16}, kNeverNull, 0}, TypeOf<decltype(FetchResponse::node_endpoints)>::kInfo, offsetof(FetchResponse, node_endpoints), [](const void* value) { return value_as<decltype(FetchResponse::node_endpoints)>(value).empty(); }},
 };
 constinit const TypeInfo FetchResponse::kType{TypeKind::structure, sizeof(FetchResponse), kFetchResponseFields, offsetof(FetchResponse, unknown_tags)};
 

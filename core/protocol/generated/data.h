@@ -18,7 +18,6 @@ struct ProduceRequest {
       std::int32_t index = 0;
       std::optional<Records> records;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -30,7 +29,6 @@ struct ProduceRequest {
     Uuid topic_id;
     std::vector<Partition> partition_data;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -45,7 +43,6 @@ struct ProduceRequest {
   std::vector<Topic> topic_data;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Produce request", 0, {3, 13}, 9};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ProduceRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -63,7 +60,6 @@ struct ProduceResponse {
         std::int32_t batch_index = 0;
         std::optional<std::string> batch_index_error_message;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const RecordError&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -75,7 +71,6 @@ struct ProduceResponse {
         std::int32_t leader_id = -1;
         std::int32_t leader_epoch = -1;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Leader&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -92,7 +87,6 @@ struct ProduceResponse {
       std::optional<std::string> error_message;
       Leader current_leader;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -110,7 +104,6 @@ struct ProduceResponse {
     Uuid topic_id;
     std::vector<Partition> partition_responses;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -125,7 +118,6 @@ struct ProduceResponse {
     std::int32_t port = 0;
     std::optional<std::string> rack;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Node&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -140,7 +132,6 @@ struct ProduceResponse {
   std::vector<Node> node_endpoints;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Produce response", 0, {3, 13}, 9};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ProduceResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -155,7 +146,6 @@ struct FetchRequest {
     std::int32_t replica_id = -1;
     std::int64_t replica_epoch = -1;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Replica&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -174,7 +164,6 @@ struct FetchRequest {
       Uuid replica_directory_id;
       std::int64_t high_watermark = 9223372036854775807;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const FetchPartition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -192,7 +181,6 @@ struct FetchRequest {
     Uuid topic_id;
     std::vector<FetchPartition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const FetchTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -206,7 +194,6 @@ struct FetchRequest {
     Uuid topic_id;
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const ForgottenTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -229,7 +216,6 @@ struct FetchRequest {
   std::string rack_id;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Fetch request", 1, {4, 18}, 12};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const FetchRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -255,7 +241,6 @@ struct FetchResponse {
         std::int32_t epoch = -1;
         std::int64_t end_offset = -1;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const EpochEnd&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -267,7 +252,6 @@ struct FetchResponse {
         std::int32_t leader_id = -1;
         std::int32_t leader_epoch = -1;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Leader&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -279,7 +263,6 @@ struct FetchResponse {
         std::int64_t end_offset = -1;
         std::int32_t epoch = -1;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Snapshot&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -291,7 +274,6 @@ struct FetchResponse {
         std::int64_t producer_id = 0;
         std::int64_t first_offset = 0;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const AbortedTransaction&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -311,7 +293,6 @@ struct FetchResponse {
       std::int32_t preferred_read_replica = -1;
       std::optional<Records> records;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -332,7 +313,6 @@ struct FetchResponse {
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const FetchableTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -347,7 +327,6 @@ struct FetchResponse {
     std::int32_t port = 0;
     std::optional<std::string> rack;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Node&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -364,7 +343,6 @@ struct FetchResponse {
   std::vector<Node> node_endpoints;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Fetch response", 1, {4, 18}, 12};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const FetchResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -18,7 +18,6 @@ struct FindCoordinatorRequest {
   std::vector<std::string> coordinator_keys;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"FindCoordinator request", 10, {0, 6}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const FindCoordinatorRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -37,7 +36,6 @@ struct FindCoordinatorResponse {
     std::int16_t error_code = 0;
     std::optional<std::string> error_message{std::in_place};
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Coordinator&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -58,7 +56,6 @@ struct FindCoordinatorResponse {
   std::vector<Coordinator> coordinators;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"FindCoordinator response", 10, {0, 6}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const FindCoordinatorResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -77,7 +74,6 @@ struct JoinGroupRequest {
     std::string name;
     Bytes metadata;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Protocol&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -95,7 +91,6 @@ struct JoinGroupRequest {
   std::optional<std::string> reason;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"JoinGroup request", 11, {0, 9}, 6};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const JoinGroupRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -116,7 +111,6 @@ struct JoinGroupResponse {
     std::optional<std::string> group_instance_id;
     Bytes metadata;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Member&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -136,7 +130,6 @@ struct JoinGroupResponse {
   std::vector<Member> members;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"JoinGroup response", 11, {0, 9}, 6};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const JoinGroupResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -157,7 +150,6 @@ struct SyncGroupRequest {
     std::string member_id;
     Bytes assignment;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const MemberAssignment&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -174,7 +166,6 @@ struct SyncGroupRequest {
   std::vector<MemberAssignment> assignments;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"SyncGroup request", 14, {0, 5}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const SyncGroupRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -196,7 +187,6 @@ struct SyncGroupResponse {
   Bytes assignment;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"SyncGroup response", 14, {0, 5}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const SyncGroupResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -215,7 +205,6 @@ struct HeartbeatRequest {
   std::optional<std::string> group_instance_id;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Heartbeat request", 12, {0, 4}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const HeartbeatRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -231,7 +220,6 @@ struct HeartbeatResponse {
   std::int16_t error_code = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"Heartbeat response", 12, {0, 4}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const HeartbeatResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -246,7 +234,6 @@ struct LeaveGroupRequest {
     std::optional<std::string> group_instance_id;
     std::optional<std::string> reason;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Member&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -260,7 +247,6 @@ struct LeaveGroupRequest {
   std::vector<Member> members;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"LeaveGroup request", 13, {0, 5}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const LeaveGroupRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -276,7 +262,6 @@ struct LeaveGroupResponse {
     std::optional<std::string> group_instance_id{std::in_place};
     std::int16_t error_code = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Member&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -290,7 +275,6 @@ struct LeaveGroupResponse {
   std::vector<Member> members;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"LeaveGroup response", 13, {0, 5}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const LeaveGroupResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -305,7 +289,6 @@ struct ListGroupsRequest {
   std::vector<std::string> types_filter;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListGroups request", 16, {0, 5}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ListGroupsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -321,7 +304,6 @@ struct ListGroupsResponse {
     std::string group_state;
     std::string group_type;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -336,7 +318,6 @@ struct ListGroupsResponse {
   std::vector<Group> groups;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListGroups response", 16, {0, 5}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ListGroupsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -351,7 +332,6 @@ struct DescribeGroupsRequest {
   bool include_authorized_operations = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeGroups request", 15, {0, 6}, 5};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeGroupsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -370,7 +350,6 @@ struct DescribeGroupsResponse {
       Bytes member_metadata;
       Bytes member_assignment;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Member&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -391,7 +370,6 @@ struct DescribeGroupsResponse {
     std::vector<Member> members;
     std::int32_t authorized_operations = -2147483648;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -409,7 +387,6 @@ struct DescribeGroupsResponse {
   std::vector<Group> groups;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeGroups response", 15, {0, 6}, 5};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeGroupsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -422,7 +399,6 @@ struct DeleteGroupsRequest {
   std::vector<std::string> groups_names;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteGroups request", 42, {0, 3}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteGroupsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -436,7 +412,6 @@ struct DeleteGroupsResponse {
     std::int16_t error_code = 0;
     std::optional<std::string> error_message;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -449,7 +424,6 @@ struct DeleteGroupsResponse {
   std::vector<Group> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteGroups response", 42, {0, 3}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteGroupsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -20,7 +20,6 @@ struct RequestHeader {
   std::optional<std::string> client_id{std::in_place};
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"RequestHeader", -1, {1, 2}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const RequestHeader&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -35,7 +34,6 @@ struct ResponseHeader {
   std::int32_t correlation_id = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ResponseHeader", -1, {0, 1}, 1};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ResponseHeader&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -48,7 +46,6 @@ struct ConsumerProtocolSubscription {
   struct TopicPartitions {
     std::string topic;
     std::vector<std::int32_t> partitions;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TopicPartitions&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -62,7 +59,6 @@ struct ConsumerProtocolSubscription {
   std::int32_t generation_id = -1;
   std::optional<std::string> rack_id;
   static constexpr MessageInfo kMessage{"ConsumerProtocolSubscription", -1, {0, 3}, kLastVersion};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ConsumerProtocolSubscription&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -79,7 +75,6 @@ struct ConsumerProtocolAssignment {
   struct TopicPartitions {
     std::string topic;
     std::vector<std::int32_t> partitions;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TopicPartitions&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -90,7 +85,6 @@ struct ConsumerProtocolAssignment {
   std::vector<TopicPartitions> assigned_partitions;
   std::optional<Bytes> user_data;
   static constexpr MessageInfo kMessage{"ConsumerProtocolAssignment", -1, {0, 3}, kLastVersion};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ConsumerProtocolAssignment&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -103,7 +97,6 @@ struct ConsumerProtocolAssignment {
 struct EndTxnMarker {
   std::int32_t coordinator_epoch = 0;
   static constexpr MessageInfo kMessage{"EndTxnMarker", -1, {0, 0}, kLastVersion};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const EndTxnMarker&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -16,7 +16,6 @@ struct DescribeTopicPartitionsRequest {
   struct Topic {
     std::string name;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -27,7 +26,6 @@ struct DescribeTopicPartitionsRequest {
     std::string topic_name;
     std::int32_t partition_index = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const PageCursor&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -40,7 +38,6 @@ struct DescribeTopicPartitionsRequest {
   std::optional<PageCursor> cursor;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeTopicPartitions request", 75, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeTopicPartitionsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -63,7 +60,6 @@ struct DescribeTopicPartitionsResponse {
       std::optional<std::vector<std::int32_t>> last_known_elr;
       std::vector<std::int32_t> offline_replicas;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -85,7 +81,6 @@ struct DescribeTopicPartitionsResponse {
     std::vector<Partition> partitions;
     std::int32_t topic_authorized_operations = -2147483648;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -101,7 +96,6 @@ struct DescribeTopicPartitionsResponse {
     std::string topic_name;
     std::int32_t partition_index = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const PageCursor&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -114,7 +108,6 @@ struct DescribeTopicPartitionsResponse {
   std::optional<PageCursor> next_cursor;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeTopicPartitions response", 75, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeTopicPartitionsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -129,7 +122,6 @@ struct DescribeQuorumRequest {
     struct Partition {
       std::int32_t partition_index = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -139,7 +131,6 @@ struct DescribeQuorumRequest {
     std::string topic_name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -150,7 +141,6 @@ struct DescribeQuorumRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeQuorum request", 55, {0, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeQuorumRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -166,7 +156,6 @@ struct DescribeQuorumResponse {
     std::int64_t last_fetch_timestamp = -1;
     std::int64_t last_caught_up_timestamp = -1;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const ReplicaState&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -188,7 +177,6 @@ struct DescribeQuorumResponse {
       std::vector<ReplicaState> current_voters;
       std::vector<ReplicaState> observers;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -205,7 +193,6 @@ struct DescribeQuorumResponse {
     std::string topic_name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -219,7 +206,6 @@ struct DescribeQuorumResponse {
       std::string host;
       std::uint16_t port = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Listener&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -231,7 +217,6 @@ struct DescribeQuorumResponse {
     std::int32_t node_id = 0;
     std::vector<Listener> listeners;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Node&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -245,7 +230,6 @@ struct DescribeQuorumResponse {
   std::vector<Node> nodes;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeQuorum response", 55, {0, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeQuorumResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -262,7 +246,6 @@ struct AlterReplicaLogDirsRequest {
       std::string name;
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -273,7 +256,6 @@ struct AlterReplicaLogDirsRequest {
     std::string path;
     std::vector<Topic> topics;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Dir&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -284,7 +266,6 @@ struct AlterReplicaLogDirsRequest {
   std::vector<Dir> dirs;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterReplicaLogDirs request", 34, {1, 2}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AlterReplicaLogDirsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -298,7 +279,6 @@ struct AlterReplicaLogDirsResponse {
       std::int32_t partition_index = 0;
       std::int16_t error_code = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -309,7 +289,6 @@ struct AlterReplicaLogDirsResponse {
     std::string topic_name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -321,7 +300,6 @@ struct AlterReplicaLogDirsResponse {
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterReplicaLogDirs response", 34, {1, 2}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AlterReplicaLogDirsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -335,7 +313,6 @@ struct DescribeLogDirsRequest {
     std::string topic;
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const LogDirTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -346,7 +323,6 @@ struct DescribeLogDirsRequest {
   std::optional<std::vector<LogDirTopic>> topics{std::in_place};
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeLogDirs request", 35, {1, 5}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeLogDirsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -363,7 +339,6 @@ struct DescribeLogDirsResponse {
         std::int64_t offset_lag = 0;
         bool is_future_key = false;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Partition&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -376,7 +351,6 @@ struct DescribeLogDirsResponse {
       std::string name;
       std::vector<Partition> partitions;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -391,7 +365,6 @@ struct DescribeLogDirsResponse {
     std::int64_t usable_bytes = -1;
     bool is_cordoned = false;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Result&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -408,7 +381,6 @@ struct DescribeLogDirsResponse {
   std::vector<Result> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeLogDirs response", 35, {1, 5}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeLogDirsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -423,7 +395,6 @@ struct DescribeProducersRequest {
     std::string name;
     std::vector<std::int32_t> partition_indexes;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -434,7 +405,6 @@ struct DescribeProducersRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeProducers request", 61, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeProducersRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -453,7 +423,6 @@ struct DescribeProducersResponse {
         std::int32_t coordinator_epoch = 0;
         std::int64_t current_txn_start_offset = -1;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Producer&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -470,7 +439,6 @@ struct DescribeProducersResponse {
       std::optional<std::string> error_message;
       std::vector<Producer> active_producers;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -483,7 +451,6 @@ struct DescribeProducersResponse {
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -495,7 +462,6 @@ struct DescribeProducersResponse {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeProducers response", 61, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeProducersResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -19,7 +19,6 @@ struct ListOffsetsRequest {
       std::int32_t current_leader_epoch = -1;
       std::int64_t timestamp = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -31,7 +30,6 @@ struct ListOffsetsRequest {
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -45,7 +43,6 @@ struct ListOffsetsRequest {
   std::int32_t timeout_ms = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListOffsets request", 2, {1, 11}, 6};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ListOffsetsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -65,7 +62,6 @@ struct ListOffsetsResponse {
       std::int64_t offset = -1;
       std::int32_t leader_epoch = -1;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -79,7 +75,6 @@ struct ListOffsetsResponse {
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -91,7 +86,6 @@ struct ListOffsetsResponse {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListOffsets response", 2, {1, 11}, 6};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ListOffsetsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -107,7 +101,6 @@ struct OffsetForLeaderEpochRequest {
       std::int32_t current_leader_epoch = -1;
       std::int32_t leader_epoch = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const OffsetPartition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -119,7 +112,6 @@ struct OffsetForLeaderEpochRequest {
     std::string topic;
     std::vector<OffsetPartition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const OffsetTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -131,7 +123,6 @@ struct OffsetForLeaderEpochRequest {
   std::vector<OffsetTopic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetForLeaderEpoch request", 23, {2, 4}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const OffsetForLeaderEpochRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -148,7 +139,6 @@ struct OffsetForLeaderEpochResponse {
       std::int32_t leader_epoch = -1;
       std::int64_t end_offset = -1;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const EpochEnd&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -161,7 +151,6 @@ struct OffsetForLeaderEpochResponse {
     std::string topic;
     std::vector<EpochEnd> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const OffsetTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -173,7 +162,6 @@ struct OffsetForLeaderEpochResponse {
   std::vector<OffsetTopic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetForLeaderEpoch response", 23, {2, 4}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const OffsetForLeaderEpochResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -188,7 +176,6 @@ struct DeleteRecordsRequest {
       std::int32_t partition_index = 0;
       std::int64_t offset = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -199,7 +186,6 @@ struct DeleteRecordsRequest {
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -211,7 +197,6 @@ struct DeleteRecordsRequest {
   std::int32_t timeout_ms = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteRecords request", 21, {0, 2}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteRecordsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -227,7 +212,6 @@ struct DeleteRecordsResponse {
       std::int64_t low_watermark = 0;
       std::int16_t error_code = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -239,7 +223,6 @@ struct DeleteRecordsResponse {
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -251,7 +234,6 @@ struct DeleteRecordsResponse {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteRecords response", 21, {0, 2}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteRecordsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -30,7 +30,7 @@ constexpr FieldInfo kRegisterBrokerRecordFields[] = {
     {{"Rack", {0}, {0}}, TypeOf<decltype(RegisterBrokerRecord::rack)>::kInfo, offsetof(RegisterBrokerRecord, rack)},
     {{"Fenced", {0}}, TypeOf<decltype(RegisterBrokerRecord::fenced)>::kInfo, offsetof(RegisterBrokerRecord, fenced)},
     {{"InControlledShutdown", {1}}, TypeOf<decltype(RegisterBrokerRecord::in_controlled_shutdown)>::kInfo, offsetof(RegisterBrokerRecord, in_controlled_shutdown)},
-    {{"LogDirs", {3}, kNeverNull, 0}, TypeOf<decltype(RegisterBrokerRecord::log_dirs)>::kInfo, offsetof(RegisterBrokerRecord, log_dirs), [](const void* value) { return value_as<decltype(RegisterBrokerRecord::log_dirs)>(value) == decltype(RegisterBrokerRecord::log_dirs){}; }},
+    {{"LogDirs", {3}, kNeverNull, 0}, TypeOf<decltype(RegisterBrokerRecord::log_dirs)>::kInfo, offsetof(RegisterBrokerRecord, log_dirs), [](const void* value) { return value_as<decltype(RegisterBrokerRecord::log_dirs)>(value).empty(); }},
     {{"CordonedLogDirs", {4}, {4}, 1}, TypeOf<decltype(RegisterBrokerRecord::cordoned_log_dirs)>::kInfo, offsetof(RegisterBrokerRecord, cordoned_log_dirs), [](const void* value) { return value_as<decltype(RegisterBrokerRecord::cordoned_log_dirs)>(value) == std::nullopt; }},
 };
 constinit const TypeInfo RegisterBrokerRecord::kType{TypeKind::structure, sizeof(RegisterBrokerRecord), kRegisterBrokerRecordFields, offsetof(RegisterBrokerRecord, unknown_tags)};
@@ -115,7 +115,7 @@ constexpr FieldInfo kBrokerRegistrationChangeRecordFields[] = {
     {{"BrokerEpoch", {0}}, TypeOf<decltype(BrokerRegistrationChangeRecord::broker_epoch)>::kInfo, offsetof(BrokerRegistrationChangeRecord, broker_epoch)},
     {{"Fenced", {0}, kNeverNull, 0}, TypeOf<decltype(BrokerRegistrationChangeRecord::fenced)>::kInfo, offsetof(BrokerRegistrationChangeRecord, fenced), [](const void* value) { return value_as<decltype(BrokerRegistrationChangeRecord::fenced)>(value) == decltype(BrokerRegistrationChangeRecord::fenced){0}; }},
     {{"InControlledShutdown", {1}, kNeverNull, 1}, TypeOf<decltype(BrokerRegistrationChangeRecord::in_controlled_shutdown)>::kInfo, offsetof(BrokerRegistrationChangeRecord, in_controlled_shutdown), [](const void* value) { return value_as<decltype(BrokerRegistrationChangeRecord::in_controlled_shutdown)>(value) == decltype(BrokerRegistrationChangeRecord::in_controlled_shutdown){0}; }},
-    {{"LogDirs", {2}, kNeverNull, 2}, TypeOf<decltype(BrokerRegistrationChangeRecord::log_dirs)>::kInfo, offsetof(BrokerRegistrationChangeRecord, log_dirs), [](const void* value) { return value_as<decltype(BrokerRegistrationChangeRecord::log_dirs)>(value) == decltype(BrokerRegistrationChangeRecord::log_dirs){}; }},
+    {{"LogDirs", {2}, kNeverNull, 2}, TypeOf<decltype(BrokerRegistrationChangeRecord::log_dirs)>::kInfo, offsetof(BrokerRegistrationChangeRecord, log_dirs), [](const void* value) { return value_as<decltype(BrokerRegistrationChangeRecord::log_dirs)>(value).empty(); }},
     {{"CordonedLogDirs", {3}, {3}, 3}, TypeOf<decltype(BrokerRegistrationChangeRecord::cordoned_log_dirs)>::kInfo, offsetof(BrokerRegistrationChangeRecord, cordoned_log_dirs), [](const void* value) { return value_as<decltype(BrokerRegistrationChangeRecord::cordoned_log_dirs)>(value) == std::nullopt; }},
 };
 constinit const TypeInfo BrokerRegistrationChangeRecord::kType{TypeKind::structure, sizeof(BrokerRegistrationChangeRecord), kBrokerRegistrationChangeRecordFields, offsetof(BrokerRegistrationChangeRecord, unknown_tags)};

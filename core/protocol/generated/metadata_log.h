@@ -20,7 +20,6 @@ struct RegisterBrokerRecord {
     std::uint16_t port = 0;
     std::int16_t security_protocol = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const BrokerEndpoint&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -35,7 +34,6 @@ struct RegisterBrokerRecord {
     std::int16_t min_supported_version = 0;
     std::int16_t max_supported_version = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const BrokerFeature&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -57,7 +55,6 @@ struct RegisterBrokerRecord {
   std::optional<std::vector<Uuid>> cordoned_log_dirs;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"RegisterBrokerRecord", -1, {0, 4}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const RegisterBrokerRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -80,7 +77,6 @@ struct UnregisterBrokerRecord {
   std::int64_t broker_epoch = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"UnregisterBrokerRecord", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const UnregisterBrokerRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -94,7 +90,6 @@ struct TopicRecord {
   Uuid topic_id;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"TopicRecord", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const TopicRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -119,7 +114,6 @@ struct PartitionRecord {
   std::optional<std::vector<std::int32_t>> last_known_elr;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"PartitionRecord", -1, {0, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const PartitionRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -146,7 +140,6 @@ struct ConfigRecord {
   std::optional<std::string> value{std::in_place};
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ConfigRecord", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ConfigRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -171,7 +164,6 @@ struct PartitionChangeRecord {
   std::optional<std::vector<std::int32_t>> last_known_elr;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"PartitionChangeRecord", -1, {0, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const PartitionChangeRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -194,7 +186,6 @@ struct FenceBrokerRecord {
   std::int64_t epoch = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"FenceBrokerRecord", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const FenceBrokerRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -208,7 +199,6 @@ struct UnfenceBrokerRecord {
   std::int64_t epoch = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"UnfenceBrokerRecord", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const UnfenceBrokerRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -221,7 +211,6 @@ struct RemoveTopicRecord {
   Uuid topic_id;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"RemoveTopicRecord", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const RemoveTopicRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -234,7 +223,6 @@ struct FeatureLevelRecord {
   std::int16_t feature_level = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"FeatureLevelRecord", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const FeatureLevelRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -252,7 +240,6 @@ struct BrokerRegistrationChangeRecord {
   std::optional<std::vector<Uuid>> cordoned_log_dirs;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"BrokerRegistrationChangeRecord", -1, {0, 3}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const BrokerRegistrationChangeRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -269,7 +256,6 @@ struct ClearElrRecord {
   std::string topic_name;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ClearElrRecord", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ClearElrRecord&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

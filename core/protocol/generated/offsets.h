@@ -20,7 +20,6 @@ struct OffsetCommitRequest {
       std::int32_t committed_leader_epoch = -1;
       std::optional<std::string> committed_metadata{std::in_place};
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -34,7 +33,6 @@ struct OffsetCommitRequest {
     Uuid topic_id;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -51,7 +49,6 @@ struct OffsetCommitRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetCommit request", 8, {2, 10}, 8};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const OffsetCommitRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -70,7 +67,6 @@ struct OffsetCommitResponse {
       std::int32_t partition_index = 0;
       std::int16_t error_code = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -82,7 +78,6 @@ struct OffsetCommitResponse {
     Uuid topic_id;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -95,7 +90,6 @@ struct OffsetCommitResponse {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetCommit response", 8, {2, 10}, 8};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const OffsetCommitResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -109,7 +103,6 @@ struct OffsetFetchRequest {
     std::string name;
     std::vector<std::int32_t> partition_indexes;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -123,7 +116,6 @@ struct OffsetFetchRequest {
       Uuid topic_id;
       std::vector<std::int32_t> partition_indexes;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -137,7 +129,6 @@ struct OffsetFetchRequest {
     std::int32_t member_epoch = -1;
     std::optional<std::vector<Topic>> topics{std::in_place};
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -153,7 +144,6 @@ struct OffsetFetchRequest {
   bool require_stable = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetFetch request", 9, {1, 10}, 6};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const OffsetFetchRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -173,7 +163,6 @@ struct OffsetFetchResponse {
       std::optional<std::string> metadata{std::in_place};
       std::int16_t error_code = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -187,7 +176,6 @@ struct OffsetFetchResponse {
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -204,7 +192,6 @@ struct OffsetFetchResponse {
         std::optional<std::string> metadata{std::in_place};
         std::int16_t error_code = 0;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Partition&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -219,7 +206,6 @@ struct OffsetFetchResponse {
       Uuid topic_id;
       std::vector<Partition> partitions;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -232,7 +218,6 @@ struct OffsetFetchResponse {
     std::vector<Topic> topics;
     std::int16_t error_code = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -247,7 +232,6 @@ struct OffsetFetchResponse {
   std::vector<Group> groups;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"OffsetFetch response", 9, {1, 10}, 6};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const OffsetFetchResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -262,7 +246,6 @@ struct OffsetDeleteRequest {
   struct Topic {
     struct Partition {
       std::int32_t partition_index = 0;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -271,7 +254,6 @@ struct OffsetDeleteRequest {
     };
     std::string name;
     std::vector<Partition> partitions;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -282,7 +264,6 @@ struct OffsetDeleteRequest {
   std::string group_id;
   std::vector<Topic> topics;
   static constexpr MessageInfo kMessage{"OffsetDelete request", 47, {0, 0}, kLastVersion};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const OffsetDeleteRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -296,7 +277,6 @@ struct OffsetDeleteResponse {
     struct Partition {
       std::int32_t partition_index = 0;
       std::int16_t error_code = 0;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -306,7 +286,6 @@ struct OffsetDeleteResponse {
     };
     std::string name;
     std::vector<Partition> partitions;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -318,7 +297,6 @@ struct OffsetDeleteResponse {
   std::int32_t throttle_time_ms = 0;
   std::vector<Topic> topics;
   static constexpr MessageInfo kMessage{"OffsetDelete response", 47, {0, 0}, kLastVersion};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const OffsetDeleteResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

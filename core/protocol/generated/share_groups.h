@@ -20,7 +20,6 @@ struct ShareGroupHeartbeatRequest {
   std::optional<std::vector<std::string>> subscribed_topic_names;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareGroupHeartbeat request", 76, {1, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ShareGroupHeartbeatRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -38,7 +37,6 @@ struct ShareGroupHeartbeatResponse {
       Uuid topic_id;
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const AssignedTopic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -48,7 +46,6 @@ struct ShareGroupHeartbeatResponse {
     };
     std::vector<AssignedTopic> topic_partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const MemberAssignment&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -64,7 +61,6 @@ struct ShareGroupHeartbeatResponse {
   std::optional<MemberAssignment> assignment;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareGroupHeartbeat response", 76, {1, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ShareGroupHeartbeatResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -83,7 +79,6 @@ struct ShareGroupDescribeRequest {
   bool include_authorized_operations = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareGroupDescribe request", 77, {1, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ShareGroupDescribeRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -101,7 +96,6 @@ struct ShareGroupDescribeResponse {
           std::string topic_name;
           std::vector<std::int32_t> partitions;
           std::vector<UnknownTag> unknown_tags;
-          static constexpr bool kIsStructure = true;
           static const TypeInfo kType;
           bool operator==(const AssignedTopic&) const = default;
           template <class S, class V> static void visit(S& s, V& v) {
@@ -112,7 +106,6 @@ struct ShareGroupDescribeResponse {
         };
         std::vector<AssignedTopic> topic_partitions;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const MemberAssignment&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -127,7 +120,6 @@ struct ShareGroupDescribeResponse {
       std::vector<std::string> subscribed_topic_names;
       MemberAssignment assignment;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Member&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -150,7 +142,6 @@ struct ShareGroupDescribeResponse {
     std::vector<Member> members;
     std::int32_t authorized_operations = -2147483648;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -169,7 +160,6 @@ struct ShareGroupDescribeResponse {
   std::vector<Group> groups;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareGroupDescribe response", 77, {1, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ShareGroupDescribeResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -184,7 +174,6 @@ struct DescribeShareGroupOffsetsRequest {
       std::string topic_name;
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -195,7 +184,6 @@ struct DescribeShareGroupOffsetsRequest {
     std::string group_id;
     std::optional<std::vector<Topic>> topics{std::in_place};
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -206,7 +194,6 @@ struct DescribeShareGroupOffsetsRequest {
   std::vector<Group> groups;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeShareGroupOffsets request", 90, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeShareGroupOffsetsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -225,7 +212,6 @@ struct DescribeShareGroupOffsetsResponse {
         std::int16_t error_code = 0;
         std::optional<std::string> error_message;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Partition&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -241,7 +227,6 @@ struct DescribeShareGroupOffsetsResponse {
       Uuid topic_id;
       std::vector<Partition> partitions;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -255,7 +240,6 @@ struct DescribeShareGroupOffsetsResponse {
     std::int16_t error_code = 0;
     std::optional<std::string> error_message;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -269,7 +253,6 @@ struct DescribeShareGroupOffsetsResponse {
   std::vector<Group> groups;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeShareGroupOffsets response", 90, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeShareGroupOffsetsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -284,7 +267,6 @@ struct AlterShareGroupOffsetsRequest {
       std::int32_t partition_index = 0;
       std::int64_t start_offset = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -295,7 +277,6 @@ struct AlterShareGroupOffsetsRequest {
     std::string topic_name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -307,7 +288,6 @@ struct AlterShareGroupOffsetsRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterShareGroupOffsets request", 91, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AlterShareGroupOffsetsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -323,7 +303,6 @@ struct AlterShareGroupOffsetsResponse {
       std::int16_t error_code = 0;
       std::optional<std::string> error_message;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -336,7 +315,6 @@ struct AlterShareGroupOffsetsResponse {
     Uuid topic_id;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -351,7 +329,6 @@ struct AlterShareGroupOffsetsResponse {
   std::vector<Topic> responses;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterShareGroupOffsets response", 91, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AlterShareGroupOffsetsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -366,7 +343,6 @@ struct DeleteShareGroupOffsetsRequest {
   struct Topic {
     std::string topic_name;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -377,7 +353,6 @@ struct DeleteShareGroupOffsetsRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteShareGroupOffsets request", 92, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteShareGroupOffsetsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -393,7 +368,6 @@ struct DeleteShareGroupOffsetsResponse {
     std::int16_t error_code = 0;
     std::optional<std::string> error_message;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -409,7 +383,6 @@ struct DeleteShareGroupOffsetsResponse {
   std::vector<Topic> responses;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteShareGroupOffsets response", 92, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteShareGroupOffsetsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -18,7 +18,6 @@ struct ShareSnapshotKey {
   Uuid topic_id;
   std::int32_t partition = 0;
   static constexpr MessageInfo kMessage{"ShareSnapshotKey", -1, {0, 0}, kLastVersion};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ShareSnapshotKey&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -35,7 +34,6 @@ struct ShareSnapshotValue {
     std::int8_t delivery_state = 0;
     std::int16_t delivery_count = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const StateBatch&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -55,7 +53,6 @@ struct ShareSnapshotValue {
   std::vector<StateBatch> state_batches;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareSnapshotValue", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ShareSnapshotValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -77,7 +74,6 @@ struct ShareUpdateValue {
     std::int8_t delivery_state = 0;
     std::int16_t delivery_count = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const StateBatch&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -94,7 +90,6 @@ struct ShareUpdateValue {
   std::vector<StateBatch> state_batches;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareUpdateValue", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ShareUpdateValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

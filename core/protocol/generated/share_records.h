@@ -20,7 +20,6 @@ struct ShareFetchRequest {
         std::int64_t last_offset = 0;
         std::vector<std::int8_t> acknowledge_types;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const AcknowledgementBatch&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -33,7 +32,6 @@ struct ShareFetchRequest {
       std::int32_t partition_max_bytes = 0;
       std::vector<AcknowledgementBatch> acknowledgement_batches;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const FetchPartition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -45,7 +43,6 @@ struct ShareFetchRequest {
     Uuid topic_id;
     std::vector<FetchPartition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const FetchTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -57,7 +54,6 @@ struct ShareFetchRequest {
     Uuid topic_id;
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const ForgottenTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -79,7 +75,6 @@ struct ShareFetchRequest {
   std::vector<ForgottenTopic> forgotten_topics_data;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareFetch request", 78, {1, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ShareFetchRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -105,7 +100,6 @@ struct ShareFetchResponse {
         std::int32_t leader_id = 0;
         std::int32_t leader_epoch = 0;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Leader&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -118,7 +112,6 @@ struct ShareFetchResponse {
         std::int64_t last_offset = 0;
         std::int16_t delivery_count = 0;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Acquired&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -136,7 +129,6 @@ struct ShareFetchResponse {
       std::optional<Records> records;
       std::vector<Acquired> acquired_records;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -153,7 +145,6 @@ struct ShareFetchResponse {
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -167,7 +158,6 @@ struct ShareFetchResponse {
     std::int32_t port = 0;
     std::optional<std::string> rack;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Node&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -185,7 +175,6 @@ struct ShareFetchResponse {
   std::vector<Node> node_endpoints;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareFetch response", 78, {1, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ShareFetchResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -206,7 +195,6 @@ struct ShareAcknowledgeRequest {
         std::int64_t last_offset = 0;
         std::vector<std::int8_t> acknowledge_types;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const AcknowledgementBatch&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -218,7 +206,6 @@ struct ShareAcknowledgeRequest {
       std::int32_t partition_index = 0;
       std::vector<AcknowledgementBatch> acknowledgement_batches;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const AcknowledgePartition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -229,7 +216,6 @@ struct ShareAcknowledgeRequest {
     Uuid topic_id;
     std::vector<AcknowledgePartition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const AcknowledgeTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -244,7 +230,6 @@ struct ShareAcknowledgeRequest {
   std::vector<AcknowledgeTopic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareAcknowledge request", 79, {1, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ShareAcknowledgeRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -263,7 +248,6 @@ struct ShareAcknowledgeResponse {
         std::int32_t leader_id = 0;
         std::int32_t leader_epoch = 0;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Leader&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -276,7 +260,6 @@ struct ShareAcknowledgeResponse {
       std::optional<std::string> error_message;
       Leader current_leader;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -289,7 +272,6 @@ struct ShareAcknowledgeResponse {
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -303,7 +285,6 @@ struct ShareAcknowledgeResponse {
     std::int32_t port = 0;
     std::optional<std::string> rack;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Node&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -321,7 +302,6 @@ struct ShareAcknowledgeResponse {
   std::vector<Node> node_endpoints;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ShareAcknowledge response", 79, {1, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ShareAcknowledgeResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -19,7 +19,6 @@ struct InitializeShareGroupStateRequest {
       std::int32_t state_epoch = 0;
       std::int64_t start_offset = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -31,7 +30,6 @@ struct InitializeShareGroupStateRequest {
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -43,7 +41,6 @@ struct InitializeShareGroupStateRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"InitializeShareGroupState request", 83, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const InitializeShareGroupStateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -59,7 +56,6 @@ struct InitializeShareGroupStateResponse {
       std::int16_t error_code = 0;
       std::optional<std::string> error_message;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -71,7 +67,6 @@ struct InitializeShareGroupStateResponse {
     Uuid topic_id;
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -82,7 +77,6 @@ struct InitializeShareGroupStateResponse {
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"InitializeShareGroupState response", 83, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const InitializeShareGroupStateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -96,7 +90,6 @@ struct ReadShareGroupStateRequest {
       std::int32_t partition = 0;
       std::int32_t leader_epoch = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -107,7 +100,6 @@ struct ReadShareGroupStateRequest {
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -119,7 +111,6 @@ struct ReadShareGroupStateRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ReadShareGroupState request", 84, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -137,7 +128,6 @@ struct ReadShareGroupStateResponse {
         std::int8_t delivery_state = 0;
         std::int16_t delivery_count = 0;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const StateBatch&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -154,7 +144,6 @@ struct ReadShareGroupStateResponse {
       std::int64_t start_offset = 0;
       std::vector<StateBatch> state_batches;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -169,7 +158,6 @@ struct ReadShareGroupStateResponse {
     Uuid topic_id;
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -180,7 +168,6 @@ struct ReadShareGroupStateResponse {
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ReadShareGroupState response", 84, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -197,7 +184,6 @@ struct WriteShareGroupStateRequest {
         std::int8_t delivery_state = 0;
         std::int16_t delivery_count = 0;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const StateBatch&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -214,7 +200,6 @@ struct WriteShareGroupStateRequest {
       std::int32_t delivery_complete_count = -1;
       std::vector<StateBatch> state_batches;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -229,7 +214,6 @@ struct WriteShareGroupStateRequest {
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -241,7 +225,6 @@ struct WriteShareGroupStateRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"WriteShareGroupState request", 85, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const WriteShareGroupStateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -257,7 +240,6 @@ struct WriteShareGroupStateResponse {
       std::int16_t error_code = 0;
       std::optional<std::string> error_message;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -269,7 +251,6 @@ struct WriteShareGroupStateResponse {
     Uuid topic_id;
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -280,7 +261,6 @@ struct WriteShareGroupStateResponse {
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"WriteShareGroupState response", 85, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const WriteShareGroupStateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -293,7 +273,6 @@ struct DeleteShareGroupStateRequest {
     struct PartitionData {
       std::int32_t partition = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -303,7 +282,6 @@ struct DeleteShareGroupStateRequest {
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -315,7 +293,6 @@ struct DeleteShareGroupStateRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteShareGroupState request", 86, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteShareGroupStateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -331,7 +308,6 @@ struct DeleteShareGroupStateResponse {
       std::int16_t error_code = 0;
       std::optional<std::string> error_message;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -343,7 +319,6 @@ struct DeleteShareGroupStateResponse {
     Uuid topic_id;
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -354,7 +329,6 @@ struct DeleteShareGroupStateResponse {
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteShareGroupState response", 86, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteShareGroupStateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -368,7 +342,6 @@ struct ReadShareGroupStateSummaryRequest {
       std::int32_t partition = 0;
       std::int32_t leader_epoch = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -379,7 +352,6 @@ struct ReadShareGroupStateSummaryRequest {
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -391,7 +363,6 @@ struct ReadShareGroupStateSummaryRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ReadShareGroupStateSummary request", 87, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateSummaryRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -411,7 +382,6 @@ struct ReadShareGroupStateSummaryResponse {
       std::int64_t start_offset = 0;
       std::int32_t delivery_complete_count = -1;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -427,7 +397,6 @@ struct ReadShareGroupStateSummaryResponse {
     Uuid topic_id;
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -438,7 +407,6 @@ struct ReadShareGroupStateSummaryResponse {
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ReadShareGroupStateSummary response", 87, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateSummaryResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

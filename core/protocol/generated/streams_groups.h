@@ -17,7 +17,6 @@ struct StreamsGroupHeartbeatRequest {
     std::string key;
     std::string value;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const KeyValue&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -31,7 +30,6 @@ struct StreamsGroupHeartbeatRequest {
     std::int16_t replication_factor = 0;
     std::vector<KeyValue> topic_configs;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TopicInfo&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -45,7 +43,6 @@ struct StreamsGroupHeartbeatRequest {
     std::string host;
     std::uint16_t port = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Endpoint&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -58,7 +55,6 @@ struct StreamsGroupHeartbeatRequest {
     std::int32_t partition = 0;
     std::int64_t offset = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TaskOffset&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -71,7 +67,6 @@ struct StreamsGroupHeartbeatRequest {
     std::string subtopology_id;
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -86,7 +81,6 @@ struct StreamsGroupHeartbeatRequest {
         std::vector<std::int16_t> source_topic_regex;
         std::vector<std::int16_t> repartition_source_topics;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const CopartitionGroup&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -103,7 +97,6 @@ struct StreamsGroupHeartbeatRequest {
       std::vector<TopicInfo> repartition_source_topics;
       std::vector<CopartitionGroup> copartition_groups;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Subtopology&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -119,7 +112,6 @@ struct StreamsGroupHeartbeatRequest {
     std::int32_t epoch = 0;
     std::vector<Subtopology> subtopologies;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topology&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -146,7 +138,6 @@ struct StreamsGroupHeartbeatRequest {
   bool shutdown_application = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupHeartbeat request", 88, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupHeartbeatRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -175,7 +166,6 @@ struct StreamsGroupHeartbeatResponse {
     std::int8_t status_code = 0;
     std::string status_detail;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Status&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -187,7 +177,6 @@ struct StreamsGroupHeartbeatResponse {
     std::string topic;
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TopicPartition&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -199,7 +188,6 @@ struct StreamsGroupHeartbeatResponse {
     std::string subtopology_id;
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -211,7 +199,6 @@ struct StreamsGroupHeartbeatResponse {
     std::string host;
     std::uint16_t port = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Endpoint&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -224,7 +211,6 @@ struct StreamsGroupHeartbeatResponse {
     std::vector<TopicPartition> active_partitions;
     std::vector<TopicPartition> standby_partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const EndpointToPartitions&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -251,7 +237,6 @@ struct StreamsGroupHeartbeatResponse {
   std::optional<std::vector<EndpointToPartitions>> partitions_by_user_endpoint;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupHeartbeat response", 88, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupHeartbeatResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

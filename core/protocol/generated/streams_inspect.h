@@ -18,7 +18,6 @@ struct StreamsGroupDescribeRequest {
   bool include_topology_description = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupDescribe request", 89, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupDescribeRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -33,7 +32,6 @@ struct StreamsGroupDescribeResponse {
     std::string host;
     std::uint16_t port = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Endpoint&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -46,7 +44,6 @@ struct StreamsGroupDescribeResponse {
     std::int32_t partition = 0;
     std::int64_t offset = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TaskOffset&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -59,7 +56,6 @@ struct StreamsGroupDescribeResponse {
     std::string subtopology_id;
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -72,7 +68,6 @@ struct StreamsGroupDescribeResponse {
     std::vector<TaskIds> standby_tasks;
     std::vector<TaskIds> warmup_tasks;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Assignment&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -85,7 +80,6 @@ struct StreamsGroupDescribeResponse {
     std::string key;
     std::string value;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const KeyValue&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -99,7 +93,6 @@ struct StreamsGroupDescribeResponse {
     std::int16_t replication_factor = 0;
     std::vector<KeyValue> topic_configs;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TopicInfo&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -117,7 +110,6 @@ struct StreamsGroupDescribeResponse {
     std::vector<std::string> stores;
     std::vector<std::string> successors;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TopologyDescriptionNode&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -138,7 +130,6 @@ struct StreamsGroupDescribeResponse {
         std::vector<TopicInfo> state_changelog_topics;
         std::vector<TopicInfo> repartition_source_topics;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Subtopology&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -152,7 +143,6 @@ struct StreamsGroupDescribeResponse {
       std::int32_t epoch = 0;
       std::optional<std::vector<Subtopology>> subtopologies;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Topology&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -177,7 +167,6 @@ struct StreamsGroupDescribeResponse {
       Assignment target_assignment;
       bool is_classic = false;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Member&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -203,7 +192,6 @@ struct StreamsGroupDescribeResponse {
         std::string subtopology_id;
         std::vector<TopologyDescriptionNode> nodes;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const DescribedSubtopology&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -215,7 +203,6 @@ struct StreamsGroupDescribeResponse {
         TopologyDescriptionNode source;
         TopologyDescriptionNode processor;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const GlobalStore&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -226,7 +213,6 @@ struct StreamsGroupDescribeResponse {
       std::vector<DescribedSubtopology> subtopologies;
       std::vector<GlobalStore> global_stores;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const TopologyDescription&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -247,7 +233,6 @@ struct StreamsGroupDescribeResponse {
     std::int8_t topology_description_status = 0;
     std::optional<std::string> assignor_name;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -269,7 +254,6 @@ struct StreamsGroupDescribeResponse {
   std::vector<Group> groups;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupDescribe response", 89, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupDescribeResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -287,7 +271,6 @@ struct StreamsGroupTopologyDescriptionUpdateRequest {
     std::vector<std::string> stores;
     std::vector<std::string> successors;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TopologyDescriptionNode&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -304,7 +287,6 @@ struct StreamsGroupTopologyDescriptionUpdateRequest {
       std::string subtopology_id;
       std::vector<TopologyDescriptionNode> nodes;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const DescribedSubtopology&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -316,7 +298,6 @@ struct StreamsGroupTopologyDescriptionUpdateRequest {
       TopologyDescriptionNode source;
       TopologyDescriptionNode processor;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const GlobalStore&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -327,7 +308,6 @@ struct StreamsGroupTopologyDescriptionUpdateRequest {
     std::vector<DescribedSubtopology> subtopologies;
     std::vector<GlobalStore> global_stores;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TopologyDescription&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -341,7 +321,6 @@ struct StreamsGroupTopologyDescriptionUpdateRequest {
   TopologyDescription topology_description;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupTopologyDescriptionUpdate request", 93, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupTopologyDescriptionUpdateRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -358,7 +337,6 @@ struct StreamsGroupTopologyDescriptionUpdateResponse {
   std::optional<std::string> error_message;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupTopologyDescriptionUpdate response", 93, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupTopologyDescriptionUpdateResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -15,7 +15,7 @@ constexpr FieldInfo kStreamsGroupMetadataValueFields[] = {
     {{"Epoch", {0, 0}}, TypeOf<decltype(StreamsGroupMetadataValue::epoch)>::kInfo, offsetof(StreamsGroupMetadataValue, epoch)},
     {{"MetadataHash", {0, 0}}, TypeOf<decltype(StreamsGroupMetadataValue::metadata_hash)>::kInfo, offsetof(StreamsGroupMetadataValue, metadata_hash)},
     {{"ValidatedTopologyEpoch", {0, 0}, kNeverNull, 0}, TypeOf<decltype(StreamsGroupMetadataValue::validated_topology_epoch)>::kInfo, offsetof(StreamsGroupMetadataValue, validated_topology_epoch), [](const void* value) { return value_as<decltype(StreamsGroupMetadataValue::validated_topology_epoch)>(value) == decltype(StreamsGroupMetadataValue::validated_topology_epoch){-1}; }},
-    {{"LastAssignmentConfigs", {0, 0}, kNeverNull, 1}, TypeOf<decltype(StreamsGroupMetadataValue::last_assignment_configs)>::kInfo, offsetof(StreamsGroupMetadataValue, last_assignment_configs), [](const void* value) { return value_as<decltype(StreamsGroupMetadataValue::last_assignment_configs)>(value) == decltype(StreamsGroupMetadataValue::last_assignment_configs){}; }},
+    {{"LastAssignmentConfigs", {0, 0}, kNeverNull, 1}, TypeOf<decltype(StreamsGroupMetadataValue::last_assignment_configs)>::kInfo, offsetof(StreamsGroupMetadataValue, last_assignment_configs), [](const void* value) { return value_as<decltype(StreamsGroupMetadataValue::last_assignment_configs)>(value).empty(); }},
 };
 constinit const TypeInfo StreamsGroupMetadataValue::kType{TypeKind::structure, sizeof(StreamsGroupMetadataValue), kStreamsGroupMetadataValueFields, offsetof(StreamsGroupMetadataValue, unknown_tags)};
 
@@ -66,7 +66,7 @@ constinit const TypeInfo StreamsGroupTargetAssignmentMemberValue::kType{TypeKind
 constexpr FieldInfo kStreamsGroupCurrentMemberAssignmentValueTaskIdsFields[] = {
     {{"SubtopologyId", {0, 0}}, TypeOf<decltype(StreamsGroupCurrentMemberAssignmentValue::TaskIds::subtopology_id)>::kInfo, offsetof(StreamsGroupCurrentMemberAssignmentValue::TaskIds, subtopology_id)},
     {{"Partitions", {0, 0}}, TypeOf<decltype(StreamsGroupCurrentMemberAssignmentValue::TaskIds::partitions)>::kInfo, offsetof(StreamsGroupCurrentMemberAssignmentValue::TaskIds, partitions)},
-    {{"AssignmentEpochs", {0, 0}, kNeverNull, 0}, TypeOf<decltype(StreamsGroupCurrentMemberAssignmentValue::TaskIds::assignment_epochs)>::kInfo, offsetof(StreamsGroupCurrentMemberAssignmentValue::TaskIds, assignment_epochs), [](const void* value) { return value_as<decltype(StreamsGroupCurrentMemberAssignmentValue::TaskIds::assignment_epochs)>(value) == decltype(StreamsGroupCurrentMemberAssignmentValue::TaskIds::assignment_epochs){}; }},
+    {{"AssignmentEpochs", {0, 0}, kNeverNull, 0}, TypeOf<decltype(StreamsGroupCurrentMemberAssignmentValue::TaskIds::assignment_epochs)>::kInfo, offsetof(StreamsGroupCurrentMemberAssignmentValue::TaskIds, assignment_epochs), [](const void* value) { return value_as<decltype(StreamsGroupCurrentMemberAssignmentValue::TaskIds::assignment_epochs)>(value).empty(); }},
 };
 constinit const TypeInfo StreamsGroupCurrentMemberAssignmentValue::TaskIds::kType{TypeKind::structure, sizeof(StreamsGroupCurrentMemberAssignmentValue::TaskIds), kStreamsGroupCurrentMemberAssignmentValueTaskIdsFields, offsetof(StreamsGroupCurrentMemberAssignmentValue::TaskIds, unknown_tags)};
 

@@ -17,7 +17,6 @@ struct StreamsGroupMetadataValue {
     std::string key;
     std::string value;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const LastAssignmentConfig&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -31,7 +30,6 @@ struct StreamsGroupMetadataValue {
   std::vector<LastAssignmentConfig> last_assignment_configs;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupMetadataValue", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupMetadataValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -47,7 +45,6 @@ struct StreamsGroupMemberMetadataValue {
     std::string host;
     std::uint16_t port = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Endpoint&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -59,7 +56,6 @@ struct StreamsGroupMemberMetadataValue {
     std::string key;
     std::string value;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const KeyValue&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -78,7 +74,6 @@ struct StreamsGroupMemberMetadataValue {
   std::vector<KeyValue> client_tags;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupMemberMetadataValue", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupMemberMetadataValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -99,7 +94,6 @@ struct StreamsGroupTargetAssignmentMetadataValue {
   std::int64_t assignment_timestamp = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupTargetAssignmentMetadataValue", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupTargetAssignmentMetadataValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -113,7 +107,6 @@ struct StreamsGroupTargetAssignmentMemberValue {
     std::string subtopology_id;
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -126,7 +119,6 @@ struct StreamsGroupTargetAssignmentMemberValue {
   std::vector<TaskIds> warmup_tasks;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupTargetAssignmentMemberValue", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupTargetAssignmentMemberValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -142,7 +134,6 @@ struct StreamsGroupCurrentMemberAssignmentValue {
     std::vector<std::int32_t> partitions;
     std::vector<std::int32_t> assignment_epochs;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -162,7 +153,6 @@ struct StreamsGroupCurrentMemberAssignmentValue {
   std::vector<TaskIds> warmup_tasks_pending_revocation;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupCurrentMemberAssignmentValue", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupCurrentMemberAssignmentValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -184,7 +174,6 @@ struct StreamsGroupTopologyValue {
       std::string key;
       std::string value;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const TopicConfig&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -197,7 +186,6 @@ struct StreamsGroupTopologyValue {
     std::int16_t replication_factor = 0;
     std::vector<TopicConfig> topic_configs;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TopicInfo&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -213,7 +201,6 @@ struct StreamsGroupTopologyValue {
       std::vector<std::int16_t> source_topic_regex;
       std::vector<std::int16_t> repartition_source_topics;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const CopartitionGroup&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -230,7 +217,6 @@ struct StreamsGroupTopologyValue {
     std::vector<TopicInfo> repartition_source_topics;
     std::vector<CopartitionGroup> copartition_groups;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Subtopology&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -247,7 +233,6 @@ struct StreamsGroupTopologyValue {
   std::vector<Subtopology> subtopologies;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"StreamsGroupTopologyValue", -1, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const StreamsGroupTopologyValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

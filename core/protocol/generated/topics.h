@@ -18,7 +18,6 @@ struct CreateTopicsRequest {
       std::int32_t partition_index = 0;
       std::vector<std::int32_t> broker_ids;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Assignment&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -30,7 +29,6 @@ struct CreateTopicsRequest {
       std::string name;
       std::optional<std::string> value{std::in_place};
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Config&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -44,7 +42,6 @@ struct CreateTopicsRequest {
     std::vector<Assignment> assignments;
     std::vector<Config> configs;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -60,7 +57,6 @@ struct CreateTopicsRequest {
   bool validate_only = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreateTopics request", 19, {2, 7}, 5};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const CreateTopicsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -79,7 +75,6 @@ struct CreateTopicsResponse {
       std::int8_t config_source = -1;
       bool is_sensitive = false;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Config&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -99,7 +94,6 @@ struct CreateTopicsResponse {
     std::int16_t replication_factor = -1;
     std::optional<std::vector<Config>> configs{std::in_place};
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -117,7 +111,6 @@ struct CreateTopicsResponse {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreateTopics response", 19, {2, 7}, 5};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const CreateTopicsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -131,7 +124,6 @@ struct DeleteTopicsRequest {
     std::optional<std::string> name;
     Uuid topic_id;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -144,7 +136,6 @@ struct DeleteTopicsRequest {
   std::int32_t timeout_ms = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteTopics request", 20, {1, 6}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteTopicsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -161,7 +152,6 @@ struct DeleteTopicsResponse {
     std::int16_t error_code = 0;
     std::optional<std::string> error_message;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -175,7 +165,6 @@ struct DeleteTopicsResponse {
   std::vector<Topic> responses;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteTopics response", 20, {1, 6}, 4};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DeleteTopicsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -189,7 +178,6 @@ struct CreatePartitionsRequest {
     struct Assignment {
       std::vector<std::int32_t> broker_ids;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Assignment&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -200,7 +188,6 @@ struct CreatePartitionsRequest {
     std::int32_t count = 0;
     std::optional<std::vector<Assignment>> assignments{std::in_place};
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -214,7 +201,6 @@ struct CreatePartitionsRequest {
   bool validate_only = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreatePartitions request", 37, {0, 3}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const CreatePartitionsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -230,7 +216,6 @@ struct CreatePartitionsResponse {
     std::int16_t error_code = 0;
     std::optional<std::string> error_message;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -243,7 +228,6 @@ struct CreatePartitionsResponse {
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreatePartitions response", 37, {0, 3}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const CreatePartitionsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -257,7 +241,6 @@ struct ElectLeadersRequest {
     std::string topic;
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const ElectTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -270,7 +253,6 @@ struct ElectLeadersRequest {
   std::int32_t timeout_ms = 60000;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ElectLeaders request", 43, {0, 2}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ElectLeadersRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -287,7 +269,6 @@ struct ElectLeadersResponse {
       std::int16_t error_code = 0;
       std::optional<std::string> error_message{std::in_place};
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -299,7 +280,6 @@ struct ElectLeadersResponse {
     std::string topic;
     std::vector<Partition> partition_result;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const ElectTopic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -312,7 +292,6 @@ struct ElectLeadersResponse {
   std::vector<ElectTopic> replica_election_results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ElectLeaders response", 43, {0, 2}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ElectLeadersResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -328,7 +307,6 @@ struct AlterPartitionReassignmentsRequest {
       std::int32_t partition_index = 0;
       std::optional<std::vector<std::int32_t>> replicas;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -339,7 +317,6 @@ struct AlterPartitionReassignmentsRequest {
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -352,7 +329,6 @@ struct AlterPartitionReassignmentsRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterPartitionReassignments request", 45, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AlterPartitionReassignmentsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -369,7 +345,6 @@ struct AlterPartitionReassignmentsResponse {
       std::int16_t error_code = 0;
       std::optional<std::string> error_message{std::in_place};
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -381,7 +356,6 @@ struct AlterPartitionReassignmentsResponse {
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -396,7 +370,6 @@ struct AlterPartitionReassignmentsResponse {
   std::vector<Topic> responses;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AlterPartitionReassignments response", 45, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AlterPartitionReassignmentsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -413,7 +386,6 @@ struct ListPartitionReassignmentsRequest {
     std::string name;
     std::vector<std::int32_t> partition_indexes;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -425,7 +397,6 @@ struct ListPartitionReassignmentsRequest {
   std::optional<std::vector<Topic>> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListPartitionReassignments request", 46, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ListPartitionReassignmentsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -442,7 +413,6 @@ struct ListPartitionReassignmentsResponse {
       std::vector<std::int32_t> adding_replicas;
       std::vector<std::int32_t> removing_replicas;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -455,7 +425,6 @@ struct ListPartitionReassignmentsResponse {
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -469,7 +438,6 @@ struct ListPartitionReassignmentsResponse {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListPartitionReassignments response", 46, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ListPartitionReassignmentsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -16,7 +16,6 @@ namespace hw::protocol {
 struct TransactionLogKey {
   std::string transactional_id;
   static constexpr MessageInfo kMessage{"TransactionLogKey", -1, {0, 0}, kLastVersion};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const TransactionLogKey&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -29,7 +28,6 @@ struct TransactionLogValue {
     std::string topic;
     std::vector<std::int32_t> partition_ids;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const PartitionsSchema&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -50,7 +48,6 @@ struct TransactionLogValue {
   std::int16_t client_transaction_version = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"TransactionLogValue", -1, {0, 1}, 1};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const TransactionLogValue&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -19,7 +19,6 @@ struct InitProducerIdRequest {
   std::int16_t producer_epoch = -1;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"InitProducerId request", 22, {0, 5}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const InitProducerIdRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -37,7 +36,6 @@ struct InitProducerIdResponse {
   std::int16_t producer_epoch = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"InitProducerId response", 22, {0, 5}, 2};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const InitProducerIdResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -54,7 +52,6 @@ struct AddPartitionsToTxnRequest {
     std::string name;
     std::vector<std::int32_t> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -69,7 +66,6 @@ struct AddPartitionsToTxnRequest {
     bool verify_only = false;
     std::vector<Topic> topics;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Transaction&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -87,7 +83,6 @@ struct AddPartitionsToTxnRequest {
   std::vector<Topic> v3_and_below_topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddPartitionsToTxn request", 24, {0, 5}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AddPartitionsToTxnRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -105,7 +100,6 @@ struct AddPartitionsToTxnResponse {
       std::int32_t partition_index = 0;
       std::int16_t partition_error_code = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -116,7 +110,6 @@ struct AddPartitionsToTxnResponse {
     std::string name;
     std::vector<PartitionResult> results_by_partition;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TopicResult&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -128,7 +121,6 @@ struct AddPartitionsToTxnResponse {
     std::string transactional_id;
     std::vector<TopicResult> topic_results;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const TransactionResult&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -142,7 +134,6 @@ struct AddPartitionsToTxnResponse {
   std::vector<TopicResult> results_by_topic_v3_and_below;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddPartitionsToTxn response", 24, {0, 5}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AddPartitionsToTxnResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -160,7 +151,6 @@ struct AddOffsetsToTxnRequest {
   std::string group_id;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddOffsetsToTxn request", 25, {0, 4}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AddOffsetsToTxnRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -176,7 +166,6 @@ struct AddOffsetsToTxnResponse {
   std::int16_t error_code = 0;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddOffsetsToTxn response", 25, {0, 4}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AddOffsetsToTxnResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -192,7 +181,6 @@ struct EndTxnRequest {
   bool committed = false;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"EndTxn request", 26, {0, 5}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const EndTxnRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -210,7 +198,6 @@ struct EndTxnResponse {
   std::int16_t producer_epoch = -1;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"EndTxn response", 26, {0, 5}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const EndTxnResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -229,7 +216,6 @@ struct TxnOffsetCommitRequest {
       std::int32_t committed_leader_epoch = -1;
       std::optional<std::string> committed_metadata{std::in_place};
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -243,7 +229,6 @@ struct TxnOffsetCommitRequest {
     Uuid topic_id;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -262,7 +247,6 @@ struct TxnOffsetCommitRequest {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"TxnOffsetCommit request", 28, {0, 6}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const TxnOffsetCommitRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -283,7 +267,6 @@ struct TxnOffsetCommitResponse {
       std::int32_t partition_index = 0;
       std::int16_t error_code = 0;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -295,7 +278,6 @@ struct TxnOffsetCommitResponse {
     Uuid topic_id;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -308,7 +290,6 @@ struct TxnOffsetCommitResponse {
   std::vector<Topic> topics;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"TxnOffsetCommit response", 28, {0, 6}, 3};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const TxnOffsetCommitResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -323,7 +304,6 @@ struct WriteTxnMarkersRequest {
       std::string name;
       std::vector<std::int32_t> partition_indexes;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -338,7 +318,6 @@ struct WriteTxnMarkersRequest {
     std::int32_t coordinator_epoch = 0;
     std::int8_t transaction_version = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Marker&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -353,7 +332,6 @@ struct WriteTxnMarkersRequest {
   std::vector<Marker> markers;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"WriteTxnMarkers request", 27, {1, 2}, 1};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const WriteTxnMarkersRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -368,7 +346,6 @@ struct WriteTxnMarkersResponse {
         std::int32_t partition_index = 0;
         std::int16_t error_code = 0;
         std::vector<UnknownTag> unknown_tags;
-        static constexpr bool kIsStructure = true;
         static const TypeInfo kType;
         bool operator==(const Partition&) const = default;
         template <class S, class V> static void visit(S& s, V& v) {
@@ -379,7 +356,6 @@ struct WriteTxnMarkersResponse {
       std::string name;
       std::vector<Partition> partitions;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -390,7 +366,6 @@ struct WriteTxnMarkersResponse {
     std::int64_t producer_id = 0;
     std::vector<Topic> topics;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Marker&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -401,7 +376,6 @@ struct WriteTxnMarkersResponse {
   std::vector<Marker> markers;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"WriteTxnMarkers response", 27, {1, 2}, 1};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const WriteTxnMarkersResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -416,7 +390,6 @@ struct ListTransactionsRequest {
   std::optional<std::string> transactional_id_pattern;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListTransactions request", 66, {0, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ListTransactionsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -433,7 +406,6 @@ struct ListTransactionsResponse {
     std::int64_t producer_id = 0;
     std::string transaction_state;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Transaction&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -448,7 +420,6 @@ struct ListTransactionsResponse {
   std::vector<Transaction> transaction_states;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ListTransactions response", 66, {0, 2}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const ListTransactionsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -463,7 +434,6 @@ struct DescribeTransactionsRequest {
   std::vector<std::string> transactional_ids;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeTransactions request", 65, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeTransactionsRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -477,7 +447,6 @@ struct DescribeTransactionsResponse {
       std::string topic;
       std::vector<std::int32_t> partitions;
       std::vector<UnknownTag> unknown_tags;
-      static constexpr bool kIsStructure = true;
       static const TypeInfo kType;
       bool operator==(const TopicPartitions&) const = default;
       template <class S, class V> static void visit(S& s, V& v) {
@@ -494,7 +463,6 @@ struct DescribeTransactionsResponse {
     std::int16_t producer_epoch = 0;
     std::vector<TopicPartitions> topics;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Transaction&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -512,7 +480,6 @@ struct DescribeTransactionsResponse {
   std::vector<Transaction> transaction_states;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeTransactions response", 65, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const DescribeTransactionsResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -18,7 +18,6 @@ struct AddRaftVoterRequest {
     std::string host;
     std::uint16_t port = 0;
     std::vector<UnknownTag> unknown_tags;
-    static constexpr bool kIsStructure = true;
     static const TypeInfo kType;
     bool operator==(const Listener&) const = default;
     template <class S, class V> static void visit(S& s, V& v) {
@@ -35,7 +34,6 @@ struct AddRaftVoterRequest {
   bool ack_when_committed = true;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddRaftVoter request", 80, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AddRaftVoterRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -54,7 +52,6 @@ struct AddRaftVoterResponse {
   std::optional<std::string> error_message{std::in_place};
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"AddRaftVoter response", 80, {0, 1}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const AddRaftVoterResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -70,7 +67,6 @@ struct RemoveRaftVoterRequest {
   Uuid voter_directory_id;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"RemoveRaftVoter request", 81, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const RemoveRaftVoterRequest&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {
@@ -86,7 +82,6 @@ struct RemoveRaftVoterResponse {
   std::optional<std::string> error_message{std::in_place};
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"RemoveRaftVoter response", 81, {0, 0}, 0};
-  static constexpr bool kIsStructure = true;
   static const TypeInfo kType;
   bool operator==(const RemoveRaftVoterResponse&) const = default;
   template <class S, class V> static void visit(S& s, V& v) {

@@ -113,7 +113,6 @@ def structure(name, fields, message, indent, top=False):
         label = message.name if message.role == "data" else f"{message.name.removesuffix(kind)} {message.role}"
         facts = f'"{label}", {message.key}, {version_range(message.versions)}, {flexible}'
         yield f"{pad}  static constexpr MessageInfo kMessage{{{facts}}};"
-    yield f"{pad}  static constexpr bool kIsStructure = true;"
     yield f"{pad}  static const TypeInfo kType;"
     yield f"{pad}  bool operator==(const {name}&) const = default;"
     yield f"{pad}  template <class S, class V> static void visit(S& s, V& v) {{"
@@ -149,7 +148,8 @@ def type_table(path, fields, message):
         yield f"constexpr FieldInfo {rows}[] = {{"
         for field in fields:
             kind = f"decltype({name}::{snake(field.name)})"
-            test = f", [](const void* value) {{ return value_as<{kind}>(value) == {tag_default(field, kind)}; }}" if field.tag >= 0 else ""
+            is_default = ".empty()" if field.array and not field.nullable else f" == {tag_default(field, kind)}"
+            test = f", [](const void* value) {{ return value_as<{kind}>(value){is_default}; }}" if field.tag >= 0 else ""
             yield f"    {{{field_spec(field)}, TypeOf<{kind}>::kInfo, offsetof({name}, {snake(field.name)}){test}}},"
         yield "};"
     tags = f", offsetof({name}, unknown_tags)" if message.flexible != schema.NONE else ""
