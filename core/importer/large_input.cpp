@@ -14,6 +14,7 @@ namespace {
 constexpr std::size_t kKeptBytesMax = std::size_t{128} << 20;
 // Of text that is neither a log message nor near a mark of a supported format. The rows of a table are such text.
 constexpr std::size_t kUnmarkedBytesMax = std::size_t{32} << 20;
+constexpr std::size_t kLongLineBytes = std::size_t{16} << 20;
 constexpr std::size_t kLinesAfterMark = 100;
 // What the readers need for a line beside its characters. Without it, empty lines could fill the memory.
 constexpr std::size_t kBytesPerKeptLine = 32;
@@ -75,7 +76,11 @@ Status LargeInput::add(std::string_view bytes) {
   if (searched + bytes.size() > kKeptBytesMax) return kept_too_much();
   pending_ += bytes;
   const std::size_t end = end_of_last_line(searched);
-  if (end == 0) return Done{};
+  if (end == 0) {
+    // Growing step by step would copy an endless line several times before it reaches the limit.
+    if (pending_.size() > kLongLineBytes) pending_.reserve(kKeptBytesMax);
+    return Done{};
+  }
   Status taken = take_block(std::string_view(pending_).substr(0, end));
   pending_.erase(0, end);
   return taken;
