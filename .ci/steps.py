@@ -161,7 +161,7 @@ def cpu_seconds() -> float:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--minutes", type=float, default=math.inf, help="the deadline, counted from now")
-    parser.add_argument("--summary", type=Path, default=Path(os.devnull), help="the file that keeps the result and time of each step")
+    parser.add_argument("--summary", type=Path, default=Path(os.devnull), help="the file for the result and time of each step")
     parser.add_argument("words", nargs="*", metavar="WORD", help="run only the steps whose command contains one of these words")
     options = parser.parse_args()
     deadline = time.monotonic() + 60 * options.minutes

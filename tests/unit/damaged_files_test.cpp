@@ -76,7 +76,7 @@ std::string damaged(const std::string& text, Random& random) {
 TEST(DamagedFiles, AScenarioCutAtEachByteReadsOrSaysWhere) {
   for (const std::string& text : example_files()) {
     // What follows a cut in a long text is much like what follows the one before.
-    const std::size_t step = 1 + text.size() / 1500;
+    const std::size_t step = 1 + text.size() / tests::seeds(400, 1500);
     for (std::size_t size = 0; size < text.size(); size += step) read_scenario(text.substr(0, size));
   }
 }
