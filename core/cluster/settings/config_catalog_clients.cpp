@@ -1,11 +1,11 @@
 // Settings of producers and consumers (ProducerConfig and ConsumerConfig of Kafka 4.1), as far as clients here go by them; and those of this
 // program, which say what a simulated producer writes: count, key, partition, rate, record.size, serializer.
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
 #include <fmt/format.h>
 
+#include "core/base/parse_double.h"
 #include "core/cluster/settings/client_settings.h"
 #include "core/cluster/settings/config_catalog.h"
 
@@ -69,9 +69,8 @@ Status read_acks(P& s, const ConfigDef& def, const std::string& value) {
 Status read_rate(P& s, const ConfigDef& def, const std::string& value) {
   std::string text = trimmed(value);
   if (text.ends_with("/s")) text.resize(text.size() - 2);
-  double n = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), n);
-  if (text.empty() || error != std::errc{} || end != text.data() + text.size() || !std::isfinite(n) || n < 0 || n > 1000000)
+  const double n = parse_double(text).value_or(-1);
+  if (!std::isfinite(n) || n < 0 || n > 1000000)
     return invalid_config_value(def.name, value, "Value must be records a second, as in 50/s, from 0 to 1000000");
   s.rate = n;
   return Done{};
