@@ -25,7 +25,8 @@ using namespace std::chrono_literals;
 using namespace std::string_literals;
 using ::testing::HasSubstr;
 
-constexpr int kPatienceMs = 20000;
+// This only ends a test that hangs. Under the sanitizers, a busy server can need half a minute for a response.
+constexpr int kPatienceMs = 120000;
 
 class Socket {
  public:
