@@ -92,6 +92,9 @@ python3-venv                   the venv module of Python, for ruff and mypy
 # Without this ccache gives up on every file that uses a precompiled header.
 export CCACHE_SLOPPINESS="${CCACHE_SLOPPINESS-pch_defines,time_macros}"
 
+# Ninja's default of two more jobs than cores only makes the compilers compete for memory and caches.
+export CMAKE_BUILD_PARALLEL_LEVEL="${CMAKE_BUILD_PARALLEL_LEVEL:-$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN)}"
+
 say() { printf '%s\n' "$*" >&2; }
 
 fail() {
