@@ -26,7 +26,8 @@ class Encoder {
     }
     const std::vector<UnknownTag>* unknown = type.unknown_tags_in(value);
     if (!flexible_ || unknown == nullptr) return;
-    if (!unknown->empty()) tags.insert(tags.end(), unknown->begin(), unknown->end());
+    if (tags.empty() && unknown->empty()) return out_.unsigned_varint(0);
+    tags.insert(tags.end(), unknown->begin(), unknown->end());
     tag_section(tags);
   }
 

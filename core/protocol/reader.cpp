@@ -9,13 +9,19 @@ namespace hw::protocol {
 Reader::Reader(std::string_view bytes, BytesOwner owner, ReadLimits limits)
     : bytes_(bytes), owner_(std::move(owner)), limits_(limits) {}
 
+namespace {
+
+// This is not inlined, so that take() needs no stack frame for each field that it reads.
+[[gnu::noinline]] std::string_view fail_short(Reader& in, std::size_t count) {
+  if (!in.failed()) in.fail(fmt::format("{} byte{} needed, {} left", count, count == 1 ? "" : "s", in.left()));
+  return {};
+}
+
+}  // namespace
+
 std::string_view Reader::take(std::size_t count) {
-  if (failed()) return {};
-  if (count > left()) {
-    fail(fmt::format("{} byte{} needed, {} left", count, count == 1 ? "" : "s", left()));
-    return {};
-  }
-  const std::string_view out = bytes_.substr(at_, count);
+  if (failed() || count > left()) return fail_short(*this, count);
+  const std::string_view out(bytes_.data() + at_, count);
   at_ += count;
   return out;
 }
@@ -46,7 +52,11 @@ std::uint64_t Reader::varint_bits(int most_bytes, int most_bits) {
   return 0;
 }
 
-std::uint32_t Reader::unsigned_varint() { return static_cast<std::uint32_t>(varint_bits(5, 32)); }
+std::uint32_t Reader::unsigned_varint() {
+  // Most lengths, and nearly all counts of tagged fields, are one byte.
+  if (!failed() && left() > 0 && static_cast<unsigned char>(bytes_[at_]) < 0x80) return static_cast<unsigned char>(bytes_[at_++]);
+  return static_cast<std::uint32_t>(varint_bits(5, 32));
+}
 
 std::int32_t Reader::varint() {
   const auto raw = static_cast<std::uint32_t>(varint_bits(5, 32));
