@@ -177,6 +177,9 @@ need_packages() {
   if [ -n "$stale" ]; then
     say 'The package lists here do not know all of them; fetching the lists first (apt-get update).'
     apt_get update || fail 'apt-get update failed; see its message above.'
+    # Without lists, an installed second choice passed for the only one there is.
+    missing=$(missing_of "$(specs_of "$1")")
+    say "With these lists, the missing packages are: $(names_of "$missing")"
   fi
   install_names "$(names_of "$missing")" && return 0
   if [ -z "$stale" ]; then

@@ -68,6 +68,15 @@ class Steps(unittest.TestCase):
             self.assertEqual(run_plan(plan)[0], 1)
 
 
+class Packages(unittest.TestCase):
+    def test_the_first_choice_is_installed_on_a_machine_without_package_lists(self):
+        machine = 'dpkg-query() { echo g++ installed; }; is_known() { [ -n "$lists" ]; }; apt_get() { lists=yes; }'
+        script = f'. "$0"; {machine}; install_names() {{ echo "$1"; }}; id() {{ echo 0; }}; apt-get() {{ :; }}; need_packages "$1"'
+        words = ["bash", "-c", script, ROOT / ".ci/setup.sh", "cmake\nclang-19|g++"]
+        done = subprocess.run(words, env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, check=False)
+        self.assertEqual(done.stdout, "cmake clang-19\n", done.stderr)
+
+
 class ClientSuites(unittest.TestCase):
     def test_a_run_whose_suites_were_all_left_out_does_not_pass(self):
         without_node = {**os.environ, "PATH": ""}
