@@ -46,7 +46,7 @@ if(WIN32)
 endif()
 # GCC 12 sees overlaps in std::string operator+ that are not there (its bug 105651).
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-restrict> $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>
-                    $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>)
+                    $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds> $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   # Without a time in it, a precompiled header is the same each time, and ccache can keep the units that use it.
@@ -60,8 +60,16 @@ endif()
 set(HW_COLD_OPTIONS)
 if(HIGHWATER_QUICK_BUILD AND NOT MSVC)
   set(HW_COLD_OPTIONS -O0)
-  # Inlining only small functions leaves much less code to optimize.
-  add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-mllvm -inline-threshold=50>")
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    # Cold parts read the precompiled header of the hot parts. Only the level of optimization differs.
+    list(APPEND HW_COLD_OPTIONS "SHELL:-Xclang -fno-validate-pch")
+    # Inlining only small functions leaves much less code to optimize.
+    add_compile_options("SHELL:-mllvm -inline-threshold=50")
+    # The lifetime markers of local variables only save stack space, except under ASan.
+    if(NOT HIGHWATER_SANITIZE)
+      add_compile_options("SHELL:-Xclang -disable-lifetime-markers")
+    endif()
+  endif()
   # The sanitizer build checks the format strings at compile time, so this one need not.
   if(NOT HIGHWATER_SANITIZE)
     add_compile_definitions(FMT_CONSTEVAL=)
@@ -108,31 +116,46 @@ function(hw_unity_groups target)
   endforeach()
 endfunction()
 
-# hw_part(NAME OF LIBRARY FROM VARIABLE [COLD] [PRECOMPILE HEADER...] UNITS REGEX...): moves the sources that match one of the units out
-# of VARIABLE, and compiles them into the library with the library's settings. A quick build does not optimize a COLD part.
+# hw_precompile(LIBRARY HEADER...): the precompiled header that the parts of the library share. A change to one of its headers
+# recompiles the whole library, so it holds only headers that seldom change or that all units include anyway.
+function(hw_precompile library)
+  file(CONFIGURE OUTPUT ${library}_pch.cpp CONTENT "")
+  add_library(${library}_pch OBJECT ${CMAKE_CURRENT_BINARY_DIR}/${library}_pch.cpp)
+  target_link_libraries(${library}_pch PRIVATE ${library}_settings)
+  target_precompile_headers(${library}_pch PRIVATE ${ARGN})
+endfunction()
+
+# hw_part(NAME OF LIBRARY FROM VARIABLE [COLD] UNITS REGEX...): moves the sources that match one of the units out of VARIABLE, and
+# compiles them into the library with the library's settings. A quick build does not optimize a COLD part.
 function(hw_part name)
-  cmake_parse_arguments(PARSE_ARGV 1 part COLD "OF;FROM" "PRECOMPILE;UNITS")
-  list(JOIN part_UNITS | any_unit)
+  cmake_parse_arguments(PARSE_ARGV 1 part COLD "OF;FROM" UNITS)
   set(taken)
   set(left)
   foreach(source ${${part_FROM}})
     cmake_path(RELATIVE_PATH source OUTPUT_VARIABLE path)
-    if(path MATCHES "^(${any_unit})")
-      list(APPEND taken ${source})
-    else()
-      list(APPEND left ${source})
-    endif()
+    set(list left)
+    foreach(pattern ${part_UNITS})
+      if(path MATCHES "^(${pattern})")
+        set(list taken)
+        break()
+      endif()
+    endforeach()
+    list(APPEND ${list} ${source})
   endforeach()
   set(${part_FROM} ${left} PARENT_SCOPE)
   add_library(${name} OBJECT ${taken})
   target_link_libraries(${name} PRIVATE ${part_OF}_settings)
   target_sources(${part_OF} PRIVATE $<TARGET_OBJECTS:${name}>)
   hw_unity_groups(${name} ${part_UNITS})
-  if(part_PRECOMPILE)
-    target_precompile_headers(${name} PRIVATE ${part_PRECOMPILE})
-  endif()
   if(part_COLD)
     target_compile_options(${name} PRIVATE ${HW_COLD_OPTIONS})
+  endif()
+  if(part_COLD AND HW_COLD_OPTIONS AND NOT CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    # GCC cannot read a header that it precompiled at another level of optimization.
+    get_target_property(headers ${part_OF}_pch PRECOMPILE_HEADERS)
+    target_precompile_headers(${name} PRIVATE ${headers})
+  else()
+    target_precompile_headers(${name} REUSE_FROM ${part_OF}_pch)
   endif()
   # Every object has its own copy of the inline functions that it uses, and the linker keeps the first. That must be an optimized or
   # instrumented one, so these objects go before all others.

@@ -234,7 +234,8 @@ build() {
   report_periodically &
   reporter=$!
   {
-    cmake --build "$dir" --target "$@" 2>&1
+    # With huge pages for its heap, a compiler spends less time on page faults.
+    GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1} cmake --build "$dir" --target "$@" 2>&1
     echo $? >"$dir/.status"
   } | show_progress
   kill "$reporter" 2>/dev/null

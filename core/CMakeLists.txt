@@ -33,24 +33,23 @@ target_link_libraries(highwater_core_settings INTERFACE fmt::fmt Threads::Thread
 
 # A source belongs to the first unit that matches its path, so a new file needs no change here. docs/building.md has the rules.
 set(from OF highwater_core FROM HW_CORE_SOURCES)
-set(cluster ${CMAKE_CURRENT_SOURCE_DIR}/cluster/top/cluster.h <algorithm> <functional> <fmt/format.h>)
-set(network ${cluster} ${CMAKE_CURRENT_SOURCE_DIR}/api/host.h <boost/asio.hpp>)
+hw_precompile(highwater_core <algorithm> <charconv> <deque> <filesystem> <fstream> <functional> <boost/asio.hpp> <fmt/format.h>
+              <nlohmann/json.hpp> ${CMAKE_CURRENT_SOURCE_DIR}/cluster/top/cluster.h ${CMAKE_CURRENT_SOURCE_DIR}/protocol/generated/dispatch.h)
 
-# These are below cluster/, so they cannot share its precompiled header. Of the messages, Produce, Fetch and the metadata log are hot.
+# Of the messages, Produce, Fetch and the metadata log are hot.
 hw_part(core_wire ${from} UNITS "base|system|sim|log|protocol/([a-z_]+|generated/(data|headers|metadata_log))\\.cpp")
-hw_part(core_tables ${from} COLD UNITS "protocol/generated")
-hw_part(core_network ${from} COLD PRECOMPILE ${network} UNITS
+hw_part(core_cold ${from} COLD UNITS
+  "protocol/generated"
   "remote|server/(control_port|ctl|desk|login|metrics|play_live|secure|serve|serving|session_files)"
   "attach/[a-e]"
   "attach"
-  "lab")
-hw_part(core_cold ${from} COLD PRECOMPILE ${cluster} UNITS
+  "lab"
   "cluster/apis/(admin|groups|txn)"
   "history/(why|stuck)|api/(.*_text|answers|output|saved_run|child_process)|cluster/(groups/coordinator_streams|settings/config_catalog_|top/execute)"
   "scenario/describe|scenario/words/(command_text|format|kafka_tools|offset|parse|tool_line|topic)"
   "scenario/run/([^sw]|scenario_file|session_link|session_outcome)|replay/(events|host|outputs|player|questions|report_page|simulation|summary|tool)"
   "importer/(advice|commands|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)")
-hw_part(core_hot ${from} PRECOMPILE ${cluster} UNITS
+hw_part(core_hot ${from} UNITS
   "cluster/(model|settings|top)"
   "cluster/world|api"
   "cluster/(replica|broker|controller)"

@@ -9,15 +9,15 @@ target_include_directories(highwater_ui_settings INTERFACE ${CMAKE_SOURCE_DIR})
 target_link_libraries(highwater_ui_settings INTERFACE fmt::fmt Qt6::Widgets Qt6::Svg GIF::GIF)
 
 set(from OF highwater_ui FROM HW_UI_SOURCES)
-set(precompiled <algorithm> <cstdint> <functional> <memory> <optional> <string> <vector>
-                ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot.h <QtWidgets/QtWidgets>)
+hw_precompile(highwater_ui <algorithm> <cstdint> <functional> <memory> <optional> <string> <vector>
+              ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot.h <QtWidgets/QtWidgets>)
 # What runs for every frame. The canvas has units of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
-hw_part(ui_hot ${from} PRECOMPILE ${precompiled} UNITS
+hw_part(ui_hot ${from} UNITS
   "canvas/layout/.*cpp"
   "canvas/.*cpp"
   "(bridge/|map/|theme/|export/gif_writer|shared/(signs|text)|timebar/(curves|plots|track)).*cpp")
 # This part has all headers, for moc.
-hw_part(ui_cold ${from} COLD PRECOMPILE ${precompiled} UNITS "docks|models" "shell|dialogs" ".")
+hw_part(ui_cold ${from} COLD UNITS "docks|models" "shell|dialogs" ".")
 set_target_properties(ui_cold PROPERTIES AUTOMOC ON)
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/ui_cold_autogen/mocs_compilation.cpp PROPERTIES UNITY_GROUP rest)
 
