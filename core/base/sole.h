@@ -4,6 +4,14 @@
 #include <atomic>
 #include <memory>
 
+#if defined(__SANITIZE_THREAD__)
+#define HW_THREAD_SANITIZER
+#elif defined(__has_feature)
+#if __has_feature(thread_sanitizer)
+#define HW_THREAD_SANITIZER
+#endif
+#endif
+
 namespace hw {
 
 /// Whether nobody else holds what `p` points to, so that it may be changed in place. Copies of a cluster that share it may have been
@@ -12,7 +20,7 @@ namespace hw {
 template <class T>
 bool sole_owner(const std::shared_ptr<T>& p) {
   if (p.use_count() > 1) return false;
-#if defined(__SANITIZE_THREAD__)
+#if defined(HW_THREAD_SANITIZER)
   // The sanitizer knows no fences; taking a count and giving it back orders the same.
   const std::shared_ptr<T> same = p;
 #else
