@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include <concepts>
+#include <cstring>
 #include <ctime>
 #include <map>
 
@@ -35,14 +36,14 @@ class Long {
  private:
   template <std::integral I>
   void fill(const FieldSpec& spec, I& value) {
-    const std::string_view name = spec.name;
-    if (name == "PartitionIndex" || name == "Partition" || name == "PartitionId" || name == "Index" || name == "PartitionIndexes" ||
-        name == "Partitions")
+    // This runs millions of times without optimization, where string_view is slow.
+    const auto is = [&](const char* name) { return std::strcmp(spec.name, name) == 0; };
+    if (is("PartitionIndex") || is("Partition") || is("PartitionId") || is("Index") || is("PartitionIndexes") || is("Partitions"))
       value = static_cast<I>(at_);
-    if (name == "Replicas" || name == "BrokerIds" || name == "NumPartitions" || name == "ReplicationFactor") value = 1;
-    if (name == "ResourceType") value = 2;
-    if (name == "Acks") value = static_cast<I>(-1);
-    if (name == "TimeoutMs" || name == "MaxBytes" || name == "PartitionMaxBytes") value = static_cast<I>(5000);
+    if (is("Replicas") || is("BrokerIds") || is("NumPartitions") || is("ReplicationFactor")) value = 1;
+    if (is("ResourceType")) value = 2;
+    if (is("Acks")) value = static_cast<I>(-1);
+    if (is("TimeoutMs") || is("MaxBytes") || is("PartitionMaxBytes")) value = static_cast<I>(5000);
   }
   void fill(const FieldSpec&, std::string& value) { value = names_ == Names::same ? "wide" : "other-" + std::to_string(at_); }
   void fill(const FieldSpec&, Bytes&) {}
@@ -61,6 +62,7 @@ class Long {
     reached_ = reached_ || is_long;
     ++level_;
     value.clear();
+    value.reserve(is_long ? size_ : 1);
     for (std::size_t i = 0; i < (is_long ? size_ : 1); ++i) {
       if (is_long) at_ = i;
       if constexpr (requires { T::kType; })

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/api/command.h"
@@ -45,8 +47,9 @@ struct ShownConfig {
   const char* about = nullptr;
   std::vector<Synonym> synonyms;
 };
-/// Every setting of a topic that has these of its own, as `broker` (null: the controller) sees it.
-std::vector<ShownConfig> shown_topic_configs(const World& world, const Broker* broker, const cmd::Settings& own);
+/// Every setting of a topic that has these of its own, as `broker` (null: the controller) sees it. With `keys`, only those.
+std::vector<ShownConfig> shown_topic_configs(const World& world, const Broker* broker, const cmd::Settings& own,
+                                             const std::set<std::string_view>& keys = {});
 
 /// The words of an error for a nullable field: null for NONE.
 std::optional<std::string> message_of(const Error& error);

@@ -172,7 +172,8 @@ std::vector<ShownConfig> shown_defaults(const World& world) {
   return out;
 }
 
-Result<std::vector<ShownConfig>> shown(World& world, const Broker& broker, const DescribeConfigsRequest::Resource& asked) {
+Result<std::vector<ShownConfig>> shown(World& world, const Broker& broker, const DescribeConfigsRequest::Resource& asked,
+                                       const std::set<std::string_view>& keys) {
   auto refuse = [](Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
   const std::string& name = asked.resource_name;
   auto check_id = [&](const char* or_empty) -> Status {
@@ -188,7 +189,7 @@ Result<std::vector<ShownConfig>> shown(World& world, const Broker& broker, const
       if (!fine) return fine.error();
       const Topic* topic = find_topic(world, broker, name);
       if (topic == nullptr) return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, ""};
-      return shown_topic_configs(world, &broker, topic->config.overrides);
+      return shown_topic_configs(world, &broker, topic->config.overrides, keys);
     }
     case ResourceType::broker: {
       if (name.empty()) return shown_defaults(world);
@@ -259,11 +260,13 @@ const char* source_name(ConfigSource source) {
   return kNames[static_cast<std::size_t>(source)];
 }
 
-std::vector<ShownConfig> shown_topic_configs(const World& world, const Broker* broker, const cmd::Settings& own) {
+std::vector<ShownConfig> shown_topic_configs(const World& world, const Broker* broker, const cmd::Settings& own,
+                                             const std::set<std::string_view>& keys) {
   const cmd::Settings fixed = static_settings(world, broker);
   std::vector<ShownConfig> out;
+  out.reserve(topic_configs().size());
   for (const ConfigDef& def : topic_configs()) {
-    if (!exists_in(def, world.preset)) continue;
+    if (!exists_in(def, world.preset) || !(keys.empty() || keys.contains(def.name))) continue;
     ShownConfig c;
     c.name = def.name;
     c.type = static_cast<std::int8_t>(def.type);
@@ -302,15 +305,15 @@ static void describe_configs(World& world, Broker& broker, const Caller& caller)
     DescribeConfigsResponse::Resource row;
     row.resource_type = asked.resource_type;
     row.resource_name = asked.resource_name;
-    Result<std::vector<ShownConfig>> configs = shown(world, broker, asked);
+    std::set<std::string_view> keys;
+    if (asked.configuration_keys) keys.insert(asked.configuration_keys->begin(), asked.configuration_keys->end());
+    Result<std::vector<ShownConfig>> configs = shown(world, broker, asked, keys);
     if (!configs) {
       row.error_code = code(configs.error().code);
       row.error_message = configs.error().text;
       out.results.push_back(std::move(row));
       continue;
     }
-    std::set<std::string_view> keys;
-    if (asked.configuration_keys) keys.insert(asked.configuration_keys->begin(), asked.configuration_keys->end());
     for (ShownConfig& config : configs.value())
       if (keys.empty() || keys.contains(config.name)) row.configs.push_back(row_of(request, std::move(config)));
     if (!room.takes(row)) return AnswerRoom::refuse(world, caller);
