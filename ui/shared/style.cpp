@@ -8,7 +8,10 @@
 #include <QImage>
 #include <QPainter>
 #include <QPolygonF>
+#include <QPointer>
+#include <QStyle>
 #include <QStyleFactory>
+#include <QWidget>
 #include <QTemporaryDir>
 #include <algorithm>
 #include <cmath>
@@ -282,6 +285,23 @@ double desktopScale(const QFont& desktop) {
   return std::abs(factor - 1) < 0.1 ? 1 : std::clamp(factor, 0.85, 1.6);
 }
 
+/// A widget with a style sheet takes a new font only when it is polished again. Setting the same sheet would do that too, but it
+/// polishes each widget once for every ancestor.
+void changeFont(const QFont& font) {
+  QApplication::setFont(font);
+  QEvent change(QEvent::StyleChange);
+  for (QWidget* window : QApplication::topLevelWidgets()) {
+    if (window->parentWidget() != nullptr) continue;
+    QList<QPointer<QWidget>> widgets{window};
+    for (QWidget* child : window->findChildren<QWidget*>()) widgets << child;
+    for (const QPointer<QWidget>& widget : widgets) {
+      if (!widget || !widget->testAttribute(Qt::WA_WState_Polished)) continue;
+      widget->style()->polish(widget);
+      QCoreApplication::sendEvent(widget, &change);
+    }
+  }
+}
+
 }  // namespace
 
 void applyStyle(QApplication& app, const StyleOptions& given) {
@@ -301,9 +321,11 @@ void applyStyle(QApplication& app, const StyleOptions& given) {
   // A font once made keeps the order of the others it asks; only one that differs asks in the order of the language now in force.
   font.setStyleStrategy(Language::instance().name() == QLatin1String("zh_CN") ? QFont::PreferQuality : QFont::PreferDefault);
   font.setPixelSize(scaled(static_cast<int>(kOwnPixels)));
-  // A new style sheet polishes every widget again, which takes most of the time of a change of language.
   const QString sheet = styleSheet(options);
-  if (font == QApplication::font() && Theme::instance().palette() == QApplication::palette() && sheet == app.styleSheet()) return;
+  if (Theme::instance().palette() == QApplication::palette() && sheet == app.styleSheet()) {
+    if (font != QApplication::font()) changeFont(font);
+    return;
+  }
   QApplication::setFont(font);
   QApplication::setPalette(Theme::instance().palette());
   app.setStyleSheet(sheet);
