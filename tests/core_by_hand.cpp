@@ -10,15 +10,16 @@ namespace hw::tests {
 CoreByHand::CoreByHand(scenario::Session session) : CoreByHand(std::move(session), Options{}) {}
 
 CoreByHand::CoreByHand(scenario::Session session, Options options)
-    : engine_(std::move(session), mailbox_,
+    : foresight_lags_(options.foresight_lags),
+      engine_(std::move(session), mailbox_,
               {.paused = options.paused, .speed = options.speed, .poke = std::move(options.poke), .clock = [this] { return now_; }, .frame = {},
                .foresight = options.foresight}) {
   work();
 }
 
-void CoreByHand::work() {
+void CoreByHand::work(bool background) {
   do {
-    next_ = engine_.work();
+    next_ = engine_.work(background);
   } while (next_ && *next_ <= now_);
 }
 
@@ -29,7 +30,7 @@ void CoreByHand::pass(std::chrono::microseconds span) {
     work();
   }
   now_ = end;
-  work();
+  work(true);
 }
 
 bool CoreByHand::pass_until(const std::function<bool()>& holds, std::chrono::seconds limit) {

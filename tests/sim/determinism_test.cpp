@@ -22,8 +22,8 @@ using Hashes = std::vector<std::pair<Place, std::uint64_t>>;
 
 constexpr BranchId kRoot{0};
 // Hashing a state is a walk over everything in it: long runs and large clusters are looked at less often.
-constexpr std::int64_t kLooks = 4000;
-constexpr std::int64_t kReplicasHashed = 10'000'000;
+const std::int64_t kLooks = tests::seeds(1000, 4000);
+const std::int64_t kReplicasHashed = tests::seeds(2'500'000, 10'000'000);
 
 /// `marks`: leaves checkpoints, as they would have been made on the way.
 Hashes go_through(Timeline& timeline, const World& end, bool marks) {

@@ -42,7 +42,7 @@ class TestLessonRoutes : public LessonWindow {
     Language::instance().choose("en");
     applyStyle(*qApp, {});
     with_panels_ = false;
-    start(scenario::Session::article(), {.foresight = true}, {1280, 720});
+    start(scenario::Session::article(), {.foresight = true, .foresight_lags = true}, {1280, 720});
     window_->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(window_.get()));
   }

@@ -8,6 +8,8 @@ import pyatspi
 
 # This only ends a test that hangs. Every wait is for a state.
 PATIENCE_S = 120
+# Each question about a control is a D-Bus call, so nothing is asked about the children of these.
+LEAVES = (pyatspi.ROLE_TABLE, pyatspi.ROLE_LABEL, pyatspi.ROLE_PUSH_BUTTON, pyatspi.ROLE_SLIDER)
 
 
 def wait_for(what, probe):
@@ -40,6 +42,7 @@ class Desktop:
         self.program = subprocess.Popen([program], env=environment)
         self.application = wait_for("the window", lambda: next((each for each in registry if each and each.childCount), None))
         self.application.setCacheMask(pyatspi.cache.NONE)
+        self.roles = {}
 
     def close(self):
         for process in (self.program, self.manager):
@@ -49,19 +52,32 @@ class Desktop:
     def shown(self, parent=None):
         """Everything that is on the screen, except the rows of tables."""
         assert self.program.poll() is None, f"Highwater exited with status {self.program.returncode}"
-        for child in parent or self.application:
+        for child in self.children(self.application if parent is None else parent):
             if child is None or not child.getState().contains(pyatspi.STATE_SHOWING):
                 continue
             yield child
-            if child.getRole() != pyatspi.ROLE_TABLE:
+            if child.path not in self.roles:
+                self.roles[child.path] = child.getRole()
+            if self.roles[child.path] not in LEAVES:
                 yield from self.shown(child)
+
+    @staticmethod
+    def children(parent):
+        """Iterating over the parent itself would ask for the number of its children before each one."""
+        return (parent.getChildAtIndex(index) for index in range(parent.childCount))
 
     def find(self, text):
         """Waits for something whose name is `text`, or else contains it."""
 
         def probe():
-            matches = [each for each in self.shown() if text in each.name]
-            return next((each for each in matches if each.name == text), matches[0] if matches else None)
+            containing = None
+            for each in self.shown():
+                name = each.name
+                if name == text:
+                    return each
+                if containing is None and text in name:
+                    containing = each
+            return containing
 
         try:
             return wait_for(repr(text), probe)
