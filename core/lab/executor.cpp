@@ -20,6 +20,8 @@ namespace {
 
 constexpr std::chrono::milliseconds kMoment{200};
 constexpr std::chrono::seconds kKnownToAll{3};
+// A simulated broker starts at once. A JVM on a busy machine can take longer than the scenario waits.
+constexpr std::chrono::seconds kSlowStart{60};
 
 std::string shown(const scenario::Answer& answer) { return answer.ok || !answer.output.empty() ? answer.output : answer.error.text.english(); }
 
@@ -45,9 +47,11 @@ scenario::Answer LabExecutor::execute(const scenario::ScenarioStep& step) {
   if (left_out_ || (scenario::is_question(first) && !Comparison::is_told(first))) return expected;
   scenario::Answer given = beside(step, expected);
   // What was decided is known to each broker a moment later.
-  const auto until = std::chrono::steady_clock::now() + kKnownToAll;
+  auto until = std::chrono::steady_clock::now() + kKnownToAll;
+  const auto started_by = until + kSlowStart;
   while (scenario::is_question(first) && !left_out_ && !comparison_.agree(first, expected, given) && std::chrono::steady_clock::now() < until) {
     std::this_thread::sleep_for(kMoment);
+    if (a_broker_is_starting()) until = std::min(std::chrono::steady_clock::now() + kKnownToAll, started_by);
     given = beside(step, expected);
   }
   if (left_out_ || comparison_.agree(first, expected, given)) return expected;
@@ -74,6 +78,12 @@ scenario::Answer LabExecutor::beside(const scenario::ScenarioStep& step, const s
     errors_ << fmt::format("line {}: `{}`: continuing with the simulation only: {}\n", step.line, redact_secrets(step.text), given.error.text);
   }
   return given;
+}
+
+bool LabExecutor::a_broker_is_starting() const {
+  if (!host_) return false;
+  const std::shared_ptr<const api::Snapshot> now = host_->latest();
+  return std::any_of(now->brokers.begin(), now->brokers.end(), [](const auto& broker) { return broker->state == api::BrokerState::starting; });
 }
 
 std::shared_ptr<const api::SourceView> LabExecutor::source() const { return host_ ? host_->latest()->source : nullptr; }

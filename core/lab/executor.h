@@ -33,6 +33,7 @@ class LabExecutor final : public scenario::Executor {
  private:
   /// The step on the real brokers, or what comes nearest to it there.
   scenario::Answer beside(const scenario::ScenarioStep& step, const scenario::Answer& expected);
+  bool a_broker_is_starting() const;
   std::shared_ptr<const api::SourceView> source() const;
   Command where_simulated(cmd::TopicCreate create) const;
   scenario::Answer on_real(const std::vector<Command>& line, const std::string& text);
