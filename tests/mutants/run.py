@@ -145,6 +145,9 @@ def missed(fault, failing):
     if fault.test in failing:
         return f"{fault.test} does not pass without it either: {failing[fault.test][-2000:]}"
     target, command = command_of(fault.test)
+    # The file of the fault before is compiled first: Clang refuses a precompiled header while a header in it is patched.
+    if any(file in READERS for file in fault.files) and (why := build(target)):
+        return "does not compile before it is applied:\n" + why
     applied = fault.apply()
     try:
         if applied.returncode != 0:
