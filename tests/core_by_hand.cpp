@@ -10,16 +10,15 @@ namespace hw::tests {
 CoreByHand::CoreByHand(scenario::Session session) : CoreByHand(std::move(session), Options{}) {}
 
 CoreByHand::CoreByHand(scenario::Session session, Options options)
-    : foresight_lags_(options.foresight_lags),
-      engine_(std::move(session), mailbox_,
+    : engine_(std::move(session), mailbox_,
               {.paused = options.paused, .speed = options.speed, .poke = std::move(options.poke), .clock = [this] { return now_; }, .frame = {},
                .foresight = options.foresight}) {
   work();
 }
 
-void CoreByHand::work(bool background) {
+void CoreByHand::work() {
   do {
-    next_ = engine_.work(background);
+    next_ = engine_.work();
   } while (next_ && *next_ <= now_);
 }
 
@@ -30,7 +29,7 @@ void CoreByHand::pass(std::chrono::microseconds span) {
     work();
   }
   now_ = end;
-  work(true);
+  work();
 }
 
 bool CoreByHand::pass_until(const std::function<bool()>& holds, std::chrono::seconds limit) {

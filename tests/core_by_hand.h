@@ -25,8 +25,6 @@ class CoreByHand final : public api::Host {
     std::function<void()> poke = {};
     /// What comes if nobody acts is found out, here.
     bool foresight = false;
-    /// That happens only when the clock is turned. In the program too, a command cancels the forecast of the command before it.
-    bool foresight_lags = false;
   };
   explicit CoreByHand(scenario::Session session);
   CoreByHand(scenario::Session session, Options options);
@@ -38,7 +36,7 @@ class CoreByHand final : public api::Host {
   /// How far it was turned.
   std::chrono::microseconds turned() const { return std::chrono::duration_cast<std::chrono::microseconds>(now_ - kBegin); }
   /// Does what is due now.
-  void work() { work(!foresight_lags_); }
+  void work();
   engine::Engine& engine() { return engine_; }
   /// For pictures and answers that no run gives.
   engine::Mailbox& mailbox() { return mailbox_; }
@@ -104,7 +102,6 @@ class CoreByHand final : public api::Host {
   std::vector<std::string> next_words(const std::string& line) const override;
 
  private:
-  void work(bool background);
   template <class F, class... Args>
   void act(F f, Args&&... args) {
     (engine_.*f)(std::forward<Args>(args)...);
@@ -120,7 +117,6 @@ class CoreByHand final : public api::Host {
   static constexpr engine::Clock::time_point kBegin{std::chrono::hours{1}};
   engine::Clock::time_point now_ = kBegin;
   api::CommandId last_id_ = 0;
-  bool foresight_lags_;
   engine::Mailbox mailbox_;
   engine::Engine engine_;
   std::optional<engine::Clock::time_point> next_;  // when there is something to do

@@ -353,7 +353,7 @@ std::optional<Clock::time_point> Engine::next_turn(Clock::time_point now) {
   return travel_.clients() ? std::min(now + kTick, travel_.real_time_of(cluster_world()->timers.next_time(), now)) : now + kTick;
 }
 
-std::optional<Clock::time_point> Engine::work(bool background) {
+std::optional<Clock::time_point> Engine::work() {
   run_what_is_due(wall());
   const Clock::time_point now = wall();
   if (travel_.has_cluster()) {
@@ -364,8 +364,7 @@ std::optional<Clock::time_point> Engine::work(bool background) {
   std::optional<Clock::time_point> next = next_turn(now);
   if (!travel_.seeking()) aside_.follow(travel_, pace_.paused(), now);
   if (aside_.survey(travel_)) publisher_.touch();
-  const bool reruns_here = rerun_ && !aside_.has_thread();
-  if (((background || reruns_here) && aside_.work_here([&] { return wall() < now + kSlice; })) || reruns_here) next = now;
+  if (aside_.work_here([&] { return wall() < now + kSlice; }) || (rerun_ && !aside_.has_thread())) next = now;
   publisher_.look_aside();
   // A moment is shown when it is found; a far one is shown on the way, now and then.
   const std::optional<Clock::time_point> since = travel_.under_way_since();

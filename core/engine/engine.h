@@ -103,8 +103,8 @@ class Engine {
   std::uint64_t course_number() const { return travel_.course_number(); }
 
   /// Runs what is due, for about kSlice at most, and hands out what is new. Returns when to call again: at once (a time that has
-  /// passed), later, or never (nothing). `background`: the errands that have no thread (Options::foresight) get their turn too.
-  std::optional<Clock::time_point> work(bool background = true);
+  /// passed), later, or never (nothing).
+  std::optional<Clock::time_point> work();
 
   static constexpr std::chrono::milliseconds kSlice = engine::kSlice, kTick = Pace::kTick, kFrame{33};
 

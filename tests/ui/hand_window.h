@@ -40,12 +40,11 @@ class HandWindow {
     double speed = 1;
     bool what_if = false;  // found out on its thread: wait for it with QTRY_VERIFY
     bool foresight = false;  // what comes if nobody acts is known at once
-    bool foresight_lags = false;  // or only when the clock is turned
   };
   void startCore(scenario::Session session, How how) {
     closeAll();
     loop_ = std::make_unique<QObject>();
-    tests::CoreByHand::Options options{.paused = how.paused, .speed = how.speed, .foresight = how.foresight, .foresight_lags = how.foresight_lags};
+    tests::CoreByHand::Options options{.paused = how.paused, .speed = how.speed, .foresight = how.foresight};
     if (how.what_if) options.poke = [this, to = loop_.get()] { QMetaObject::invokeMethod(to, [this] { core_->work(); }, Qt::QueuedConnection); };
     core_ = std::make_unique<tests::CoreByHand>(std::move(session), std::move(options));
   }

@@ -1,6 +1,7 @@
 // Every lesson can be finished by mouse alone, by Page Down alone, and in presentation mode, also after a wrong action and an undo.
 #include "tests/ui/lessons/lesson_window.h"
 
+#include "tests/seeds.h"
 #include "tests/ui/window_program.h"
 #include "ui/shell/stage.h"
 
@@ -42,7 +43,12 @@ class TestLessonRoutes : public LessonWindow {
     Language::instance().choose("en");
     applyStyle(*qApp, {});
     with_panels_ = false;
-    start(scenario::Session::article(), {.foresight = true, .foresight_lags = true}, {1280, 720});
+  }
+  void init() {
+    // The routes run the same commands, and their forecasts take two thirds of the time. By default only the first route computes them.
+    const QLatin1String route(QTest::currentDataTag());
+    const bool foresight = route.isEmpty() || route == QLatin1String("mouse") || tests::seeds(false, true);
+    start(scenario::Session::article(), {.foresight = foresight}, {1280, 720});
     window_->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(window_.get()));
   }
