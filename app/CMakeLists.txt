@@ -3,8 +3,7 @@ find_package(CLI11 REQUIRED)
 add_compile_options(${HW_COLD_OPTIONS})
 
 add_library(highwater_program STATIC program.cpp manual.cpp replay_command.cpp standard_output.cpp)
-target_compile_definitions(highwater_program PUBLIC HIGHWATER_VERSION="${PROJECT_VERSION}")
-target_link_libraries(highwater_program PUBLIC highwater_core CLI11::CLI11 Boost::headers)
+target_link_libraries(highwater_program PUBLIC highwater_core CLI11::CLI11)
 
 add_executable(highwater-cli main_cli.cpp)
 target_link_libraries(highwater-cli PRIVATE highwater_program)

@@ -21,15 +21,13 @@ foreach(header isa-l/crc.h lz4frame.h zstd.h snappy.h re2/re2.h yaml-cpp/yaml.h 
   find_path(${where} ${header} REQUIRED)
   include_directories(SYSTEM ${${where}})
 endforeach()
-target_include_directories(highwater_core PUBLIC ${CMAKE_SOURCE_DIR})
-# Asio's own functions are compiled once, in server/asio_library.cpp.
-target_compile_definitions(highwater_core PUBLIC BOOST_ASIO_SEPARATE_COMPILATION)
-target_link_libraries(highwater_core PUBLIC fmt::fmt Threads::Threads
-                      PRIVATE OpenSSL::SSL ZLIB::ZLIB ${HW_LIB_isal} ${HW_LIB_lz4} ${HW_LIB_zstd} ${HW_LIB_snappy} ${HW_LIB_re2} ${HW_LIB_yaml-cpp})
 add_library(highwater_core_settings INTERFACE)
 target_include_directories(highwater_core_settings INTERFACE ${CMAKE_SOURCE_DIR})
+# Asio's own functions are compiled once, in server/asio_library.cpp.
 target_compile_definitions(highwater_core_settings INTERFACE BOOST_ASIO_SEPARATE_COMPILATION HIGHWATER_VERSION="${PROJECT_VERSION}")
 target_link_libraries(highwater_core_settings INTERFACE fmt::fmt Threads::Threads nlohmann_json::nlohmann_json Boost::headers OpenSSL::SSL ZLIB::ZLIB)
+target_link_libraries(highwater_core PUBLIC highwater_core_settings
+                      PRIVATE ${HW_LIB_isal} ${HW_LIB_lz4} ${HW_LIB_zstd} ${HW_LIB_snappy} ${HW_LIB_re2} ${HW_LIB_yaml-cpp})
 
 # A source belongs to the first unit that matches its path, so a new file needs no change here. docs/building.md has the rules.
 set(from OF highwater_core FROM HW_CORE_SOURCES)
