@@ -45,7 +45,7 @@ class TestLessonRoutes : public LessonWindow {
     with_panels_ = false;
   }
   void init() {
-    // The routes run the same commands, and their forecasts take two thirds of the time. By default only the first route computes them.
+    // The routes run the same commands, and forecasts take most of their time. By default only the first route computes them.
     const QLatin1String route(QTest::currentDataTag());
     const bool foresight = route.isEmpty() || route == QLatin1String("mouse") || tests::seeds(false, true);
     start(scenario::Session::article(), {.foresight = foresight}, {1280, 720});

@@ -40,7 +40,12 @@ class Desktop:
         wait_for("the window manager", lambda: subprocess.run(probe, capture_output=True, check=False).returncode == 0)
         registry = pyatspi.Registry.getDesktop(0)
         self.program = subprocess.Popen([program], env=environment)
-        self.application = wait_for("the window", lambda: next((each for each in registry if each and each.childCount), None))
+
+        def application():
+            self.check_running()
+            return next((each for each in registry if each and each.childCount), None)
+
+        self.application = wait_for("the window", application)
         self.application.setCacheMask(pyatspi.cache.NONE)
         self.roles = {}
 
@@ -49,9 +54,12 @@ class Desktop:
             process.kill()
             process.wait()
 
+    def check_running(self):
+        assert self.program.poll() is None, f"Highwater exited with status {self.program.returncode}"
+
     def shown(self, parent=None):
         """Everything that is on the screen, except the rows of tables."""
-        assert self.program.poll() is None, f"Highwater exited with status {self.program.returncode}"
+        self.check_running()
         for child in self.children(self.application if parent is None else parent):
             if child is None or not child.getState().contains(pyatspi.STATE_SHOWING):
                 continue

@@ -317,7 +317,7 @@ class TestExport : public QObject {
     QVERIFY2(unwritable.second.contains(path("no such folder/a.gif") + QStringLiteral(": cannot write the file")), qPrintable(unwritable.second));
     AnimationOptions o = twoSeconds();
     o.speed = 0.01;
-    QVERIFY(film(o, path("a.gif")).second.contains(QStringLiteral("1,000 frames")));
+    QVERIFY(film(o, path("a.gif")).second.contains(QLocale().toString(1000) + QStringLiteral(" frames")));
     std::swap(o.from, o.to);
     QVERIFY(film(o, path("a.gif")).second.contains(QStringLiteral("after the start time")));
     QVERIFY(QDir(dir_.path()).isEmpty());

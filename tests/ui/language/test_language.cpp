@@ -89,6 +89,8 @@ QStringList everything(MainWindow& window) {
   for (const auto* w : window.findChildren<QWidget*>()) {
     // The arrows of a tab bar are Qt's own, and keep their names.
     if (qobject_cast<const QMenu*>(w) || qobject_cast<const QTabBar*>(w->parentWidget())) continue;
+    // So do the title buttons of QDockWidget, where Qt's translations are installed. A Dock hides them and shows its own.
+    if (w->inherits("QDockWidgetTitleButton") && w->isHidden()) continue;
     const QString who = QString::fromLatin1(w->metaObject()->className()) + QLatin1Char(' ');
     out << who + w->accessibleName() << who + w->accessibleDescription() << who + w->toolTip();
     if (const auto* button = qobject_cast<const QAbstractButton*>(w)) out << who + button->text();

@@ -182,7 +182,7 @@ class TestReplay : public QObject {
     window_->findChild<QAction*>("file.replay_example")->trigger();
     QMimeData files;
     files.setUrls({QUrl::fromLocalFile("/logs/a.log"), QUrl::fromLocalFile("/logs/b.log")});
-    QDragEnterEvent enter({10, 10}, Qt::CopyAction | Qt::MoveAction, &files, Qt::LeftButton, {});
+    QDragEnterEvent enter(QPoint(10, 10), Qt::CopyAction | Qt::MoveAction, &files, Qt::LeftButton, {});
     QDropEvent drop({10, 10}, Qt::CopyAction | Qt::MoveAction, &files, Qt::LeftButton, {});
     QApplication::sendEvent(window_.get(), &enter);
     QApplication::sendEvent(window_.get(), &drop);
