@@ -51,7 +51,7 @@ scenario::Answer LabExecutor::execute(const scenario::ScenarioStep& step) {
   const auto started_by = until + kSlowStart;
   while (scenario::is_question(first) && !left_out_ && !comparison_.agree(first, expected, given) && std::chrono::steady_clock::now() < until) {
     std::this_thread::sleep_for(kMoment);
-    if (a_broker_is_starting()) until = std::min(std::chrono::steady_clock::now() + kKnownToAll, started_by);
+    if (waits_for_a_broker()) until = std::min(std::chrono::steady_clock::now() + kKnownToAll, started_by);
     given = beside(step, expected);
   }
   if (left_out_ || comparison_.agree(first, expected, given)) return expected;
@@ -80,9 +80,10 @@ scenario::Answer LabExecutor::beside(const scenario::ScenarioStep& step, const s
   return given;
 }
 
-bool LabExecutor::a_broker_is_starting() const {
+bool LabExecutor::waits_for_a_broker() const {
   if (!host_) return false;
   const std::shared_ptr<const api::Snapshot> now = host_->latest();
+  if (now->source && !now->source->trouble.empty()) return true;
   return std::any_of(now->brokers.begin(), now->brokers.end(), [](const auto& broker) { return broker->state == api::BrokerState::starting; });
 }
 

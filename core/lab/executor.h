@@ -33,7 +33,8 @@ class LabExecutor final : public scenario::Executor {
  private:
   /// The step on the real brokers, or what comes nearest to it there.
   scenario::Answer beside(const scenario::ScenarioStep& step, const scenario::Answer& expected);
-  bool a_broker_is_starting() const;
+  /// Whether a broker is starting, or the host has not reached one since all were down. Its answers are then the last known state.
+  bool waits_for_a_broker() const;
   std::shared_ptr<const api::SourceView> source() const;
   Command where_simulated(cmd::TopicCreate create) const;
   scenario::Answer on_real(const std::vector<Command>& line, const std::string& text);
