@@ -268,6 +268,21 @@ class TestLanguage : public QObject, private HandWindow {
     }
   }
 
+  void everyWidgetTakesTheFontsOfTheLanguage() {
+    open(busy());
+    const QStringList before = QApplication::font().families();
+    choose(QStringLiteral("zh_CN"));
+    const QStringList wanted = QApplication::font().families();
+    QVERIFY(wanted != before);
+    int changed = 0;
+    for (const QWidget* w : window_->findChildren<QWidget*>()) {
+      if (!w->isVisible()) continue;
+      QVERIFY2(w->font().families() != before, w->metaObject()->className());
+      changed += w->font().families() == wanted ? 1 : 0;
+    }
+    QVERIFY(changed > 50);
+  }
+
   void findsAllThatItSays_data() { changesAsIfOpenedSo_data(); }
   void findsAllThatItSays() {
     QFETCH(QString, language);
