@@ -229,8 +229,23 @@ build() {
   mkdir -p "$dir" || fail "Cannot write to $folder."
   : >"$log" || fail "Cannot write to $folder."
   configure || return 1
-  rm -f "$dir/.status"
   [ $# -gt 0 ] || set -- all
+  compile "$@" && return 0
+  # An upgraded package gives its headers the date of its release, so Ninja keeps a precompiled header that Clang then refuses.
+  if grep -q 'has been modified since the precompiled header' "$log"; then
+    say 'Headers of the system have changed. Compiling again with the new ones.'
+    find "$dir" -name 'cmake_pch.*.pch' -delete
+    : >"$log"
+    compile "$@" && return 0
+  fi
+  # From the first failed command on; what ninja says before it is only progress.
+  awk '/^FAILED:|CMake Error|^ninja: error/ { on = 1 } on { print; if (++n == 80) { print "..."; exit } }' "$log" >&2
+  say "The build failed; all of its output is in $folder/build.log."
+  return 1
+}
+
+compile() {
+  rm -f "$dir/.status"
   report_periodically &
   reporter=$!
   {
@@ -239,11 +254,7 @@ build() {
     echo $? >"$dir/.status"
   } | show_progress
   kill "$reporter" 2>/dev/null
-  [ "$(cat "$dir/.status")" = 0 ] && return 0
-  # From the first failed command on; what ninja says before it is only progress.
-  awk '/^FAILED:|CMake Error|^ninja: error/ { on = 1 } on { print; if (++n == 80) { print "..."; exit } }' "$log" >&2
-  say "The build failed; all of its output is in $folder/build.log."
-  return 1
+  [ "$(cat "$dir/.status")" = 0 ]
 }
 
 # Whether CMake's cache is of this place and its tools are still there: not so in a tree that was moved or copied with its build.

@@ -1,8 +1,10 @@
 """CI fails on every finding, and never counts a step that did not run as passed."""
 
+import json
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -75,6 +77,34 @@ class Packages(unittest.TestCase):
         words = ["bash", "-c", script, ROOT / ".ci/setup.sh", "cmake\nclang-19|g++"]
         done = subprocess.run(words, env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, check=False)
         self.assertEqual(done.stdout, "cmake clang-19\n", done.stderr)
+
+
+class Build(unittest.TestCase):
+    @unittest.skipUnless(shutil.which("clang++-19"), "only Clang checks the headers of a precompiled header")
+    def test_an_upgraded_system_header_does_not_break_the_next_build(self):
+        preset = {"name": "scratch", "generator": "Ninja", "binaryDir": "build/scratch"}
+        files = {
+            "CMakePresets.json": json.dumps({"version": 6, "configurePresets": [preset]}),
+            "CMakeLists.txt": "cmake_minimum_required(VERSION 3.25)\nproject(a CXX)\nadd_executable(a a.cpp)\ntarget_precompile_headers(a PRIVATE library.h)\n",
+            "library.h": "#pragma once\ninline int version() { return 10; }\n",
+            "a.cpp": '#include "library.h"\nint main() { return version(); }\n',
+        }
+        with tempfile.TemporaryDirectory() as folder:
+            root = pathlib.Path(folder).resolve()
+
+            def build_and_run():
+                words = ["sh", "-c", 'root=$1; . "$0"; build scratch && "$dir/a"', ROOT / ".ci/setup.sh", root]
+                return subprocess.run(words, env={**os.environ, "CXX": "clang++-19"}, capture_output=True, text=True, check=False)
+
+            for name, text in files.items():
+                (root / name).write_text(text)
+            done = build_and_run()
+            self.assertEqual(done.returncode, 10, done.stderr)
+            (root / "library.h").write_text("#pragma once\ninline int version() { return 20; }\n")
+            os.utime(root / "library.h", (1, 1))
+            (root / "build/scratch/CMakeFiles/a.dir/a.cpp.o").unlink()
+            done = build_and_run()
+            self.assertEqual(done.returncode, 20, done.stderr)
 
 
 class ClientSuites(unittest.TestCase):
