@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/sort.h"
+
 namespace hw::api {
 
 std::string election_text(cmd::ElectionKind kind, const std::vector<Elected>& partitions) {
@@ -47,7 +49,7 @@ std::string expired_text(std::size_t records, const std::string& partition, std:
 std::string produced_text(std::int64_t acked, std::int64_t failed, const std::map<std::string, std::int64_t>& failures) {
   std::string out = fmt::format("acknowledged {}, failed {}", acked, failed);
   std::vector<std::pair<std::string, std::int64_t>> most(failures.begin(), failures.end());
-  std::stable_sort(most.begin(), most.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
+  stable_sort(most, [](const auto& a, const auto& b) { return a.second > b.second; });
   for (std::size_t i = 0; i < most.size(); ++i) out += (i == 0 ? ": " : "; ") + most[i].first;
   return out;
 }

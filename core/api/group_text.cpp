@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "core/api/printable_ids.h"
+#include "core/base/sort.h"
 
 namespace hw::api {
 namespace {
@@ -99,7 +100,7 @@ std::string group_members_text(const GroupTable& raw) {
   out += line("GROUP", "CONSUMER-ID", "HOST", "CLIENT-ID", "#PARTITIONS", "CURRENT-EPOCH", "CURRENT-ASSIGNMENT", "TARGET-EPOCH", "TARGET-ASSIGNMENT");
   std::vector<const GroupTable::Member*> members;
   for (const GroupTable::Member& member : group.members) members.push_back(&member);
-  std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) { return std::tie(a->client, a->id) < std::tie(b->client, b->id); });
+  stable_sort(members, [](const auto* a, const auto* b) { return std::tie(a->client, a->id) < std::tie(b->client, b->id); });
   for (const GroupTable::Member* member : members) {
     std::size_t count = 0;
     for (const auto& [topic, partitions] : member->share) count += partitions.size();

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/api/printable_ids.h"
+#include "core/base/sort.h"
 
 namespace hw::api {
 namespace {
@@ -46,7 +47,7 @@ std::string share_members_text(const ShareGroupTable& raw) {
     longest_client = std::max(longest_client, member.client.size());
     members.push_back(&member);
   }
-  std::stable_sort(members.begin(), members.end(), [](const auto* a, const auto* b) { return a->id < b->id; });
+  stable_sort(members, [](const auto* a, const auto* b) { return a->id < b->id; });
   const auto line = [&](std::string_view id, std::string_view member, std::string_view host, std::string_view client, std::string_view count, std::string_view epoch,
                         std::string_view assignment) {
     return fmt::format("{:<{}} {:<{}} {:<15} {:<{}} {:<12} {:<13} {}\n", id, at_least_15(group.id.size()), member, at_least_15(longest_member), host, client,

@@ -5,12 +5,13 @@
 #include <fmt/format.h>
 
 #include "core/base/printable.h"
+#include "core/base/sort.h"
 
 namespace hw::api {
 
 std::string transactions_text(std::vector<TransactionLine> lines) {
   if (lines.empty()) return {};
-  std::stable_sort(lines.begin(), lines.end(), [](const TransactionLine& a, const TransactionLine& b) { return a.id < b.id; });
+  stable_sort(lines, [](const TransactionLine& a, const TransactionLine& b) { return a.id < b.id; });
   for (TransactionLine& t : lines) t.id = printable(t.id);
   std::size_t width = 16;
   for (const TransactionLine& t : lines) width = std::max(width, t.id.size());

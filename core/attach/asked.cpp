@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/attach/list_offsets.h"
+#include "core/base/sort.h"
 #include "core/cluster/model/consumer_protocol.h"
 #include "core/cluster/model/metadata.h"
 #include "core/protocol/generated/cluster.h"
@@ -269,7 +270,7 @@ awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote
         std::sort(a.begin(), a.end());
         std::sort(b.begin(), b.end());
         if (says.leader != known->leader || a != b) others.push_back(std::move(says));
-        std::stable_sort(others.begin(), others.end(), [](const auto& x, const auto& y) { return x.by < y.by; });
+        stable_sort(others, [](const auto& x, const auto& y) { return x.by < y.by; });
       }
     });
   }

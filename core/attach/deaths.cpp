@@ -6,6 +6,7 @@
 
 #include "core/attach/questions.h"
 #include "core/base/checks_throw.h"
+#include "core/base/sort.h"
 #include "core/history/what_if.h"
 
 namespace hw::attach {
@@ -28,7 +29,7 @@ history::WhatIfTable renamed(history::WhatIfTable table, const World& copy, cons
     }
     std::vector<history::Heir> heirs(row.heirs.begin(), row.heirs.end());
     for (history::Heir& h : heirs) h.partition = known(h.partition);
-    std::stable_sort(heirs.begin(), heirs.end(), [](const history::Heir& a, const history::Heir& b) { return a.partition < b.partition; });
+    stable_sort(heirs, [](const history::Heir& a, const history::Heir& b) { return a.partition < b.partition; });
     row.heirs = std::move(heirs);
   }
   return table;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/api/metrics.h"
+#include "core/base/sort.h"
 #include "core/picture/partition_picture.h"
 
 namespace hw::attach {
@@ -148,7 +149,7 @@ std::shared_ptr<api::Snapshot> Pictures::paint(const remote::Seen& seen, const I
     out->topics.push_back(painted.view);
   }
   std::erase_if(topics_, [&](const auto& t) { return !seen.topics.contains(t.first); });
-  std::stable_sort(out->topics.begin(), out->topics.end(), [](const auto& a, const auto& b) { return a->index < b->index; });
+  stable_sort(out->topics, [](const auto& a, const auto& b) { return a->index < b->index; });
   out->brokers = broker_pictures(seen, out->topics, what_if_.get());
   out->what_if = what_if_;
   if (numbers != nullptr) {

@@ -8,6 +8,7 @@
 #include "core/attach/lag.h"
 #include "core/attach/list_offsets.h"
 #include "core/attach/watcher.h"
+#include "core/base/sort.h"
 #include "core/cluster/model/group_state.h"
 #include "core/remote/coroutines.h"
 
@@ -147,8 +148,8 @@ void Watcher::update_lag() {
     for (const GroupTold& group : groups) add_group_with_lag(group, current, high_watermark_of, course_, numbers_);
   }
   const auto by_id = [](const auto& a, const auto& b) { return a.id < b.id; };
-  std::stable_sort(numbers_.groups.begin(), numbers_.groups.end(), by_id);
-  std::stable_sort(numbers_.tables.begin(), numbers_.tables.end(), by_id);
+  stable_sort(numbers_.groups, by_id);
+  stable_sort(numbers_.tables, by_id);
   if (had_groups || !numbers_.groups.empty()) ++numbers_.changes;
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/sort.h"
 #include "core/cluster/world/batch_bytes.h"
 
 namespace hw::history {
@@ -49,7 +50,7 @@ bool is_of_time(std::string_view text, std::int64_t unix_ms) {
 }
 
 void keep_newest(std::vector<api::FoundRecord>& found) {
-  std::stable_sort(found.begin(), found.end(), [](const api::FoundRecord& a, const api::FoundRecord& b) {
+  stable_sort(found, [](const api::FoundRecord& a, const api::FoundRecord& b) {
     if (a.written != b.written) return a.written > b.written;
     return a.partition != b.partition ? a.partition < b.partition : a.offset > b.offset;
   });

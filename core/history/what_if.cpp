@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/sort.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/quorum/quorum.h"
@@ -298,10 +299,10 @@ bool WhatIf::finish(Cluster& base) {
   r.result.settled = r.settled;
   r.result.quorum_lost = quorum::can_elect(world) && !quorum::can_elect(r.course.cluster().world());
   r.result.possible_loss = std::move(r.possible_loss);
-  std::stable_sort(r.partitions.begin(), r.partitions.end(), worse);
+  stable_sort(r.partitions, worse);
   if (r.partitions.size() > kIfDiedPartitionsMax) r.partitions.resize(kIfDiedPartitionsMax);
   r.result.partitions = std::move(r.partitions);
-  std::stable_sort(r.heirs.begin(), r.heirs.end(), [](const Heir& a, const Heir& b) { return a.partition < b.partition; });
+  stable_sort(r.heirs, [](const Heir& a, const Heir& b) { return a.partition < b.partition; });
   const auto set_as_set = [&] {
     found_.as_set = r.result;
     found_.heirs = std::move(r.heirs);

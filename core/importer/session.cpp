@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/sort.h"
 #include "core/base/words.h"
 #include "core/importer/advice.h"
 #include "core/importer/join_parts.h"
@@ -42,7 +43,7 @@ void add_differences(const Found& found, api::Imported& out) {
         out.choices.push_back({i + 1, fmt::format("{}, {}", shown(found.accounts[i].line), name_of(found.accounts[i].format))});
     }
   }
-  std::stable_sort(out.choices.begin(), out.choices.end(), [](const auto& a, const auto& b) { return a.number < b.number; });
+  stable_sort(out.choices, [](const auto& a, const auto& b) { return a.number < b.number; });
 }
 
 void add_about(const Place& place, Kind kind, hw::Text text, std::vector<api::Imported::Remark>& out) { out.push_back({kind, shown(place), std::move(text), place}); }
@@ -85,7 +86,7 @@ Looked look(const api::ImportWanted& wanted) {
   for (const cmd::Reassign& one : out.layout.plan)
     add_about(place_of(one.partition.topic, one.partition.partition), Kind::plan, hw::Text::of("import.plan.target_replicas"_msg, hw::join(one.replicas)), told.remarks);
   add_differences(out.found, told);
-  std::stable_sort(told.remarks.begin(), told.remarks.end(), [](const auto& a, const auto& b) { return a.kind < b.kind; });
+  stable_sort(told.remarks, [](const auto& a, const auto& b) { return a.kind < b.kind; });
   told.can_be_opened = told.brokers > 0 && (told.choices.empty() || wanted.take > 0);
   return out;
 }

@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 
+#include "core/base/sort.h"
 #include "core/cluster/world/topic_rules.h"
 
 namespace hw::importer {
@@ -86,7 +87,7 @@ std::vector<RankedLoss> rank_losses(const World& world, std::size_t at_once) {
     const auto [voters, left] = voters_without(world, loss.brokers);
     loss.quorum_lost = is_quorum_lost(voters, left);
   }
-  std::stable_sort(out.begin(), out.end(), [](const RankedLoss& x, const RankedLoss& y) {
+  stable_sort(out, [](const RankedLoss& x, const RankedLoss& y) {
     return std::pair(x.quorum_lost, x.harm) > std::pair(y.quorum_lost, y.harm);
   });
   return out;

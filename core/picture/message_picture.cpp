@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/sort.h"
 #include "core/cluster/apis/records/data.h"
 #include "core/cluster/world/world.h"
 
@@ -214,7 +215,7 @@ std::vector<PacketView> packet_pictures(const World& world, std::size_t arrived_
     std::nth_element(out.begin(), out.begin() + static_cast<std::ptrdiff_t>(max), out.end(), before);
     out.resize(max);
   }
-  std::stable_sort(out.begin(), out.end(), [](const PacketView& a, const PacketView& b) { return std::pair(a.id, a.sent) < std::pair(b.id, b.sent); });
+  stable_sort(out, [](const PacketView& a, const PacketView& b) { return std::pair(a.id, a.sent) < std::pair(b.id, b.sent); });
   return out;
 }
 

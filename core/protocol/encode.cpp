@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/sort.h"
 #include "core/protocol/message.h"
 
 namespace hw::protocol {
@@ -45,7 +46,7 @@ class Encoder {
   }
 
   void tag_section(std::vector<UnknownTag>& tags) {
-    if (tags.size() > 1) std::stable_sort(tags.begin(), tags.end(), [](const auto& a, const auto& b) { return a.tag < b.tag; });
+    if (tags.size() > 1) stable_sort(tags, [](const auto& a, const auto& b) { return a.tag < b.tag; });
     out_.unsigned_varint(static_cast<std::uint32_t>(tags.size()));
     for (const UnknownTag& tag : tags) {
       out_.unsigned_varint(tag.tag);

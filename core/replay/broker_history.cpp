@@ -1,6 +1,7 @@
 // Joins what log lines say about brokers and settings with what the metadata log says.
 #include <algorithm>
 
+#include "core/base/sort.h"
 #include "core/replay/joining.h"
 
 namespace hw::replay {
@@ -87,7 +88,7 @@ class BrokerJoiner {
   void finish() {
     std::vector<BrokerChange>& all = incident_.broker_changes;
     all.insert(all.end(), added_.begin(), added_.end());
-    std::stable_sort(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.ms < b.ms; });
+    stable_sort(all, [](const auto& a, const auto& b) { return a.ms < b.ms; });
   }
 
  private:
@@ -179,7 +180,7 @@ void add_setting(std::vector<SettingChange>& changes, const SettingChange& chang
 void join_broker_lines(Collected& collected, const MetadataCoverage& metadata) {
   add_first_signs(collected);
   std::vector<BrokerObservation>& lines = collected.broker_observations;
-  std::stable_sort(lines.begin(), lines.end(), [](const auto& a, const auto& b) { return a.change.ms < b.change.ms; });
+  stable_sort(lines, [](const auto& a, const auto& b) { return a.change.ms < b.change.ms; });
   for (const BrokerObservation& line : lines) {
     const BrokerStatus status = line.change.status;
     if (line.change.node >= 0 && status != BrokerStatus::unknown && status != BrokerStatus::starting)
@@ -206,7 +207,7 @@ void join_broker_lines(Collected& collected, const MetadataCoverage& metadata) {
 void join_setting_lines(Collected& collected) {
   Incident& incident = collected.incident;
   std::vector<SettingObservation>& lines = collected.setting_observations;
-  std::stable_sort(lines.begin(), lines.end(), [](const auto& a, const auto& b) { return a.change.ms < b.change.ms; });
+  stable_sort(lines, [](const auto& a, const auto& b) { return a.change.ms < b.change.ms; });
   join_static_settings(collected);
   // The metadata log has exact times, so lines count only where it has nothing.
   const bool has_cluster_settings = !incident.cluster_settings.empty();

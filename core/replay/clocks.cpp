@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "core/base/sort.h"
 #include "core/replay/joining.h"
 #include "core/replay/wall_time.h"
 
@@ -31,7 +32,7 @@ std::optional<std::int64_t> offset_from(std::vector<ClockSample> samples) {
   const auto nearest = std::min_element(samples.begin(), samples.end(),
                                         [](const auto& a, const auto& b) { return std::abs(a.offset_ms) < std::abs(b.offset_ms); });
   if (std::abs(nearest->offset_ms) <= kToleranceMs) return 0;
-  std::stable_sort(samples.begin(), samples.end(), [](const auto& a, const auto& b) { return a.offset_ms < b.offset_ms; });
+  stable_sort(samples, [](const auto& a, const auto& b) { return a.offset_ms < b.offset_ms; });
   const auto to_zone = [](std::int64_t ms) { return (ms + (ms < 0 ? -kZoneStepMs : kZoneStepMs) / 2) / kZoneStepMs * kZoneStepMs; };
   // The largest run of samples that agree, and span more time than the tolerance.
   std::optional<std::int64_t> best;

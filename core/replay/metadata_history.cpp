@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/base/sort.h"
 #include "core/replay/joining.h"
 #include "core/replay/wall_time.h"
 
@@ -39,8 +40,7 @@ std::optional<UnixMs> add_gaps(Collected& collected) {
   for (const FileFacts& file : collected.files)
     if (!file.rejected) ranges.insert(ranges.end(), file.ranges.begin(), file.ranges.end());
   if (ranges.empty()) return std::nullopt;
-  std::stable_sort(ranges.begin(), ranges.end(),
-                   [](const auto& a, const auto& b) { return std::tie(a.first, a.end) < std::tie(b.first, b.end); });
+  stable_sort(ranges, [](const auto& a, const auto& b) { return std::tie(a.first, a.end) < std::tie(b.first, b.end); });
   if (ranges.front().first > 0 && ranges.front().first != ranges.front().end)
     collected.add_note(Text::of("replay.input.starts_late"_msg, ranges.front().first));
   OffsetRange covered = ranges.front();

@@ -1,6 +1,7 @@
 // Puts the log lines about partitions into the history, beside what the metadata log says.
 #include <algorithm>
 
+#include "core/base/sort.h"
 #include "core/replay/joining.h"
 #include "core/replay/text_scan.h"
 
@@ -190,8 +191,7 @@ class PartitionJoiner {
     }
     join_setting_lines(collected);
     for (const Truncated& partition : truncations_) add_truncations(partition.lines, partition.topic, partition.number, incident_);
-    std::stable_sort(incident_.truncations.begin(), incident_.truncations.end(),
-                     [](const auto& a, const auto& b) { return a.ms < b.ms; });
+    stable_sort(incident_.truncations, [](const auto& a, const auto& b) { return a.ms < b.ms; });
   }
 
  private:

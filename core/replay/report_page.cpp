@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/sort.h"
 #include "core/replay/names.h"
 #include "core/replay/outputs.h"
 #include "core/replay/wall_time.h"
@@ -151,7 +152,7 @@ class LaneChart {
   template <class Lanes, class Worse>
   void keep_first(Lanes& lanes, const Worse& worse) {
     if (lanes.size() <= kLanesMax) return;
-    std::stable_sort(lanes.begin(), lanes.end(), worse);
+    stable_sort(lanes, worse);
     lanes.resize(kLanesMax);
     is_cut_ = true;
   }

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/api/replay.h"
+#include "core/base/sort.h"
 #include "core/cluster/settings/rules.h"
 #include "core/importer/layout.h"
 #include "core/replay/moments.h"
@@ -52,7 +53,7 @@ class ScenarioWriter {
       add_action(i);
     if (actions_.size() >= kActionsMax)
       assumptions_.insert(fmt::format("Only the first {} failures and recoveries are repeated.", kActionsMax));
-    std::stable_sort(actions_.begin(), actions_.end(), [](const auto& a, const auto& b) { return a.ms < b.ms; });
+    stable_sort(actions_, [](const auto& a, const auto& b) { return a.ms < b.ms; });
 
     const std::string commands = setup_text() + actions_text();
     std::string text =

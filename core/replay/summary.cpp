@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/sort.h"
 #include "core/replay/wall_time.h"
 
 namespace hw::replay {
@@ -142,10 +143,10 @@ class SummaryWriter {
       add(Section::availability, tone,
           Text::of(offline ? "replay.summary.offline_count"_msg : "replay.summary.under_min_isr_count"_msg, partitions.size(),
                    kEpisodesListed));
-      std::stable_sort(found.begin(), found.end(), [](const auto* a, const auto* b) { return a->to - a->from > b->to - b->from; });
+      stable_sort(found, [](const auto* a, const auto* b) { return a->to - a->from > b->to - b->from; });
       found.resize(kEpisodesListed);
     }
-    std::stable_sort(found.begin(), found.end(), [](const auto* a, const auto* b) { return a->from < b->from; });
+    stable_sort(found, [](const auto* a, const auto* b) { return a->from < b->from; });
     for (const Episode* episode : found)
       add_episode(*episode, tone, offline ? "replay.summary.offline"_msg : "replay.summary.under_min_isr"_msg);
     add_omitted(Section::availability, count, kEpisodesListed);

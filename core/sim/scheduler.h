@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/check.h"
+#include "core/base/sort.h"
 #include "core/base/types.h"
 
 namespace hw::sim {
@@ -61,7 +62,7 @@ class Scheduler {
   /// All that is to come, as it will run.
   std::vector<Entry> in_order() const {
     std::vector<Entry> out = heap_;
-    std::stable_sort(out.begin(), out.end(), [](const Entry& a, const Entry& b) { return Later{}(b, a); });
+    stable_sort(out, [](const Entry& a, const Entry& b) { return Later{}(b, a); });
     return out;
   }
 

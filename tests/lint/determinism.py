@@ -14,7 +14,7 @@ FORBIDDEN = [(re.compile(pattern), sentence) for pattern, sentence in [
     (r"\bunordered_(multi)?(map|set)\b", "has an order that depends on hashes; use std::map, std::set or a sorted vector"),
     (r"\bstd::(multi)?(map|set)\s*<\s*(const\s+)?[\w:]+(\s+const)?\s*\*", "is ordered by addresses, which differ from run to run"),
     (r"\bstd::sort\([^,;]*,[^,;]*,|\branges::sort\([^,;]*,|\b(std|ranges)::(partition|partial_sort)\(",
-     "leaves the order of ties to the standard library; use std::stable_sort or std::stable_partition"),
+     "leaves the order of ties to the standard library; use stable_sort of core/base/sort.h, or std::stable_partition"),
     (r"\bstd::hash\s*<[^>]*>\s*[({]", "differs from one standard library to the next"),
     (r"\b(secure_)?getenv\s*\(", "reads the environment; what a run depends on is in its journal"),
     (r"\bthis_thread\b|\bstd::j?thread\b|\bstd::async\b|\bthread_local\b", "knows threads; only core/engine, server, remote, attach and lab do"),

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/sort.h"
 #include "ui/language/language.h"
 #include "ui/shared/text.h"
 #include "ui/theme/theme_for.h"
@@ -159,7 +160,7 @@ Html table(const TableModel& model, const TableOptions& options, int* left_out) 
   *left_out = std::max(0, model.rowCount() - options.most);
   if (*left_out > 0) {
     const auto weight = [&](int row) { return model.index(row, options.first_by).data(SortRole).toLongLong(); };
-    if (options.first_by >= 0) std::stable_sort(rows.begin(), rows.end(), [&](int a, int b) { return weight(a) > weight(b); });
+    if (options.first_by >= 0) stable_sort(rows, [&](int a, int b) { return weight(a) > weight(b); });
     rows.resize(static_cast<std::size_t>(options.most));
   }
   Html head, body;

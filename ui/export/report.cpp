@@ -9,6 +9,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/sort.h"
 #include "ui/export/html.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
@@ -188,7 +189,7 @@ std::vector<Report::Story> Report::stories() const {
     out.push_back({std::move(chain), 1});
   }
   // The worst first, else in order of time.
-  std::stable_sort(out.begin(), out.end(), [](const Story& a, const Story& b) { return a.chain.front().tone > b.chain.front().tone; });
+  stable_sort(out, [](const Story& a, const Story& b) { return a.chain.front().tone > b.chain.front().tone; });
   return out;
 }
 

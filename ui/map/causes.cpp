@@ -5,6 +5,8 @@
 #include <map>
 #include <utility>
 
+#include "core/base/sort.h"
+
 namespace hw::ui::map {
 namespace {
 
@@ -86,7 +88,7 @@ class Search {
     std::vector<std::pair<std::int32_t, Set>> by_use;
     for (std::size_t i = 0; i < brokers_; ++i)
       if (all_ >> i & 1) by_use.emplace_back(healed(Set{1} << i), Set{1} << i);
-    std::stable_sort(by_use.begin(), by_use.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+    stable_sort(by_use, [](const auto& a, const auto& b) { return a.first < b.first; });
     Set back = all_;
     for (const auto& [use, bit] : by_use)
       if (healed(back & ~bit) == wanted) back &= ~bit;
@@ -106,7 +108,7 @@ Cause solved(Cause cause, const std::map<Need, std::int32_t>& needs, const Down&
     for (const auto& [need, partitions] : needs) helps = helps || need.first >> i & 1;
     if (helps) cause.alone.push_back({down.ids()[i], n});
   }
-  std::stable_sort(cause.alone.begin(), cause.alone.end(), [](const Return& a, const Return& b) { return a.partitions > b.partitions; });
+  stable_sort(cause.alone, [](const Return& a, const Return& b) { return a.partitions > b.partitions; });
   const Set back = search.together(&cause.fewest);
   for (std::size_t i = 0; i < down.ids().size(); ++i)
     if (back >> i & 1) cause.together.push_back(down.ids()[i]);

@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/sort.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/shell/search_status.h"
@@ -118,7 +119,7 @@ void Locator::fill() {
   // What was looked up fits already, in parts that may not be in sight.
   for (const Entry& e : further_)
     if (!e.search) fits.emplace_back(status_->isHidden() ? std::min(fit(e, words), 4) : 0, &e);
-  std::stable_sort(fits.begin(), fits.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+  stable_sort(fits, [](const auto& a, const auto& b) { return a.first < b.first; });
   if (fits.size() > kMost) fits.resize(kMost);
   for (const Entry& e : further_)
     if (e.search) fits.emplace_back(kNowhere, &e);

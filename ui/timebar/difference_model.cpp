@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/sort.h"
 #include "ui/canvas/layout/difference_words.h"
 #include "ui/shared/text.h"
 
@@ -90,7 +91,7 @@ void DifferenceModel::apply(const Differences& all) {
     else if (!quiet)
       quiet = d.get();
   }
-  std::stable_sort(loud.begin(), loud.end(), [](const auto* a, const auto* b) { return a->what / 4 > b->what / 4; });
+  stable_sort(loud, [](const auto* a, const auto* b) { return a->what / 4 > b->what / 4; });
   const auto room = static_cast<std::size_t>(std::max(1, kRowsMax - static_cast<int>(rows.size())));
   for (std::size_t i = 0; i < std::min(room, loud.size()); ++i) rows.push_back(rowOf(*loud[i]));
   if (loud.size() > room)

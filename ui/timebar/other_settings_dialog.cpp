@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/api/settings.h"
+#include "core/base/sort.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/controls.h"
@@ -67,7 +68,7 @@ void OtherSettingsDialog::fillKeys() {
   const QSignalBlocker quiet(key_);
   key_->clear();
   std::vector<api::SettingView> known = api::settings_of(kOwners[owner_->currentIndex()], bridge_.current()->preset);
-  std::stable_sort(known.begin(), known.end(), [](const auto& a, const auto& b) { return rank(a) < rank(b); });
+  stable_sort(known, [](const auto& a, const auto& b) { return rank(a) < rank(b); });
   for (const api::SettingView& s : known) key_->addItem(text::qs(s.name), text::qs(s.other.empty() ? s.standard : s.other));
   value_->setText(key_->itemData(0).toString());
 }

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/sort.h"
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
 #include "core/cluster/clients/consumer_progress.h"
@@ -118,7 +119,7 @@ bool out_of_range(World& world, Consumer& c, ConsumedPartition& p, BrokerId from
 class Aborted {
  public:
   explicit Aborted(const msg::FetchedPart& in) : coming_(in.aborted) {
-    std::stable_sort(coming_.begin(), coming_.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+    stable_sort(coming_, [](const auto& a, const auto& b) { return a.second < b.second; });
   }
   bool has(const LogEntry& entry) {
     for (; next_ < coming_.size() && coming_[next_].second <= entry.base; ++next_) open_.insert(coming_[next_].first);

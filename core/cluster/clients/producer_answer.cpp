@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "core/api/answers.h"
+#include "core/base/sort.h"
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/world/bookkeeping.h"
@@ -161,8 +162,7 @@ void bump_epoch(World&, Producer& p, std::int32_t partition) {
   for (auto* list : {&q.flying, &q.waiting})
     for (ProducerBatch& b : *list)
       if (b.has_sequence()) under_way.push_back(&b);
-  std::stable_sort(under_way.begin(), under_way.end(),
-                   [](const auto* a, const auto* b) { return a->sealed->base_sequence < b->sealed->base_sequence; });
+  stable_sort(under_way, [](const auto* a, const auto* b) { return a->sealed->base_sequence < b->sealed->base_sequence; });
   for (ProducerBatch* b : under_way) {
     b->sealed = renumbered(*b->sealed, p, q.next_sequence);
     b->sequence_reset = true;

@@ -1,6 +1,7 @@
 // Which tasks the members of a streams group are to have (StickyTaskAssignor), and how they get there (CurrentAssignmentBuilder).
 #include <algorithm>
 
+#include "core/base/sort.h"
 #include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/world/group_settings.h"
 #include "core/cluster/world/world.h"
@@ -102,7 +103,7 @@ class Sticky {
     auto at = copies_.find(task);
     if (at == copies_.end()) return std::nullopt;
     std::vector<Copy>& copies = at->second;
-    std::stable_sort(copies.begin(), copies.end(), [](const Copy& a, const Copy& b) {
+    stable_sort(copies, [](const Copy& a, const Copy& b) {
       return a.standby != b.standby ? a.standby : a.offset > b.offset;
     });
     std::optional<std::size_t> best;
@@ -126,7 +127,7 @@ class Sticky {
   }
 
   void assign_active() {
-    std::stable_sort(active_.begin(), active_.end(), [](const TaskId& a, const TaskId& b) {
+    stable_sort(active_, [](const TaskId& a, const TaskId& b) {
       return a.partition != b.partition ? a.partition < b.partition : a.subtopology < b.subtopology;
     });
     std::erase_if(active_, [&](const TaskId& task) {
@@ -147,7 +148,7 @@ class Sticky {
   }
 
   void assign_standbys() {
-    std::stable_sort(stateful_.begin(), stateful_.end(), [](const TaskId& a, const TaskId& b) {
+    stable_sort(stateful_, [](const TaskId& a, const TaskId& b) {
       return a.partition != b.partition ? a.partition > b.partition : a.subtopology > b.subtopology;
     });
     std::vector<std::pair<TaskId, std::int32_t>> rest;

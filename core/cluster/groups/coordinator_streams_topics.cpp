@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/sort.h"
 #include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/world/reply.h"
 #include "core/cluster/world/views.h"
@@ -191,7 +192,7 @@ class Plan {
     std::vector<InternalTopic> out = topics;
     for (InternalTopic& topic : out)
       if (const auto at = counts_.find(topic.name); topic.partitions == 0 && at != counts_.end()) topic.partitions = at->second;
-    std::stable_sort(out.begin(), out.end(), [](const InternalTopic& a, const InternalTopic& b) { return a.name < b.name; });
+    stable_sort(out, [](const InternalTopic& a, const InternalTopic& b) { return a.name < b.name; });
     return out;
   }
 

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/check.h"
+#include "core/base/sort.h"
 #include "core/cluster/settings/client_settings.h"
 
 namespace hw::assignor {
@@ -13,14 +14,14 @@ namespace {
 using Shares = std::map<std::string, std::vector<TopicPartition>>;
 
 std::vector<TopicSize> by_name(std::vector<TopicSize> topics) {
-  std::stable_sort(topics.begin(), topics.end(), [](const TopicSize& a, const TopicSize& b) { return a.name < b.name; });
+  stable_sort(topics, [](const TopicSize& a, const TopicSize& b) { return a.name < b.name; });
   return topics;
 }
 
 std::vector<const Member*> by_id(const std::vector<Member>& members) {
   std::vector<const Member*> sorted;
   for (const Member& m : members) sorted.push_back(&m);
-  std::stable_sort(sorted.begin(), sorted.end(), [](const Member* a, const Member* b) { return a->id < b->id; });
+  stable_sort(sorted, [](const Member* a, const Member* b) { return a->id < b->id; });
   return sorted;
 }
 
@@ -169,8 +170,7 @@ Shares general(const std::vector<const Member*>& members, const std::vector<Topi
   };
   std::vector<TopicPartition> rest = not_shared_out(shares, members, topics);
   // Partitions with few takers first: the others leave more freedom.
-  std::stable_sort(rest.begin(), rest.end(),
-                   [&](TopicPartition a, TopicPartition b) { return takers[a.topic].size() < takers[b.topic].size(); });
+  stable_sort(rest, [&](TopicPartition a, TopicPartition b) { return takers[a.topic].size() < takers[b.topic].size(); });
   for (TopicPartition tp : rest) shares[poorest(tp.topic)].push_back(tp);
   for (bool moved = true; moved;) {
     moved = false;

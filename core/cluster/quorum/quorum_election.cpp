@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/base/sort.h"
 #include "core/cluster/quorum/quorum_parts.h"
 
 namespace hw::quorum {
@@ -132,7 +133,7 @@ void name_successors(World& world, const ControllerNode& c) {
   std::vector<QuorumFollower> next;
   for (const QuorumFollower& f : c.followers)
     if (votes(c.log, f.id)) next.push_back(f);
-  std::stable_sort(next.begin(), next.end(), [](const QuorumFollower& a, const QuorumFollower& b) { return a.end > b.end; });
+  stable_sort(next, [](const QuorumFollower& a, const QuorumFollower& b) { return a.end > b.end; });
   msg::EndQuorumEpoch end{c.epoch, {}};
   for (const QuorumFollower& f : next) end.next.push_back(f.id);
   for (const QuorumFollower& f : c.followers) send(world, node(c), controller_node(f.id), 0, false, end);

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/sort.h"
 #include "core/cluster/world/batch_bytes.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/batch_build.h"
@@ -43,7 +44,7 @@ class Transactions {
   Transactions(const PartitionLog& log, Offset until) : aborted_(log.aborted(log.start(), until)) {
     // Whose marker has gone since has no records either, and its producer may have gone on.
     std::erase_if(aborted_, [&log](const AbortedTransaction& a) { return !has_marker(log, a); });
-    std::stable_sort(aborted_.begin(), aborted_.end(), [](const AbortedTransaction& a, const AbortedTransaction& b) { return a.first < b.first; });
+    stable_sort(aborted_, [](const AbortedTransaction& a, const AbortedTransaction& b) { return a.first < b.first; });
   }
   /// Whether its records were aborted.
   bool aborts(const LogEntry& entry) {

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <vector>
 
+#include "core/base/sort.h"
 #include "core/cluster/world/world.h"
 
 namespace hw {
@@ -19,8 +20,7 @@ inline void hold_link(World& world, const msg::Message& first, Time until) {
     if (m.from == first.from && m.to == first.to && place(m) >= own_place && !m.held && m.arrives >= world.now())
       behind.push_back(&m);
   }
-  std::stable_sort(behind.begin(), behind.end(),
-                   [&](const msg::Message* a, const msg::Message* b) { return place(*a) < place(*b); });
+  stable_sort(behind, [&](const msg::Message* a, const msg::Message* b) { return place(*a) < place(*b); });
   for (msg::Message* m : behind) {
     m->arrives = std::max(m->arrives, until);
     until = m->arrives + micros(1);

@@ -10,6 +10,7 @@
 #include "core/api/share_group_text.h"
 #include "core/api/streams_text.h"
 #include "core/base/printable.h"
+#include "core/base/sort.h"
 #include "core/base/text.h"
 #include "core/cluster/groups/coordinator.h"
 #include "core/cluster/model/streams_state.h"
@@ -144,7 +145,7 @@ api::ShareGroupTable share_table_of(const World& world, const Home& home) {
     place = {world.meta.topic(tp.topic).name, tp.partition.v, kept == nullptr ? Offset{-1} : kept->start, -1};
     if (place.start.v >= 0 && kept->complete >= 0 && end) place.lag = std::max<std::int64_t>(0, *end - place.start - kept->complete);
   }
-  std::stable_sort(out.offsets.begin(), out.offsets.end(), [](const auto& a, const auto& b) { return std::tie(a.topic, a.partition) < std::tie(b.topic, b.partition); });
+  stable_sort(out.offsets, [](const auto& a, const auto& b) { return std::tie(a.topic, a.partition) < std::tie(b.topic, b.partition); });
   return out;
 }
 

@@ -6,6 +6,7 @@
 #include "core/api/answers.h"
 #include "core/base/printable.h"
 #include "core/base/secrets.h"
+#include "core/base/sort.h"
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/world/controllers.h"
@@ -242,7 +243,7 @@ Result<std::string> describe_configs(const World& world, const cmd::Configs& wha
       std::vector<const Topic*> topics;
       for (const Topic& topic : world.meta.topics())
         if (!topic.deleted) topics.push_back(&topic);
-      std::stable_sort(topics.begin(), topics.end(), [](const Topic* a, const Topic* b) { return a->name < b->name; });
+      stable_sort(topics, [](const Topic* a, const Topic* b) { return a->name < b->name; });
       for (const Topic* topic : topics) append_topic_configs(world, *topic, out);
     }
   } else if (what.name == "default") {

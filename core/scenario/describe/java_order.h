@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/sort.h"
+
 namespace hw::scenario {
 
 /// String.hashCode, spread as HashMap does. Names in Kafka are ASCII, so bytes are UTF-16 units.
@@ -26,7 +28,7 @@ inline std::uint32_t java_buckets(std::size_t count) {
 /// Sorts names by bucket; those of one bucket by name.
 template <class T, class Name>
 void sort_as_java_map(std::vector<T>& items, std::uint32_t buckets, Name name) {
-  std::stable_sort(items.begin(), items.end(), [&](const T& a, const T& b) {
+  stable_sort(items, [&](const T& a, const T& b) {
     const std::uint32_t x = java_spread_hash(name(a)) & (buckets - 1), y = java_spread_hash(name(b)) & (buckets - 1);
     return x != y ? x < y : name(a) < name(b);
   });

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/sort.h"
 #include "core/base/words.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/controllers.h"
@@ -176,7 +177,7 @@ history::Remedies RemedySearch::known() const {
     history::Remedy remedy = told(tries_[i].line, *tries_.front().fared, *tries_[i].fared, lost_by_now);
     if (!remedy.saves.empty()) found.emplace_back(*tries_[i].fared, std::move(remedy));
   }
-  std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) { return rank(a.first) < rank(b.first); });
+  stable_sort(found, [](const auto& a, const auto& b) { return rank(a.first) < rank(b.first); });
   for (auto& [how, remedy] : found) out.found.push_back(std::move(remedy));
   return out;
 }

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <tuple>
 
+#include "core/base/sort.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/words.h"
 
@@ -90,8 +91,7 @@ void ClientNotes::addPartitions(const api::GroupView& group, ConsumerIndex owner
   }
   const std::size_t omitted = listed.size() > kPartitionLines ? listed.size() - kPartitionLines + 1 : 0;
   if (omitted > 0) {
-    std::stable_sort(listed.begin(), listed.end(),
-                     [now](const auto* a, const auto* b) { return urgencyOf(*a, now) > urgencyOf(*b, now); });
+    stable_sort(listed, [now](const auto* a, const auto* b) { return urgencyOf(*a, now) > urgencyOf(*b, now); });
     listed.resize(listed.size() - omitted);
   }
   QStringList labels;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/sort.h"
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/records_words.h"
 
@@ -166,7 +167,7 @@ class RecordsBuilder {
       }
     if (l_.marks.empty()) return y;
     l_.readers = QRectF(l_.area.left(), y, l_.area.width(), line_ + 5);
-    std::stable_sort(l_.marks.begin(), l_.marks.end(), [](const ReadingMark& a, const ReadingMark& b) { return a.x < b.x; });
+    stable_sort(l_.marks, [](const ReadingMark& a, const ReadingMark& b) { return a.x < b.x; });
     double taken = l_.area.left();
     for (std::size_t i = 0; i < l_.marks.size(); ++i) {
       ReadingMark& m = l_.marks[i];

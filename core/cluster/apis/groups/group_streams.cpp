@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/sort.h"
 #include "core/cluster/apis/groups/groups.h"
 #include "core/cluster/apis/shared/answer_room.h"
 #include "core/cluster/apis/shared/clients.h"
@@ -204,7 +205,7 @@ StreamsDescribed::Group::Member describe_streams_member(const coordinator::Membe
 }
 
 std::vector<StreamsDescribed::TopicInfo> describe_topics(std::vector<coordinator::InternalTopic> topics) {
-  std::stable_sort(topics.begin(), topics.end(), [](const auto& a, const auto& b) { return a.name < b.name; });
+  stable_sort(topics, [](const auto& a, const auto& b) { return a.name < b.name; });
   std::vector<StreamsDescribed::TopicInfo> out;
   for (const coordinator::InternalTopic& topic : topics) {
     auto& row = out.emplace_back();
