@@ -51,13 +51,13 @@ void write_batches(std::ofstream& out) {
 int write_samples(const char* name) {
   std::ofstream out(name);
   hw::Random random{7};
-  samples::each_version([&]<class M>(std::int16_t version) {
-    if (M::kMessage.api_key < 0) return;
+  samples::each_version([&](const samples::AnyMessage& m, std::int16_t version) {
+    if (m.info->api_key < 0) return;
     for (const samples::Kind kind : samples::kKinds) {
       if (kind == samples::Kind::most) continue;
       for (const bool tags : {false, true}) {
-        const std::string bytes = samples::bytes_of(samples::sample<M>(kind, version, tags, random), version);
-        out << M::kMessage.name << ' ' << M::kMessage.api_key << ' ' << version << ' ' << hex(bytes) << '\n';
+        const std::string bytes = m.bytes_of(m.sample(kind, version, tags, random), version);
+        out << m.info->name << ' ' << m.info->api_key << ' ' << version << ' ' << hex(bytes) << '\n';
       }
     }
   });

@@ -14,16 +14,16 @@ using samples::Kind;
 TEST(RoundTrip, EveryMessageInEveryVersion) {
   Random random{1};
   int count = 0;
-  samples::each_version([&]<class M>(std::int16_t version) {
+  samples::each_version([&](const samples::AnyMessage& m, std::int16_t version) {
     for (const Kind kind : samples::kKinds) {
       for (const bool tags : {false, true}) {
-        SCOPED_TRACE(fmt::format("{} v{} kind {}", M::kMessage.name, version, static_cast<int>(kind)));
-        const M message = samples::sample<M>(kind, version, tags, random);
-        const std::string bytes = samples::bytes_of(message, version);
-        const Result<M> read = decode<M>(bytes, version);
+        SCOPED_TRACE(fmt::format("{} v{} kind {}", m.info->name, version, static_cast<int>(kind)));
+        const auto message = m.sample(kind, version, tags, random);
+        const std::string bytes = m.bytes_of(message, version);
+        const auto read = m.decode(bytes, version);
         ASSERT_TRUE(read.ok()) << read.error().text;
-        EXPECT_EQ(read.value(), message) << to_text(read.value(), version);
-        EXPECT_EQ(samples::bytes_of(read.value(), version), bytes);
+        EXPECT_TRUE(m.equal(read.value().get(), message.get())) << to_text(*m.type, read.value().get(), version);
+        EXPECT_EQ(m.bytes_of(read.value(), version), bytes);
         ++count;
       }
     }
@@ -36,26 +36,26 @@ TEST(RoundTrip, EveryMessageInEveryVersion) {
 
 TEST(RoundTrip, ManyRandomMessages) {
   Random random{2};
-  samples::each_version([&]<class M>(std::int16_t version) {
+  samples::each_version([&](const samples::AnyMessage& m, std::int16_t version) {
     for (int i = 0; i < 20; ++i) {
-      const M message = samples::sample<M>(Kind::random, version, random.chance(0.2), random);
-      const Result<M> read = decode<M>(samples::bytes_of(message, version), version);
+      const auto message = m.sample(Kind::random, version, random.chance(0.2), random);
+      const auto read = m.decode(m.bytes_of(message, version), version);
       ASSERT_TRUE(read.ok()) << read.error().text;
-      ASSERT_EQ(read.value(), message) << M::kMessage.name << " v" << version;
+      ASSERT_TRUE(m.equal(read.value().get(), message.get())) << m.info->name << " v" << version;
     }
   });
 }
 
 TEST(RoundTrip, ACopyByTheTypeTableEqualsItsOriginal) {
   Random random{3};
+  const std::vector<samples::AnyMessage> all = samples::all_messages();
   for (const ApiInfo& api : all_apis()) {
     const MessageType& type = find_api_messages(static_cast<std::int16_t>(api.key))->response;
-    bool equal = false;
-    with_api(static_cast<std::int16_t>(api.key), [&]<class Request, class Response>() {
-      const auto message = samples::sample<Response>(Kind::random, api.versions.to, true, random);
-      equal = type.type == &Response::kType && value_as<Response>(type.copy(&message).get()) == message;
-    });
-    EXPECT_TRUE(equal) << api.name;
+    const auto m = std::find_if(all.begin(), all.end(), [&](const samples::AnyMessage& one) { return one.type == type.type; });
+    ASSERT_NE(m, all.end()) << api.name;
+    EXPECT_EQ(m->info->name, std::string(api.name) + " response");
+    const auto message = m->sample(Kind::random, api.versions.to, true, random);
+    EXPECT_TRUE(m->equal(type.copy(message.get()).get(), message.get())) << api.name;
   }
 }
 
@@ -75,13 +75,13 @@ TEST(RoundTrip, FieldsOutsideTheVersionAreLeftOut) {
 TEST(Broken, EveryPrefixIsAnErrorAndNothingIsReadPastTheEnd) {
   Random random{4};
   Guarded guarded{1 << 20};
-  samples::each_version([&]<class M>(std::int16_t version) {
+  samples::each_version([&](const samples::AnyMessage& m, std::int16_t version) {
     for (const Kind kind : {Kind::filled, Kind::null, Kind::empty}) {
-      const std::string bytes = samples::bytes_of(samples::sample<M>(kind, version, true, random), version);
+      const std::string bytes = m.bytes_of(m.sample(kind, version, true, random), version);
       // Records have their 600 bytes; where among them it ends makes no difference.
       for (std::size_t size = 0; size < bytes.size(); size += size > 400 ? 37 : 1) {
-        const Result<M> read = decode<M>(guarded.put(std::string_view(bytes).substr(0, size)), version);
-        ASSERT_FALSE(read.ok()) << fmt::format("{} v{}: {} of {} bytes were enough", M::kMessage.name, version, size, bytes.size());
+        const auto read = m.decode(guarded.put(std::string_view(bytes).substr(0, size)), version);
+        ASSERT_FALSE(read.ok()) << fmt::format("{} v{}: {} of {} bytes were enough", m.info->name, version, size, bytes.size());
         ASSERT_EQ(read.error().code, ErrorCode::INVALID_REQUEST);
         ASSERT_NE(read.error().text.english().find(" at byte "), std::string::npos) << read.error().text;
         ASSERT_EQ(read.error().text.english().find(":  at"), std::string::npos) << "no field named: " << read.error().text;
@@ -94,19 +94,19 @@ TEST(Broken, ChangedBytesAreRefusedOrReadAsWhatTheySay) {
   Random random{5};
   Guarded guarded{1 << 20};
   int refused = 0, accepted = 0;
-  samples::each_version([&]<class M>(std::int16_t version) {
-    const std::string good = samples::bytes_of(samples::sample<M>(Kind::filled, version, true, random), version);
+  samples::each_version([&](const samples::AnyMessage& m, std::int16_t version) {
+    const std::string good = m.bytes_of(m.sample(Kind::filled, version, true, random), version);
     for (int i = 0; i < 60 && !good.empty(); ++i) {
       std::string bytes = good;
       for (std::uint64_t n = 1 + random.below(3); n > 0; --n) bytes[random.below(bytes.size())] = static_cast<char>(random.next());
-      const Result<M> read = decode<M>(guarded.put(bytes), version);
+      const auto read = m.decode(guarded.put(bytes), version);
       (read.ok() ? accepted : refused)++;
       if (!read) continue;
       // What was understood can be said again and means the same.
-      const std::string again = samples::bytes_of(read.value(), version);
-      const Result<M> second = decode<M>(again, version);
+      const std::string again = m.bytes_of(read.value(), version);
+      const auto second = m.decode(again, version);
       ASSERT_TRUE(second.ok()) << second.error().text;
-      ASSERT_EQ(samples::bytes_of(second.value(), version), again);
+      ASSERT_EQ(m.bytes_of(second.value(), version), again);
     }
   });
   EXPECT_GT(refused, 1000);
@@ -117,15 +117,15 @@ TEST(Broken, NoiseIsRefused) {
   Random random{6};
   Guarded guarded{4096};
   int refused = 0, accepted = 0;
-  samples::each_version([&]<class M>(std::int16_t version) {
+  samples::each_version([&](const samples::AnyMessage& m, std::int16_t version) {
     for (int i = 0; i < 40; ++i) {
       std::string noise(random.below(200), '\0');
       for (char& c : noise) c = static_cast<char>(random.chance(0.5) ? 0xff : random.next());
-      const Result<M> read = decode<M>(guarded.put(noise), version);
+      const auto read = m.decode(guarded.put(noise), version);
       (read.ok() ? accepted : refused)++;
       if (read.ok()) {
         // A few bytes can be a short message by chance, but then none of them may be left unread.
-        ASSERT_FALSE(decode<M>(noise + '\0', version).ok()) << M::kMessage.name << " v" << version;
+        ASSERT_FALSE(m.decode(noise + '\0', version).ok()) << m.info->name << " v" << version;
       } else {
         ASSERT_EQ(read.error().code, ErrorCode::INVALID_REQUEST);
         ASSERT_NE(read.error().text.english().find(" at byte "), std::string::npos) << read.error().text;

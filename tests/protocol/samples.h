@@ -125,31 +125,63 @@ M sample(Kind kind, std::int16_t version, bool tags, Random& random) {
   return std::move(*message);
 }
 
-/// f.operator()<Message>() for every message of the schema.
-template <class F>
-void each_message(F&& f) {
+/// What the tests do with a message, without its C++ type, so that each test is compiled once and not for every message.
+struct AnyMessage {
+  const MessageInfo* info;
+  const TypeInfo* type;
+  void* (*create)();
+  void (*destroy)(void* message);
+  void (*fill)(void* message, Filler& filler);
+  bool (*equal)(const void* a, const void* b);
+
+  template <class M>
+  static AnyMessage of() {
+    return {&M::kMessage, &M::kType, []() -> void* { return new M; }, [](void* message) { delete static_cast<M*>(message); },
+            [](void* message, Filler& filler) { filler.structure(value_as<M>(message)); },
+            [](const void* a, const void* b) { return value_as<M>(a) == value_as<M>(b); }};
+  }
+
+  std::shared_ptr<void> sample(Kind kind, std::int16_t version, bool tags, Random& random) const {
+    std::shared_ptr<void> message(create(), destroy);
+    Filler filler{kind, version, tags && info->is_flexible(version), random};
+    fill(message.get(), filler);
+    return message;
+  }
+  Result<std::shared_ptr<void>> decode(std::string_view bytes, std::int16_t version) const {
+    std::shared_ptr<void> message(create(), destroy);
+    const Status read = protocol::decode(*info, *type, message.get(), bytes, version, nullptr, {});
+    if (!read) return read.error();
+    return message;
+  }
+  std::string bytes_of(const std::shared_ptr<void>& message, std::int16_t version) const {
+    Writer out;
+    const Status status = encode(*info, *type, message.get(), version, out);
+    HW_CHECK(status.ok(), status.error().text.english());
+    return out.finish().flat();
+  }
+};
+
+/// Every message of the schema.
+inline std::vector<AnyMessage> all_messages() {
+  std::vector<AnyMessage> all;
   for (std::int16_t key = 0; key < 1000; ++key) {
     with_api(key, [&]<class Request, class Response>() {
-      f.template operator()<Request>();
-      f.template operator()<Response>();
+      all.push_back(AnyMessage::of<Request>());
+      all.push_back(AnyMessage::of<Response>());
     });
   }
-  f.template operator()<RequestHeader>();
-  f.template operator()<ResponseHeader>();
-  f.template operator()<ConsumerProtocolSubscription>();
-  f.template operator()<ConsumerProtocolAssignment>();
-  f.template operator()<EndTxnMarker>();
-  f.template operator()<TransactionLogKey>();
-  f.template operator()<TransactionLogValue>();
+  all.insert(all.end(), {AnyMessage::of<RequestHeader>(), AnyMessage::of<ResponseHeader>(), AnyMessage::of<ConsumerProtocolSubscription>(),
+                         AnyMessage::of<ConsumerProtocolAssignment>(), AnyMessage::of<EndTxnMarker>(), AnyMessage::of<TransactionLogKey>(),
+                         AnyMessage::of<TransactionLogValue>()});
+  return all;
 }
 
-/// f.operator()<Message>(version) for every version of every message.
+/// f(message, version) for every version of every message.
 template <class F>
 void each_version(F&& f) {
-  each_message([&]<class M>() {
-    const VersionRange all = M::kMessage.versions;
-    for (std::int16_t version = all.from; version <= all.to; ++version) f.template operator()<M>(version);
-  });
+  for (const AnyMessage& message : all_messages()) {
+    for (std::int16_t version = message.info->versions.from; version <= message.info->versions.to; ++version) f(message, version);
+  }
 }
 
 template <class M>
