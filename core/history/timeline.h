@@ -207,7 +207,6 @@ class Replay {
   Replay(const Timeline& timeline, BranchId branch, const Cluster& from);
   const Entry* next_entry() const;
 
-  const Timeline* timeline_;
   BranchId branch_;
   Cluster cluster_;
   std::vector<Timeline::Stretch> line_;

@@ -25,7 +25,8 @@ class TestFuture : public QObject, private TimeWindow {
   }
   /// The text that begins so or holds it, of broker 2's header.
   QString headerText(const QString& part) {
-    for (const canvas::TextBox& box : scene().headers.at(2).texts)
+    const canvas::Scene now = scene();
+    for (const canvas::TextBox& box : now.headers.at(2).texts)
       if (box.text.contains(part)) return box.text;
     return {};
   }
