@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 # Clang compiles unoptimized code in about half of GCC's time, so the presets for source builds take it unless CXX names a compiler.
 if(HIGHWATER_PREFER_CLANG AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
-  find_program(HW_CLANG NAMES clang++-19)
+  find_program(HW_CLANG NAMES clang++-22 clang++-19)
   if(HW_CLANG)
     set(CMAKE_CXX_COMPILER ${HW_CLANG} CACHE FILEPATH "The C++ compiler")
   endif()
@@ -19,7 +19,7 @@ option(HIGHWATER_TESTS "Build the tests" ON)
 option(HIGHWATER_BENCH "Build the benchmarks" OFF)
 option(HIGHWATER_COVERAGE "The core counts what of it runs (Clang)" OFF)
 option(HIGHWATER_QUICK_BUILD "Optimize only the code whose speed users notice (docs/building.md)" OFF)
-option(HIGHWATER_PREFER_CLANG "Compile with Clang 19 if it is installed" OFF)
+option(HIGHWATER_PREFER_CLANG "Compile with Clang 22 or 19 if one is installed" OFF)
 set(HIGHWATER_SANITIZE "" CACHE STRING "Sanitizers for the program's own code, not for its tests: address,undefined")
 
 set(CMAKE_CXX_STANDARD 20)
@@ -51,8 +51,8 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   # Without a time in it, a precompiled header is the same each time, and ccache can keep the units that use it.
   add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
-  # Clang 19 reports that libstdc++ 12's own std::stable_sort calls a deprecated function.
-  if(CMAKE_CXX_COMPILER_VERSION MATCHES "^19")
+  # From version 19, Clang reports that libstdc++ 12's own std::stable_sort calls a deprecated function.
+  if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 19)
     add_compile_options(-Wno-deprecated-declarations)
   endif()
 endif()
@@ -92,30 +92,6 @@ if(HIGHWATER_UI)
   find_package(GIF 5 REQUIRED)
 endif()
 
-# hw_unity_groups(TARGET REGEX...): in a unity build, each source joins the unit of the first regular expression that its path matches.
-# Most of the compiler's time goes into templates, which each unit instantiates again. So files that use the same libraries share a
-# unit, up to the size at which a change to one file would take too long (docs/building.md).
-function(hw_unity_groups target)
-  if(NOT CMAKE_UNITY_BUILD)
-    return()
-  endif()
-  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
-  get_target_property(sources ${target} SOURCES)
-  list(FILTER sources INCLUDE REGEX "^/.*\\.cpp$")
-  foreach(source ${sources})
-    cmake_path(RELATIVE_PATH source OUTPUT_VARIABLE name)
-    foreach(pattern ${ARGN})
-      if(name MATCHES "^(${pattern})")
-        string(REGEX REPLACE "^\\.$" rest group ${pattern})
-        string(REGEX REPLACE "[^A-Za-z]+" _ group ${group})
-        string(SUBSTRING ${group} 0 32 group)
-        set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
-        break()
-      endif()
-    endforeach()
-  endforeach()
-endfunction()
-
 # hw_precompile(LIBRARY HEADER...): the precompiled header that the parts of the library share. A change to one of its headers
 # recompiles the whole library, so it holds only headers that seldom change or that all units include anyway.
 function(hw_precompile library)
@@ -127,6 +103,8 @@ endfunction()
 
 # hw_part(NAME OF LIBRARY FROM VARIABLE [COLD] UNITS REGEX...): moves the sources that match one of the units out of VARIABLE, and
 # compiles them into the library with the library's settings. A quick build does not optimize a COLD part.
+# Most of the compiler's time goes into templates, which each unit instantiates again. So files that use the same libraries share a
+# unit, up to the size at which a change to one file would take too long (docs/building.md).
 function(hw_part name)
   cmake_parse_arguments(PARSE_ARGV 1 part COLD "OF;FROM" UNITS)
   set(taken)
@@ -137,6 +115,10 @@ function(hw_part name)
     foreach(pattern ${part_UNITS})
       if(path MATCHES "^(${pattern})")
         set(list taken)
+        string(REGEX REPLACE "^\\.$" rest unit ${pattern})
+        string(REGEX REPLACE "[^A-Za-z]+" _ unit ${unit})
+        string(SUBSTRING ${unit} 0 32 unit)
+        set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
         break()
       endif()
     endforeach()
@@ -146,7 +128,7 @@ function(hw_part name)
   add_library(${name} OBJECT ${taken})
   target_link_libraries(${name} PRIVATE ${part_OF}_settings)
   target_sources(${part_OF} PRIVATE $<TARGET_OBJECTS:${name}>)
-  hw_unity_groups(${name} ${part_UNITS})
+  set_target_properties(${name} PROPERTIES UNITY_BUILD_MODE GROUP)
   if(part_COLD)
     target_compile_options(${name} PRIVATE ${HW_COLD_OPTIONS})
   endif()

@@ -3,12 +3,12 @@
 # Sourced with $root set to the top of the source tree. Everything said goes to stderr: stdout belongs to the program started.
 # HIGHWATER_INSTALL=no: install nothing. HIGHWATER_WARNINGS=error: a compiler warning fails the build; =allow: ./test passes all the same.
 
-# Debian's name ("a|b": b where a does not exist), then what it is, for systems with other names.
+# Debian's name ("a|b|c": the first of these that exists), then what it is, for systems with other names.
 build_packages='
 cmake                          CMake 3.25 or newer
 ninja-build                    Ninja
 g++                            a C++20 compiler, GCC 12 or newer
-clang-19|g++                   Clang 19, which builds Highwater faster (optional)
+clang-22|clang-19|g++          Clang 22 or 19, which builds Highwater faster (optional)
 mold                           mold, a faster linker (optional)
 pkg-config                     pkg-config
 ccache                         ccache (optional)
@@ -74,7 +74,7 @@ imagemagick                    ImageMagick
 '
 
 sanitizer_packages='
-libclang-rt-19-dev|g++         the runtime of the sanitizers
+libclang-rt-22-dev|libclang-rt-19-dev|g++  the runtime of the sanitizers
 '
 
 fuzz_packages='
@@ -105,19 +105,17 @@ fail() {
 # The specifications ("a" or "a|b") of a list, one a line.
 specs_of() { printf '%s\n' "$1" | awk 'NF { print $1 }'; }
 
-# Those of the specifications given of which no name is installed. The second name counts only where apt does not know the
-# first: Debian 12 has a libboost-dev too, and it is too old.
+# Those of the specifications given whose package is not installed. A later name counts only where apt does not know an
+# earlier one: Debian 12 has a libboost-dev too, and it is too old.
 missing_of() {
   # shellcheck disable=SC2046,SC2086  # names hold no blanks
   installed=" $(dpkg-query -W -f '${Package} ${db:Status-Status}\n' $(printf '%s ' $1 | tr '|' ' ') 2>/dev/null |
     awk '$2 == "installed" { printf "%s ", $1 }')"
   for spec in $1; do
-    case $installed in *" ${spec%%|*} "*) continue ;; esac
-    case $spec in
-      *'|'*)
-        case $installed in *" ${spec#*|} "*) is_known "${spec%%|*}" || continue ;; esac
-        ;;
-    esac
+    for name in $(printf '%s' "$spec" | tr '|' ' '); do
+      case $installed in *" $name "*) continue 2 ;; esac
+      ! is_known "$name" || break
+    done
     printf '%s\n' "$spec"
   done
 }
@@ -129,9 +127,13 @@ is_known() { LC_ALL=C apt-cache policy "$1" 2>/dev/null | grep 'Candidate:' | gr
 names_of() {
   names=
   for spec in $1; do
-    name=${spec%%|*}
-    [ "$name" = "$spec" ] || is_known "$name" || ! is_known "${spec#*|}" || name=${spec#*|}
-    names="$names${names:+ }$name"
+    chosen=${spec%%|*}
+    for name in $(printf '%s' "$spec" | tr '|' ' '); do
+      [ "$name" = "$spec" ] || is_known "$name" || continue
+      chosen=$name
+      break
+    done
+    names="$names${names:+ }$chosen"
   done
   printf '%s' "$names"
 }

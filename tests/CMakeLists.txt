@@ -38,11 +38,10 @@ function(hw_test_units target files_per_unit)
   endforeach()
 endfunction()
 
-# The GoogleTest programs and the fuzz targets share this precompiled header.
-file(CONFIGURE OUTPUT core_tests_pch.cpp CONTENT "")
-add_library(core_tests_pch OBJECT ${CMAKE_CURRENT_BINARY_DIR}/core_tests_pch.cpp)
-target_link_libraries(core_tests_pch PRIVATE tests_common GTest::gmock nlohmann_json::nlohmann_json)
-target_precompile_headers(core_tests_pch PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/precompiled.h)
+# The GoogleTest programs and the fuzz targets share one precompiled header.
+add_library(core_tests_settings INTERFACE)
+target_link_libraries(core_tests_settings INTERFACE tests_common GTest::gmock nlohmann_json::nlohmann_json)
+hw_precompile(core_tests ${CMAKE_CURRENT_SOURCE_DIR}/precompiled.h)
 
 foreach(folder unit sim protocol)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp)

@@ -10,8 +10,16 @@
 #include <fstream>
 #include <thread>
 
+#include "core/api/transactions_text.h"
+#include "core/attach/host.h"
+#include "core/cluster/model/group_record.h"
 #include "core/cluster/top/cluster.h"
 #include "core/engine/engine.h"
 #include "core/protocol/generated/dispatch.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session.h"
+#include "tests/core_by_hand.h"
+#include "tests/unit/clients_run.h"
+#include "tests/unit/remote_fixtures.h"
+#include "tests/unit/wire_admin_run.h"
+#include "tests/unit/wire_group_classic.h"

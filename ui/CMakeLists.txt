@@ -17,7 +17,7 @@ hw_part(ui_hot ${from} UNITS
   "canvas/.*cpp"
   "(bridge/|map/|theme/|export/gif_writer|shared/(signs|text)|timebar/(curves|plots|track)).*cpp")
 # This part has all headers, for moc.
-hw_part(ui_cold ${from} COLD UNITS "docks|models" "shell|dialogs" ".")
+hw_part(ui_cold ${from} COLD UNITS "docks|models|shell|dialogs" ".")
 set_target_properties(ui_cold PROPERTIES AUTOMOC ON)
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/ui_cold_autogen/mocs_compilation.cpp PROPERTIES UNITY_GROUP rest)
 

@@ -11,6 +11,7 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+CLANG = shutil.which("clang++-22") or shutil.which("clang++-19")
 GREEN = "required echo 5 passed, 0 failed\n"
 
 
@@ -71,16 +72,22 @@ class Steps(unittest.TestCase):
 
 
 class Packages(unittest.TestCase):
-    def test_the_first_choice_is_installed_on_a_machine_without_package_lists(self):
-        machine = 'dpkg-query() { echo g++ installed; }; is_known() { [ -n "$lists" ]; }; apt_get() { lists=yes; }'
+    def installed_for(self, known):
+        machine = 'dpkg-query() { echo g++ installed; }; is_known() { [[ " $lists " = *" $1 "* ]]; }; apt_get() { lists=$KNOWN; }'
         script = f'. "$0"; {machine}; install_names() {{ echo "$1"; }}; id() {{ echo 0; }}; apt-get() {{ :; }}; need_packages "$1"'
-        words = ["bash", "-c", script, ROOT / ".ci/setup.sh", "cmake\nclang-19|g++"]
-        done = subprocess.run(words, env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, check=False)
-        self.assertEqual(done.stdout, "cmake clang-19\n", done.stderr)
+        words = ["bash", "-c", script, ROOT / ".ci/setup.sh", "cmake\nclang-22|clang-19|g++"]
+        return subprocess.run(words, env={"PATH": os.environ["PATH"], "KNOWN": known}, capture_output=True, text=True, check=False).stdout
+
+    def test_the_first_choice_is_installed_on_a_machine_without_package_lists(self):
+        self.assertEqual(self.installed_for("cmake clang-22 clang-19 g++"), "cmake clang-22\n")
+
+    def test_a_later_choice_serves_where_an_earlier_one_does_not_exist(self):
+        self.assertEqual(self.installed_for("cmake clang-19 g++"), "cmake clang-19\n")
+        self.assertEqual(self.installed_for("cmake g++"), "cmake\n")
 
 
 class Build(unittest.TestCase):
-    @unittest.skipUnless(shutil.which("clang++-19"), "only Clang checks the headers of a precompiled header")
+    @unittest.skipUnless(CLANG, "only Clang checks the headers of a precompiled header")
     def test_an_upgraded_system_header_does_not_break_the_next_build(self):
         preset = {"name": "scratch", "generator": "Ninja", "binaryDir": "build/scratch"}
         files = {
@@ -94,7 +101,7 @@ class Build(unittest.TestCase):
 
             def build_and_run():
                 words = ["sh", "-c", 'root=$1; . "$0"; build scratch && "$dir/a"', ROOT / ".ci/setup.sh", root]
-                return subprocess.run(words, env={**os.environ, "CXX": "clang++-19"}, capture_output=True, text=True, check=False)
+                return subprocess.run(words, env={**os.environ, "CXX": CLANG}, capture_output=True, text=True, check=False)
 
             for name, text in files.items():
                 (root / name).write_text(text)

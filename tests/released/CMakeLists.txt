@@ -1,6 +1,7 @@
 # What released versions offer and have stored. See README.md.
 add_executable(print_session print_session.cpp)
-target_link_libraries(print_session PRIVATE tests_common)
+target_link_libraries(print_session PRIVATE core_tests_settings)
+target_precompile_headers(print_session REUSE_FROM core_tests_pch)
 set(parts frozen scenarios control helpers)
 if(HIGHWATER_UI)
   add_executable(print_settings print_settings.cpp)

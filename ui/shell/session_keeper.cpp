@@ -13,7 +13,7 @@ namespace hw::ui {
 namespace {
 
 constexpr int kEveryMs = 20000;
-const QString kEnding = QStringLiteral(".hwsession"), kLeft = QStringLiteral(".left");
+const QString kEnding = QStringLiteral(".hwsession"), kLeftEnding = QStringLiteral(".left");
 // What the list of runs says of one stands in the name of its file: nothing has to be opened for it.
 const QString kWhen = QStringLiteral("yyyyMMdd-HHmmss-zzz");
 const QRegularExpression& runName() {
@@ -34,7 +34,7 @@ SessionKeeper::SessionKeeper(HostBridge& bridge, const QString& folder, QObject*
     lock_->setStaleLockTime(0);
     if (lock_->tryLock(0)) break;
   }
-  left_path_ = path_ + kLeft;
+  left_path_ = path_ + kLeftEnding;
   adoptLeft();
   seen_ = bridge_.current();
   bridge_.host().save_at_failure(path_.toStdString());
@@ -129,8 +129,8 @@ void SessionKeeper::follow(const api::Snapshot& s) {
 
 /// Of programs that ended before they had seen it.
 void SessionKeeper::adoptLeft() {
-  for (const QFileInfo& file : QDir(folder_).entryInfoList({QLatin1Char('*') + kEnding + kLeft}, QDir::Files)) {
-    QLockFile lock(file.filePath().chopped(kLeft.size()) + QStringLiteral(".lock"));
+  for (const QFileInfo& file : QDir(folder_).entryInfoList({QLatin1Char('*') + kEnding + kLeftEnding}, QDir::Files)) {
+    QLockFile lock(file.filePath().chopped(kLeftEnding.size()) + QStringLiteral(".lock"));
     lock.setStaleLockTime(0);
     if (lock.tryLock(0)) QFile::rename(file.filePath(), runPath(file.lastModified(), 0, {}));
   }
