@@ -278,6 +278,8 @@ class TestLive : public QObject, private HandWindow {
     const auto whole = [&] { return all(*now(), [](const auto& p) { return p.leader.v >= 0 && p.isr.size() == 3; }); };
     for (int i = 0; i < 1000 && !whole(); ++i) {
       thread_->submit(cmd::BringBack{});
+      // A change of min ISR while all replicas are down clears the ELR and the last known leader. Kafka then elects nobody by itself.
+      thread_->submit(cmd::Elect{.kind = cmd::ElectionKind::unclean, .topic = "test_repli"});
       QVERIFY(newPicture());
     }
     QVERIFY(whole());
