@@ -61,21 +61,22 @@ Dock* Panels::add(const QString& name, const Words& title, QWidget* panel, Qt::D
 
 void Panels::build(HostBridge& bridge) {
   event_model_ = new EventModel(kEventsKept, &window_);
-  events_ = new EventsPanel(event_model_, &window_);
-  brokers_ = new BrokersPanel(&window_);
-  partitions_ = new PartitionsPanel(&window_);
-  topics_ = new TopicsPanel(&window_);
-  groups_ = new GroupsPanel(&window_);
-  ledger_ = new LedgerPanel(&window_);
-  console_ = new ConsolePanel(bridge, &window_);
-  describe_ = new DescribePanel(bridge, &window_);
-  why_ = new WhyPanel(&window_);
-  what_if_ = new WhatIfPanel(&window_);
-  compare_ = new ComparePanel(bridge, &window_);
-  records_ = new RecordsPanel(&window_);
-  inspector_ = new InspectorPanel(bridge, &window_);
+  // A panel has no parent until its dock takes it: each change of parent applies the style sheet to all its widgets again.
+  events_ = new EventsPanel(event_model_, nullptr);
+  brokers_ = new BrokersPanel(nullptr);
+  partitions_ = new PartitionsPanel(nullptr);
+  topics_ = new TopicsPanel(nullptr);
+  groups_ = new GroupsPanel(nullptr);
+  ledger_ = new LedgerPanel(nullptr);
+  console_ = new ConsolePanel(bridge, nullptr);
+  describe_ = new DescribePanel(bridge, nullptr);
+  why_ = new WhyPanel(nullptr);
+  what_if_ = new WhatIfPanel(nullptr);
+  compare_ = new ComparePanel(bridge, nullptr);
+  records_ = new RecordsPanel(nullptr);
+  inspector_ = new InspectorPanel(bridge, nullptr);
   inspector_->setEvents(event_model_);
-  lessons_ = new LessonsPanel(bridge, &window_, settings_);
+  lessons_ = new LessonsPanel(bridge, nullptr, settings_);
 
   // Split first, tabs after: a dock split off from a group of tabs would only become another tab of it.
   auto* events = add(QStringLiteral("events"), [] { return tr("Events"); }, events_, Qt::BottomDockWidgetArea);

@@ -33,7 +33,8 @@ using namespace hw::ui;
 
 namespace {
 
-const QStringList kLanguages{QStringLiteral("en"), QStringLiteral("zh_TW"), QStringLiteral("zh_CN")};
+// English is last, because each look ends in it and a change of language is slow.
+const QStringList kLanguages{QStringLiteral("zh_TW"), QStringLiteral("zh_CN"), QStringLiteral("en")};
 const std::vector<QSize> kSizes{{1024, 768}, {1280, 720}, {1440, 900}, {2560, 1440}};
 
 /// The article's cluster, then one broker dead and one that fell behind, and a producer that is refused.
@@ -72,7 +73,6 @@ class TestTexts : public QObject, private HandWindow {
         for (const QString& fault : textFaults(*window_)) faults << QStringLiteral("%1, %2, %3x%4: %5").arg(what, language).arg(size.width()).arg(size.height()).arg(fault);
         ++looked_;
       }
-    Language::instance().choose(QStringLiteral("en"));
     window_->resize(1280, 720);
     settle();
     keep(what, part ? *part : *window_);

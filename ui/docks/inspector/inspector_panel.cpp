@@ -41,11 +41,11 @@ void InspectorPanel::follow(const Selection& selection) {
 
 void InspectorPanel::setEvents(const EventModel* events) {
   events_ = events;
-  rebuild();
+  page_->setEvents(events_);
 }
 
 void InspectorPanel::rebuild() {
-  auto* next = makePage(selection_, bridge_, nullptr);
+  auto* next = makePage(selection_, bridge_, scroll_->viewport());
   next->setEvents(events_);
   connect(next, &InspectorPage::commandRequested, this, &InspectorPanel::commandRequested);
   connect(next, &InspectorPage::reassignRequested, this, &InspectorPanel::reassignRequested);
