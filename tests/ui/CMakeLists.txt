@@ -8,7 +8,7 @@ set_target_properties(test_window PROPERTIES AUTOMOC ON)
 target_include_directories(test_window PRIVATE ${CMAKE_CURRENT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR}/canvas)
 target_link_libraries(test_window PRIVATE highwater_ui tests_common Qt6::Test GIF::GIF)
 target_precompile_headers(test_window PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/precompiled.h)
-hw_test_units(test_window 12 ${sources})
+hw_test_units(test_window 20 ${sources})
 add_dependencies(test_window highwater)
 
 set(environment QT_QPA_PLATFORM=offscreen LANG=C.UTF-8 HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>)
