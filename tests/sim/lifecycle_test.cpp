@@ -22,6 +22,7 @@
 #include "core/picture/snapshot_builder.h"
 #include "core/scenario/words/command_text.h"
 #include "tests/fuzz/plausible.h"
+#include "tests/seeds.h"
 
 namespace hw::fuzz {
 namespace lifecycle_test {
@@ -329,7 +330,7 @@ void on_signal(int signal) {
 }
 
 TEST(Lifecycle, ConnectionsMayEndAtAnyEvent) {
-  const std::int64_t events = number_of("HIGHWATER_LIFECYCLE_EVENTS", 1000000);
+  const std::int64_t events = number_of("HIGHWATER_LIFECYCLE_EVENTS", tests::seeds(400000, 1000000));
   const auto first = static_cast<std::uint64_t>(number_of("HIGHWATER_LIFECYCLE_SEED", 1));
   constexpr int kDeadly[] = {SIGSEGV, SIGABRT, SIGBUS, SIGFPE};
   for (int signal : kDeadly) std::signal(signal, on_signal);

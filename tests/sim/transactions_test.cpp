@@ -299,7 +299,7 @@ class TxnSim {
 
 TEST(TransactionsSim, WholeOrNotAtAllUnderRandomFaults) {
   std::size_t committed = 0, aborted = 0;
-  const std::uint64_t seeds = hw::tests::seeds(3, 10);
+  const std::uint64_t seeds = hw::tests::seeds(2, 10);
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     TxnSim sim(seed);
     EXPECT_EQ(sim.go(), "") << "seed " << seed;

@@ -4,6 +4,7 @@
 #include "clients_run.h"
 #include "core/base/random.h"
 #include "core/cluster/clients/producer.h"
+#include "tests/seeds.h"
 
 namespace hw {
 namespace clients_faults_test {
@@ -75,7 +76,7 @@ void expect_peace(Lab& run, std::uint64_t seed, bool clean) {
 }
 
 TEST(ClientFaults, PeaceReturns) {
-  for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+  for (std::uint64_t seed = 1; seed <= tests::seeds(4U, 12U); ++seed) {
     const bool clean = seed % 2 == 0;
     Lab run("cluster ids=0,1,2 seed=" + std::to_string(seed));
     run.say("topic create t assignment=0:1:2,1:2:0,2:0:1 min.insync.replicas=2 unclean.leader.election.enable=" +

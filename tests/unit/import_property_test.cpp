@@ -12,6 +12,7 @@
 #include "core/importer/worst_losses.h"
 #include "import_formats.h"
 #include "import_run.h"
+#include "tests/seeds.h"
 
 namespace hw::importer::import_property_test {
 
@@ -23,7 +24,7 @@ std::size_t below(Random& random, std::size_t limit) { return static_cast<std::s
 
 std::uint64_t seed_count() {
   const char* wanted = std::getenv("HIGHWATER_IMPORT_SEEDS");
-  return wanted == nullptr ? 25 : std::strtoull(wanted, nullptr, 10);
+  return wanted == nullptr ? tests::seeds(5, 25) : std::strtoull(wanted, nullptr, 10);
 }
 
 std::vector<std::string> lines_of(const std::string& text) {

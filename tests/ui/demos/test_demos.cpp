@@ -193,7 +193,7 @@ class TestDemos : public QObject, private HandWindow {
 
   void hasTheSameResultAfterRandomActions() {
     open();
-    for (unsigned seed = 1; seed <= tests::seeds(5U, 50U); ++seed) {
+    for (unsigned seed = 1; seed <= tests::seeds(3U, 50U); ++seed) {
       std::mt19937 random(seed);
       for (const Demo demo : kDemos) {
         for (int i = 0; i < 6; ++i) actAtRandom(random);

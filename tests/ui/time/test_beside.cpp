@@ -268,14 +268,17 @@ class TestBeside : public QObject, private TimeWindow {
   void backwardsAtAnySpeed() {
     QFETCH(double, speed);
     open();
-    run("advance 120s");
-    QVERIFY(becomes([](const Snapshot& s) { return s.now == Time{120000000}; }));
+    // Each frame replays a part of the recording, so it is only as long as the speed needs.
+    const int seconds = speed < -10 ? 120 : 12;
+    const Time end = Time{} + secs(seconds);
+    run("advance " + std::to_string(seconds) + "s");
+    QVERIFY(becomes([end](const Snapshot& s) { return s.now == end; }));
     // The slider's speed, then backwards; at last as far as the beginning.
     window_->topBar().speedSlider()->setValue(TopBar::speedToTick(-speed));
     QVERIFY(becomes([speed](const Snapshot& s) { return std::abs(s.speed + speed) < 1e-9; }));
     QTest::mouseClick(bar().reverseButton(), Qt::LeftButton);
     QVERIFY(becomes([speed](const Snapshot& s) { return std::abs(s.speed - speed) < 1e-9 || s.now == s.time.begin; }));
-    QVERIFY(becomes([](const Snapshot& s) { return s.now < Time{120000000} && !s.time.live; }));
+    QVERIFY(becomes([end](const Snapshot& s) { return s.now < end && !s.time.live; }));
     if (speed > -1000) {
       const Time from = shown().now;
       pass(400);

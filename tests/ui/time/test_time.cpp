@@ -17,6 +17,7 @@
 #include "ui/timebar/plots.h"
 #include "ui/timebar/side_by_side.h"
 #include "ui/timebar/time_bar.h"
+#include "tests/seeds.h"
 
 namespace test_time {
 
@@ -216,7 +217,7 @@ class TestTime : public QObject, private TimeWindow {
   // An order nobody planned. A branch that left what its parent has from its own parent once ended the program here.
   void oddOrders_data() {
     QTest::addColumn<unsigned>("seed");
-    for (const unsigned seed : {12345u, 1u, 2u}) QTest::addRow("seed %u", seed) << seed;
+    for (const unsigned seed : tests::seeds<std::vector<unsigned>>({12345}, {12345, 1, 2})) QTest::addRow("seed %u", seed) << seed;
   }
   void oddOrders() {
     QFETCH(unsigned, seed);
