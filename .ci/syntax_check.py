@@ -37,8 +37,7 @@ def main() -> int:
     build = ROOT / "build" / preset
     cmake(ROOT, "--preset", preset)
     # Qt's generated sources are part of some units.
-    for info in build.rglob("AutogenInfo.json"):
-        cmake(ROOT, "-E", "cmake_autogen", str(info), "Release")
+    cmake(ROOT, "--build", str(build), "--target", "mocs")
     for info in build.rglob("AutoRcc_*_Info.json"):
         cmake(ROOT, "-E", "cmake_autorcc", str(info), "Release")
     entries = json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))

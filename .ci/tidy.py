@@ -52,17 +52,13 @@ def compilation_for(file: Path, compilations: list[Compilation]) -> Compilation:
     sys.exit(f"{file}: the build has no C++ source whose options could be used for it.")
 
 
-def run_moc(build: Path, target: str, file: Path) -> None:
-    """Writes the .moc file into `build`. The target that would write it first builds every library that the file links."""
-    info = next(build.rglob(f"{target}_autogen.dir/AutogenInfo.json"))
-    moc = json.loads(info.read_text(encoding="utf-8"))["QT_MOC_EXECUTABLE"]
-    subprocess.run([moc, "-i", str(file), "-o", str(build / f"{file.stem}.moc")], check=True)
-
-
 def runs(root: Path, names: list[str]) -> list[tuple[str, list[str]]]:
     """Returns a name and the arguments for each run of clang-tidy that the files need."""
     build = root / "build/lint"
     cmake(root, "--preset", "lint")
+    # Tests of the window include what moc generates.
+    if any('.moc"' in (root / name).read_text(encoding="utf-8") for name in names):
+        cmake(root, "--build", str(build), "--target", "mocs")
     compilations = [one for one in read_compilations(build) if not one.source.is_relative_to(build)]
     groups: dict[tuple[str, tuple[str, ...]], list[Path]] = {}
     for name in names:
@@ -70,12 +66,9 @@ def runs(root: Path, names: list[str]) -> list[tuple[str, list[str]]]:
         groups.setdefault((compilation.target, compilation.flags), []).append(root / name)
     found = []
     for number, ((target, flags), files) in enumerate(groups.items()):
-        for file in files:
-            if f'#include "{file.stem}.moc"' in file.read_text(encoding="utf-8"):
-                run_moc(build, target, file)
         unit = build / f"unit_{number}.cpp"
         unit.write_text("".join(f'#include "{file}"  // NOLINT(bugprone-suspicious-include)\n' for file in files), encoding="utf-8")
         only_new = "|".join(re.sub(r"[][.*+?(){}|^$\\]", r"\\\g<0>", str(file)) for file in files)
         options = ["--quiet", f"--config-file={root / '.clang-tidy'}", f"--header-filter=^({only_new})$"]
-        found.append((target, [*options, str(unit), "--", *flags, f"-I{build}", "-w"]))
+        found.append((target, [*options, str(unit), "--", *flags, "-w"]))
     return found

@@ -1,5 +1,27 @@
 # The window, as the library highwater_ui.
-file(GLOB_RECURSE HW_UI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
+file(GLOB_RECURSE HW_UI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
+file(GLOB_RECURSE HW_UI_HEADERS CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
+
+# hw_moc(TARGET FILE...): runs moc.cmake on the files before the target is compiled. The target `mocs` runs only moc, for the linters.
+add_custom_target(mocs)
+function(hw_moc target)
+  set(paths)
+  set(outputs mocs.cpp)
+  foreach(file ${ARGN})
+    cmake_path(RELATIVE_PATH file BASE_DIRECTORY ${CMAKE_SOURCE_DIR} OUTPUT_VARIABLE path)
+    list(APPEND paths ${path})
+    if(path MATCHES "([^/]+)\\.cpp$")
+      list(APPEND outputs ${CMAKE_MATCH_1}.moc)
+    endif()
+  endforeach()
+  set(script ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/moc.cmake)
+  add_custom_command(OUTPUT mocs.stamp BYPRODUCTS ${outputs} DEPENDS ${ARGN} ${script} VERBATIM
+    COMMAND ${CMAKE_COMMAND} -DMOC=$<TARGET_FILE:Qt6::moc> -DROOT=${CMAKE_SOURCE_DIR} "-DSOURCES=${paths}" -P ${script}
+    COMMAND ${CMAKE_COMMAND} -E touch mocs.stamp)
+  add_custom_target(${target}_mocs DEPENDS mocs.stamp)
+  add_dependencies(${target} ${target}_mocs)
+  add_dependencies(mocs ${target}_mocs)
+endfunction()
 
 add_library(highwater_ui STATIC)
 set_target_properties(highwater_ui PROPERTIES LINKER_LANGUAGE CXX)
@@ -13,13 +35,12 @@ hw_precompile(highwater_ui <algorithm> <cstdint> <functional> <memory> <optional
               ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot.h <QtWidgets/QtWidgets>)
 # What runs for every frame. The canvas has units of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
 hw_part(ui_hot ${from} UNITS
-  "canvas/layout/.*cpp"
-  "canvas/.*cpp"
-  "(bridge/|map/|theme/|export/gif_writer|shared/(signs|text)|timebar/(curves|plots|track)).*cpp")
-# This part has all headers, for moc.
+  "canvas/layout"
+  "canvas"
+  "bridge|map|theme|export/gif_writer|shared/(signs|text)|timebar/(curves|plots|track)")
+list(APPEND HW_UI_SOURCES ${CMAKE_CURRENT_BINARY_DIR}/mocs.cpp)
 hw_part(ui_cold ${from} COLD UNITS "docks|models|shell|dialogs" ".")
-set_target_properties(ui_cold PROPERTIES AUTOMOC ON)
-set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/ui_cold_autogen/mocs_compilation.cpp PROPERTIES UNITY_GROUP rest)
+hw_moc(ui_cold ${HW_UI_HEADERS})
 
 # Lessons and accidents, inside the program.
 file(GLOB HW_LESSONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/lessons/*.hw)
