@@ -33,12 +33,16 @@ class ValueHash {
   }
   void bytes(std::string_view text) {
     number(text.size());
-    std::uint64_t word = 0;
-    std::size_t n = 0;
-    for (const char c : text) {
-      word = word << 8 | static_cast<std::uint8_t>(c);
-      if (++n % 8 == 0) number(std::exchange(word, 0));
+    // Eight bytes make one big-endian number. Written out like this, compilers read them with one instruction.
+    const auto* at = reinterpret_cast<const unsigned char*>(text.data());
+    const auto* const end = at + text.size();
+    using Word = std::uint64_t;
+    for (; end - at >= 8; at += 8) {
+      number(Word{at[0]} << 56 | Word{at[1]} << 48 | Word{at[2]} << 40 | Word{at[3]} << 32 | Word{at[4]} << 24 | Word{at[5]} << 16 |
+             Word{at[6]} << 8 | Word{at[7]});
     }
+    Word word = 0;
+    for (; at != end; ++at) word = word << 8 | *at;
     number(word);
   }
 
