@@ -13,8 +13,9 @@
 
 namespace hw::ui {
 
-Dock::Dock(const QString& name, const Words& title, QWidget* panel, QWidget* parent) : QDockWidget(parent) {
+Dock::Dock(const QString& name, const Words& title, const MakePanel& make_panel, QWidget* parent) : QDockWidget(parent) {
   setObjectName(name);
+  QWidget* panel = make_panel(this);
   setWidget(panel);
   bar_ = new QWidget(this);
   bar_->setProperty("role", "panel");

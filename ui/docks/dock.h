@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QDockWidget>
+#include <functional>
 
 #include "ui/language/language.h"
 
@@ -12,7 +13,9 @@ namespace hw::ui {
 class Dock : public QDockWidget {
   Q_OBJECT
  public:
-  Dock(const QString& name, const Words& title, QWidget* panel, QWidget* parent);
+  /// Creates the panel with the dock as its parent. Giving it another parent later would apply the style sheet to all its widgets again.
+  using MakePanel = std::function<QWidget*(QWidget* dock)>;
+  Dock(const QString& name, const Words& title, const MakePanel& make_panel, QWidget* parent);
   /// Shows the title bar if the dock stands alone or floats, hides it among tabs.
   void fitTitle();
   /// Another title for its bar than for its tab; who sets it says it anew in another language.

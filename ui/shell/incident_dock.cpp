@@ -43,9 +43,9 @@ void IncidentDock::apply(const api::Snapshot& snapshot) {
 }
 
 void IncidentDock::create() {
-  panel_ = new IncidentPanel(&window_);
   dock_ = new Dock(
-      QStringLiteral("incident"), [] { return tr("Summary"); }, panel_, &window_);
+      QStringLiteral("incident"), [] { return tr("Summary"); }, [this](QWidget* dock) { return panel_ = new IncidentPanel(dock); },
+      &window_);
   window_.addDockWidget(Qt::LeftDockWidgetArea, dock_);
   dock_->show();
   window_.resizeDocks({dock_}, {scaled(380)}, Qt::Horizontal);

@@ -45,8 +45,9 @@ Panels::Panels(QMainWindow& window, HostBridge& bridge, Selected& selected, QSet
   inspector_->rebuild();  // tells its title
 }
 
-Dock* Panels::add(const QString& name, const Words& title, QWidget* panel, Qt::DockWidgetArea area) {
-  auto* dock = new Dock(name, title, panel, &window_);
+Dock* Panels::add(const QString& name, const Words& title, const Dock::MakePanel& make_panel, Qt::DockWidgetArea area) {
+  auto* dock = new Dock(name, title, make_panel, &window_);
+  QWidget* panel = dock->widget();
   // Else the panel that wants most would hold all tabs beside it high, and the picture low.
   if (area == Qt::BottomDockWidgetArea) panel->setMinimumHeight(scaled(118));
   window_.addDockWidget(area, dock);
@@ -61,42 +62,31 @@ Dock* Panels::add(const QString& name, const Words& title, QWidget* panel, Qt::D
 
 void Panels::build(HostBridge& bridge) {
   event_model_ = new EventModel(kEventsKept, &window_);
-  // A panel has no parent until its dock takes it: each change of parent applies the style sheet to all its widgets again.
-  events_ = new EventsPanel(event_model_, nullptr);
-  brokers_ = new BrokersPanel(nullptr);
-  partitions_ = new PartitionsPanel(nullptr);
-  topics_ = new TopicsPanel(nullptr);
-  groups_ = new GroupsPanel(nullptr);
-  ledger_ = new LedgerPanel(nullptr);
-  console_ = new ConsolePanel(bridge, nullptr);
-  describe_ = new DescribePanel(bridge, nullptr);
-  why_ = new WhyPanel(nullptr);
-  what_if_ = new WhatIfPanel(nullptr);
-  compare_ = new ComparePanel(bridge, nullptr);
-  records_ = new RecordsPanel(nullptr);
-  inspector_ = new InspectorPanel(bridge, nullptr);
-  inspector_->setEvents(event_model_);
-  lessons_ = new LessonsPanel(bridge, nullptr, settings_);
 
   // Split first, tabs after: a dock split off from a group of tabs would only become another tab of it.
-  auto* events = add(QStringLiteral("events"), [] { return tr("Events"); }, events_, Qt::BottomDockWidgetArea);
-  auto* describe = add(QStringLiteral("describe"), [] { return tr("Describe"); }, describe_, Qt::BottomDockWidgetArea);
+  auto* events = add(QStringLiteral("events"), [] { return tr("Events"); },
+                     [&](QWidget* dock) { return events_ = new EventsPanel(event_model_, dock); }, Qt::BottomDockWidgetArea);
+  auto* describe = add(QStringLiteral("describe"), [] { return tr("Describe"); },
+                       [&](QWidget* dock) { return describe_ = new DescribePanel(bridge, dock); }, Qt::BottomDockWidgetArea);
   window_.splitDockWidget(events, describe, Qt::Horizontal);
-  const auto among = [this](Dock* first, const QString& name, const Words& title, QWidget* panel) {
-    window_.tabifyDockWidget(first, add(name, title, panel, Qt::BottomDockWidgetArea));
+  const auto among = [this](Dock* first, const QString& name, const Words& title, const Dock::MakePanel& make_panel) {
+    window_.tabifyDockWidget(first, add(name, title, make_panel, Qt::BottomDockWidgetArea));
   };
-  among(events, QStringLiteral("brokers"), [] { return tr("Brokers"); }, brokers_);
-  among(events, QStringLiteral("partitions"), [] { return tr("Partitions"); }, partitions_);
-  among(events, QStringLiteral("topics"), [] { return tr("Topics"); }, topics_);
-  among(events, QStringLiteral("groups"), [] { return tr("Groups"); }, groups_);
-  among(events, QStringLiteral("ledger"), [] { return tr("Ledger"); }, ledger_);
-  among(events, QStringLiteral("what_if"), [] { return tr("What if"); }, what_if_);
-  among(events, QStringLiteral("compare"), [] { return tr("Compare"); }, compare_);
-  among(events, QStringLiteral("console"), [] { return tr("Console"); }, console_);
-  among(events, QStringLiteral("records"), [] { return tr("Records"); }, records_);
-  among(describe, QStringLiteral("why"), [] { return tr("Why"); }, why_);
-  add(QStringLiteral("inspector"), [] { return tr("Inspector"); }, inspector_, Qt::RightDockWidgetArea);
-  add(QStringLiteral("lessons"), [] { return tr("Lessons"); }, lessons_, Qt::LeftDockWidgetArea)->hide();
+  among(events, QStringLiteral("brokers"), [] { return tr("Brokers"); }, [&](QWidget* dock) { return brokers_ = new BrokersPanel(dock); });
+  among(events, QStringLiteral("partitions"), [] { return tr("Partitions"); }, [&](QWidget* dock) { return partitions_ = new PartitionsPanel(dock); });
+  among(events, QStringLiteral("topics"), [] { return tr("Topics"); }, [&](QWidget* dock) { return topics_ = new TopicsPanel(dock); });
+  among(events, QStringLiteral("groups"), [] { return tr("Groups"); }, [&](QWidget* dock) { return groups_ = new GroupsPanel(dock); });
+  among(events, QStringLiteral("ledger"), [] { return tr("Ledger"); }, [&](QWidget* dock) { return ledger_ = new LedgerPanel(dock); });
+  among(events, QStringLiteral("what_if"), [] { return tr("What if"); }, [&](QWidget* dock) { return what_if_ = new WhatIfPanel(dock); });
+  among(events, QStringLiteral("compare"), [] { return tr("Compare"); }, [&](QWidget* dock) { return compare_ = new ComparePanel(bridge, dock); });
+  among(events, QStringLiteral("console"), [] { return tr("Console"); }, [&](QWidget* dock) { return console_ = new ConsolePanel(bridge, dock); });
+  among(events, QStringLiteral("records"), [] { return tr("Records"); }, [&](QWidget* dock) { return records_ = new RecordsPanel(dock); });
+  among(describe, QStringLiteral("why"), [] { return tr("Why"); }, [&](QWidget* dock) { return why_ = new WhyPanel(dock); });
+  add(QStringLiteral("inspector"), [] { return tr("Inspector"); },
+      [&](QWidget* dock) { return inspector_ = new InspectorPanel(bridge, dock); }, Qt::RightDockWidgetArea);
+  add(QStringLiteral("lessons"), [] { return tr("Lessons"); },
+      [&](QWidget* dock) { return lessons_ = new LessonsPanel(bridge, dock, settings_); }, Qt::LeftDockWidgetArea)->hide();
+  inspector_->setEvents(event_model_);
   events->raise();
   describe->raise();
   hideAll();

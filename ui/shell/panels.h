@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/api/snapshot.h"
+#include "ui/docks/dock.h"
 #include "ui/language/language.h"
 #include "ui/shared/selected.h"
 
@@ -20,7 +21,6 @@ class BrokersPanel;
 class ComparePanel;
 class ConsolePanel;
 class DescribePanel;
-class Dock;
 class EventModel;
 class EventsPanel;
 class GroupsPanel;
@@ -91,7 +91,7 @@ class Panels : public QObject {
  private:
   void build(HostBridge& bridge);
   void connectAll(HostBridge& bridge);
-  Dock* add(const QString& name, const Words& title, QWidget* panel, Qt::DockWidgetArea area);
+  Dock* add(const QString& name, const Words& title, const Dock::MakePanel& make_panel, Qt::DockWidgetArea area);
   Dock* dockOf(const QWidget& panel) const;
   struct Tight {
     bool beside = false, tabs = false, low = false;
