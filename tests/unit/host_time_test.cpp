@@ -27,7 +27,8 @@ class DeskOn {
 
   Core& core() { return core_; }
   std::shared_ptr<const api::Snapshot> until(const std::function<bool(const api::Snapshot&)>& fits) {
-    for (int i = 0; i < 4000; ++i) {
+    // The thread of "what if" has a low priority, so on a busy machine it can take minutes.
+    for (int i = 0; i < 60000; ++i) {
       auto s = core_.latest();
       if (fits(*s)) return s;
       rest(core_);
