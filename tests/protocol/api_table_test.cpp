@@ -9,6 +9,7 @@
 #include "core/protocol/exchange.h"
 #include "core/protocol/generated/dispatch.h"
 #include "where.h"
+#include "samples.h"
 
 namespace hw::protocol {
 namespace api_table_test {
@@ -84,29 +85,29 @@ Frame frame_of(const WireBytes& bytes) {
 
 TEST(Exchange, RequestAndAnswerOfEveryApiAndVersion) {
   for (const ApiInfo& api : all_apis()) {
-    with_api(static_cast<std::int16_t>(api.key), [&]<class Request, class Response>() {
-      for (std::int16_t version = api.versions.from; version <= api.versions.to; ++version) {
-        for (const std::optional<std::string>& client : {std::optional<std::string>{}, std::optional<std::string>{"app-1"}}) {
-          const Result<WireBytes> sent = request_frame(Request{}, version, 0x01020304, client);
-          ASSERT_TRUE(sent.ok()) << sent.error().text;
-          const Result<OpenedRequest> opened = open_request(frame_of(sent.value()));
-          ASSERT_TRUE(opened.ok()) << opened.error().text;
-          EXPECT_EQ(opened.value().api, &api);
-          EXPECT_EQ(opened.value().version, version);
-          EXPECT_EQ(opened.value().header.correlation_id, 0x01020304);
-          EXPECT_EQ(opened.value().header.client_id, client);
-          const Result<Request> body = decode_body<Request>(opened.value());
-          ASSERT_TRUE(body.ok()) << body.error().text;
-          EXPECT_EQ(body.value(), Request{});
-        }
-        const Result<WireBytes> answer = response_frame(Response{}, version, 77);
-        ASSERT_TRUE(answer.ok()) << answer.error().text;
-        const Result<OpenedResponse> opened = open_response(frame_of(answer.value()), api, version);
+    const auto& [request, response] = *find_api_messages(static_cast<std::int16_t>(api.key));
+    const samples::AnyMessage any_request = samples::message_of(request), any_response = samples::message_of(response);
+    for (std::int16_t version = api.versions.from; version <= api.versions.to; ++version) {
+      for (const std::optional<std::string>& client : {std::optional<std::string>{}, std::optional<std::string>{"app-1"}}) {
+        const Result<WireBytes> sent = request_frame(*request.info, *request.type, request.make().get(), version, 0x01020304, client);
+        ASSERT_TRUE(sent.ok()) << sent.error().text;
+        const Result<OpenedRequest> opened = open_request(frame_of(sent.value()));
         ASSERT_TRUE(opened.ok()) << opened.error().text;
-        EXPECT_EQ(opened.value().header.correlation_id, 77);
-        EXPECT_TRUE(decode<Response>(opened.value().body, version).ok());
+        EXPECT_EQ(opened.value().api, &api);
+        EXPECT_EQ(opened.value().version, version);
+        EXPECT_EQ(opened.value().header.correlation_id, 0x01020304);
+        EXPECT_EQ(opened.value().header.client_id, client);
+        const auto body = any_request.decode(opened.value().body, version);
+        ASSERT_TRUE(body.ok()) << body.error().text;
+        EXPECT_TRUE(any_request.equal(body.value().get(), request.make().get())) << api.name;
       }
-    });
+      const Result<WireBytes> answer = response_frame(*response.info, *response.type, response.make().get(), version, 77);
+      ASSERT_TRUE(answer.ok()) << answer.error().text;
+      const Result<OpenedResponse> opened = open_response(frame_of(answer.value()), api, version);
+      ASSERT_TRUE(opened.ok()) << opened.error().text;
+      EXPECT_EQ(opened.value().header.correlation_id, 77);
+      EXPECT_TRUE(any_response.decode(opened.value().body, version).ok());
+    }
   }
 }
 

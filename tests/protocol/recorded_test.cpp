@@ -54,26 +54,31 @@ std::string without_size(const WireBytes& bytes) { return bytes.flat().substr(4)
 std::string again(const Recorded& item) {
   std::string text;
   const ApiInfo& api = api_named(item.api);
-  with_api(static_cast<std::int16_t>(api.key), [&]<class Request, class Response>() {
+  const ApiMessages& messages = *find_api_messages(static_cast<std::int16_t>(api.key));
+  const MessageType& type = item.request ? messages.request : messages.response;
+  const std::shared_ptr<void> body = type.make();
+  const auto read = [&](std::string_view bytes) {
+    const Status status = decode(*type.info, *type.type, body.get(), bytes, item.version, item.frame.owner, {});
+    EXPECT_TRUE(status.ok()) << status.error().text;
+    text = to_text(*type.type, body.get(), item.version);
+  };
+  [&] {
     if (item.request) {
       const Result<OpenedRequest> opened = open_request(item.frame);
       ASSERT_TRUE(opened.ok()) << opened.error().text;
-      const Result<Request> body = decode_body<Request>(opened.value());
-      ASSERT_TRUE(body.ok()) << body.error().text;
+      ASSERT_EQ(opened.value().version, item.version);
+      read(opened.value().body);
       const RequestHeader& header = opened.value().header;
-      const Result<WireBytes> written = request_frame(body.value(), item.version, header.correlation_id, header.client_id);
-      EXPECT_EQ(without_size(written.value()), item.frame.view) << to_text(body.value(), item.version);
-      text = to_text(body.value(), item.version);
+      const Result<WireBytes> written = request_frame(*type.info, *type.type, body.get(), item.version, header.correlation_id, header.client_id);
+      EXPECT_EQ(without_size(written.value()), item.frame.view) << text;
     } else {
       const Result<OpenedResponse> opened = open_response(item.frame, api, item.version);
       ASSERT_TRUE(opened.ok()) << opened.error().text;
-      const Result<Response> body = decode<Response>(opened.value().body, item.version, item.frame.owner);
-      ASSERT_TRUE(body.ok()) << body.error().text;
-      const Result<WireBytes> written = response_frame(body.value(), item.version, opened.value().header.correlation_id);
-      EXPECT_EQ(without_size(written.value()), item.frame.view) << to_text(body.value(), item.version);
-      text = to_text(body.value(), item.version);
+      read(opened.value().body);
+      const Result<WireBytes> written = response_frame(*type.info, *type.type, body.get(), item.version, opened.value().header.correlation_id);
+      EXPECT_EQ(without_size(written.value()), item.frame.view) << text;
     }
-  });
+  }();
   return text;
 }
 

@@ -48,14 +48,12 @@ TEST(RoundTrip, ManyRandomMessages) {
 
 TEST(RoundTrip, ACopyByTheTypeTableEqualsItsOriginal) {
   Random random{3};
-  const std::vector<samples::AnyMessage> all = samples::all_messages();
   for (const ApiInfo& api : all_apis()) {
     const MessageType& type = find_api_messages(static_cast<std::int16_t>(api.key))->response;
-    const auto m = std::find_if(all.begin(), all.end(), [&](const samples::AnyMessage& one) { return one.type == type.type; });
-    ASSERT_NE(m, all.end()) << api.name;
-    EXPECT_EQ(m->info->name, std::string(api.name) + " response");
-    const auto message = m->sample(Kind::random, api.versions.to, true, random);
-    EXPECT_TRUE(m->equal(type.copy(message.get()).get(), message.get())) << api.name;
+    const samples::AnyMessage m = samples::message_of(type);
+    EXPECT_EQ(m.info->name, std::string(api.name) + " response");
+    const auto message = m.sample(Kind::random, api.versions.to, true, random);
+    EXPECT_TRUE(m.equal(type.copy(message.get()).get(), message.get())) << api.name;
   }
 }
 

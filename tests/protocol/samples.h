@@ -176,6 +176,13 @@ inline std::vector<AnyMessage> all_messages() {
   return all;
 }
 
+inline AnyMessage message_of(const MessageType& type) {
+  for (const AnyMessage& message : all_messages()) {
+    if (message.type == type.type) return message;
+  }
+  HW_CHECK(false, type.info->name);
+}
+
 /// f(message, version) for every version of every message.
 template <class F>
 void each_version(F&& f) {

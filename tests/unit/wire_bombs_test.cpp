@@ -125,7 +125,7 @@ struct Cost {
 
 /// Sends the request to a copy of the cluster, through its bytes, and runs until it is answered; at most five minutes of the cluster's time.
 template <class Request>
-Cost cost_of(const Cluster& from, const Request& body, std::int16_t version) {
+Cost cost_of(const Cluster& from, Request body, std::int16_t version) {
   Cluster cluster = from;
   World& world = cluster.world();
   auto request = std::make_shared<wire::Request>();
@@ -133,7 +133,7 @@ Cost cost_of(const Cluster& from, const Request& body, std::int16_t version) {
   request->version = version;
   request->client_id = "long";
   request->connection = 1;
-  request->body = std::make_shared<const Request>(body);
+  request->body = std::make_shared<const Request>(std::move(body));
   const std::string bytes = wire::write_frame(*request).value().flat().substr(4);
   const std::clock_t begun = std::clock();
   Result<wire::ReadFrame> read = wire::read_frame(std::make_shared<const std::string>(bytes), 1);
@@ -181,7 +181,7 @@ void send_all(int depth, Long::Names names, std::size_t partitions = 10) {
         Request body;
         Request::visit(body, fill);
         if (!fill.reached()) return;
-        costs[tenth == 1] = cost_of(cluster, body, api.versions.to);
+        costs[tenth == 1] = cost_of(cluster, std::move(body), api.versions.to);
       }
       ++sent;
       expect_linear(Request::kMessage.name, costs[0], costs[1]);
