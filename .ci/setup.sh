@@ -75,6 +75,7 @@ imagemagick                    ImageMagick
 
 sanitizer_packages='
 libclang-rt-22-dev|libclang-rt-19-dev|g++  the runtime of the sanitizers
+llvm-22|llvm-19|g++            llvm-symbolizer, which names the functions in their reports
 '
 
 fuzz_packages='

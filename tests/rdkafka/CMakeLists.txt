@@ -18,3 +18,8 @@ add_dependencies(test_rdkafka highwater)
 gtest_discover_tests(test_rdkafka TEST_PREFIX rdkafka. DISCOVERY_TIMEOUT 60 PROPERTIES LABELS clients TIMEOUT 120)
 # The RD_KAFKA_V macros of librdkafka use this extension.
 target_compile_options(test_rdkafka PRIVATE $<$<CXX_COMPILER_ID:Clang,AppleClang>:-Wno-gnu-statement-expression>)
+# librdkafka starts C11 threads, on which the thread sanitizer crashes. The server that these tests start still runs under it.
+if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=thread")
+  target_compile_options(test_rdkafka PRIVATE -fno-sanitize=thread)
+  target_link_options(test_rdkafka PRIVATE -fno-sanitize=thread)
+endif()
