@@ -7,6 +7,10 @@
 
 namespace hw::tests {
 
+/// How long a test waits for another thread. The thread of "what if" has a low priority, so a busy machine slows it tenfold.
+/// A QTRY macro that fails waits three times as long, which must stay below Qt Test's five minutes for a function.
+inline constexpr int kPatienceMs = 90'000;
+
 /// Adds a name to the program. Define one as a constant at namespace scope.
 struct WindowCommand {
   WindowCommand(const char* name, int (*run)(int argc, char** argv));

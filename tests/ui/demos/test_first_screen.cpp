@@ -263,7 +263,7 @@ class TestFirstScreen : public QObject, private HandWindow {
       run(line);
     QCOMPARE(headline(), "Broker 0 running. 6 partitions offline.");
     window_->select(Selection::ofBroker(BrokerId{0}));
-    QTRY_VERIFY((settle(), textsIn("died").contains("0 more offline")));
+    QTRY_VERIFY_WITH_TIMEOUT((settle(), textsIn("died").contains("0 more offline")), tests::kPatienceMs);
   }
 
   void theGroupShowsTheLagOfAKilledConsumer() {

@@ -154,7 +154,7 @@ class TestExport : public QObject {
       ok = well;
       sentence = s;
     });
-    if (!QTest::qWaitFor([&] { return ended; }, 20000) || !ok) return QStringLiteral("no report: ") + sentence;
+    if (!QTest::qWaitFor([&] { return ended; }, tests::kPatienceMs) || !ok) return QStringLiteral("no report: ") + sentence;
     QFile file(to);
     if (!file.open(QIODevice::ReadOnly)) return {};
     return QString::fromUtf8(file.readAll());
@@ -512,7 +512,7 @@ class TestExport : public QObject {
     run("advance 12s");
     bool saved = false;
     bridge_->saveSession(path("s.hwsession"), this, [&](const api::CommandResult& r) { saved = r.ok; });
-    QTRY_VERIFY_WITH_TIMEOUT(saved, 10000);
+    QTRY_VERIFY_WITH_TIMEOUT(saved, tests::kPatienceMs);
     const auto program = [](const QStringList& arguments) {
       QProcess process;
       process.start(qEnvironmentVariable("HIGHWATER_PROGRAM"), QStringList{QStringLiteral("report"), QStringLiteral("--language"), QStringLiteral("en")} + arguments);
@@ -554,7 +554,7 @@ class TestExport : public QObject {
     ReportDialog bad(*bridge_, *events_, nullptr);
     bad.show();
     bad.write(path("no such folder/f.html"));
-    QTRY_VERIFY2_WITH_TIMEOUT(bad.error().contains(QStringLiteral("cannot write the file")), qPrintable(bad.error()), 20000);
+    QTRY_VERIFY2_WITH_TIMEOUT(bad.error().contains(QStringLiteral("cannot write the file")), qPrintable(bad.error()), tests::kPatienceMs);
   }
 };
 

@@ -235,7 +235,7 @@ class TestNames : public QObject, private HandWindow {
       show();
       return shown().what_if && !shown().what_if->rows.empty();
     };
-    QVERIFY(QTest::qWaitFor(has_what_if, 60000));
+    QVERIFY(QTest::qWaitFor(has_what_if, tests::kPatienceMs));
     for (Dock* dock : window_->panels().docks()) {
       window_->panels().raise(*dock->widget());
       settle();

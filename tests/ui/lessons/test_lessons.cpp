@@ -31,7 +31,7 @@ class TestLessons : public LessonWindow {
     QTRY_VERIFY(page().isVisible());
     QVERIFY(page().position()->text().contains(QLatin1String("1 of 3")));
     QVERIFY2(until([&] { return now()->cluster > before; }), "it makes a cluster of its own");
-    QTRY_COMPARE_WITH_TIMEOUT(now()->topics.empty() ? std::size_t{0} : now()->topics.front()->partitions.size(), std::size_t{3}, 10000);
+    QTRY_COMPARE_WITH_TIMEOUT(now()->topics.empty() ? std::size_t{0} : now()->topics.front()->partitions.size(), std::size_t{3}, tests::kPatienceMs);
   }
 
   void aChoiceRevealsAndTheClusterShowsIt() {
@@ -298,7 +298,7 @@ class TestLessons : public LessonWindow {
         acted = true;
         if (player().current().question) QCOMPARE(page().choices()[0]->verdict(), Verdict::chosen);
         window_->bridge().submitLine(player().turnLine());
-        QTRY_VERIFY_WITH_TIMEOUT(player().phase() != Phase::turn, 10000);
+        QTRY_VERIFY_WITH_TIMEOUT(player().phase() != Phase::turn, tests::kPatienceMs);
         QVERIFY(idle());
       }
       QCOMPARE(player().phase(), Phase::done);

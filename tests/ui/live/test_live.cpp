@@ -61,7 +61,7 @@ class TestLive : public QObject, private HandWindow {
   QRectF control(const QString& id) { return window_->canvas().controlRect(id); }
   void click(const QString& id) {
     settle();
-    QTRY_VERIFY2_WITH_TIMEOUT(!control(id).isEmpty(), qPrintable(id), 10000);
+    QTRY_VERIFY2_WITH_TIMEOUT(!control(id).isEmpty(), qPrintable(id), tests::kPatienceMs);
     QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, control(id).center().toPoint());
   }
   // A key goes to whatever has the keyboard.
@@ -158,7 +158,7 @@ class TestLive : public QObject, private HandWindow {
         if (s->accessibleName() == "min.insync.replicas" && s->isVisible()) spin = s;
       return spin != nullptr;
     };
-    QTRY_VERIFY_WITH_TIMEOUT(found(), 10000);
+    QTRY_VERIFY_WITH_TIMEOUT(found(), tests::kPatienceMs);
     spin->setValue(3);
     button("Set min.insync.replicas");
     QVERIFY(becomes([](const Snapshot& s) { return topic_of(s).partitions[0]->min_isr == 3; }));
@@ -215,7 +215,7 @@ class TestLive : public QObject, private HandWindow {
     const auto packet = produce(*s);
     QVERIFY(packet != s->packets.end());
     click(QStringLiteral("packet/%1").arg(packet->id.v));
-    QTRY_COMPARE_WITH_TIMEOUT(window_->selection().kind, Selection::Kind::packet, 5000);
+    QTRY_COMPARE_WITH_TIMEOUT(window_->selection().kind, Selection::Kind::packet, tests::kPatienceMs);
     button("Drop");
     QVERIFY(becomes([&](const Snapshot& x) {
       return std::none_of(x.packets.begin(), x.packets.end(), [&](const api::PacketView& p) { return p.id == packet->id && p.records > 0 && !p.delivered; });
@@ -240,7 +240,7 @@ class TestLive : public QObject, private HandWindow {
     settle();
     core_->submit_line("topic create fresh partitions=2 replication=3");
     QVERIFY(becomes([](const Snapshot& s) { return s.topics.size() == 1 && s.topics.front()->partitions.size() == 2; }));
-    QTRY_VERIFY_WITH_TIMEOUT(!control("cell/fresh-0/0").isEmpty(), 5000);
+    QTRY_VERIFY_WITH_TIMEOUT(!control("cell/fresh-0/0").isEmpty(), tests::kPatienceMs);
     core_->submit_line("cluster brokers=1");
     QVERIFY(becomes([](const Snapshot& s) { return s.brokers.size() == 1; }));
     settle();
@@ -256,10 +256,10 @@ class TestLive : public QObject, private HandWindow {
     window_ = std::make_unique<MainWindow>(*thread_);
     window_->resize(1440, 900);
     window_->show();
-    QTRY_VERIFY_WITH_TIMEOUT(!control("broker/2/power").isEmpty(), 10000);
+    QTRY_VERIFY_WITH_TIMEOUT(!control("broker/2/power").isEmpty(), tests::kPatienceMs);
     const auto newPicture = [&] {
       const auto last = window_->bridge().current();
-      return QTest::qWaitFor([&] { return window_->bridge().current() != last; }, 20000);
+      return QTest::qWaitFor([&] { return window_->bridge().current() != last; }, tests::kPatienceMs);
     };
     std::uint64_t seed = 42;
     const auto any = [&seed](std::uint64_t n) {

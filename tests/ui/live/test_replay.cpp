@@ -33,7 +33,6 @@ using namespace hw::ui;
 
 class TestReplay : public QObject {
   Q_OBJECT
-  static constexpr int kWaitMs = 60000;
   std::unique_ptr<api::Host> host_;
   std::unique_ptr<MainWindow> window_;
   QList<QStringList> started_;
@@ -60,7 +59,8 @@ class TestReplay : public QObject {
   void replay(const std::string& name) {
     const std::string path = incident(name);
     show(replay::make_replay_host({name, {path}, [path](auto& progress) { return replay::read_incident({path}, progress); }}));
-    QTRY_VERIFY_WITH_TIMEOUT(now().source->replay->has_history && summary()->toPlainText().contains("First failure"), kWaitMs);
+    QTRY_VERIFY_WITH_TIMEOUT(now().source->replay->has_history && summary()->toPlainText().contains("First failure"),
+                             tests::kPatienceMs);
   }
 
   void pick(const char* words) {
@@ -70,7 +70,7 @@ class TestReplay : public QObject {
     QVERIFY(found != all.end());
     const Time at = *found->at;
     emit summary()->anchorClicked(QUrl(QStringLiteral("#%1").arg(found - all.begin())));
-    QTRY_VERIFY_WITH_TIMEOUT(now().now == at, kWaitMs);
+    QTRY_VERIFY_WITH_TIMEOUT(now().now == at, tests::kPatienceMs);
   }
 
  private slots:
@@ -97,14 +97,14 @@ class TestReplay : public QObject {
 
     window_->bridge().setSpeed(1000);
     window_->bridge().setPaused(false);
-    QTRY_VERIFY_WITH_TIMEOUT(now().paused && now().now == now().time.end, kWaitMs);
+    QTRY_VERIFY_WITH_TIMEOUT(now().paused && now().now == now().time.end, tests::kPatienceMs);
     QCOMPARE(partition("clicks-0").isr.size(), 2U);
   }
 
   void whatTheLogsLackIsUnknown() {
     replay("zookeeper-2.8.2/logs/node-2/state-change.log.gz");
     host_->seek(Time{} + secs(1));
-    QTRY_VERIFY_WITH_TIMEOUT(now().now == Time{} + secs(1), kWaitMs);
+    QTRY_VERIFY_WITH_TIMEOUT(now().now == Time{} + secs(1), tests::kPatienceMs);
     const api::PartitionView& followed = partition("orders-0");
     QVERIFY(canvas::rowTrouble(followed) == canvas::RowTrouble::unknown && followed.min_isr < 0);
     QVERIFY(canvas::replicaState(followed.replicas.at(0)) == canvas::ReplicaState::unknown);
@@ -115,18 +115,18 @@ class TestReplay : public QObject {
   void simulateFromHereOpensALabelledSimulation() {
     replay("kraft-4.1.2/logs");
     window_->source().copyButton()->click();
-    QTRY_COMPARE_WITH_TIMEOUT(started_.size(), 1, kWaitMs);
+    QTRY_COMPARE_WITH_TIMEOUT(started_.size(), 1, tests::kPatienceMs);
     show(std::make_unique<server::CoreThread>(tests::session({"cluster brokers=1"})));
     QVERIFY(!window_->source().isVisible());
     window_->files().open(started_[0][0]);
-    QTRY_VERIFY_WITH_TIMEOUT(window_->source().isVisible() && now().producers.size() == 2, kWaitMs);
+    QTRY_VERIFY_WITH_TIMEOUT(window_->source().isVisible() && now().producers.size() == 2, tests::kPatienceMs);
     QVERIFY(window_->source().said().startsWith("Simulated"));
     QFile::remove(started_[0][0]);
 
     // The comparison covers the whole incident, although the window has played only its start.
     window_->source().compareButton()->click();
     const auto* panel = window_->findChild<ComparePanel*>();
-    QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible() && panel->model()->rowCount() == 4, kWaitMs);
+    QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible() && panel->model()->rowCount() == 4, tests::kPatienceMs);
     const auto lost = [panel](int row) { return panel->model()->index(row, 3).data(SortRole).toDouble(); };
     QCOMPARE(CompareModel::settingsOf(panel->model()->row(0)), "min.insync.replicas=1, unclean.leader.election.enable=true");
     QVERIFY(lost(0) > 0 && lost(1) == 0 && lost(2) == 0);
@@ -146,7 +146,7 @@ class TestReplay : public QObject {
     MainWindow window(host);
     window.findChild<QAction*>("file.replay_example")->trigger();
     QFile descriptors(launcher.fileName() + ".out");
-    QTRY_VERIFY_WITH_TIMEOUT(descriptors.exists(), kWaitMs);
+    QTRY_VERIFY_WITH_TIMEOUT(descriptors.exists(), tests::kPatienceMs);
     QVERIFY(descriptors.open(QIODevice::ReadOnly));
     const QByteArray listed = descriptors.readAll();
     QVERIFY2(listed.contains("/dev/null") && !listed.contains("socket:"), listed);
@@ -163,7 +163,7 @@ class TestReplay : public QObject {
     QList<bool> saved;
     for (const QString& path : {input, folder.filePath("a.hwreplay")})
       window_->bridge().saveSession(path, this, [&saved](const api::CommandResult& result) { saved << result.ok; });
-    QTRY_COMPARE_WITH_TIMEOUT(saved, (QList<bool>{false, true}), kWaitMs);
+    QTRY_COMPARE_WITH_TIMEOUT(saved, (QList<bool>{false, true}), tests::kPatienceMs);
   }
 
   void readingCanBeCancelled() {
@@ -173,7 +173,7 @@ class TestReplay : public QObject {
     };
     show(replay::make_replay_host({"slow", {}, until_cancelled}));
     window_->findChild<IncidentPanel*>()->findChild<QPushButton*>("cancel")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(summary()->toPlainText().contains("Reading was cancelled."), kWaitMs);
+    QTRY_VERIFY_WITH_TIMEOUT(summary()->toPlainText().contains("Reading was cancelled."), tests::kPatienceMs);
     QVERIFY(!now().source->replay->has_history && !window_->source().copyButton()->isEnabled());
   }
 
@@ -186,8 +186,9 @@ class TestReplay : public QObject {
     QDropEvent drop({10, 10}, Qt::CopyAction | Qt::MoveAction, &files, Qt::LeftButton, {});
     QApplication::sendEvent(window_.get(), &enter);
     QApplication::sendEvent(window_.get(), &drop);
-    QTRY_COMPARE_WITH_TIMEOUT(
-        started_, (QList<QStringList>{{"replay", "--example"}, {"replay", "--", "/logs/a.log", "/logs/b.log"}}), kWaitMs);
+    QTRY_COMPARE_WITH_TIMEOUT(started_,
+                              (QList<QStringList>{{"replay", "--example"}, {"replay", "--", "/logs/a.log", "/logs/b.log"}}),
+                              tests::kPatienceMs);
     QCOMPARE(drop.dropAction(), Qt::CopyAction);
   }
 };

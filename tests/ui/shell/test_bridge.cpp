@@ -69,7 +69,7 @@ class TestBridge : public QObject {
     std::thread busy([&] {
       while (!stop) publish(core, ++published);
     });
-    const auto goesOn = [&](std::uint64_t from) { return QTest::qWaitFor([&] { return published > from + 100; }, 20000); };
+    const auto goesOn = [&](std::uint64_t from) { return QTest::qWaitFor([&] { return published > from + 100; }, tests::kPatienceMs); };
     const bool before = goesOn(0);
     bridge.reset();
     const bool after = goesOn(published);
