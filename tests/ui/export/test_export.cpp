@@ -12,7 +12,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPainter>
-#include <QProcess>
+#include <QTemporaryFile>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QTemporaryDir>
@@ -514,10 +514,13 @@ class TestExport : public QObject {
     bridge_->saveSession(path("s.hwsession"), this, [&](const api::CommandResult& r) { saved = r.ok; });
     QTRY_VERIFY_WITH_TIMEOUT(saved, tests::kPatienceMs);
     const auto program = [](const QStringList& arguments) {
-      QProcess process;
-      process.start(qEnvironmentVariable("HIGHWATER_PROGRAM"), QStringList{QStringLiteral("report"), QStringLiteral("--language"), QStringLiteral("en")} + arguments);
-      process.waitForFinished(60000);
-      return std::pair{process.exitCode(), QString::fromUtf8(process.readAllStandardOutput() + process.readAllStandardError())};
+      // QProcess starts a program in a way that the thread sanitizer cannot follow.
+      QString line = QStringLiteral("\"$HIGHWATER_PROGRAM\" report --language en");
+      for (QString argument : arguments) line += QStringLiteral(" '%1'").arg(argument.replace(u'\'', QStringLiteral("'\\''")));
+      QTemporaryFile output;
+      if (!output.open()) return std::pair{-1, output.errorString()};
+      const int status = std::system((line + QStringLiteral(" >'%1' 2>&1").arg(output.fileName())).toLocal8Bit().constData());
+      return std::pair{WIFEXITED(status) ? WEXITSTATUS(status) : -1, QString::fromUtf8(output.readAll())};
     };
     const auto read = [this](const char* name) {
       QFile file(path(name));
