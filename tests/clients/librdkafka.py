@@ -45,6 +45,8 @@ def run_one(program, number, folder, server):
     report.unlink(missing_ok=True)
     environment = dict(os.environ, RDKAFKA_TEST_CONF=str(folder / "test.conf"), TEST_REPORT=str(report), TESTS=number, BROKERS=server.bootstrap,
                        KAFKA_PATH=str(folder / "kafka"))
+    # The tests need the library that was built with them, not the system's older one.
+    environment["LD_LIBRARY_PATH"] = os.pathsep.join(str(program.resolve().parents[1] / name) for name in ("src", "src-cpp"))
     with open(log, "w", encoding="utf-8") as out, contextlib.suppress(subprocess.TimeoutExpired):
         # Those that need no broker (-L) test the client alone; quick mode (-Q) sends less.
         subprocess.run([program, "-V", "4.4.0", "-L", "-Q", "-p1"], cwd=program.parent, env=environment, stdout=out, stderr=subprocess.STDOUT,
