@@ -76,7 +76,8 @@ class Packages(unittest.TestCase):
         machine = 'dpkg-query() { echo g++ installed; }; is_known() { [[ " $lists " = *" $1 "* ]]; }; apt_get() { lists=$KNOWN; }'
         script = f'. "$0"; {machine}; install_names() {{ echo "$1"; }}; id() {{ echo 0; }}; apt-get() {{ :; }}; need_packages "$1"'
         words = ["bash", "-c", script, ROOT / ".ci/setup.sh", "cmake\nclang-22|clang-19|g++"]
-        return subprocess.run(words, env={"PATH": os.environ["PATH"], "KNOWN": known}, capture_output=True, text=True, check=False).stdout
+        environment = {"PATH": os.environ["PATH"], "KNOWN": known}
+        return subprocess.run(words, env=environment, capture_output=True, text=True, check=False).stdout
 
     def test_the_first_choice_is_installed_on_a_machine_without_package_lists(self):
         self.assertEqual(self.installed_for("cmake clang-22 clang-19 g++"), "cmake clang-22\n")
@@ -92,7 +93,8 @@ class Build(unittest.TestCase):
         preset = {"name": "scratch", "generator": "Ninja", "binaryDir": "build/scratch"}
         files = {
             "CMakePresets.json": json.dumps({"version": 6, "configurePresets": [preset]}),
-            "CMakeLists.txt": "cmake_minimum_required(VERSION 3.25)\nproject(a CXX)\nadd_executable(a a.cpp)\ntarget_precompile_headers(a PRIVATE library.h)\n",
+            "CMakeLists.txt": "cmake_minimum_required(VERSION 3.25)\nproject(a CXX)\nadd_executable(a a.cpp)\n"
+            "target_precompile_headers(a PRIVATE library.h)\n",
             "library.h": "#pragma once\ninline int version() { return 10; }\n",
             "a.cpp": '#include "library.h"\nint main() { return version(); }\n',
         }
