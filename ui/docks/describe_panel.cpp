@@ -127,7 +127,7 @@ quint64 DescribePanel::fingerprint(const api::Snapshot& snapshot, TopicIndex top
   quint64 h = 1469598103934665603ULL;
   const auto mix = [&h](std::int64_t v) { h = (h ^ static_cast<quint64>(v)) * 1099511628211ULL; };
   const auto list = [&](const std::vector<BrokerId>& ids) {
-    for (const auto id : ids) mix(id.v + 7);
+    for (const auto id : ids) mix(std::int64_t{id.v} + 7);
     mix(-3);
   };
   for (const auto& t : snapshot.topics) {
@@ -138,7 +138,7 @@ quint64 DescribePanel::fingerprint(const api::Snapshot& snapshot, TopicIndex top
     for (const auto& p : t->partitions) {
       mix(p->leader.v);
       mix(p->min_isr);
-      for (const auto& r : p->replicas) mix(r.broker.v * 64 + r.adding * 2 + r.removing);
+      for (const auto& r : p->replicas) mix(std::int64_t{r.broker.v} * 64 + r.adding * 2 + r.removing);
       for (const auto* ids : {&p->isr, &p->elr, &p->last_known_elr, &p->adding, &p->removing}) list(*ids);
     }
   }

@@ -1,6 +1,7 @@
 #include "ui/canvas/layout/broker_menu.h"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 
 #include "ui/language/core_text.h"
@@ -65,7 +66,7 @@ Command newBroker(const api::Snapshot& snapshot) {
   std::int32_t id = 0;
   std::map<std::string, int> brokers_in_rack;
   for (const auto& broker : snapshot.brokers) {
-    id = std::max(id, broker->id.v + 1);
+    if (broker->id.v < std::numeric_limits<std::int32_t>::max()) id = std::max(id, broker->id.v + 1);
     if (!broker->rack.empty()) ++brokers_in_rack[broker->rack];
   }
   // Brokers and controllers share one range of node ids.

@@ -138,7 +138,7 @@ std::uint64_t foldKey(const api::PartitionView& p) {
   mix(static_cast<std::uint64_t>(p.leader.v + 7));
   mix(static_cast<std::uint64_t>(p.trouble) * 4 + (p.recovering ? 1 : 0) + (p.under_replicated ? 2 : 0));
   for (const api::ReplicaView& r : p.replicas) {
-    mix(static_cast<std::uint64_t>(r.broker.v + 11));
+    mix(static_cast<std::uint64_t>(r.broker.v) + 11);
     mix((r.leader ? 1u : 0u) + (r.online ? 2u : 0u) + (r.in_isr ? 4u : 0u) + (r.in_elr ? 8u : 0u) + (r.adding ? 16u : 0u) +
         (r.removing ? 32u : 0u) + (r.frozen ? 64u : 0u) + (r.divergent_from.v >= 0 ? 128u : 0u) + (r.slow.us > 0 ? 256u : 0u) +
         (r.dir_offline ? 512u : 0u) + (r.throttled ? 1024u : 0u));

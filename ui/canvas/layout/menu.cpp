@@ -1,6 +1,7 @@
 #include "ui/canvas/layout/menu.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "core/api/settings.h"
 #include "core/api/source.h"
@@ -102,8 +103,10 @@ Entries controllerMenu(const api::Snapshot& s, NodeId of) {
     e.push_back(submenu(CanvasText::tr("Slow disk"), std::move(disk)));
   }
   std::int32_t next = 101;
-  for (const api::ControllerView& o : s.controllers) next = std::max(next, o.id + 1);
-  for (const auto& b : s.brokers) next = std::max(next, b->id.v + 1);
+  for (const api::ControllerView& o : s.controllers)
+    if (o.id < std::numeric_limits<std::int32_t>::max()) next = std::max(next, o.id + 1);
+  for (const auto& b : s.brokers)
+    if (b->id.v < std::numeric_limits<std::int32_t>::max()) next = std::max(next, b->id.v + 1);
   const bool fixed = std::any_of(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.can_join == api::WhyNot::fixed_voters; });
   e.push_back(entry(CanvasText::tr("Add controller %1").arg(next), cmd::ControllerAdd{next, "voter"}, fixed ? api::WhyNot::fixed_voters : api::WhyNot::possible));
   Entries cuts;
