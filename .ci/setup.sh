@@ -121,8 +121,15 @@ missing_of() {
   done
 }
 
-# Whether apt could install the package, as far as its lists say now.
-is_known() { LC_ALL=C apt-cache policy "$1" 2>/dev/null | grep 'Candidate:' | grep -qv '(none)'; }
+# The names in the specifications that apt could install, as far as its lists say now. One call asks for all of them, because in a
+# container each call takes a second.
+known_of() {
+  # shellcheck disable=SC2046,SC2086  # names hold no blanks
+  LC_ALL=C apt-cache policy $(printf '%s ' $1 | tr '|' ' ') 2>/dev/null |
+    awk '/^[^ ]+:$/ { name = substr($1, 1, length($1) - 1) } $1 == "Candidate:" && $2 != "(none)" { printf "%s ", name }'
+}
+
+is_known() { case " $known " in *" $1 "*) ;; *) return 1 ;; esac }
 
 # One name for each specification: the first that apt knows.
 names_of() {
@@ -154,7 +161,12 @@ need_packages() {
     check_tools
     return 0
   fi
-  missing=$(missing_of "$(specs_of "$1")")
+  # Where every first choice is installed, apt need not be asked.
+  known=$(specs_of "$1" | tr '|\n' '  ')
+  wanted=$(missing_of "$(specs_of "$1")")
+  [ -n "$wanted" ] || return 0
+  known=$(known_of "$wanted")
+  missing=$(missing_of "$wanted")
   [ -n "$missing" ] || return 0
   if [ "${HIGHWATER_INSTALL-}" = no ]; then
     say "These Debian packages are missing and not installed, since HIGHWATER_INSTALL is no: $(names_of "$missing")"
@@ -181,13 +193,14 @@ need_packages() {
     say 'The package lists here do not know all of them; fetching the lists first (apt-get update).'
     apt_get update || fail 'apt-get update failed; see its message above.'
     # Without lists, an installed second choice passed for the only one there is.
-    missing=$(missing_of "$(specs_of "$1")")
+    known=$(known_of "$wanted")
+    missing=$(missing_of "$wanted")
     say "With these lists, the missing packages are: $(names_of "$missing")"
   fi
   install_names "$(names_of "$missing")" && return 0
   if [ -z "$stale" ]; then
     say 'Trying once more with fresh package lists (apt-get update).'
-    apt_get update && install_names "$(names_of "$missing")" && return 0
+    apt_get update && known=$(known_of "$wanted") && install_names "$(names_of "$missing")" && return 0
   fi
   fail "apt-get could not install what is missing; see its message above."
 }

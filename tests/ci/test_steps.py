@@ -72,12 +72,35 @@ class Steps(unittest.TestCase):
 
 
 class Packages(unittest.TestCase):
+    # A machine that has g++ and no package lists. After an update, apt knows the packages in $KNOWN.
+    MACHINE = r"""
+        exec 3>&2
+        id() { echo 0; }
+        dpkg-query() { echo g++ installed; }
+        apt-get() { :; }
+        apt_get() { lists=$KNOWN; }
+        install_names() { echo "$1"; }
+        apt-cache() {
+          echo apt-cache was asked >&3
+          for name in "${@:2}"; do
+            [[ " $lists " = *" $name "* ]] && version=1.0 || version='(none)'
+            printf '%s:\n  Installed: (none)\n  Candidate: %s\n  Version table:\n' "$name" "$version"
+          done
+        }
+    """
+
+    def need(self, packages, known):
+        words = ["bash", "-c", f'. "$0"; {self.MACHINE} need_packages "$1"', ROOT / ".ci/setup.sh", packages]
+        return subprocess.run(words, env={"PATH": os.environ["PATH"], "KNOWN": known}, capture_output=True, text=True, check=True)
+
     def installed_for(self, known):
-        machine = 'dpkg-query() { echo g++ installed; }; is_known() { [[ " $lists " = *" $1 "* ]]; }; apt_get() { lists=$KNOWN; }'
-        script = f'. "$0"; {machine}; install_names() {{ echo "$1"; }}; id() {{ echo 0; }}; apt-get() {{ :; }}; need_packages "$1"'
-        words = ["bash", "-c", script, ROOT / ".ci/setup.sh", "cmake\nclang-22|clang-19|g++"]
-        environment = {"PATH": os.environ["PATH"], "KNOWN": known}
-        return subprocess.run(words, env=environment, capture_output=True, text=True, check=False).stdout
+        return self.need("cmake\nclang-22|clang-19|g++", known).stdout
+
+    def test_apt_is_asked_once_before_and_once_after_an_update(self):
+        self.assertEqual(self.need("a\nb|c\nd\ne", "a c d e").stderr.count("apt-cache was asked"), 2)
+
+    def test_apt_is_not_asked_when_nothing_is_missing(self):
+        self.assertEqual(self.need("g++|clang-19", "").stderr, "")
 
     def test_the_first_choice_is_installed_on_a_machine_without_package_lists(self):
         self.assertEqual(self.installed_for("cmake clang-22 clang-19 g++"), "cmake clang-22\n")
