@@ -16,6 +16,8 @@ CoreByHand::CoreByHand(scenario::Session session, Options options)
   work();
 }
 
+CoreByHand::~CoreByHand() = default;
+
 void CoreByHand::work() {
   do {
     next_ = engine_.work();

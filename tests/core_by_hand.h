@@ -28,6 +28,7 @@ class CoreByHand final : public api::Host {
   };
   explicit CoreByHand(scenario::Session session);
   CoreByHand(scenario::Session session, Options options);
+  ~CoreByHand() override;
 
   /// Turns the clock on by so much; on the way everything is done when it is due.
   void pass(std::chrono::microseconds span);

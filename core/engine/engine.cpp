@@ -18,6 +18,8 @@ bool takes_time(const Command& command) {
 
 }  // namespace
 
+Engine::~Engine() = default;
+
 Engine::Engine(scenario::Session session, Mailbox& mailbox, Options options)
     : session_(std::move(session)),
       pace_(options.paused, options.speed),

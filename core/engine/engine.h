@@ -37,6 +37,7 @@ class Engine {
     bool foresight = false;   // what comes if nobody acts is found out also without `poke`: within work()
   };
   Engine(scenario::Session session, Mailbox& mailbox, Options options);
+  ~Engine();
   Engine(const Engine&) = delete;
   Engine& operator=(const Engine&) = delete;
 

@@ -39,7 +39,9 @@ std::size_t end_of(std::string_view text, std::size_t from) {
 }
 
 /// -1 for anything else, which get<int>() would round or wrap.
-std::int32_t int32_of(const Json& value) { return value.is_number_unsigned() && value <= INT32_MAX ? value.get<std::int32_t>() : -1; }
+std::int32_t int32_of(const Json& value) {
+  return value.is_number_unsigned() && value.get<std::uint64_t>() <= INT32_MAX ? value.get<std::int32_t>() : -1;
+}
 
 std::vector<BrokerId> ids_of(const Json& list) {
   std::vector<BrokerId> out;

@@ -4,6 +4,13 @@
 
 namespace hw {
 
+Broker::Broker() = default;
+Broker::Broker(const Broker&) = default;
+Broker::Broker(Broker&&) noexcept = default;
+Broker& Broker::operator=(const Broker& other) { return *this = Broker(other); }
+Broker& Broker::operator=(Broker&&) noexcept = default;
+Broker::~Broker() = default;
+
 bool Broker::has_offline_dir() const { return std::ranges::any_of(disks.dirs, &LogDir::offline); }
 
 const char* state_word(ProcessState state) {

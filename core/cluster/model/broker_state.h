@@ -147,6 +147,14 @@ enum class ProcessState : std::uint8_t { starting, running, shutting_down, stopp
 const char* state_word(ProcessState state);
 
 struct Broker {
+  // These are in broker_state.cpp, or every unit that uses one would compile it again.
+  Broker();
+  Broker(const Broker& other);
+  Broker(Broker&& other) noexcept;
+  Broker& operator=(const Broker& other);
+  Broker& operator=(Broker&& other) noexcept;
+  ~Broker();
+
   BrokerId id;
   std::string rack;
   ProcessState state = ProcessState::stopped;

@@ -10,6 +10,13 @@
 
 namespace hw {
 
+State::State() = default;
+State::State(const State&) = default;
+State::State(State&&) noexcept = default;
+State& State::operator=(const State& other) { return *this = State(other); }
+State& State::operator=(State&&) noexcept = default;
+State::~State() = default;
+
 World::World() = default;
 World::World(const World&) = default;
 World::World(World&&) noexcept = default;

@@ -53,6 +53,14 @@ struct Told {
 
 /// All that a moment is: the run goes on from these alone, and two moments are the same when these are.
 struct State {
+  // These are in world.cpp, or every unit that uses one would compile it again.
+  State();
+  State(const State& other);
+  State(State&& other) noexcept;
+  State& operator=(const State& other);
+  State& operator=(State&& other) noexcept;
+  ~State();
+
   // how it was made
   Preset preset;
   std::uint64_t seed = 1;

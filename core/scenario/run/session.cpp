@@ -204,6 +204,13 @@ Answer Session::execute(const std::vector<Command>& commands) {
   return all;
 }
 
+Session::Session() = default;
+Session::Session(const Session&) = default;
+Session::Session(Session&&) noexcept = default;
+Session& Session::operator=(const Session& other) { return *this = Session(other); }
+Session& Session::operator=(Session&&) noexcept = default;
+Session::~Session() = default;
+
 Session Session::article(std::uint64_t seed) {
   Session session;
   const auto run = [&](const char* line) {

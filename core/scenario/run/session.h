@@ -35,7 +35,14 @@ Answer refusal(const Command& command, Error error);
 class Session {
  public:
   /// Has no cluster until CreateCluster; every other command but Help then answers "there is no cluster yet".
-  Session() = default;
+  Session();
+  // These are in session.cpp, or every unit that uses one would compile it again.
+  Session(const Session& other);
+  Session(Session&& other) noexcept;
+  Session& operator=(const Session& other);
+  Session& operator=(Session&& other) noexcept;
+  ~Session();
+
   /// The article's cluster, as the window opens with: brokers 0,1,2; test_repli, 6 partitions, RF 3, two leaders each; producer
   /// `orders` and consumer `c1` of group `g1`.
   static Session article(std::uint64_t seed = 1);
