@@ -48,7 +48,7 @@ Result<std::string> unpack_stream(Codec codec, std::size_t most, const std::func
   std::size_t size = 0;
   while (true) {
     // One byte more than allowed, to see that there is more.
-    if (size == out.size()) out.resize(std::min(most + 1, std::max(kChunk, 2 * size)));
+    if (const std::size_t doubled = std::max(kChunk, 2 * size); size == out.size()) out.resize(doubled < most ? doubled : most + 1);
     const Step did = step(out.data() + size, out.size() - size);
     if (!did.error.empty()) return corrupt(codec, did.error);
     size += did.written;
