@@ -70,7 +70,7 @@ void expect_repeatable(scenario::Session& session, const std::string& name, Rand
   ASSERT_TRUE(first == go_through(dense, end.world(), true)) << name << ": twice gone through, and not twice the same";
   expect_the_same_played(plain, first, name);
   if (testing::Test::HasFatalFailure()) return;
-  for (int i = 0; i < 25; ++i) {
+  for (int i = 0; i < tests::seeds(10, 25); ++i) {
     const auto& [place, hash] = first[random.below(first.size())];
     Replay there = dense.replay(kRoot, place);
     there.run_to(place, INT64_MAX);
