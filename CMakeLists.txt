@@ -51,6 +51,8 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   # Without a time in it, a precompiled header is the same each time, and ccache can keep the units that use it.
   add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
+  # GCC instantiates the templates of a precompiled header again in each unit, so this file would only slow it down.
+  set(HW_COMMON_TEMPLATES ${CMAKE_SOURCE_DIR}/core/base/common_templates.h)
   # From version 19, Clang reports that libstdc++ 12's own std::stable_sort calls a deprecated function.
   if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 19)
     add_compile_options(-Wno-deprecated-declarations)
@@ -99,6 +101,16 @@ function(hw_precompile library)
   add_library(${library}_pch OBJECT ${CMAKE_CURRENT_BINARY_DIR}/${library}_pch.cpp)
   target_link_libraries(${library}_pch PRIVATE ${library}_settings)
   target_precompile_headers(${library}_pch PRIVATE ${ARGN})
+endfunction()
+
+# hw_borrow_precompiled(OWNER TARGET...): small cold targets read the precompiled header of OWNER. Only Clang can read it with other options.
+function(hw_borrow_precompiled owner)
+  if(HIGHWATER_QUICK_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    foreach(target ${ARGN})
+      target_compile_options(${target} PRIVATE ${HW_COLD_OPTIONS})
+      target_precompile_headers(${target} REUSE_FROM ${owner})
+    endforeach()
+  endif()
 endfunction()
 
 # hw_part(NAME OF LIBRARY FROM VARIABLE [COLD] UNITS REGEX...): moves the sources that match one of the units out of VARIABLE, and

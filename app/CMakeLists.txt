@@ -17,8 +17,4 @@ else()
   target_link_libraries(highwater PRIVATE highwater_program)
 endif()
 
-# These include much of the core. Only Clang can read its precompiled header with their other options.
-if(HIGHWATER_QUICK_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-  target_precompile_headers(highwater_program REUSE_FROM highwater_core_pch)
-  target_precompile_headers(highwater REUSE_FROM highwater_core_pch)
-endif()
+hw_borrow_precompiled(highwater_core_pch highwater_program highwater highwater-cli)

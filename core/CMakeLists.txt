@@ -32,27 +32,24 @@ target_link_libraries(highwater_core PUBLIC highwater_core_settings
 # A source belongs to the first unit that matches its path, so a new file needs no change here. docs/building.md has the rules.
 set(from OF highwater_core FROM HW_CORE_SOURCES)
 set(headers api/answers.h api/host.h api/imported.h api/snapshot.h cluster/model/group_record.h cluster/model/streams_state.h cluster/top/cluster.h
-            history/timeline.h protocol/batch.h protocol/generated/dispatch.h remote/address.h)
+            history/timeline.h protocol/batch.h protocol/generated/dispatch.h remote/address.h scenario/run/session.h)
 list(TRANSFORM headers PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 hw_precompile(highwater_core <algorithm> <charconv> <deque> <filesystem> <fstream> <functional> <thread> <boost/asio.hpp> <fmt/format.h>
-              <nlohmann/json.hpp> ${headers})
+              <nlohmann/json.hpp> ${headers} ${HW_COMMON_TEMPLATES})
 
 # Of the messages, Produce, Fetch and the metadata log are hot.
-hw_part(core_wire ${from} UNITS "base|system|sim|log|protocol/([a-z_]+|generated/(data|headers|metadata_log))\\.cpp")
+hw_part(core_wire ${from} UNITS "base|sim|log|protocol/([a-z_]+|generated/(data|headers|metadata_log))\\.cpp")
 hw_part(core_cold ${from} COLD UNITS
   "protocol/generated|cluster/(apis/(admin|groups|txn)|groups/coordinator_streams|settings/config_catalog_|top/execute)"
   "lab|remote|server/(control_port|ctl|desk|login|metrics|play_live|secure|serve|serving|session_files)"
   "attach"
-  "scenario/(describe|words/(command_text|format|kafka_tools|offset|parse|tool_line|topic))|history/(why|stuck)|api/(.*_text|answers|output|saved_run|child_process)"
+  "system|scenario/(describe|words/(command_text|format|kafka_tools|offset|parse|tool_line|topic))|history/(why|stuck)|api/(.*_text|answers|output|saved_run|child_process)"
   "importer/(advice|commands|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)|scenario/run/([^sw]|scenario_file|session_link|session_outcome)|replay/(events|host|outputs|player|questions|report_page|simulation|summary|tool)")
 hw_part(core_hot ${from} UNITS
-  "cluster/(model|settings|top)"
-  "cluster/world|api"
-  "cluster/apis"
-  "cluster/(replica|broker|controller)"
-  "cluster/(clients|quorum|zookeeper)"
-  "cluster/(groups|shares|txn)"
-  "history/state_hash"
+  "cluster/(model|settings|world)|api"
+  "cluster/(apis|clients)"
+  "cluster/(replica|broker|controller|quorum|zookeeper)"
+  "cluster/(groups|shares|txn|top)"
   "history|scenario"
   "engine|picture"
   "server"

@@ -22,6 +22,7 @@ set_source_files_properties(where.cpp PROPERTIES COMPILE_DEFINITIONS HW_TESTS_DI
 add_library(tests_common STATIC core_by_hand.cpp core_by_hand.h lines.cpp lines.h where.cpp where.h)
 target_include_directories(tests_common PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(tests_common PUBLIC highwater_core)
+hw_borrow_precompiled(highwater_core_pch tests_common)
 
 # hw_test_units(TARGET FILES_PER_UNIT SOURCE...): each file has a namespace of its own, named as it is, so that any files can share a unit.
 # The hash of its name chooses the unit, so that a new file recompiles only one.
@@ -41,13 +42,13 @@ endfunction()
 # The GoogleTest programs and the fuzz targets share one precompiled header.
 add_library(core_tests_settings INTERFACE)
 target_link_libraries(core_tests_settings INTERFACE tests_common GTest::gmock nlohmann_json::nlohmann_json)
-hw_precompile(core_tests ${CMAKE_CURRENT_SOURCE_DIR}/precompiled.h)
+hw_precompile(core_tests ${CMAKE_CURRENT_SOURCE_DIR}/precompiled.h ${HW_COMMON_TEMPLATES})
 
 foreach(folder unit sim protocol)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp)
   add_executable(test_${folder} ${sources})
   target_link_libraries(test_${folder} PRIVATE tests_common GTest::gmock_main nlohmann_json::nlohmann_json)
-  hw_test_units(test_${folder} 24 ${sources})
+  hw_test_units(test_${folder} 36 ${sources})
   target_precompile_headers(test_${folder} REUSE_FROM core_tests_pch)
   gtest_discover_tests(test_${folder} TEST_PREFIX ${folder}. DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${folder})
 endforeach()

@@ -32,10 +32,11 @@ target_link_libraries(highwater_ui_settings INTERFACE fmt::fmt Qt6::Widgets Qt6:
 
 set(from OF highwater_ui FROM HW_UI_SOURCES)
 hw_precompile(highwater_ui <algorithm> <cstdint> <functional> <memory> <optional> <string> <vector>
-              ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot.h <QtWidgets/QtWidgets>)
-# What runs for every frame. The canvas has units of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
+              ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot.h
+              <QApplication> <QBoxLayout> <QComboBox> <QDateTime> <QDialog> <QDir> <QElapsedTimer> <QKeyEvent> <QLabel> <QLineEdit> <QMainWindow>
+              <QMenu> <QPainter> <QPainterPath> <QPlainTextEdit> <QPushButton> <QSettings> <QTableView> <QTimer> <QToolButton>)
+# What runs for every frame. The canvas has a unit of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
 hw_part(ui_hot ${from} UNITS
-  "canvas/layout"
   "canvas"
   "bridge|map|theme|export/gif_writer|shared/(signs|text)|timebar/(curves|plots|track)")
 list(APPEND HW_UI_SOURCES ${CMAKE_CURRENT_BINARY_DIR}/mocs.cpp)

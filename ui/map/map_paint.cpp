@@ -1,4 +1,5 @@
 // How the map looks.
+#include <QPaintEngine>
 #include <QPainter>
 #include <QPainterPath>
 #include <algorithm>
