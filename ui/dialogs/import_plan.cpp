@@ -19,6 +19,7 @@
 #include <initializer_list>
 
 #include "ui/language/core_text.h"
+#include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/theme/theme.h"
 
