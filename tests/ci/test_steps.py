@@ -144,6 +144,14 @@ class ClientSuites(unittest.TestCase):
         without_node = {**os.environ, "PATH": ""}
         self.assertEqual(run(ROOT / "tests/clients/run.py", "kafkajs", env=without_node), (77, "0 passed, 0 failed, 1 skipped"))
 
+    def test_the_lab_suite_runs_every_unit_test_that_needs_kafka(self):
+        skipped = set()
+        for file in (ROOT / "tests/unit").glob("*.cpp"):
+            for before in file.read_text().split('GTEST_SKIP() << "HIGHWATER_KAFKA')[:-1]:
+                skipped.add(re.findall(r"^class (\w+)", before, re.MULTILINE)[-1] + ".*")
+        selected = re.search(r'^NEED_KAFKA = "(.*)"', (ROOT / "tests/clients/run.py").read_text(), re.MULTILINE)[1]
+        self.assertEqual(set(selected.split(":")), skipped)
+
     def test_the_nightly_plan_names_every_suite(self):
         suites = re.findall(r'^    "([\w-]+)": \(', (ROOT / "tests/clients/run.py").read_text(), re.MULTILINE)
         nightly = (ROOT / ".ci/run").read_text().split("nightly)")[1]

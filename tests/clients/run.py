@@ -37,6 +37,8 @@ NEWER = "4.4.0"  # which has share groups
 BY_CHANCE = ("article-10-min-insync.hw",)
 # Real brokers are not told to throttle from here: who does that has to see to its end, also where the window is closed before.
 THROTTLED = ("golden-k-reassign.hw",)
+# The unit tests that ./test skips, because they need Apache Kafka.
+NEED_KAFKA = "AttachKafka.*:LabKafka.*:LabSettingsKafka.*:RemoteKafka.*"
 
 
 def run_java(suite):
@@ -88,9 +90,9 @@ def run_lab(suite):
     program = pathlib.Path(serve.program()).with_name("test_unit")
     if not program.exists():
         raise report.Skip(f"{program} is not built")
-    result = subprocess.run([program, "--gtest_filter=LabKafka.*"], env={**os.environ, "HIGHWATER_KAFKA": str(libs)}, stdin=subprocess.DEVNULL,
+    result = subprocess.run([program, f"--gtest_filter={NEED_KAFKA}"], env={**os.environ, "HIGHWATER_KAFKA": str(libs)}, stdin=subprocess.DEVNULL,
                             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=LIMIT, check=False)
-    names = re.findall(r"^\[ +(OK|FAILED) +\] LabKafka\.(\w+) \(", result.stdout, re.M)
+    names = re.findall(r"^\[ +(OK|FAILED|SKIPPED) +\] \w+\.(\w+) \(", result.stdout, re.M)
     for how, name in names:
         suite.add(re.sub(r"(?<=[a-z])(?=[A-Z])", " ", name), "passed" if how == "OK" else "failed", "" if how == "OK" else result.stdout[-2000:])
     assert names, result.stdout[-2000:]
