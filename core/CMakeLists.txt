@@ -46,11 +46,11 @@ hw_part(core_cold ${from} COLD UNITS
   "system|scenario/(describe|words/(command_text|format|kafka_tools|offset|parse|tool_line|topic))|history/(why|stuck)|api/(.*_text|answers|output|saved_run|child_process)"
   "importer/(advice|commands|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)|scenario/run/([^sw]|scenario_file|session_link|session_outcome)|replay/(events|host|outputs|player|questions|report_page|simulation|summary|tool)")
 hw_part(core_hot ${from} UNITS
-  "cluster/(model|settings|world)|api"
+  "cluster/(model|settings|world)"
   "cluster/(apis|clients)"
   "cluster/(replica|broker|controller|quorum|zookeeper)"
   "cluster/(groups|shares|txn|top)"
   "history|scenario"
   "engine|picture"
-  "server"
+  "api|server"
   ".")
