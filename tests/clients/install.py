@@ -11,6 +11,9 @@ POM = pathlib.Path(__file__).parent / "pom.xml"
 PYTHON = ("kafka-python==3.0.13", "aiokafka==0.15.0", "confluent-kafka==2.16.2")
 PYTHON_CODECS = ("python-snappy", "lz4", "zstandard", "cramjam")
 NODE = ("kafkajs@2.2.4", "kafkajs-snappy", "lz4js", "@bokuweb/zstd-wasm")
+SETUP = pathlib.Path(__file__).resolve().parents[2] / ".ci" / "setup.sh"
+# The Debian packages of each registry's client, in the format of setup.sh. Debian 12's Go is too old for the Go clients.
+PACKAGES = {"mvn": "default-jdk-headless Java 17 or newer\nmaven Maven", "npm": "npm Node.js and npm"}
 
 
 class Unreachable(Exception):
@@ -19,6 +22,8 @@ class Unreachable(Exception):
 
 def quick(words, registry, seconds=40):
     """One short request to the registry: whether it is within reach."""
+    if not shutil.which(words[0]) and words[0] in PACKAGES:
+        subprocess.run(["sh", "-c", '. "$0"; need_packages "$1"', SETUP, PACKAGES[words[0]]], check=False)
     if not shutil.which(words[0]):
         raise Unreachable(f"{words[0]} is not installed")
     try:
