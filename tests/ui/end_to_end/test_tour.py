@@ -7,6 +7,15 @@ import tempfile
 
 from desktop import Desktop, xdotool
 
+# A demo's first captions last a few seconds, and on a busy machine one reading of the window takes longer.
+# So this test waits for the captions that stay until the next click, and ui.demos checks the first one.
+DEMO_PAUSES = {
+    "Leader failover": "Paused: the controller is about to replace broker 2's leaders.",
+    "Follower lag": "Paused: broker 2 is about to leave the ISR.",
+    "acks 0 / 1 / all": "Paused: a follower is about to become the leader.",
+    "Min ISR": "Paused: broker 1 is about to leave the ISR.",
+    "Unclean election": "Choice 1, stay offline:",
+}
 DEMO_RESULTS = {
     "Leader failover": "Result: 2 leaders moved.",
     "Follower lag": "Result: acks=all writes waited",
@@ -18,7 +27,7 @@ DEMO_RESULTS = {
 
 def run_demo(desktop, title):
     desktop.click(title)
-    desktop.find("Demo cluster:")
+    desktop.find(DEMO_PAUSES[title])
     desktop.click("Continue")
     desktop.find(DEMO_RESULTS[title])
 
@@ -31,8 +40,11 @@ def follow_tour(desktop):
     desktop.click("Start broker 2")
     desktop.find("Broker 2 joined the ISR of 6 partitions.")
 
+    # The clock is paused, because the next caption lasts only until the broker's session times out.
+    desktop.click("Pause")
     desktop.click("Kill broker 1")
     desktop.find("3 leaders unreachable.")
+    desktop.click("Play")
     desktop.find("Broker 1 killed (SIGKILL). 3 new leaders")
 
     desktop.click("min.insync.replicas=3")
