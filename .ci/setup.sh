@@ -51,8 +51,8 @@ fonts-noto-core                Noto Sans
 fonts-noto-cjk                 Noto Sans CJK
 python3                        Python 3.10 or newer
 patch                          patch
-zsh                            zsh, whose completion is tried
-fish                           fish, the same
+zsh                            zsh, whose completion is tested
+fish                           fish, whose completion is tested
 '
 
 proof_packages='
@@ -65,7 +65,7 @@ packing_packages='
 dpkg-dev                       dpkg-shlibdeps
 file                           file
 fonts-wqy-microhei             a Chinese font for the portable folder
-qt6-translations-l10n          the words of Qt itself, for the same
+qt6-translations-l10n          the translations of Qt, for the portable folder
 lintian                        lintian
 mmdebstrap                     mmdebstrap
 appstream                      appstreamcli
@@ -244,6 +244,7 @@ build() {
   log=$dir/build.log
   mkdir -p "$dir" || fail "Cannot write to $folder."
   : >"$log" || fail "Cannot write to $folder."
+  [ -f "$dir/build.ninja" ] || say "Building Highwater ($folder). The first build takes several minutes, and its first steps take longest."
   configure || return 1
   [ $# -gt 0 ] || set -- all
   compile "$@" && return 0
@@ -312,14 +313,6 @@ configure() {
   return 1
 }
 
-# time_left DONE ALL: ", about 2 min left" by the pace since $began; nothing while that says little.
-time_left() {
-  spent=$(($(date +%s) - began))
-  [ "$1" -ge 5 ] && [ "$spent" -ge 5 ] && [ "$1" -lt "$2" ] || return 0
-  left=$((spent * ($2 - $1) / $1))
-  if [ $left -ge 90 ]; then printf ', about %s min left' $(((left + 30) / 60)); else printf ', about %s s left' $left; fi
-}
-
 # Prints the progress every 30 s when stderr is not a terminal. It keeps its own time, because one step can take longer than that.
 report_periodically() {
   [ ! -t 2 ] || return 0
@@ -347,9 +340,8 @@ show_progress() {
     if [ -t 2 ]; then
       counts=${line%%]*}
       counts=${counts#?}
-      printf '\rBuilding Highwater (%s): %s%s   ' "$folder" "$counts" "$(time_left "${counts%/*}" "${counts#*/}")" >&2
-    elif [ -z "$shown" ]; then
-      say "Building Highwater ($folder) ..."
+      # The steps differ too much in size for an estimate of the remaining time.
+      printf '\rBuilding Highwater (%s): %s   ' "$folder" "$counts" >&2
     fi
     shown=yes
   done
