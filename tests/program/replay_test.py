@@ -470,6 +470,8 @@ class Outputs(ReplayCase):
         self.assertRegex(texts(self.replay(newer, status=2), "damage")[0], "has format version 2")
 
     def test_the_report_is_self_contained_and_escapes_names(self):
+        if "shot" not in run("--help")[1]:
+            self.skipTest("built without the window")
         dump = self.write("a.log", DUMP.read_text().replace('"clicks"', '"<script>"'))
         self.assertEqual(run("report", dump)[0], 0)
         page = (self.folder / "a.html").read_text()
