@@ -10,6 +10,8 @@
 
 namespace hw::history {
 
+struct Story;  // story.h
+
 /// Something that will come if nobody acts. Events of one moment and cause are one of these.
 struct Coming {
   /// A message with its arguments.
@@ -38,6 +40,7 @@ struct Future {
   Time until;                    // nothing else comes up to and including this moment
   std::vector<Coming> coming;    // rising; what has come meanwhile may still be in it
   TextId unknown;                // why nobody knows what comes, as a sentence; empty: it is known
+  std::shared_ptr<const Story> story{};  // The timeline's lanes up to `until`. It may be null.
   bool operator==(const Future&) const = default;
 };
 using FutureRef = std::shared_ptr<const Future>;

@@ -50,6 +50,13 @@ struct Failure {
   Text not_saved;        // why not; empty where nothing is recorded
 };
 
+/// Which parts of Host::set_stops apply.
+enum class Pacing : std::uint8_t {
+  automatic,  // Time pauses before key moments, and long waits are skipped.
+  steady,     // Time pauses before key moments, but waits pass at the speed that is set.
+  scripted    // Neither applies, because the caller pauses time itself.
+};
+
 class Host {
  public:
   virtual ~Host() = default;
@@ -67,6 +74,13 @@ class Host {
   /// Hands a command to the core thread. It takes effect at the virtual time the cluster has then. The answer comes with
   /// take_results(); a `produce` answers when its records are acknowledged or failed.
   virtual CommandId submit(Command command) = 0;
+  /// Hands over the commands of one user action. A simulation runs all or none of them, at one instant, and undo() takes them back
+  /// together. None of them may take virtual time. Other hosts take them one by one, and the result is the id of the last.
+  virtual CommandId submit_all(std::vector<Command> commands) {
+    CommandId last = 0;
+    for (Command& command : commands) last = submit(std::move(command));
+    return last;
+  }
   /// The same by text: a line of the console. A line that cannot be read answers with an error. Also takes the command lines of
   /// Kafka's own tools (`kafka-topics.sh --describe --topic x`).
   virtual CommandId submit_line(std::string line) = 0;
@@ -103,6 +117,8 @@ class Host {
   /// On: time slows down before what matters (EventKindRow::decisive) and stands still there, with Snapshot::caption; resume() lets it happen in
   /// slow motion. Long waits before it are skipped. Nothing of that happens while real clients are connected, or the past is shown.
   virtual void set_stops(bool on) = 0;
+  /// A lesson chooses its own speed and pauses. This does not change Snapshot::stops.
+  virtual void set_pacing(Pacing /*pacing*/) {}
   /// Virtual seconds a real second; 0.01 to 1000. Below 0 (-0.01 to -1000): backwards through what is recorded.
   virtual void set_speed(double factor) = 0;
 

@@ -19,6 +19,8 @@ struct IfDiedPartition {
   bool under_min_isr = false;    // still led, but under min ISR, and not yet so
   bool at_min_isr = false;       // takes writes still, and not after one more loss; not so before
   std::int64_t lost = 0;         // acknowledged records that its leader would not have any more
+  std::int64_t only_there = 0;   // See IfDied::acked_only_there.
+  std::int64_t at_risk = 0;      // See IfDied::acked_at_risk.
   bool operator==(const IfDiedPartition&) const = default;
 };
 
@@ -51,6 +53,9 @@ struct IfDied {
   // Partitions that elect an out-of-sync replica while the simulation holds none of their records, as after an import. How many
   // records they would lose is unknown.
   SharedList<std::string> possible_loss;
+  // The next two count acknowledged records of the partitions that go offline. They are not lost yet, because no other replica leads.
+  std::int64_t acked_only_there = 0;        // No other broker has them. They are lost if any other replica is elected.
+  std::int64_t acked_at_risk = 0;           // Some other replica lacks them. This includes acked_only_there.
   bool operator==(const IfDied&) const = default;
 };
 inline constexpr std::size_t kIfDiedPartitionsMax = 500;

@@ -56,6 +56,10 @@ struct GroupPartitionView {
   std::optional<Time> lag_clears_at, retention_overtakes_at;
   /// The offset of the poison record that blocks the partition.
   std::optional<Offset> blocked_at;
+  /// The offset that the group committed, and the offset of the next record that it will process. -1 means unknown.
+  Offset group_offset{-1}, next{-1};
+  /// The stopped consumer that still owns the partition until its session ends, or -1.
+  ConsumerIndex absent_owner{-1};
 };
 
 struct InjectionView {

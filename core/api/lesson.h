@@ -16,6 +16,7 @@
 //   @choice                      at least two
 //   @choice right                exactly one is right
 //   @turn                        what the person is to do now, behind the choices or among a step's commands; the next command does it for them
+//   @pause isr_shrunk            among the commands: time pauses there and its words are shown; the event, if named, has just happened
 //   @reveal                      words after the choice; the commands below run then
 #pragma once
 
@@ -27,6 +28,7 @@
 #include <vector>
 
 #include "core/api/command.h"
+#include "core/api/event.h"
 #include "core/base/result.h"
 
 namespace hw::scenario {
@@ -73,6 +75,16 @@ struct LessonTurn {
   LessonText text;
 };
 
+/// The lesson pauses between two commands until the learner continues, so that the canvas shows what the lesson teaches.
+struct LessonPause {
+  std::size_t line = 0;
+  /// The number of the lesson's commands that precede it.
+  std::size_t after = 0;
+  /// The event that has just happened. A pause without one shows a state, such as a growing lag.
+  std::optional<EventKind> event;
+  LessonText text;
+};
+
 /// Commands are places in Scenario::steps: [begin, reveal) run when the step is shown, [reveal, end) when its question is answered and its turn
 /// was taken.
 struct LessonStep {
@@ -83,6 +95,7 @@ struct LessonStep {
   std::size_t begin = 0, reveal = 0, end = 0;
   std::optional<LessonQuestion> question;
   std::optional<LessonTurn> turn;
+  std::vector<LessonPause> pauses;
 };
 
 struct Lesson {
@@ -97,6 +110,7 @@ namespace hw::api {
 using scenario::kLessonLanguages;
 using scenario::kLessonNumbers;
 using scenario::LessonChoice;
+using scenario::LessonPause;
 using scenario::LessonQuestion;
 using scenario::LessonStep;
 using scenario::LessonTarget;

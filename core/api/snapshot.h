@@ -152,6 +152,7 @@ struct ReplicaView {
   Offset log_start, leo, hw;  // -1: not known
   std::int64_t size_bytes = 0;  // of its segments
   std::int64_t behind = 0;    // records behind the leader's log end; 0 for the leader; -1: not known
+  std::optional<Time> behind_since;  // When the leader appended the oldest record that it lacks. Only a simulation knows it.
   Offset divergent_from{-1};  // from here on its log differs from the leader's; -1: nowhere
   LeaderEpoch last_epoch{-1};
   std::vector<EpochStart> epochs;    // newest last; at most 8
@@ -196,6 +197,7 @@ struct PartitionView {
   BrokerId heir{-1};                  // who would lead; -1: nobody
   bool heir_unclean = false;          // elected without being known to have everything
   std::int64_t would_lose = 0;        // acknowledged records that it would not have
+  std::int64_t acked_on_leader_only = 0;  // Acknowledged records that no other replica has. Only a simulation counts them.
   std::vector<ToldOtherwise> told_otherwise;  // by broker
   Offset last_stable{-1};             // read_committed ends there while a transaction is open; -1: none is
   std::int64_t compacted = 0;         // offsets of the leader's log whose records compaction took
@@ -245,6 +247,11 @@ struct LostCount {
 
 enum class Acks : std::int8_t { all = -1, none = 0, leader = 1 };
 
+struct PendingRecordsView;  // client_views.h
+struct SentRecordView;
+struct LingeringMemberView;
+struct StalledReadsView;
+
 struct ProducerView {
   ProducerIndex index;
   std::string name, topic;
@@ -268,6 +275,8 @@ struct ProducerView {
   std::optional<Time> transaction_since;  // one is open
   std::int64_t committed = 0, aborted = 0;  // transactions
   bool one_shot = false;             // made by `produce`; shown while it is busy, and after that only if its ledger is not clean
+  std::shared_ptr<const PendingRecordsView> pending;  // Its records that are overdue for replication. Null if there are none.
+  std::shared_ptr<const SentRecordView> single;       // Set if `produce` made it for exactly one record.
 
   /// Without sequences nobody knows in what order a real client made its records: LedgerView::out_of_order says nothing then.
   bool order_known() const { return !real || idempotent; }
@@ -281,6 +290,7 @@ struct AssignedPartition {
   Offset high_watermark{-1};
   std::int64_t lag = 0;
   Offset last_stable{-1};      // read_committed stops there while a transaction is open; -1: as the high watermark
+  BrokerId read_replica{-1};   // The follower that the consumer fetches from (KIP-392). -1: the leader, or a real client's choice.
 };
 
 /// What ConsumerView::state says in words.
@@ -302,6 +312,8 @@ struct ConsumerView {
   std::int64_t accepted = 0, released = 0, rejected = 0;  // of a simulated one
   bool lag_known = true;            // False if a real cluster has not returned every high watermark. `lag` is then a lower bound.
   std::optional<PollLoopView> poll_loop;  // Set for a simulated member of a consumer group.
+  std::shared_ptr<const LingeringMemberView> lingering;  // Set if it has stopped and the coordinator still counts it as a member.
+  std::shared_ptr<const StalledReadsView> stalled;       // Set if it has read up to a high watermark that does not advance.
 };
 
 /// What GroupView::state says in Kafka's words.
@@ -333,9 +345,21 @@ struct GroupView {
   std::vector<GroupPartitionView> partitions;  // Filled for a simulation's consumer groups of at most 200 partitions.
   std::vector<std::pair<TopicPartition, std::int64_t>> committed_lags;  // The terms of `lag`, for a simulation's consumer groups.
   std::optional<ProcessingView> processing;    // Set if the group has or had simulated members.
+  bool starting = false;             // No coordinator has the group yet, and nothing prevents one from taking it.
 };
 
 enum class PacketKind : std::uint8_t { produce, produce_answer, fetch, fetch_answer, consume, consume_answer, metadata, group, heartbeat, control, vote, disconnect, other };
+
+/// The records of one partition that a message carries, or that a produce response reports on.
+struct PacketPart {
+  TopicPartition partition;
+  std::int64_t batch = -1;           // RecordBatch::id of a produce request. A retry has the same id.
+  Offset first{-1};                  // The offset of the first record. -1 until a leader has assigned it.
+  std::int64_t records = 0;          // 0 in a produce response.
+  std::int32_t error = 0;            // Kafka's code in a response.
+  std::int32_t attempt = 0;          // Of a produce request: 1 for the first send, 2 for the first retry. 0 if it is not known.
+  ProducerIndex producer{-1};        // The producer of the first record, if it is drawn.
+};
 
 /// A message. `delivered`: it has arrived; the window may still let it glide to its end so that an eye can follow.
 struct PacketView {
@@ -349,6 +373,9 @@ struct PacketView {
   std::int64_t records = 0;
   std::int32_t error = 0;            // Kafka's code in an answer
   ClientIndex client;                // the producer or consumer at one end
+  std::int64_t correlation = 0;      // A response has the same number as its request.
+  Acks acks = Acks::all;             // Of a produce request.
+  std::vector<PacketPart> parts;     // Filled for produce requests, their responses, and fetch responses with records.
 };
 
 /// A fault of a link; only links that have one are listed.
@@ -409,6 +436,7 @@ struct TimeView {
   Time begin, end;                      // of the branch shown
   std::vector<BranchView> branches;     // in the order in which they were made
   std::string undo, redo;               // the commands that undo() and redo() would pass; empty: none
+  std::shared_ptr<const history::Story> story;  // The timeline's lanes for the branch shown, with its ancestors' part. It may be null.
   std::int64_t acts = 0;                // what a person has done to this run, since it began or was opened; lines of scenarios do not count
 };
 
@@ -437,6 +465,7 @@ struct Snapshot {
   std::uint64_t seed = 0;
   bool elr = true;                    // eligible leader replicas in force
   Duration lag_time_max;              // replica.lag.time.max.ms
+  Duration isr_check_interval;        // How often a leader looks for followers that exceed it. Zero if that is not known.
   std::int64_t lag_messages_max = -1; // replica.lag.max.messages (preset 0.8), else -1
   std::vector<std::shared_ptr<const BrokerView>> brokers;   // by id
   std::vector<ControllerView> controllers;                  // where there are several; a simulation's

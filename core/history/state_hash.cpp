@@ -170,12 +170,23 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
             tried_epoch, tried, last_error, last_text)
   HW_FIELDS(ProducerPartition, waiting, flying, producer_id, producer_epoch, next_sequence, last_acked, unresolved, reported,
             reported_failure, reported_at)
-  HW_FIELDS(ProducerSettings, acks, batch_size, buffer_memory, max_request_size, linger, retries, retry_backoff,
-            retry_backoff_max, request_timeout, delivery_timeout, max_block, metadata_max_age, idempotence, max_in_flight,
-            round_robin, transactional_id, transaction_timeout, rate, partition, key_mode, tombstones, serializer, record_size, count, commit_every, recipe)
+  void struct_(const ProducerSettings& settings) {
+    const auto& [acks, batch_size, buffer_memory, max_request_size, linger, retries, retry_backoff, retry_backoff_max, request_timeout,
+                 delivery_timeout, max_block, metadata_max_age, idempotence, max_in_flight, round_robin, transactional_id,
+                 transaction_timeout, rate, partition, key_mode, tombstones, serializer, record_size, count, commit_every, recipe,
+                 value_text] = settings;
+    all(acks, batch_size, buffer_memory, max_request_size, linger, retries, retry_backoff, retry_backoff_max, request_timeout,
+        delivery_timeout, max_block, metadata_max_age, idempotence, max_in_flight, round_robin, transactional_id, transaction_timeout,
+        rate, partition, key_mode, tombstones, serializer, record_size, count, commit_every, recipe);
+    all_unless_default(value_text);
+  }
   HW_FIELDS(ProducerState, epoch, recent, transaction_start, last_marker, coordinator_epoch, last, last_record)
   HW_FIELDS(ProducerState::Sent, first_seq, last_seq, base)
-  HW_FIELDS(RecordRecipe, key, serializer, key_count, key_text, seed, tombstones)
+  void struct_(const RecordRecipe& recipe) {
+    const auto& [key, serializer, key_count, key_text, seed, tombstones, value_text] = recipe;
+    all(key, serializer, key_count, key_text, seed, tombstones);
+    all_unless_default(value_text);
+  }
   HW_FIELDS(RemoteReplica, broker, end, caught_up, last_fetch, leader_end_at_last_fetch, log_start, end_changed)
   HW_FIELDS(Topic, index, name, id, internal, deleted, created, removed, config, slots, event, config_event)
   HW_FIELDS(TopicConfig, overrides, min_isr, unclean, max_message_bytes, unpacked_record_max_bytes, log_append, compact, deletes, before_max_ms,

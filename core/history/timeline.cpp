@@ -75,13 +75,13 @@ Timeline::Timeline(const Cluster& start, Limits limits) : limits_(limits) {
 
 // --- the branch that goes on ----------------------------------------------------------------------------------------------
 
-void Timeline::record(Place before, Input input) {
+void Timeline::record(Place before, Input input, bool continues) {
   Branch& b = branches_.at(current_);
   HW_CHECK(before.inputs >= b.end.inputs, "inputs come in order");
   journal_bytes_ += bytes_of(input);
   bytes_since_checkpoint_ += bytes_of(input);
   if (holds_alternative<Command>(input)) b.commands.push_back(b.forgotten + static_cast<std::int64_t>(b.journal.size()));
-  b.journal.push_back({before, std::move(input)});
+  b.journal.push_back({before, std::move(input), continues});
   b.end = {before.at, before.steps, before.inputs + 1};
 }
 

@@ -48,6 +48,7 @@ void apply(Cluster& cluster, const Input& input);
 struct Entry {
   Place before;
   Input input;
+  bool continues = false;  // It belongs to the same user action as the command before it.
 };
 
 /// A state to start from. Shared with whoever looks at it; never changed.
@@ -99,7 +100,7 @@ class Timeline {
   // --- the branch that goes on --------------------------------------------------------------------------------------------
   BranchId current() const { return current_; }
   /// The cluster at the end of the current branch took `input` when it stood at `before`.
-  void record(Place before, Input input);
+  void record(Place before, Input input, bool continues = false);
   /// The cluster at the end of `branch` has run on. Call it about every few milliseconds of work; it makes the checkpoints.
   void moved(BranchId branch, const Cluster& tip);
   void moved(const Cluster& tip) { moved(current_, tip); }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -22,6 +23,7 @@ struct RecordRecipe {
   std::string key_text;        // fixed
   std::uint64_t seed = 0;      // random
   std::int64_t tombstones = 0; // each record of so many is one: it has no value and deletes its key; 0: none
+  std::optional<std::string> value_text;  // The value of every record. Without it, a value is made from the record's number.
 
   /// The key's bytes for record number n of this producer; empty when there is no key (has_key() tells).
   std::string key_bytes(std::int64_t n) const;

@@ -45,6 +45,7 @@ struct ProducerSettings {
   std::optional<std::int64_t> count;           // count: stops after so many
   Duration commit_every;                       // commit.every.ms: a transaction is committed after so long; 0: by hand
   std::shared_ptr<const RecordRecipe> recipe;  // key_mode and serializer, read; the seed is the caller's
+  std::optional<std::string> value;            // value: the text of every record's value
 
   std::string acks_shown() const { return acks == -1 ? "all" : std::to_string(acks); }
 };

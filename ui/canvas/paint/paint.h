@@ -28,6 +28,7 @@ struct Touch {
 void paintColumnPanel(QPainter& p, const api::BrokerView& b, const QRectF& rect, HeaderMode mode, bool selected);
 void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const HeaderLayout& h, HeaderMode mode, Duration lag,
                  Duration lag_time_max, const Control* hovered, const Control* pressed);
+void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_time_max, bool hot);
 /// Stop, Start, Kill or Resume.
 void paintBrokerButton(QPainter& p, const Fonts& f, const Control& button, const Control* hovered, const Control* pressed);
 void paintCell(QPainter& p, const Fonts& f, const api::PartitionView& part, const api::ReplicaView& r, const CellLayout& c,

@@ -26,7 +26,25 @@ void paintStateGlyph(QPainter& p, const api::BrokerView& b, const QRectF& r) {
   drawIcon(p, icon, r, c);
 }
 
-void paintLag(QPainter& p, const QRectF& s, Duration lag, Duration lag_time_max, bool hot) {
+void paintTiny(QPainter& p, const api::BrokerView& b, const HeaderLayout& h) {
+  const QRectF r = h.state_glyph.adjusted(0, 0, h.rect.width() > 6 ? -1 : 0, 0);
+  p.setRenderHint(QPainter::Antialiasing, false);
+  if (h.up) {
+    p.fillRect(r, toneColor(Tone::good));
+    if (b.any()) p.fillRect(QRectF(r.left(), r.top(), r.width(), 3), toneColor(Tone::trouble));
+    return;
+  }
+  p.setPen(QPen(toneColor(brokerStateTone(b)), 1));
+  p.setBrush(toneColor(Tone::offline_fill));
+  p.drawRect(r.adjusted(0.5, 0.5, -0.5, -0.5));
+  p.setRenderHint(QPainter::Antialiasing);
+  p.drawLine(QLineF(r.topLeft(), r.bottomRight()));
+  p.drawLine(QLineF(r.topRight(), r.bottomLeft()));
+}
+
+}  // namespace
+
+void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_time_max, bool hot) {
   const double y = std::round(s.center().y()), x0 = lagX(s, {}), x1 = lagX(s, secs(60)), x = lagX(s, lag);
   const bool over = lag > lag_time_max && lag_time_max.us > 0;
   const QColor ink = toneColor(over ? Tone::loss : lag.us > 0 ? Tone::trouble : hot ? Tone::accent : Tone::quiet);
@@ -49,24 +67,6 @@ void paintLag(QPainter& p, const QRectF& s, Duration lag, Duration lag_time_max,
   p.setBrush(toneColor(Tone::panel));
   p.drawEllipse(QPointF(x, y), hot ? 6.5 : 5.5, hot ? 6.5 : 5.5);
 }
-
-void paintTiny(QPainter& p, const api::BrokerView& b, const HeaderLayout& h) {
-  const QRectF r = h.state_glyph.adjusted(0, 0, h.rect.width() > 6 ? -1 : 0, 0);
-  p.setRenderHint(QPainter::Antialiasing, false);
-  if (h.up) {
-    p.fillRect(r, toneColor(Tone::good));
-    if (b.any()) p.fillRect(QRectF(r.left(), r.top(), r.width(), 3), toneColor(Tone::trouble));
-    return;
-  }
-  p.setPen(QPen(toneColor(brokerStateTone(b)), 1));
-  p.setBrush(toneColor(Tone::offline_fill));
-  p.drawRect(r.adjusted(0.5, 0.5, -0.5, -0.5));
-  p.setRenderHint(QPainter::Antialiasing);
-  p.drawLine(QLineF(r.topLeft(), r.bottomRight()));
-  p.drawLine(QLineF(r.topRight(), r.bottomLeft()));
-}
-
-}  // namespace
 
 void paintColumnPanel(QPainter& p, const api::BrokerView& b, const QRectF& rect, HeaderMode mode, bool selected) {
   p.setRenderHint(QPainter::Antialiasing, mode != HeaderMode::tiny);
@@ -133,7 +133,7 @@ void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const He
   if (h.buttons.power.isEmpty()) return paintTexts(p, f, h.texts);
   const QString base = QStringLiteral("broker/%1").arg(b.id.v);
   for (const Control& button : brokerButtonControls(b, h.buttons)) paintBrokerButton(p, f, button, hovered, pressed);
-  paintLag(p, h.lag, lag, lag_time_max, (hovered && hovered->id == base + "/lag") || (pressed && pressed->id == base + "/lag"));
+  paintLagSlider(p, h.lag, lag, lag_time_max, (hovered && hovered->id == base + "/lag") || (pressed && pressed->id == base + "/lag"));
   paintTexts(p, f, h.texts);
 }
 
