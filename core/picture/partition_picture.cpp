@@ -181,6 +181,12 @@ void fill_controls(const World& world, const std::vector<Standing>& standings, P
     view.can_drop_below_min_isr = WhyNot::already_below;
 }
 
+/// When the leader appended the oldest of its last `behind` records.
+std::optional<Time> appended_at(const PartitionLog& leader, std::int64_t behind) {
+  const LogEntry* entry = behind > 0 ? leader.find(Offset{leader.end().v - behind}) : nullptr;
+  return entry == nullptr ? std::nullopt : std::optional(entry->appended);
+}
+
 ReplicaView replica_picture(const World& world, const std::vector<Standing>& standings, const PartitionState& s, BrokerId id,
                             Slot slot, const Replica* leader, bool detail, bool& undecided) {
   ReplicaView r;
@@ -294,8 +300,10 @@ PartitionPicture picture_of(const World& world, const std::vector<Standing>& sta
   const Replica* leader = replica_on(world, s.leader.v < 0 ? p.last_leader : s.leader, slot);
   if (leader != nullptr) view.compacted = leader->log.compacted();
   view.replicas.reserve(s.replicas.size());
-  for (BrokerId id : s.replicas)
-    view.replicas.push_back(replica_picture(world, standings, s, id, slot, leader, detail, out.undecided));
+  for (BrokerId id : s.replicas) {
+    ReplicaView& r = view.replicas.emplace_back(replica_picture(world, standings, s, id, slot, leader, detail, out.undecided));
+    if (leader != nullptr) r.behind_since = appended_at(leader->log, r.behind);
+  }
   const std::int32_t effective = effective_min_isr(world, topic, s.replicas.size());
   fill_trouble(view, effective);
   fill_heir(what_if, view);

@@ -242,7 +242,7 @@ void SnapshotBuilder::refresh_partition(const World& world, Slot slot) {
   kept.internal = world.meta.topic(p.tp.topic).internal;
   kept.detail = all_detail_ || std::binary_search(detail_.begin(), detail_.end(), p.tp);
   PartitionPicture picture = picture_of(world, standings_, slot, kept.detail, what_if_.get());
-  if (picture.undecided) undecided_.push_back(slot);
+  if (kept.leader_only.fill(world, slot, *picture.view) || picture.undecided) undecided_.push_back(slot);
   picture.view->version = kept.view == nullptr ? 0 : kept.view->version;
   if (kept.view != nullptr && *kept.view == *picture.view) return;
   picture.view->version = ++version_;
@@ -381,6 +381,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->seed = world.seed;
   out->elr = world.preset.has(Rule::elr);
   out->lag_time_max = world.config.lag_time_max;
+  out->isr_check_interval = world.config.lag_time_max / (world.preset.has(Rule::isr_checked_twice) ? 2 : 1);
   out->lag_messages_max = world.preset.has(Rule::lag_by_messages) ? world.config.lag_messages_max : -1;
   for (std::size_t i = 0; i < brokers_.size(); ++i)
     if (belongs(world, world.brokers[i])) out->brokers.push_back(brokers_[i]);

@@ -9,6 +9,7 @@
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
 #include "core/cluster/world/world.h"
+#include "core/picture/leader_only.h"
 #include "core/picture/partition_picture.h"
 
 namespace hw::api {
@@ -44,6 +45,7 @@ class SnapshotBuilder {
   struct Kept {
     std::shared_ptr<const PartitionView> view;
     bool detail = false, internal = false, dirty = false;
+    LeaderOnlyCount leader_only;
   };
   /// Sums over the partitions of topics that are not internal, for one broker.
   struct Counts {
