@@ -5927,7 +5927,7 @@ Type its name to continue: %1</source>
     </message>
     <message>
         <source>killed</source>
-        <translation>被强制终止</translation>
+        <translation>已强制终止</translation>
     </message>
     <message>
         <source>lag %1</source>
@@ -6139,7 +6139,7 @@ Type its name to continue: %1</source>
     </message>
     <message>
         <source>on one broker only</source>
-        <translation>仅在一个 broker 上</translation>
+        <translation>只在一个 broker 上</translation>
     </message>
     <message>
         <source>once</source>
