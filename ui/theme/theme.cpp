@@ -30,7 +30,8 @@ Pair pairOf(Tone tone) {
     case Tone::selection: return {"#4840d6", "#9aa0ff"};
     case Tone::focus: return {"#1d4ed8", "#7db4ff"};
     case Tone::leader: return {"#0b6b63", "#35d0bd"};
-    case Tone::new_leader: return {"#c76a00", "#ffc247"};
+    // It differs from the warning tones in lightness and on the blue-yellow axis (tests/ui/map/test_map_colors.cpp measures it).
+    case Tone::new_leader: return {"#0090ff", "#1f7dff"};
     case Tone::in_sync: return {"#1b756c", "#74b8ae"};
     case Tone::out_of_sync: return {"#a34a05", "#f7ab5e"};
     case Tone::offline: return {"#545b67", "#9aa6b6"};
@@ -102,7 +103,7 @@ bool isGround(Tone t) {
 QColor clearer(Tone tone, QColor color, bool dark) {
   if (isGround(tone)) return color;
   const QColor ground(dark ? pairOf(Tone::raised).dark : pairOf(Tone::raised).light);
-  const bool line = tone == Tone::panel_border || tone == Tone::quiet || tone == Tone::link || tone == Tone::grid;
+  const bool line = tone == Tone::panel_border || tone == Tone::quiet || tone == Tone::link || tone == Tone::grid || tone == Tone::new_leader;
   for (int step = 0; step < 60 && contrast(color, ground) < (line ? 4.5 : 7.0); ++step) {
     const double pole = dark ? 1.0 : 0.0;
     const auto nearer = [&](double v) { return static_cast<float>(v + (pole - v) * 0.06); };
