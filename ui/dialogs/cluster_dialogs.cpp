@@ -8,6 +8,7 @@
 #include "core/api/settings.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/dialogs/dialogs.h"
+#include "ui/shared/broker_words.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
@@ -330,13 +331,13 @@ void ReassignDialog::showPreview() {
     return out;
   };
   const auto adding = without(next, now_), removing = without(now_, next);
-  QStringList lines{tr("Current replicas: %1").arg(canvas::brokerList(now_))};
+  QStringList lines{tr("Current replicas: %1").arg(brokersPhrase(now_))};
   if (adding.empty() && removing.empty())
     lines << (next == now_ ? tr("Nothing would change.") : tr("Only the order changes: broker %1 becomes the preferred leader.")
                                                                .arg(next.empty() ? -1 : next.front().v));
   else
     lines << tr("Adding replicas: %1. Removing once the new replicas are in sync: %2.")
-                 .arg(adding.empty() ? tr("none") : canvas::brokerList(adding), removing.empty() ? tr("none") : canvas::brokerList(removing));
+                 .arg(adding.empty() ? tr("none") : brokersPhrase(adding), removing.empty() ? tr("none") : brokersPhrase(removing));
   if (next.size() != now_.size()) lines << tr("The replication factor of this partition changes from %1 to %2.").arg(now_.size()).arg(next.size());
   preview_label_->setText(lines.join(QLatin1Char('\n')));
 }

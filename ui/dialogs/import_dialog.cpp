@@ -213,7 +213,7 @@ void ImportDialog::tellRemarks(const api::Imported& found) {
 void ImportDialog::tell(const api::Imported& found) {
   sum_->setText(found.brokers == 0 ? QString()
                                    : tr("%n broker(s)", nullptr, static_cast<int>(found.brokers)) + QStringLiteral("  ·  ") +
-                                         (found.down > 0 ? tr("%n down", nullptr, static_cast<int>(found.down)) + QStringLiteral("  ·  ") : QString()) +
+                                         (found.down > 0 ? tr("%n broker(s) down", nullptr, static_cast<int>(found.down)) + QStringLiteral("  ·  ") : QString()) +
                                          tr("%n topic(s)", nullptr, static_cast<int>(found.topics)) + QStringLiteral("  ·  ") +
                                          tr("%n partition(s)", nullptr, static_cast<int>(found.partitions)) +
                                          (found.complete ? QString() : QStringLiteral("\n") + tr("Part of the input is damaged or was not read. What-if results may miss a failure.")));

@@ -1,4 +1,5 @@
 #include "ui/models/cluster_models.h"
+#include "ui/shared/broker_words.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
 
@@ -87,11 +88,11 @@ TopicPartition partitionOfKey(qint64 key) {
 PartitionModel::PartitionModel(QObject* parent) : KeyedModel(parent) {
   setColumns([]() -> std::vector<Column> {
     return {{tr("Partition"), {}, false, 130},
-            {tr("Leader"), tr("The broker that currently leads the partition"), true, 64},
+            {tr("Leader"), tr("The broker that currently leads the partition"), false, 80},
             {tr("Epoch"), tr("Leader epoch: increases with each leader election"), true, 60},
-            {tr("Replicas"), tr("Assigned replicas, including offline ones. The first is the preferred leader."), false, 84},
-            {tr("Isr"), tr("In-sync replicas"), false, 84},
-            {tr("Elr"), tr("Eligible leader replicas: replicas outside the ISR that have all records below the high watermark"), false, 64},
+            {tr("Replicas"), tr("Assigned replicas, including offline ones. The first is the preferred leader."), false, 128},
+            {tr("Isr"), tr("In-sync replicas"), false, 128},
+            {tr("Elr"), tr("Eligible leader replicas: replicas outside the ISR that have all records below the high watermark"), false, 96},
             {tr("State"), {}, false, 150},
             {tr("Min ISR"), tr("min.insync.replicas"), true, 66},
             {tr("Log end"), tr("Log end offset of the leader"), true, 80},
@@ -131,12 +132,12 @@ QVariant PartitionModel::cell(int at, int column, int role) const {
       if (role != Qt::DisplayRole) return {};
       std::vector<BrokerId> ids;
       for (const auto& r : p.replicas) ids.push_back(r.broker);
-      return canvas::brokerList(ids);
+      return brokersPhrase(ids);
     }
     case isr:
-      if (role == Qt::DisplayRole) return p.isr_known ? canvas::brokerList(p.isr) : tr("unknown");
+      if (role == Qt::DisplayRole) return p.isr_known ? brokersPhrase(p.isr) : tr("unknown");
       return role == ToneRole && p.under_replicated ? tone(Tone::notice) : QVariant();
-    case elr: return role == Qt::DisplayRole ? QVariant(canvas::brokerList(p.elr)) : QVariant();
+    case elr: return role == Qt::DisplayRole ? QVariant(brokersPhrase(p.elr)) : QVariant();
     case state:
       if (role == Qt::DisplayRole) return text::trouble(p);
       if (role == SortRole) return static_cast<int>(p.trouble);

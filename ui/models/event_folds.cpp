@@ -75,10 +75,10 @@ QString EventFolds::sum(EventSeq cause) const {
   if (found == under_.end()) return {};
   const Under& u = found->second;
   QStringList out;
-  if (u.offline > 0) out << Folds::tr("%1 offline").arg(u.offline);
+  if (u.offline > 0) out << Folds::tr("%n partition(s) offline", nullptr, u.offline);
   if (u.moved > 0) out << Folds::tr("%n leader(s) moved", nullptr, u.moved);
   if (u.isr > 0) out << Folds::tr("%n ISR change(s)", nullptr, u.isr);
-  if (u.others > 0) out << Folds::tr("%n other(s)", nullptr, u.others);
+  if (u.others > 0) out << Folds::tr("%n other event(s)", nullptr, u.others);
   return out.join(QStringLiteral(", "));
 }
 

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "ui/language/core_text.h"
+#include "ui/shared/broker_words.h"
 #include "ui/shared/why_not.h"
 #include "ui/shared/words.h"
 
@@ -32,7 +33,7 @@ QString span(Duration span) {
 
 QString plusSpan(Duration value) { return QLatin1Char('+') + span(value); }
 
-QString broker(BrokerId id) { return id == kNoBroker ? Text::tr("none") : id == api::kUnknownBroker ? Text::tr("unknown") : QString::number(id.v); }
+QString broker(BrokerId id) { return id == kNoBroker ? Text::tr("none") : id == api::kUnknownBroker ? Text::tr("unknown") : brokersPhrase({id}); }
 
 QString number(std::int64_t n) { return QLocale().toString(static_cast<qlonglong>(n)); }
 

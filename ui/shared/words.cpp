@@ -24,7 +24,7 @@ QString brokerStateWord(const api::BrokerView& b) {
     case BrokerState::stopped: return CanvasText::tr("Stopped");
     case BrokerState::killed: return CanvasText::tr("Killed");
     case BrokerState::paused: return CanvasText::tr("Paused");
-    case BrokerState::gone: return CanvasText::tr("Gone");
+    case BrokerState::gone: return CanvasText::tr("Offline");
     case BrokerState::fenced: return CanvasText::tr("Fenced");
     case BrokerState::unknown: return CanvasText::tr("Unknown");
     case BrokerState::running: break;

@@ -215,8 +215,8 @@ class TestDifferences : public QObject {
     beside.apply(b);
     here.setCompared(compared(*a, *b));
     beside.setCompared(compared(*a, *b, Side::beside));
-    const QString left = QStringLiteral("leader: %1 in this run, %2 in the other run").arg(old_leader).arg(new_leader);
-    const QString right = QStringLiteral("leader: %1 in this run, %2 in the other run").arg(new_leader).arg(old_leader);
+    const QString left = QStringLiteral("leader: broker %1 in this run, broker %2 in the other run").arg(old_leader).arg(new_leader);
+    const QString right = QStringLiteral("leader: broker %1 in this run, broker %2 in the other run").arg(new_leader).arg(old_leader);
     QVERIFY2(here.controlName(cell).contains(left), qPrintable(here.controlName(cell)));
     QVERIFY2(here.controlTip(cell).contains(left), qPrintable(here.controlTip(cell)));
     QVERIFY2(beside.controlName(cell).contains(right), qPrintable(beside.controlName(cell)));

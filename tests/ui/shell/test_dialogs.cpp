@@ -284,8 +284,8 @@ class TestDialogs : public QObject {
     replicas->setText("2,0,1");
     QVERIFY(dialog.previewText().contains("broker 2 becomes the preferred leader"));
     replicas->setText("0,3");
-    QVERIFY(dialog.previewText().contains("Adding replicas: 3"));
-    QVERIFY(dialog.previewText().contains("1,2"));
+    QVERIFY(dialog.previewText().contains("Adding replicas: broker 3"));
+    QVERIFY(dialog.previewText().contains("brokers 1, 2"));
     QVERIFY(dialog.previewText().contains("from 3 to 2"));
     const auto r = get<cmd::Reassign>(dialog.commands()[0]);
     QCOMPARE(r.partition, (cmd::PartitionName{"test_repli", 0}));

@@ -8,6 +8,7 @@
 #include "ui/canvas/layout/records_words.h"
 #include "ui/canvas/layout/side_layout.h"
 #include "ui/language/core_text.h"
+#include "ui/shared/broker_words.h"
 #include "ui/shared/lag_text.h"
 #include "ui/shared/why_not.h"
 #include "ui/shared/words.h"
@@ -17,13 +18,17 @@ namespace hw::ui::canvas {
 namespace {
 
 
+QString isrPhrase(const api::PartitionView& p) {
+  return QStringLiteral("ISR: ") + (!p.isr_known ? CanvasText::tr("unknown") : p.isr.empty() ? CanvasText::tr("none") : brokersPhrase(p.isr));
+}
+
 QString replicaSentence(const api::PartitionView& p, const api::ReplicaView& r) {
   const ReplicaState state = replicaState(r);
   QString out = QString::fromStdString(p.name) + QStringLiteral(", ") + CanvasText::tr("broker %1").arg(r.broker.v)
       + QStringLiteral(": ") + (givesNoAnswer(r) ? CanvasText::tr("Leader, unreachable") : replicaStateWord(state));
-  if (state == ReplicaState::out_of_sync && r.behind > 0) out += QStringLiteral(", ") + CanvasText::tr("%1 behind").arg(r.behind);
+  if (state == ReplicaState::out_of_sync && r.behind > 0) out += QStringLiteral(", ") + CanvasText::tr("%n record(s) behind", nullptr, pluralOf(r.behind));
   if (r.divergent_from.v >= 0 && r.leo.v > r.divergent_from.v) out += QStringLiteral(", ")
-    + CanvasText::tr("%1 divergent").arg(r.leo.v - r.divergent_from.v);
+    + CanvasText::tr("%n divergent record(s)", nullptr, pluralOf(r.leo.v - r.divergent_from.v));
   return out;
 }
 
@@ -33,11 +38,10 @@ Html cellTip(const api::Snapshot& s, const Control& c) {
   if (!r) return {};
   Html out = element("b", replicaSentence(*p, *r)) + lineBreak();
   out += CanvasText::tr("log end offset %1, high watermark %2, leader epoch %3").arg(r->leo.v).arg(r->hw.v).arg(r->last_epoch.v);
-  out += lineBreak() + QStringLiteral("Isr: %1 \u00a0 Replicas: ").arg(brokerList(p->isr));
   std::vector<BrokerId> ids;
   for (const auto& x : p->replicas) ids.push_back(x.broker);
-  out += brokerList(ids);
-  if (!p->elr.empty()) out += QStringLiteral(" \u00a0 Elr: ") + brokerList(p->elr);
+  out += lineBreak() + CanvasText::tr("Replicas: %1").arg(brokersPhrase(ids)) + lineBreak() + isrPhrase(*p);
+  if (!p->elr.empty()) out += lineBreak() + QStringLiteral("ELR: ") + brokersPhrase(p->elr);
   if (r->leader && p->last_stable.v >= 0) out += lineBreak()
     + CanvasText::tr("A transaction has been open since offset %1, the last stable offset (LSO). Consumers with isolation.level=read_committed read only below that offset.").arg(p->last_stable.v);
   out += replicaStorageTip(*r);
@@ -57,8 +61,8 @@ QString partitionTip(const api::Snapshot& s, const Control& c) {
   const RowTrouble t = rowTrouble(*p);
   QString out = QString::fromStdString(p->name) + QStringLiteral(": ");
   if (t == RowTrouble::unknown) return out + CanvasText::tr("The logs do not have the leader or the ISR at this time.");
-  out += p->leader.v < 0 ? CanvasText::tr("no leader") : CanvasText::tr("leader %1, epoch %2").arg(p->leader.v).arg(p->leader_epoch.v);
-  out += QStringLiteral(", Isr: %1, min ISR %2").arg(p->isr_known ? brokerList(p->isr) : QStringLiteral("?"), p->min_isr < 0 ? QStringLiteral("?") : QString::number(p->min_isr));
+  out += p->leader.v < 0 ? CanvasText::tr("no leader") : CanvasText::tr("led by broker %1, epoch %2").arg(p->leader.v).arg(p->leader_epoch.v);
+  out += QStringLiteral(". %1. min.insync.replicas=%2").arg(isrPhrase(*p), p->min_isr < 0 ? QStringLiteral("?") : QString::number(p->min_isr));
   if (t != RowTrouble::none) out += QStringLiteral(". ") + rowTroubleWord(t);
   if (t == RowTrouble::not_preferred) out += QStringLiteral(": ") + CanvasText::tr("the preferred leader is broker %1").arg(p->preferred.v);
   return out;

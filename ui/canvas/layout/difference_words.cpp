@@ -1,14 +1,14 @@
 #include "ui/canvas/layout/difference_words.h"
 
-#include "ui/shared/words.h"
+#include "ui/shared/broker_words.h"
 
 namespace hw::ui::canvas {
 
 namespace {
 
-QString brokerWord(BrokerId id) { return id.v < 0 ? CanvasText::tr("none") : QString::number(id.v); }
+QString brokerWord(BrokerId id) { return id.v < 0 ? CanvasText::tr("none") : brokersPhrase({id}); }
 
-QString isrWord(const std::vector<BrokerId>& isr) { return isr.empty() ? CanvasText::tr("none") : brokerList(isr); }
+QString isrWord(const std::vector<BrokerId>& isr) { return isr.empty() ? CanvasText::tr("none") : brokersPhrase(isr); }
 
 QString offsetWord(Offset o) { return o.v < 0 ? CanvasText::tr("none") : offsetText(o.v); }
 
@@ -33,7 +33,7 @@ QStringList differenceSentences(const PartitionDifference& d, std::uint8_t what,
   const std::size_t me = at(side), you = at(other(side));
   QStringList out;
   if (what & differs::lost)
-    out << twoSides(CanvasText::tr("acked but lost"), countText(d.lost[me]), countText(d.lost[you]));
+    out << twoSides(CanvasText::tr("acked records lost"), countText(d.lost[me]), countText(d.lost[you]));
   if (what & differs::leader) out << twoSides(CanvasText::tr("leader"), brokerWord(d.leader[me]), brokerWord(d.leader[you]));
   if (what & differs::isr) out << twoSides(CanvasText::tr("ISR"), isrWord(d.isr[me]), isrWord(d.isr[you]));
   return out;

@@ -29,6 +29,12 @@ MenuEntry submenu(const QString& text, Entries children) { return {text, std::nu
 MenuEntry separator() { return {}; }
 QString tr8(const std::string& s) { return QString::fromStdString(s); }
 
+/// One entry for each direction of a link.
+void addCuts(Entries& cuts, const api::Snapshot& s, NodeId a, NodeId b) {
+  cuts.push_back(entry(nodeWord(a, s) + QStringLiteral(" → ") + nodeWord(b, s), cmd::LinkCut{a, b}));
+  cuts.push_back(entry(nodeWord(b, s) + QStringLiteral(" → ") + nodeWord(a, s), cmd::LinkCut{b, a}));
+}
+
 Entries brokerMenu(const api::Snapshot& s, const api::BrokerView& b) {
   using V = cmd::BrokerVerb;
   Entries e;
@@ -44,18 +50,10 @@ Entries brokerMenu(const api::Snapshot& s, const api::BrokerView& b) {
   for (MenuEntry& fault : brokerFaultMenus(b)) e.push_back(std::move(fault));
   e.push_back(failDiskMenu(b));
   Entries cuts;
-  for (const auto& o : s.brokers) {
-    if (o->id == b.id) continue;
-    cuts.push_back(entry(CanvasText::tr("%1 → %2").arg(b.id.v).arg(o->id.v), cmd::LinkCut{node(b.id), node(o->id)}));
-    cuts.push_back(entry(CanvasText::tr("%1 → %2").arg(o->id.v).arg(b.id.v), cmd::LinkCut{node(o->id), node(b.id)}));
-    if (cuts.size() >= 20) break;
-  }
-  cuts.push_back(entry(CanvasText::tr("%1 → controller").arg(b.id.v), cmd::LinkCut{node(b.id), kControllerNode}));
-  cuts.push_back(entry(CanvasText::tr("controller → %1").arg(b.id.v), cmd::LinkCut{kControllerNode, node(b.id)}));
-  if (s.zookeeper) {
-    cuts.push_back(entry(CanvasText::tr("%1 → ZooKeeper").arg(b.id.v), cmd::LinkCut{node(b.id), kZookeeperNode}));
-    cuts.push_back(entry(CanvasText::tr("ZooKeeper → %1").arg(b.id.v), cmd::LinkCut{kZookeeperNode, node(b.id)}));
-  }
+  for (const auto& o : s.brokers)
+    if (o->id != b.id && cuts.size() < 20) addCuts(cuts, s, node(b.id), node(o->id));
+  addCuts(cuts, s, node(b.id), kControllerNode);
+  if (s.zookeeper) addCuts(cuts, s, node(b.id), kZookeeperNode);
   e.push_back(submenu(CanvasText::tr("Cut link in one direction"), std::move(cuts)));
   e.push_back(separator());
   if (!b.rack.empty()) e.push_back(rackMenu(s, b.rack));
@@ -110,11 +108,8 @@ Entries controllerMenu(const api::Snapshot& s, NodeId of) {
   const bool fixed = std::any_of(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.can_join == api::WhyNot::fixed_voters; });
   e.push_back(entry(CanvasText::tr("Add controller %1").arg(next), cmd::ControllerAdd{next, "voter"}, fixed ? api::WhyNot::fixed_voters : api::WhyNot::possible));
   Entries cuts;
-  for (const api::ControllerView& o : s.controllers) {
-    if (controller_node(o.id) == of) continue;
-    cuts.push_back(entry(CanvasText::tr("%1 → %2").arg(controller_id_of(of)).arg(o.id), cmd::LinkCut{of, controller_node(o.id)}));
-    cuts.push_back(entry(CanvasText::tr("%1 → %2").arg(o.id).arg(controller_id_of(of)), cmd::LinkCut{controller_node(o.id), of}));
-  }
+  for (const api::ControllerView& o : s.controllers)
+    if (controller_node(o.id) != of) addCuts(cuts, s, of, controller_node(o.id));
   e.push_back(submenu(CanvasText::tr("Cut link in one direction"), std::move(cuts)));
   e.push_back(separator());
   e.push_back(entry(CanvasText::tr("Bring all back"), cmd::BringBack{}, s.can_bring_back));
@@ -272,7 +267,7 @@ Entries consumerMenu(const api::Snapshot& s, const api::ConsumerView& c) {
     for (MenuEntry& real : realMenu(QString::fromStdString(c.name))) e.push_back(std::move(real));
     return e;
   }
-  const QString gone = CanvasText::tr("The broker is not running.");
+  const QString gone = CanvasText::tr("The consumer is not running.");
   e.push_back(entryUnless(CanvasText::tr("Stop (leave the group)"), cmd::ConsumerStop{c.name, false}, !c.running, gone));
   e.push_back(entryUnless(CanvasText::tr("Kill (detected after the session timeout)"), cmd::ConsumerStop{c.name, true}, !c.running,
       gone));

@@ -7,6 +7,7 @@
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/shared/broker_words.h"
 
 namespace hw::ui {
 
@@ -293,9 +294,9 @@ void CanvasImpl::paintDrag(QPainter& p) {
   p.setOpacity(1);
   std::vector<BrokerId> now;
   for (const auto& r : part->replicas) now.push_back(r.broker);
-  QString text = CanvasText::tr("Replicas %1").arg(brokerList(now));
+  QString text = CanvasText::tr("Replicas: %1").arg(brokersPhrase(now));
   if (taken && to != drag.from) text = CanvasText::tr("Broker %1 already has a replica").arg(to.v);
-  else if (to.v >= 0 && !taken) text += QStringLiteral("  →  ") + brokerList(movedReplicas(*part, drag.from, to));
+  else if (to.v >= 0 && !taken) text += QStringLiteral("  →  ") + brokersPhrase(movedReplicas(*part, drag.from, to));
   else text += QStringLiteral("  ·  ") + CanvasText::tr("drop it on another broker");
   const double w = fonts.width(FontRole::body_bold, text) + 24, h = fonts.height(FontRole::body_bold) + 10;
   QRectF chip(drag.at.x() - w / 2, ghost.top() - h - 6, w, h);

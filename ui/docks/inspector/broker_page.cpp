@@ -68,7 +68,7 @@ class ClusterPage : public InspectorPage {
     simulated(tr("seed"), QString::number(s.seed));
     simulated(tr("ELR"), s.elr ? tr("on") : tr("off"));
     if (s.source) {
-      form_->set(tr("controller"), s.source->controller < 0 ? tr("unknown") : QString::number(s.source->controller));
+      form_->set(tr("controller"), s.source->controller < 0 ? tr("unknown") : tr("node %1").arg(s.source->controller));
       form_->set(tr("cluster id"), text::qs(s.source->cluster_id));
       if (!api::is_replay(s)) form_->set(tr("polling"), tr("%1 requests/min").arg(s.source->requests_per_minute));
     }
@@ -129,10 +129,10 @@ class BrokerPage : public InspectorPage {
     form_->set(tr("process"), text::state(*b), text::stateTone(*b));
     form_->set(tr("since"), text::clock(b->state_since));
     form_->setOrHide(tr("rack"), text::qs(b->rack));
-    form_->set(tr("leaders"), text::number(b->leads));
-    form_->set(tr("preferred"), text::number(b->preferred));
-    form_->set(tr("replicas"), text::number(b->replicas));
-    form_->set(tr("out of sync"), text::number(b->out_of_sync), b->out_of_sync > 0 ? Tone::notice : Tone::text_dim);
+    form_->set(tr("leader of"), tr("%n partition(s)", nullptr, b->leads));
+    form_->set(tr("preferred leader of"), tr("%n partition(s)", nullptr, b->preferred));
+    form_->set(tr("replica of"), tr("%n partition(s)", nullptr, b->replicas));
+    form_->set(tr("out of sync"), tr("%n partition(s)", nullptr, b->out_of_sync), b->out_of_sync > 0 ? Tone::notice : Tone::text_dim);
     const auto& d = b->if_died;
     const QString others = otherFailures(d).join(QStringLiteral(", "));
     alarm_->setVisible(d.partitions_offline > 0 || d.partitions_under_min_isr > 0 || d.acked_records_lost > 0 || !others.isEmpty());
@@ -158,7 +158,7 @@ class BrokerPage : public InspectorPage {
                   ago > b->session_timeout / 2 ? Tone::trouble : Tone::text);
     session_->set(tr("session timeout"), text::span(b->session_timeout));
     session_->setOrHide(tr("controller"), canvas::controlsWord(s, *b), s.controller == b->id.v ? Tone::leader : Tone::trouble);
-    session_->setOrHide(tr("metadata offset"), s.source ? QString() : b->metadata_behind > 0 ? tr("%1, %2 behind").arg(b->metadata_offset).arg(b->metadata_behind)
+    session_->setOrHide(tr("metadata offset"), s.source ? QString() : b->metadata_behind > 0 ? tr("%1 (%n record(s) behind)", nullptr, text::plural(b->metadata_behind)).arg(b->metadata_offset)
                                                                                            : QString::number(b->metadata_offset),
                         b->metadata_behind > 0 ? Tone::trouble : Tone::text);
     for (const auto& [key, value] : b->settings) session_->set(text::qs(key), text::qs(value));

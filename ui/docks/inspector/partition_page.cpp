@@ -10,6 +10,7 @@
 #include "core/api/settings.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/models/event_model.h"
+#include "ui/shared/broker_words.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
@@ -198,12 +199,12 @@ class PartitionPage : public InspectorPage {
     form_->set(tr("preferred"), text::broker(p->preferred), p->leader == p->preferred ? Tone::text : Tone::notice);
     form_->set(tr("leader epoch"), text::knownNumber(p->leader_epoch.v));
     form_->set(tr("partition epoch"), text::knownNumber(p->partition_epoch.v));
-    form_->set(tr("Replicas"), canvas::brokerList(replicas));
-    form_->set(tr("Isr"), !p->isr_known ? tr("unknown") : p->isr.empty() ? tr("empty") : canvas::brokerList(p->isr), p->under_replicated ? Tone::notice : Tone::in_sync);
-    form_->setOrHide(tr("Elr"), canvas::brokerList(p->elr));
-    form_->setOrHide(tr("LastKnownElr"), canvas::brokerList(p->last_known_elr));
-    form_->setOrHide(tr("adding"), canvas::brokerList(p->adding), Tone::adding);
-    form_->setOrHide(tr("removing"), canvas::brokerList(p->removing), Tone::adding);
+    form_->set(tr("Replicas"), brokersPhrase(replicas));
+    form_->set(tr("Isr"), !p->isr_known ? tr("unknown") : p->isr.empty() ? tr("empty") : brokersPhrase(p->isr), p->under_replicated ? Tone::notice : Tone::in_sync);
+    form_->setOrHide(tr("Elr"), brokersPhrase(p->elr));
+    form_->setOrHide(tr("LastKnownElr"), brokersPhrase(p->last_known_elr));
+    form_->setOrHide(tr("adding"), brokersPhrase(p->adding), Tone::adding);
+    form_->setOrHide(tr("removing"), brokersPhrase(p->removing), Tone::adding);
     form_->setOrHide(tr("racks"), doubledRack(s, replicas), Tone::notice);
     form_->set(tr("min ISR"), text::knownNumber(p->min_isr), p->under_min_isr ? Tone::trouble : Tone::text);
     if (const auto* lead = findReplica(*p, p->leader)) {
@@ -214,10 +215,10 @@ class PartitionPage : public InspectorPage {
     }
     QStringList otherwise;
     for (const api::ToldOtherwise& o : p->told_otherwise)
-      otherwise << tr("broker %1: leader %2, Isr %3").arg(o.by.v).arg(text::broker(o.leader), canvas::brokerList(o.isr));
+      otherwise << tr("broker %1 reports: led by %2, ISR: %3").arg(o.by.v).arg(text::broker(o.leader), o.isr.empty() ? tr("empty") : brokersPhrase(o.isr));
     form_->setOrHide(tr("other views"), otherwise.join(QLatin1Char('\n')), Tone::notice);
     form_->setOrHide(tr("recovery"), p->recovering ? tr("unclean election") : QString(), Tone::loss);
-    form_->setOrHide(tr("lost if the leader fails now"), p->would_lose > 0 ? tr("%1 acknowledged").arg(text::number(p->would_lose)) : QString(),
+    form_->setOrHide(tr("lost if the leader fails now"), p->would_lose > 0 ? tr("%1 acknowledged record(s)", nullptr, text::plural(p->would_lose)).arg(text::number(p->would_lose)) : QString(),
                      Tone::loss);
     preferred_->setWhy(p->can_elect_preferred);
     unclean_->setWhy(p->can_elect_unclean);
