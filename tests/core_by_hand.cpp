@@ -48,6 +48,11 @@ api::CommandId CoreByHand::submit(Command command) {
   return ask(&engine::Engine::execute, std::move(command));
 }
 
+api::CommandId CoreByHand::submit_all(std::vector<Command> commands) {
+  for (const Command& command : commands) asked.push_back({last_id_ + 1, command, {}});
+  return ask(&engine::Engine::execute_all, std::move(commands), std::string());
+}
+
 api::CommandId CoreByHand::submit_line(std::string line) {
   asked.push_back({last_id_ + 1, std::nullopt, line});
   return ask(&engine::Engine::execute_line, line);

@@ -61,6 +61,7 @@ class CoreByHand final : public api::Host {
   std::vector<TopicPartition> detail;
 
   api::CommandId submit(Command command) override;
+  api::CommandId submit_all(std::vector<Command> commands) override;
   api::CommandId submit_line(std::string line) override;
   api::CommandId run(std::vector<Command> line, bool watched) override { return ask(&engine::Engine::run, std::move(line), watched); }
   /// Never older than what was asked before.

@@ -31,7 +31,7 @@ Error clients_are_live() {
 
 void Travel::record_new() {
   for (history::Entry& entry : session_.take_journal())
-    if (timeline_) timeline_->record(entry.before, std::move(entry.input));
+    if (timeline_) timeline_->record(entry.before, std::move(entry.input), entry.continues);
 }
 
 void Travel::take(external::Input input) {
@@ -125,7 +125,7 @@ Status Travel::adopt(Rerun run) {
   const BranchId made = run.made_by ? timeline_->begin_again(*run.made_by, run.start, session_.cluster())
                                     : timeline_->fork(run.from, run.start, session_.cluster());
   timeline_->rename(made, std::move(run.name));
-  for (const history::Entry& e : run.course.taken()) timeline_->record(e.before, e.input);
+  for (const history::Entry& e : run.course.taken()) timeline_->record(e.before, e.input, e.continues);
   timeline_->moved(run.course.cluster());
   turned("timeline.cancelled.branch_switched"_msg, parting(*timeline_, before, made));
   go_on_from(run.course.cluster());

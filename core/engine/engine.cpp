@@ -47,18 +47,20 @@ void Engine::begin_cluster() {
 
 void Engine::execute_line(api::CommandId id, const std::string& line) {
   Result<std::vector<Command>> commands = scenario::parse_line(line);
-  if (!commands) {
-    answer(id, line, scenario::Answer{false, "", commands.error()});
-  } else if (commands.value().size() == 1) {
-    execute(id, std::move(commands.value().front()));
-  } else if (std::any_of(commands.value().begin(), commands.value().end(), takes_time)) {
-    answer(id, line, scenario::Answer{false, "", refused("command.error.timed_command_not_alone"_msg)});
-  } else {
-    arrive();
-    const scenario::Answer given = act([&] { return session_.execute(commands.value()); });
-    if (given.ok) travel_.count_act();
-    answer(id, line, given);
-  }
+  if (!commands) return answer(id, line, scenario::Answer{false, "", commands.error()});
+  execute_all(id, std::move(commands.value()), line);
+}
+
+void Engine::execute_all(api::CommandId id, std::vector<Command> commands, std::string text) {
+  if (commands.size() == 1) return execute(id, std::move(commands.front()));
+  if (text.empty())
+    for (const Command& command : commands) text += (text.empty() ? "" : ", ") + scenario::format_command(command);
+  if (std::any_of(commands.begin(), commands.end(), takes_time))
+    return answer(id, std::move(text), scenario::Answer{false, "", refused("command.error.timed_command_not_alone"_msg)});
+  arrive();
+  const scenario::Answer given = act([&] { return session_.execute(commands); });
+  if (given.ok) travel_.count_act();
+  answer(id, std::move(text), given);
 }
 
 void Engine::execute(api::CommandId id, Command command) {

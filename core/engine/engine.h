@@ -44,6 +44,8 @@ class Engine {
   /// Takes effect now: where virtual time follows the wall clock it is brought up to it first.
   void execute(api::CommandId id, Command command);
   void execute_line(api::CommandId id, const std::string& line);
+  /// See Host::submit_all. `text` is the line that was typed, or empty.
+  void execute_all(api::CommandId id, std::vector<Command> commands, std::string text);
   /// A line of a scenario; see api::Host::run.
   void run(api::CommandId id, std::vector<Command> line, bool watched);
   void pause();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/history/user_action.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::engine {
@@ -181,10 +182,14 @@ api::TimeView Publisher::time_view(Travel& travel) {
   out.end = timeline.branch(out.branch).end.at;
   for (const auto& [id, branch] : timeline.branches()) out.branches.push_back(branch_view(travel, branch));
   const history::Place here = history::place_of(travel.shown().world());
-  const history::Entry* before = timeline.command_before(out.branch, here);
-  if (before != nullptr && before->before >= timeline.begin_of(out.branch)) out.undo = scenario::format_command(get<Command>(before->input));
-  if (travel.in_past())
-    if (const history::Entry* next = timeline.command_from(out.branch, here)) out.redo = scenario::format_command(get<Command>(next->input));
+  const auto text_of = [](const history::UserAction& action) {
+    constexpr std::size_t kNamed = 4;
+    std::string text;
+    for (std::size_t i = 0; i < action.size() && i < kNamed; ++i) text += (i == 0 ? "" : ", ") + scenario::format_command(get<Command>(action[i]->input));
+    return action.size() > kNamed ? text + ", …" : text;
+  };
+  out.undo = text_of(history::action_before(timeline, out.branch, here));
+  if (travel.in_past()) out.redo = text_of(history::action_from(timeline, out.branch, here));
   return out;
 }
 

@@ -5,6 +5,7 @@
 #include <type_traits>
 
 #include "core/base/words.h"
+#include "core/history/user_action.h"
 #include "core/picture/notice.h"
 
 namespace hw::engine {
@@ -327,15 +328,14 @@ void Travel::go_live() {
 
 void Travel::undo() {
   if (!can_travel()) return;
-  const BranchId branch = timeline_->current();
-  const history::Entry* entry = timeline_->command_before(branch, history::place_of(shown().world()));
-  if (entry != nullptr && entry->before >= timeline_->begin_of(branch)) go_to(entry->before);
+  const history::UserAction action = history::action_before(*timeline_, timeline_->current(), history::place_of(shown().world()));
+  if (!action.empty()) go_to(action.front()->before);
 }
 
 void Travel::redo() {
   if (!past_) return;
-  const history::Entry* entry = timeline_->command_from(past_->replay.branch(), past_->replay.place());
-  if (entry != nullptr) go_to(history::Place{entry->before.at, entry->before.steps, entry->before.inputs + 1});
+  const history::UserAction action = history::action_from(*timeline_, past_->replay.branch(), past_->replay.place());
+  if (!action.empty()) go_to(history::place_after(*action.back()));
 }
 
 bool Travel::turn_back() {

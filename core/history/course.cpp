@@ -28,13 +28,14 @@ bool Course::work(std::int64_t& events, const Look& enough) {
     if (target >= cluster_.now()) cluster_.advance_to(target);
     if (!more) return true;
     const Place before = place_of(cluster_.world());
+    const bool continues = inputs_[next_].continues && !taken_.empty() && taken_.back().before.at == before.at;
     const Input& input = inputs_[next_++].input;
     const auto* command = get_if<Command>(&input);
     if (command == nullptr)
       cluster_.take(get<external::Input>(input));
     else if (!cluster_.execute(*command).ok())
       continue;
-    taken_.push_back({before, input});
+    taken_.push_back({before, input, continues});
   }
 }
 

@@ -348,6 +348,10 @@ api::CommandId CoreThread::submit(Command command) {
   return impl_->ask([command = std::move(command)](Engine& engine, api::CommandId id) mutable { engine.execute(id, std::move(command)); });
 }
 
+api::CommandId CoreThread::submit_all(std::vector<Command> commands) {
+  return impl_->ask([commands = std::move(commands)](Engine& engine, api::CommandId id) mutable { engine.execute_all(id, std::move(commands), {}); });
+}
+
 api::CommandId CoreThread::submit_line(std::string line) {
   return impl_->ask([line = std::move(line)](Engine& engine, api::CommandId id) { engine.execute_line(id, line); });
 }

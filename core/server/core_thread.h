@@ -44,6 +44,7 @@ class CoreThread final : public api::Host {
   void save_when_left(std::string path) override;
   void rest_ports(bool rest) override;
   api::CommandId submit(Command command) override;
+  api::CommandId submit_all(std::vector<Command> commands) override;
   api::CommandId submit_line(std::string line) override;
   api::CommandId run(std::vector<Command> line, bool watched) override;
   std::shared_ptr<const api::Snapshot> latest() override;

@@ -176,6 +176,17 @@ api::CommandId HostBridge::submit(const Command& command, QObject* context, Answ
   return id;
 }
 
+void HostBridge::submitAll(const std::vector<Command>& commands) {
+  // Outside a simulation there is no Undo, and each command is confirmed and answered on its own.
+  if (current_->source || commands.size() < 2) {
+    for (const Command& command : commands) submit(command);
+    return;
+  }
+  const auto id = host().submit_all(commands);
+  remember(id, nullptr, {});
+  for (const Command& command : commands) emit submitted(command, id);
+}
+
 api::CommandId HostBridge::submitLine(const QString& line, QObject* context, Answer answer) {
   const std::string typed = line.toStdString();
   const Result<std::vector<Command>> commands = host().read_line(typed);

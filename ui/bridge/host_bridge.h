@@ -48,6 +48,8 @@ class HostBridge : public QObject {
   /// Hands a command over. `answer` runs on the GUI thread when the result comes, unless `context` is gone by then.
   /// Without `answer` a failure is told by unanswered().
   api::CommandId submit(const Command& command, QObject* context = nullptr, Answer answer = {});
+  /// Hands over the commands of one user action; see Host::submit_all.
+  void submitAll(const std::vector<Command>& commands);
   /// The same by text.
   api::CommandId submitLine(const QString& line, QObject* context = nullptr, Answer answer = {});
   /// A line of a scenario; see Host::run.

@@ -53,11 +53,9 @@ QStringList wordsOfHelp(const Cause& cause) {
     std::sort(ids.begin(), ids.end(), [](BrokerId a, BrokerId b) { return a.v < b.v; });
     return {(ids.size() == 1 ? CausesPanel::tr("Broker %1 is down.") : CausesPanel::tr("Brokers %1 are down.")).arg(canvas::spacedBrokerList(ids))};
   }
-  QStringList alone;
-  for (std::size_t i = 0; i < std::min<std::size_t>(4, cause.alone.size()); ++i)
-    alone << (i == 0 ? CausesPanel::tr("Broker %1 alone recovers %n", nullptr, cause.alone[i].partitions) : CausesPanel::tr("broker %1 recovers %n", nullptr, cause.alone[i].partitions))
-                 .arg(cause.alone[i].broker.v);
-  QStringList words{alone.join(QStringLiteral(", ")) + QLatin1Char('.')};
+  QStringList words;
+  for (std::size_t i = 0; i < std::min<std::size_t>(3, cause.alone.size()); ++i)
+    words << CausesPanel::tr("Broker %1 alone recovers %n partition(s).", nullptr, cause.alone[i].partitions).arg(cause.alone[i].broker.v);
   const std::size_t needed = cause.together.size();
   if (needed > 1 && needed == cause.alone.size()) words << CausesPanel::tr("Restart them all to fully recover.");
   else if (needed > 1)
@@ -101,9 +99,7 @@ CausesPanel::Card& CausesPanel::card(std::size_t index) {
     const std::size_t own = cards_.size() - 1;
     box_->insertWidget(static_cast<int>(own), cards_[own].frame);
     connect(cards_[own].title, &QPushButton::clicked, this, [this, own] { emit selectRequested(cards_[own].first); });
-    connect(cards_[own].act, &QPushButton::clicked, this, [this, own] {
-      for (const Command& command : std::vector<Command>(cards_[own].does)) emit commandRequested(command);
-    });
+    connect(cards_[own].act, &QPushButton::clicked, this, [this, own] { emit commandsRequested(std::vector<Command>(cards_[own].does)); });
   }
   return cards_[index];
 }
@@ -119,14 +115,14 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
       words << tr("No in-sync replica is up.");
       break;
     case RowTrouble::under_min_isr:
-      title = tr("%1 under min ISR").arg(n);
+      title = tr("%n partition(s) under min ISR", nullptr, n);
       break;
     default:
-      title = tr("%1 under-replicated").arg(n);
+      title = tr("%n partition(s) under-replicated", nullptr, n);
   }
   if (cause.trouble == RowTrouble::offline && n == 1 && part && !cause.together.empty()) words = wordsOfOne(*part, cause);
   else words << wordsOfHelp(cause);
-  if (cause.hopeless > 0 && !cause.alone.empty()) words << tr("No restart recovers %n of them.", nullptr, cause.hopeless);
+  if (cause.hopeless > 0 && !cause.alone.empty()) words << tr("No restart recovers %n of these partitions.", nullptr, cause.hopeless);
   c.title->setText(title);
   c.words->setText(words.join(QLatin1Char(' ')));
   c.first = Selection::ofPartition(cause.first);
@@ -134,7 +130,7 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
   for (const BrokerId id : cause.together)
     if (const auto command = bringBack(s, id)) c.does.push_back(*command);
   c.act->setText(cause.together.size() == 1 ? tr("Bring back broker %1").arg(cause.together.front().v)
-                 : cause.together.size() <= 3 ? tr("Bring back %1").arg(canvas::spacedBrokerList(cause.together)) : tr("Bring back %n broker(s)", nullptr, static_cast<int>(cause.together.size())));
+                 : cause.together.size() == 2 ? tr("Bring back brokers %1").arg(canvas::spacedBrokerList(cause.together)) : tr("Bring back %n broker(s)", nullptr, static_cast<int>(cause.together.size())));
   c.act->setVisible(!c.does.empty());
 }
 
@@ -158,16 +154,19 @@ bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
   }
   if (!broker) return false;
   const auto cost = [](const api::IfDiedRow& r) {
-    QString out = tr("%1 more offline, %2 more under min ISR").arg(r.as_set.partitions_offline).arg(r.as_set.partitions_under_min_isr);
+    QStringList out;
+    if (r.as_set.partitions_offline > 0) out << tr("%n more partition(s) offline", nullptr, r.as_set.partitions_offline);
+    if (r.as_set.partitions_under_min_isr > 0) out << tr("%n more partition(s) under min ISR", nullptr, r.as_set.partitions_under_min_isr);
     if (r.as_set.acked_records_lost > 0)
-      out += tr(", %1 acknowledged record(s) lost", nullptr, canvas::pluralOf(r.as_set.acked_records_lost)).arg(canvas::countText(r.as_set.acked_records_lost));
-    return (QStringList{out} + otherFailures(r.as_set)).join(QStringLiteral(", "));
+      out << tr("%1 acknowledged record(s) lost", nullptr, canvas::pluralOf(r.as_set.acked_records_lost)).arg(canvas::countText(r.as_set.acked_records_lost));
+    out += otherFailures(r.as_set);
+    return out.isEmpty() ? tr("no more partitions offline or under min ISR") : out.join(QStringLiteral(", "));
   };
-  QStringList words{tr("Losing broker %1: %2.").arg(broker->broker.v).arg(cost(*broker))};
+  QStringList words{tr("If broker %1 fails: %2.").arg(broker->broker.v).arg(cost(*broker))};
   const auto harmless = [](const api::IfDiedRow& r) { return r.as_set.partitions_offline == 0 && r.as_set.partitions_under_min_isr == 0 && r.as_set.acked_records_lost == 0 && otherFailures(r.as_set).isEmpty(); };
   if (waiting == 0 && harmless(*broker)) words = QStringList{tr("No single broker takes more partitions offline or under min ISR.")};
-  if (rack) words << tr("Losing rack %1: %2.").arg(text::qs(rack->rack), cost(*rack));
-  if (waiting > 0) words << tr("Not simulated yet: %1.").arg(waiting);
+  if (rack) words << tr("If rack %1 fails: %2.").arg(text::qs(rack->rack), cost(*rack));
+  if (waiting > 0) words << tr("%n failure(s) not simulated yet.", nullptr, waiting);
   c.title->setText(tr("Worst next failure"));
   c.words->setText(words.join(QLatin1Char(' ')));
   c.first = Selection::ofBroker(broker->broker);

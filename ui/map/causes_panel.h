@@ -23,7 +23,8 @@ class CausesPanel : public QWidget {
   void apply(const api::Snapshot& snapshot, bool internal_topics = false);
 
  signals:
-  void commandRequested(const hw::Command& command);
+  /// The commands of one user action.
+  void commandsRequested(const std::vector<hw::Command>& commands);
   void selectRequested(hw::ui::Selection selection);
 
  private:

@@ -28,6 +28,9 @@ void countBrokers(Census& out, const api::Snapshot& s, Look& look) {
     ++out.brokers[static_cast<std::size_t>(brokerTrouble(b))];
     look.mix(static_cast<std::uint64_t>(b.state) << 8 | static_cast<std::uint64_t>(b.registration));
     look.mix(static_cast<std::uint64_t>(b.leads));
+    look.mix(static_cast<std::uint64_t>(b.lag.us));
+    out.largest_id = std::max(out.largest_id, b.id.v);
+    out.most_leads = std::max(out.most_leads, b.leads);
   }
   for (auto& [name, rack] : racks) out.racks.push_back(std::move(rack));
 }

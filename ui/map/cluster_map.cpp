@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QVBoxLayout>
+#include <algorithm>
 #include <utility>
 
 #include "core/api/source.h"
@@ -13,6 +14,7 @@
 #include "ui/canvas/paint/paint.h"
 #include "ui/language/language.h"
 #include "ui/map/causes_panel.h"
+#include "ui/map/client_list.h"
 #include "ui/map/map_legend.h"
 #include "ui/shared/selected.h"
 #include "ui/shared/signs.h"
@@ -76,10 +78,15 @@ ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent), picture_(new MapPictu
     rows_->setAlignment(row, Qt::AlignLeft);
   }
   strip->addLayout(rows_);
+  partitions_ = roleLabel({}, "dim", this);
+  rows_->itemAt(0)->layout()->addWidget(partitions_);
   for (QPushButton*& button : counts_) {
     const Kind& kind = kKinds[static_cast<std::size_t>(&button - counts_.data())];
     button = new QPushButton(this);
-    button->setIcon(drawnIcon([&kind](QPainter& p, const QRectF& rect, const QColor& colour) { paintSign(p, rect, kind, colour); }, kind.tone));
+    button->setIcon(drawnIcon([&kind](QPainter& p, const QRectF& rect, const QColor& colour) {
+      // The right part stays empty, so that the sign does not touch the number.
+      paintSign(p, rect.adjusted(0, rect.height() / 8, -rect.width() / 4, -rect.height() / 8), kind, colour);
+    }, kind.tone));
     button->setCheckable(true);
     button->setAutoDefault(false);
     setRole(button, "count");
@@ -94,7 +101,7 @@ ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent), picture_(new MapPictu
   strip->addWidget(matrix_);
   column->addLayout(strip);
   auto* row = new QHBoxLayout;
-  row->setSpacing(scaled(6));
+  row->setSpacing(scaled(10));
   auto* scroll = new QScrollArea(this);
   scroll->setWidget(causes_);
   scroll->setWidgetResizable(true);
@@ -104,13 +111,20 @@ ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent), picture_(new MapPictu
   scroll->viewport()->setAutoFillBackground(false);
   causes_->setAutoFillBackground(false);
   scroll->setProperty("role", "ground");
-  row->addWidget(scroll);
-  auto* right = new QVBoxLayout;
-  right->setSpacing(scaled(2));
-  right->addWidget(picture_, 1);
-  right->addWidget(new MapLegend(this));
-  row->addLayout(right, 1);
-  column->addLayout(row, 1);
+  auto* side = new QVBoxLayout;
+  side->setSpacing(scaled(6));
+  side->addWidget(scroll, 1);
+  side->addWidget(makeClientCard());
+  row->addLayout(side);
+  row->addWidget(picture_, 1);
+  auto* below = new QVBoxLayout;
+  below->setSpacing(scaled(2));
+  below->addLayout(row, 1);
+  legend_ = new MapLegend(this);
+  below->addWidget(legend_);
+  column->addLayout(below, 1);
+  connectFocus();
+  connect(picture_, &MapPicture::placesChanged, this, [this] { legend_->setExplainsNumbers(picture_->hasBareNumbers()); });
   later_.setSingleShot(true);
   later_.setInterval(kAnewMs);
   connect(&later_, &QTimer::timeout, this, &ClusterMap::refreshNow);
@@ -120,11 +134,13 @@ ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent), picture_(new MapPictu
   connect(picture_, &MapPicture::activated, this, &ClusterMap::activated);
   connect(picture_, &MapPicture::menuWanted, this, &ClusterMap::menuWanted);
   connect(picture_, &MapPicture::moveWanted, this, &ClusterMap::moveWanted);
-  connect(causes_, &CausesPanel::commandRequested, this, &ClusterMap::commandRequested);
+  connect(causes_, &CausesPanel::commandsRequested, this, &ClusterMap::commandsRequested);
   connect(causes_, &CausesPanel::selectRequested, this, &ClusterMap::selectionChanged);
   inEveryLanguage(this, [this] {
     picture_->setAccessibleName(tr("Broker map"));
     causes_->setAccessibleName(tr("Causes of unhealthy partitions"));
+    clients_->setAccessibleName(tr("Clients"));
+    partitions_->setText(tr("Partitions:"));
     well_->setText(tr("Healthy"));
     matrix_->setText(tr("Matrix"));
     matrix_->setToolTip(tr("Partitions as rows, brokers as columns (M)"));
@@ -159,22 +175,24 @@ void ClusterMap::refreshNow() {
   showCounts(census);
   causes_->apply(*snapshot_, internal_);
   picture_->show(snapshot_, std::move(census));
+  placeRackTitles();
+  showFocus();
 }
 
 void ClusterMap::setCount(Count which, int n, const QString& words, const QString& tip) {
   QPushButton* button = counts_[which];
   if (n == 0 && only_ == which) only(which);
   button->setVisible(n > 0);
-  button->setIconSize(QSize(scaled(13), scaled(13)));
+  button->setIconSize(QSize(scaled(17), scaled(17)));
   if (button->text() == words) return;
   button->setText(words);
-  button->setAccessibleName(words);
+  button->setAccessibleName(which < killed ? tr("Partitions:") + QLatin1Char(' ') + words : words);
   button->setToolTip(tip);
 }
 
 void ClusterMap::share(Selected& selected) {
   connect(this, &ClusterMap::selectionChanged, &selected, &Selected::choose);
-  connect(&selected, &Selected::changed, picture_, &MapPicture::select);
+  connect(&selected, &Selected::changed, this, &ClusterMap::select);
 }
 
 void ClusterMap::showCounts(const map::Census& c) {
@@ -190,15 +208,16 @@ void ClusterMap::showCounts(const map::Census& c) {
   setCount(not_preferred, c.not_preferred, tr("%1 not preferred").arg(c.not_preferred), tr("The leader is not the preferred leader (the first broker in Replicas).") + QLatin1Char(' ') + also);
   // Of a real cluster nobody here knows how a broker ended.
   const bool real = snapshot_ && api::is_elsewhere(snapshot_->source.get());
-  setCount(killed, c.of(BrokerTrouble::killed), (real ? tr("%1 gone") : tr("%1 killed")).arg(c.of(BrokerTrouble::killed)),
+  setCount(killed, c.of(BrokerTrouble::killed), real ? tr("%n broker(s) offline", nullptr, c.of(BrokerTrouble::killed)) : tr("%n broker(s) killed", nullptr, c.of(BrokerTrouble::killed)),
            (real ? tr("Brokers that are missing from the cluster metadata.") : tr("Brokers that were killed.")) + QLatin1Char(' ') + pick);
-  setCount(stopped, c.of(BrokerTrouble::stopped), tr("%1 stopped").arg(c.of(BrokerTrouble::stopped)), tr("Brokers that were shut down.") + QLatin1Char(' ') + pick);
-  setCount(paused, c.of(BrokerTrouble::paused), tr("%1 paused").arg(c.of(BrokerTrouble::paused)), tr("Brokers whose process is paused (SIGSTOP).") + QLatin1Char(' ') + pick);
-  setCount(fenced, c.of(BrokerTrouble::fenced), tr("%1 fenced").arg(c.of(BrokerTrouble::fenced)), tr("Running brokers whose heartbeats do not reach the controller.") + QLatin1Char(' ') + pick);
-  setCount(leaving, c.of(BrokerTrouble::leaving), tr("%1 shutting down").arg(c.of(BrokerTrouble::leaving)), tr("Brokers that are transferring leadership before they stop.") + QLatin1Char(' ') + pick);
+  setCount(stopped, c.of(BrokerTrouble::stopped), tr("%n broker(s) stopped", nullptr, c.of(BrokerTrouble::stopped)), tr("Brokers that were shut down.") + QLatin1Char(' ') + pick);
+  setCount(paused, c.of(BrokerTrouble::paused), tr("%n broker(s) paused", nullptr, c.of(BrokerTrouble::paused)), tr("Brokers whose process is paused (SIGSTOP).") + QLatin1Char(' ') + pick);
+  setCount(fenced, c.of(BrokerTrouble::fenced), tr("%n broker(s) fenced", nullptr, c.of(BrokerTrouble::fenced)), tr("Running brokers whose heartbeats do not reach the controller.") + QLatin1Char(' ') + pick);
+  setCount(leaving, c.of(BrokerTrouble::leaving), tr("%n broker(s) shutting down", nullptr, c.of(BrokerTrouble::leaving)), tr("Brokers that are transferring leadership before they stop.") + QLatin1Char(' ') + pick);
   setCount(groups, c.stuck_groups, tr("%n group(s) stuck", nullptr, c.stuck_groups), tr("The coordinator of these groups is unavailable.") + QLatin1Char(' ') + pick);
   bool any = false;
   for (const QPushButton* button : counts_) any = any || !button->isHidden();
+  partitions_->setVisible(std::any_of(counts_.begin(), counts_.begin() + killed, [](const QPushButton* b) { return !b->isHidden(); }));
   well_->setVisible(!any && c.of(RowTrouble::unknown) == 0);
   arrangeCounts();
 }
@@ -211,6 +230,7 @@ void ClusterMap::arrangeCounts() {
 
 void ClusterMap::resizeEvent(QResizeEvent* event) {
   QWidget::resizeEvent(event);
+  client_card_->setMaximumHeight(height() / 2);
   arrangeCounts();
 }
 

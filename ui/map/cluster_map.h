@@ -1,4 +1,4 @@
-// The map of the whole cluster: counts of what is wrong at the top, why at the left, the brokers as tiles, what the colours mean below. GUI thread.
+// The map of the whole cluster: counts of what is wrong at the top, causes and clients at the left, the brokers as tiles, what the colours mean below. GUI thread.
 #pragma once
 
 #include <QTimer>
@@ -6,6 +6,7 @@
 #include <array>
 #include <memory>
 #include <optional>
+#include <vector>
 
 #include "core/api/command.h"
 #include "core/api/snapshot.h"
@@ -17,7 +18,12 @@ class QPushButton;
 
 namespace hw::ui {
 
+class BrokerBar;
 class CausesPanel;
+class ClientList;
+class LinkOverlay;
+class MapLegend;
+class RackTitle;
 class Selected;
 
 class ClusterMap : public QWidget {
@@ -31,6 +37,9 @@ class ClusterMap : public QWidget {
   void setShowInternal(bool on);
   MapPicture& picture() { return *picture_; }
   CausesPanel& causes() { return *causes_; }
+  BrokerBar& brokerBar() { return *bar_; }
+  ClientList& clients() { return *clients_; }
+  const LinkOverlay& links() const { return *links_; }
   /// The count of that kind, in the order of the enumeration below; hidden where there is none.
   enum Count { offline, refusing, under_replicated, at_floor, unclean, not_preferred, killed, stopped, paused, fenced, leaving, groups, kCounts };
   QPushButton* count(Count which) const { return counts_[which]; }
@@ -41,7 +50,8 @@ class ClusterMap : public QWidget {
   void selectionChanged(hw::ui::Selection selection);
   void activated(hw::ui::Selection selection);
   void menuWanted(hw::ui::Selection selection, QPoint global);
-  void commandRequested(const hw::Command& command);
+  /// The commands of one user action.
+  void commandsRequested(const std::vector<hw::Command>& commands);
   void moveWanted(hw::TopicPartition partition, hw::BrokerId from, hw::BrokerId to);
   /// The other view.
   void matrixWanted();
@@ -49,17 +59,37 @@ class ClusterMap : public QWidget {
  protected:
   void showEvent(QShowEvent* event) override;
   void resizeEvent(QResizeEvent* event) override;
+  bool eventFilter(QObject* watched, QEvent* event) override;
 
  private:
   void showCounts(const map::Census& census);
   void setCount(Count which, int n, const QString& words, const QString& tip);
   void only(Count which);
   void arrangeCounts();
+  // These are in cluster_map_focus.cpp.
+  QWidget* makeClientCard();
+  void connectFocus();
+  void select(const Selection& selection);
+  /// What the pointer is on, or else the selection.
+  Selection focused() const;
+  void showFocus();
+  void showLinks();
+  void placeRackTitles();
+  void openRackMenu(const RackTitle& title);
 
   std::shared_ptr<const api::Snapshot> snapshot_;
   MapPicture* picture_;
   CausesPanel* causes_;
   QBoxLayout* rows_;  // of counts: those of partitions, those of brokers and groups
+  MapLegend* legend_;
+  BrokerBar* bar_ = nullptr;
+  QWidget* client_card_ = nullptr;
+  QLabel* client_title_ = nullptr;
+  ClientList* clients_ = nullptr;
+  LinkOverlay* links_ = nullptr;
+  std::vector<RackTitle*> rack_titles_;
+  Selection pointed_;
+  QLabel* partitions_;  // the noun of the partition counts
   QLabel* well_;
   QPushButton* matrix_;
   std::array<QPushButton*, kCounts> counts_{};

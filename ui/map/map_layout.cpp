@@ -41,14 +41,14 @@ Grid gridOf(const Census& c, QSizeF room, double rack_head) {
   return best;
 }
 
-void fillTile(TileBox& t, std::size_t marks, const canvas::Fonts& f) {
+void fillTile(TileBox& t, std::size_t marks, double worded_width, const canvas::Fonts& f) {
   using canvas::FontRole;
   const double line = f.height(FontRole::small), n = static_cast<double>(std::max<std::size_t>(1, marks));
   if (t.rect.height() >= 2.2 * line && t.rect.width() >= f.width(FontRole::small_bold, QStringLiteral("000")))
     t.head = QRectF(t.rect.left(), t.rect.top(), t.rect.width(), line + 4);
+  t.worded = t.rect.width() >= worded_width;
   // A narrow tile has no room for its leader count beside its id.
-  if (!t.head.isEmpty() && t.rect.height() >= 4 * line && t.rect.width() < f.width(FontRole::small_bold, QStringLiteral("000 000")) + line)
-    t.head.setHeight(t.head.height() + f.height(FontRole::mono_tiny));
+  if (!t.head.isEmpty() && t.rect.height() >= 4 * line && !t.worded) t.head.setHeight(t.head.height() + f.height(FontRole::mono_tiny));
   t.body = t.rect.adjusted(2, t.head.height() + 1, -2, -2);
   const double cell_w = 150 * f.scale(), cell_h = line + 48 * f.scale();
   if (const int across = static_cast<int>(t.body.width() / cell_w); across >= 1 && std::ceil(n / across) * cell_h <= t.body.height()) {
@@ -112,8 +112,9 @@ MapLayout layoutMap(const Census& c, MapView view, const canvas::Fonts& f) {
   view.scroll.setX(std::clamp(view.scroll.x(), 0.0, out.content.width() - view.size.width()));
   view.scroll.setY(std::clamp(view.scroll.y(), 0.0, out.content.height() - view.size.height()));
   out.view = view;
-  const bool named = c.racks.size() > 1 || (c.racks.size() == 1 && !c.racks.front().name.empty());
-  const double rack_head = named && view.size.height() > 120 ? f.height(canvas::FontRole::small) + 5 : 0;
+  const double rack_head = view.size.height() > 120 ? std::ceil(f.height(canvas::FontRole::small)) + 7 : 0;
+  const double worded_width = f.width(canvas::FontRole::small_bold, canvas::CanvasText::tr("Broker %1").arg(c.largest_id)) +
+                              f.width(canvas::FontRole::small, canvas::CanvasText::tr("%n leader(s)", nullptr, std::max(10, c.most_leads))) + 20;
   // As many columns as when all is in sight: nothing jumps while one zooms.
   Grid grid = gridOf(c, view.size, rack_head);
   grid.w = out.content.width() / grid.columns - kGap;
@@ -129,7 +130,7 @@ MapLayout layoutMap(const Census& c, MapView view, const canvas::Fonts& f) {
       TileBox t;
       t.broker = rack.brokers[i];
       t.rect = QRectF(column * (grid.w + kGap) - view.scroll.x(), y + line * (grid.h + kGap), grid.w, grid.h);
-      fillTile(t, c.tiles[static_cast<std::size_t>(t.broker)].size(), f);
+      fillTile(t, c.tiles[static_cast<std::size_t>(t.broker)].size(), worded_width, f);
       out.tiles.push_back(t);
     }
     y += std::ceil(static_cast<double>(rack.brokers.size()) / grid.columns) * (grid.h + kGap);

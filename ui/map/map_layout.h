@@ -24,6 +24,7 @@ enum class MarkLook { bands, squares, chips, cells };
 struct TileBox {
   std::int32_t broker = 0;  // place in Snapshot::brokers
   QRectF rect, head, body;  // no head: too low for one
+  bool worded = false;      // The head has room for "Broker 17" and "102 leaders".
   MarkLook look = MarkLook::squares;
   QSizeF mark;              // with the gap behind it
   int columns = 1;

@@ -3,7 +3,6 @@
 #include <QPainter>
 
 #include "ui/canvas/paint/icons.h"
-#include "ui/canvas/paint/leader_motion.h"
 #include "ui/canvas/paint/paint.h"
 #include "ui/map/map_picture.h"
 #include "ui/shared/style.h"
@@ -16,6 +15,11 @@ using canvas::withAlpha;
 MapLegend::MapLegend(QWidget* parent) : QWidget(parent) { setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); }
 
 QSize MapLegend::sizeHint() const { return {scaled(300), fontMetrics().height() + scaled(4)}; }
+
+void MapLegend::setExplainsNumbers(bool on) {
+  if (on != explains_numbers_) update();
+  explains_numbers_ = on;
+}
 
 void MapLegend::paintEvent(QPaintEvent*) {
   QPainter p(this);
@@ -33,12 +37,19 @@ void MapLegend::paintEvent(QPaintEvent*) {
     const double w = side + scaled(5) + fontMetrics().horizontalAdvance(one.words);
     if (x + w > width()) return;  // the rarest stands last
     if (one.trouble == map::RowTrouble::offline) canvas::drawIcon(p, canvas::Icon::warning, QRectF(x, y, side, side), one.colour);
-    else if (!one.colour.isValid()) canvas::paintNewLeaderRing(p, QRectF(x + 1, y + 1, side - 2, side - 2));
+    else if (!one.colour.isValid()) map::paintNewLeader(p, QRectF(x - 5, y + 3, side + 1, side - 2), true);
     else map::paintSquare(p, QRectF(x, y, side, side), one.trouble, one.colour, toneColor(Tone::window));
     p.setPen(toneColor(Tone::text_dim));
     p.drawText(QRectF(x + side + scaled(5), 0, w, height()), Qt::AlignLeft | Qt::AlignVCenter, one.words);
     x += w + scaled(16);
   }
+  const QString id = tr("Each tile: broker id,"), count = tr("leader count");
+  const double id_width = fontMetrics().horizontalAdvance(id) + scaled(6), count_width = fontMetrics().horizontalAdvance(count) + scaled(5);
+  if (!explains_numbers_ || x + id_width + side + count_width > width()) return;
+  x = width() - id_width - side - count_width - scaled(4);
+  p.drawText(QRectF(x, 0, id_width, height()), Qt::AlignLeft | Qt::AlignVCenter, id);
+  p.drawText(QRectF(x + id_width + side, 0, count_width, height()), Qt::AlignRight | Qt::AlignVCenter, count);
+  canvas::drawIcon(p, canvas::Icon::crown, QRectF(x + id_width, y, side, side), toneColor(Tone::leader));
 }
 
 }  // namespace hw::ui

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <numbers>
 
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/layout.h"
@@ -12,6 +13,7 @@
 #include "ui/canvas/paint/leader_motion.h"
 #include "ui/canvas/paint/paint.h"
 #include "ui/map/map_picture.h"
+#include "ui/map/rack_title.h"
 
 namespace hw::ui {
 
@@ -25,6 +27,7 @@ using canvas::withAlpha;
 namespace {
 
 constexpr double kLeastAlarm = 9;  // the one offline partition is seen at every zoom
+constexpr double kHeadIconGap = 5;  // between an icon and its word
 constexpr std::size_t kMostAlarms = 200;
 
 Icon iconOf(const api::BrokerView& b) {
@@ -44,6 +47,22 @@ void map::paintSquare(QPainter& p, const QRectF& rect, RowTrouble trouble, const
   if (trouble == RowTrouble::under_min_isr) p.fillRect(QRectF(rect.left() + 1, rect.top() + std::round((rect.height() - part / 2) / 2), rect.width() - 2, std::max(1.0, part / 2)), ground);
 }
 
+void map::paintNewLeader(QPainter& p, const QRectF& rect, bool star) {
+  canvas::paintNewLeaderRing(p, rect);
+  if (!star) return;
+  const QPointF center = rect.topRight() + QPointF(-1, 0);
+  QPolygonF shape;
+  for (int i = 0; i < 10; ++i) {
+    const double radius = i % 2 == 0 ? 7.5 : 3.4, angle = i * std::numbers::pi / 5;
+    shape << center + QPointF(radius * std::sin(angle), -radius * std::cos(angle));
+  }
+  p.setPen(QPen(toneColor(Tone::panel), 2.4, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+  p.drawPolygon(shape);
+  p.setPen(Qt::NoPen);
+  p.setBrush(toneColor(Tone::new_leader));
+  p.drawPolygon(shape);
+}
+
 /// Trouble by its tone, else what the replica is: leaders stand out, followers stay in the ground.
 QColor MapPicture::colourOf(const Mark& m, bool down) const {
   QColor c = toneColor(canvas::rowTroubleTone(m.trouble));
@@ -59,43 +78,44 @@ void MapPicture::paintHead(QPainter& p, const TileBox& t) {
   if (t.head.isEmpty()) return;
   const api::BrokerView& b = *snapshot_->brokers[static_cast<std::size_t>(t.broker)];
   const double line = fonts_.height(FontRole::small), y = t.head.top() + 2;
-  const bool up = canvas::brokerIsUp(b);
-  QString name = CanvasText::tr("Broker %1").arg(b.id.v);
-  const double room = t.head.width() - 8;
-  const QString leads = CanvasText::tr("%n leader(s)", nullptr, b.leads), state = canvas::brokerStateWord(b);
-  const double extra = up ? fonts_.width(FontRole::small, leads) : line + fonts_.width(FontRole::small_bold, state);
-  if (fonts_.width(FontRole::small_bold, name) + extra + 10 > room) name = QString::number(b.id.v);
+  const bool up = canvas::brokerIsUp(b), lags = up && b.lag.us > 0;
+  const QString name = t.worded ? CanvasText::tr("Broker %1").arg(b.id.v) : QString::number(b.id.v);
   p.setPen(toneColor(up ? Tone::text : Tone::offline));
   fonts_.draw(p, FontRole::small_bold, {t.head.left() + 4, y}, name);
   double end = t.head.right() - 4;
   const double begin = t.head.left() + 10 + fonts_.width(FontRole::small_bold, name);
-  if (up) {
-    const QString number = QString::number(b.leads);
-    if (const double small = fonts_.height(FontRole::mono_tiny); t.head.height() > line + small) {
-      const double side = std::min(small - 4, room - fonts_.width(FontRole::mono_tiny, number) + 3), left = t.head.left() + 3;
-      if (side >= 6) canvas::drawIcon(p, Icon::crown, QRectF(left, y + line + (small - side) / 2, side, side), toneColor(Tone::leader));
-      p.setPen(toneColor(Tone::leader));
-      return fonts_.draw(p, FontRole::mono_tiny, {left + (side >= 6 ? side + 1 : 0), y + line}, number);
-    }
-    const bool words = fonts_.width(FontRole::small, leads) <= end - begin;
-    const QString text = words ? leads : number;
-    const FontRole role = words ? FontRole::small : FontRole::mono_tiny;  // in narrow tiles who leads most needs the most room
-    const double w = fonts_.width(role, text);
-    if (w > end + 2 - (begin - 4)) return;
+  const auto putText = [&](FontRole role, Tone tone, const QString& text, double reserved) {
+    if (fonts_.width(role, text) + reserved > end - begin) return;
+    end -= fonts_.width(role, text);
+    p.setPen(toneColor(tone));
+    fonts_.draw(p, role, {end, y}, text);
+    end -= kHeadIconGap;
+  };
+  const auto putIcon = [&](Icon icon, Tone tone) {
+    const double side = std::min(line - 4, end - begin + 6);
+    if (side > 5) canvas::drawIcon(p, icon, QRectF(end - side + 1, y + (line - side) / 2, side, side), toneColor(tone));
+  };
+  if (!up) {
+    putText(FontRole::small_bold, canvas::brokerStateTone(b), canvas::brokerStateWord(b), line + kHeadIconGap);
+    return putIcon(iconOf(b), canvas::brokerStateTone(b));
+  }
+  // A count always has its noun or its crown, so that it is not taken for an id.
+  const QString number = QString::number(b.leads);
+  const double small = fonts_.height(FontRole::mono_tiny), count_width = fonts_.width(FontRole::mono_tiny, number);
+  if (t.worded) {
+    putText(FontRole::small, Tone::leader, CanvasText::tr("%n leader(s)", nullptr, b.leads), lags ? line : 0);
+    end -= kHeadIconGap;
+  } else if (const double side = std::min(small - 4, t.head.width() - 5 - count_width); t.head.height() > line + small && side >= 6) {
+    canvas::drawIcon(p, Icon::crown, QRectF(t.head.left() + 3, y + line + (small - side) / 2, side, side), toneColor(Tone::leader));
     p.setPen(toneColor(Tone::leader));
-    if (!words) end += 2;
-    fonts_.draw(p, role, {end - w, y + (fonts_.height(FontRole::small) - fonts_.height(role)) / 2}, text);
-    if (!words && end - w - begin > line) canvas::drawIcon(p, Icon::crown, QRectF(end - w - line + 1, y + 2, line - 4, line - 4), toneColor(Tone::leader));
-    return;
+    fonts_.draw(p, FontRole::mono_tiny, {t.head.left() + 4 + side, y + line}, number);
+  } else if (!lags && count_width + line <= end - begin) {
+    putText(FontRole::small, Tone::leader, number, 0);
+    putIcon(Icon::crown, Tone::leader);
   }
-  const double w = fonts_.width(FontRole::small_bold, state);
-  if (w + line <= end - begin) {
-    p.setPen(toneColor(canvas::brokerStateTone(b)));
-    fonts_.draw(p, FontRole::small_bold, {end - w, y}, state);
-    end -= w + 2;
-  }
-  const double side = std::min(line - 4, end - begin + 6);
-  if (side > 5) canvas::drawIcon(p, iconOf(b), QRectF(end - side + 1, y + (line - side) / 2, side, side), toneColor(canvas::brokerStateTone(b)));
+  if (!lags) return;
+  putText(FontRole::small_bold, Tone::trouble, CanvasText::tr("lag %1").arg(canvas::durationText(b.lag)), line + kHeadIconGap);
+  putIcon(Icon::hourglass, Tone::trouble);
 }
 
 /// Its name, what it is here, how far its log goes.
@@ -115,12 +135,15 @@ void MapPicture::paintChip(QPainter& p, const QRectF& rect, const Mark& m, Broke
   canvas::drawIcon(p, sign, QRectF(rect.left() + 3, rect.center().y() - side / 2, side, side), toneColor(canvas::replicaTone(state)));
   const double left = rect.left() + side + 7, right = rect.right() - 4;
   QString name = QString::fromStdString(part.name);
-  if (fonts_.width(FontRole::small, name) > right - left) name = name.section(QLatin1Char('-'), -1);
+  if (fonts_.width(FontRole::small, name) > right - left) {
+    const QString number = name.mid(name.lastIndexOf(QLatin1Char('-')));
+    name = fonts_.fit(FontRole::small_bold, name.chopped(number.size()), right - left - fonts_.width(FontRole::small_bold, number)) + number;
+  }
   p.setPen(toneColor(down ? Tone::offline : Tone::text));
   fonts_.draw(p, m.leads ? FontRole::small_bold : FontRole::small, {left, y}, name);
   const double after = left + fonts_.width(m.leads ? FontRole::small_bold : FontRole::small, name) + 8;
   for (const QString& words : {CanvasText::tr("LEO %1").arg(canvas::offsetText(r->leo.v)) + QStringLiteral("  ") + CanvasText::tr("HW %1").arg(canvas::offsetText(r->hw.v)),
-                               CanvasText::tr("LEO %1").arg(canvas::offsetText(r->leo.v)), canvas::offsetText(r->leo.v)}) {
+                               CanvasText::tr("LEO %1").arg(canvas::offsetText(r->leo.v))}) {
     const double w = fonts_.width(FontRole::mono_tiny, words);
     if (w > right - after) continue;
     p.setPen(toneColor(Tone::text_dim));
@@ -172,7 +195,7 @@ void MapPicture::paintMarks(QPainter& p, const TileBox& t) {
   }
   if (!changes_ || changes_->leaders.empty()) return;
   for (std::size_t i = 0; i < marks.size(); ++i)
-    if (marks[i].leads && changes_->leaders.contains(map::partitionOf(*snapshot_, marks[i].at).id)) canvas::paintNewLeaderRing(p, t.markRect(i).adjusted(1, 1, -1, -1));
+    if (marks[i].leads && changes_->leaders.contains(map::partitionOf(*snapshot_, marks[i].at).id)) map::paintNewLeader(p, t.markRect(i).adjusted(1, 1, -1, -1), t.mark.height() >= 14);
 }
 
 void MapPicture::paintTile(QPainter& p, const TileBox& t) {
@@ -218,13 +241,12 @@ void MapPicture::paintStill(QPainter& p) {
   for (const RackBox& r : l.racks) {
     if (r.head.isEmpty() || r.head.top() < 0 || r.head.bottom() > height()) continue;
     const Rack& rack = census_.racks[r.rack];
-    p.setPen(toneColor(Tone::text));
-    const QString name = rack.name.empty() ? CanvasText::tr("no rack") : CanvasText::tr("rack %1").arg(QString::fromStdString(rack.name));
-    fonts_.draw(p, FontRole::small_bold, {2, r.head.top() + 2}, name);
+    // A named rack's title is a RackTitle.
     QStringList facts{CanvasText::tr("%n broker(s)", nullptr, static_cast<int>(rack.brokers.size())), CanvasText::tr("%n leader(s)", nullptr, rack.leads)};
-    if (rack.not_up > 0) facts << CanvasText::tr("%1 unavailable").arg(rack.not_up);
+    if (rack.name.empty() && l.racks.size() > 1) facts.prepend(CanvasText::tr("no rack"));
+    if (rack.not_up > 0) facts << CanvasText::tr("%n broker(s) unavailable", nullptr, rack.not_up);
     p.setPen(toneColor(rack.not_up > 0 ? Tone::trouble : Tone::text_dim));
-    fonts_.draw(p, FontRole::small, {12 + fonts_.width(FontRole::small_bold, name), r.head.top() + 2}, facts.join(QStringLiteral("  ·  ")));
+    fonts_.draw(p, FontRole::small, {4 + (rack.name.empty() ? 0 : RackTitle::widthOf(rack.name, fonts_)), r.head.top() + 2}, facts.join(QStringLiteral("  ·  ")));
   }
   for (const TileBox& t : l.tiles)
     if (t.rect.intersects(QRectF(rect()))) paintTile(p, t);
@@ -324,7 +346,7 @@ void MapPicture::paintHeld(QPainter& p) {
     p.drawRoundedRect(tileOf(to).adjusted(-1, -1, 1, 1), 4, 4);
   }
   const QString name = QString::fromStdString(part->name);
-  const QString words = to.v >= 0 ? CanvasText::tr("%1: from broker %2 to %3").arg(name).arg(held_.broker.v).arg(to.v) : name;
+  const QString words = to.v >= 0 ? CanvasText::tr("%1: from broker %2 to broker %3").arg(name).arg(held_.broker.v).arg(to.v) : name;
   const double w = fonts_.width(FontRole::small_bold, words) + 14, h = fonts_.height(FontRole::small_bold) + 6;
   const QRectF box(std::clamp(held_at_.x() + 12, 0.0, std::max(0.0, width() - w)), std::clamp(held_at_.y() + 12, 0.0, std::max(0.0, height() - h)), w, h);
   p.setPen(QPen(toneColor(Tone::accent), 1));

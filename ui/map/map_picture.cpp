@@ -20,6 +20,7 @@ using namespace map;
 MapPicture::MapPicture(QWidget* parent) : QWidget(parent), fonts_(font()) {
   setFocusPolicy(Qt::StrongFocus);
   setAttribute(Qt::WA_OpaquePaintEvent);
+  setMouseTracking(true);
   clock_.start();
   crown_timer_.setInterval(16);
   connect(&crown_timer_, &QTimer::timeout, this, [this] {
@@ -45,6 +46,7 @@ void MapPicture::show(std::shared_ptr<const api::Snapshot> snapshot, Census cens
   snapshot_ = std::move(snapshot);
   census_ = std::move(census);
   if (other) view_.zoom = 1, view_.scroll = {};
+  describeSelection();
   if (!same) stale();
 }
 
@@ -53,6 +55,7 @@ void MapPicture::stale() {
   still_ = {};
   update();
   tellDetail();
+  emit placesChanged();
 }
 
 void MapPicture::tellDetail() {
@@ -72,7 +75,15 @@ void MapPicture::tellDetail() {
 void MapPicture::select(const Selection& selection) {
   if (selection == selection_) return;
   selection_ = selection;
+  describeSelection();
   update();
+}
+
+/// Screen readers say this when the arrow keys select another tile.
+void MapPicture::describeSelection() {
+  const bool broker = snapshot_ && selection_.kind == Selection::Kind::broker;
+  const QString words = broker ? canvas::controlName(*snapshot_, {.kind = canvas::ControlKind::broker, .target = selection_}) : QString();
+  if (words != accessibleDescription()) setAccessibleDescription(words);
 }
 
 void MapPicture::setOnly(Only only) {
@@ -137,6 +148,19 @@ QRectF MapPicture::markOf(TopicPartition partition, BrokerId broker) {
   return {};
 }
 
+std::vector<QRectF> MapPicture::namedMarks(BrokerId broker, const std::vector<TopicPartition>& partitions) {
+  std::vector<QRectF> out;
+  for (const TileBox& tile : places().tiles) {
+    if (tile.look < MarkLook::chips || snapshot_->brokers[static_cast<std::size_t>(tile.broker)]->id != broker || !tile.rect.intersects(QRectF(rect()))) continue;
+    const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(tile.broker)];
+    for (std::size_t i = 0; i < marks.size(); ++i)
+      if (std::find(partitions.begin(), partitions.end(), map::partitionOf(*snapshot_, marks[i].at).id) != partitions.end()) out.push_back(tile.markRect(i));
+  }
+  return out;
+}
+
+bool MapPicture::hasBareNumbers() { return !places().tiles.empty() && !places().tiles.front().head.isEmpty() && !places().tiles.front().worded; }
+
 Selection MapPicture::thingAt(QPointF at) {
   const TileBox* tile = snapshot_ ? places().tileAt(at) : nullptr;
   if (!tile) return {};
@@ -187,6 +211,12 @@ void MapPicture::mouseReleaseEvent(QMouseEvent*) {
 }
 
 void MapPicture::mouseMoveEvent(QMouseEvent* event) {
+  if (event->buttons() == Qt::NoButton) {
+    // In the gap between two tiles nothing changes, so that the pointer can travel to the broker's controls.
+    const Selection thing = thingAt(event->position());
+    if (thing.kind != Selection::Kind::none) emit pointedAt(Selection::ofBroker(thing.broker));
+    return;
+  }
   const bool left = event->buttons() & Qt::LeftButton;
   if (left && held_.kind == Selection::Kind::replica) {
     const bool far = (event->position() - dragged_from_).manhattanLength() > 8;
@@ -198,6 +228,8 @@ void MapPicture::mouseMoveEvent(QMouseEvent* event) {
   dragged_from_ = event->position();
   stale();
 }
+
+void MapPicture::leaveEvent(QEvent*) { emit pointedAt({}); }
 
 void MapPicture::mouseDoubleClickEvent(QMouseEvent* event) {
   if (const Selection thing = thingAt(event->position()); thing.kind != Selection::Kind::none) emit activated(thing);

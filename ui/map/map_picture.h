@@ -21,6 +21,8 @@ namespace hw::ui {
 namespace map {
 /// A replica's square. What is wrong is told by its shape too: a corner is missing where a copy is; who refuses writes has the bar of "no entry".
 void paintSquare(QPainter& painter, const QRectF& rect, RowTrouble trouble, const QColor& colour, const QColor& ground);
+/// A ring, and a star at the corner of a mark that has room for one. The star tells it from the other outlines without colour.
+void paintNewLeader(QPainter& painter, const QRectF& rect, bool star);
 }  // namespace map
 
 class MapPicture : public QWidget {
@@ -47,10 +49,20 @@ class MapPicture : public QWidget {
   /// Where a replica stands, in the widget's coordinates; empty: it has no mark of its own.
   QRectF markOf(TopicPartition partition, BrokerId broker);
   QRectF tileOf(BrokerId broker);
+  /// Where these partitions' replicas are on that broker. It is empty unless the tile is in view and shows names.
+  std::vector<QRectF> namedMarks(BrokerId broker, const std::vector<TopicPartition>& partitions);
+  /// Whether the tiles are too narrow for the words "Broker" and "leaders".
+  bool hasBareNumbers();
+  const map::Census& census() const { return census_; }
+  const canvas::Fonts& fonts() const { return fonts_; }
   QSize minimumSizeHint() const override { return {300, 160}; }
 
  signals:
   void selectionChanged(hw::ui::Selection selection);
+  /// The broker under the pointer, or none.
+  void pointedAt(hw::ui::Selection broker);
+  /// The tiles were laid out again.
+  void placesChanged();
   /// A double click or Enter.
   void activated(hw::ui::Selection selection);
   void menuWanted(hw::ui::Selection selection, QPoint global);
@@ -69,6 +81,7 @@ class MapPicture : public QWidget {
   void mouseReleaseEvent(QMouseEvent* event) override;
   void mouseDoubleClickEvent(QMouseEvent* event) override;
   void contextMenuEvent(QContextMenuEvent* event) override;
+  void leaveEvent(QEvent* event) override;
   void wheelEvent(QWheelEvent* event) override;
   void keyPressEvent(QKeyEvent* event) override;
 
@@ -79,6 +92,7 @@ class MapPicture : public QWidget {
   Html tipAt(QPointF at);
   void stale();
   void tellDetail();
+  void describeSelection();
   void paintStill(QPainter& painter);
   void paintTile(QPainter& painter, const map::TileBox& tile);
   void paintHead(QPainter& painter, const map::TileBox& tile);

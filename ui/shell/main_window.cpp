@@ -165,6 +165,7 @@ void MainWindow::connectAll() {
   connect(source_->copyButton(), &QPushButton::clicked, files_, &Files::breakCopy);
   connect(source_->addressesButton(), &QPushButton::clicked, files_, [this] { files_->askAttach(settings_); });
   connect(canvas_, &ClusterCanvas::commandRequested, this, &MainWindow::run);
+  connect(canvas_, &ClusterCanvas::commandsRequested, &bridge_, &HostBridge::submitAll);
   connect(views_, &Views::detailWanted, this,
           [this](std::vector<TopicPartition> partitions) { bridge_.host().set_detail(std::move(partitions)); });
   connect(canvas_, &ClusterCanvas::recordsWanted, this, [this](const api::RecordsWanted& wanted) {
@@ -173,7 +174,7 @@ void MainWindow::connectAll() {
   });
   connect(&panels_->records(), &RecordsPanel::wantedChanged, this, &MainWindow::requestRecords);
   connect(canvas_, &ClusterCanvas::wordsRequested, this, [this] { actions_->run("help.words"); });
-  connect(map_, &ClusterMap::commandRequested, this, &MainWindow::run);
+  connect(map_, &ClusterMap::commandsRequested, &bridge_, &HostBridge::submitAll);
   connect(map_, &ClusterMap::moveWanted, this, [this](TopicPartition partition, BrokerId from, BrokerId to) {
     auto* dialog = new ReassignDialog(partition, bridge_, this);
     dialog->propose(from, to);
@@ -221,6 +222,7 @@ void MainWindow::connectAll() {
 
 void MainWindow::connectPanels() {
   connect(&panels_->inspector(), &InspectorPanel::commandRequested, this, &MainWindow::run);
+  connect(&panels_->inspector(), &InspectorPanel::commandsRequested, &bridge_, &HostBridge::submitAll);
   connect(&panels_->inspector(), &InspectorPanel::reassignRequested, this,
           [this](TopicPartition partition) { (new ReassignDialog(partition, bridge_, this))->open(); });
   connect(&panels_->console(), &ConsolePanel::ranLine, presenter_, &Presenter::dropHint);

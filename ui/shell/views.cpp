@@ -26,7 +26,7 @@ Views::Views(QStackedWidget& stack, ClusterCanvas& canvas, ClusterMap& map, Sele
   });
   connect(&map, &ClusterMap::matrixWanted, this, [this] { choose(View::matrix); });
   connect(&map, &ClusterMap::activated, this, [this](const Selection& thing) {
-    if (thing.kind == Selection::Kind::broker) emit canvas_.activated(thing);
+    if (thing.partition.topic.v < 0) emit canvas_.activated(thing);
     else showRecords(thing.partition);
   });
 }

@@ -93,9 +93,11 @@ void SideBySide::connectSides() {
   connect(canvas_, &ClusterCanvas::selectionShown, this, &SideBySide::followSelection);
   connect(other_, &ClusterCanvas::selectionChanged, this, &SideBySide::pickedBeside);
   connect(other_, &ClusterCanvas::messageRequested, this, &SideBySide::messageRequested);
-  connect(other_, &ClusterCanvas::commandRequested, this, [this] {
+  const auto refuse = [this] {
     emit messageRequested(tr("This side is read-only. To make changes, right-click its lane in the timeline and switch to that branch."));
-  });
+  };
+  connect(other_, &ClusterCanvas::commandRequested, this, refuse);
+  connect(other_, &ClusterCanvas::commandsRequested, this, refuse);
   const auto inStep = [this](ClusterCanvas* from, ClusterCanvas* to) {
     connect(from, &ClusterCanvas::viewChanged, this, [this, from, to] {
       if (following_ || !right_->isVisible()) return;

@@ -360,9 +360,18 @@ SpanSlider::SpanSlider(const QString& label, Duration max, QWidget* parent) : QW
   box->addWidget(slider_);
   tell_.setSingleShot(true);
   tell_.setInterval(100);
-  connect(&tell_, &QTimer::timeout, this, [this] { emit chosen(span()); });
+  connect(&tell_, &QTimer::timeout, this, [this] {
+    if (slider_->isSliderDown()) return;
+    moved_ = false;
+    emit chosen(span());
+  });
+  connect(slider_, &QSlider::sliderReleased, this, [this] {
+    touched_.restart();
+    if (moved_) tell_.start();
+  });
   connect(slider_, &QSlider::valueChanged, this, [this] {
     touched_.restart();
+    moved_ = true;
     display(span());
     if (!tell_.isActive()) tell_.start();
   });

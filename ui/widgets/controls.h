@@ -86,7 +86,7 @@ class KeyValueForm : public QWidget {
   int lines_ = 0;
 };
 
-/// Chooses a span from 0 over a logarithmic range; tells it at most every 100 ms while the handle is dragged.
+/// Chooses a span from 0 over a logarithmic range; a drag is reported once, at its end, so that Undo takes it back in one step.
 class SpanSlider : public QWidget {
   Q_OBJECT
  public:
@@ -108,6 +108,7 @@ class SpanSlider : public QWidget {
   QSlider* slider_;
   QTimer tell_;
   QElapsedTimer touched_;
+  bool moved_ = false;  // since the last chosen()
 };
 
 /// A label with one of the roles of the style sheet ("dim", "title", "section", "error", ...).

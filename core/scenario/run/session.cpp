@@ -201,6 +201,8 @@ Answer Session::execute(const std::vector<Command>& commands) {
     }
     if (!answer.output.empty()) all.output += (all.output.empty() ? "" : "\n") + answer.output;
   }
+  // A command that waits moves the clock, and what follows it is another action.
+  for (std::size_t i = journalled + 1; i < journal_.size(); ++i) journal_[i].continues = journal_[i].before.at == journal_[i - 1].before.at;
   return all;
 }
 

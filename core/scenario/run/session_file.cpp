@@ -15,6 +15,7 @@
 #include "core/base/words.h"
 #include "core/cluster/apis/gate/frames.h"
 #include "core/history/state_hash.h"
+#include "core/history/user_action.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session_outcome.h"
 #include "core/scenario/run/session_stream.h"
@@ -252,7 +253,10 @@ class Opening {
     } else {
       history::apply(cluster_, what.value());
     }
-    out_.timeline->record(at, std::move(what.value()));
+    history::Entry entry{at, std::move(what.value())};
+    const auto& journal = out_.timeline->branch(out_.timeline->current()).journal;
+    const bool continues = !journal.empty() && history::continues_rack_action(cluster_.world(), journal.back(), entry);
+    out_.timeline->record(at, std::move(entry.input), continues);
     out_.timeline->raise_journal_limit();
     return Done{};
   }

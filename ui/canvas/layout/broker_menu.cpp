@@ -4,6 +4,7 @@
 #include <limits>
 #include <map>
 
+#include "core/api/source.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/why_not.h"
@@ -43,7 +44,8 @@ MenuEntry failDiskMenu(const api::BrokerView& broker) {
 
 MenuEntry rackMenu(const api::Snapshot& snapshot, const std::string& rack) {
   const auto for_each_broker = [&](const QString& text, cmd::BrokerVerb verb, api::WhyNot api::BrokerView::*allowed) {
-    MenuEntry entry{.text = text};
+    MenuEntry entry{.text = text, .why_not = whyNotText(api::can_do(snapshot.source.get(), cmd::BrokerAction{verb, BrokerId{0}}))};
+    if (!entry.why_not.isEmpty()) return entry;
     for (const auto& broker : snapshot.brokers) {
       if (broker->rack != rack || (*broker).*allowed != api::WhyNot::possible) continue;
       const Command command = cmd::BrokerAction{verb, broker->id};

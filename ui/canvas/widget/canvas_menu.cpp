@@ -9,6 +9,7 @@
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/canvas/widget/entry_menu.h"
 #include "ui/shared/plain_text.h"
 
 namespace hw::ui {
@@ -63,34 +64,6 @@ Html CanvasImpl::tipAt(QPointF at) {
 
 namespace {
 
-void fill(QMenu* menu, const std::vector<MenuEntry>& entries, const std::function<void(const Command&)>& send) {
-  for (const MenuEntry& e : entries) {
-    if (e.text.isEmpty()) {
-      menu->addSeparator();
-      continue;
-    }
-    const QString text = escapeMnemonics(e.text);
-    if (!e.why_not.isEmpty()) {
-      // Said in the entry itself: a greyed line often shows no tooltip.
-      QAction* a = menu->addAction(text + QStringLiteral("  —  ") + escapeMnemonics(e.why_not));
-      a->setEnabled(false);
-      a->setToolTip(e.why_not);
-    } else if (!e.children.empty()) {
-      QMenu* sub = menu->addMenu(text);
-      sub->setToolTipsVisible(true);
-      fill(sub, e.children, send);
-    } else if (e.command) {
-      QAction* a = menu->addAction(text);
-      a->setCheckable(e.checked);
-      a->setChecked(e.checked);
-      QObject::connect(a, &QAction::triggered, menu, [send, command = *e.command, further = e.further] {
-        send(command);
-        for (const Command& each : further) send(each);
-      });
-    }
-  }
-}
-
 // What the entries would do on a real cluster, each a line to copy; also of those that would do nothing now.
 void fillCopies(QMenu* menu, const std::vector<MenuEntry>& entries, const QString& before,
                 const std::function<QString(const Command&)>& line_of, const std::function<void(const QString&)>& copy) {
@@ -118,7 +91,11 @@ QMenu* ClusterCanvas::makeMenu(const Selection& of) {
     head->setEnabled(false);
   }
   const std::vector<MenuEntry> entries = menuFor(*d_->snapshot, of);
-  fill(menu, entries, [this](const Command& c) { d_->send(c); });
+  fillMenu(menu, entries, [this](const std::vector<Command>& commands) {
+    if (commands.size() == 1) return d_->send(commands.front());
+    d_->closeHint();
+    emit commandsRequested(commands);
+  });
   if (d_->tool_line) {
     auto* copies = new QMenu(CanvasText::tr("Copy the equivalent Kafka command"), menu);
     copies->setToolTipsVisible(true);

@@ -120,6 +120,8 @@ class ClusterCanvas : public QWidget, public ReadAloud {
 
  signals:
   void commandRequested(hw::Command command);
+  /// Several commands of one user action.
+  void commandsRequested(const std::vector<hw::Command>& commands);
   void selectionChanged(hw::ui::Selection selection);
   /// Another thing is marked as selected, by hand or by select().
   void selectionShown(hw::ui::Selection selection);

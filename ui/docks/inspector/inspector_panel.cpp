@@ -48,6 +48,7 @@ void InspectorPanel::rebuild() {
   auto* next = makePage(selection_, bridge_, scroll_->viewport());
   next->setEvents(events_);
   connect(next, &InspectorPage::commandRequested, this, &InspectorPanel::commandRequested);
+  connect(next, &InspectorPage::commandsRequested, this, &InspectorPanel::commandsRequested);
   connect(next, &InspectorPage::reassignRequested, this, &InspectorPanel::reassignRequested);
   connect(next, &InspectorPage::consoleRequested, this, &InspectorPanel::consoleRequested);
   connect(next, &InspectorPage::whyRequested, this, &InspectorPanel::whyRequested);

@@ -23,6 +23,8 @@ class InspectorPanel : public LivePanel {
 
  signals:
   void commandRequested(hw::Command command);
+  /// Several commands of one user action.
+  void commandsRequested(const std::vector<hw::Command>& commands);
   void reassignRequested(hw::TopicPartition partition);
   void consoleRequested(QString line);
   void titleChanged(QString title);

@@ -49,8 +49,9 @@ class Direction : public QWidget {
     QObject::connect(loss_, &QSlider::valueChanged, this, [this](int n) {
       touched_.restart();
       loss_text_->setText(QStringLiteral("%1 %").arg(n));
-      tell_.start();
+      if (!loss_->isSliderDown()) tell_.start();
     });
+    QObject::connect(loss_, &QSlider::sliderReleased, &tell_, qOverload<>(&QTimer::start));
     QObject::connect(cut_, &ReasonButton::clicked, this, [this, send] { send(cmd::LinkCut{from_, to_}); });
     QObject::connect(heal_, &ReasonButton::clicked, this, [this, send] { send(cmd::Heal{std::make_pair(from_, to_)}); });
   }
@@ -105,10 +106,7 @@ class LinkPage : public InspectorPage {
     box()->addWidget(back_);
     section(tr("Both directions"));
     auto* both = button(tr("&Cut both"), true);
-    QObject::connect(both, &ReasonButton::clicked, this, [this] {
-      emit commandRequested(cmd::LinkCut{from_, to_});
-      emit commandRequested(cmd::LinkCut{to_, from_});
-    });
+    QObject::connect(both, &ReasonButton::clicked, this, [this] { emit commandsRequested({cmd::LinkCut{from_, to_}, cmd::LinkCut{to_, from_}}); });
     action(tr("&Heal all links"), [] { return Command{cmd::Heal{}}; });
   }
   void refresh(const api::Snapshot& s) override {

@@ -25,6 +25,8 @@ class InspectorPage : public QWidget {
 
  signals:
   void commandRequested(hw::Command command);
+  /// Several commands of one user action.
+  void commandsRequested(const std::vector<hw::Command>& commands);
   void reassignRequested(hw::TopicPartition partition);
   void selectRequested(hw::ui::Selection selection);
   /// A line to be run and shown in the console.

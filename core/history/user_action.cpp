@@ -1,0 +1,46 @@
+#include "core/history/user_action.h"
+
+#include <algorithm>
+
+namespace hw::history {
+
+Place place_after(const Entry& entry) { return {entry.before.at, entry.before.steps, entry.before.inputs + 1}; }
+
+UserAction action_before(const Timeline& timeline, BranchId branch, Place place) {
+  UserAction action;
+  for (const Entry* entry = timeline.command_before(branch, place); entry != nullptr;
+       entry = timeline.command_before(branch, entry->before)) {
+    if (entry->before < timeline.begin_of(branch)) break;
+    action.push_back(entry);
+    if (entry->continues) continue;
+    std::reverse(action.begin(), action.end());
+    return action;
+  }
+  return {};
+}
+
+UserAction action_from(const Timeline& timeline, BranchId branch, Place place) {
+  UserAction action;
+  const Entry* entry = timeline.command_from(branch, place);
+  while (entry != nullptr && (action.empty() || entry->continues)) {
+    action.push_back(entry);
+    entry = timeline.command_from(branch, place_after(*entry));
+  }
+  return action;
+}
+
+bool continues_rack_action(const World& world, const Entry& previous, const Entry& next) {
+  const auto broker_action = [](const Entry& entry) -> const cmd::BrokerAction* {
+    const auto* command = get_if<Command>(&entry.input);
+    const auto* action = command != nullptr ? get_if<cmd::BrokerAction>(command) : nullptr;
+    return action != nullptr && action->broker ? action : nullptr;
+  };
+  const cmd::BrokerAction* first = broker_action(previous);
+  const cmd::BrokerAction* second = broker_action(next);
+  if (first == nullptr || second == nullptr || first->verb != second->verb || place_after(previous) != next.before) return false;
+  const Broker* one = world.broker(*first->broker);
+  const Broker* other = world.broker(*second->broker);
+  return one != nullptr && other != nullptr && !one->rack.empty() && one->rack == other->rack;
+}
+
+}  // namespace hw::history

@@ -1,0 +1,24 @@
+// The commands that one user action sent, such as the kill of each broker in a rack. Undo and redo pass them together. Core thread.
+#pragma once
+
+#include <vector>
+
+#include "core/history/timeline.h"
+
+namespace hw::history {
+
+/// Consecutive commands of one instant, oldest first. They point into the timeline.
+using UserAction = std::vector<const Entry*>;
+
+/// The newest action before `place`. It is empty if there is none, or if its beginning can no longer be shown.
+UserAction action_before(const Timeline& timeline, BranchId branch, Place place);
+/// The first action at or after `place`. It is empty if there is none.
+UserAction action_from(const Timeline& timeline, BranchId branch, Place place);
+/// Where the run stands once it has taken this input.
+Place place_after(const Entry& entry);
+
+/// A session file does not store Entry::continues, so it is inferred for racks. True if `next` applies the verb of `previous` to
+/// another broker of the same rack, at the same instant.
+bool continues_rack_action(const World& world, const Entry& previous, const Entry& next);
+
+}  // namespace hw::history
