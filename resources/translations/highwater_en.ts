@@ -4,6 +4,13 @@
 <context>
     <name>BrokerPage</name>
     <message numerus="yes">
+        <source>%1 (%n record(s) behind)</source>
+        <translation>
+            <numerusform>%1 (%n record behind)</numerusform>
+            <numerusform>%1 (%n records behind)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n partition(s)</source>
         <translation>
             <numerusform>%n partition</numerusform>
@@ -197,6 +204,13 @@
 <context>
     <name>PartitionPage</name>
     <message numerus="yes">
+        <source>%1 acknowledged record(s)</source>
+        <translation>
+            <numerusform>%1 acknowledged record</numerusform>
+            <numerusform>%1 acknowledged records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n replica(s) in rack %1</source>
         <translation>
             <numerusform>%n replica in rack %1</numerusform>
@@ -295,6 +309,20 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n broker(s) unavailable</source>
+        <translation>
+            <numerusform>%n broker unavailable</numerusform>
+            <numerusform>%n brokers unavailable</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n divergent record(s)</source>
+        <translation>
+            <numerusform>%n divergent record</numerusform>
+            <numerusform>%n divergent records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n leader(s)</source>
         <translation>
             <numerusform>%n leader</numerusform>
@@ -351,6 +379,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n record(s) behind</source>
+        <translation>
+            <numerusform>%n record behind</numerusform>
+            <numerusform>%n records behind</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n record(s) only on broker %1</source>
         <translation>
             <numerusform>%n record only on broker %1</numerusform>
@@ -396,6 +431,34 @@
 <context>
     <name>hw::ui::CausesPanel</name>
     <message numerus="yes">
+        <source>%1 acknowledged record(s) lost</source>
+        <translation>
+            <numerusform>%1 acknowledged record lost</numerusform>
+            <numerusform>%1 acknowledged records lost</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failure(s) not simulated yet.</source>
+        <translation>
+            <numerusform>%n failure not simulated yet.</numerusform>
+            <numerusform>%n failures not simulated yet.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more partition(s) offline</source>
+        <translation>
+            <numerusform>%n more partition offline</numerusform>
+            <numerusform>%n more partitions offline</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more partition(s) under min ISR</source>
+        <translation>
+            <numerusform>%n more partition under min ISR</numerusform>
+            <numerusform>%n more partitions under min ISR</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n partition(s) offline</source>
         <translation>
             <numerusform>%n partition offline</numerusform>
@@ -403,10 +466,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>, %1 acknowledged record(s) lost</source>
+        <source>%n partition(s) under min ISR</source>
         <translation>
-            <numerusform>, %1 acknowledged record lost</numerusform>
-            <numerusform>, %1 acknowledged records lost</numerusform>
+            <numerusform>%n partition under min ISR</numerusform>
+            <numerusform>%n partitions under min ISR</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) under-replicated</source>
+        <translation>
+            <numerusform>%n partition under-replicated</numerusform>
+            <numerusform>%n partitions under-replicated</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -417,34 +487,100 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Broker %1 alone recovers %n</source>
+        <source>Broker %1 alone recovers %n partition(s).</source>
         <translation>
-            <numerusform>Broker %1 alone recovers %n</numerusform>
-            <numerusform>Broker %1 alone recovers %n</numerusform>
+            <numerusform>Broker %1 alone recovers %n partition.</numerusform>
+            <numerusform>Broker %1 alone recovers %n partitions.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>No restart recovers %n of them.</source>
+        <source>No restart recovers %n of these partitions.</source>
         <translation>
-            <numerusform>No restart recovers %n of them.</numerusform>
-            <numerusform>No restart recovers %n of them.</numerusform>
+            <numerusform>No restart recovers %n of these partitions.</numerusform>
+            <numerusform>No restart recovers %n of these partitions.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::ClientList</name>
+    <message numerus="yes">
+        <source>%n partition(s) on broker %1</source>
+        <translation>
+            <numerusform>%n partition on broker %1</numerusform>
+            <numerusform>%n partitions on broker %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>broker %1 recovers %n</source>
+        <source>Reads %n partition(s)</source>
         <translation>
-            <numerusform>broker %1 recovers %n</numerusform>
-            <numerusform>broker %1 recovers %n</numerusform>
+            <numerusform>Reads %n partition</numerusform>
+            <numerusform>Reads %n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>≤ %n partition(s) on broker %1</source>
+        <translation>
+            <numerusform>≤ %n partition on broker %1</numerusform>
+            <numerusform>≤ %n partitions on broker %1</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>hw::ui::ClusterMap</name>
     <message numerus="yes">
+        <source>%n broker(s) fenced</source>
+        <translation>
+            <numerusform>%n broker fenced</numerusform>
+            <numerusform>%n brokers fenced</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) killed</source>
+        <translation>
+            <numerusform>%n broker killed</numerusform>
+            <numerusform>%n brokers killed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) offline</source>
+        <translation>
+            <numerusform>%n broker offline</numerusform>
+            <numerusform>%n brokers offline</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) paused</source>
+        <translation>
+            <numerusform>%n broker paused</numerusform>
+            <numerusform>%n brokers paused</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) shutting down</source>
+        <translation>
+            <numerusform>%n broker shutting down</numerusform>
+            <numerusform>%n brokers shutting down</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) stopped</source>
+        <translation>
+            <numerusform>%n broker stopped</numerusform>
+            <numerusform>%n brokers stopped</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n group(s) stuck</source>
         <translation>
             <numerusform>%n group stuck</numerusform>
             <numerusform>%n groups stuck</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Broker %1 serves %n client(s)</source>
+        <translation>
+            <numerusform>Broker %1 serves %n client</numerusform>
+            <numerusform>Broker %1 serves %n clients</numerusform>
         </translation>
     </message>
 </context>
@@ -520,10 +656,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n other(s)</source>
+        <source>%n other event(s)</source>
         <translation>
-            <numerusform>%n other</numerusform>
-            <numerusform>%n others</numerusform>
+            <numerusform>%n other event</numerusform>
+            <numerusform>%n other events</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) offline</source>
+        <translation>
+            <numerusform>%n partition offline</numerusform>
+            <numerusform>%n partitions offline</numerusform>
         </translation>
     </message>
 </context>
@@ -547,10 +690,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n down</source>
+        <source>%n broker(s) down</source>
         <translation>
-            <numerusform>%n down</numerusform>
-            <numerusform>%n down</numerusform>
+            <numerusform>%n broker down</numerusform>
+            <numerusform>%n brokers down</numerusform>
         </translation>
     </message>
     <message numerus="yes">

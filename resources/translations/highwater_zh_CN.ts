@@ -94,13 +94,15 @@
 </context>
 <context>
     <name>BrokerPage</name>
+    <message numerus="yes">
+        <source>%1 (%n record(s) behind)</source>
+        <translation>
+            <numerusform>%1（滞后 %n 条记录）</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1 s ago</source>
         <translation>%1 秒前</translation>
-    </message>
-    <message>
-        <source>%1, %2 behind</source>
-        <translation>%1，落后 %2</translation>
     </message>
     <message numerus="yes">
         <source>%n partition(s)</source>
@@ -181,8 +183,8 @@
         <translation>最近的心跳</translation>
     </message>
     <message>
-        <source>leaders</source>
-        <translation>Leader 数</translation>
+        <source>leader of</source>
+        <translation>担任 Leader</translation>
     </message>
     <message>
         <source>metadata offset</source>
@@ -197,8 +199,8 @@
         <translation>未同步</translation>
     </message>
     <message>
-        <source>preferred</source>
-        <translation>首选 Leader 数</translation>
+        <source>preferred leader of</source>
+        <translation>担任首选 Leader</translation>
     </message>
     <message>
         <source>process</source>
@@ -213,8 +215,8 @@
         <translation>注册</translation>
     </message>
     <message>
-        <source>replicas</source>
-        <translation>副本</translation>
+        <source>replica of</source>
+        <translation>存放副本</translation>
     </message>
     <message>
         <source>risk</source>
@@ -307,6 +309,10 @@
     <message>
         <source>leader unreachable</source>
         <translation>Leader 不可达</translation>
+    </message>
+    <message>
+        <source>node %1</source>
+        <translation>节点 %1</translation>
     </message>
     <message>
         <source>none</source>
@@ -2148,9 +2154,11 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
 </context>
 <context>
     <name>PartitionPage</name>
-    <message>
-        <source>%1 acknowledged</source>
-        <translation>%1 条已确认消息</translation>
+    <message numerus="yes">
+        <source>%1 acknowledged record(s)</source>
+        <translation>
+            <numerusform>%1 条已确认消息</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1: a transaction is open</source>
@@ -2227,8 +2235,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>加入中</translation>
     </message>
     <message>
-        <source>broker %1: leader %2, Isr %3</source>
-        <translation>broker %1：Leader %2，Isr %3</translation>
+        <source>broker %1 reports: led by %2, ISR: %3</source>
+        <translation>broker %1 报告：Leader 为 %2，ISR：%3</translation>
     </message>
     <message>
         <source>compacted records</source>
@@ -3881,6 +3889,17 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
+    <name>hw::ui::BrokerBar</name>
+    <message>
+        <source>Not available in a replay</source>
+        <translation>回放中不可用</translation>
+    </message>
+    <message>
+        <source>Only in a simulation</source>
+        <translation>仅限模拟</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::BrokersPanel</name>
     <message>
         <source>Brokers</source>
@@ -4024,10 +4043,6 @@ Type its name to continue: %1</source>
         <translation>%1 到 %2</translation>
     </message>
     <message>
-        <source>%1 unavailable</source>
-        <translation>%1 个不可用</translation>
-    </message>
-    <message>
         <source>%1 under min ISR</source>
         <translation>%1 个低于最小 ISR</translation>
     </message>
@@ -4076,18 +4091,6 @@ Type its name to continue: %1</source>
         <translation>%1 写入 %2</translation>
     </message>
     <message>
-        <source>%1 → %2</source>
-        <translation>%1 → %2</translation>
-    </message>
-    <message>
-        <source>%1 → ZooKeeper</source>
-        <translation>%1 → ZooKeeper</translation>
-    </message>
-    <message>
-        <source>%1 → controller</source>
-        <translation>%1 → 控制器</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
     </message>
@@ -4128,8 +4131,8 @@ Type its name to continue: %1</source>
         <translation>%1：已提交位移 %2，读取位置 %3</translation>
     </message>
     <message>
-        <source>%1: from broker %2 to %3</source>
-        <translation>%1：从 broker %2 到 %3</translation>
+        <source>%1: from broker %2 to broker %3</source>
+        <translation>%1：从 broker %2 移到 broker %3</translation>
     </message>
     <message>
         <source>%1: min.insync.replicas=%2</source>
@@ -4159,6 +4162,18 @@ Type its name to continue: %1</source>
         <source>%n broker(s)</source>
         <translation>
             <numerusform>%n 个 broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) unavailable</source>
+        <translation>
+            <numerusform>%n 个 broker 不可用</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n divergent record(s)</source>
+        <translation>
+            <numerusform>%n 条分歧的消息</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -4207,6 +4222,12 @@ Type its name to continue: %1</source>
         <source>%n record(s) acquired</source>
         <translation>
             <numerusform>已获取 %n 条消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) behind</source>
+        <translation>
+            <numerusform>滞后 %n 条消息</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -4642,10 +4663,6 @@ Type its name to continue: %1</source>
         <translation>冻结拉取</translation>
     </message>
     <message>
-        <source>Gone</source>
-        <translation>已消失</translation>
-    </message>
-    <message>
         <source>Group %1</source>
         <translation>组 %1</translation>
     </message>
@@ -5066,6 +5083,10 @@ Type its name to continue: %1</source>
         <translation>副本 %1</translation>
     </message>
     <message>
+        <source>Replicas: %1</source>
+        <translation>副本：%1</translation>
+    </message>
+    <message>
         <source>Replication lag of broker %1</source>
         <translation>broker %1 的复制延迟</translation>
     </message>
@@ -5280,6 +5301,10 @@ Type its name to continue: %1</source>
     <message>
         <source>The consumer did not poll within %1 (max.poll.interval.ms), so it left the group.</source>
         <translation>消费者未在 %1（max.poll.interval.ms）内 poll，因此离开了组。</translation>
+    </message>
+    <message>
+        <source>The consumer is not running.</source>
+        <translation>消费者未在运行。</translation>
     </message>
     <message>
         <source>The controller fences a broker after %1 without a heartbeat.</source>
@@ -5543,10 +5568,6 @@ Type its name to continue: %1</source>
         <source>ZooKeeper is stopped</source>
         <translation>ZooKeeper 已停止</translation>
     </message>
-    <message>
-        <source>ZooKeeper → %1</source>
-        <translation>ZooKeeper → %1</translation>
-    </message>
     <message numerus="yes">
         <source>ZooKeeper: %n session(s)</source>
         <translation>
@@ -5576,6 +5597,10 @@ Type its name to continue: %1</source>
     <message>
         <source>acked but lost: %1</source>
         <translation>确认后丢失：%1</translation>
+    </message>
+    <message>
+        <source>acked records lost</source>
+        <translation>丢失的已确认消息数</translation>
     </message>
     <message>
         <source>acknowledged</source>
@@ -5694,6 +5719,10 @@ Type its name to continue: %1</source>
         <translation>broker %1 在 %2 当选 Leader，没有这些消息（Unclean 选举）</translation>
     </message>
     <message>
+        <source>brokers %1</source>
+        <translation>broker %1</translation>
+    </message>
+    <message>
         <source>calculating…</source>
         <translation>计算中…</translation>
     </message>
@@ -5740,10 +5769,6 @@ Type its name to continue: %1</source>
     <message>
         <source>controller quorum lost</source>
         <translation>控制器仲裁失效</translation>
-    </message>
-    <message>
-        <source>controller → %1</source>
-        <translation>控制器 → %1</translation>
     </message>
     <message>
         <source>controller, epoch %1</source>
@@ -5966,10 +5991,6 @@ Type its name to continue: %1</source>
         <translation>Leader %1（%2）</translation>
     </message>
     <message>
-        <source>leader %1, epoch %2</source>
-        <translation>Leader 为 broker %1，epoch %2</translation>
-    </message>
-    <message>
         <source>leader epoch %1, written %2</source>
         <translation>Leader epoch %1，写入于 %2</translation>
     </message>
@@ -5980,6 +6001,10 @@ Type its name to continue: %1</source>
     <message>
         <source>leaves the ISR in %1</source>
         <translation>%1后离开 ISR</translation>
+    </message>
+    <message>
+        <source>led by broker %1, epoch %2</source>
+        <translation>Leader 为 broker %1，epoch %2</translation>
     </message>
     <message>
         <source>left the ISR</source>
@@ -6415,21 +6440,33 @@ Type its name to continue: %1</source>
 </context>
 <context>
     <name>hw::ui::CausesPanel</name>
+    <message numerus="yes">
+        <source>%1 acknowledged record(s) lost</source>
+        <translation>
+            <numerusform>丢失 %1 条已确认消息</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1 is offline</source>
         <translation>%1 离线</translation>
     </message>
-    <message>
-        <source>%1 more offline, %2 more under min ISR</source>
-        <translation>再有 %1 个离线，%2 个低于最小 ISR</translation>
+    <message numerus="yes">
+        <source>%n failure(s) not simulated yet.</source>
+        <translation>
+            <numerusform>尚有 %n 种故障未模拟。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>%1 under min ISR</source>
-        <translation>%1 个低于最小 ISR</translation>
+    <message numerus="yes">
+        <source>%n more partition(s) offline</source>
+        <translation>
+            <numerusform>再有 %n 个分区离线</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>%1 under-replicated</source>
-        <translation>%1 个副本不足</translation>
+    <message numerus="yes">
+        <source>%n more partition(s) under min ISR</source>
+        <translation>
+            <numerusform>再有 %n 个分区低于最小 ISR</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>%n partition(s) offline</source>
@@ -6438,14 +6475,16 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>, %1 acknowledged record(s) lost</source>
+        <source>%n partition(s) under min ISR</source>
         <translation>
-            <numerusform>，丢失 %1 条已确认消息</numerusform>
+            <numerusform>%n 个分区低于最小 ISR</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Bring back %1</source>
-        <translation>恢复 %1</translation>
+    <message numerus="yes">
+        <source>%n partition(s) under-replicated</source>
+        <translation>
+            <numerusform>%n 个分区副本不足</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>Bring back %n broker(s)</source>
@@ -6457,10 +6496,14 @@ Type its name to continue: %1</source>
         <source>Bring back broker %1</source>
         <translation>恢复 broker %1</translation>
     </message>
+    <message>
+        <source>Bring back brokers %1</source>
+        <translation>恢复 broker %1</translation>
+    </message>
     <message numerus="yes">
-        <source>Broker %1 alone recovers %n</source>
+        <source>Broker %1 alone recovers %n partition(s).</source>
         <translation>
-            <numerusform>仅重启 broker %1 可恢复 %n 个</numerusform>
+            <numerusform>仅重启 broker %1 可恢复 %n 个分区。</numerusform>
         </translation>
     </message>
     <message>
@@ -6488,11 +6531,11 @@ Type its name to continue: %1</source>
         <translation>broker %1 已宕机。</translation>
     </message>
     <message>
-        <source>Losing broker %1: %2.</source>
+        <source>If broker %1 fails: %2.</source>
         <translation>broker %1 故障时：%2。</translation>
     </message>
     <message>
-        <source>Losing rack %1: %2.</source>
+        <source>If rack %1 fails: %2.</source>
         <translation>机架 %1 故障时：%2。</translation>
     </message>
     <message>
@@ -6500,18 +6543,14 @@ Type its name to continue: %1</source>
         <translation>没有运行中的同步副本。</translation>
     </message>
     <message numerus="yes">
-        <source>No restart recovers %n of them.</source>
+        <source>No restart recovers %n of these partitions.</source>
         <translation>
-            <numerusform>其中 %n 个无法靠重启恢复。</numerusform>
+            <numerusform>其中 %n 个分区无法靠重启恢复。</numerusform>
         </translation>
     </message>
     <message>
         <source>No single broker takes more partitions offline or under min ISR.</source>
         <translation>任何单一 broker 故障都不会使更多分区离线或低于最小 ISR。</translation>
-    </message>
-    <message>
-        <source>Not simulated yet: %1.</source>
-        <translation>尚未模拟：%1 项。</translation>
     </message>
     <message>
         <source>Restart brokers %1 to recover all.</source>
@@ -6533,11 +6572,9 @@ Type its name to continue: %1</source>
         <source>Worst next failure</source>
         <translation>影响最大的下一次故障</translation>
     </message>
-    <message numerus="yes">
-        <source>broker %1 recovers %n</source>
-        <translation>
-            <numerusform>broker %1 可恢复 %n 个</numerusform>
-        </translation>
+    <message>
+        <source>no more partitions offline or under min ISR</source>
+        <translation>不会再有分区离线或低于最小 ISR</translation>
     </message>
 </context>
 <context>
@@ -6553,6 +6590,35 @@ Type its name to continue: %1</source>
     <message>
         <source>Your answer: %1</source>
         <translation>你的答案：%1</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::ClientList</name>
+    <message numerus="yes">
+        <source>%n partition(s) on broker %1</source>
+        <translation>
+            <numerusform>%n 个分区在 broker %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not running</source>
+        <translation>未运行</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reads %n partition(s)</source>
+        <translation>
+            <numerusform>读取 %n 个分区</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Writes to %1</source>
+        <translation>写入 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>≤ %n partition(s) on broker %1</source>
+        <translation>
+            <numerusform>最多 %n 个分区在 broker %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6573,18 +6639,6 @@ Type its name to continue: %1</source>
         <translation>%1 个刚好等于最小 ISR</translation>
     </message>
     <message>
-        <source>%1 fenced</source>
-        <translation>%1 个已隔离</translation>
-    </message>
-    <message>
-        <source>%1 gone</source>
-        <translation>%1 个已消失</translation>
-    </message>
-    <message>
-        <source>%1 killed</source>
-        <translation>%1 个被强制终止</translation>
-    </message>
-    <message>
         <source>%1 more under min ISR</source>
         <translation>另有 %1 个低于最小 ISR</translation>
     </message>
@@ -6601,18 +6655,6 @@ Type its name to continue: %1</source>
         <translation>%1 个离线</translation>
     </message>
     <message>
-        <source>%1 paused</source>
-        <translation>%1 个挂起</translation>
-    </message>
-    <message>
-        <source>%1 shutting down</source>
-        <translation>%1 个正在关闭</translation>
-    </message>
-    <message>
-        <source>%1 stopped</source>
-        <translation>%1 个已停止</translation>
-    </message>
-    <message>
         <source>%1 unclean</source>
         <translation>%1 个 Unclean</translation>
     </message>
@@ -6625,10 +6667,56 @@ Type its name to continue: %1</source>
         <translation>%1 个副本不足</translation>
     </message>
     <message numerus="yes">
+        <source>%n broker(s) fenced</source>
+        <translation>
+            <numerusform>%n 个 broker 已隔离</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) killed</source>
+        <translation>
+            <numerusform>%n 个 broker 被强制终止</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) offline</source>
+        <translation>
+            <numerusform>%n 个 broker 离线</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) paused</source>
+        <translation>
+            <numerusform>%n 个 broker 挂起</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) shutting down</source>
+        <translation>
+            <numerusform>%n 个 broker 正在关闭</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) stopped</source>
+        <translation>
+            <numerusform>%n 个 broker 已停止</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n group(s) stuck</source>
         <translation>
             <numerusform>%n 个组卡住</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>Broker %1 serves %n client(s)</source>
+        <translation>
+            <numerusform>Broker %1 服务 %n 个客户端</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Broker %1 serves no client</source>
+        <translation>Broker %1 没有客户端</translation>
     </message>
     <message>
         <source>Broker map</source>
@@ -6663,6 +6751,10 @@ Type its name to continue: %1</source>
         <translation>单击以选择第一个。</translation>
     </message>
     <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
         <source>Clients cannot reach a leader for these partitions.</source>
         <translation>客户端无法连接这些分区的 Leader。</translation>
     </message>
@@ -6685,6 +6777,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Partitions as rows, brokers as columns (M)</source>
         <translation>一行一个分区，一列一个 broker（M）</translation>
+    </message>
+    <message>
+        <source>Partitions:</source>
+        <translation>分区：</translation>
     </message>
     <message>
         <source>Running brokers whose heartbeats do not reach the controller.</source>
@@ -7103,10 +7199,6 @@ Type its name to continue: %1</source>
 </context>
 <context>
     <name>hw::ui::EventFolds</name>
-    <message>
-        <source>%1 offline</source>
-        <translation>%1 个离线</translation>
-    </message>
     <message numerus="yes">
         <source>%n ISR change(s)</source>
         <translation>
@@ -7120,9 +7212,15 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n other(s)</source>
+        <source>%n other event(s)</source>
         <translation>
-            <numerusform>其他 %n 件</numerusform>
+            <numerusform>其他 %n 个事件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) offline</source>
+        <translation>
+            <numerusform>%n 个分区离线</numerusform>
         </translation>
     </message>
 </context>
@@ -7371,9 +7469,9 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n down</source>
+        <source>%n broker(s) down</source>
         <translation>
-            <numerusform>%n 个已停机</numerusform>
+            <numerusform>%n 个 broker 已宕机</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -8034,6 +8132,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::MapLegend</name>
     <message>
+        <source>Each tile: broker id,</source>
+        <translation>方块内：broker ID、</translation>
+    </message>
+    <message>
         <source>broker down</source>
         <translation>broker 已停机</translation>
     </message>
@@ -8044,6 +8146,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>leader</source>
         <translation>Leader</translation>
+    </message>
+    <message>
+        <source>leader count</source>
+        <translation>Leader 数</translation>
     </message>
     <message>
         <source>new leader</source>
@@ -8494,6 +8600,13 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>serializer</source>
         <translation>序列化器</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::RackTitle</name>
+    <message>
+        <source>Stop, kill or start every broker in rack %1</source>
+        <translation>停止、强制终止或启动机架 %1 的所有 broker</translation>
     </message>
 </context>
 <context>
