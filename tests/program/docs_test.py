@@ -5,7 +5,7 @@
 The shell has only what a clone has: ./run starts the program, which is not on PATH. Commands that cannot run here (```sh, inline code)
 must also use ./run, with subcommands and options that exist.
 Links and their anchors resolve, paths of the source tree exist, and *Menu > Entry* is an entry of the window.
---pictures saves the screenshots in docs/pictures, and joins the frames of resources/failover.gif (with ImageMagick).
+--pictures saves the screenshots in docs/pictures.
 """
 
 import functools
@@ -103,11 +103,6 @@ def keep_pictures(text, folder):
     for name in re.findall(r"\]\(pictures/(\S+\.png)\)", text):
         if (folder / name).exists():
             shutil.copy(folder / name, PICTURES)
-    frames = [word for name, caption in re.findall(r"--out (frame-\d+\.png) +# (.*)", text)
-              for word in ("(", name, "-background", "#20242c", "-gravity", "south", "-splice", "0x56", "-fill", "white", "-font", "DejaVu-Sans", "-pointsize", "26",
-                           "-annotate", "+0+13", caption, ")")]
-    if frames:
-        subprocess.run(["convert", "-delay", "300", *frames, "+dither", "-layers", "optimize", ROOT / "resources/failover.gif"], cwd=folder, check=True)
 
 
 def faults_of(page, text):

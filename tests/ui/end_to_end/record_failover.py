@@ -1,0 +1,52 @@
+"""Records the README's animation from the real window: record_failover.py PROGRAM GIF
+
+It needs ffmpeg and an otherwise idle machine. README.md in this folder has the whole command.
+"""
+
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import time
+
+from desktop import Desktop, xdotool
+
+FRAMES_PER_S = 12
+# The pauses are for the viewer. The second one covers the session timeout of 9 s.
+CLICKS = [(3, "Kill broker 0"), (14, "Start broker 0")]
+END_S = 7
+# One palette without dithering keeps flat colours flat, so that a frame stores only what moved.
+GIF_FILTER = "split[a][b];[a]palettegen=max_colors=128[p];[b][p]paletteuse=dither=none:diff_mode=rectangle"
+
+
+def record(desktop, video):
+    desktop.find("Kill broker 0")
+    grab = ["-f", "x11grab", "-framerate", str(FRAMES_PER_S), "-i", os.environ["DISPLAY"]]
+    with subprocess.Popen(["ffmpeg", "-v", "error", *grab, "-c:v", "qtrle", video], stdin=subprocess.PIPE) as recorder:
+        try:
+            for pause_s, control in CLICKS:
+                time.sleep(pause_s)
+                desktop.click(control)
+                time.sleep(0.5)
+                # A pointer that rests on the button would open its tooltip.
+                xdotool("mousemove_relative", "--", 0, -45)
+            time.sleep(END_S)
+        finally:
+            recorder.communicate(b"q")
+
+
+def main():
+    program, gif = sys.argv[1:]
+    with tempfile.TemporaryDirectory() as home:
+        video = pathlib.Path(home) / "failover.mov"
+        desktop = Desktop(program, home)
+        try:
+            record(desktop, video)
+        finally:
+            desktop.close()
+        subprocess.run(["ffmpeg", "-v", "error", "-y", "-i", video, "-vf", GIF_FILTER, gif], check=True)
+
+
+if __name__ == "__main__":
+    main()
