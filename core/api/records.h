@@ -15,7 +15,8 @@ namespace hw::api {
 struct RecordsWanted {
   TopicPartition partition;  // {-1,-1}: nothing
   Offset from{-1};           // first offset in sight; -1: the newest records, and on with them
-  std::int32_t places = 0;   // so many offsets are in sight; 0: too many to be told apart, and only sums are wanted
+  std::int32_t places = 0;   // so many offsets are in sight; 0: only sums are wanted
+  std::vector<std::pair<Offset, Offset>> ranges;  // Further offsets in sight, as first and end, rising. A real cluster ignores them.
   bool operator==(const RecordsWanted&) const = default;
 };
 inline constexpr std::int32_t kPlacesMax = 400;
@@ -49,6 +50,7 @@ struct RecordView {
 struct CloseReplica {
   BrokerId broker;
   std::vector<std::int32_t> places;  // for each offset in sight the position in RecordsView::records; -1: it does not have it
+  std::vector<std::pair<Offset, std::int32_t>> further;  // The same for its records in RecordsWanted::ranges, rising.
   Offset only_from{-1};              // from here on no other replica has what it has; -1: others have all of it
   Time only_since;                   // since then: the oldest of them was written
   std::vector<RecordSum> only;       // what its producers know of these records; empty where there are too many to go through

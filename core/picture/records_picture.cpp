@@ -47,7 +47,7 @@ void sum_up(std::vector<RecordSum>& sums, const RecordSum& part) {
 class Picture {
  public:
   Picture(const World& world, Slot slot, const RecordsWanted& wanted)
-      : world_(world), slot_(slot), partition_(world.meta.partition(slot)), out_(std::make_shared<RecordsView>()) {
+      : world_(world), slot_(slot), partition_(world.meta.partition(slot)), ranges_(wanted.ranges), out_(std::make_shared<RecordsView>()) {
     out_->partition = wanted.partition;
     out_->places = std::clamp(wanted.places, 0, kPlacesMax);
     out_->follows = wanted.from.v < 0;
@@ -105,26 +105,39 @@ class Picture {
 
   void add_records(const PartitionLog& log, CloseReplica& r) {
     r.places.assign(static_cast<std::size_t>(out_->places), -1);
-    if (out_->places == 0) return;
-    log.visit_from(std::max(out_->from, log.start()), [&](const LogEntry& entry) {
-      if (entry.base >= until()) return false;
-      const Offset first = std::max({entry.base, out_->from, log.start()}), end = std::min(entry.end(), until());
-      const std::int32_t known = place_of(entry);
-      for (Offset o = first; o < end; o = o + 1) r.places[static_cast<std::size_t>(o - out_->from)] = known + static_cast<std::int32_t>(o - std::max(entry.base, out_->from));
+    add_range(log, out_->from, until(), r);
+    for (const auto& [first, last] : ranges_) {
+      const Offset end = std::min(last, first + kPlacesMax);
+      add_range(log, first, std::min(end, out_->from), r);
+      add_range(log, std::max(first, until()), end, r);
+    }
+  }
+
+  void add_range(const PartitionLog& log, Offset from, Offset end, CloseReplica& r) {
+    if (from >= end) return;
+    log.visit_from(std::max(from, log.start()), [&](const LogEntry& entry) {
+      if (entry.base >= end) return false;
+      const Offset base = std::max(entry.base, from);
+      const std::int32_t known = place_of(entry, base, end);
+      for (Offset o = std::max(base, log.start()); o < std::min(entry.end(), end); o = o + 1) {
+        const std::int32_t place = known + static_cast<std::int32_t>(o - base);
+        if (o >= out_->from && o < until()) r.places[static_cast<std::size_t>(o - out_->from)] = place;
+        else r.further.emplace_back(o, place);
+      }
       return true;
     });
   }
 
   /// Where the entry's first record in sight stands in `records`. Replicas share batches: what one has is not read again for the next.
-  std::int32_t place_of(const LogEntry& entry) {
-    const auto [known, fresh] = places_.emplace(std::pair(entry.base, entry.epoch), static_cast<std::int32_t>(out_->records.size()));
+  std::int32_t place_of(const LogEntry& entry, Offset first, Offset end) {
+    const auto [known, fresh] = places_.emplace(std::pair(first, entry.epoch), static_cast<std::int32_t>(out_->records.size()));
     if (!fresh) return known->second;
     const BatchFate* fate = world_.ledger.find(entry.batch->id);
     std::vector<RecordCell> cells;
-    add_cells(entry, out_->from, fate, cells);
+    add_cells(entry, first, fate, cells);
     const std::vector<std::string> headers = wire::shown_headers(*entry.batch);
     for (RecordCell& cell : cells) {
-      if (cell.offset >= until()) break;
+      if (cell.offset >= end) break;
       const auto n = static_cast<std::size_t>(cell.offset - entry.base);
       out_->records.push_back({std::move(cell), told_of(fate), entry.appended, n < headers.size() ? headers[n] : std::string()});
     }
@@ -138,7 +151,9 @@ class Picture {
     for (const auto& [key, p] : leader->shares.partitions) {
       if (key.second != partition_.tp || p.step != share::Partition::Step::active) continue;
       ShareGroupView v{key.first, p.start, p.next, share::limits_of(world_, *leader, key.first).deliveries, {}, share::letters_topic(world_, key.first)};
-      const Offset first = std::max(p.start, out_->from), end = std::min(p.next, until());
+      // A folded axis shows the whole log. The lock limit keeps the runs few.
+      const bool whole = !ranges_.empty();
+      const Offset first = whole ? p.start : std::max(p.start, out_->from), end = whole ? p.next : std::min(p.next, until());
       for (Offset o = first; o < end;) {
         auto it = p.runs.upper_bound(o);
         const Offset next = it == p.runs.end() ? end : std::min(end, it->first);
@@ -268,6 +283,7 @@ class Picture {
   const World& world_;
   const Slot slot_;
   const Partition& partition_;
+  const std::vector<std::pair<Offset, Offset>>& ranges_;
   std::shared_ptr<RecordsView> out_;
   std::vector<const PartitionLog*> logs_;  // in the order of Replicas; null: not made yet
   std::map<std::pair<Offset, LeaderEpoch>, std::int32_t> places_;

@@ -77,7 +77,7 @@ void RecordsPanel::setFollowsCanvas(bool follows) {
 }
 
 void RecordsPanel::choose(TopicPartition partition, Offset from) {
-  const api::RecordsWanted next{partition, from, api::kPlacesMax};
+  const api::RecordsWanted next{partition, from, api::kPlacesMax, {}};
   if (std::exchange(wanted_, next) != next) emit wantedChanged();
 }
 

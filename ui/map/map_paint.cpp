@@ -162,8 +162,7 @@ void MapPicture::paintReplica(QPainter& p, const QRectF& rect, const Mark& m, Br
   fonts_.draw(p, m.leads ? FontRole::small_bold : FontRole::small, rect.topLeft() + QPointF(4, 0), QString::fromStdString(part.name));
   const QRectF cell = rect.adjusted(0, line, 0, -2);
   constexpr canvas::Level kLevel = canvas::Level::middle;
-  const canvas::OffsetScale scale = canvas::offsetScale(part, canvas::barRect(cell, kLevel, fonts_).width(), kLevel, fonts_);
-  canvas::paintCell(p, fonts_, part, *r, canvas::layoutCell(part, *r, cell, kLevel, scale, fonts_), kLevel, scale);
+  canvas::paintCell(p, fonts_, *r, canvas::layoutCell(part, *r, cell, kLevel, canvas::offsetScale(part, cell, kLevel, fonts_), fonts_), kLevel);
 }
 
 /// More replicas than can be seen: as much of the height as there are of each kind, and never less than a line of what is wrong.

@@ -114,8 +114,8 @@ class TestClicks : public QObject {
       QCoreApplication::sendEvent(&rig.canvas, &help);
       return QToolTip::text();
     };
-    QVERIFY(said(0).contains(canvas::termMeaning(canvas::Term::leader).toHtmlEscaped()));
-    QVERIFY(said(7).contains(canvas::termMeaning(canvas::Term::high_watermark).toHtmlEscaped()));
+    QVERIFY(said(0).contains(canvas::termMeaning(canvas::Term::list_leader).toHtmlEscaped()));
+    QVERIFY(said(4).contains(canvas::termMeaning(canvas::Term::high_watermark).toHtmlEscaped()));
     QSignalSpy asked(&rig.canvas, &ClusterCanvas::wordsRequested);
     rig.click("legend/1");
     QCOMPARE(asked.size(), 1);

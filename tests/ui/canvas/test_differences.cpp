@@ -236,7 +236,7 @@ class TestDifferences : public QObject {
         for (const double w : {78.0, 96.0, 130.0, 180.0, 260.0, 420.0})
           for (const std::uint8_t what : {std::uint8_t{63}, differs::leader, differs::isr, differs::log_end}) {
             const QRectF cell(10, 10, w, 84);
-            const OffsetScale scale = offsetScale(*p, barRect(cell, Level::middle, f).width(), Level::middle, f);
+            const OffsetScale scale = offsetScale(*p, cell, Level::middle, f);
             const CellLayout c = layoutCell(*p, r, cell, Level::middle, scale, f, what);
             bool sign = false;
             for (const Glyph& g : c.glyphs) {

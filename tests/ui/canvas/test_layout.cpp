@@ -89,8 +89,9 @@ std::vector<Box> cellBoxes(const Scene& s, const Fonts& f, QString* outside) {
     if (!p) continue;
     for (const api::ReplicaView& r : p->replicas) {
       const QRectF rect = l.cellRect(row, l.columnOf(r.broker));
-      const OffsetScale scale = offsetScale(*p, barRect(rect, l.level, f).width(), l.level, f);
-      const CellLayout c = layoutCell(*p, r, rect, l.level, scale, f);
+      const OffsetScale scale = offsetScale(*p, rect, l.level, f);
+      CellLayout c = layoutCell(*p, r, rect, l.level, scale, f, 0, cellNoteOf(*s.snapshot, l.view, *p, r));
+      if (!c.gap_label.text.isEmpty()) c.texts.push_back(c.gap_label);
       const QString name = QStringLiteral("cell %1/%2").arg(QString::fromStdString(p->name)).arg(r.broker.v);
       add(out, name, c.texts);
       for (const Glyph& g : c.glyphs) out.push_back({name + QStringLiteral(" glyph"), g.rect});
@@ -284,23 +285,23 @@ class TestLayout : public QObject {
     const auto s = fake::broken();
     const Fonts f(QGuiApplication::font());
     const api::PartitionView& p = *s->topics[0]->partitions[2];
-    const OffsetScale scale = offsetScale(p, 220, Level::middle, f);
     const QRectF cell(0, 0, 236, 60);
+    const OffsetScale scale = offsetScale(p, cell, Level::middle, f);
     const CellLayout lead = layoutCell(p, p.replicas[1], cell, Level::middle, scale, f);
     const CellLayout late = layoutCell(p, p.replicas[2], cell, Level::middle, scale, f);
     QCOMPARE(lead.state, ReplicaState::leader);
     QCOMPARE(late.state, ReplicaState::out_of_sync);
     QCOMPARE(lead.hw_x, late.hw_x);  // the same high watermark stands at the same place
-    QVERIFY(scale.start + scale.count >= static_cast<double>(p.replicas[1].leo.v));
+    QCOMPARE(late.log.gap.right(), lead.log.boxes.back().rect.right());
   }
-  void aHighWatermarkThatHasLeftThePictureIsStillNamed() {
+  void aHighWatermarkFarBelowTheLogEndIsDrawnAndNamed() {
     const Fonts f(QGuiApplication::font());
     api::PartitionView p = *fake::broken()->topics[0]->partitions[2];
     p.replicas[1].hw = Offset{43};
     for (api::ReplicaView& r : p.replicas) r.leo = Offset{900};
-    const CellLayout lead = layoutCell(p, p.replicas[1], QRectF(0, 0, 236, 60), Level::middle, offsetScale(p, 220, Level::middle, f), f);
-    QVERIFY(lead.hw_x < 0);
-    QCOMPARE(lead.texts.back().text, QStringLiteral("HW 43"));
+    const CellLayout lead = layoutCell(p, p.replicas[1], QRectF(0, 0, 236, 60), Level::middle, offsetScale(p, QRectF(0, 0, 236, 60), Level::middle, f), f);
+    QVERIFY(lead.hw_x > lead.log.lane.left() && lead.hw_x < lead.log.lane.right());
+    QVERIFY(std::any_of(lead.texts.begin(), lead.texts.end(), [](const TextBox& t) { return t.text == QStringLiteral("HW 43"); }));
   }
   void lagSliderGoesThereAndBack() {
     const QRectF track(100, 0, 160, 20);
@@ -366,7 +367,7 @@ class TestLayout : public QObject {
     seen.shares.push_back({"work", Offset{2}, Offset{9}, 5,
                            {{Offset{2}, Offset{6}, api::Shared::held, 2, "w1", kNever}, {Offset{7}, Offset{7}, api::Shared::acknowledged, 1, {}, kNever},
                             {Offset{8}, Offset{8}, api::Shared::archived, 5, {}, kNever}}});
-    const LogScale scale{200, 900, 0, 30, 30};
+    const LogScale scale{{{}, api::OffsetAxis({.end = 15, .width = 700, .record_width = 30, .fold_width = 60}), true}, 200, 900};
     const std::vector<SharesRow> rows = layoutShares(seen, Offset{15}, scale, QRectF(0, 0, 900, 600), 20, 100, Fonts(QGuiApplication::font()));
     QCOMPARE(rows.size(), std::size_t{1});
     QCOMPARE(rows[0].boxes.size(), std::size_t{5});

@@ -183,12 +183,11 @@ class TestPaint : public QObject {
     ViewState view;
     view.size = QSizeF(1280, 720);
     RowCache cache;
-    OffsetMotion motion;
-    cache.update(f, makeScene(s, view, f, {}, {}), motion, false, {}, 1);
+    cache.update(f, makeScene(s, view, f, {}, {}), {}, 1);
     QVERIFY(cache.painted() >= 6);
-    cache.update(f, makeScene(s, view, f, {}, {}), motion, false, {}, 1);
+    cache.update(f, makeScene(s, view, f, {}, {}), {}, 1);
     QCOMPARE(cache.painted(), 0);
-    cache.update(f, makeScene(fake::withOneMoreRecord(*s, 0, 3), view, f, {}, {}), motion, false, {}, 1);
+    cache.update(f, makeScene(fake::withOneMoreRecord(*s, 0, 3), view, f, {}, {}), {}, 1);
     QCOMPARE(cache.painted(), 1);
   }
   void themesDiffer() {

@@ -91,7 +91,7 @@ class TestRecords : public QObject, private HandWindow {
       run(act);
       QVERIFY(shown().records);
       for (const QSizeF size : {QSizeF(1150, 530), QSizeF(985, 390), QSizeF(1900, 800)})
-        for (const double zoom : {1.0, 0.4, 0.001}) {
+        for (const double zoom : {1.0, 0.4, 0.15}) {
           const double scale = size.width() > 1500 ? 1.3 : 1;
           const Fonts f(QGuiApplication::font(), scale);
           ViewState view;
@@ -103,13 +103,13 @@ class TestRecords : public QObject, private HandWindow {
           const RecordsLayout& l = *scene.records;
           std::vector<TextBox> texts = l.texts;
           texts.insert(texts.end(), l.gone_texts.begin(), l.gone_texts.end());
-          for (const ReadingMark& m : l.marks)
-            if (!m.text.text.isEmpty()) texts.push_back(m.text);
+          texts.insert(texts.end(), l.settings.labels.begin(), l.settings.labels.end());
+          for (const GroupRow& g : l.groups) texts.insert(texts.end(), g.texts.begin(), g.texts.end());
           QCOMPARE(static_cast<int>(l.rows.size()), brokers);
           for (const RecordsRow& r : l.rows) {
             texts.insert(texts.end(), r.texts.begin(), r.texts.end());
-            for (const RecordBox& b : r.boxes) {
-              QVERIFY2(r.lane.adjusted(-1, -1, 1, 1).contains(b.rect), qPrintable(QStringLiteral("record %1 leaves its row").arg(b.offset)));
+            for (const RecordBox& b : r.log.boxes) {
+              QVERIFY2(r.log.lane.adjusted(-1, -1, 1, 1).contains(b.rect), qPrintable(QStringLiteral("record %1 leaves its row").arg(b.offset)));
               for (const TextBox& t : r.texts) QVERIFY2(!t.rect.adjusted(1, 2, -1, -2).intersects(b.rect), qPrintable(t.text));
             }
           }
@@ -164,17 +164,19 @@ class TestRecords : public QObject, private HandWindow {
     int rows_with_it = 0;
     const auto same = [&](const RecordBox& b) { return x.emplace(b.offset, b.rect.left()).first->second == b.rect.left(); };
     for (const RecordsRow& r : scene.records->rows)
-      for (const RecordBox& b : r.boxes) {
+      for (const RecordBox& b : r.log.boxes) {
         QVERIFY(same(b));
-        rows_with_it += b.offset == 62;
+        rows_with_it += b.offset == shown().records->left_out->first.v - 1;
       }
     for (const RecordBox& b : scene.records->gone_boxes) QVERIFY(same(b));
     QVERIFY(rows_with_it >= 1);
     QVERIFY(std::is_sorted(x.begin(), x.end(), [](const auto& a, const auto& b) { return a.second < b.second; }));
-    QCOMPARE(static_cast<std::int64_t>(scene.records->gone_boxes.size()), shown().records->left_out->records);
+    std::int64_t gone = 0;
+    for (const RecordBox& b : scene.records->gone_boxes) gone += b.count;
+    QCOMPARE(gone, shown().records->left_out->records);
     // What only the dead broker has is drawn so, and only that.
-    for (const RecordBox& b : scene.records->row(BrokerId{0})->boxes) {
-      QCOMPARE(b.look == RecordBox::Look::alone, b.offset >= shown().records->left_out->first.v);
+    for (const RecordBox& b : scene.records->row(BrokerId{0})->log.boxes) {
+      QCOMPARE(b.look == RecordBox::Look::divergent, b.offset >= shown().records->left_out->first.v);
       QCOMPARE(b.committed, b.look == RecordBox::Look::committed);  // though other records are, at the same offsets
     }
   }
@@ -189,9 +191,11 @@ class TestRecords : public QObject, private HandWindow {
     view.records = partition().id;
     const Scene scene = makeScene(window_->bridge().current(), view, f, {}, {});
     const RecordsRow* last = scene.records->row(BrokerId{1});
-    QVERIFY(std::any_of(last->texts.begin(), last->texts.end(), [](const TextBox& t) { return t.text.startsWith(QStringLiteral("high watermark")); }));
-    QVERIFY(!last->boxes.empty());
-    for (const RecordBox& b : last->boxes) QVERIFY(b.look == RecordBox::Look::alone && b.committed);
+    const auto& texts = scene.records->texts;
+    QVERIFY(std::any_of(texts.begin(), texts.end(), [](const TextBox& t) { return t.text.startsWith(QStringLiteral("Last known high watermark")); }));
+    const std::int64_t shared = partition().replicas[1].leo.v;
+    QVERIFY(last->log.boxes.back().offset > shared);
+    for (const RecordBox& b : last->log.boxes) QVERIFY(b.committed && (b.look == RecordBox::Look::alone) == (b.offset >= shared));
   }
 
   // On its disk a dead leader has only the high watermark of its last checkpoint; what a consumer has read was committed all the same.
@@ -207,7 +211,7 @@ class TestRecords : public QObject, private HandWindow {
     QVERIFY(read > partition().replicas.front().hw);
     int seen = 0;
     for (const RecordsRow& r : scene.records->rows)
-      for (const RecordBox& b : r.boxes) {
+      for (const RecordBox& b : r.log.boxes) {
         QCOMPARE(b.committed, b.offset < read.v);
         ++seen;
       }
@@ -233,14 +237,14 @@ class TestRecords : public QObject, private HandWindow {
   // What a broker is for the controller, where clients find it gone.
   void rowsSayWhy() {
     openRecords(accident());
-    QVERIFY2(canvas().controlName("records/1").contains(QStringLiteral("limit 30 s")), qPrintable(canvas().controlName("records/1")));
+    QVERIFY2(canvas().controlName("records/1").contains(QStringLiteral("limit 30 s, checked every 15 s")), qPrintable(canvas().controlName("records/1")));
     QVERIFY2(canvas().controlName("records/0").contains(QStringLiteral("records only on broker 0, 5 of them acknowledged")), qPrintable(canvas().controlName("records/0")));
     run("kill broker 0");
     QVERIFY(canvas().controlName("records/0").contains(QStringLiteral("unreachable leader, not yet fenced")));
     run("advance 9s");
     QVERIFY(canvas().controlName("records/1").contains(QStringLiteral("leader")));
     QVERIFY(canvas().controlName("records/0").contains(QStringLiteral("truncated when it returns")));
-    QVERIFY(canvas().controlName("records/head").contains(QStringLiteral("ISR 1,2 without 0")));
+    QVERIFY(canvas().controlName("records/head").contains(QStringLiteral("Replicas: brokers 0, 1, 2. In the ISR: brokers 1, 2.")));
   }
 
   void thereAndBack() {
@@ -267,6 +271,46 @@ class TestRecords : public QObject, private HandWindow {
     QVERIFY(!canvas().controlRect("cell/orders-0/1").isEmpty());
   }
 
+  void lagTopicSettingsAndConsumersAreHereToo() {
+    openRecords(accident());
+    const QRectF slider = canvas().controlRect("broker/2/lag");
+    QTest::mouseClick(&canvas(), Qt::LeftButton, {}, QPointF(slider.right() - 1, slider.center().y()).toPoint());
+    settle();
+    QCOMPARE(shown().brokers[2]->lag, secs(60));
+    QTest::mouseClick(&canvas(), Qt::LeftButton, {}, at("topic/orders/min_isr/3"));
+    QVERIFY(becomes([&](const api::Snapshot&) { return partition().min_isr == 3; }));
+    QTest::mouseClick(&canvas(), Qt::LeftButton, {}, canvas().controlRect("consumer/c1").topLeft().toPoint() + QPoint(12, 12));
+    QCOMPARE(window_->selection(), Selection::ofConsumer(shown().consumers.front().index));
+  }
+
+  // The high watermark and the follower's log end are far below the leader's, and the records next to them are known all the same.
+  void recordsAtEveryLandmarkHaveTheirProducer() {
+    openRecords({"cluster brokers=3", "topic create orders assignment=0:1:2", "advance 1s", "producer start p topic=orders rate=50/s acks=1",
+                 "advance 10s", "freeze replica orders-0 2", "advance 20s"});
+    settle();
+    ViewState view;
+    view.size = canvas().size();
+    view.records = partition().id;
+    const Scene scene = makeScene(window_->bridge().current(), view, Fonts(canvas().font()), {}, {});
+    const std::int64_t hw = partition().replicas[0].hw.v;
+    QVERIFY(partition().replicas[0].leo.v - hw > 900);
+    int beside_it = 0;
+    for (const RecordBox& b : scene.records->row(BrokerId{0})->log.boxes) {
+      if (b.count == 1) QCOMPARE(b.producer, shown().producers.front().index);
+      beside_it += b.count == 1 && (b.offset == hw - 1 || b.offset == hw);
+    }
+    QCOMPARE(beside_it, 2);
+    QCOMPARE(scene.records->row(BrokerId{2})->log.missing, partition().replicas[0].leo.v - hw);
+    const auto& texts = scene.records->texts;
+    QVERIFY(std::any_of(texts.begin(), texts.end(), [](const TextBox& t) { return t.text.endsWith(QStringLiteral("for broker 2")); }));
+
+    const RecordBox fold = scene.records->row(BrokerId{0})->log.boxes.front();
+    QVERIFY(fold.count > 400);
+    QTest::mouseClick(&canvas(), Qt::LeftButton, {}, fold.rect.center().toPoint());
+    settle();
+    QVERIFY2(shown().records->from.v > 100 && shown().records->from.v < 400, "a click opens the fold there");
+  }
+
   void brokersAreKilledFromHereToo() {
     openRecords(accident());
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, at("broker/0/kill"));
@@ -288,7 +332,7 @@ class TestRecords : public QObject, private HandWindow {
     Router router(scene);
     const auto ends = [&](NodeId from, NodeId to, BrokerId row, bool at_end) {
       const Route* r = router.route(from, to, partition().id);
-      return r && r->visible && scene.records->row(row)->lane.adjusted(-2, -2, 2, 2).contains(r->at(at_end ? 1 : 0));
+      return r && r->visible && scene.records->row(row)->log.lane.adjusted(-2, -2, 2, 2).contains(r->at(at_end ? 1 : 0));
     };
     const NodeId p{NodeKind::producer, 0}, q{NodeKind::producer, 1}, c{NodeKind::consumer, 0};
     const BrokerId leader{0}, follower{2};
@@ -310,7 +354,11 @@ class TestRecords : public QObject, private HandWindow {
     QWheelEvent wheel(at("records/1"), canvas().mapToGlobal(at("records/1")), {}, QPoint(0, 240), Qt::NoButton, Qt::NoModifier, Qt::NoScrollPhase, false);
     QApplication::sendEvent(&canvas(), &wheel);
     settle();
-    QVERIFY(shown().records->from.v < newest);
+    QVERIFY(!shown().records->follows);
+    const std::int64_t once = shown().records->from.v;
+    QApplication::sendEvent(&canvas(), &wheel);
+    settle();
+    QVERIFY(shown().records->from.v < std::min(once, newest));
     const std::int64_t still = shown().records->from.v;
     run("advance 5s");
     QCOMPARE(shown().records->from.v, still);
@@ -321,9 +369,10 @@ class TestRecords : public QObject, private HandWindow {
     QTest::keyClick(&canvas(), Qt::Key_End);
     settle();
     QVERIFY2(shown().records->from.v > newest, "it goes on with the log");
+    const int places = shown().records->places;
     canvas().zoomFit();
     settle();
-    QVERIFY2(shown().records->records.empty(), "the whole log is told by bars");
+    QVERIFY2(shown().records->places > 4 * places, "records are as narrow as they get");
   }
 
   void aRecordIsPickedByHandAndByKey() {

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "ui/canvas/layout/difference_words.h"
+#include "ui/canvas/layout/text_line.h"
 
 namespace hw::ui::canvas {
 
@@ -48,7 +49,7 @@ QStringList endTexts(const api::ReplicaView& r) {
 // The longest pair of texts that fits in one line wins; the state comes before the log end.
 void placeTopLine(CellLayout& out, const api::ReplicaView& r, const Fonts& f, double x, double right, double y, double h, const CellNote& note) {
   const FontRole role = out.state == ReplicaState::leader ? FontRole::small_bold : FontRole::small;
-  const QStringList states = cellStateTexts(r, note), ends = note.details ? endTexts(r) : QStringList();
+  const QStringList states = cellStateTexts(r, note, out.gap_label.text.isEmpty()), ends = note.details ? endTexts(r) : QStringList();
   const Tone tone = stateTone(out, r);
   for (const QString& s : states) {
     for (const QString& e : ends) {
@@ -98,10 +99,9 @@ double placeDifference(CellLayout& out, std::uint8_t differs, const Fonts& f, do
   return x + 4;
 }
 
-// Left: badges. Right: divergent. Between, as near to its line as there is room: the high watermark.
-void placeBottomLine(CellLayout& out, const api::PartitionView& p, const api::ReplicaView& r, const Fonts& f, double x,
-    double right,
-                     double y, double h, std::uint8_t differs, bool details) {
+// Left: badges. Right: divergent.
+void placeBottomLine(CellLayout& out, const api::PartitionView& p, const api::ReplicaView& r, const Fonts& f, double x, double right,
+                     double y, double h, std::uint8_t differs) {
   if (r.divergent_from.v >= 0 && r.leo.v > r.divergent_from.v) {
     const QString n = countText(r.leo.v - r.divergent_from.v);
     TextBox box = textEndingAt(f, FontRole::small_bold, Tone::divergent, CanvasText::tr("%1 divergent").arg(n), right, y,
@@ -124,39 +124,80 @@ void placeBottomLine(CellLayout& out, const api::PartitionView& p, const api::Re
     out.texts.push_back(textAt(f, FontRole::small, b.tone, b.text, x + h + 2, y, right - x, h));
     x = out.texts.back().rect.right() + 8;
   }
-  // The line is always drawn. Its number matters when it is held back.
-  constexpr std::int64_t kHeldBack = 3;
-  if (!details && (!r.leader || r.leo.v - r.hw.v < kHeldBack)) return;
-  if (out.hw_x < 0) {
-    if (out.state > ReplicaState::in_sync || r.hw.v < 0 || r.hw >= r.leo) return;
-    // It stands still while the log grows, and has left the picture: just when it matters most.
-    const QString text = CanvasText::tr("HW %1").arg(offsetText(r.hw.v));
-    if (x + 13 + f.width(FontRole::mono, text) > right) return;
-    out.glyphs.push_back({Icon::arrow_left, QRectF(x, y + h / 2 - 3, 10, 10), Tone::high_watermark});
-    out.texts.push_back(textAt(f, FontRole::mono, Tone::high_watermark, text, x + 12, y + 2, right - x - 12, h));
-    return;
+}
+
+/// A line of the cell without the room of what is already on it.
+TextLine restOfLine(CellLayout& out, const Fonts& f, double y, double h) {
+  const QRectF line(out.rect.left() + padOf(out.rect), y, out.rect.width() - 2 * padOf(out.rect), h);
+  TextLine rest(f, line, out.texts);
+  const auto reserve = [&](const QRectF& taken) {
+    if (taken.intersects(line.adjusted(0, 1, 0, -1))) rest.reserve(taken.left() - 6, taken.right() + 6);
+  };
+  for (const TextBox& t : out.texts) reserve(t.rect);
+  for (const Glyph& g : out.glyphs) reserve(g.rect);
+  return rest;
+}
+
+/// The leader's line always has its name. Its number matters when it is held back.
+QStringList highWatermarkTexts(std::int64_t offset, bool with_number) {
+  const QString name = CanvasText::tr("HW");
+  if (!with_number) return {name};
+  return {CanvasText::tr("HW %1").arg(offsetText(offset)), CanvasText::tr("HW %1").arg(offsetEndText(offset)), name};
+}
+
+QStringList keptTexts(const api::PartitionView& p, const api::ReplicaView& r, const api::LogLandmarks& marks) {
+  if (r.leo.v < 0 || r.log_start.v < 0 || r.dir_offline) return {};
+  const QString end = CanvasText::tr("log end %1").arg(offsetText(r.leo.v));
+  // Compaction leaves fewer records than offsets.
+  if (p.compacted > 0) return {end};
+  const std::int64_t kept = r.leo - r.log_start;
+  QStringList forms{CanvasText::tr("keeps %1 record(s)", nullptr, pluralOf(kept)).arg(countText(kept)), end};
+  if (r.divergent_from.v < 0 && r.leo.v < marks.leader_end)
+    forms.prepend(CanvasText::tr("keeps %1 of %2 records").arg(countText(kept), countText(marks.leader_end - r.log_start.v)));
+  return forms;
+}
+
+const api::RecordCell* recordInTail(const api::ReplicaView& r, std::int64_t offset) {
+  const auto it = std::partition_point(r.tail.begin(), r.tail.end(), [offset](const api::RecordCell& c) { return c.offset.v < offset; });
+  return it != r.tail.end() && it->offset.v == offset ? &*it : nullptr;
+}
+
+/// A replica's tail has only its newest records. Older ones can be in the tail of a follower that is behind.
+void describeRecords(LogLayout& log, const api::PartitionView& p, const api::ReplicaView& r, const Fonts& f) {
+  for (RecordBox& box : log.boxes) {
+    if (box.count > 1 || box.look == RecordBox::Look::deleted) continue;
+    const api::RecordCell* record = recordInTail(r, box.offset);
+    for (auto other = p.replicas.begin(); !record && other != p.replicas.end(); ++other)
+      if (const api::RecordCell* same = recordInTail(*other, box.offset); same && same->epoch.v == box.epoch) record = same;
+    if (record) describeRecord(box, *record, f);
   }
-  for (const QString& t : {CanvasText::tr("HW %1").arg(offsetText(r.hw.v)), CanvasText::tr("HW %1").arg(offsetEndText(r.hw.v)),
-      CanvasText::tr("HW")}) {
-    const double w = std::ceil(f.width(FontRole::mono, t));
-    if (w > right - x) continue;
-    const double at = std::clamp(out.hw_x - w / 2, x, right - w);
-    if (std::abs(at + w / 2 - out.hw_x) > w * 0.75 + 4) continue;
-    out.texts.push_back({QRectF(at, y + 2, w, h), t, FontRole::mono, Tone::high_watermark, Qt::AlignLeft | Qt::AlignVCenter});
+}
+
+void placeLog(CellLayout& out, const api::PartitionView& p, const api::ReplicaView& r, const QRectF& bar, const OffsetScale& scale, const Fonts& f,
+              const CellNote& note) {
+  const api::LogLandmarks& marks = scale.landmarks;
+  out.log = layoutLog(r, scale, bar, note.alone_from, f);
+  describeRecords(out.log, p, r, f);
+  const auto x = [&](std::int64_t offset) { return offset < 0 ? -1 : std::round(bar.left() + scale.axis.x(offset)); };
+  const bool reference = p.replicas[marks.reference].broker == r.broker;
+  // A follower learns the high watermark with its next fetch, which only the details show.
+  if (reference || out.state != ReplicaState::offline) out.hw_x = x(note.details && !reference ? r.hw.v : marks.high_watermark);
+  if (reference)
+    for (const api::GroupOffsets& g : marks.groups) out.groups.push_back({x(g.position.v), x(g.group_offset.v)});
+  const bool troubled = r.online && (note.lagging || !r.in_isr);
+  if (!troubled || out.log.gap.height() < f.height(FontRole::small) - 4) return;
+  const QString count = countText(out.log.missing);
+  for (const QString& text : {CanvasText::tr("%1 record(s) behind", nullptr, pluralOf(out.log.missing)).arg(count), CanvasText::tr("%1 behind").arg(count)}) {
+    const double w = std::ceil(f.width(FontRole::small_bold, text)), h = std::min(bar.height(), f.height(FontRole::small));
+    if (w + 8 > out.log.gap.width()) continue;
+    out.gap_label = {QRectF(out.log.gap.center().x() - w / 2, bar.center().y() - h / 2, w, h), text, FontRole::small_bold, Tone::trouble};
     return;
   }
 }
 
-void placeFarEnd(CellLayout& out, const api::ReplicaView& r, const OffsetScale& scale, const Fonts& f) {
-  if (static_cast<double>(r.leo.v) > scale.start || r.leo.v <= 0) return;
-  const double h = std::min(out.bar.height(), f.height(FontRole::small));
-  const QString text = CanvasText::tr("ends at %1").arg(offsetText(r.leo.v));
-  const QRectF arrow(out.bar.left() + 2, out.bar.center().y() - 5, 10, 10);
-  out.glyphs.push_back({Icon::arrow_left, arrow, replicaTone(out.state)});
-  if (out.bar.height() >= f.height(FontRole::small) - 3 && f.width(FontRole::small, text) < out.bar.width() - 24)
-    out.texts.push_back(textAt(f, FontRole::small, replicaTone(out.state), text, arrow.right() + 4, out.bar.center().y() - h / 2,
-                               out.bar.width() - 24, h));
-}
+constexpr double kPlainRecordHeight = 19;
+double numberedHeight(const Fonts& f) { return 2 * f.height(FontRole::mono_tiny) + 2; }
+double numberedWidth(const Fonts& f) { return 120 * f.scale(); }
 
 void layoutCompact(CellLayout& out, const api::ReplicaView& r, const Fonts& f, bool details) {
   const QRectF c = out.rect;
@@ -173,48 +214,43 @@ void layoutCompact(CellLayout& out, const api::ReplicaView& r, const Fonts& f, b
 
 }  // namespace
 
-int tailIndex(const api::ReplicaView& r, std::int64_t offset) {
-  if (r.tail.empty() || offset < r.tail.front().offset.v || offset > r.tail.back().offset.v) return -1;
-  const std::int64_t guess = offset - r.tail.front().offset.v;
-  if (guess < static_cast<std::int64_t>(r.tail.size()) && r.tail[static_cast<std::size_t>(guess)].offset.v == offset)
-    return static_cast<int>(guess);
-  const auto it = std::lower_bound(r.tail.begin(), r.tail.end(), offset,
-                                   [](const api::RecordCell& c, std::int64_t o) { return c.offset.v < o; });
-  return it != r.tail.end() && it->offset.v == offset ? static_cast<int>(it - r.tail.begin()) : -1;
-}
-
-int epochAt(const api::ReplicaView& r, std::int64_t offset) {
-  int epoch = -1;
-  for (const api::EpochStart& e : r.epochs) {
-    if (e.start.v > offset) break;
-    epoch = e.epoch.v;
-  }
-  if (epoch < 0) return r.epochs.empty() ? r.last_epoch.v : r.epochs.front().epoch.v - 1;
-  return epoch;
-}
-
 QRectF barRect(const QRectF& c, Level level, const Fonts& f) {
   if (level == Level::compact) {
     const double side = std::min(13.0 * f.scale(), c.height() - 4);
     const double right = c.width() > 150 ? f.width(FontRole::mono_tiny, QStringLiteral("0,000,000")) + 12 : 6;
     return {c.left() + side + 10, c.top() + c.height() * 0.28, std::max(0.0, c.width() - side - 10 - right), c.height() * 0.44};
   }
-  const double top = f.height(FontRole::small) + (hasBottomLine(c, f) ? 9 : 6), bottom = hasBottomLine(c, f) ? f.height(FontRole::small) + 5 : 4;
+  const double top = f.height(FontRole::small) + (hasBottomLine(c, f) ? 9 : 6), bottom = hasBottomLine(c, f) ? f.height(FontRole::small) + 5 : 6;
   const double pad = padOf(c);
-  return {c.left() + pad, c.top() + top, c.width() - 2 * pad, std::max(5.0, c.height() - top - bottom)};
+  const double width = c.width() - 2 * pad, room = std::max(5.0, c.height() - top - bottom);
+  // A record is never much taller than wide, so a tall cell has numbered records and some space around them.
+  const bool numbered = room >= numberedHeight(f) && width >= numberedWidth(f);
+  const double height = std::floor(std::min(room, (!numbered ? kPlainRecordHeight : level == Level::close ? 72 : 52) * f.scale()));
+  return {c.left() + pad, std::round(c.top() + top + (room - height) / 2), width, height};
 }
 
-OffsetScale offsetScale(const api::PartitionView& p, double bar_width, Level level, const Fonts& f) {
+OffsetScale offsetScale(const api::PartitionView& p, const QRectF& cell, Level level, const Fonts& f, std::vector<api::GroupOffsets> groups) {
+  const QRectF bar = barRect(cell, level, f);
   OffsetScale s;
-  s.slot = level == Level::close ? std::clamp(bar_width / 8, 44 * f.scale(), 74 * f.scale())
-           : level == Level::compact ? 5
-                                     : std::clamp(bar_width / 18, 6.0, 16.0 * f.scale());
-  s.count = std::max(1, static_cast<int>(bar_width / s.slot));
-  std::int64_t end = 0;
-  for (const api::ReplicaView& r : p.replicas) end = std::max(end, r.leo.v);
-  if (end < s.count) return s;
-  const std::int64_t step = std::max(1, s.count / 4);
-  s.start = static_cast<double>((end / step + 1) * step - s.count);
+  s.landmarks = api::landmarks_of(p, std::move(groups));
+  s.numbered = level != Level::compact && bar.height() >= std::floor(numberedHeight(f));
+  api::AxisRequest request = api::axis_request_of(p, s.landmarks);
+  // A snapshot has only the records before each log end.
+  request.opens_after = false;
+  request.width = bar.width();
+  request.record_width = level == Level::compact ? 5 : std::round(std::clamp(bar.width() / 18, 7.0, 14.0 * f.scale()));
+  const QString widest_fold = s.landmarks.end < 1000 ? QStringLiteral("+000") : QStringLiteral("+000k");
+  request.fold_width = level == Level::compact ? 12 : std::ceil(f.width(FontRole::small, widest_fold)) + 8;
+  if (s.numbered) {
+    api::AxisRequest large = request;
+    const double wide = level == Level::close ? std::clamp(bar.width() / 9, 40 * f.scale(), 74 * f.scale()) : std::min(bar.width() / 11, 38 * f.scale());
+    large.record_width = std::max(std::floor(wide), numberedRecordWidth(s.landmarks.end, FontRole::mono_tiny, f));
+    large.fold_width = std::max(request.fold_width + 4, std::min(std::floor(bar.width() / 5.5), 84 * f.scale()));
+    s.axis = api::OffsetAxis(large);
+    // With too many landmarks for numbered records, the cell has small ones.
+    s.numbered = s.axis.record_width() == large.record_width;
+  }
+  if (!s.numbered) s.axis = api::OffsetAxis(request);
   return s;
 }
 
@@ -224,9 +260,9 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
   out.lagging = note.lagging;
   out.rect = cell;
   out.state = replicaState(r);
-  out.bar = barRect(cell, level, f);
-  const double hw = (static_cast<double>(r.hw.v) - scale.start) * scale.slot;
-  if (hw >= 0 && hw <= out.bar.width() + 0.5 && out.state != ReplicaState::offline) out.hw_x = out.bar.left() + hw;
+  QRectF bar = barRect(cell, level, f);
+  if (const double spare = std::floor((bar.height() - kPlainRecordHeight * f.scale()) / 2); spare > 0 && !scale.numbered) bar.adjust(0, spare, 0, -spare);
+  placeLog(out, p, r, bar, scale, f, note);
   if (level == Level::compact) {
     layoutCompact(out, r, f, note.details);
     return out;
@@ -239,11 +275,36 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
   const double side = line - 2;
   placeStateSign(out, r, QRectF(x, y + 1, side, side));
   x += side + (cell.width() < 90 ? 3 : 5);
-  placeTopLine(out, r, f, x, cell.right() - pad, y, line, note);
-  if (hasBottomLine(cell, f)) placeBottomLine(out, p, r, f, cell.left() + pad, cell.right() - pad, cell.bottom() - line - 3, line, differs, note.details);
-  placeFarEnd(out, r, scale, f);
-  out.with_offsets = level == Level::close && out.bar.height() >= f.height(FontRole::mono_tiny) + 8;
-  out.with_keys = out.with_offsets && out.bar.height() >= 2 * f.height(FontRole::mono_tiny) + 9;
+  const api::LogLandmarks& marks = scale.landmarks;
+  const bool reference = p.replicas[marks.reference].broker == r.broker, two_lines = hasBottomLine(cell, f);
+  constexpr std::int64_t kHeldBack = 3;
+  const bool held_back = reference && (r.leo.v - marks.high_watermark >= kHeldBack || note.alone_from >= 0);
+  QStringList hw;
+  if (out.hw_x >= 0 && (reference || (note.details && two_lines)))
+    hw = highWatermarkTexts(reference ? marks.high_watermark : r.hw.v, held_back || note.details);
+  // In a low cell, a high watermark that is held back takes its room from the state.
+  const double hw_width = hw.isEmpty() || two_lines || !held_back ? 0 : f.width(FontRole::small_bold, hw.front()) + 10;
+  placeTopLine(out, r, f, x, cell.right() - pad - (hw_width < cell.width() * 0.4 ? hw_width : 0), y, line, note);
+  const double bottom_y = cell.bottom() - line - 2;
+  if (two_lines) {
+    placeBottomLine(out, p, r, f, cell.left() + pad, cell.right() - pad, bottom_y, line, differs);
+    // In a tall cell, the label has a line of its own, next to the log.
+    const double hw_y = bar.bottom() + 6 + line <= bottom_y ? bar.bottom() + 6 : bottom_y + 1;
+    restOfLine(out, f, hw_y, line).place({hw, FontRole::small_bold, Tone::high_watermark, out.hw_x, 0.5, 24});
+  }
+  TextLine top = restOfLine(out, f, y, line);
+  const bool on_band = !out.band.isEmpty();
+  if (note.alone_from >= 0) {
+    // In a low cell, the name of the high watermark keeps its room, but its number gives way.
+    const double state_end = out.texts.empty() ? x : out.texts.front().rect.right();
+    const double room = cell.right() - pad - state_end - 13 - (two_lines || hw.isEmpty() ? 0 : std::ceil(f.width(FontRole::small_bold, hw.back())));
+    const std::int64_t n = r.leo.v - note.alone_from;
+    QStringList forms{CanvasText::tr("%1 only here").arg(countText(n))};
+    if (two_lines) forms.prepend(CanvasText::tr("%1 record(s) only here", nullptr, pluralOf(n)).arg(countText(n)));
+    if (std::ceil(f.width(FontRole::small_bold, forms.back())) <= room) top.place({forms, FontRole::small_bold, on_band ? Tone::text_on_accent : Tone::loss, cell.right(), 1});
+  }
+  if (!two_lines) top.place({hw, FontRole::small_bold, on_band ? Tone::text_on_accent : Tone::high_watermark, out.hw_x, 0.5, cell.width()});
+  if (note.alone_from < 0 && out.state == ReplicaState::offline && !note.details) top.place({keptTexts(p, r, marks), FontRole::small, Tone::text_dim, cell.right(), 1});
   return out;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <type_traits>
 
+#include "core/api/log_landmarks.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -36,11 +37,20 @@ bool hasSlowFetches(const api::Snapshot& snapshot, const api::PartitionView& par
   });
 }
 
+std::int64_t firstOnlyHere(const api::Snapshot& snapshot, const api::PartitionView& partition, const api::ReplicaView& replica) {
+  for (const api::ReplicaView& other : partition.replicas) {
+    if (other.broker == replica.broker) continue;
+    if (other.leader || (!replica.leader && other.leo >= replica.leo)) return -1;
+    // A healthy follower has each record a few milliseconds later, which is not worth a warning.
+    if (replica.online && other.online && other.in_isr && !hasSlowFetches(snapshot, partition, other)) return -1;
+  }
+  return api::first_on_leader_only(partition, api::landmarks_of(partition));
+}
+
 QStringList newLeaderTexts(const LeaderChange& change) {
   if (change.from == change.to) return {CanvasText::tr("Leader again"), CanvasText::tr("Leader")};
   QStringList forms{CanvasText::tr("New leader"), CanvasText::tr("Leader")};
   if (change.from == kNoBroker) return forms;
-  forms.prepend(CanvasText::tr("New leader, from %1").arg(change.from.v));
   forms.prepend(CanvasText::tr("New leader, from broker %1").arg(change.from.v));
   return forms;
 }
@@ -52,6 +62,7 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
   CellNote note;
   note.details = view.details;
   note.lagging = replicaState(replica) == ReplicaState::in_sync && hasSlowFetches(snapshot, partition, replica);
+  note.alone_from = firstOnlyHere(snapshot, partition, replica);
   if (!view.changes) return note;
   // Events arrive after their snapshot, so a change counts only if the snapshot agrees with it.
   const auto leader = view.changes->leaders.find(partition.id);
@@ -63,7 +74,7 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
   return note;
 }
 
-QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note) {
+QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note, bool with_lag) {
   if (replica.dir_offline)
     return {CanvasText::tr("Log directory offline"), CanvasText::tr("Disk offline"), CanvasText::tr("Offline")};
   if (givesNoAnswer(replica)) return {CanvasText::tr("Leader, unreachable"), CanvasText::tr("Unreachable")};
@@ -86,13 +97,13 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
   const auto with = [&state](const QString& more) { return state + QStringLiteral(" · ") + more; };
   if (replica.throttled && replica.online) {
     state = CanvasText::tr("Throttled");
-    return {replica.behind > 0 ? with(CanvasText::tr("%1 behind").arg(countText(replica.behind))) : state, state};
+    return {replica.behind > 0 && with_lag ? with(CanvasText::tr("%1 behind").arg(countText(replica.behind))) : state, state};
   }
   const bool fetching = replica.online && (note.lagging || !replica.in_isr);
   if (fetching && replica.behind > 0) {
     const QString behind = CanvasText::tr("%1 behind").arg(countText(replica.behind));
     if (note.isr_change == IsrChange::left) state = CanvasText::tr("Left the ISR");
-    return {with(behind), behind};
+    return with_lag ? QStringList{with(behind), behind} : QStringList{state};
   }
   if (note.leader_change) return {with(CanvasText::tr("was leader")), state};
   if (note.lagging || !note.isr_change) return {state};

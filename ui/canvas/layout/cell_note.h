@@ -13,6 +13,8 @@ struct CellNote {
   bool details = true;
   /// The follower is in the ISR, but a fault slows its fetches.
   bool lagging = false;
+  /// The first of its records that no other broker has, unless a follower is about to fetch them. Otherwise it is -1.
+  std::int64_t alone_from = -1;
   /// Set in the cells of both the new leader and the old one.
   std::optional<LeaderChange> leader_change;
   std::optional<IsrChange> isr_change;
@@ -20,7 +22,7 @@ struct CellNote {
 
 CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const api::PartitionView& partition,
                     const api::ReplicaView& replica);
-/// The state of the replica in words, longest form first.
-QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note);
+/// The state of the replica in words, longest form first. `with_lag` adds how far a follower is behind.
+QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note, bool with_lag = true);
 
 }  // namespace hw::ui::canvas

@@ -6,6 +6,7 @@
 #include "ui/canvas/layout/legend.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/layout/records_words.h"
+#include "ui/canvas/layout/replica_list.h"
 #include "ui/canvas/layout/side_layout.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/broker_words.h"
@@ -72,7 +73,7 @@ QString partitionTip(const api::Snapshot& s, const Control& c) {
 Html partitionWords(const api::Snapshot& s, const Control& c) {
   const auto* p = findPartition(s, c.target.partition);
   const auto line = [](Term t) { return lineBreak() + element("i", termText(t)) + QStringLiteral(": ") + termMeaning(t); };
-  return partitionTip(s, c) + line(Term::isr) + (p && !p->elr.empty() ? line(Term::elr) : Html());
+  return partitionTip(s, c) + (p ? lineBreak() + replicaListSentence(*p) : Html()) + line(Term::isr) + (p && !p->elr.empty() ? line(Term::elr) : Html());
 }
 
 Html ledgerTip(const api::ProducerView& p) {

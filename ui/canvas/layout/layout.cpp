@@ -1,5 +1,6 @@
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/broker_notes.h"
+#include "ui/canvas/layout/row_label.h"
 #include "ui/shared/words.h"
 #include "core/api/source.h"
 
@@ -32,7 +33,7 @@ void placeColumns(Layout& l, const Fonts& f, double x0, double x1) {
   const int n = std::max(1, l.columns());
   const double room = x1 - x0;
   const double full = std::max(186 * f.scale(), f.width(FontRole::body_bold, QStringLiteral("Broker 0  Stop  Kill")) + 62), small = 66 * f.scale();
-  double gap = std::clamp(room / n * 0.08, 10.0, 30.0);
+  double gap = std::clamp(room / n * 0.05, 10.0, 24.0);
   double w = (room - gap * (n - 1)) / n;
   if (w < small) {
     gap = n > 24 ? 2 : 8;
@@ -107,13 +108,13 @@ void buildRows(Layout& l, const api::Snapshot& s) {
 void placeRows(Layout& l, const Fonts& f) {
   int headings = 0, cells = 0;
   for (const Row& r : l.rows) (r.partition < 0 ? headings : cells)++;
-  const double heading_tall = std::ceil(34 * f.scale());
+  const double heading_tall = l.heading.isEmpty() ? std::ceil(34 * f.scale()) : 0;
   const double fit = fitRow(l.rows_area.height() - headings * heading_tall - 6, cells, f);
   // Whole pixels, so that a row can be painted again without its neighbours.
   l.row_h = std::floor(std::clamp(fit * l.view.zoom, 3.0, (kRowMost + 8) * f.scale()));
   l.row_gap = l.row_h >= 66 ? 2 * std::floor(std::clamp(l.row_h * 0.1, 7.0, 12.0)) : l.row_h >= 50 ? 10 : l.row_h >= 24 ? 8 : l.row_h >= 8 ? 2 : 1;
   const double cell_h = l.row_h - l.row_gap;
-  const double heading = cell_h >= 16 ? heading_tall : std::ceil(std::max(14.0 * f.scale(), 14.0));
+  const double heading = cell_h >= 16 || heading_tall == 0 ? heading_tall : std::ceil(std::max(14.0 * f.scale(), 14.0));
   double y = 0;
   for (Row& r : l.rows) {
     r.y = y;
@@ -154,14 +155,19 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   for (std::size_t i = 0; i < s.brokers.size(); ++i) l.column_of.emplace(s.brokers[i]->id.v, static_cast<int>(i));
   buildRows(l, s);
   placeSides(l, f);
-  // The gutter holds "Partition 12" and a word of trouble; crowded tables have only a number there.
+  // The gutter holds "Partition 12" and its replicas; crowded tables have only a number there.
   const bool crowded = l.rows.size() > 70;
-  const double name_with_sign = f.width(FontRole::small_bold, CanvasText::tr("Partition %1").arg(0)) + f.height(FontRole::small) + 18;
-  const double gutter = crowded ? 56 * f.scale() : std::ceil(std::max(96 * f.scale(), name_with_sign));
+  const double gutter = crowded ? 56 * f.scale() : std::ceil(rowLabelWidth(s, f)) + 6;
   double x0 = l.left.right() + l.left_lane + gutter;
   double x1 = l.right.left() - l.right_lane - 12;
   placeColumns(l, f, x0, x1);
   double y = kMargin;
+  // Above the brokers, the topic's settings cannot be mistaken for those of a broker.
+  if (std::count_if(l.rows.begin(), l.rows.end(), [](const Row& r) { return r.partition < 0; }) == 1) {
+    const double left = l.left.right() + l.left_lane;
+    l.heading = QRectF(left, y - 3, x1 + 6 - left, std::ceil(28 * f.scale()));
+    y = l.heading.bottom() + 5;
+  }
   if (view.show_control || !s.controllers.empty() || s.zookeeper) {
     // A line for each of several controllers, and a small one below that tells of its log.
     l.strip = QRectF(l.left.right() + 12, y, l.right.left() - l.left.right() - 24, (s.controllers.empty() ? 30 : 44) * f.scale());
@@ -171,7 +177,7 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   l.notes_h = brokerNotesHeight(s, l.header_mode, f);
   const double unused_buttons = api::is_replay(s) && l.header_mode != HeaderMode::tiny ? 24 * f.scale() : 0;
   l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, f) - unused_buttons) + l.notes_h);
-  l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : 22);
+  l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : view.show_control || !s.links.empty() ? 22 : 6);
   const double bottom = (l.legend.isEmpty() ? view.size.height() - kMargin : l.legend.top() - 4) - (l.max_scroll_x > 0 ? 7 : 0);
   l.rows_area = QRectF(l.headers.left(), l.bus.bottom(), l.headers.width(), std::max(40.0, bottom - l.bus.bottom()));
   l.gutter = QRectF(l.left.right() + l.left_lane, l.rows_area.top(), gutter - 6, l.rows_area.height());

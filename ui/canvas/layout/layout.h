@@ -12,6 +12,8 @@
 
 namespace hw::ui::canvas {
 
+class OffsetMotion;
+
 /// What of the picture is looked at. Sizes in logical pixels.
 struct ViewState {
   QSizeF size{1200, 700};
@@ -23,7 +25,8 @@ struct ViewState {
   std::shared_ptr<const RecentChanges> changes;  // May be null.
   TopicPartition records;         // shown record by record in the place of the table; {-1,-1}: the table is
   std::int64_t records_from = -1; // first offset in sight; -1: the newest records, and on with them
-  double records_zoom = 1;        // 1: a record is as wide as its number; smaller ones end as bars
+  double records_zoom = 1;        // 1: a record is wide enough for its offset and a short key
+  OffsetMotion* motion = nullptr; // Lets the offset axes glide. Without it, they are at rest.
 };
 
 /// How much of a replica is drawn: records with offsets; bars with LEO and HW; a glyph and a bar; one mark.
@@ -41,6 +44,7 @@ struct Row {
 struct Layout {
   ViewState view;
   QRectF left, right;      // side columns: producers, consumers
+  QRectF heading;          // The heading of the only topic, above the brokers. Several topics have theirs among the rows.
   QRectF strip;            // the controller's strip, empty when not shown
   QRectF headers;          // the band of broker headers
   QRectF bus;              // the gap below them, where messages travel that belong to no partition

@@ -13,8 +13,9 @@ namespace hw::ui::canvas {
 
 /// The first four are those of ReplicaState.
 enum class Term : std::uint8_t {
-  leader, in_sync, out_of_sync, offline, high_watermark, uncommitted, divergent, epoch, request, answer, ack, error, new_leader, lagging, differs,
-  producer, record_committed, record_uncommitted, record_alone, record_compacted,  // where records are shown one by one
+  leader, in_sync, out_of_sync, offline, high_watermark, request, answer, ack, error, new_leader, lagging, position, group_offset,
+  list_leader, list_in_isr, list_out_of_isr, differs,                              // list_*: in the replica list
+  producer, committed, uncommitted, alone, divergent, missing, folded, deleted, compacted, epoch,  // in a log
   shared_available, shared_held, shared_done, shared_archiving, shared_archived,   // in the row of a share group
   isr, min_isr, elr, log_end                                     // words without a mark
 };
@@ -36,8 +37,10 @@ struct LegendEntry {
 /// Nothing unless it is a state of records in a share group.
 std::optional<api::Shared> sharedOf(Term term);
 
-/// As many as there is room for, in the order of need.
-std::vector<LegendEntry> tableLegend(const QRectF& room, const Fonts& fonts, Level level, bool compared);
-std::vector<LegendEntry> recordsLegend(const QRectF& room, const Fonts& fonts, const api::Snapshot& s, const api::PartitionView& p);
+struct Scene;
+
+/// The marks that are in use, as many as there is room for, in the order of need.
+std::vector<LegendEntry> tableLegend(const Scene& scene, const Fonts& fonts);
+std::vector<LegendEntry> recordsLegend(const Scene& scene, const api::PartitionView& p, const Fonts& fonts);
 
 }  // namespace hw::ui::canvas

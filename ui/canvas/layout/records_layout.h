@@ -2,87 +2,80 @@
 // election left out has a row of its own, at the offsets where it stood.
 #pragma once
 
+#include <QLineF>
 #include <QStringList>
-#include <cmath>
 #include <vector>
 
 #include "core/api/records.h"
 #include "ui/canvas/layout/broker_buttons.h"
 #include "ui/canvas/layout/icon_names.h"
 #include "ui/canvas/layout/layout.h"
+#include "ui/canvas/layout/log_layout.h"
 #include "ui/canvas/layout/records_shares.h"
+#include "ui/canvas/layout/replica_list.h"
+#include "ui/canvas/layout/topic_controls.h"
 
 namespace hw::ui::canvas {
 
-/// The offsets in sight, the same for all rows.
-struct LogScale {
-  double left = 0, right = 0;  // x of the part where logs stand
-  double from = 0, slot = 0;   // first offset, and how wide one is
-  double whole = 0;            // how wide one is at zoom 1, with its number
-  double x(double offset) const { return left + (offset - from) * slot; }
-  double end() const { return slot > 0 ? from + (right - left) / slot : from; }
-  std::int64_t at(double x) const { return static_cast<std::int64_t>(std::floor(from + (x - left) / slot)); }
-};
+struct Held;  // scene.h
 
-struct RecordBox {
-  enum class Look : std::uint8_t { committed, uncommitted, alone, lost, again, compacted };
-  QRectF rect;
-  std::int64_t offset = 0;
-  int index = -1;              // in RecordsView::records; of a record that is gone in LeftOutView::seen
-  ProducerIndex producer{-1};
-  Look look = Look::committed;
-  QString number;              // empty: no room
-  bool committed = false;      // also where only one broker has it
-  QString key = {};            // empty: it has none, or no room
-};
-
-/// Records too small to be told apart, of one leader epoch.
-struct RecordsBar {
-  QRectF rect;
-  int epoch = 0;
-  bool alone = false;
+/// The offset axis with its place, the same for all rows.
+struct LogScale : OffsetScale {
+  double left = 0, right = 0;
+  double x(std::int64_t offset) const { return left + axis.x(offset); }
+  QRectF lane(double top, double height) const { return {left, top, right - left, height}; }
 };
 
 struct RecordsRow {
   BrokerId broker;
-  QRectF rect, lane;           // lane: where its boxes stand
-  QRectF glyph;
+  QRectF rect, glyph;
   BrokerButtons buttons;
+  QRectF lag_slider;           // empty: no room, or the broker is down
+  Duration lag;
   Icon icon = Icon::tick;
   Tone tone = Tone::in_sync;
-  bool leader = false, offline = false;
+  bool leader = false, new_leader = false, offline = false;
   std::vector<TextBox> texts;
-  std::vector<RecordBox> boxes;
-  std::vector<RecordsBar> bars;
+  LogLayout log;
+  TextBox gap_label;           // Its text is empty if the gap has no label.
   std::vector<double> epochs;  // x where a leader epoch begins
-  double hw_x = -1;            // of its high watermark; -1: out of sight
-  QRectF brace;                // under what only it has; empty: nothing
+  double own_hw_x = -1;        // Its own high watermark, where that is shown beside the leader's; else -1.
 };
 
-/// Where a consumer reads on, or what it has committed.
-struct ReadingMark {
-  ConsumerIndex consumer;
-  double x = 0;
-  int beyond = 0;              // -1, 1: it stands left or right of what is in sight
-  bool committed = false;
-  TextBox text;                // empty where there is no room
+/// How far a group has read. An x of -1 is not known.
+struct GroupTrack {
+  ConsumerIndex consumer{-1};
+  QString group;
+  double group_offset_x = -1, position_x = -1;
+  double unread_end_x = -1;    // The high watermark, if there are committed records after the position.
+};
+
+/// One group, or all that have no room for a row of their own.
+struct GroupRow {
+  QRectF rect;
+  double track_y = 0;
+  std::vector<GroupTrack> tracks;
+  std::vector<TextBox> texts;
 };
 
 struct RecordsLayout {
   QRectF area, back, head;
-  QRectF isr, readers;         // behind the ISR's words; the line of the consumers' marks
-  Tone isr_tone = Tone::good;
+  std::vector<ReplicaChip> replicas;
+  TopicControls settings;
   LogScale scale;
-  std::vector<TextBox> texts;  // of the head
-  std::vector<ReadingMark> marks;
+  QRectF committed, uncommitted;  // The bands above the logs.
+  Tone uncommitted_tone = Tone::text_dim;
+  QRectF hw_flag;
+  QLineF hw_line;              // through all rows; null: the high watermark is unknown
+  std::vector<TextBox> texts;  // of the head, the bands and the flag
   std::vector<SharesRow> shares;
   std::vector<RecordsRow> rows;
+  std::vector<GroupRow> groups;
   QRectF gone, gone_glyph;     // the row of what was left out
   bool loses = false;          // some of it is lost; else all of it is safe, or will be
   std::vector<TextBox> gone_texts;
   std::vector<RecordBox> gone_boxes;
-  QRectF scroll_bar;           // for the whole log; empty where all of it is in sight
-  double max_scroll_y = 0;
+  QRectF scroll_bar;           // for the whole log; empty while the window is at its end
   std::int64_t start = 0, end = 0;  // of all its logs, with what is gone
   api::RecordsWanted wanted;   // what the core is to tell
 
@@ -94,6 +87,7 @@ struct RecordsLayout {
 /// The partition that `view` shows record by record; null: the table is shown.
 const api::PartitionView* closePartition(const api::Snapshot& s, const ViewState& view);
 
-RecordsLayout layoutRecords(const api::Snapshot& s, const api::PartitionView& p, const ViewState& view, const QRectF& area, const Fonts& fonts);
+RecordsLayout layoutRecords(const api::Snapshot& s, const api::PartitionView& p, const ViewState& view, const QRectF& area, const Fonts& fonts,
+                            const Held& held);
 
 }  // namespace hw::ui::canvas

@@ -28,7 +28,7 @@ class Finder {
   /// Where the next record of its log will stand.
   double endOf(BrokerId broker) const {
     const api::ReplicaView* r = findReplica(p_, broker);
-    const double end = l_.scale.x(r ? static_cast<double>(r->leo.v) : 0) + std::min(l_.scale.slot, 26.0) / 2;
+    const double end = l_.scale.x(r ? r->leo.v : 0) + std::min(l_.scale.axis.record_width(), 26.0) / 2;
     return std::clamp(end, l_.scale.left, l_.scale.right);
   }
 
@@ -37,8 +37,8 @@ class Finder {
     const RecordsRow *a = l_.row(from), *b = l_.row(to);
     if (!a || !b || a == b || (!a->leader && !b->leader)) return std::nullopt;
     const double x = endOf(a->leader ? to : from);
-    const bool down = a->lane.top() < b->lane.top();
-    return roundedRoute({{x, down ? a->lane.bottom() : a->lane.top()}, {x, down ? b->lane.top() : b->lane.bottom()}}, 0);
+    const bool down = a->log.lane.top() < b->log.lane.top();
+    return roundedRoute({{x, down ? a->log.lane.bottom() : a->log.lane.top()}, {x, down ? b->log.lane.top() : b->log.lane.bottom()}}, 0);
   }
 
   std::optional<Route> fromProducer(std::int32_t index, const RecordsRow& row, bool named) const {
@@ -50,15 +50,16 @@ class Finder {
       const QRectF clip = s_.sides.left_clip;
       const double x = endOf(row.broker), between = row.rect.top() - 3, beside = l_.area.left() - 8;
       const double y = std::clamp(c.rect.top() + 18, clip.top() + 4, clip.bottom() - 4);
-      return roundedRoute({{c.rect.right(), y}, {beside, y}, {beside, between}, {x, between}, {x, row.lane.top()}}, 7);
+      return roundedRoute({{c.rect.right(), y}, {beside, y}, {beside, between}, {x, between}, {x, row.log.lane.top()}}, 7);
     }
     return std::nullopt;
   }
 
   /// From where it reads on.
   std::optional<Route> fromConsumer(std::int32_t index, const RecordsRow& row) const {
-    for (const ReadingMark& m : l_.marks)
-      if (m.consumer.v == index && !m.committed) return roundedRoute({{m.x, l_.readers.bottom()}, {m.x, row.lane.top()}}, 0);
+    for (const GroupRow& group : l_.groups)
+      for (const GroupTrack& t : group.tracks)
+        if (t.consumer.v == index && t.position_x >= 0) return roundedRoute({{t.position_x, group.track_y}, {t.position_x, row.log.lane.bottom()}}, 0);
     return std::nullopt;
   }
 

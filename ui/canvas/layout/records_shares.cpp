@@ -37,9 +37,9 @@ SharedWords wordsOfRun(const api::SharedRun& run) {
   return {Icon::ring, Tone::text, false, CanvasText::tr("available again, delivered ×%1").arg(run.deliveries), CanvasText::tr("retry")};
 }
 
-SharedBox boxOf(const SharedWords& words, double first, double end, const LogScale& k, const QRectF& lane, const Fonts& f) {
-  const double gap = k.slot >= 16 ? 3 : 1, x = k.x(first) + gap / 2;
-  SharedBox box{QRectF(x, lane.top(), k.x(end) - gap / 2 - x, lane.height()), words.icon, words.tone, words.full, {}, {}};
+SharedBox boxOf(const SharedWords& words, std::int64_t first, std::int64_t end, const LogScale& k, const QRectF& lane, const Fonts& f) {
+  const double gap = k.axis.record_width() >= 16 ? 3 : 1, x = k.x(first) + gap / 2;
+  SharedBox box{QRectF(x, lane.top(), std::max(1.0, k.x(end) - gap / 2 - x), lane.height()), words.icon, words.tone, words.full, {}, {}};
   const double side = std::min(10 * f.scale(), lane.height() - 4), h = f.height(FontRole::small);
   if (box.rect.width() < side + 2) return box;
   const Tone ink = words.full ? Tone::text_on_accent : words.tone;
@@ -70,19 +70,11 @@ SharesRow rowOfShares(const api::ShareGroupView& g, int index, Offset readable, 
   const QString start = CanvasText::tr("start offset %1").arg(offsetText(g.start.v));
   if (after + f.width(FontRole::small, start) <= left + room)
     row.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, start, after, rect.top(), left + room - after, rect.height()));
-  const auto seen = [&](Offset o) {
-    const double x = k.x(static_cast<double>(o.v));
-    return x < k.left - 0.5 || x > k.right + 0.5 ? -1 : x;
-  };
-  row.start_x = seen(g.start);
-  if (const double end = std::min(static_cast<double>(g.start.v), k.end()); end > k.from)
-    row.boxes.push_back(boxOf({Icon::tick, Tone::good, false, CanvasText::tr("done"), {}}, k.from, end, k, row.lane, f));
-  for (const api::SharedRun& run : g.runs) {
-    SharedBox box = boxOf(wordsOfRun(run), static_cast<double>(run.first.v), static_cast<double>(run.last.v + 1), k, row.lane, f);
-    if (box.rect.left() >= k.left - 1 && box.rect.right() <= k.right + 1) row.boxes.push_back(std::move(box));
-  }
-  const double first = std::max(static_cast<double>(g.next.v), k.from), end = std::min(static_cast<double>(readable.v), k.end());
-  if (end > first) row.boxes.push_back(boxOf(wordsOfRun({}), first, end, k, row.lane, f));
+  row.start_x = g.start.v < 0 ? -1 : k.x(g.start.v);
+  if (const std::int64_t first = std::max<std::int64_t>(0, k.landmarks.start); g.start.v > first)
+    row.boxes.push_back(boxOf({Icon::tick, Tone::good, false, CanvasText::tr("done"), {}}, first, g.start.v, k, row.lane, f));
+  for (const api::SharedRun& run : g.runs) row.boxes.push_back(boxOf(wordsOfRun(run), run.first.v, run.last.v + 1, k, row.lane, f));
+  if (readable > g.next) row.boxes.push_back(boxOf(wordsOfRun({}), g.next.v, readable.v, k, row.lane, f));
   return row;
 }
 

@@ -3,8 +3,12 @@
 #include <QStringList>
 #include <algorithm>
 
+#include "ui/canvas/layout/countdown.h"
 #include "ui/canvas/layout/layout.h"
+#include "ui/canvas/layout/legend.h"
 #include "ui/canvas/layout/records_shares.h"
+#include "ui/canvas/layout/replica_list.h"
+#include "ui/shared/broker_words.h"
 
 namespace hw::ui::canvas {
 
@@ -14,8 +18,6 @@ namespace {
 
 // A follower fetches at least each half second: less is how replication goes, and nothing to tell.
 constexpr Duration kFetchedInTime = millis(700);
-
-bool inList(const std::vector<BrokerId>& list, BrokerId id) { return std::find(list.begin(), list.end(), id) != list.end(); }
 
 bool isGone(const api::BrokerView& b) { return brokerIsDown(b) || b.state == api::BrokerState::paused; }
 
@@ -30,30 +32,32 @@ QString inOneSentence(const QStringList& parts) {
 }
 
 ReplicaWords unnoticedWords(const api::Snapshot& s, const api::BrokerView& b, const api::ReplicaView& r) {
-  ReplicaWords w{brokerStateWord(b), {}, b.state == api::BrokerState::paused ? Icon::pause : Icon::cross, Tone::loss};
+  ReplicaWords w{{brokerStateWord(b)}, {}, b.state == api::BrokerState::paused ? Icon::pause : Icon::cross, Tone::loss};
   QStringList why;
   if (r.leader) why << CanvasText::tr("unreachable leader, not yet fenced");
   else if (r.in_isr) why << CanvasText::tr("in the ISR, not yet fenced");
+  w.short_why = why.value(0);
   why << CanvasText::tr("last heartbeat %1 ago, timeout %2").arg(durationText(s.now - b.last_heartbeat), durationText(b.session_timeout));
   w.why = inOneSentence(why);
   return w;
 }
 
-ReplicaWords goneWords(const api::BrokerView& b, const api::PartitionView& p, const api::ReplicaView& r) {
-  ReplicaWords w{brokerStateWord(b), {}, Icon::cross, brokerStateTone(b)};
+ReplicaWords goneWords(const api::Snapshot& s, const api::BrokerView& b, const api::PartitionView& p, const api::ReplicaView& r) {
+  ReplicaWords w{{brokerStateWord(b)}, {}, Icon::cross, brokerStateTone(b)};
   if (b.state == api::BrokerState::paused) w.icon = Icon::pause;
   if (b.state == api::BrokerState::starting) w.icon = Icon::hourglass;
   if (p.leader.v < 0 && (r.in_isr || r.in_elr)) w.why = CanvasText::tr("has all committed records: can lead when it returns");
   else if (r.in_isr) w.why = CanvasText::tr("still in the ISR");
   else if (b.state == api::BrokerState::starting) w.why = CanvasText::tr("rejoins the ISR after catching up");
-  else w.why = CanvasText::tr("fenced and removed from the ISR");
+  else if (b.registration == api::Registration::fenced && !s.source) w.why = CanvasText::tr("fenced and removed from the ISR");
+  else if (p.isr_known) w.why = CanvasText::tr("not in the ISR");
   return w;
 }
 
-ReplicaWords leaderWords(const api::Snapshot& s, const api::PartitionView& p) {
-  ReplicaWords w{CanvasText::tr("leader"), {}, Icon::crown, Tone::leader};
+ReplicaWords leaderWords(const api::Snapshot& s, const api::PartitionView& p, const QStringList& states) {
+  ReplicaWords w{states, {}, Icon::crown, Tone::leader};
   if (const api::RecordsView* seen = recordsOf(s, p); seen && seen->leader_since.us > 0)
-    w.why = CanvasText::tr("since %1").arg(clockText(seen->leader_since));
+    w.why = CanvasText::tr("leader since %1").arg(clockText(seen->leader_since));
   // Kafka elects the first of Replicas that is alive and in the ISR.
   const auto first = std::find_if(p.replicas.begin(), p.replicas.end(), [](const api::ReplicaView& r) { return r.in_isr && r.online; });
   if (p.leader != p.preferred && !p.recovering && first != p.replicas.end() && first->leader)
@@ -62,23 +66,27 @@ ReplicaWords leaderWords(const api::Snapshot& s, const api::PartitionView& p) {
 }
 
 /// How far a living follower is, and what its leader makes of it.
-ReplicaWords followerWords(const api::Snapshot& s, const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica* close) {
-  ReplicaWords w{CanvasText::tr("in sync"), {}, Icon::tick, Tone::in_sync};
-  if (!r.in_isr) w = {CanvasText::tr("out of sync"), {}, Icon::warning, Tone::out_of_sync};
+ReplicaWords followerWords(const api::Snapshot& s, const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica* close, const CellNote& note) {
+  ReplicaWords w{cellStateTexts(r, note, false), {}, note.lagging ? Icon::hourglass : Icon::tick, note.lagging ? Tone::trouble : Tone::in_sync};
+  if (!r.in_isr) w = {w.states, {}, Icon::warning, Tone::out_of_sync};
+  if (!r.role_known) return {w.states, {}, Icon::question, Tone::text_dim};
+  if (const auto left = r.in_isr ? untilOutOfIsr(s, p.id, r.broker) : std::nullopt) w = {countdownTexts(*left), {}, Icon::hourglass, Tone::trouble};
   const api::BrokerView* leader = findBroker(s, p.leader);
   const bool led = leader && !isGone(*leader);
   const bool timed = led && close && close->caught_up != kNever;
   const Duration late = timed ? s.now - close->caught_up : Duration{};
-  const QString behind = CanvasText::tr("%1 behind").arg(r.behind);
+  const QString behind = CanvasText::tr("%1 record(s) behind", nullptr, pluralOf(r.behind)).arg(countText(r.behind));
   QStringList why;
   if (p.leader.v < 0) {
     why << (r.in_isr || r.in_elr ? CanvasText::tr("can lead") : CanvasText::tr("can lead only by unclean election"));
   } else if (r.in_isr && r.behind > 0 && !led) {
     why << CanvasText::tr("%1, still in the ISR: no running leader to remove it").arg(behind);
   } else if (r.in_isr && r.behind > 0 && timed && late > kFetchedInTime) {
-    w.tone = Tone::notice;
-    why << (late <= s.lag_time_max ? CanvasText::tr("%1 for %2, limit %3") : CanvasText::tr("%1 for %2, limit %3: removed at next check"))
-               .arg(behind, durationText(late), durationText(s.lag_time_max));
+    if (w.tone == Tone::in_sync) w = {{CanvasText::tr("Lagging")}, {}, Icon::hourglass, Tone::trouble};
+    // Without the interval, the limit and the countdown seem to contradict each other.
+    const QString limit = durationText(s.lag_time_max), every = durationText(s.isr_check_interval);
+    w.short_why = s.isr_check_interval.us > 0 ? CanvasText::tr("limit %1, checked every %2").arg(limit, every) : CanvasText::tr("limit %1").arg(limit);
+    why << CanvasText::tr("%1 for %2").arg(behind, durationText(late)) << w.short_why;
   } else if (!r.in_isr) {
     if (r.behind > 0) why << behind;
     why << (r.adding ? CanvasText::tr("being added") : CanvasText::tr("rejoins after catching up"));
@@ -133,30 +141,45 @@ const api::RecordsView* recordsOf(const api::Snapshot& s, const api::PartitionVi
   return s.records && s.records->partition == p.id ? s.records.get() : nullptr;
 }
 
-QString isrText(const api::PartitionView& p) {
-  if (!p.isr_known) return CanvasText::tr("ISR unknown");
-  return p.isr.empty() ? CanvasText::tr("ISR empty") : QStringLiteral("ISR ") + brokerList(p.isr);
+QStringList highWatermarkNames(const api::PartitionView& p, const api::LogLandmarks& marks) {
+  const QString offset = offsetText(marks.high_watermark);
+  QStringList names{CanvasText::tr("High watermark %1").arg(offset), CanvasText::tr("HW %1").arg(offset), CanvasText::tr("HW")};
+  if (!marks.leader_runs) names.prepend(CanvasText::tr("Last known high watermark %1").arg(offset));
+  else if (knowsItsHighWatermarkLate(p.replicas[marks.reference]))
+    names.prepend(CanvasText::tr("High watermark %1, last known to the new leader").arg(offset));
+  return names;
 }
 
-QString missingList(const api::PartitionView& p) {
-  std::vector<BrokerId> missing;
-  for (const api::ReplicaView& r : p.replicas)
-    if (p.isr_known && !inList(p.isr, r.broker) && !r.adding) missing.push_back(r.broker);
-  return brokerList(missing);
+UncommittedWords uncommittedWords(const api::Snapshot& s, const ViewState& view, const api::PartitionView& p, const api::LogLandmarks& marks) {
+  const std::int64_t n = marks.leader_end - marks.high_watermark;
+  if (n <= 0) return {};
+  // A dead leader may have committed more than it wrote to its checkpoint or told its followers.
+  if (!marks.leader_runs) return {{CanvasText::tr("Not known to be committed")}};
+  UncommittedWords out{{CanvasText::tr("Uncommitted: %1 record(s)", nullptr, pluralOf(n)).arg(countText(n)), CanvasText::tr("Uncommitted")}};
+  std::vector<BrokerId> awaited;
+  for (const api::ReplicaView& r : p.replicas) {
+    const bool holds_it = r.in_isr && !r.leader && r.leo.v >= 0 && r.leo.v <= marks.high_watermark;
+    const bool late = r.behind_since && s.now - *r.behind_since > kFetchedInTime;
+    if (holds_it && (!r.online || late || cellNoteOf(s, view, p, r).lagging)) awaited.push_back(r.broker);
+  }
+  const QString count = countText(n), brokers = brokersPhrase(awaited);
+  // Since Kafka 3.7, the high watermark also stands still below min ISR, although every member of the ISR has the records.
+  const bool all_have_more = std::none_of(p.replicas.begin(), p.replicas.end(), [&](const api::ReplicaView& r) { return r.in_isr && r.leo.v <= marks.high_watermark; });
+  if (!awaited.empty())
+    out = {{CanvasText::tr("Uncommitted: %1 record(s) wait for %2", nullptr, pluralOf(n)).arg(count, brokers), CanvasText::tr("Waiting for %1").arg(brokers), out.forms.back()}, Tone::trouble};
+  else if (p.under_min_isr && all_have_more && !s.source && (p.isr.size() == 1 || n >= 3))
+    out = {{CanvasText::tr("Uncommitted: %1 record(s) wait until the ISR has %2 replicas", nullptr, pluralOf(n)).arg(count).arg(p.min_isr),
+            CanvasText::tr("Uncommitted: under min ISR"), out.forms.back()}, Tone::trouble};
+  return out;
 }
 
-QString notInIsrText(const api::PartitionView& p) {
-  const QString missing = missingList(p);
-  return missing.isEmpty() ? QString() : CanvasText::tr("without %1").arg(missing);
-}
-
-ReplicaWords replicaWords(const api::Snapshot& s, const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica* close) {
+ReplicaWords replicaWords(const api::Snapshot& s, const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica* close, const CellNote& note) {
   const api::BrokerView* b = findBroker(s, r.broker);
-  if (!b) return {replicaStateWord(replicaState(r)), {}, Icon::broken, replicaTone(replicaState(r))};
+  if (!b) return {{replicaStateWord(replicaState(r))}, {}, Icon::broken, replicaTone(replicaState(r))};
   if (isUnnoticed(*b)) return unnoticedWords(s, *b, r);
-  if (r.dir_offline) return {CanvasText::tr("Offline"), CanvasText::tr("Log directory offline"), Icon::broken, Tone::loss};
-  if (!r.online) return goneWords(*b, p, r);
-  return r.leader ? leaderWords(s, p) : followerWords(s, p, r, close);
+  if (r.dir_offline) return {{CanvasText::tr("Offline")}, CanvasText::tr("Log directory offline"), Icon::broken, Tone::loss};
+  if (!r.online) return goneWords(s, *b, p, r);
+  return r.leader ? leaderWords(s, p, cellStateTexts(r, note)) : followerWords(s, p, r, close, note);
 }
 
 bool hasAlone(const api::Snapshot& s, const api::ReplicaView& r, const api::CloseReplica& close) {
@@ -217,8 +240,8 @@ QString recordsControlName(const api::Snapshot& s, const Control& c) {
   if (c.kind == ControlKind::records_gone)
     return seen && seen->left_out ? inOneSentence({leftOutSum(*seen->left_out), leftOutCause(*seen->left_out)}) : QString();
   if (c.kind == ControlKind::records_head) {
-    const QString leader = p->leader.v < 0 ? CanvasText::tr("no leader") : CanvasText::tr("leader %1").arg(p->leader.v);
-    return QStringLiteral("%1: %2 %3, %4").arg(QString::fromStdString(p->name), isrText(*p), notInIsrText(*p), leader);
+    const QString leader = p->leader.v < 0 ? CanvasText::tr("No leader.") : CanvasText::tr("Leader: broker %1.").arg(p->leader.v);
+    return QStringLiteral("%1. %2 %3").arg(QString::fromStdString(p->name), leader, replicaListSentence(*p));
   }
   const api::ReplicaView* r = findReplica(*p, c.target.broker);
   if (!r) return {};
@@ -226,8 +249,8 @@ QString recordsControlName(const api::Snapshot& s, const Control& c) {
   if (seen)
     for (const api::CloseReplica& x : seen->replicas)
       if (x.broker == r->broker) close = &x;
-  const ReplicaWords words = replicaWords(s, *p, *r, close);
-  QStringList parts{words.state};
+  const ReplicaWords words = replicaWords(s, *p, *r, close, cellNoteOf(s, {}, *p, *r));
+  QStringList parts{words.states.value(0)};
   if (!words.why.isEmpty()) parts << words.why;
   parts << CanvasText::tr("log end offset %1, high watermark %2").arg(offsetText(r->leo.v), offsetText(r->hw.v));
   if (close && hasAlone(s, *r, *close)) parts << aloneText(*p, *r, *close);
@@ -248,6 +271,17 @@ Html recordTip(const api::Snapshot& s, const api::PartitionView& p, const api::R
   if (const api::RecordsView* seen = recordsOf(s, p))
     for (const api::ShareGroupView& g : seen->shares) others << sharedLine(g, c.offset);
   return tipOf(CanvasText::tr("offset %1").arg(offsetText(c.offset.v)), others);
+}
+
+Html foldTip(const RecordBox& b) {
+  using Look = RecordBox::Look;
+  const QString first = offsetText(b.offset);
+  const QString title = b.count == 1 ? CanvasText::tr("offset %1").arg(first) : CanvasText::tr("Offsets %1 to %2").arg(first, offsetText(b.offset + b.count - 1));
+  QString state;
+  for (const auto& [look, term] : {std::pair(Look::committed, Term::committed), std::pair(Look::uncommitted, Term::uncommitted), std::pair(Look::alone, Term::alone),
+                                   std::pair(Look::divergent, Term::divergent), std::pair(Look::deleted, Term::deleted)})
+    if (look == b.look) state = termText(term);
+  return tipOf(title, {state, b.count > 1 && b.look != Look::deleted ? CanvasText::tr("Click to show these records.") : QString()});
 }
 
 Html goneTip(const api::Snapshot& s, const api::GoneRecord& g) {

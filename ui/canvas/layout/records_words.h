@@ -3,9 +3,12 @@
 
 #include <QString>
 
+#include "core/api/log_landmarks.h"
 #include "core/api/records.h"
+#include "ui/canvas/layout/cell_note.h"
 #include "ui/canvas/layout/control.h"
 #include "ui/canvas/layout/icon_names.h"
+#include "ui/canvas/layout/log_layout.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -13,21 +16,25 @@ namespace hw::ui::canvas {
 /// What the core tells of the partition's records; null if it was not asked about this one, or has not answered yet.
 const api::RecordsView* recordsOf(const api::Snapshot& s, const api::PartitionView& p);
 
-/// "ISR 0,2"; "ISR none".
-QString isrText(const api::PartitionView& p);
-/// The replicas that the ISR misses, "1,2"; empty when all are in it. Those that a reassignment adds are not missed yet.
-QString missingList(const api::PartitionView& p);
-/// "without 1,2"; empty when all are in it.
-QString notInIsrText(const api::PartitionView& p);
+/// "High watermark 60", with what limits its meaning; longest form first.
+QStringList highWatermarkNames(const api::PartitionView& p, const api::LogLandmarks& marks);
+/// "Uncommitted: 49 records wait for broker 2"
+struct UncommittedWords {
+  QStringList forms;  // longest first
+  Tone tone = Tone::text_dim;
+};
+UncommittedWords uncommittedWords(const api::Snapshot& s, const ViewState& view, const api::PartitionView& p, const api::LogLandmarks& marks);
 
-/// What a broker is to the partition: one word, and why.
+/// What a broker is to the partition, and why.
 struct ReplicaWords {
-  QString state, why;  // why may be empty
+  QStringList states;  // longest form first
+  QString why;         // may be empty
   Icon icon = Icon::tick;
   Tone tone = Tone::in_sync;
+  QString short_why = {};  // for where `why` does not fit; may be empty
 };
 /// `close` may be null: then it says less.
-ReplicaWords replicaWords(const api::Snapshot& s, const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica* close);
+ReplicaWords replicaWords(const api::Snapshot& s, const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica* close, const CellNote& note);
 
 /// Only it has some records, and not just because the others fetch them in this moment.
 bool hasAlone(const api::Snapshot& s, const api::ReplicaView& r, const api::CloseReplica& close);
@@ -49,6 +56,8 @@ QString recordsControlName(const api::Snapshot& s, const Control& control);
 
 /// Offset, key, value, headers, producer, epoch, when it was written: for a tooltip.
 Html recordTip(const api::Snapshot& s, const api::PartitionView& p, const api::RecordView& record);
+/// What a fold, or a record that retention deleted, stands for.
+Html foldTip(const RecordBox& box);
 Html goneTip(const api::Snapshot& s, const api::GoneRecord& record);
 
 }  // namespace hw::ui::canvas

@@ -5,8 +5,8 @@
 
 #include "core/api/source.h"
 #include "ui/canvas/layout/broker_notes.h"
+#include "ui/canvas/layout/offset_motion.h"
 #include "ui/canvas/layout/records_layout.h"
-#include "ui/canvas/layout/records_words.h"
 #include "ui/shared/coming.h"
 
 namespace hw::ui::canvas {
@@ -83,74 +83,20 @@ QStringList troubleSummary(const api::TopicView& t, Tone& tone) {
   return parts;
 }
 
-// Two lines at most, broken at a space or after a hyphen; what has neither, where its language allows it.
-QStringList wrapTwo(const Fonts& f, const QString& word, double room) {
-  if (f.width(FontRole::small_bold, word) <= room) return {word};
-  QStringList best{word};
-  double best_width = 1e9;
-  for (qsizetype i = word.size() - 1; i > 0; --i) {
-    const bool space = word[i] == QLatin1Char(' '), hyphen = word[i] == QLatin1Char('-');
-    if (!space && !hyphen) continue;
-    const QString head = word.left(hyphen ? i + 1 : i), rest = word.mid(i + 1);
-    const double wide = std::max(f.width(FontRole::small_bold, head), f.width(FontRole::small_bold, rest));
-    if (wide >= best_width) continue;
-    best = {head, rest};
-    best_width = wide;
-  }
-  return best.size() > 1 ? best : f.wrap(FontRole::small_bold, word, room, 2);
+void addTopicHeading(Scene& s, int row, const Fonts& f) {
+  const TopicHeading& h = s.topics.emplace_back(layoutTopicHeading(*s.snapshot, s.layout, row, f));
+  const api::TopicView& t = *s.snapshot->topics[static_cast<std::size_t>(s.layout.rows[static_cast<std::size_t>(row)].topic)];
+  s.controls.push_back({QStringLiteral("topic/") + QString::fromStdString(t.name), ControlKind::topic, h.rect, Selection::ofTopic(t.index)});
+  s.controls.insert(s.controls.end(), h.settings.controls.begin(), h.settings.controls.end());
 }
 
-struct LabelLine {
-  QString text;
-  FontRole role = FontRole::small;
-  Tone tone = Tone::text_dim;
-  bool marked = false;  // has the trouble's sign beside it
-};
-
-/// What stands beside a row, as far as there are lines for it: its name, who is in sync and who is missing, and what is wrong.
-std::vector<LabelLine> labelLines(const api::PartitionView& p, const Row& r, RowTrouble trouble, const Fonts& f, double room, int fit) {
-  const double sign = f.height(FontRole::small) + 2;
-  const bool wide = room > 76 * f.scale(), quiet = trouble == RowTrouble::none;
-  const QString number = QString::number(p.id.partition.v);
-  QString name = wide ? CanvasText::tr("Partition %1").arg(number) : number;
-  // Cut short, every row would have the same name: the number alone tells them apart.
-  if (f.width(FontRole::small_bold, name) > room - (quiet ? 0 : sign - 4)) name = number;
-  if (r.count > 1) name = wide && fit < 4 ? CanvasText::tr("%1 similar").arg(r.count) : wide ? name : name + QStringLiteral(" ×%1").arg(r.count);
-  std::vector<LabelLine> out{{name, FontRole::small_bold, Tone::text, false}};
-  if (!wide) {
-    out[0].marked = !quiet;
-    return out;
-  }
-  const QString isr = isrText(p), missing = notInIsrText(p);
-  const Tone tone = quiet ? Tone::text_dim : rowTroubleTone(trouble);
-  const FontRole loud = trouble >= RowTrouble::under_replicated ? FontRole::small_bold : FontRole::small;
-  const auto fits = [&](FontRole role, const QString& text, bool marked) { return f.width(role, text) <= room - (marked ? sign : 0); };
-  if (fit == 1) {
-    const QString both = QStringLiteral("%1 · %2").arg(number, isr);
-    // The widest label decides, so that a row does not change its form when its ISR does.
-    const QString widest = both + QStringLiteral(",0").repeated(static_cast<qsizetype>(p.replicas.size()) - static_cast<qsizetype>(p.isr.size()));
-    if (r.count == 1 && fits(FontRole::small_bold, widest, true)) out[0].text = both;
-    out[0].marked = !quiet;
-    return out;
-  }
-  // That replicas are missing says that it is under-replicated.
-  QStringList words;
-  if (trouble == RowTrouble::under_replicated && !missing.isEmpty()) words = QStringList{missing};
-  else if (!quiet) words = wrapTwo(f, rowTroubleWord(trouble), room - sign);
-  if (trouble == RowTrouble::not_preferred && !fits(FontRole::small, words.front(), true)) words = wrapTwo(f, CanvasText::tr("not preferred"), room - sign);
-  if (r.count > 1 && fit >= 4) out.push_back({CanvasText::tr("+%1 similar").arg(r.count - 1)});
-  // The sign stands beside the words, never on them: where several missing brokers leave it no room, it stands at the name.
-  const bool crowded = words.contains(missing) && !fits(loud, missing, true);
-  const bool told = !crowded && words.size() + 1 + static_cast<qsizetype>(out.size()) <= fit;
-  const QString whole = missing.isEmpty() || (told && words.contains(missing)) ? isr : CanvasText::tr("%1, not %2").arg(isr, missingList(p));
-  out.push_back({fits(FontRole::small, whole, false) ? whole : isr, FontRole::small, missing.isEmpty() ? Tone::text_dim : Tone::text});
-  if (!told) out[0].marked = !quiet;
-  else
-    for (qsizetype i = 0; i < words.size(); ++i) out.push_back({words[i], loud, tone, i == 0});
-  // Of a real cluster: a broker that has not heard the newest, or is cut off.
-  if (!p.told_otherwise.empty() && static_cast<qsizetype>(out.size()) < fit)
-    out.push_back({CanvasText::tr("broker %1 disagrees").arg(p.told_otherwise.front().by.v), FontRole::small_bold, Tone::notice, quiet});
-  return out;
+void addPartitionRow(Scene& s, int row, const Fonts& f) {
+  const Layout& l = s.layout;
+  const api::PartitionView* p = partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(row)]);
+  if (!p) return;
+  s.labels.push_back(layoutRowLabel(*s.snapshot, l, row, f));
+  s.scales.push_back(offsetScale(*p, l.cellRect(row, 0), l.level, f, api::group_offsets_of(*s.snapshot, p->id)));
+  addRowControls(s, row);
 }
 
 }  // namespace
@@ -160,9 +106,11 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
   h.row = row;
   const Row& r = l.rows[static_cast<std::size_t>(row)];
   const api::TopicView& t = *s.topics[static_cast<std::size_t>(r.topic)];
-  const double inset = r.h > 24 ? 4 : 1;
+  const double inset = r.h > 24 ? 3 : 1;
   h.rect = QRectF(l.gutter.left(), l.rowY(row) + inset, l.rows_area.right() - l.gutter.left(), r.h - 2 * inset);
-  const FontRole strong = r.h > 24 ? FontRole::heading : FontRole::small_bold;
+  h.above_brokers = !l.heading.isEmpty();
+  if (h.above_brokers) h.rect = l.heading;
+  const FontRole strong = h.rect.height() > 22 ? FontRole::heading : FontRole::small_bold;
   double x = h.rect.left() + 10;
   double right = h.rect.right() - 10;
   h.texts.push_back(textAt(f, strong, Tone::text, QString::fromStdString(t.name), x, h.rect.top(), (right - x) * 0.6,
@@ -199,27 +147,6 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
   return h;
 }
 
-RowLabel layoutRowLabel(const api::Snapshot& s, const Layout& l, int row, const Fonts& f) {
-  RowLabel out;
-  out.row = row;
-  const Row& r = l.rows[static_cast<std::size_t>(row)];
-  const api::PartitionView* p = partitionOf(s, r);
-  if (!p) return out;
-  const double top = l.rowY(row) + l.row_gap / 2, h = r.h - l.row_gap;
-  out.rect = QRectF(l.gutter.left(), top, l.gutter.width(), h);
-  out.trouble = rowTrouble(*p);
-  const double line = f.height(FontRole::small), right = out.rect.right() - 4, room = out.rect.width() - 8, glyph = line - 2;
-  if (h < line - 4) return out;
-  const std::vector<LabelLine> lines = labelLines(*p, r, out.trouble, f, room, std::max(1, static_cast<int>(h / line)));
-  double y = top + std::max(0.0, (h - line * static_cast<double>(lines.size())) / 2);
-  for (const LabelLine& x : lines) {
-    out.texts.push_back(textEndingAt(f, x.role, x.tone, x.text, right, y, room, line));
-    if (x.marked) out.glyph = QRectF(std::max(out.rect.left(), out.texts.back().rect.left() - glyph - 4), y + 1, glyph, glyph);
-    y += line;
-  }
-  return out;
-}
-
 Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& view, const Fonts& f, const Selection& selection,
                 const Held& held) {
   Scene s;
@@ -242,24 +169,18 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
   s.controllers = layoutControllers(snap, l.strip, f);
   for (const ControllerBox& box : s.controllers.boxes)
     s.controls.push_back({QStringLiteral("controller/%1").arg(box.id), ControlKind::controller, box.rect, snap.zookeeper ? Selection::ofZookeeper() : Selection::ofController(box.id)});
-  s.countdowns = layoutCountdowns(snap, l, f);
   s.sides = layoutSides(snap, l, f, selection);
   s.layout.view.left_scroll = std::min(s.layout.view.left_scroll, s.sides.max_left_scroll);
   s.layout.view.right_scroll = std::min(s.layout.view.right_scroll, s.sides.max_right_scroll);
+  const api::PartitionView* close = closePartition(snap, view);
+  if (!close && !l.heading.isEmpty()) addTopicHeading(s, 0, f);
   const auto [a, b] = l.visibleRows();
-  for (int row = a; row < b; ++row) {
-    const Row& r = l.rows[static_cast<std::size_t>(row)];
-    if (r.partition < 0) {
-      s.topics.push_back(layoutTopicHeading(snap, l, row, f));
-      const api::TopicView& t = *snap.topics[static_cast<std::size_t>(r.topic)];
-      s.controls.push_back({QStringLiteral("topic/") + QString::fromStdString(t.name), ControlKind::topic, s.topics.back().rect,
-                            Selection::ofTopic(t.index)});
-      s.controls.insert(s.controls.end(), s.topics.back().settings.controls.begin(), s.topics.back().settings.controls.end());
-    } else if (l.level != Level::far) {
-      s.labels.push_back(layoutRowLabel(snap, l, row, f));
-      addRowControls(s, row);
-    }
+  for (int row = a; row < b && !close; ++row) {
+    const bool heading = l.rows[static_cast<std::size_t>(row)].partition < 0;
+    if (heading && l.heading.isEmpty()) addTopicHeading(s, row, f);
+    if (!heading && l.level != Level::far) addPartitionRow(s, row, f);
   }
+  s.countdowns = layoutCountdowns(s, f);
   for (const ProducerCard& c : s.sides.producers) addProducerControls(s, c);
   s.controls.push_back({QStringLiteral("add/producer"), ControlKind::add_producer, s.sides.add_producer, {}});
   for (const GroupHeading& g : s.sides.groups)
@@ -275,14 +196,50 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
   // Of a real cluster some have no place.
   if (snap.source)
     std::erase_if(s.controls, [](const Control& c) { return c.rect.isEmpty() && (c.kind == ControlKind::add_producer || c.kind == ControlKind::add_consumer); });
-  if (const api::PartitionView* close = closePartition(snap, view)) showRecords(s, *close, f);
-  else s.legend = tableLegend(l.legend, f, l.level, false);
+  if (close) showRecords(s, *close, f, held);
+  else s.legend = tableLegend(s, f);
   return s;
 }
 
 void setCompared(Scene& s, Compared compared, const Fonts& f) {
+  const bool same_legend = (s.compared.all == nullptr) == (compared.all == nullptr);
   s.compared = std::move(compared);
-  if (!s.records) s.legend = tableLegend(s.layout.legend, f, s.layout.level, s.compared.all != nullptr);
+  if (!s.records && !same_legend) s.legend = tableLegend(s, f);
+}
+
+const OffsetScale* Scene::scaleOf(int row) const {
+  const auto it = std::partition_point(labels.begin(), labels.end(), [row](const RowLabel& label) { return label.row < row; });
+  return it == labels.end() || it->row != row ? nullptr : &scales[static_cast<std::size_t>(it - labels.begin())];
+}
+
+OffsetScale shownScale(const Scene& s, int row) {
+  const OffsetScale* rest = s.scaleOf(row);
+  if (!rest) return {};
+  OffsetScale out = *rest;
+  if (OffsetMotion* motion = s.layout.view.motion)
+    out.axis = motion->shown(partitionOf(*s.snapshot, s.layout.rows[static_cast<std::size_t>(row)])->id, rest->axis);
+  return out;
+}
+
+std::optional<QRectF> recordRect(const Scene& s, const Fonts& f, TopicPartition partition, BrokerId broker, Offset offset) {
+  const auto on = [offset](const api::OffsetAxis& axis, const QRectF& lane) {
+    return QRectF(lane.left() + axis.x(offset.v), lane.top(), std::max(1.0, axis.x(offset.v + 1) - axis.x(offset.v)), lane.height());
+  };
+  if (s.records) {
+    const RecordsRow* row = s.records->wanted.partition == partition ? s.records->row(broker) : nullptr;
+    return row ? std::optional(on(s.records->scale.axis, row->log.lane)) : std::nullopt;
+  }
+  const int row = s.layout.rowOf(partition), column = s.layout.columnOf(broker);
+  if (!s.scaleOf(row) || column < 0) return std::nullopt;
+  return on(shownScale(s, row).axis, barRect(s.layout.cellRect(row, column), s.layout.level, f));
+}
+
+std::optional<QLineF> highWatermarkLine(const Scene& s, const Fonts& f, TopicPartition partition) {
+  const api::PartitionView* p = findPartition(*s.snapshot, partition);
+  const OffsetScale* scale = s.records ? &s.records->scale : s.scaleOf(s.layout.rowOf(partition));
+  if (!p || !scale || scale->landmarks.high_watermark < 0 || scale->landmarks.reference >= p->replicas.size()) return std::nullopt;
+  const auto first = recordRect(s, f, partition, p->replicas[scale->landmarks.reference].broker, Offset{scale->landmarks.high_watermark});
+  return first ? std::optional(QLineF(first->topLeft(), first->bottomLeft())) : std::nullopt;
 }
 
 const Control* Scene::find(const QString& id) const {
@@ -302,6 +259,8 @@ QRectF Scene::visibleRect(const Control& c) const {
     case ControlKind::topic:
     case ControlKind::min_isr:
     case ControlKind::unclean:
+      if (!layout.heading.isEmpty()) return c.rect;
+      [[fallthrough]];
     case ControlKind::partition: return c.rect.intersected(layout.rows_area.united(layout.gutter));
     case ControlKind::producer:
     case ControlKind::acks: return c.rect.intersected(sides.left_clip);

@@ -3,7 +3,9 @@
 // GUI thread.
 #pragma once
 
+#include <QLineF>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "ui/canvas/layout/control.h"
@@ -13,6 +15,8 @@
 #include "ui/canvas/layout/header_layout.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/legend.h"
+#include "ui/canvas/layout/log_layout.h"
+#include "ui/canvas/layout/row_label.h"
 #include "ui/canvas/layout/side_layout.h"
 #include "ui/canvas/layout/topic_controls.h"
 
@@ -27,14 +31,8 @@ struct Held {
 struct TopicHeading {
   int row = -1;
   QRectF rect;
+  bool above_brokers = false;
   TopicControls settings;
-  std::vector<TextBox> texts;
-};
-
-struct RowLabel {
-  int row = -1;
-  QRectF rect, glyph;
-  RowTrouble trouble = RowTrouble::none;
   std::vector<TextBox> texts;
 };
 
@@ -49,12 +47,15 @@ struct Scene {
   SideLayout sides;
   std::vector<TopicHeading> topics;   // those in sight
   std::vector<RowLabel> labels;       // those in sight
+  std::vector<OffsetScale> scales;    // The scale at rest of each row in `labels`.
   std::vector<Countdown> countdowns;  // those in sight
   std::vector<Control> controls;      // in the order of Tab
   Compared compared;                  // what is marked as another on the other side
   std::vector<LegendEntry> legend;    // what the marks mean, at the foot
   std::shared_ptr<const RecordsLayout> records;  // of one partition, in the place of the table; then there are no headers, rows or columns
 
+  /// The scale at rest of a row of the matrix. It is null if the row is out of sight, or shows no logs.
+  const OffsetScale* scaleOf(int row) const;
   const Control* find(const QString& id) const;
   /// The topmost control there, or null.
   const Control* at(QPointF point) const;
@@ -70,9 +71,15 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
 void setCompared(Scene& scene, Compared compared, const Fonts& fonts);
 
 /// Puts the records of `p` where the table was.
-void showRecords(Scene& scene, const api::PartitionView& p, const Fonts& fonts);
+void showRecords(Scene& scene, const api::PartitionView& p, const Fonts& fonts, const Held& held);
 
-RowLabel layoutRowLabel(const api::Snapshot& s, const Layout& layout, int row, const Fonts& fonts);
+/// The scale to draw a row of the matrix with now, while its axis glides. It is empty if the row shows no logs.
+OffsetScale shownScale(const Scene& scene, int row);
+/// The place of an offset in a replica's log, in either view, even before the replica has that record.
+std::optional<QRectF> recordRect(const Scene& scene, const Fonts& fonts, TopicPartition partition, BrokerId broker, Offset offset);
+/// The high watermark in the leader's log, in either view.
+std::optional<QLineF> highWatermarkLine(const Scene& scene, const Fonts& fonts, TopicPartition partition);
+
 TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& layout, int row, const Fonts& fonts);
 
 }  // namespace hw::ui::canvas

@@ -31,8 +31,21 @@ void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const He
 void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_time_max, bool hot);
 /// Stop, Start, Kill or Resume.
 void paintBrokerButton(QPainter& p, const Fonts& f, const Control& button, const Control* hovered, const Control* pressed);
-void paintCell(QPainter& p, const Fonts& f, const api::PartitionView& part, const api::ReplicaView& r, const CellLayout& c,
-               Level level, const OffsetScale& scale);
+void paintCell(QPainter& p, const Fonts& f, const api::ReplicaView& r, const CellLayout& c, Level level);
+/// The matrix colours records by leader epoch, and marks the producer along the foot. The records view colours them by producer.
+enum class LogColors { by_epoch, by_producer };
+void paintLog(QPainter& painter, const Fonts& fonts, const LogLayout& log, LogColors colors, bool offline);
+void paintRecordBox(QPainter& painter, const Fonts& fonts, const RecordBox& box, LogColors colors, bool offline);
+/// What a replica lacks.
+void paintGap(QPainter& painter, const QRectF& gap, Tone tone, bool offline);
+/// A text on the ground colour, so that no line or hatch runs through it.
+void paintCoveringText(QPainter& painter, const Fonts& fonts, const TextBox& text, bool offline);
+/// Four shapes, full and then hollow.
+void paintProducerSign(QPainter& painter, ProducerIndex producer, const QRectF& box, const QColor& color);
+/// The chip without its broker id.
+void paintReplicaChip(QPainter& painter, const ReplicaChip& chip);
+/// A group's marks in a cell of the matrix, below the log that ends at `y`.
+void paintGroupMark(QPainter& p, const GroupMark& mark, double y);
 /// One replica as a mark; also in the legend.
 void paintMark(QPainter& p, const QRectF& mark, ReplicaState state, bool divergent);
 /// The marks of one row when replicas are too small for anything else.

@@ -50,25 +50,12 @@ void paintSign(QPainter& p, const QRectF& box, Term term) {
   switch (term) {
     case Term::high_watermark:
       p.fillRect(QRectF(x - 1, box.top(), 2, box.height()), toneColor(Tone::high_watermark));
-      p.setPen(Qt::NoPen);
-      p.setBrush(toneColor(Tone::high_watermark));
-      p.drawPolygon(QPolygonF({{x - 4, box.bottom() + 1}, {x + 4, box.bottom() + 1}, {x, box.bottom() - 5}}));
       break;
-    case Term::uncommitted:
-      p.setPen(QPen(toneColor(Tone::text_dim), 1, Qt::DotLine));
-      p.setBrush(Qt::NoBrush);
-      p.drawRect(mid.adjusted(0.5, 0.5, -0.5, -0.5));
-      break;
-    case Term::divergent:
-      p.setPen(QPen(toneColor(Tone::divergent), 1));
-      p.setBrush(toneColor(Tone::loss_fill));
-      p.drawRect(mid.adjusted(0.5, 0.5, -0.5, -0.5));
-      drawHatch(p, mid, withAlpha(toneColor(Tone::divergent), 150), 5);
-      break;
-    case Term::epoch:
-      p.fillRect(QRectF(box.left() + 1, box.top() + 1, 7, 10), Theme::instance().epochColor(1));
-      p.fillRect(QRectF(box.left() + 10, box.top() + 1, 7, 10), Theme::instance().epochColor(4));
-      break;
+    case Term::position: paintGroupMark(p, {std::round(x), -1}, std::round(box.center().y()) - 2); break;
+    case Term::group_offset: paintGroupMark(p, {-1, std::round(x)}, std::round(box.center().y()) - 1); break;
+    case Term::list_leader: paintReplicaChip(p, {mid, ReplicaChip::Role::leader}); break;
+    case Term::list_in_isr: paintReplicaChip(p, {mid, ReplicaChip::Role::in_isr}); break;
+    case Term::list_out_of_isr: paintReplicaChip(p, {mid, ReplicaChip::Role::out_of_isr}); break;
     case Term::request: drawIcon(p, Icon::circle, mid, toneColor(Tone::packet_produce)); break;
     case Term::answer: drawIcon(p, Icon::ring, mid, toneColor(Tone::packet_fetch)); break;
     case Term::ack: drawIcon(p, Icon::tick, mid, toneColor(Tone::good)); break;

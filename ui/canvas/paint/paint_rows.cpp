@@ -8,10 +8,14 @@
 namespace hw::ui::canvas {
 
 void paintTopicHeading(QPainter& p, const Fonts& f, const TopicHeading& h, bool selected) {
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(QPen(toneColor(selected ? Tone::selection : Tone::panel_border), selected ? 2 : 1));
-  p.setBrush(toneColor(Tone::raised));
-  p.drawRoundedRect(h.rect.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+  // Among the rows, a heading interrupts the brokers' columns, so that it does not seem to belong to them.
+  if (!h.above_brokers) p.fillRect(h.rect, toneColor(Tone::window));
+  if (selected) {
+    p.setRenderHint(QPainter::Antialiasing);
+    p.setPen(QPen(toneColor(Tone::selection), 2));
+    p.setBrush(Qt::NoBrush);
+    p.drawRoundedRect(h.rect.adjusted(1, 1, -1, -1), 6, 6);
+  }
   paintTexts(p, f, h.texts);
 }
 
@@ -31,15 +35,13 @@ void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& l, bool selected
                                                                                                    : Icon::warning;
     drawIcon(p, icon, l.glyph, toneColor(rowTroubleTone(l.trouble)));
   }
+  for (const ReplicaChip& chip : l.replicas) paintReplicaChip(p, chip);
   paintTexts(p, f, l.texts);
 }
 
 void paintCountdowns(QPainter& p, const Fonts& f, const std::vector<Countdown>& all) {
-  p.setRenderHint(QPainter::Antialiasing);
   for (const Countdown& c : all) {
-    p.setPen(QPen(toneColor(Tone::trouble), 1));
-    p.setBrush(withAlpha(toneColor(Tone::panel), 235));
-    p.drawRoundedRect(c.rect, c.rect.height() / 2, c.rect.height() / 2);
+    p.fillRect(c.rect, toneColor(Tone::panel));
     paintText(p, f, c.text);
   }
 }

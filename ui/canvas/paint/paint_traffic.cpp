@@ -147,6 +147,7 @@ std::uint64_t linksKey(const Scene& s, const std::vector<LinkLine>& links, const
     const api::ReplicaView* v = part ? findReplica(*part, BrokerId{k.from.id}) : nullptr;
     mix(v && v->in_isr);
   }
+  for (const LegendEntry& e : s.legend) mix(static_cast<int>(e.term));  // It is kept with the links.
   for (const api::LinkView& k : s.snapshot->links) {
     mixNode(k.from);
     mixNode(k.to);

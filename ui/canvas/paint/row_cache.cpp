@@ -9,10 +9,6 @@ namespace hw::ui::canvas {
 
 namespace {
 
-std::uint64_t keyOf(TopicPartition tp) {
-  return (static_cast<std::uint64_t>(static_cast<std::uint32_t>(tp.topic.v)) << 32) | static_cast<std::uint32_t>(tp.partition.v);
-}
-
 std::uint64_t marksOf(const PartitionDifference* d) {
   std::uint64_t h = 0;
   if (!d) return h;
@@ -42,31 +38,6 @@ QRectF panelRect(const Scene& s, int column) {
   return r;
 }
 
-OffsetScale OffsetMotion::scaleFor(const api::PartitionView& p, double bar_width, Level level, const Fonts& f, bool glide) {
-  OffsetScale s = offsetScale(p, bar_width, level, f);
-  if (!glide) return s;
-  const auto [it, fresh] = places_.try_emplace(keyOf(p.id), Place{s.start, s.start, s.slot});
-  Place& at = it->second;
-  // A jump of more than a bar, or another zoom, is not a movement to follow with the eye.
-  if (at.slot != s.slot || std::abs(at.now - s.start) > s.count) at.now = s.start;
-  at.slot = s.slot;
-  at.target = s.start;
-  s.start = at.now;
-  return s;
-}
-
-bool OffsetMotion::advance(double ms) {
-  bool moving = false;
-  const double part = 1 - std::exp(-ms / 70.0);
-  for (auto& [key, at] : places_) {
-    if (at.now == at.target) continue;
-    at.now += (at.target - at.now) * part;
-    if (std::abs(at.target - at.now) * at.slot < 0.7) at.now = at.target;
-    moving = true;
-  }
-  return moving;
-}
-
 void paintGround(QPainter& p, const Scene& s, const Selection& selection, const Underlay& underlay) {
   const Layout& l = s.layout;
   p.fillRect(QRectF(QPointF(), l.view.size), toneColor(Tone::window));
@@ -77,7 +48,7 @@ void paintGround(QPainter& p, const Scene& s, const Selection& selection, const 
   underlay.paint(p);
 }
 
-void paintCells(QPainter& p, const Fonts& f, const Scene& s, OffsetMotion& motion, bool glide, int first_row, int end_row) {
+void paintCells(QPainter& p, const Fonts& f, const Scene& s, int first_row, int end_row) {
   const Layout& l = s.layout;
   p.save();
   p.setClipRect(l.rows_area, Qt::IntersectClip);
@@ -91,8 +62,7 @@ void paintCells(QPainter& p, const Fonts& f, const Scene& s, OffsetMotion& motio
       if (difference) paintFarDifference(p, l, row, *difference);
       continue;
     }
-    const double bar = barRect(l.cellRect(row, 0), l.level, f).width();
-    const OffsetScale scale = motion.scaleFor(*part, bar, l.level, f, glide);
+    const OffsetScale scale = shownScale(s, row);
     for (const api::ReplicaView& r : part->replicas) {
       const int c = l.columnOf(r.broker);
       if (c < ca || c >= cb) continue;
@@ -105,7 +75,7 @@ void paintCells(QPainter& p, const Fonts& f, const Scene& s, OffsetMotion& motio
         p.setBrush(toneColor(Tone::raised));
         p.drawRoundedRect(cell.rect.translated(3, 3), 7, 7);
       }
-      paintCell(p, f, *part, r, cell, l.level, scale);
+      paintCell(p, f, r, cell, l.level);
       if (other) paintDifference(p, cell.rect, other->what, l.level);
     }
   }
@@ -126,9 +96,7 @@ RowCache::Frame RowCache::frameOf(const Scene& s, const Selection& selection) {
   return f;
 }
 
-const QImage& RowCache::update(const Fonts& f, const Scene& s, OffsetMotion& motion, bool glide, const Selection& selection,
-    double dpr,
-                               const Underlay& underlay) {
+const QImage& RowCache::update(const Fonts& f, const Scene& s, const Selection& selection, double dpr, const Underlay& underlay) {
   const Layout& l = s.layout;
   const QSize pixels = (l.view.size * dpr).toSize();
   Frame frame = frameOf(s, selection);
@@ -142,19 +110,16 @@ const QImage& RowCache::update(const Fonts& f, const Scene& s, OffsetMotion& mot
   }
   if (!(frame == frame_) || a != first_ || keys_.size() != static_cast<std::size_t>(b - a)) whole_ = true;
   std::vector<Key> keys(static_cast<std::size_t>(b - a));
-  // A cluster may have no topic yet, or none in view.
-  const double bar = a >= b || l.level == Level::far || l.columns() == 0 ? 0 : barRect(l.cellRect(a, 0), l.level, f).width();
   std::vector<int> dirty;
   for (int row = a; row < b; ++row) {
     const api::PartitionView* part = partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(row)]);
     if (!part) continue;
     Key& k = keys[static_cast<std::size_t>(row - a)];
-    k = {part, part->version, l.level == Level::far ? 0 : motion.scaleFor(*part, bar, l.level, f, glide).start,
-         marksOf(s.compared.of(part->id))};
+    k = {part, part->version, shownScale(s, row).key(), marksOf(s.compared.of(part->id))};
     if (whole_) continue;
     const Key& old = keys_[static_cast<std::size_t>(row - a)];
     // The same version is the same picture, also where the object is another.
-    const bool same = old.part && old.start == k.start && old.version == k.version && old.differs == k.differs && s.snapshot->now >= last_->now;
+    const bool same = old.part && old.scale == k.scale && old.version == k.version && old.differs == k.differs && s.snapshot->now >= last_->now;
     if (!same) dirty.push_back(row);
   }
   painted_ = whole_ ? b - a : static_cast<int>(dirty.size());
@@ -165,13 +130,13 @@ const QImage& RowCache::update(const Fonts& f, const Scene& s, OffsetMotion& mot
     }
     QPainter p(&image_);
     p.drawImage(QPointF(0, 0), ground_);
-    paintCells(p, f, s, motion, glide, a, b);
+    paintCells(p, f, s, a, b);
   } else if (!dirty.empty()) {
     QPainter p(&image_);
     for (int row : dirty) {
       p.setClipRect(l.rowRect(row).intersected(l.rows_area));
       p.drawImage(QPointF(0, 0), ground_);
-      paintCells(p, f, s, motion, glide, row, row + 1);
+      paintCells(p, f, s, row, row + 1);
     }
   }
   frame_ = std::move(frame);

@@ -3,29 +3,12 @@
 
 #include <QImage>
 #include <functional>
-#include <unordered_map>
 #include <vector>
 
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/scene.h"
 
 namespace hw::ui::canvas {
-
-/// Where each partition's window of offsets stands; it glides to its place at rest.
-class OffsetMotion {
- public:
-  /// The scale to draw with now. `glide` false: at once.
-  OffsetScale scaleFor(const api::PartitionView& p, double bar_width, Level level, const Fonts& f, bool glide);
-  /// Moves by so much real time. True while something moves.
-  bool advance(double ms);
-
- private:
-  struct Place {
-    double now = 0, target = 0;
-    double slot = 0;
-  };
-  std::unordered_map<std::uint64_t, Place> places_;
-};
 
 /// What lies under the cells and is kept with them: links, the legend.
 struct Underlay {
@@ -38,12 +21,12 @@ QRectF panelRect(const Scene& s, int column);
 /// Background, column panels, links.
 void paintGround(QPainter& p, const Scene& s, const Selection& selection, const Underlay& underlay);
 /// The cells of these rows.
-void paintCells(QPainter& p, const Fonts& f, const Scene& s, OffsetMotion& motion, bool glide, int first_row, int end_row);
+void paintCells(QPainter& p, const Fonts& f, const Scene& s, int first_row, int end_row);
 
 class RowCache {
  public:
   /// The finished picture. Rows whose partition or scale changed since the last call are painted again.
-  const QImage& update(const Fonts& f, const Scene& s, OffsetMotion& motion, bool glide, const Selection& selection, double dpr,
+  const QImage& update(const Fonts& f, const Scene& s, const Selection& selection, double dpr,
                        const Underlay& underlay = {});
   void invalidate() { whole_ = true; }
   /// How many rows the last update painted; for tests and the benchmark.
@@ -53,7 +36,7 @@ class RowCache {
   struct Key {
     const api::PartitionView* part = nullptr;
     std::uint64_t version = 0;
-    double start = -1;
+    std::uint64_t scale = 0;    // OffsetScale::key
     std::uint64_t differs = 0;  // what its marks of difference tell
     bool operator==(const Key&) const = default;
   };

@@ -86,8 +86,7 @@ QRegion CanvasImpl::takeDamage(bool offsets_moved) {
       next.rows.emplace_back();
       continue;
     }
-    const double bar = canvas::barRect(layout.cellRect(row, 0), layout.level, fonts).width();
-    next.rows.emplace_back(partition->version, motion.scaleFor(*partition, bar, layout.level, fonts, true).start);
+    next.rows.emplace_back(partition->version, canvas::shownScale(scene, row).key());
   }
   const Painted last = std::exchange(painted, next);
   if (!plain_view || !last.snapshot || last.links != next.links || last.rows.size() != next.rows.size() ||

@@ -12,6 +12,7 @@
 #include "core/api/command.h"
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
+#include "ui/canvas/layout/offset_motion.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/canvas/paint/assignment_motion.h"
 #include "ui/canvas/paint/backdrop.h"
@@ -99,7 +100,7 @@ struct CanvasImpl {
     std::uint64_t links = 0;
     std::size_t producers = 0, consumers = 0, log_dirs = 0;
     QRectF producers_area, consumers_area;
-    std::vector<std::pair<std::uint64_t, double>> rows;  // the version and the first offset of each row in view
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> rows;  // the version and the scale's key of each row in view
   } painted;
   /// The region that has changed since the last call (canvas_damage.cpp).
   QRegion takeDamage(bool offsets_moved);
@@ -128,6 +129,7 @@ struct CanvasImpl {
   QString touchOf(const Selection& thing) const;
   void paintUnderPackets(QPainter& p, bool live);
   void paintPacketsAndAbove(QPainter& p, bool live);
+  void paintTopicHeadings(QPainter& p, bool live);
   void paintLabels(QPainter& p, bool live);
   void paintHeaders(QPainter& p, bool live);
   void paintProducers(QPainter& p, bool live);
@@ -159,6 +161,8 @@ struct CanvasImpl {
   // One partition's records in the place of the table (canvas_records.cpp). Where they return a bool: whether it was theirs.
   void setRecords(TopicPartition partition);
   void scrollRecords(double records);
+  /// Opens the fold that contains this offset.
+  void revealRecord(Offset offset);
   void zoomRecords(double factor);
   void fitRecords();
   bool wheelRecords(QWheelEvent& e);

@@ -109,9 +109,9 @@ Selection CanvasImpl::recordAt(const Control& cell, QPointF at) {
   if (!r || scene.layout.level != Level::close) return cell.target;
   const QRectF bar = barRect(cell.rect, scene.layout.level, fonts);
   if (!bar.contains(at)) return cell.target;
-  const OffsetScale s = motion.scaleFor(*p, bar.width(), scene.layout.level, fonts, !reduced_motion);
-  const auto offset = static_cast<std::int64_t>(std::floor(s.start + (at.x() - bar.left()) / s.slot));
-  if (offset < r->log_start.v || offset >= r->leo.v) return cell.target;
+  const api::OffsetAxis axis = shownScale(scene, scene.layout.rowOf(p->id)).axis;
+  const std::int64_t offset = axis.offset_at(at.x() - bar.left());
+  if (offset < r->log_start.v || offset >= r->leo.v || !axis.is_open(offset)) return cell.target;
   return Selection::ofRecord(p->id, r->broker, Offset{offset});
 }
 

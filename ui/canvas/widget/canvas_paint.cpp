@@ -53,17 +53,19 @@ void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
                             paintLegend(painter, fonts, scene.legend, l.level);
                           }};
   if (live) {
-    p.drawImage(QPointF(0, 0), cache.update(fonts, scene, motion, !reduced_motion, selection, q->devicePixelRatioF(), underlay));
+    p.drawImage(QPointF(0, 0), cache.update(fonts, scene, selection, q->devicePixelRatioF(), underlay));
   } else {
     const auto [a, b] = l.visibleRows();
     paintGround(p, scene, selection, underlay);
-    paintCells(p, fonts, scene, motion, false, a, b);
+    paintCells(p, fonts, scene, a, b);
   }
   paintController(p, fonts, scene, *router, view.show_control);
 
+  if (!l.heading.isEmpty()) paintTopicHeadings(p, live);
   p.save();
   const QRectF rows_all = l.rows_area.united(l.gutter).adjusted(0, 0, 2, 0);
   p.setClipRect(rows_all, Qt::IntersectClip);
+  if (l.heading.isEmpty()) paintTopicHeadings(p, live);
   paintLabels(p, live);
   if (l.level == Level::far) {
     paintFarGutter(p, fonts, *snapshot, l);
@@ -123,8 +125,7 @@ QString CanvasImpl::touchOf(const Selection& thing) const {
   return out;
 }
 
-/// Of topics and of rows.
-void CanvasImpl::paintLabels(QPainter& p, bool live) {
+void CanvasImpl::paintTopicHeadings(QPainter& p, bool live) {
   const Layout& l = scene.layout;
   for (const TopicHeading& h : scene.topics) {
     const auto topic = snapshot->topics[static_cast<std::size_t>(l.rows[static_cast<std::size_t>(h.row)].topic)]->index;
@@ -136,6 +137,10 @@ void CanvasImpl::paintLabels(QPainter& p, bool live) {
       paintTopicControls(painter, fonts, h.settings, hovered);
     });
   }
+}
+
+void CanvasImpl::paintLabels(QPainter& p, bool live) {
+  const Layout& l = scene.layout;
   for (const RowLabel& r : scene.labels) {
     const auto* part = partitionOf(*snapshot, l.rows[static_cast<std::size_t>(r.row)]);
     const bool chosen = part && isChosen(Selection::ofPartition(part->id));
@@ -288,8 +293,7 @@ void CanvasImpl::paintDrag(QPainter& p) {
   p.setOpacity(0.75);
   for (const api::ReplicaView& r : part->replicas) {
     if (r.broker != drag.from) continue;
-    const OffsetScale scale = offsetScale(*part, barRect(ghost, l.level, fonts).width(), l.level, fonts);
-    paintCell(p, fonts, *part, r, layoutCell(*part, r, ghost, l.level, scale, fonts), l.level, scale);
+    paintCell(p, fonts, r, layoutCell(*part, r, ghost, l.level, offsetScale(*part, ghost, l.level, fonts), fonts), l.level);
   }
   p.setOpacity(1);
   std::vector<BrokerId> now;

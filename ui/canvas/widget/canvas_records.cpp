@@ -14,13 +14,13 @@ namespace hw::ui {
 
 using namespace canvas;
 
+constexpr double kRecordsZoomLeast = 0.15;
+
 void ClusterCanvas::showRecords(TopicPartition partition) { d_->setRecords(partition); }
 
 void ClusterCanvas::showRecord(TopicPartition partition, Offset offset) {
   d_->setRecords(partition);
-  if (!d_->scene.records) return;
-  const LogScale& seen = d_->scene.records->scale;
-  d_->scrollRecords(static_cast<double>(offset.v) - (seen.from + seen.end()) / 2);
+  if (d_->scene.records) d_->revealRecord(offset);
 }
 
 TopicPartition ClusterCanvas::recordsShown() const {
@@ -47,33 +47,30 @@ void CanvasImpl::setRecords(TopicPartition partition) {
 
 void CanvasImpl::scrollRecords(double records) {
   const RecordsLayout& r = *scene.records;
-  const double shown = r.scale.end() - r.scale.from, last = static_cast<double>(r.end) - shown;
-  const double from = std::round(std::max(r.scale.from + records, static_cast<double>(r.start)));
-  // At its end the picture goes on with the log.
-  view.records_from = from >= last ? -1 : static_cast<std::int64_t>(from);
+  const api::AxisSpan window = r.scale.axis.window();
+  const auto by = static_cast<std::int64_t>(records < 0 ? std::floor(records) : std::ceil(records));
+  const std::int64_t first = std::max(window.first + by, r.start);
+  if (first == window.first && by <= 0) return;
+  // At the end of the log, the window follows it again.
+  view.records_from = by > 0 && window.end + by >= r.end ? -1 : first;
+  scrollBy(0, 0);
+}
+
+void CanvasImpl::revealRecord(Offset offset) {
+  const api::OffsetAxis& axis = scene.records->scale.axis;
+  if (axis.is_open(offset.v) || offset.v < scene.records->start) return;
+  // A window away from the end of the log is smaller, so the record goes near its start.
+  view.records_from = std::max(scene.records->start, offset.v - (axis.window().end - axis.window().first) / 6);
   scrollBy(0, 0);
 }
 
 void CanvasImpl::zoomRecords(double factor) {
-  if (factor == 1) return;
-  const double slot = scene.records->scale.slot, from = scene.records->scale.from;
-  // Bars have far to go: a long log is a thousand times as long as what is read of it.
-  if (slot < 8) factor = std::pow(factor, 3);
-  view.records_zoom = std::clamp(view.records_zoom * factor, 1e-7, 3.0);
-  invalidate();
-  ensure();
-  // As small as it gets: what was asked for beyond that would have to be taken back first.
-  view.records_zoom = std::max(view.records_zoom, scene.records->scale.slot / scene.records->scale.whole);
-  if (view.records_from >= 0) {
-    view.records_from = static_cast<std::int64_t>(from);
-    scrollRecords(0);
-  } else {
-    scrollBy(0, 0);
-  }
+  view.records_zoom = std::clamp(view.records_zoom * factor, kRecordsZoomLeast, 3.0);
+  scrollBy(0, 0);
 }
 
 void CanvasImpl::fitRecords() {
-  view.records_zoom = view.records_zoom == 1 ? 1e-7 : 1;
+  view.records_zoom = view.records_zoom == 1 ? kRecordsZoomLeast : 1;
   view.records_from = -1;
   scrollBy(0, 0);
 }
@@ -83,11 +80,9 @@ bool CanvasImpl::wheelRecords(QWheelEvent& e) {
   const double steps = e.angleDelta().y() / 120.0;
   if (e.modifiers() & Qt::ControlModifier) {
     zoomRecords(std::pow(1.18, steps));
-  } else if (e.modifiers() & Qt::ShiftModifier) {
-    scrollBy(0, -steps * 60);
   } else {
     const double across = e.pixelDelta().isNull() ? (e.angleDelta().x() + e.angleDelta().y()) / 120.0 * 90 : e.pixelDelta().x() + e.pixelDelta().y();
-    scrollRecords(-across / std::max(scene.records->scale.slot, 1e-9));
+    scrollRecords(-across / std::max(scene.records->scale.axis.record_width(), 1.0));
   }
   return true;
 }
@@ -115,16 +110,17 @@ bool CanvasImpl::keyRecords(QKeyEvent& e) {
   const bool inside = selection.kind == Selection::Kind::record && selection.partition == p->id;
   const std::int64_t next = inside ? selection.offset.v + (e.key() == Qt::Key_Right ? 1 : -1) : r->leo.v - 1;
   const Offset offset{std::clamp(next, r->log_start.v, r->leo.v - 1)};
-  const LogScale& k = scene.records->scale;
-  if (static_cast<double>(offset.v) < k.from) scrollRecords(static_cast<double>(offset.v) - k.from);
-  else if (static_cast<double>(offset.v) >= k.end()) scrollRecords(static_cast<double>(offset.v) + 1 - k.end());
-  choose(Selection::ofRecord(p->id, r->broker, offset));
+  const BrokerId broker = r->broker;
+  revealRecord(offset);
+  choose(Selection::ofRecord(view.records, broker, offset));
   return true;
 }
 
 void CanvasImpl::chooseRecord(const Control& row, QPointF at) {
   BrokerId broker{-1};
   const RecordBox* box = scene.records->boxAt(at, &broker);
+  if (box && box->look == RecordBox::Look::deleted) box = nullptr;
+  if (box && box->count > 1) return revealRecord(Offset{scene.records->scale.axis.offset_at(at.x() - scene.records->scale.left)});
   choose(box && broker == row.target.broker ? Selection::ofRecord(view.records, broker, Offset{box->offset}) : row.target);
 }
 
@@ -145,6 +141,7 @@ Html CanvasImpl::recordsTipAt(QPointF at) {
   const auto index = static_cast<std::size_t>(box && box->index >= 0 ? box->index : 0);
   if (box && box->index >= 0 && broker.v >= 0 && index < seen->records.size()) return recordTip(*snapshot, *p, seen->records[index]);
   if (box && box->index >= 0 && broker.v < 0 && seen->left_out && index < seen->left_out->seen.size()) return goneTip(*snapshot, seen->left_out->seen[index]);
+  if (box && broker.v >= 0) return foldTip(*box);
   const Control* c = scene.at(at);
   return c ? tipOf(*c) : Html();
 }

@@ -33,6 +33,8 @@ CanvasImpl::CanvasImpl(ClusterCanvas* canvas) : q(canvas), snapshot(std::make_sh
 
 void CanvasImpl::remake() {
   view.size = q->size();
+  if (reduced_motion) motion.finish();
+  view.motion = reduced_motion ? nullptr : &motion;
   scene = makeScene(snapshot, view, fonts, selection, held);
   canvas::setCompared(scene, compared, fonts);
   view = scene.layout.view;  // scroll positions, brought into their bounds
@@ -46,6 +48,7 @@ void CanvasImpl::remake() {
 void CanvasImpl::invalidate(bool picture) {
   stale = true;
   painted = {};
+  wake();  // Another view can let an axis glide.
   if (picture) {
     cache.invalidate();
     pieces.clear();
@@ -65,6 +68,7 @@ void CanvasImpl::tick() {
   const double t = now();
   const bool packets = traffic.advance(t);
   const bool offsets = motion.advance(t - last_tick_ms);
+  if (offsets && scene.records) stale = true;  // Its scene holds the place of every record.
   last_tick_ms = t;
   const bool chips = assignments.advance(t);
   if (crowns.advance(t) || chips) {
@@ -152,6 +156,7 @@ void ClusterCanvas::apply(std::shared_ptr<const api::Snapshot> s) {
   const bool rewound = s->now < d_->snapshot->now;
   if (s->cluster != d_->snapshot->cluster) {  // its numbers mean others now, and how closely the old one was looked at means nothing
     d_->view.records = {};
+    d_->motion.finish();
     d_->view.scroll_x = d_->view.scroll_y = 0;
     if (std::exchange(d_->view.zoom, 1) != 1) {
       d_->refont();
@@ -358,7 +363,8 @@ void ClusterCanvas::paintEvent(QPaintEvent* e) {
 }
 
 void ClusterCanvas::paintScene(QPainter& p, QRectF target) {
-  d_->ensure();
+  d_->motion.finish();
+  d_->remake();
   p.save();
   const double scale = std::min(target.width() / std::max(1, width()), target.height() / std::max(1, height()));
   p.setClipRect(target, Qt::IntersectClip);

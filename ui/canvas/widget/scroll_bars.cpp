@@ -84,7 +84,7 @@ void CanvasImpl::makeBars() {
   QObject::connect(bars.columns, &MarkedScrollBar::scrolled, q, [this](double at) { scrollBy(at - view.scroll_x, 0); });
   QObject::connect(bars.records, &MarkedScrollBar::scrolled, q, [this](double at) {
     ensure();
-    if (const auto& r = scene.records) scrollRecords(static_cast<double>(r->start) + at - r->scale.from);
+    if (const auto& r = scene.records) scrollRecords(static_cast<double>(r->start) + at - static_cast<double>(r->scale.axis.window().first));
   });
 }
 
@@ -95,8 +95,9 @@ void CanvasImpl::placeBars() {
   bars.columns->follow(l.scroll_bar_x, l.view.scroll_x, l.max_scroll_x, l.scroll_bar_x.width());
   if (!scene.records) return bars.records->hide();
   const RecordsLayout& r = *scene.records;
-  const double shown = r.scale.end() - r.scale.from, start = static_cast<double>(r.start);
-  bars.records->follow(r.scroll_bar, r.scale.from - start, std::max(0.0, static_cast<double>(r.end) - start - shown), shown);
+  const api::AxisSpan window = r.scale.axis.window();
+  const auto shown = static_cast<double>(window.end - window.first);
+  bars.records->follow(r.scroll_bar, static_cast<double>(window.first - r.start), std::max(0.0, static_cast<double>(r.end - r.start) - shown), shown);
 }
 
 }  // namespace hw::ui

@@ -1,0 +1,168 @@
+#include "ui/canvas/layout/log_layout.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "ui/shared/words.h"
+
+namespace hw::ui::canvas {
+namespace {
+
+using BoxLook = RecordBox::Look;
+
+constexpr std::int64_t kWholeOffsetsBelow = 100000;
+
+QString firstThatFits(const QStringList& forms, FontRole font, double room, const Fonts& fonts) {
+  for (const QString& text : forms)
+    if (fonts.width(font, text) <= room) return text;
+  return {};
+}
+
+/// Returns at most four characters: "54", "12k" or "4.5M".
+QString shortCount(std::int64_t count) {
+  auto value = static_cast<double>(count);
+  QString unit;
+  for (const char next : {'k', 'M', 'G', 'T', 'P'}) {
+    if (value < 1000) break;
+    value /= 1000;
+    unit = QLatin1Char(next);
+  }
+  const bool with_decimal = !unit.isEmpty() && value < 10;
+  return QString::number(with_decimal ? std::floor(value * 10) / 10 : std::floor(value), 'f', with_decimal ? 1 : 0) + unit;
+}
+
+void labelFold(RecordBox& box, const Fonts& fonts) {
+  const double room = box.rect.width() - 5;
+  const QString count = countText(box.count);
+  QStringList forms{QLatin1Char('+') + count, QLatin1Char('+') + shortCount(box.count)};
+  if (box.look == BoxLook::deleted)
+    forms = {CanvasText::tr("%1 deleted").arg(count), CanvasText::tr("%1 deleted").arg(shortCount(box.count))};
+  else
+    forms.prepend(CanvasText::tr("%1 more").arg(count));
+  box.number_font = box.rect.height() >= 2 * fonts.height(FontRole::small) + 2 ? FontRole::small_bold : FontRole::small;
+  if (box.rect.height() >= fonts.height(FontRole::small) - 4) box.number = firstThatFits(forms, box.number_font, room, fonts);
+  if (box.number.isEmpty() || box.number_font == FontRole::small) return;
+  const QString range = QStringLiteral("%1\u2013%2").arg(box.offset).arg(box.offset + box.count - 1);
+  box.key = firstThatFits({range}, FontRole::mono_tiny, room, fonts);
+}
+
+void labelRecord(RecordBox& box, const OffsetScale& scale, const Fonts& fonts) {
+  if (box.rect.height() < fonts.height(FontRole::mono_tiny)) return;
+  const QString whole = QString::number(box.offset);
+  const QString text = box.offset < kWholeOffsetsBelow ? whole : offsetEndText(box.offset);
+  // The widest offset chooses the font, so that all records of a log have the same.
+  const bool large = numberedRecordWidth(scale.landmarks.end, FontRole::body_bold, fonts) <= scale.axis.record_width() &&
+                     box.rect.height() >= fonts.height(FontRole::body_bold) + 6;
+  box.number_font = large ? FontRole::body_bold : FontRole::mono_tiny;
+  box.number = firstThatFits({whole, text}, box.number_font, box.rect.width() - 3, fonts);
+}
+
+/// Tells the states of one replica's records apart.
+struct LogStates {
+  std::int64_t start = 0;
+  std::int64_t high_watermark = -1;
+  std::int64_t divergent_from = -1;
+  std::int64_t alone_from = -1;
+
+  BoxLook at(std::int64_t offset) const {
+    if (offset < start) return BoxLook::deleted;
+    if (divergent_from >= 0 && offset >= divergent_from) return BoxLook::divergent;
+    if (alone_from >= 0 && offset >= alone_from) return BoxLook::alone;
+    if (high_watermark < 0) return BoxLook::unknown;
+    return offset < high_watermark ? BoxLook::committed : BoxLook::uncommitted;
+  }
+};
+
+QRectF rectOfOffsets(std::int64_t first, std::int64_t end, const api::OffsetAxis& axis, const QRectF& lane) {
+  const double space = axis.record_width() >= 22 ? 3 : axis.record_width() >= 9 ? 2 : 1;
+  const double left = std::round(lane.left() + axis.x(first)) + std::floor(space / 2);
+  const double right = std::round(lane.left() + axis.x(end)) - std::ceil(space / 2);
+  return {left, lane.top(), std::max(1.0, right - left), lane.height()};
+}
+
+}  // namespace
+
+std::uint64_t OffsetScale::key() const {
+  std::uint64_t sum = axis.hash() + static_cast<std::uint64_t>(landmarks.high_watermark);
+  for (const api::GroupOffsets& group : landmarks.groups)
+    for (const Offset offset : {group.position, group.group_offset}) sum = sum * 31 + static_cast<std::uint64_t>(offset.v);
+  return sum;
+}
+
+double numberedRecordWidth(std::int64_t end, FontRole font, const Fonts& fonts) {
+  const qsizetype digits = end < kWholeOffsetsBelow ? std::max<qsizetype>(3, QString::number(end).size()) : 5;
+  return std::ceil(fonts.width(font, QString(digits, QLatin1Char('0')))) + 7;
+}
+
+int epochAt(const api::ReplicaView& replica, std::int64_t offset) {
+  if (replica.epochs.empty()) return replica.last_epoch.v;
+  int epoch = replica.epochs.front().epoch.v - 1;
+  for (const api::EpochStart& entry : replica.epochs)
+    if (entry.start.v <= offset) epoch = entry.epoch.v;
+  return epoch;
+}
+
+RecordBox layoutRecordBox(const api::AxisSpan& span, BoxLook look, const OffsetScale& scale, const QRectF& lane,
+                          const Fonts& fonts) {
+  RecordBox box;
+  box.rect = rectOfOffsets(span.first, span.end, scale.axis, lane);
+  box.offset = span.first;
+  box.count = span.end - span.first;
+  box.look = look;
+  if (box.count > 1)
+    labelFold(box, fonts);
+  else if (scale.numbered)
+    labelRecord(box, scale, fonts);
+  return box;
+}
+
+void describeRecord(RecordBox& box, const api::RecordCell& record, const Fonts& fonts) {
+  box.producer = record.producer;
+  if (record.compacted && box.look == BoxLook::committed) box.look = BoxLook::compacted;
+  if (box.number.isEmpty() || record.compacted) return;
+  // One line holds the offset, and half a line the producer's shape.
+  int lines = static_cast<int>((box.rect.height() - fonts.height(box.number_font)) / fonts.height(FontRole::mono_tiny) - 0.6);
+  const auto fitting = [&](const std::string& text) {
+    const QString shown =
+        lines > 0 ? firstThatFits({QString::fromStdString(text)}, FontRole::mono_tiny, box.rect.width() - 4, fonts) : QString();
+    if (!shown.isEmpty()) --lines;
+    return shown;
+  };
+  box.key = fitting(record.key);
+  box.value = fitting(record.value);
+}
+
+LogLayout layoutLog(const api::ReplicaView& replica, const OffsetScale& scale, const QRectF& lane, std::int64_t alone_from,
+                    const Fonts& fonts) {
+  LogLayout out;
+  out.lane = lane;
+  const std::int64_t end = replica.leo.v;
+  if (end < 0) return out;
+  const api::LogLandmarks& landmarks = scale.landmarks;
+  const LogStates states{replica.log_start.v >= 0 ? replica.log_start.v : landmarks.start,
+                         std::max(landmarks.high_watermark, replica.hw.v), replica.divergent_from.v, alone_from};
+  const auto add = [&](std::int64_t first, std::int64_t until) {
+    RecordBox box = layoutRecordBox({first, until}, states.at(first), scale, lane, fonts);
+    box.committed = first < (box.look == BoxLook::divergent ? replica.hw.v : states.high_watermark);
+    box.epoch = epochAt(replica, until - 1);
+    // Without a log start offset, the size of the first fold is unknown.
+    if (states.start < 0 && first == 0 && box.count > 1) box.number = box.key = QString();
+    out.boxes.push_back(std::move(box));
+  };
+  for (const api::AxisSpan& span : scale.axis.spans()) {
+    const std::int64_t until = std::min(span.end, end);
+    const std::int64_t each = span.folded ? span.end - span.first : 1;
+    for (std::int64_t first = span.first; first < until; first += each) add(first, std::min(first + each, until));
+  }
+  if (const std::int64_t from = std::max(end, landmarks.start); from < landmarks.leader_end) {
+    out.gap = rectOfOffsets(from, landmarks.leader_end, scale.axis, lane);
+    out.missing = replica.behind > 0 ? replica.behind : landmarks.leader_end - from;
+  }
+  if (alone_from >= 0 && alone_from < end) {
+    const QRectF records = rectOfOffsets(alone_from, end, scale.axis, lane);
+    out.brace = QRectF(records.left(), lane.bottom() + 1, records.width(), 2);
+  }
+  return out;
+}
+
+}  // namespace hw::ui::canvas

@@ -1,0 +1,127 @@
+#include "ui/canvas/layout/row_label.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace hw::ui::canvas {
+namespace {
+
+double rowChipHeight(const Fonts& fonts) { return std::ceil(fonts.height(FontRole::small)) + 1; }
+
+/// Places the lines of one label from top to bottom, aligned at the right.
+class RowLabelBuilder {
+ public:
+  RowLabelBuilder(RowLabel& label, const api::PartitionView& partition, int similar, const Fonts& fonts)
+      : label_(label),
+        partition_(partition),
+        similar_(similar),
+        fonts_(fonts),
+        line_(fonts.height(FontRole::small)),
+        chip_(rowChipHeight(fonts)),
+        left_(label.rect.left() + 2),
+        right_(label.rect.right() - 4) {}
+
+  void place() {
+    const double height = label_.rect.height();
+    if (height < line_ - 4) return;
+    if (height < line_ + chip_ + 1 || right_ - left_ < 2 * chip_ + 20) return placeOneLine();
+    std::vector<std::pair<QString, Tone>> notes = noteLines();
+    notes.resize(std::min(notes.size(), static_cast<std::size_t>((height - line_ - chip_ - 1) / line_)));
+    double y = label_.rect.center().y() - (line_ * static_cast<double>(1 + notes.size()) + chip_ + 1) / 2;
+    placeName({CanvasText::tr("Partition %1").arg(partition_.id.partition.v) + times(), shortName()}, right_, y);
+    placeReplicas(left_, std::round(y + line_));
+    y += line_ + chip_ + 1;
+    for (const auto& [text, tone] : notes) {
+      label_.texts.push_back(textEndingAt(fonts_, FontRole::small, tone, text, right_, y, right_ - left_, line_));
+      y += line_;
+    }
+  }
+
+ private:
+  QString times() const { return similar_ > 1 ? QStringLiteral(" ×%1").arg(similar_) : QString(); }
+  QString shortName() const { return QStringLiteral("P%1").arg(partition_.id.partition.v) + times(); }
+
+  /// Returns what is said under the replica list, as far as each line fits.
+  std::vector<std::pair<QString, Tone>> noteLines() const {
+    std::vector<std::pair<QString, Tone>> out;
+    const auto add = [&](const QStringList& forms, Tone tone) {
+      const QString text = fonts_.first(FontRole::small, forms, right_ - left_);
+      if (fonts_.width(FontRole::small, text) <= right_ - left_) out.emplace_back(text, tone);
+    };
+    QStringList trouble{rowTroubleWord(label_.trouble)};
+    if (label_.trouble == RowTrouble::not_preferred) trouble << CanvasText::tr("not preferred");
+    if (label_.trouble != RowTrouble::none) add(trouble, rowTroubleTone(label_.trouble));
+    // In a real cluster, a broker can be cut off from the newest metadata.
+    if (!partition_.told_otherwise.empty())
+      add({CanvasText::tr("broker %1 disagrees").arg(partition_.told_otherwise.front().by.v), CanvasText::tr("disputed")},
+          Tone::notice);
+    return out;
+  }
+
+  void placeOneLine() {
+    const double y = label_.rect.center().y() - line_ / 2;
+    // The sign always has its room, so that a row keeps its form when its ISR changes.
+    const double name_width = line_ + 2 + fonts_.width(FontRole::small_bold, shortName()) + 4;
+    const double list_width = replicaListWidth(partition_, chip_, fonts_);
+    if (label_.rect.height() < chip_ || name_width + list_width > right_ - left_)
+      return placeName({CanvasText::tr("Partition %1").arg(partition_.id.partition.v) + times(), shortName()}, right_, y);
+    placeName({shortName()}, right_ - list_width - 4, y);
+    placeReplicas(right_ - list_width, std::round(label_.rect.center().y() - chip_ / 2));
+  }
+
+  void placeName(QStringList forms, double right, double y) {
+    const bool marked = label_.trouble != RowTrouble::none || !partition_.told_otherwise.empty();
+    const double side = line_ - 2;
+    forms << QString::number(partition_.id.partition.v);
+    const QString name = fonts_.first(FontRole::small_bold, forms, right - left_ - (marked ? side + 2 : 0));
+    label_.texts.push_back(textEndingAt(fonts_, FontRole::small_bold, Tone::text, name, right, y, right - left_, line_));
+    const double glyph_left = label_.texts.back().rect.left() - side - 3;
+    if (marked && glyph_left >= label_.rect.left()) label_.glyph = QRectF(glyph_left, y + 1, side, side);
+  }
+
+  void placeReplicas(double left, double y) {
+    const double width = std::min(right_ - left, replicaListWidth(partition_, chip_, fonts_));
+    label_.replicas = layoutReplicaList(partition_, QRectF(right_ - width, y, width, chip_), fonts_, label_.texts);
+  }
+
+  RowLabel& label_;
+  const api::PartitionView& partition_;
+  /// The number of partitions that are folded into this row.
+  const int similar_;
+  const Fonts& fonts_;
+  const double line_;
+  const double chip_;
+  const double left_;
+  const double right_;
+};
+
+}  // namespace
+
+RowLabel layoutRowLabel(const api::Snapshot& snapshot, const Layout& layout, int row, const Fonts& fonts) {
+  RowLabel out;
+  out.row = row;
+  const Row& place = layout.rows[static_cast<std::size_t>(row)];
+  const api::PartitionView* partition = partitionOf(snapshot, place);
+  if (!partition) return out;
+  out.rect = QRectF(layout.gutter.left(), layout.rowY(row) + layout.row_gap / 2, layout.gutter.width(), place.h - layout.row_gap);
+  out.trouble = rowTrouble(*partition);
+  RowLabelBuilder(out, *partition, place.count, fonts).place();
+  return out;
+}
+
+double rowLabelWidth(const api::Snapshot& snapshot, const Fonts& fonts) {
+  const double sign = fonts.height(FontRole::small) + 2;
+  const double chip = rowChipHeight(fonts);
+  const double id =
+      snapshot.brokers.empty() ? 0 : fonts.width(FontRole::small_bold, QString::number(snapshot.brokers.back()->id.v));
+  int replicas = 0;
+  for (const auto& topic : snapshot.topics)
+    if (!topic->internal) replicas = std::max(replicas, topic->replication_factor);
+  // The replication factor decides, so that the columns do not move during a reassignment.
+  const double list = replicas * (std::max(chip, std::ceil(id) + 7) + 2);
+  const double one_line = sign + fonts.width(FontRole::small_bold, QStringLiteral("P00")) + 4 + std::min(list, 3 * (chip + 2));
+  return 6 + std::max({one_line, std::min(list, 130 * fonts.scale()),
+                       sign + fonts.width(FontRole::small_bold, CanvasText::tr("Partition %1").arg(0))});
+}
+
+}  // namespace hw::ui::canvas
