@@ -302,6 +302,20 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%1 record(s) behind</source>
+        <translation>
+            <numerusform>%1 record behind</numerusform>
+            <numerusform>%1 records behind</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) only here</source>
+        <translation>
+            <numerusform>%1 record only here</numerusform>
+            <numerusform>%1 records only here</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n broker(s)</source>
         <translation>
             <numerusform>%n broker</numerusform>
@@ -323,6 +337,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n group(s)</source>
+        <translation>
+            <numerusform>%n group</numerusform>
+            <numerusform>%n groups</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n leader(s)</source>
         <translation>
             <numerusform>%n leader</numerusform>
@@ -341,13 +362,6 @@
         <translation>
             <numerusform>%n more partition</numerusform>
             <numerusform>%n more partitions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n only here</source>
-        <translation>
-            <numerusform>%n only here</numerusform>
-            <numerusform>%n only here</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -414,6 +428,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Lag %1 record(s)</source>
+        <translation>
+            <numerusform>Lag %1 record</numerusform>
+            <numerusform>Lag %1 records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Tolerates %n failure(s)</source>
         <translation>
             <numerusform>Tolerates %n failure</numerusform>
@@ -421,10 +442,38 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Uncommitted: %1 record(s)</source>
+        <translation>
+            <numerusform>Uncommitted: %1 record</numerusform>
+            <numerusform>Uncommitted: %1 records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Uncommitted: %1 record(s) wait for %2</source>
+        <translation>
+            <numerusform>Uncommitted: %1 record waits for %2</numerusform>
+            <numerusform>Uncommitted: %1 records wait for %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Uncommitted: %1 record(s) wait until the ISR has %2 replicas</source>
+        <translation>
+            <numerusform>Uncommitted: %1 record waits until the ISR has %2 replicas</numerusform>
+            <numerusform>Uncommitted: %1 records wait until the ISR has %2 replicas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>ZooKeeper: %n session(s)</source>
         <translation>
             <numerusform>ZooKeeper: %n session</numerusform>
             <numerusform>ZooKeeper: %n sessions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>keeps %1 record(s)</source>
+        <translation>
+            <numerusform>keeps %1 record</numerusform>
+            <numerusform>keeps %1 records</numerusform>
         </translation>
     </message>
 </context>

@@ -3955,16 +3955,16 @@ Type its name to continue: %1</source>
         <translation>滞后 %1</translation>
     </message>
     <message>
+        <source>%1 deleted</source>
+        <translation>已删除 %1 条</translation>
+    </message>
+    <message>
         <source>%1 divergent</source>
         <translation>%1 条分叉</translation>
     </message>
     <message>
-        <source>%1 for %2, limit %3</source>
-        <translation>%1，已持续 %2（上限 %3）</translation>
-    </message>
-    <message>
-        <source>%1 for %2, limit %3: removed at next check</source>
-        <translation>%1，已持续 %2（上限 %3）：下次检查时移出</translation>
+        <source>%1 for %2</source>
+        <translation>%1，持续 %2</translation>
     </message>
     <message>
         <source>%1 h</source>
@@ -3989,6 +3989,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 missing</source>
         <translation>少了 %1 条</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>另 %1 条</translation>
     </message>
     <message>
         <source>%1 more acked but lost</source>
@@ -4019,16 +4023,28 @@ Type its name to continue: %1</source>
         <translation>broker %2 上的 %1</translation>
     </message>
     <message>
+        <source>%1 only here</source>
+        <translation>%1 条仅在此</translation>
+    </message>
+    <message>
         <source>%1 processed twice</source>
         <translation>%1 条重复处理</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) behind</source>
+        <translation>
+            <numerusform>滞后 %1 条消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) only here</source>
+        <translation>
+            <numerusform>%1 条消息仅在此</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>%1 个相似</translation>
     </message>
     <message>
         <source>%1 since %2</source>
@@ -4103,10 +4119,6 @@ Type its name to continue: %1</source>
         <translation>%1，即将写满</translation>
     </message>
     <message>
-        <source>%1, not %2</source>
-        <translation>%1，缺 %2</translation>
-    </message>
-    <message>
         <source>%1, static member</source>
         <translation>%1，静态成员</translation>
     </message>
@@ -4127,20 +4139,12 @@ Type its name to continue: %1</source>
         <translation>%1：本次运行为 %2，另一次运行为 %3</translation>
     </message>
     <message>
-        <source>%1: committed offset %2, position %3</source>
-        <translation>%1：已提交位移 %2，读取位置 %3</translation>
-    </message>
-    <message>
         <source>%1: from broker %2 to broker %3</source>
         <translation>%1：从 broker %2 移到 broker %3</translation>
     </message>
     <message>
         <source>%1: min.insync.replicas=%2</source>
         <translation>%1：min.insync.replicas=%2</translation>
-    </message>
-    <message>
-        <source>%1: position %2</source>
-        <translation>%1：读取位置 %2</translation>
     </message>
     <message>
         <source>%1: truncated on its next fetch</source>
@@ -4177,6 +4181,12 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n group(s)</source>
+        <translation>
+            <numerusform>%n 个组</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n leader(s)</source>
         <translation>
             <numerusform>%n 个 Leader</numerusform>
@@ -4192,12 +4202,6 @@ Type its name to continue: %1</source>
         <source>%n more partition(s)</source>
         <translation>
             <numerusform>另有 %n 个分区</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n only here</source>
-        <translation>
-            <numerusform>只有这里有 %n 条</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -4235,10 +4239,6 @@ Type its name to continue: %1</source>
         <translation>
             <numerusform>%n 条消息仅在 broker %1 上</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>+%1 similar</source>
-        <translation>另有 %1 个相似</translation>
     </message>
     <message>
         <source>A broker&apos;s response to a request.</source>
@@ -4425,6 +4425,10 @@ Type its name to continue: %1</source>
         <translation>点击可显示数据包的字段。右键单击可延迟或丢弃数据包。</translation>
     </message>
     <message>
+        <source>Click to show these records.</source>
+        <translation>单击以显示这些消息。</translation>
+    </message>
+    <message>
         <source>Click to stop ZooKeeper or kill the controller.</source>
         <translation>点击可停止 ZooKeeper 或强制终止控制器。</translation>
     </message>
@@ -4439,6 +4443,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Commit the transaction</source>
         <translation>提交事务</translation>
+    </message>
+    <message>
+        <source>Committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>Committed: consumers can read</source>
+        <translation>已提交：消费者可读取</translation>
     </message>
     <message>
         <source>Consumer %1</source>
@@ -4683,6 +4695,10 @@ Type its name to continue: %1</source>
         <translation>HW %1</translation>
     </message>
     <message>
+        <source>HW %1 (last checkpoint)</source>
+        <translation>HW %1（最后的检查点）</translation>
+    </message>
+    <message>
         <source>Heal</source>
         <translation>修复</translation>
     </message>
@@ -4691,16 +4707,20 @@ Type its name to continue: %1</source>
         <translation>修复所有链路</translation>
     </message>
     <message>
+        <source>High watermark %1</source>
+        <translation>高水位 %1</translation>
+    </message>
+    <message>
+        <source>High watermark %1, last known to the new leader</source>
+        <translation>高水位 %1（新 Leader 最后得知的值）</translation>
+    </message>
+    <message>
+        <source>High watermark unknown</source>
+        <translation>高水位未知</translation>
+    </message>
+    <message>
         <source>ISR</source>
         <translation>ISR</translation>
-    </message>
-    <message>
-        <source>ISR empty</source>
-        <translation>ISR 为空</translation>
-    </message>
-    <message>
-        <source>ISR unknown</source>
-        <translation>ISR 未知</translation>
     </message>
     <message>
         <source>Idempotence</source>
@@ -4802,9 +4822,19 @@ Type its name to continue: %1</source>
         <source>Lag</source>
         <translation>滞后</translation>
     </message>
+    <message numerus="yes">
+        <source>Lag %1 record(s)</source>
+        <translation>
+            <numerusform>滞后 %1 条消息</numerusform>
+        </translation>
+    </message>
     <message>
         <source>Lagging</source>
         <translation>滞后中</translation>
+    </message>
+    <message>
+        <source>Last known high watermark %1</source>
+        <translation>最后已知的高水位 %1</translation>
     </message>
     <message>
         <source>Leader</source>
@@ -4821,6 +4851,18 @@ Type its name to continue: %1</source>
     <message>
         <source>Leader, unreachable</source>
         <translation>Leader，无法连接</translation>
+    </message>
+    <message>
+        <source>Leader: broker %1.</source>
+        <translation>Leader：broker %1。</translation>
+    </message>
+    <message>
+        <source>Leaves in %1</source>
+        <translation>%1 后离开</translation>
+    </message>
+    <message>
+        <source>Leaves the ISR in %1</source>
+        <translation>%1 后离开 ISR</translation>
     </message>
     <message>
         <source>Left the ISR</source>
@@ -4871,10 +4913,6 @@ Type its name to continue: %1</source>
         <translation>新 Leader</translation>
     </message>
     <message>
-        <source>New leader, from %1</source>
-        <translation>新 Leader，来自 %1</translation>
-    </message>
-    <message>
         <source>New leader, from broker %1</source>
         <translation>新 Leader，来自 broker %1</translation>
     </message>
@@ -4923,12 +4961,20 @@ Type its name to continue: %1</source>
         <translation>不会选举 Leader、变更 ISR，会话也不会过期</translation>
     </message>
     <message>
+        <source>No leader.</source>
+        <translation>没有 Leader。</translation>
+    </message>
+    <message>
         <source>No link has a fault.</source>
         <translation>没有链路有故障。</translation>
     </message>
     <message>
         <source>No live replica is available for election.</source>
         <translation>没有存活的副本可供选举。</translation>
+    </message>
+    <message>
+        <source>No member reads it</source>
+        <translation>没有成员读取</translation>
     </message>
     <message>
         <source>No quorum: metadata is frozen</source>
@@ -4947,12 +4993,20 @@ Type its name to continue: %1</source>
         <translation>未提交</translation>
     </message>
     <message>
+        <source>Not known to be committed</source>
+        <translation>无法确定是否已提交</translation>
+    </message>
+    <message>
         <source>Not sent yet</source>
         <translation>尚未发送</translation>
     </message>
     <message>
         <source>Offline</source>
         <translation>离线</translation>
+    </message>
+    <message>
+        <source>Offsets %1 to %2</source>
+        <translation>位移 %1 到 %2</translation>
     </message>
     <message>
         <source>One more failure loses the quorum</source>
@@ -5019,6 +5073,10 @@ Type its name to continue: %1</source>
         <translation>断电：强制终止，并丢失每份日志最后 3 条未刷盘的消息</translation>
     </message>
     <message>
+        <source>Preferred leader: broker %1.</source>
+        <translation>首选 Leader：broker %1。</translation>
+    </message>
+    <message>
         <source>Processing time per record</source>
         <translation>每条消息的处理时间</translation>
     </message>
@@ -5079,12 +5137,16 @@ Type its name to continue: %1</source>
         <translation>移除这个 broker</translation>
     </message>
     <message>
-        <source>Replicas %1</source>
-        <translation>副本 %1</translation>
+        <source>Replicas</source>
+        <translation>副本</translation>
     </message>
     <message>
         <source>Replicas: %1</source>
         <translation>副本：%1</translation>
+    </message>
+    <message>
+        <source>Replicas: %1. In the ISR: %2.</source>
+        <translation>副本：%1。ISR 成员：%2。</translation>
     </message>
     <message>
         <source>Replication lag of broker %1</source>
@@ -5157,6 +5219,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Sent with acks=0</source>
         <translation>以 acks=0 发送</translation>
+    </message>
+    <message>
+        <source>Several records in the same state, drawn as one box with their number.</source>
+        <translation>多条状态相同的消息，画成一个方块并标注数量。</translation>
     </message>
     <message>
         <source>Share group %1: start offset %2</source>
@@ -5331,6 +5397,10 @@ Type its name to continue: %1</source>
         <translation>Leader 接收分区的所有写入，Follower 从它复制。</translation>
     </message>
     <message>
+        <source>The leader has these records, and this replica does not.</source>
+        <translation>Leader 有这些消息，而这个副本没有。</translation>
+    </message>
+    <message>
         <source>The link has no fault.</source>
         <translation>这条链路没有故障。</translation>
     </message>
@@ -5347,8 +5417,16 @@ Type its name to continue: %1</source>
         <translation>日志中没有此刻的 Leader 或 ISR。</translation>
     </message>
     <message>
+        <source>The offset of the next record that a consumer reads.</source>
+        <translation>消费者接下来要读取的消息的位移。</translation>
+    </message>
+    <message>
         <source>The offset of the next record to be appended.</source>
         <translation>下一条要追加的消息的位移。</translation>
+    </message>
+    <message>
+        <source>The offset that a consumer group has committed. A new owner of the partition starts there.</source>
+        <translation>消费者组已提交的位移。分区的新所有者从这里开始读取。</translation>
     </message>
     <message>
         <source>The packet has already arrived.</source>
@@ -5419,6 +5497,10 @@ Type its name to continue: %1</source>
         <translation>副本在 ISR 中，跟得上 Leader。它可以当选 Leader，acks=all 会等待它。</translation>
     </message>
     <message>
+        <source>The replica list shows broker ids in order. The first is the preferred leader. An election chooses the first replica that is running and in the ISR.</source>
+        <translation>副本列表按顺序列出 broker id，第一个是首选 Leader。选举会选出第一个运行中且在 ISR 内的副本。</translation>
+    </message>
+    <message>
         <source>The replica still fetches, but it lags and is not in the ISR. acks=all does not wait for it.</source>
         <translation>副本仍在拉取，但因滞后而不在 ISR 中。acks=all 不会等待它。</translation>
     </message>
@@ -5449,6 +5531,10 @@ Type its name to continue: %1</source>
     <message>
         <source>There is no topic to write to.</source>
         <translation>没有可写入的主题。</translation>
+    </message>
+    <message>
+        <source>These offsets are below the log start offset. Retention or DeleteRecords removed their records.</source>
+        <translation>这些位移低于日志起始位移，消息已被保留策略或 DeleteRecords 删除。</translation>
     </message>
     <message>
         <source>This action is not available on a real cluster. Try it in a simulation (File &gt; Simulate this cluster).</source>
@@ -5533,6 +5619,32 @@ Type its name to continue: %1</source>
         <translation>Unclean 选举</translation>
     </message>
     <message>
+        <source>Uncommitted</source>
+        <translation>未提交</translation>
+    </message>
+    <message numerus="yes">
+        <source>Uncommitted: %1 record(s)</source>
+        <translation>
+            <numerusform>未提交：%1 条消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Uncommitted: %1 record(s) wait for %2</source>
+        <translation>
+            <numerusform>未提交：%1 条消息在等待 %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Uncommitted: %1 record(s) wait until the ISR has %2 replicas</source>
+        <translation>
+            <numerusform>未提交：%1 条消息要等 ISR 有 %2 个副本</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Uncommitted: under min ISR</source>
+        <translation>未提交：低于最小 ISR</translation>
+    </message>
+    <message>
         <source>Unknown</source>
         <translation>未知</translation>
     </message>
@@ -5551,6 +5663,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Up</source>
         <translation>运行中</translation>
+    </message>
+    <message>
+        <source>Waiting for %1</source>
+        <translation>等待 %1</translation>
     </message>
     <message>
         <source>With acks=0</source>
@@ -5759,6 +5875,10 @@ Type its name to continue: %1</source>
         <translation>已被压缩移除</translation>
     </message>
     <message>
+        <source>consumer position</source>
+        <translation>消费位置</translation>
+    </message>
+    <message>
         <source>controller</source>
         <translation>控制器</translation>
     </message>
@@ -5791,12 +5911,20 @@ Type its name to continue: %1</source>
         <translation>延迟 %1 </translation>
     </message>
     <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
         <source>delivery %1 of %2</source>
         <translation>第 %1 次投递（最多 %2 次）</translation>
     </message>
     <message>
         <source>differs from the other run</source>
         <translation>与另一次运行不同</translation>
+    </message>
+    <message>
+        <source>disputed</source>
+        <translation>信息不一致</translation>
     </message>
     <message>
         <source>divergent</source>
@@ -5815,12 +5943,12 @@ Type its name to continue: %1</source>
         <translation>放到另一个 broker 上</translation>
     </message>
     <message>
-        <source>ends at %1</source>
-        <translation>末端 %1</translation>
-    </message>
-    <message>
         <source>epoch %1</source>
         <translation>epoch %1</translation>
+    </message>
+    <message>
+        <source>epoch %1 since offset %2</source>
+        <translation>epoch %1 自位移 %2 起</translation>
     </message>
     <message>
         <source>error</source>
@@ -5851,6 +5979,10 @@ Type its name to continue: %1</source>
         <translation>副本列表中第一个同步副本</translation>
     </message>
     <message>
+        <source>folded records</source>
+        <translation>折叠的消息</translation>
+    </message>
+    <message>
         <source>follower</source>
         <translation>Follower</translation>
     </message>
@@ -5879,6 +6011,18 @@ Type its name to continue: %1</source>
         <translation>组 %1：%2</translation>
     </message>
     <message>
+        <source>group offset</source>
+        <translation>组位移</translation>
+    </message>
+    <message>
+        <source>group offset %1</source>
+        <translation>组位移 %1</translation>
+    </message>
+    <message>
+        <source>group offset %1 (LAG %2 in kafka-consumer-groups.sh)</source>
+        <translation>组位移 %1（kafka-consumer-groups.sh 的 LAG 为 %2）</translation>
+    </message>
+    <message>
         <source>growing</source>
         <translation>持续增加</translation>
     </message>
@@ -5895,26 +6039,6 @@ Type its name to continue: %1</source>
         <translation>高水位</translation>
     </message>
     <message>
-        <source>high watermark %1</source>
-        <translation>高水位 %1</translation>
-    </message>
-    <message>
-        <source>high watermark %1 (last checkpoint)</source>
-        <translation>高水位 %1（最后的检查点）</translation>
-    </message>
-    <message>
-        <source>high watermark %1, last known to the new leader</source>
-        <translation>高水位 %1（新 Leader 最后得知的值）</translation>
-    </message>
-    <message>
-        <source>high watermark %1, last known to the new leader: advances after the followers fetch</source>
-        <translation>高水位 %1（新 Leader 最后得知的值）：Follower 拉取后才会推进</translation>
-    </message>
-    <message>
-        <source>high watermark %1: consumers read up to here</source>
-        <translation>高水位 %1：消费者最多读到这里</translation>
-    </message>
-    <message>
         <source>high watermark (HW)</source>
         <translation>高水位（HW）</translation>
     </message>
@@ -5925,6 +6049,10 @@ Type its name to continue: %1</source>
     <message>
         <source>in sync</source>
         <translation>同步</translation>
+    </message>
+    <message>
+        <source>in the ISR</source>
+        <translation>在 ISR 中</translation>
     </message>
     <message>
         <source>in the ISR, not yet fenced</source>
@@ -5945,6 +6073,16 @@ Type its name to continue: %1</source>
     <message>
         <source>joining as voter</source>
         <translation>正在加入投票者</translation>
+    </message>
+    <message>
+        <source>keeps %1 of %2 records</source>
+        <translation>保有 %2 条中的 %1 条</translation>
+    </message>
+    <message numerus="yes">
+        <source>keeps %1 record(s)</source>
+        <translation>
+            <numerusform>保有 %1 条消息</numerusform>
+        </translation>
     </message>
     <message>
         <source>key %1</source>
@@ -5983,24 +6121,16 @@ Type its name to continue: %1</source>
         <translation>Leader</translation>
     </message>
     <message>
-        <source>leader %1</source>
-        <translation>Leader %1</translation>
-    </message>
-    <message>
-        <source>leader %1 (%2)</source>
-        <translation>Leader %1（%2）</translation>
-    </message>
-    <message>
         <source>leader epoch %1, written %2</source>
         <translation>Leader epoch %1，写入于 %2</translation>
     </message>
     <message>
-        <source>leader, epoch %1</source>
-        <translation>Leader，epoch %1</translation>
+        <source>leader since %1</source>
+        <translation>自 %1 起担任 Leader</translation>
     </message>
     <message>
-        <source>leaves the ISR in %1</source>
-        <translation>%1后离开 ISR</translation>
+        <source>leader, epoch %1</source>
+        <translation>Leader，epoch %1</translation>
     </message>
     <message>
         <source>led by broker %1, epoch %2</source>
@@ -6009,6 +6139,14 @@ Type its name to continue: %1</source>
     <message>
         <source>left the ISR</source>
         <translation>已离开 ISR</translation>
+    </message>
+    <message>
+        <source>limit %1</source>
+        <translation>上限 %1</translation>
+    </message>
+    <message>
+        <source>limit %1, checked every %2</source>
+        <translation>上限 %1，每 %2 检查一次</translation>
     </message>
     <message>
         <source>loading snapshot</source>
@@ -6021,6 +6159,10 @@ Type its name to continue: %1</source>
     <message>
         <source>log %1 to %2</source>
         <translation>日志 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>log end %1</source>
+        <translation>日志末端 %1</translation>
     </message>
     <message>
         <source>log end offset</source>
@@ -6039,8 +6181,8 @@ Type its name to continue: %1</source>
         <translation>日志末端位移（LEO）</translation>
     </message>
     <message>
-        <source>log ends at %1</source>
-        <translation>日志末端位移 %1</translation>
+        <source>log end unknown</source>
+        <translation>日志末端未知</translation>
     </message>
     <message>
         <source>log to %1</source>
@@ -6077,6 +6219,10 @@ Type its name to continue: %1</source>
     <message>
         <source>new leader</source>
         <translation>新 Leader</translation>
+    </message>
+    <message>
+        <source>no broker</source>
+        <translation>没有 broker</translation>
     </message>
     <message>
         <source>no coordinator</source>
@@ -6119,8 +6265,16 @@ Type its name to continue: %1</source>
         <translation>尚未投递</translation>
     </message>
     <message>
+        <source>not fetched</source>
+        <translation>尚未拉取</translation>
+    </message>
+    <message>
         <source>not fetching (frozen)</source>
         <translation>未拉取（已冻结）</translation>
+    </message>
+    <message>
+        <source>not in the ISR</source>
+        <translation>不在 ISR 内</translation>
     </message>
     <message>
         <source>not in the leader&apos;s log since %1</source>
@@ -6175,10 +6329,6 @@ Type its name to continue: %1</source>
         <translation>仅一侧</translation>
     </message>
     <message>
-        <source>out in %1</source>
-        <translation>%1后离开</translation>
-    </message>
-    <message>
         <source>out of order: %1</source>
         <translation>顺序错乱：%1</translation>
     </message>
@@ -6203,8 +6353,20 @@ Type its name to continue: %1</source>
         <translation>已挂起</translation>
     </message>
     <message>
+        <source>position %1</source>
+        <translation>位置 %1</translation>
+    </message>
+    <message>
+        <source>position %1: waiting at the high watermark</source>
+        <translation>位置 %1：在高水位等待</translation>
+    </message>
+    <message>
         <source>possible data loss</source>
         <translation>可能丢失数据</translation>
+    </message>
+    <message>
+        <source>preferred leader: broker %1</source>
+        <translation>首选 Leader：broker %1</translation>
     </message>
     <message>
         <source>processed once: %1, processed twice: %2, skipped: %3</source>
@@ -6285,10 +6447,6 @@ Type its name to continue: %1</source>
     <message>
         <source>share group</source>
         <translation>共享组</translation>
-    </message>
-    <message>
-        <source>since %1</source>
-        <translation>从 %1 起</translation>
     </message>
     <message>
         <source>slow disk</source>
@@ -6393,10 +6551,6 @@ Type its name to continue: %1</source>
     <message>
         <source>was leader</source>
         <translation>原 Leader</translation>
-    </message>
-    <message>
-        <source>without %1</source>
-        <translation>不含 %1</translation>
     </message>
     <message>
         <source>written but not acked: %1, duplicated: %2</source>
