@@ -63,6 +63,7 @@ struct Listeners::Impl {
   bool open = false;
   bool changed = false;                      // since somebody last asked for pictures
   std::vector<PortRef> ports;                // in the order of the brokers
+  std::vector<std::int32_t> former_ports;    // The ports that the brokers last had, in the same order. They get them again.
   std::map<std::int32_t, std::shared_ptr<Connection>> connections;
   std::shared_ptr<protocol::FrameRooms> rooms = std::make_shared<protocol::FrameRooms>();
   std::shared_ptr<Waiting> waiting = std::make_shared<Waiting>();
@@ -134,10 +135,17 @@ struct Listeners::Impl {
                  Text::of("server.error.cannot_listen"_msg, p.broker.v, wanted, options.bind, why)};
   }
 
-  Status open_ports(const World& world, std::int32_t first) {
+  void close_ports() {
+    former_ports.resize(std::max(former_ports.size(), ports.size()));
+    for (std::size_t i = 0; i < ports.size(); ++i) former_ports[i] = ports[i]->port;
     ports.clear();
-    std::int32_t wanted = first;
+  }
+
+  Status open_ports(const World& world) {
+    close_ports();
+    std::int32_t wanted = options.port;
     for (const Broker& b : world.brokers) {
+      if (ports.size() < former_ports.size() && former_ports[ports.size()] != 0) wanted = former_ports[ports.size()];
       ports.push_back(std::make_shared<Port>(Port{b.id, tcp::acceptor(io), 0, Mode::serving, 0, false, {}, asio::steady_timer(io)}));
       if (Status found = find_port(*ports.back(), wanted); !found) {
         ports.clear();
@@ -305,12 +313,13 @@ Status Listeners::open(const World& world, const ListenOptions& options) {
     impl_->guard.tls = std::move(context.value());
   }
   impl_->guard.logins = options.logins;
+  if (options.port != impl_->options.port) impl_->former_ports.clear();
   impl_->options = options;
   if (const auto own = world.static_settings.find("connections.max.idle.ms"); own != world.static_settings.end())
     impl_->options.idle_max = std::chrono::milliseconds(std::atoll(own->second.c_str()));
   Impl::ask_for_descriptors(options.connections_max);
   impl_->look_for_idle();
-  return impl_->open_ports(world, options.port);
+  return impl_->open_ports(world);
 }
 
 std::map<BrokerId, Endpoint> Listeners::endpoints() const { return impl_->endpoints(); }
@@ -320,10 +329,9 @@ bool Listeners::is_open() const { return impl_->open; }
 Status Listeners::reopen(const World& world) {
   if (!impl_->open) return Done{};
   impl_->end_all();
-  const std::int32_t first = impl_->ports.empty() ? impl_->options.port : impl_->ports.front()->port;
   impl_->open = false;
   impl_->changed = true;
-  return impl_->open_ports(world, first);
+  return impl_->open_ports(world);
 }
 
 bool Listeners::follow(World& world) {
@@ -337,7 +345,7 @@ bool Listeners::follow(World& world) {
 
 void Listeners::close() {
   impl_->end_all();
-  impl_->ports.clear();
+  impl_->close_ports();
   impl_->idle_look->cancel();
   impl_->open = false;
   impl_->changed = true;

@@ -379,6 +379,26 @@ TEST_F(Ports, TheyRestWhileALessonRuns) {
   EXPECT_EQ(again.frame().substr(0, 4), int32(2));
 }
 
+TEST_F(Ports, TheyAreTheSameAfterALesson) {
+  open();
+  const auto addresses = [&](std::size_t wanted) {
+    for (int i = 0; i < kPatienceMs && core_.latest()->listeners.size() != wanted; ++i) std::this_thread::sleep_for(1ms);
+    std::vector<std::string> out;
+    for (const auto snapshot = core_.latest(); const api::ListenerView& listener : snapshot->listeners) out.push_back(listener.address);
+    return out;
+  };
+  const std::vector<std::string> before = addresses(3);
+  ASSERT_EQ(before.size(), 3u);
+  core_.rest_ports(true);
+  ASSERT_TRUE(addresses(0).empty());
+  // The learner opens the ports for a lesson's smaller cluster.
+  EXPECT_EQ(run("cluster brokers=2"), "");
+  core_.rest_ports(false);
+  EXPECT_EQ(addresses(2), std::vector(before.begin(), before.begin() + 2));
+  EXPECT_EQ(run("cluster brokers=3"), "");
+  EXPECT_EQ(addresses(3), before);
+}
+
 TEST_F(Ports, ThePastIsLookedAtWhileClientsGoOn) {
   open();
   Socket client(ports_[0]);
