@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/api/settings.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 
@@ -14,7 +15,7 @@ namespace hw::ui {
 
 namespace {
 
-constexpr int kLeft = 34, kBottom = 20, kTop = 20, kRight = 16;
+constexpr int kRight = 16;
 
 std::size_t columnOf(double api::Fared::*field) {
   const auto found = std::find_if(api::kFaredColumns.begin(), api::kFaredColumns.end(), [&](const api::FaredColumn& c) { return c.field == field; });
@@ -28,6 +29,13 @@ double roundUp(double value) {
   for (const double step : {1.0, 2.0, 5.0})
     if (value <= step * unit) return step * unit;
   return 10 * unit;
+}
+
+/// "acks=all, min ISR=2"
+QString shortSettingsOf(const CompareRow& row) {
+  QString out = CompareModel::settingsOf(row);
+  out.replace(QLatin1String(setting::kMinIsr) + QLatin1Char('='), CompareChart::tr("min ISR") + QLatin1Char('='));
+  return out.replace(QLatin1String(setting::kUncleanElection), QLatin1String("unclean"));
 }
 
 }  // namespace
@@ -51,12 +59,13 @@ std::vector<CompareChart::Point> CompareChart::pointsOf(const CompareModel& mode
     const CompareRow& r = model.row(i);
     const double x = r.mean[no_writes], y = r.mean[lost] + r.mean[unconfirmed];
     auto found = std::find_if(out.begin(), out.end(), [&](const Point& p) { return std::abs(p.no_writes_s - x) < 0.05 && std::abs(p.lost - y) < 0.05; });
-    if (found == out.end()) found = out.insert(out.end(), Point{x, y, {}, CompareModel::settingsOf(r), false});
+    if (found == out.end()) found = out.insert(out.end(), Point{x, y, {}, CompareModel::settingsOf(r), false, shortSettingsOf(r)});
     found->places.push_back(r.place);
     found->present = found->present || r.present;
   }
   for (Point& p : out)
-    if (p.places.size() > 1) p.name = tr("%1 and %2 more").arg(p.name, QString::number(p.places.size() - 1));
+    for (QString* name : {&p.name, &p.short_name})
+      if (p.places.size() > 1) *name = tr("%1 and %2 more").arg(*name, QString::number(p.places.size() - 1));
   return out;
 }
 
@@ -72,9 +81,48 @@ void CompareChart::choose(int place) {
   if (std::exchange(chosen_, place) != place) update();
 }
 
+QRectF CompareChart::plotArea() const {
+  const QFontMetricsF metrics(font());
+  const double left = metrics.horizontalAdvance(QString::number(ends_.height())) + scaled(16);
+  return QRectF(rect()).adjusted(left, 1.5 * metrics.height(), -scaled(kRight), -metrics.height() - scaled(9));
+}
+
 QPointF CompareChart::placeOf(const Point& point) const {
-  const double w = width() - scaled(kLeft + kRight), h = height() - scaled(kTop + kBottom);
-  return {scaled(kLeft) + w * point.no_writes_s / ends_.width(), scaled(kTop) + h * (1 - point.lost / ends_.height())};
+  const QRectF area = plotArea();
+  return {area.left() + area.width() * point.no_writes_s / ends_.width(), area.bottom() - area.height() * point.lost / ends_.height()};
+}
+
+std::vector<CompareChart::Label> CompareChart::axisLabels() const {
+  const QFontMetricsF metrics(font());
+  const QRectF area = plotArea();
+  const double line = metrics.height();
+  const auto endingAt = [&](const QString& text, double right, double top) {
+    const double length = metrics.horizontalAdvance(text);
+    return Label{text, {QRectF(right - length, top, length, line), {}}};
+  };
+  const double numbers = area.left() - scaled(10);
+  const Label x_end = endingAt(QString::number(ends_.width()), width() - scaled(kRight) / 2.0, height() - line);
+  const double title_end = x_end.place.rect.left() - scaled(8);
+  const QString y_title = tr("↑ records lost");
+  return {endingAt(y_title, scaled(4) + metrics.horizontalAdvance(y_title), 0),
+          endingAt(QString::number(ends_.height()), numbers, area.top() - line / 2),
+          endingAt(QStringLiteral("0"), numbers, area.bottom() - line / 2),
+          endingAt(metrics.elidedText(tr("outage (s) →"), Qt::ElideRight, title_end - area.left()), title_end, height() - line),
+          x_end};
+}
+
+std::vector<CompareChart::Label> CompareChart::labels() const {
+  const QFontMetricsF metrics(font());
+  const QRectF room = plotArea().adjusted(scaled(3), -metrics.height() / 2, scaled(kRight), -1);
+  std::vector<Label> out;
+  std::vector<LabelledPoint> wanted;
+  for (const Point& point : points_) {
+    out.push_back({metrics.elidedText(point.short_name, Qt::ElideRight, room.width() - 1), {}});
+    wanted.push_back({placeOf(point), static_cast<double>(scaled(point.present ? 7 : 5)), {metrics.horizontalAdvance(out.back().text), metrics.height()}});
+  }
+  const std::vector<PointLabel> places = placePointLabels(wanted, room);
+  for (std::size_t i = 0; i < out.size(); ++i) out[i].place = places[i];
+  return out;
 }
 
 const CompareChart::Point* CompareChart::at(QPointF where) const {
@@ -93,38 +141,26 @@ void CompareChart::paintEvent(QPaintEvent*) {
   QPainter p(this);
   p.setRenderHint(QPainter::Antialiasing);
   const Theme& theme = Theme::instance();
-  const QFontMetricsF fm(font());
-  const QRectF area(scaled(kLeft), scaled(kTop), width() - scaled(kLeft + kRight), height() - scaled(kTop + kBottom));
+  const QRectF area = plotArea();
   p.setPen(QPen(theme.color(Tone::grid), 1));
   p.drawLine(area.bottomLeft(), area.bottomRight());
   p.drawLine(area.bottomLeft(), area.topLeft());
-  p.setPen(theme.color(Tone::text_dim));
-  p.drawText(QRectF(area.left(), area.bottom() + 2, area.width(), scaled(kBottom) - 2), Qt::AlignHCenter | Qt::AlignBottom, tr("seconds without writes →"));
-  p.drawText(QRectF(area.left() + scaled(5), 0, area.width(), fm.height()), Qt::AlignLeft | Qt::AlignTop, tr("↑ records lost"));
-  p.drawText(QRectF(area.left() - scaled(26), area.bottom() - fm.height() / 2, scaled(22), fm.height()), Qt::AlignRight, QStringLiteral("0"));
-  p.drawText(QRectF(area.left() - scaled(30), area.top() - fm.height() / 2, scaled(26), fm.height()), Qt::AlignRight, QString::number(ends_.height()));
-  p.drawText(QRectF(area.right() - scaled(30), area.bottom() + 2, scaled(40), fm.height()), Qt::AlignHCenter, QString::number(ends_.width()));
-  std::vector<QRectF> taken;  // by points and by names
-  for (const Point& point : points_) taken.push_back(QRectF(placeOf(point), QSizeF()).adjusted(-scaled(6), -scaled(4), scaled(6), scaled(4)));
+  const auto write = [&](const std::vector<Label>& all, Tone tone) {
+    for (const Label& label : all) {
+      if (label.place.rect.isEmpty()) continue;
+      p.setPen(theme.color(Tone::text_dim));
+      if (!label.place.leader.isNull()) p.drawLine(label.place.leader);
+      p.setPen(theme.color(tone));
+      p.drawText(label.place.rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, label.text);
+    }
+  };
+  write(axisLabels(), Tone::text_dim);
+  write(labels(), Tone::text);
   for (const Point& point : points_) {
-    const QPointF c = placeOf(point);
     const bool chosen = std::find(point.places.begin(), point.places.end(), chosen_) != point.places.end();
-    const QColor color = theme.color(point.lost > 0 ? Tone::loss : Tone::good);
     p.setPen(QPen(theme.color(chosen ? Tone::selection : Tone::panel), chosen ? 3 : 1));
-    p.setBrush(color);
-    p.drawEllipse(c, scaled(point.present ? 7 : 5), scaled(point.present ? 7 : 5));
-    const double room = area.right() + scaled(kRight) - c.x() - scaled(10), other = c.x() - area.left() - scaled(10);
-    const bool right = room >= other;
-    const QString name = fm.elidedText(point.name, Qt::ElideRight, std::max(room, other));
-    QRectF text(0, c.y() - fm.height() / 2, fm.horizontalAdvance(name), fm.height());
-    right ? text.moveLeft(c.x() + scaled(10)) : text.moveRight(c.x() - scaled(10));
-    // The nearest height at which it hides nothing, above the point first.
-    const auto hides = [&] { return std::any_of(taken.begin(), taken.end(), [&](const QRectF& t) { return t.intersects(text); }); };
-    if (hides()) text.translate(0, -fm.height());
-    if (hides()) continue;
-    taken.push_back(text);
-    p.setPen(theme.color(Tone::text));
-    p.drawText(text, Qt::AlignLeft | Qt::AlignVCenter, name);
+    p.setBrush(theme.color(point.lost > 0 ? Tone::loss : Tone::good));
+    p.drawEllipse(placeOf(point), scaled(point.present ? 7 : 5), scaled(point.present ? 7 : 5));
   }
 }
 

@@ -4,6 +4,7 @@
 #include <QWidget>
 #include <vector>
 
+#include "ui/docks/point_labels.h"
 #include "ui/models/compare_model.h"
 
 namespace hw::ui {
@@ -22,9 +23,18 @@ class CompareChart : public QWidget {
     std::vector<int> places;
     QString name;
     bool present = false;
+    QString short_name;  // With the long names of settings abbreviated.
   };
   static std::vector<Point> pointsOf(const CompareModel& model);
   const std::vector<Point>& points() const { return points_; }
+  struct Label {
+    QString text;
+    PointLabel place;
+  };
+  /// The label of each point. One without room has an empty rectangle, and the point's tooltip names it.
+  std::vector<Label> labels() const;
+  /// The titles and the numbers of the axes.
+  std::vector<Label> axisLabels() const;
   QSize sizeHint() const override;
 
  signals:
@@ -36,6 +46,7 @@ class CompareChart : public QWidget {
   bool event(QEvent* event) override;
 
  private:
+  QRectF plotArea() const;
   QPointF placeOf(const Point& point) const;
   const Point* at(QPointF where) const;
 

@@ -2,10 +2,15 @@
 
 #include <QFile>
 #include <QHBoxLayout>
+#include <QHeaderView>
 #include <QLabel>
+#include <QScrollBar>
 #include <QSplitter>
 #include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
 
+#include "ui/docks/table_columns.h"
 #include "ui/docks/table_panel.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/style.h"
@@ -42,12 +47,13 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
   model_ = new CompareModel(this);
   auto* proxy = new TableProxy(this);
   table_ = makeTable(model_, proxy, [] { return tr("Results for each combination"); }, this);
+  table_->findChild<TableColumns*>()->keepAll();
   chart_ = new CompareChart(this);
-  auto* split = new QSplitter(Qt::Horizontal, this);
-  split->addWidget(table_);
-  split->addWidget(chart_);
-  split->setChildrenCollapsible(false);
-  split->setSizes({300, 170});  // in proportion
+  split_ = new QSplitter(Qt::Horizontal, this);
+  split_->addWidget(table_);
+  split_->addWidget(chart_);
+  split_->setChildrenCollapsible(false);
+  split_->setSizes({300, 170});  // in proportion
   said_ = roleLabel({}, "small", this);
   said_->setWordWrap(true);
   said_->hide();
@@ -56,7 +62,7 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
   box->setSpacing(scaled(4));
   box->addLayout(head);
   box->addWidget(said_);
-  box->addWidget(split, 1);
+  box->addWidget(split_, 1);
   connect(run_, &QPushButton::clicked, this, &ComparePanel::run);
   connect(save_, &QPushButton::clicked, this, &ComparePanel::pageRequested);
   connect(chart_, &CompareChart::chosen, this, &ComparePanel::choose);
@@ -104,6 +110,8 @@ void ComparePanel::setIncident(const QByteArray& scenario) {
 void ComparePanel::say(const QString& sentence) {
   said_->setText(sentence);
   said_->setVisible(!sentence.isEmpty());
+  layout()->activate();
+  fitRows();
 }
 
 void ComparePanel::run() {
@@ -121,7 +129,9 @@ void ComparePanel::run() {
   }
   say(tr("Running all combinations…"));
   bridge_.await(bridge_.host().compare(std::move(wanted)), this, [this](const api::CommandResult& r) {
-    say(!r.ok ? coreSaid(r.error) : own_ ? tr("Double-click a row to open that run beside the current one.") : QString());
+    say(r.ok ? QString() : coreSaid(r.error));
+    // In the panel this hint would take the room of a row.
+    if (r.ok && own_) emit messageRequested(tr("Double-click a row to open that run beside the current one."));
   });
 }
 
@@ -157,14 +167,52 @@ void ComparePanel::refresh(const api::Snapshot& s) {
   model_->show(outdated ? nullptr : s.compared.get());
   if (outdated) say({});
   for (int i = 0; i < model_->columnCount(); ++i) table_->setColumnHidden(i, model_->isIdle(i));
-  // Rows can differ only at the end of a long list of settings.
-  for (int row = 0; row < model_->rowCount(); ++row) {
-    const int needed = table_->fontMetrics().horizontalAdvance(CompareModel::settingsOf(model_->row(row))) + scaled(24);
-    table_->setColumnWidth(0, std::max(table_->columnWidth(0), std::min(needed, table_->viewport()->width() * 3 / 5)));
-  }
   chart_->show(*model_);
   chart_->setVisible(model_->rowCount() > 0);
   save_->setEnabled(model_->rowCount() > 0);
+  fitColumns();
+  fitRows();
+}
+
+/// Loss and outage are always in sight. The chart gives way first, and then the settings are shortened.
+void ComparePanel::fitColumns() {
+  if (model_->rowCount() == 0) return;
+  QFont bold = table_->font();
+  bold.setBold(true);
+  const auto widthOf = [&](int column) {
+    int width = column == CompareModel::kSettings ? 0 : table_->horizontalHeader()->sectionSizeHint(column);
+    for (int row = 0; row < model_->rowCount(); ++row)
+      width = std::max(width, QFontMetrics(bold).horizontalAdvance(model_->index(row, column).data().toString()) + scaled(20));
+    return width;
+  };
+  int results = table_->verticalScrollBar()->sizeHint().width() + 2 * table_->frameWidth();
+  for (int column = CompareModel::kFirstSum; column < model_->columnCount(); ++column) {
+    if (table_->isColumnHidden(column)) continue;
+    table_->setColumnWidth(column, widthOf(column));
+    if (column < CompareModel::kFirstDetail) results += table_->columnWidth(column);
+  }
+  const int settings = widthOf(CompareModel::kSettings);
+  const int room = split_->width() - split_->handleWidth();
+  // The splitter stays where the user has dragged it until the needs change.
+  if (const QSize needs(settings + results, room); std::exchange(fitted_, needs) != needs) {
+    const int table = std::min(std::max(settings + results, room / 2), room - chart_->minimumWidth());
+    split_->setSizes({table, room - table});
+  }
+  table_->setColumnWidth(CompareModel::kSettings, std::min(settings, std::max(scaled(120), split_->sizes().front() - results)));
+}
+
+/// Rows lose their padding before the table scrolls.
+void ComparePanel::fitRows() {
+  const int line = table_->fontMetrics().height();
+  table_->horizontalHeader()->setFixedHeight(line + scaled(9));
+  const int room = split_->height() - table_->horizontalHeader()->height() - table_->horizontalScrollBar()->sizeHint().height() - 2 * table_->frameWidth();
+  table_->verticalHeader()->setDefaultSectionSize(std::clamp(room / std::max(1, model_->rowCount()), line, line + scaled(8)));
+}
+
+void ComparePanel::resizeEvent(QResizeEvent* event) {
+  LivePanel::resizeEvent(event);
+  fitColumns();
+  fitRows();
 }
 
 }  // namespace hw::ui

@@ -12,6 +12,7 @@
 #include "ui/docks/live_panel.h"
 
 class QLabel;
+class QSplitter;
 
 namespace hw::ui {
 
@@ -42,10 +43,13 @@ class ComparePanel : public LivePanel {
 
  protected:
   void refresh(const api::Snapshot& snapshot) override;
+  void resizeEvent(QResizeEvent* event) override;
 
  private:
   void fillAccidents();
   void say(const QString& sentence);
+  void fitColumns();
+  void fitRows();
   void choose(int place);
   /// The run of that row, as a branch beside this one.
   void open(int place);
@@ -59,6 +63,8 @@ class ComparePanel : public LivePanel {
   CompareModel* model_;
   QTableView* table_;
   CompareChart* chart_;
+  QSplitter* split_;
+  QSize fitted_;  // The widths that the table needed and the splitter had when it was last moved.
   QLabel* said_;
   bool own_ = true;  // the commands of the run shown,
   std::uint64_t cluster_ = 0;  // in that cluster

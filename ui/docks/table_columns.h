@@ -17,6 +17,8 @@ class TableColumns : public QObject {
   TableColumns(QTableView& table, const TableModel& model);
   /// The widths anew: the size of the text, or the language, is another.
   void restyle();
+  /// Stops hiding the columns that do not fit, for a table whose owner chooses them.
+  void keepAll() { chosen_ = true; }
 
  protected:
   bool eventFilter(QObject* object, QEvent* event) override;

@@ -45,14 +45,20 @@ class Page {
     Html out = line(kLeft, kHeight - kBottom, kWidth - kRight, kHeight - kBottom) + line(kLeft, kTop, kLeft, kHeight - kBottom);
     out += words(kLeft, kHeight - 10, tr("seconds without writes, up to %1").arg(number(most_x)), "axis");
     out += words(4, 12, tr("records lost, up to %1").arg(number(most_y)), "axis");
-    double last = -100;
-    for (const auto& p : points) {
-      const double at = y(p.lost);
-      out += tag("circle", {{"cx", number(x(p.no_writes_s))}, {"cy", number(at)}, {"r", p.present ? QStringLiteral("8") : QStringLiteral("5")},
-                            {"fill", QStringLiteral("currentColor")}, {"class", html::toneClass(p.lost > 0 ? Tone::loss : Tone::good)}});
-      // Names at one height stand under each other.
-      last = std::abs(at - last) < 14 ? last - 14 : at;
-      out += words(x(p.no_writes_s) + 12, last + 4, p.name, "name");
+    // The browser chooses the font, so this is an upper bound for the width of a letter.
+    constexpr double kLetterWidth = 7.5, kLineHeight = 16;
+    std::vector<LabelledPoint> wanted;
+    for (const auto& p : points)
+      wanted.push_back({{x(p.no_writes_s), y(p.lost)}, p.present ? 8.0 : 5.0, {kLetterWidth * static_cast<double>(p.name.size()), kLineHeight}});
+    const std::vector<PointLabel> labels = placePointLabels(wanted, QRectF(QPointF(kLeft, kTop - 4), QPointF(kWidth, kHeight - kBottom + kLineHeight / 2)));
+    for (std::size_t i = 0; i < points.size(); ++i) {
+      const auto& p = points[i];
+      const QLineF& leader = labels[i].leader;
+      if (!leader.isNull()) out += line(leader.x1(), leader.y1(), leader.x2(), leader.y2());
+      out += tag("circle", {{"cx", number(x(p.no_writes_s))}, {"cy", number(y(p.lost))}, {"r", p.present ? QStringLiteral("8") : QStringLiteral("5")},
+                            {"fill", QStringLiteral("currentColor")}, {"class", html::toneClass(p.lost > 0 ? Tone::loss : Tone::good)}},
+                 element("title", p.name));
+      if (!labels[i].rect.isEmpty()) out += words(labels[i].rect.left(), labels[i].rect.center().y() + 4, p.name, "name");
     }
     const QString box = QStringLiteral("0 0 %1 %2").arg(kWidth).arg(kHeight);
     return element("figure", tag("svg", {{"viewBox", box}, {"role", QStringLiteral("img")}}, out) +

@@ -12,12 +12,41 @@ namespace {
 
 QString shown(double value) { return QString::number(value, 'f', std::abs(value - std::round(value)) < 0.05 ? 0 : 1); }
 
+constexpr std::array kLossAndOutage{&api::Fared::lost, &api::Fared::lost_unconfirmed, &api::Fared::skipped, &api::Fared::no_writes_s,
+                                    &api::Fared::stopped_s};
+static_assert(CompareModel::kFirstSum + kLossAndOutage.size() == CompareModel::kFirstDetail);
+
+/// The place in api::kFaredColumns of what a column shows. The command line keeps its released order.
+std::size_t faredColumnOf(int column) {
+  static const std::vector<std::size_t> kOrder = [] {
+    std::vector<std::size_t> order;
+    const auto add = [&](const auto& wanted) {
+      for (std::size_t i = 0; i < api::kFaredColumns.size(); ++i)
+        if (wanted(api::kFaredColumns[i]) && std::find(order.begin(), order.end(), i) == order.end()) order.push_back(i);
+    };
+    for (const auto field : kLossAndOutage) add([field](const api::FaredColumn& c) { return c.field == field; });
+    add([](const api::FaredColumn& c) { return c.harm; });
+    add([](const api::FaredColumn&) { return true; });
+    return order;
+  }();
+  return kOrder.at(static_cast<std::size_t>(column - CompareModel::kFirstSum));
+}
+
 }  // namespace
 
 CompareModel::CompareModel(QObject* parent) : KeyedModel(parent) {
   setColumns([]() -> std::vector<Column> {
-    std::vector<Column> out{{tr("Settings"), tr("The settings that differ from the current run"), false, 250}};
-    for (const api::FaredColumn& c : api::kFaredColumns) out.push_back({coreSaid(c.title), {}, true, 76});
+    std::vector<Column> out{{tr("Settings"), tr("The settings that differ from the current run"), false, 120}};
+    while (out.size() < kFirstSum + api::kFaredColumns.size()) {
+      const api::FaredColumn& c = api::kFaredColumns[faredColumnOf(static_cast<int>(out.size()))];
+      Column column{coreSaid(c.title), {}, true, 76};
+      if (c.field == &api::Fared::lost) column = {tr("Acked but lost"), tr("Records that were acknowledged and then lost"), true, 76};
+      if (c.field == &api::Fared::lost_unconfirmed) column = {tr("Lost (acks=0)"), tr("Records that were sent with acks=0 and lost"), true, 76};
+      if (c.field == &api::Fared::no_writes_s) column = {tr("Outage (s)"), tr("Seconds in which a partition accepted no writes"), true, 76};
+      // The core words its headings in lower case, for the command line.
+      column.title = column.title.left(1).toUpper() + column.title.mid(1);
+      out.push_back(column);
+    }
     return out;
   });
 }
@@ -50,7 +79,7 @@ void CompareModel::show(const api::CompareTable* table) {
 
 bool CompareModel::isIdle(int column) const {
   if (column < kFirstSum) return false;
-  const auto i = static_cast<std::size_t>(column - kFirstSum);
+  const std::size_t i = faredColumnOf(column);
   return !api::kFaredColumns[i].always && std::all_of(rows_.begin(), rows_.end(), [i](const CompareRow& r) { return r.worst[i] == 0; });
 }
 
@@ -60,18 +89,19 @@ QVariant CompareModel::cell(int at, int column, int role) const {
   if (column == kSettings) {
     if (role == Qt::DisplayRole) return r.present ? tr("%1 (current)").arg(settingsOf(r)) : settingsOf(r);
     if (role == SortRole) return r.place;
+    if (role == Qt::ToolTipRole && r.refused.empty()) return settingsOf(r);
     if (role == BoldRole) return r.present;
     if (role == ToneRole && !r.refused.empty()) return static_cast<int>(Tone::trouble);
     if (role == Qt::ToolTipRole && !r.refused.empty()) return tr("A command was rejected with these settings: %1").arg(coreSaid(r.refused));
     return {};
   }
-  const auto i = static_cast<std::size_t>(column - kFirstSum);
+  const std::size_t i = faredColumnOf(column);
   const double mean = r.mean[i], worst = r.worst[i];
   if (role == Qt::DisplayRole) return shown(mean) == shown(worst) ? shown(mean) : tr("%1 (worst %2)").arg(shown(mean), shown(worst));
   if (role == SortRole) return mean;
   if (role == DimRole) return worst == 0;
   const api::FaredColumn& c = api::kFaredColumns[i];
-  const bool lost = c.field == &api::Fared::lost || c.field == &api::Fared::lost_unconfirmed;
+  const bool lost = c.field == &api::Fared::lost || c.field == &api::Fared::lost_unconfirmed || c.field == &api::Fared::skipped;
   if (role == ToneRole && lost && worst > 0) return static_cast<int>(Tone::loss);
   if (role == BoldRole) return lost && worst > 0;
   return {};

@@ -23,8 +23,10 @@ struct CompareRow {
 class CompareModel : public KeyedModel<int, CompareRow> {
   Q_DECLARE_TR_FUNCTIONS(CompareModel)
  public:
-  /// The first column; those of api::kFaredColumns follow.
+  /// The settings come first, then those of api::kFaredColumns, beginning with loss and outage.
   static constexpr int kSettings = 0, kFirstSum = 1;
+  /// The columns before this one are the settings, loss and outage.
+  static constexpr int kFirstDetail = 6;
   explicit CompareModel(QObject* parent = nullptr);
   void show(const api::CompareTable* table);
   /// Nothing worth a column stands in it.
