@@ -9,6 +9,7 @@
 #include <QPainter>
 #include <QPolygonF>
 #include <QPointer>
+#include <QScreen>
 #include <QStyle>
 #include <QStyleFactory>
 #include <QWidget>
@@ -23,6 +24,8 @@
 namespace hw::ui {
 
 namespace {
+
+constexpr double kOwnPixels = 13;
 
 double g_scale = 1.0;
 
@@ -246,10 +249,23 @@ QMenu::separator { height: 1px; background: @panel_border; margin: #4# #6#; }
 
 }  // namespace
 
+/// On a low screen the rows of menus lose their padding, and then large text shrinks. Qt wraps a still longer menu into columns.
+static QString menusFor(const StyleOptions& options) {
+  constexpr int kLongestMenuRows = 24;  // Separators count as parts of rows.
+  constexpr int kAboveMenus = 70;       // The title bar and the menu bar.
+  constexpr double kLineHeight = 1.5;   // Chinese fonts have the tallest lines.
+  const double row = static_cast<double>(options.screen_height - kAboveMenus) / kLongestMenuRows;
+  const double usual_font = kOwnPixels * options.scale;
+  if (options.screen_height <= 0 || row >= usual_font * kLineHeight + 2 * scaled(5)) return {};
+  const double font = std::min(usual_font, std::max(kOwnPixels, std::floor((row - 2) / kLineHeight)));
+  const int padding = std::max(1, static_cast<int>((row - font * kLineHeight) / 2));
+  return QStringLiteral("QMenu { font-size: %1px; }\nQMenu::item { padding-top: %2px; padding-bottom: %2px; }\n").arg(std::lround(font)).arg(padding);
+}
+
 QString styleSheet(const StyleOptions& options) {
   const double before = g_scale;
   g_scale = options.scale;
-  QString out = fill(QLatin1String(kFrame) + QLatin1String(kDocks) + QLatin1String(kControls));
+  QString out = fill(QLatin1String(kFrame) + QLatin1String(kDocks) + QLatin1String(kControls)) + menusFor(options);
   for (int i = 0; i <= static_cast<int>(Tone::differs); ++i)
     out += QStringLiteral("QLabel[tone=\"%1\"] { color: %2; }\n").arg(i).arg(Theme::instance().color(static_cast<Tone>(i)).name());
   g_scale = before;
@@ -275,8 +291,6 @@ QStringList chineseFamilies() {
 }  // namespace
 
 namespace {
-
-constexpr double kOwnPixels = 13;
 
 /// Who has large letters on the desktop has them here, and all that stands around them grows too.
 double desktopScale(const QFont& desktop) {
@@ -307,6 +321,8 @@ void changeFont(const QFont& font) {
 void applyStyle(QApplication& app, const StyleOptions& given) {
   StyleOptions options = given;
   options.scale *= desktopScale(QFontDatabase::systemFont(QFontDatabase::GeneralFont));
+  for (const QScreen* screen : given.screen_height > 0 ? QList<QScreen*>() : QGuiApplication::screens())
+    if (const int height = screen->availableGeometry().height(); options.screen_height == 0 || height < options.screen_height) options.screen_height = height;
   g_scale = options.scale;
   if (!app.property("hwStyled").toBool()) {
     QApplication::setStyle(QStyleFactory::create(QStringLiteral("Fusion")));

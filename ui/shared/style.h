@@ -10,6 +10,8 @@ namespace hw::ui {
 /// Sizes all derive from this factor: 1, or larger for the stage.
 struct StyleOptions {
   double scale = 1.0;
+  /// Menus are made to fit a screen of this height. With 0, applyStyle() takes the lowest screen.
+  int screen_height = 0;
 };
 
 QString styleSheet(const StyleOptions& options);
