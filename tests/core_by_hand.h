@@ -76,6 +76,7 @@ class CoreByHand final : public api::Host {
   void go_to_before(Time when) override { act(&engine::Engine::go_to_before, when); }
   void set_speed(double factor) override { act(&engine::Engine::set_speed, factor); }
   void set_stops(bool on) override { act(&engine::Engine::set_stops, on); }
+  void set_pacing(api::Pacing pacing) override { act(&engine::Engine::set_pacing, pacing); }
   void seek(Time when) override { act(&engine::Engine::seek, when); }
   void seek_to(api::Moment moment) override { act(&engine::Engine::seek_to, moment); }
   void go_on_here() override { act(&engine::Engine::go_on_here); }

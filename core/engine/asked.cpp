@@ -190,6 +190,7 @@ void Engine::take_over(scenario::Session session, std::optional<history::Timelin
   session_.show_topic_ids(true);
   if (timeline) travel_.begin(std::move(timeline));
   else travel_.begin();
+  guide_.acted(wall());  // A key moment of the previous run must not slow this one down.
   pace_.pause();
   travel_.anchor();
   publisher_.begin(travel_);

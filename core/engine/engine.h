@@ -54,6 +54,7 @@ class Engine {
   void go_to_before(Time when);
   void set_speed(double factor);
   void set_stops(bool on);
+  void set_pacing(api::Pacing pacing) { guide_.set_pacing(pacing); }
   void set_detail(std::vector<TopicPartition> partitions) { publisher_.set_detail(std::move(partitions)); }
   void look_first(BrokerId broker, std::string rack) { aside_.look_first(broker, std::move(rack)); }
   void look_at_records(const api::RecordsWanted& wanted) { publisher_.look_at_records(wanted); }

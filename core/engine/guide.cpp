@@ -110,7 +110,7 @@ bool Guide::look(Time shown, Clock::time_point now) {
 
 Guide::Advice Guide::advise(const Seen& seen) {
   if (!way_.empty()) return follow_way(seen);
-  return stops_ ? watch_out(seen) : Advice{};
+  return stops_ && pacing_ != api::Pacing::scripted ? watch_out(seen) : Advice{};
 }
 
 // --- one record's way -----------------------------------------------------------------------------------------------------
@@ -165,7 +165,7 @@ double Guide::approach(Duration left, double speed, Clock::time_point now) {
   constexpr double kShare = 0.15;  // of what is left, in so many seconds
   if (now >= calm_until_ && left.seconds() > speed * seconds(kLongWait)) hurries_ = true;
   const double soon = std::max(left.seconds() / kShare, 0.1 * speed);
-  return hurries_ ? soon : std::min(soon, speed);
+  return hurries_ && pacing_ == api::Pacing::automatic ? soon : std::min(soon, speed);
 }
 
 Guide::Advice Guide::watch_out(const Seen& seen) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/api/future.h"
+#include "core/api/host.h"
 #include "core/engine/pace.h"
 
 namespace hw::engine {
@@ -16,6 +17,7 @@ class Guide {
   /// Stands still before what matters, from now on or no longer.
   void set_stops(bool on);
   bool stops() const { return stops_; }
+  void set_pacing(api::Pacing pacing) { pacing_ = pacing; }
   /// Shows these, rising by time, one after the other. `stands`: time stood before, and stands again after the last one.
   void show(std::vector<history::Caption> way, bool stands, Clock::time_point now);
 
@@ -81,6 +83,7 @@ class Guide {
   void let_pass(const history::Coming& what);
 
   bool stops_ = false;
+  api::Pacing pacing_ = api::Pacing::automatic;
   std::shared_ptr<const history::Caption> caption_;
   std::optional<Clock::time_point> gone_at_;      // the caption goes then,
   std::optional<Time> stepped_to_;                // or when another moment is shown

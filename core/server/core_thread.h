@@ -57,6 +57,7 @@ class CoreThread final : public api::Host {
   void go_to_before(Time when) override;
   void set_speed(double factor) override;
   void set_stops(bool on) override;
+  void set_pacing(api::Pacing pacing) override;
   void seek(Time when) override;
   void seek_to(api::Moment moment) override;
   void go_on_here() override;

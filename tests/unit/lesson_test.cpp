@@ -268,6 +268,20 @@ void expect_languages(const std::string& where, const LessonText& text) {
   EXPECT_EQ(code(text.of("en")), code(text.of("zh_CN"))) << where;
 }
 
+TEST(Lessons, APauseFollowsACommandAndMayNameAnEvent) {
+  const Lesson lesson = read(kHead + kFirst + words("@pause", "State") + "advance 1s\n" + words("@pause isr_shrunk", "Event"));
+  const std::vector<LessonPause>& pauses = lesson.steps.at(0).pauses;
+  ASSERT_EQ(pauses.size(), 2u);
+  EXPECT_EQ(pauses[0].after, 1u);
+  EXPECT_EQ(pauses[0].event, std::nullopt);
+  EXPECT_EQ(pauses[1].after, 2u);
+  EXPECT_EQ(pauses[1].event, EventKind::isr_shrunk);
+  EXPECT_THAT(faults(kHead + kFirst + words("@pause isr_shrank", "P")), HasSubstr("is not a kind of event; did you mean 'isr_shrunk'?"));
+  const std::string pause = words("@pause", "P");
+  for (const std::string& misplaced : {pause + pause, words("@step", "S") + pause, kAsk + words("@reveal", "R") + pause})
+    EXPECT_THAT(faults(kHead + kFirst + misplaced), HasSubstr("'@pause' must directly follow the command"));
+}
+
 TEST(Lessons, AtLeastNineteen) { EXPECT_GE(lesson_files().size(), 19u); }
 
 TEST(Lessons, EachHasAllLanguagesAndAsks) {
@@ -283,6 +297,7 @@ TEST(Lessons, EachHasAllLanguagesAndAsks) {
     for (const LessonStep& step : lesson.steps) {
       const std::string where = name + ":" + std::to_string(step.line);
       expect_languages(where, step.text);
+      for (const LessonPause& pause : step.pauses) expect_languages(name + ":" + std::to_string(pause.line), pause.text);
       lets_act = lets_act || step.turn;
       if (step.turn) expect_languages(where + " turn", step.turn->text);
       if (!step.question) continue;

@@ -4,6 +4,7 @@
 
 #include "core/base/secret_lines.h"
 #include "core/base/words.h"
+#include "ui/bridge/without_forecasts.h"
 
 namespace hw::ui {
 
@@ -67,10 +68,10 @@ bool HostBridge::takeSnapshot() {
   // A new sandbox has no cluster for a moment; the canvas should not flash empty.
   if (!next || next == latest_ || (sandbox_ && next->brokers.empty())) return false;
   current_ = latest_ = std::move(next);
-  const bool hide_future = future_hidden_ && current_->future && !sandbox_;
+  const bool hide_future = future_hidden_ && !sandbox_;
   if (!hide_future && !sandbox_) return true;
   auto changed = std::make_shared<api::Snapshot>(*current_);
-  if (hide_future) changed->future = nullptr;
+  if (hide_future) removeForecasts(*changed);
   // Every host numbers its clusters from 1, and the views reset when this number changes.
   if (sandbox_) changed->cluster += host_switches_ << 32;
   current_ = std::move(changed);

@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
+#include <algorithm>
 
 namespace hw::ui {
 
@@ -20,6 +21,17 @@ LessonLibrary::LessonLibrary(const QString& folder) {
     else
       faults_ += (faults_.isEmpty() ? QString() : QStringLiteral("\n")) + error;
   }
+}
+
+std::vector<LessonLibrary::Chapter> LessonLibrary::chapters() const {
+  std::vector<Chapter> out;
+  for (std::size_t number = 0; number < lessons_.size(); ++number) {
+    const api::LessonText& title = lessons_[number].lesson.chapter;
+    auto found = std::find_if(out.begin(), out.end(), [&](const Chapter& chapter) { return chapter.title.in.front() == title.in.front(); });
+    if (found == out.end()) found = out.insert(out.end(), Chapter{title, {}});
+    found->lessons.push_back(number);
+  }
+  return out;
 }
 
 bool LessonLibrary::read(const QString& path, api::LessonFile* lesson, QString* error) {

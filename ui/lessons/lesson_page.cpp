@@ -112,6 +112,9 @@ void LessonPage::build() {
   take_ = richLabel(this);
   setRole(take_, "turn");
   take_->hide();
+  pause_ = richLabel(this);
+  setRole(pause_, "turn");
+  pause_->hide();
   results_ = richLabel(inner);
   outputs_toggle_ = new QPushButton(inner);
   setRole(outputs_toggle_, "link");
@@ -121,17 +124,19 @@ void LessonPage::build() {
   outputs_->setReadOnly(true);
   outputs_->setLineWrapMode(QPlainTextEdit::NoWrap);
   outputs_->hide();
-  note_ = roleLabel({}, "error", inner);
+  note_ = roleLabel({}, "error", this);
+  note_->setContentsMargins(scaled(12), scaled(6), scaled(12), scaled(6));
   note_->setWordWrap(true);
   note_->hide();
   for (QWidget* widget : std::initializer_list<QWidget*>{title_, words_, question_, choices_box_}) box->addWidget(widget);
-  for (QWidget* widget : std::initializer_list<QWidget*>{turn_, watch_now_, reveal_, wait_bar_, wait_label_, note_, results_}) box->addWidget(widget);
+  for (QWidget* widget : std::initializer_list<QWidget*>{turn_, watch_now_, reveal_, wait_bar_, wait_label_, results_}) box->addWidget(widget);
   box->addWidget(outputs_toggle_, 0, Qt::AlignLeft);
   box->addWidget(outputs_);
   box->addStretch(1);
   area_->setWidget(inner);
   all->addWidget(area_, 1);
-  all->addWidget(take_);  // in sight, however long the last words are
+  // These stay in sight, however long the text above them is.
+  for (QWidget* widget : {note_, pause_, take_}) all->addWidget(widget);
   all->addWidget(lineOf(this));
   all->addWidget(buildFoot());
 
@@ -180,6 +185,8 @@ QWidget* LessonPage::buildFoot() {
 void LessonPage::setNote(const QString& sentence) {
   note_->setText(sentence);
   note_->setVisible(!sentence.isEmpty());
+  // The note takes room from the page, so the task is brought into view after both have their place.
+  if (!sentence.isEmpty() && turn_->isVisible()) QTimer::singleShot(0, this, [this] { follow(turn_); });
 }
 
 QWidget* LessonPage::focusTarget() const { return next_; }
@@ -201,6 +208,7 @@ void LessonPage::retranslate() {
   reveal_->setAccessibleName(tr("Answer"));
   turn_->setAccessibleName(tr("Your turn"));
   watch_now_->setText(tr("Watch what happens."));
+  pause_->setAccessibleName(tr("Key moment"));
   take_->setAccessibleName(tr("Takeaway"));
   results_->setAccessibleName(tr("Delivery results"));
   outputs_->setAccessibleName(tr("Command output"));
@@ -250,7 +258,7 @@ void LessonPage::refresh() {
   // What the cluster shows is not told before.
   const bool watched = player_.phase() == LessonPlayer::Phase::revealing;
   reveal_->setVisible(player_.revealed());
-  watch_now_->setVisible(watched && asked);
+  watch_now_->setVisible(watched && asked && player_.pause() == nullptr);
   const bool turn = player_.phase() == LessonPlayer::Phase::turn;
   turn_->setVisible(turn);
   if (turn && !shown_turn_) {
@@ -264,6 +272,7 @@ void LessonPage::refresh() {
   refreshChoices();
   refreshOutputs();
   refreshWait();
+  refreshPause();
   refreshEnd();
   back_->setEnabled(player_.step() > 0);
   sayWays();
@@ -279,7 +288,7 @@ void LessonPage::sayWays() {
   const bool exploring = player_.exploring();
   QString next = tr("Next");
   if (exploring) next = tr("Back to the lesson");
-  else if (player_.halted()) next = tr("Continue");
+  else if (player_.halted() || player_.pause() != nullptr) next = tr("Continue");
   else if (player_.running()) next = player_.real() ? tr("Waiting…") : tr("Skip ahead");
   else if (player_.phase() == LessonPlayer::Phase::asking || player_.phase() == LessonPlayer::Phase::turn) next = tr("Show me");
   else if (player_.lesson() && player_.isLast()) next = tr("Finish");
@@ -289,6 +298,14 @@ void LessonPage::sayWays() {
   say(next_, next, asking ? tr("Show the answer without choosing (Page Down)") : tr("Shortcut: Page Down"));
   if (exploring) say(explore_, tr("Back to the lesson"), tr("Return to this step. Your changes are kept as a branch."));
   else say(explore_, player_.over() ? tr("Experiment") : tr("Explore freely"), tr("Pause the lesson and control the running cluster yourself"));
+}
+
+void LessonPage::refreshPause() {
+  const api::LessonPause* pause = player_.pause();
+  pause_->setText(pause != nullptr ? withNumbers(richWords(pause->text, Language::instance().name()), *player_.shown()) : QString());
+  pause_->setVisible(pause != nullptr);
+  // The canvas does not show a rejected command, so its error is what there is to see.
+  if (pause != nullptr && !player_.outputs().empty() && player_.outputs().back().failed) QTimer::singleShot(0, this, [this] { follow(outputs_); });
 }
 
 /// The lesson is over: one sentence to take home, and what its runs had to show for themselves.

@@ -37,6 +37,8 @@ class LessonPage : public QWidget {
   QLabel* words() const { return words_; }
   QLabel* turn() const { return turn_; }
   QLabel* reveal() const { return reveal_; }
+  QLabel* pauseText() const { return pause_; }
+  QLabel* note() const { return note_; }
   QLabel* take() const { return take_; }
   QLabel* results() const { return results_; }
   QPushButton* outputsToggle() const { return outputs_toggle_; }
@@ -59,6 +61,7 @@ class LessonPage : public QWidget {
   void refreshChoices();
   void refreshOutputs();
   void refreshWait();
+  void refreshPause();
   void refreshEnd();
   void sayWithNumbers();
   void retranslate();
@@ -71,6 +74,7 @@ class LessonPage : public QWidget {
   QPushButton* outputs_toggle_ = nullptr;
   QLabel *title_ = nullptr, *position_ = nullptr, *words_ = nullptr, *question_ = nullptr, *turn_ = nullptr, *reveal_ = nullptr, *watch_now_ = nullptr, *note_ = nullptr;
   QLabel *take_ = nullptr, *results_ = nullptr;  // at the end: the sentence to take home, and what became of records
+  QLabel* pause_ = nullptr;
   QLabel *wait_label_ = nullptr, *watch_label_ = nullptr;
   QProgressBar* wait_bar_ = nullptr;
   QComboBox* watch_ = nullptr;

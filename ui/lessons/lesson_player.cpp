@@ -2,8 +2,11 @@
 #include "ui/lessons/lesson_player.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 #include <variant>
+
+#include "ui/bridge/key_moments.h"
 
 namespace hw::ui {
 
@@ -49,10 +52,10 @@ bool LessonPlayer::revealed() const {
 
 void LessonPlayer::open(api::LessonFile lesson) {
   if (!lesson_) {
-    speed_before_ = bridge_.current()->speed;
-    stops_before_ = bridge_.current()->stops;
-    bridge_.host().set_stops(true);  // what a lesson is about shall not pass while somebody reads
+    speed_before_ = std::abs(bridge_.current()->speed);
+    KeyMoments::of(bridge_).hold(*this);  // what a lesson is about shall not pass while somebody reads
   }
+  stopAll();  // The queue points into the previous lesson.
   lesson_ = std::move(lesson);
   ++opened_;
   results_.clear();
@@ -70,7 +73,7 @@ void LessonPlayer::close() {
   phase_ = Phase::none;
   exploring_ = false;
   bridge_.setSpeed(speed_before_);
-  bridge_.host().set_stops(stops_before_);
+  KeyMoments::of(bridge_).release(*this);
   emit changed();
 }
 
@@ -165,6 +168,7 @@ void LessonPlayer::followTurn(const api::Snapshot& s) {
     ran_[own] = Ran{here_, acted_at_, std::nullopt};
     here_ = acted_at_;
     at_ = own + 1;
+    enqueuePauseAfter(own);
     enqueue(own + 1, current().end, true);
     after_ = Phase::done;
     return begin(Phase::revealing);
@@ -183,6 +187,10 @@ bool LessonPlayer::forward() {
   if (!lesson_) return false;
   if (exploring_) {
     resumeLesson();
+    return true;
+  }
+  if (pause_ != nullptr) {
+    proceed();
     return true;
   }
   if (halted()) {
@@ -214,8 +222,10 @@ bool LessonPlayer::forward() {
 
 void LessonPlayer::explore() {
   if (!lesson_ || exploring_) return;
-  if (running()) skip();
   exploring_ = true;
+  std::erase_if(queue_, [](const Item& item) { return item.pause != nullptr; });
+  if (running()) skip();
+  if (pause_ != nullptr) proceed();
   if (!running()) finished();
   emit changed();
 }
@@ -242,12 +252,31 @@ void LessonPlayer::resumeLesson() {
 // --- from step to step ----------------------------------------------------------------------------------------------------
 
 void LessonPlayer::enqueue(std::size_t begin, std::size_t end, bool watched) {
-  for (std::size_t i = begin; i < end; ++i) queue_.push_back({i, watched});
+  for (std::size_t i = begin; i < end; ++i) {
+    queue_.push_back({i, watched});
+    enqueuePauseAfter(i);
+  }
+}
+
+void LessonPlayer::enqueuePauseAfter(std::size_t command) {
+  // Real brokers cannot be paused, and their events come at other times.
+  if (real()) return;
+  for (const api::LessonPause& pause : current().pauses)
+    if (pause.after == command + 1) queue_.push_back({command, true, &pause});
 }
 
 void LessonPlayer::begin(Phase phase) {
   phase_ = phase;
+  scripted_ = std::any_of(queue_.begin(), queue_.end(), [](const Item& item) { return item.pause != nullptr; });
+  proceed();
+  if (phase == Phase::entering) emit entered();
+}
+
+void LessonPlayer::proceed() {
+  pause_ = nullptr;
   busy_ = true;
+  // The lesson has chosen a speed for each wait, so the core must not skip them.
+  bridge_.ownHost().set_pacing(scripted_ ? api::Pacing::scripted : api::Pacing::steady);
   // The lesson goes on from where it stands. Whoever looked back meanwhile only looked; whoever acted has a branch of their own.
   if (canTravel(here_)) {
     // What was done in one's turn is not lost: the lesson does the same.
@@ -258,9 +287,8 @@ void LessonPlayer::begin(Phase phase) {
     bridge_.host().go_live();
   }
   emit changed();
-  if (phase == Phase::entering) emit entered();
   still([this] {
-    const bool first = !queue_.empty() && makesCluster(lesson_->commands[queue_.front().command]);
+    const bool first = !queue_.empty() && queue_.front().pause == nullptr && makesCluster(lesson_->commands[queue_.front().command]);
     if (here_.cluster != 0 && !first && (seen_.cluster != here_.cluster || (canTravel(here_) && !sameMoment(seen_, here_)))) {
       forgetFrom(0);  // somebody made another cluster, or took the lesson's branch away
       anew();
@@ -271,8 +299,20 @@ void LessonPlayer::begin(Phase phase) {
   });
 }
 
+void LessonPlayer::hold(const api::LessonPause& pause) {
+  if (std::exchange(behind_, false)) bridge_.host().seek_to(here_);
+  still([this, &pause] {
+    // The learner may have begun to explore meanwhile.
+    if (exploring_) return next();
+    pause_ = &pause;
+    emit changed();
+  });
+}
+
 void LessonPlayer::stopAll() {
   ++run_;
+  pause_ = nullptr;
+  bridge_.ownHost().set_pacing(api::Pacing::automatic);
   if (wait_ == Wait::running) endWatch();
   queue_.clear();
   busy_ = false;
@@ -291,6 +331,7 @@ void LessonPlayer::next() {
   }
   if (queue_.empty()) {
     busy_ = false;
+    bridge_.ownHost().set_pacing(api::Pacing::automatic);
     phase_ = after_;
     watched_ = true;
     // Whoever lets time run now sees it run as it does, or as slowly as the step wants it.
@@ -303,6 +344,7 @@ void LessonPlayer::next() {
   busy_ = true;
   const Item item = queue_.front();
   queue_.pop_front();
+  if (item.pause != nullptr) return hold(*item.pause);
   at_ = item.command;
   runCommand(item);
 }

@@ -50,7 +50,7 @@ class LessonPlayer : public QObject {
   void answer(int choice);
   /// On: lets happen what time stands still for, skips what still runs, reveals an open question, or goes to the next step. False: the lesson is over.
   bool forward();
-  /// Nothing more is watched until this step's commands are done.
+  /// Nothing more is watched until the next pause, or until this step's commands are done.
   void skip();
   /// Time runs, the person does as they like; the way back is resumeLesson(), to where the step stood.
   void explore();
@@ -82,6 +82,8 @@ class LessonPlayer : public QObject {
   bool held() const;
   /// By the cluster, just before something that matters.
   bool halted() const;
+  /// The `@pause` at which the lesson waits for forward(), or null.
+  const api::LessonPause* pause() const { return pause_; }
   /// The lesson is over, with this before the eye.
   bool over() const { return lesson_ && isLast() && phase_ == Phase::done && !exploring_; }
   /// What became of records in this lesson so far, with those shown now.
@@ -113,6 +115,7 @@ class LessonPlayer : public QObject {
   struct Item {
     std::size_t command = 0;
     bool watched = true;
+    const api::LessonPause* pause = nullptr;  // If set, the item is this pause, which follows `command`.
   };
   /// A command that was run: from which moment to which, and what it printed.
   struct Ran {
@@ -121,7 +124,11 @@ class LessonPlayer : public QObject {
   };
   // steps (lesson_player.cpp)
   void enqueue(std::size_t begin, std::size_t end, bool watched);
+  void enqueuePauseAfter(std::size_t command);
   void begin(Phase phase);
+  /// Returns to where the lesson stands, and runs the queue from there.
+  void proceed();
+  void hold(const api::LessonPause& pause);
   void reveal();
   void beginTurn();
   void followTurn(const api::Snapshot& snapshot);
@@ -160,7 +167,8 @@ class LessonPlayer : public QObject {
   double watch_s_ = 5;
   int opened_ = 0;
   double speed_before_ = 1;
-  bool stops_before_ = false;
+  const api::LessonPause* pause_ = nullptr;
+  bool scripted_ = false;  // The commands that run have pauses of their own, which replace the key moments.
   std::vector<LessonResult> results_;  // of clusters and moments that were left
   std::deque<Item> queue_;
   bool busy_ = false;

@@ -163,7 +163,10 @@ void LessonPlayer::closeWait() {
 
 void LessonPlayer::skip() {
   if (real()) return;
-  for (Item& item : queue_) item.watched = false;
+  for (Item& item : queue_) {
+    if (item.pause != nullptr) break;
+    item.watched = false;
+  }
   watched_ = false;
   if (producing_) {
     // The command ends when its records do, so the rest of it runs at full speed.

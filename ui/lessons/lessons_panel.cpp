@@ -140,21 +140,19 @@ void LessonsPanel::retranslate() {
 void LessonsPanel::fill() {
   const int row = list_->currentRow();
   list_->clear();
-  QString chapter;
   const QString language = Language::instance().name();
-  int number = 0;
-  for (const api::LessonFile& lesson : library_.lessons()) {
-    const QString in = plainWords(lesson.lesson.chapter, language);
-    if (in != chapter && !in.isEmpty()) {
-      auto* head = new QListWidgetItem(in, list_);
+  for (const LessonLibrary::Chapter& chapter : library_.chapters()) {
+    if (const QString title = plainWords(chapter.title, language); !title.isEmpty()) {
+      auto* head = new QListWidgetItem(title, list_);
       head->setFlags(Qt::ItemIsEnabled);
       QFont bold = font();
       bold.setBold(true);
       head->setFont(bold);
     }
-    chapter = in;
-    auto* item = new QListWidgetItem(tr("%1. %2").arg(number + 1).arg(plainWords(lesson.lesson.title, language)), list_);
-    item->setData(kNumber, number++);
+    for (const std::size_t number : chapter.lessons) {
+      auto* item = new QListWidgetItem(tr("%1. %2").arg(number + 1).arg(plainWords(library_.lessons()[number].lesson.title, language)), list_);
+      item->setData(kNumber, static_cast<int>(number));
+    }
   }
   list_->setCurrentRow(row >= 0 ? row : 1);
   sayAll();
@@ -225,7 +223,6 @@ bool LessonsPanel::openFile(const QString& path, QString* error) {
 
 /// A lesson makes clusters of its own; what a person had before is put aside as a session, with all its branches.
 void LessonsPanel::keepBefore() {
-  was_paused_ = bridge_.current()->paused;
   not_kept_.clear();
   if (!kept_.isValid()) {
     not_kept_ = kept_.errorString();
@@ -242,16 +239,34 @@ void LessonsPanel::bringBack() {
     away_ = false;
     bridge_.setPaused(false);
     bidFarewell(not_kept_);
+    emit returned();
     return;
   }
   const auto id = bridge_.host().open_session(kept_.filePath(QStringLiteral("before.hwsession")).toStdString());
-  bridge_.await(id, this, [this](const api::CommandResult& result) {
-    if (active()) return;  // the next lesson has begun
+  bridge_.await(id, this, [this, lesson = player_->opened()](const api::CommandResult& result) {
+    if (lesson != player_->opened()) return;  // the next lesson has begun
     away_ = false;
-    if (result.ok) emit broughtBack(result.moment.cluster);
-    bridge_.setPaused(result.ok && was_paused_);
+    if (result.ok) {
+      emit broughtBack(result.moment.cluster);
+      restoreTime(result.moment.cluster);
+    } else {
+      bridge_.setPaused(false);
+    }
     bidFarewell(result.ok ? QString() : coreSaid(result.error));
+    emit returned();
   });
+}
+
+/// A session opens paused, at its newest moment.
+void LessonsPanel::restoreTime(quint64 cluster) {
+  api::Host& host = bridge_.ownHost();
+  if (before_.past) {
+    before_.past->cluster = cluster;
+    host.seek_to(*before_.past);
+  }
+  if (before_.beside.v >= 0) host.compare_with(before_.beside);
+  host.set_speed(before_.speed);
+  if (!before_.paused) host.resume();
 }
 
 void LessonsPanel::bidFarewell(const QString& reason) {
@@ -267,10 +282,17 @@ void LessonsPanel::sayFarewell() {
 }
 
 void LessonsPanel::open(api::LessonFile lesson) {
+  // Until the previous lesson has restored the user's cluster, the snapshot is still that lesson's. It is read before a demo is left,
+  // because the demo has paused the cluster.
+  if (const api::Snapshot& own = bridge_.ownSnapshot(); !away_)
+    before_ = {own.paused, own.speed, own.time.live ? std::nullopt : std::optional(own.time.moment), own.time.beside, !own.listeners.empty()};
   bridge_.leaveSandbox();
-  if (!active()) {
+  if (!away_) {
+    emit aboutToOpen();
     keepBefore();
-    ports_->setVisible(!bridge_.current()->listeners.empty() && !player_->real());
+  }
+  if (!active()) {
+    ports_->setVisible(before_.ports && !player_->real());
     bridge_.host().rest_ports(true);
   }
   away_ = true;

@@ -4,6 +4,7 @@
 #include <QTemporaryDir>
 #include <QWidget>
 #include <memory>
+#include <optional>
 
 #include "ui/lessons/lesson_library.h"
 #include "ui/lessons/lesson_player.h"
@@ -64,15 +65,20 @@ class LessonsPanel : public QWidget {
   void ran(const QString& line, quint64 id);
   /// A sentence for the person.
   void complained(const QString& sentence);
+  /// The user's cluster is still shown, and is about to be put aside.
+  void aboutToOpen();
   void opened();
   void left();
   /// The run of before the lesson goes on, as that cluster.
   void broughtBack(quint64 cluster);
+  /// away() has become false, whether or not the run could be restored.
+  void returned();
   void openFileRequested();
 
  private:
   void keepBefore();
   void bringBack();
+  void restoreTime(quint64 cluster);
   void bidFarewell(const QString& reason);
   void sayFarewell();
   void fill();
@@ -100,7 +106,16 @@ class LessonsPanel : public QWidget {
   QTemporaryDir kept_;            // the run of before the lesson, as a session file
   QString not_kept_;              // why it could not be written
   QString reason_;                // why it is not back; empty: it is
-  bool was_paused_ = false, away_ = false;
+  /// What a session file does not keep of the user's cluster.
+  struct Before {
+    bool paused = false;
+    double speed = 1;
+    std::optional<api::Moment> past;  // Set if the history was shown.
+    BranchId beside{-1};
+    bool ports = false;
+  };
+  Before before_;
+  bool away_ = false;
   int number_ = -1;     // the lesson shown, of the library; -1: a person's file
   int to_show_ = -1;    // the step whose subjects are not all picked yet
   bool records_shown_ = false;  // of one partition, by a step

@@ -19,7 +19,8 @@ namespace {
 
 constexpr std::string_view kBlanks = " \t";
 constexpr std::string_view kShowable = "expected: broker 0, test_repli-0, test_repli-0 1 for its replica on broker 1, producer P, consumer C, records test_repli-0";
-const std::vector<std::string> kDirectives{"@lesson", "@chapter", "@take", "@step", "@show", "@speed", "@ask", "@choice", "@turn", "@reveal"};
+const std::vector<std::string> kDirectives{"@lesson", "@chapter", "@take", "@step", "@show", "@speed", "@ask", "@choice", "@turn", "@reveal",
+                                           "@pause"};
 
 std::string_view trimmed(std::string_view text) {
   const std::size_t first = text.find_first_not_of(kBlanks);
@@ -122,7 +123,7 @@ std::size_t LessonReader::directive(std::size_t line) {
     say_(line, fmt::format("'{}' appears before @lesson. A lesson must begin with @lesson", word));
     scenario_.lesson.emplace();
   }
-  if (word != "@show" && word != "@speed" && word != "@choice" && !rest.empty())
+  if (word != "@show" && word != "@speed" && word != "@choice" && word != "@pause" && !rest.empty())
     say_(line, fmt::format(
         "unexpected text after '{}'. Put the text on indented lines below, each starting with a language code", word));
   if (word == "@step") {
@@ -146,6 +147,8 @@ std::size_t LessonReader::directive(std::size_t line) {
     read_choice(line, rest, end);
   } else if (word == "@turn") {
     read_turn(line, end);
+  } else if (word == "@pause") {
+    read_pause(line, rest, end);
   } else {
     read_reveal(line, end);
   }
@@ -274,6 +277,24 @@ void LessonReader::read_reveal(std::size_t line, std::size_t end) {
   else if (right == 0) say_(question.line - 1, "none of this question's choices is marked right (@choice right)");
   else if (right > 1) say_(question.line - 1, fmt::format("{} of this question's choices are marked right, but only one is allowed", right));
   part_ = Part::revealed;
+}
+
+void LessonReader::read_pause(std::size_t line, std::string_view rest, std::size_t end) {
+  LessonStep& step = scenario_.lesson->steps.back();
+  LessonPause pause{line + 1, scenario_.steps.size(), std::nullopt, read_text(line, "@pause", end)};
+  std::vector<std::string> names;
+  for (const EventKindRow& row : kEventKinds) {
+    names.emplace_back(row.name);
+    if (row.name == rest) pause.event = row.kind;
+  }
+  if (!rest.empty() && !pause.event) {
+    const std::string guess = nearest(std::string(rest), names);
+    say_(line, fmt::format("'{}' is not a kind of event{}", rest,
+                           guess.empty() ? fmt::format(" (expected: {})", fmt::join(names, ", ")) : fmt::format("; did you mean '{}'?", guess)));
+  }
+  const std::size_t previous = std::max(step.pauses.empty() ? step.begin : step.pauses.back().after, step.reveal);
+  if (pause.after <= previous) return say_(line, "'@pause' must directly follow the command whose result it shows");
+  step.pauses.push_back(std::move(pause));
 }
 
 void LessonReader::end_step() {

@@ -63,8 +63,12 @@ class LessonWindow : public QObject, protected HandWindow {
     QWidget* at = QApplication::focusWidget();
     QTest::keyClick(at != nullptr ? at : window_.get(), key);
   }
+  /// Continues from each `@pause` until the step's commands are done.
   bool idle() {
-    return until([&] { return !player().running(); });
+    return until([&] {
+      if (player().pause() != nullptr) player().forward();
+      return !player().running();
+    });
   }
   bool isAsked() {
     return until([&] { return player().phase() == Phase::asking; });

@@ -1,4 +1,4 @@
-// Paints the window at every step of a lesson, before and after the reveal. Says which texts are cut or covered. Not a test: for eyes.
+// Paints the window at every step of a lesson, before and after the reveal, or at the pauses of all lessons. Says which texts are cut or covered. Not a test: for eyes.
 #include "core/scenario/run/session.h"
 #include "core/server/core_thread.h"
 
@@ -6,6 +6,7 @@
 #include <QDir>
 #include <QElapsedTimer>
 #include <QPushButton>
+#include <QThread>
 
 #include <cstdio>
 
@@ -32,13 +33,15 @@ void wait(MainWindow& window, int ms) {
   do {
     QApplication::processEvents(QEventLoop::AllEvents, 10);
     window.bridge().poll();
+    QThread::msleep(5);  // The forecasts are computed at a low priority.
   } while (passed.elapsed() < ms);
 }
 
+/// Waits until the lesson needs the learner.
 void settle(MainWindow& window) {
-  wait(window, 100);
-  while (window.lessons().player().running()) wait(window, 20);
-  wait(window, 100);
+  const LessonPlayer& player = window.lessons().player();
+  do wait(window, 20);
+  while (player.running() && player.pause() == nullptr);
 }
 
 }  // namespace
@@ -48,12 +51,14 @@ int run(int argc, char** argv) {
   QApplication app(argc, argv);
   const QStringList args = QApplication::arguments();
   if (args.size() < 2) {
-    std::fputs("lessons_pictures FOLDER [NUMBER] [WIDTHxHEIGHT,...] [light|dark,...] [LANGUAGE,...]\n"
+    std::fputs("lessons_pictures FOLDER [NUMBER|pauses[:NUMBER,...]] [WIDTHxHEIGHT,...] [light|dark,...] [LANGUAGE,...]\n"
+               "NUMBER paints every step of that lesson, 0 the list, and pauses each @pause of all lessons or of those given.\n"
                "Of several sizes and themes each picture takes the next; each step is painted in every language.\n", stderr);
     return 2;
   }
   QDir().mkpath(args[1]);
-  const int number = args.value(2, QStringLiteral("1")).toInt();
+  const QString which = args.value(2, QStringLiteral("1"));
+  int number = which.toInt();
   const QStringList sizes = args.value(3, QStringLiteral("1280x720")).split(QLatin1Char(','));
   const QStringList themes = args.value(4, QStringLiteral("light")).split(QLatin1Char(','));
   const QStringList languages = args.value(5, QStringLiteral("en")).split(QLatin1Char(','));
@@ -83,14 +88,35 @@ int run(int argc, char** argv) {
       for (const QString& fault : textFaults(window)) std::printf("%s: %s\n", qPrintable(path.section(QLatin1Char('/'), -1)), qPrintable(fault));
     }
   };
+  auto& lessons = window.lessons();
+  lessons.player().setWatchSeconds(0);
+  if (which.startsWith(QLatin1String("pauses"))) {
+    const QStringList chosen = which.section(QLatin1Char(':'), 1).split(QLatin1Char(','), Qt::SkipEmptyParts);
+    const int count = static_cast<int>(LessonLibrary().lessons().size());
+    for (number = 1; number <= count; ++number) {
+      if (!chosen.isEmpty() && !chosen.contains(QString::number(number))) continue;
+      lessons.start(number - 1);
+      int pauses = 0;
+      do {
+        settle(window);
+        if (lessons.player().pause() != nullptr) shoot(QStringLiteral("pause%1").arg(++pauses));
+      } while (lessons.player().forward());
+    }
+    return 0;
+  }
   if (number == 0) {
     window.panels().showLessons();
     wait(window, 300);
     shoot(QStringLiteral("list"));
     return 0;
   }
-  auto& lessons = window.lessons();
-  lessons.player().setWatchSeconds(0);
+  int pauses = 0;
+  const auto finishCommands = [&] {
+    for (settle(window); lessons.player().pause() != nullptr; settle(window)) {
+      shoot(QStringLiteral("pause%1").arg(++pauses));
+      lessons.forward();
+    }
+  };
   lessons.start(number - 1);
   // Larger than 0 in the environment: the first wait is painted while it runs.
   if (qEnvironmentVariableIntValue("HW_WAIT") > 0) {
@@ -102,21 +128,21 @@ int run(int argc, char** argv) {
     lessons.player().skip();
   }
   for (int step = 1;; ++step) {
-    settle(window);
+    finishCommands();
     shoot(QString::number(step));
     if (lessons.player().phase() == LessonPlayer::Phase::asking) {
       lessons.player().answer(0);
-      settle(window);
+      finishCommands();
       shoot(QString::number(step) + QLatin1Char('r'));
     }
     if (lessons.player().phase() == LessonPlayer::Phase::turn) {
       lessons.forward();  // the lesson does it
-      settle(window);
+      finishCommands();
       shoot(QString::number(step) + QLatin1Char('t'));
     }
     if (lessons.player().isLast()) {
       lessons.page().outputsToggle()->setChecked(true);
-      settle(window);
+      finishCommands();
       shoot(QStringLiteral("tools"));
       break;
     }

@@ -117,7 +117,7 @@ class TestFuture : public QObject, private TimeWindow {
     QVERIFY(bar().nextLine()->words().isEmpty());
     lessons->player().answer(0);
     if (lessons->player().phase() == LessonPlayer::Phase::turn) lessons->player().forward();
-    QVERIFY(until([&] { return lessons->player().phase() == LessonPlayer::Phase::done; }));
+    QVERIFY(until([&] { return lessons->player().pause() != nullptr; }));
     settle();
     QVERIFY(shown().future != nullptr);
   }
