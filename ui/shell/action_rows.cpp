@@ -10,6 +10,7 @@
 #include <QToolButton>
 
 #include "ui/bridge/host_bridge.h"
+#include "ui/bridge/key_moments.h"
 #include "ui/canvas/layout/broker_menu.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/demos/demo_player.h"
@@ -60,12 +61,15 @@ void Actions::makeRows() {
 void Actions::addTime() {
   const auto menu = InMenu::time;
   add({.id = "time.pause", .menu = menu, .text = tr("Pause or &play"), .plain = {Qt::Key_Space},
-       .does = [this] { if (!parts_.demos.togglePause()) parts_.bridge.togglePaused(); },
+       .does = [this] {
+         if (parts_.panels.lessons().player().pause() != nullptr) return parts_.panels.lessons().forward();
+         if (!parts_.demos.togglePause()) parts_.bridge.togglePaused();
+       },
        .help_keys = tr("Space"), .help = tr("Pause or play")});
   add({.id = "time.step", .menu = menu, .text = tr("&Step"), .plain = {Qt::Key_Right}, .does = [this] { if (!parts_.demos.proceed()) parts_.bridge.step(); },
        .help_keys = tr("Right, Page Down"), .help = tr("Step to the next notable event (\"next\" on a presentation remote)")});
   add({.id = "time.stops", .menu = menu, .text = tr("Pause at key &moments"), .plain = {Qt::Key_S},
-       .does = [this] { parts_.bridge.host().set_stops(!parts_.bridge.current()->stops); }, .simulated = true, .on = [this] { return parts_.bridge.current()->stops; },
+       .does = [this] { KeyMoments::of(parts_.bridge).toggle(); }, .simulated = true, .on = [this] { return parts_.bridge.current()->stops; },
        .help_keys = QStringLiteral("S"),
        .help = tr("Pause just before an election, a rejected write or data loss, and skip long waits")});
   add({.id = "time.step_back", .menu = menu, .text = tr("Step &back"), .plain = {Qt::Key_Left}, .does = [this] { parts_.time.stepBack(); },

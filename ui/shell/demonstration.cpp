@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ui/bridge/key_moments.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/shared/text.h"
 #include "ui/shell/outcome_table.h"
@@ -30,7 +31,7 @@ Demonstration::Demonstration(HostBridge& bridge, ClusterCanvas& canvas, OutcomeT
     : QObject(parent), bridge_(bridge), canvas_(canvas), table_(table), runner_(bridge) {
   connect(&runner_, &ScenarioRunner::ran, this, &Demonstration::ran);
   connect(&runner_, &ScenarioRunner::finished, this, [this](const QString& sentence, bool ok) {
-    bridge_.host().set_stops(stopped_);
+    KeyMoments::of(bridge_).release(*this);
     table_.finish();
     if (!ok) emit messageRequested(sentence);
   });
@@ -95,12 +96,14 @@ void Demonstration::run(Accident accident, TopicPartition partition) {
   const std::array<QString, 3> names = freeNames(*s);
   const QString lines = script(*s, accident, partition, names);
   if (lines.isEmpty()) return emit messageRequested(tr("The partition needs a running leader and a running follower."));
-  if (!running()) stopped_ = s->stops;
-  bridge_.host().set_stops(true);
+  if (bridge_.inSandbox()) bridge_.host().set_stops(true);
+  else KeyMoments::of(bridge_).hold(*this);
   canvas_.showRecords(partition);
   table_.begin(title(accident), {names.begin(), names.end()});
   QString error;
-  if (!runner_.startText(title(accident), lines, &error)) emit messageRequested(error);
+  if (runner_.startText(title(accident), lines, &error)) return;
+  KeyMoments::of(bridge_).release(*this);
+  emit messageRequested(error);
 }
 
 }  // namespace hw::ui

@@ -35,7 +35,6 @@ class Demonstration : public QObject {
   ClusterCanvas& canvas_;
   OutcomeTable& table_;
   ScenarioRunner runner_;
-  bool stopped_ = false;  // time stood still at what matters before
 };
 
 }  // namespace hw::ui

@@ -237,6 +237,13 @@ void MainWindow::connectPanels() {
     showLastCommand(line, {});
   });
   connect(lessons, &LessonsPanel::left, this, [this] { showLastCommand({}, {}); });
+  connect(lessons, &LessonsPanel::aboutToOpen, views_, &Views::keep);
+  connect(lessons, &LessonsPanel::broughtBack, views_, &Views::restore);
+  connect(lessons, &LessonsPanel::returned, views_, &Views::dropKept);
+  connect(&bridge_, &HostBridge::sandboxEntered, views_, &Views::keep);
+  connect(&bridge_, &HostBridge::sandboxLeft, views_, [this, lessons] {
+    if (!lessons->away()) views_->restore(bridge_.current()->cluster);
+  });
   connect(lessons, &LessonsPanel::markRequested, canvas_, &ClusterCanvas::mark);
   connect(lessons, &LessonsPanel::recordsRequested, canvas_, &ClusterCanvas::showRecords);
   connect(lessons, &LessonsPanel::complained, this, &MainWindow::showMessage);
@@ -406,6 +413,7 @@ void MainWindow::showEvent(QShowEvent* event) {
 
 void MainWindow::closeEvent(QCloseEvent* event) {
   bridge_.leaveSandbox();
+  if (!settled_ && work_->returnFromLesson([this] { close(); })) return event->ignore();
   if (!settled_ && work_->changed()) {
     event->ignore();
     return work_->leave([this] {

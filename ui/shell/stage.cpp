@@ -3,29 +3,47 @@
 #include <QDockWidget>
 #include <QMainWindow>
 #include <QStatusBar>
+#include <utility>
 
 #include "ui/bridge/host_bridge.h"
+#include "ui/bridge/key_moments.h"
 #include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/lessons/lessons_panel.h"
 #include "ui/shell/presenter.h"
+#include "ui/shell/top_bar.h"
 
 namespace hw::ui {
 
-Stage::Stage(QMainWindow& window, HostBridge& bridge, ClusterCanvas& canvas, Presenter& presenter, QWidget& top_bar, QWidget& lessons)
-    : QObject(&window), window_(window), bridge_(bridge), canvas_(canvas), presenter_(presenter), top_bar_(top_bar), lessons_(lessons) {}
+Stage::Stage(QMainWindow& window, HostBridge& bridge, ClusterCanvas& canvas, Presenter& presenter, TopBar& top_bar, LessonsPanel& lessons)
+    : QObject(&window), window_(window), bridge_(bridge), canvas_(canvas), presenter_(presenter), top_bar_(top_bar), lessons_(lessons) {
+  connect(&bridge_, &HostBridge::snapshot, this, [this](const std::shared_ptr<const api::Snapshot>& snapshot) { followActions(*snapshot); });
+}
+
+/// Only a wait that follows an action of the presenter is skipped. Otherwise the cluster would jump ahead as soon as the presentation
+/// begins, or when it returns from a demo or a lesson.
+void Stage::followActions(const api::Snapshot& snapshot) {
+  if (!on()) return;
+  const bool other_cluster = std::exchange(cluster_, snapshot.cluster) != snapshot.cluster;
+  const bool acted = std::exchange(inputs_, snapshot.time.moment.inputs) != snapshot.time.moment.inputs;
+  if (lessons_.active() || (!other_cluster && !acted)) return;
+  bridge_.ownHost().set_pacing(other_cluster || bridge_.inSandbox() ? api::Pacing::steady : api::Pacing::automatic);
+}
 
 void Stage::enter() {
   if (on()) return;
-  before_ = Before{window_.saveState(), window_.windowState(), presenter_.largeText(), bridge_.ownSnapshot().stops, !window_.statusBar()->isHidden()};
+  before_ = Before{window_.saveState(), window_.windowState(), presenter_.largeText(), !window_.statusBar()->isHidden()};
   emit entered();
   // A lesson cannot be followed without its text.
   for (auto* dock : window_.findChildren<QDockWidget*>())
     if (dock->widget() != &lessons_) dock->hide();
-  top_bar_.hide();
+  top_bar_.setPresenting(true);
   window_.statusBar()->hide();
   presenter_.dropHint();
   canvas_.setPointerRing(true);
   presenter_.setLargeText(true);
-  bridge_.ownHost().set_stops(true);
+  cluster_ = 0;
+  followActions(*bridge_.current());
+  KeyMoments::of(bridge_).hold(*this);
   window_.setWindowState(window_.windowState() | Qt::WindowFullScreen);
   canvas_.setFocus();
 }
@@ -34,12 +52,17 @@ void Stage::leave() {
   if (!on()) return;
   const Before before = *std::exchange(before_, std::nullopt);
   window_.setWindowState(before.state);
-  bridge_.ownHost().set_stops(before.stops);
+  KeyMoments::of(bridge_).release(*this);
+  if (!lessons_.active()) bridge_.ownHost().set_pacing(api::Pacing::automatic);
   presenter_.setLargeText(before.large);
   canvas_.setPointerRing(false);
-  top_bar_.show();
+  top_bar_.setPresenting(false);
   window_.statusBar()->setVisible(before.status);
+  // The lessons may have been opened or closed during the presentation.
+  QWidget* lessons_dock = lessons_.parentWidget();
+  const bool lessons_hidden = lessons_dock->isHidden();
   window_.restoreState(before.layout);
+  lessons_dock->setHidden(lessons_hidden);
   emit left();
 }
 

@@ -1,4 +1,4 @@
-// The window on a stage: the picture alone in large type, the caption strip, a ring around the pointer, and time that stands
+// The window on a stage: the picture in large type, a slim bar, the caption strip, a ring around the pointer, and time that stands
 // still at what matters. Leaving it puts everything back. GUI thread.
 #pragma once
 
@@ -9,18 +9,19 @@
 #include "core/api/snapshot.h"
 
 class QMainWindow;
-class QWidget;
 
 namespace hw::ui {
 
 class ClusterCanvas;
 class HostBridge;
+class LessonsPanel;
 class Presenter;
+class TopBar;
 
 class Stage : public QObject {
   Q_OBJECT
  public:
-  Stage(QMainWindow& window, HostBridge& bridge, ClusterCanvas& canvas, Presenter& presenter, QWidget& top_bar, QWidget& lessons);
+  Stage(QMainWindow& window, HostBridge& bridge, ClusterCanvas& canvas, Presenter& presenter, TopBar& top_bar, LessonsPanel& lessons);
   bool on() const { return before_.has_value(); }
   void toggle() { on() ? leave() : enter(); }
   void enter();
@@ -36,14 +37,18 @@ class Stage : public QObject {
   struct Before {
     QByteArray layout;
     Qt::WindowStates state;
-    bool large = false, stops = false, status = true;
+    bool large = false, status = true;
   };
+  void followActions(const api::Snapshot& snapshot);
+
   QMainWindow& window_;
   HostBridge& bridge_;
   ClusterCanvas& canvas_;
   Presenter& presenter_;
-  QWidget& top_bar_;
-  QWidget& lessons_;
+  TopBar& top_bar_;
+  LessonsPanel& lessons_;
+  std::uint64_t cluster_ = 0;
+  std::int64_t inputs_ = 0;
   std::optional<Before> before_;
 };
 

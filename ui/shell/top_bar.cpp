@@ -13,6 +13,7 @@
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/shell/min_isr_control.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -46,11 +47,13 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
   auto* rows = new QVBoxLayout(this);
   rows->setContentsMargins(scaled(6), 0, scaled(10), scaled(4));
   rows->setSpacing(0);
-  auto* first = new QHBoxLayout;
+  menu_row_ = new QWidget(this);
+  auto* first = new QHBoxLayout(menu_row_);
+  first->setContentsMargins(0, 0, 0, 0);
   first->setSpacing(scaled(8));
   menu_bar_ = new QMenuBar(this);
   first->addWidget(menu_bar_, 1, Qt::AlignVCenter);
-  rows->addLayout(first);
+  rows->addWidget(menu_row_);
   auto* box = controls_ = new QHBoxLayout;
   box->setSpacing(scaled(6));
   rows->addLayout(box);
@@ -80,6 +83,9 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
     button->setCheckable(true);
   }
   box->addStretch(1);
+  min_isr_ = new MinIsrControl(this);
+  min_isr_->hide();
+  box->addWidget(min_isr_);
   lessons_ = addButton();
   present_ = addButton();
 
@@ -142,6 +148,16 @@ QPushButton* TopBar::addButton() {
   button->setFocusPolicy(Qt::TabFocus);
   controls_->addWidget(button);
   return button;
+}
+
+void TopBar::setPresenting(bool presenting) {
+  presenting_ = presenting;
+  for (QWidget* widget : std::initializer_list<QWidget*>{menu_row_, step_, lessons_, present_}) widget->setHidden(presenting);
+  min_isr_->setVisible(presenting);
+  QMargins margins = layout()->contentsMargins();
+  margins.setTop(presenting ? margins.bottom() : 0);
+  layout()->setContentsMargins(margins);
+  fitTexts();
 }
 
 void TopBar::showDemo(std::optional<Demo> demo) {
@@ -221,7 +237,8 @@ void TopBar::fitTexts() {
   for (int tier = 0; tier < 4; ++tier) {
     for (const Demo demo : kDemos) demoButton(demo)->setText(tier < 2 ? demoTitle(demo) : demoShortTitle(demo));
     speed_->setFixedWidth(scaled(tier < 1 ? 110 : 60));
-    for (QWidget* w : std::initializer_list<QWidget*>{speed_, speed_text_}) w->setVisible(tier < 3 && (!real_ || replay_));
+    for (QWidget* w : std::initializer_list<QWidget*>{speed_, speed_text_}) w->setVisible((tier < 3 || presenting_) && (!real_ || replay_));
+    min_isr_->setRoomy(tier < 3);
     demos_label_->setVisible(tier < 3);
     preset_->setVisible(!real_);
     controls_->invalidate();

@@ -17,6 +17,8 @@ class QMenuBar;
 
 namespace hw::ui {
 
+class MinIsrControl;
+
 class TopBar : public QWidget {
   Q_OBJECT
  public:
@@ -24,6 +26,8 @@ class TopBar : public QWidget {
   void apply(const api::Snapshot& snapshot);
   /// Checks the button of the demo that is shown.
   void showDemo(std::optional<Demo> demo);
+  /// The slim bar of presentation mode has only pause, speed, the clock, the demos and min ISR.
+  void setPresenting(bool presenting);
   static int speedToTick(double factor);
   static double tickToSpeed(int tick);
 
@@ -34,6 +38,7 @@ class TopBar : public QWidget {
   QPushButton* demoButton(Demo demo) const { return demos_.at(static_cast<std::size_t>(demo)); }
   QPushButton* lessonsButton() const { return lessons_; }
   QPushButton* presentButton() const { return present_; }
+  MinIsrControl& minIsr() const { return *min_isr_; }
   QLabel* clockLabel() const { return clock_; }
   QWidget* listeners() const { return listeners_; }
 
@@ -55,7 +60,9 @@ class TopBar : public QWidget {
   void sayPlay();
   void showSpeed(double factor);
   void fitTexts();
+  QWidget* menu_row_;
   QMenuBar* menu_bar_;
+  MinIsrControl* min_isr_;
   QToolButton *play_, *step_, *copy_;
   QSlider* speed_;
   QLabel *speed_text_, *clock_, *preset_, *demos_label_, *listen_text_;
@@ -65,6 +72,7 @@ class TopBar : public QWidget {
   QBoxLayout* controls_;
   QElapsedTimer touched_;
   bool paused_ = false;
+  bool presenting_ = false;
   bool real_ = false;       // a real cluster: its time is the clock's
   bool replay_ = false;     // Its history is played at a chosen speed.
   bool backwards_ = false;  // the slider changes the speed, not the way

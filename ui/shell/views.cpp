@@ -3,6 +3,7 @@
 #include <QApplication>
 #include <QStackedWidget>
 #include <algorithm>
+#include <utility>
 
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/docks/table_panel.h"
@@ -84,8 +85,32 @@ void Views::apply(const std::shared_ptr<const api::Snapshot>& s) {
   const View usual = chosen_.value_or(map::suits(*s) ? View::map : View::matrix);
   const View wanted = records || beside ? View::matrix : before_records_.value_or(usual);
   if (!records) before_records_.reset();
-  if (wanted != shown_) return show(wanted);
-  applyShown();
+  wanted != shown_ ? show(wanted) : applyShown();
+  restoreIfShown();
+}
+
+void Views::keep() {
+  // The user's cluster may not have come back from the previous lesson yet.
+  if (kept_) kept_->cluster.reset();
+  else kept_ = Kept{chosen_, canvas_.recordsShown(), canvas_.zoom(), selected_.thing(), std::nullopt};
+}
+
+void Views::restore(quint64 cluster) {
+  if (kept_) kept_->cluster = cluster;
+  restoreIfShown();
+}
+
+void Views::dropKept() {
+  if (kept_ && !kept_->cluster) kept_.reset();
+}
+
+void Views::restoreIfShown() {
+  if (!kept_ || !snapshot_ || kept_->cluster != snapshot_->cluster) return;
+  const Kept kept = *std::exchange(kept_, std::nullopt);
+  if (kept.chosen) choose(*kept.chosen);
+  showRecords(kept.records);
+  canvas_.setZoom(kept.zoom);
+  selected_.choose(kept.selection);
 }
 
 void Views::nextTrouble(int by) {

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "core/api/snapshot.h"
+#include "ui/shared/selection.h"
 
 class QStackedWidget;
 
@@ -41,6 +42,12 @@ class Views : public QObject {
   void setShowInternal(bool on);
   /// Zoom of what is shown; 0 fits all in.
   void zoom(int by);
+  /// Remembers the view, the zoom and the selection of the user's cluster, which a lesson or a demo is about to replace.
+  void keep();
+  /// Restores them as soon as the snapshot is of that cluster.
+  void restore(quint64 cluster);
+  /// Forgets them, unless restore() was called: the user's cluster will not return.
+  void dropKept();
 
  signals:
   /// Of the view that is shown: partitions whose records are seen one by one.
@@ -51,6 +58,7 @@ class Views : public QObject {
   void show(View view);
   void applyShown();
   void tellDetail();
+  void restoreIfShown();
 
   QStackedWidget& stack_;
   ClusterCanvas& canvas_;
@@ -61,6 +69,14 @@ class Views : public QObject {
   View shown_ = View::matrix, before_tables_ = View::matrix;
   std::optional<View> chosen_;
   std::optional<View> before_records_;
+  struct Kept {
+    std::optional<View> chosen;
+    TopicPartition records;
+    double zoom = 1;
+    Selection selection;
+    std::optional<quint64> cluster;  // Set once restore() was called.
+  };
+  std::optional<Kept> kept_;
   std::vector<TopicPartition> of_matrix_, of_map_;
 };
 

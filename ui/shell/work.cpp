@@ -26,7 +26,7 @@ Work::Work(QMainWindow& window, HostBridge& bridge, LessonsPanel& lessons) : QOb
     if (keeper_) keeper_->setPassing(false);
   });
   connect(&lessons, &LessonsPanel::broughtBack, this, [this](quint64 cluster) {
-    carried_ = carried_ || acts_ != saved_acts_;
+    carried_ = unsaved();
     cluster_ = cluster;
     acts_ = saved_acts_ = 0;
     apply(*bridge_.current());
@@ -40,7 +40,7 @@ void Work::sayTitle() {
   window_.setWindowModified(changed());
 }
 
-bool Work::changed() const { return !lessons_.away() && (carried_ || acts_ != saved_acts_); }
+bool Work::changed() const { return !lessons_.away() && unsaved(); }
 
 void Work::apply(const api::Snapshot& s) {
   // What a lesson does is not its reader's work; pictures of before a run was opened may still be on their way.
@@ -82,6 +82,13 @@ void Work::leave(std::function<void()> then) {
     else if (pressed == no) then();
   });
   box->open();
+}
+
+bool Work::returnFromLesson(std::function<void()> then) {
+  if (!lessons_.away() || !unsaved()) return false;
+  connect(&lessons_, &LessonsPanel::returned, this, std::move(then), static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
+  lessons_.leave();
+  return true;
 }
 
 void Work::end(std::function<void()> then) {

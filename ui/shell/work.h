@@ -30,6 +30,8 @@ class Work : public QObject {
   const QString& path() const { return path_; }
   /// Before another run takes the place of this one: asks where something would be lost. `then` is called at once, when that is settled, or never.
   void leave(std::function<void()> then);
+  /// If a lesson has put aside a cluster with unsaved changes, this ends the lesson, calls `then` when the cluster is back, and returns true.
+  bool returnFromLesson(std::function<void()> then);
   /// The window closes: what was not saved is kept all the same, and `then` is called.
   void end(std::function<void()> then);
 
@@ -44,6 +46,7 @@ class Work : public QObject {
 
  private:
   void writeTo(const QString& path, std::function<void()> then);
+  bool unsaved() const { return carried_ || acts_ != saved_acts_; }
   void sayTitle();
 
   QMainWindow& window_;

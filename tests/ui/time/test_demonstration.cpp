@@ -181,13 +181,13 @@ class TestDemonstration : public QObject, private TimeWindow {
     window_->stage().enter();
     settle();
     QVERIFY(window_->presenter().largeText() && shown().stops);
-    QVERIFY(!window_->topBar().isVisible() && docks().isEmpty());
+    QVERIFY(!window_->menu()->isVisible() && docks().isEmpty());
     run("kill broker 2");
     run("advance 12s");
     window_->stage().leave();
     settle();
     QCOMPARE(window_->presenter().largeText(), large);
-    QVERIFY(window_->topBar().isVisible() && !shown().stops);
+    QVERIFY(window_->menu()->isVisible() && !shown().stops);
     QCOMPARE(docks(), before);
   }
 
