@@ -415,6 +415,30 @@
         <translation>使用这些设置时，有命令被拒绝：%1</translation>
     </message>
     <message>
+        <source>Acked but lost</source>
+        <translation>确认后丢失</translation>
+    </message>
+    <message>
+        <source>Lost (acks=0)</source>
+        <translation>丢失（acks=0）</translation>
+    </message>
+    <message>
+        <source>Outage (s)</source>
+        <translation>中断（秒）</translation>
+    </message>
+    <message>
+        <source>Records that were acknowledged and then lost</source>
+        <translation>已确认、之后却丢失的消息</translation>
+    </message>
+    <message>
+        <source>Records that were sent with acks=0 and lost</source>
+        <translation>以 acks=0 发送而丢失的消息</translation>
+    </message>
+    <message>
+        <source>Seconds in which a partition accepted no writes</source>
+        <translation>有分区无法接受写入的秒数</translation>
+    </message>
+    <message>
         <source>Settings</source>
         <translation>设置</translation>
     </message>
@@ -6999,8 +7023,12 @@ Type its name to continue: %1</source>
         <translation>可用性与数据丢失对比图</translation>
     </message>
     <message>
-        <source>seconds without writes →</source>
-        <translation>无法写入的秒数 →</translation>
+        <source>min ISR</source>
+        <translation>最小 ISR</translation>
+    </message>
+    <message>
+        <source>outage (s) →</source>
+        <translation>中断（秒）→</translation>
     </message>
     <message>
         <source>↑ records lost</source>
@@ -8067,6 +8095,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>回到上一步的开头（Page Up）</translation>
     </message>
     <message>
+        <source>Key moment</source>
+        <translation>关键时刻</translation>
+    </message>
+    <message>
         <source>Next</source>
         <translation>下一步</translation>
     </message>
@@ -8320,6 +8352,21 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>under-replicated</source>
         <translation>副本不足</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::MinIsrControl</name>
+    <message>
+        <source>Set min.insync.replicas of the topic %1</source>
+        <translation>设置主题 %1 的 min.insync.replicas</translation>
+    </message>
+    <message>
+        <source>There is no topic yet.</source>
+        <translation>还没有主题。</translation>
+    </message>
+    <message>
+        <source>min ISR</source>
+        <translation>最小 ISR</translation>
     </message>
 </context>
 <context>

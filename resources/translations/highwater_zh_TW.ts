@@ -415,6 +415,30 @@
         <translation>使用這些設定時，有命令被拒絕：%1</translation>
     </message>
     <message>
+        <source>Acked but lost</source>
+        <translation>確認後遺失</translation>
+    </message>
+    <message>
+        <source>Lost (acks=0)</source>
+        <translation>遺失（acks=0）</translation>
+    </message>
+    <message>
+        <source>Outage (s)</source>
+        <translation>中斷（秒）</translation>
+    </message>
+    <message>
+        <source>Records that were acknowledged and then lost</source>
+        <translation>已確認、之後卻遺失的訊息</translation>
+    </message>
+    <message>
+        <source>Records that were sent with acks=0 and lost</source>
+        <translation>以 acks=0 送出而遺失的訊息</translation>
+    </message>
+    <message>
+        <source>Seconds in which a partition accepted no writes</source>
+        <translation>有分割區無法接受寫入的秒數</translation>
+    </message>
+    <message>
         <source>Settings</source>
         <translation>設定</translation>
     </message>
@@ -6999,8 +7023,12 @@ Type its name to continue: %1</source>
         <translation>可用性與資料遺失對照圖</translation>
     </message>
     <message>
-        <source>seconds without writes →</source>
-        <translation>無法寫入的秒數 →</translation>
+        <source>min ISR</source>
+        <translation>最小 ISR</translation>
+    </message>
+    <message>
+        <source>outage (s) →</source>
+        <translation>中斷（秒）→</translation>
     </message>
     <message>
         <source>↑ records lost</source>
@@ -8067,6 +8095,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>回到上一步的開頭（Page Up）</translation>
     </message>
     <message>
+        <source>Key moment</source>
+        <translation>關鍵時刻</translation>
+    </message>
+    <message>
         <source>Next</source>
         <translation>下一步</translation>
     </message>
@@ -8320,6 +8352,21 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>under-replicated</source>
         <translation>副本不足</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::MinIsrControl</name>
+    <message>
+        <source>Set min.insync.replicas of the topic %1</source>
+        <translation>設定主題 %1 的 min.insync.replicas</translation>
+    </message>
+    <message>
+        <source>There is no topic yet.</source>
+        <translation>還沒有主題。</translation>
+    </message>
+    <message>
+        <source>min ISR</source>
+        <translation>最小 ISR</translation>
     </message>
 </context>
 <context>
