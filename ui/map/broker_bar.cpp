@@ -186,19 +186,19 @@ void BrokerBar::place(const api::BrokerView& broker, const QRectF& tile) {
   const QString name = CanvasText::tr("Broker %1").arg(broker.id.v);
   const double name_width = std::ceil(fonts_.width(FontRole::small_bold, name)) + 12;
   const double stacked_width = std::min<double>(std::floor(tile.width() - name_width), scaled(230));
-  const bool stacked = stacked_width >= scaled(170) && tile.top() >= row + 1 && tile.height() >= 2 * row;
+  const bool stacked = stacked_width >= scaled(150) && tile.top() >= row + 1 && tile.height() >= 2 * row;
   QRectF frame;
   if (stacked) {
     frame = QRectF(tile.right() - stacked_width, tile.top() - row - 1, stacked_width, 2 * row + pad + 1);
     lag_row_ = QRectF(2 * pad, 1, frame.width() - 4 * pad, row);
   } else {
-    frame = QRectF(0, 0, name_width + scaled(170) + buttons + 3 * pad, row + 2 * pad);
+    frame = QRectF(0, 0, name_width + scaled(170) + buttons + 5 * pad, row + 2 * pad);
     frame.moveBottom(std::max(frame.height(), tile.bottom()));
     frame.moveLeft(std::max(0.0, std::min(tile.left(), parentWidget()->width() - frame.width())));
-    lag_row_ = QRectF(name_width + pad, pad, scaled(170), row);
+    lag_row_ = QRectF(name_width + buttons + 3 * pad, pad, scaled(170), row);
   }
   setGeometry(frame.toRect());
-  const QRectF last_row(2 * pad, height() - row - pad, width() - 3 * pad, row);
+  const QRectF last_row(2 * pad, height() - row - pad, stacked ? width() - 3 * pad : name_width + buttons - pad, row);
   const canvas::BrokerButtons placed = canvas::placeBrokerButtons(broker, last_row, fonts_);
   power_->setGeometry(placed.power.toRect());
   kill_->setGeometry(placed.kill.toRect());
@@ -246,9 +246,12 @@ bool BrokerBar::event(QEvent* event) {
   return true;
 }
 
-// The pointer does not reach the tiles under the bar.
-void BrokerBar::mousePressEvent(QMouseEvent* event) { event->accept(); }
+void BrokerBar::mousePressEvent(QMouseEvent* /*event*/) {
+  parentWidget()->setFocus();
+  emit selectRequested(Selection::ofBroker(broker_));
+}
 
+/// The pointer does not reach the tiles under the bar.
 void BrokerBar::mouseMoveEvent(QMouseEvent* event) { event->accept(); }
 
 }  // namespace hw::ui

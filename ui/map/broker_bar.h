@@ -32,6 +32,8 @@ class BrokerBar : public QWidget {
 
  signals:
   void commandRequested(const hw::Command& command);
+  /// A click beside the controls.
+  void selectRequested(hw::ui::Selection broker);
 
  protected:
   bool event(QEvent* event) override;

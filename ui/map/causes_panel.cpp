@@ -53,12 +53,11 @@ QStringList wordsOfHelp(const Cause& cause) {
     std::sort(ids.begin(), ids.end(), [](BrokerId a, BrokerId b) { return a.v < b.v; });
     return {(ids.size() == 1 ? CausesPanel::tr("Broker %1 is down.") : CausesPanel::tr("Brokers %1 are down.")).arg(canvas::spacedBrokerList(ids))};
   }
+  const map::Return& best = cause.alone.front();
   QStringList words;
-  for (std::size_t i = 0; i < std::min<std::size_t>(3, cause.alone.size()); ++i)
-    words << CausesPanel::tr("Broker %1 alone recovers %n partition(s).", nullptr, cause.alone[i].partitions).arg(cause.alone[i].broker.v);
+  if (best.partitions > 0) words << CausesPanel::tr("Broker %1 alone recovers %n partition(s).", nullptr, best.partitions).arg(best.broker.v);
   const std::size_t needed = cause.together.size();
-  if (needed > 1 && needed == cause.alone.size()) words << CausesPanel::tr("Restart them all to fully recover.");
-  else if (needed > 1)
+  if (needed > 1)
     words << (cause.fewest ? CausesPanel::tr("Restart brokers %1 to recover all.") : CausesPanel::tr("Restart brokers %1 to recover all. Fewer may be enough."))
                  .arg(canvas::spacedBrokerList(cause.together));
   return words;

@@ -83,6 +83,7 @@ Census census(const api::Snapshot& s, bool internal) {
         const bool floor = p.at_min_isr && !p.under_min_isr && p.trouble != api::PartitionTrouble::offline;
         if (leaders) {
           out.at_floor += floor;
+          if (p.name.size() > out.longest_name.size()) out.longest_name = p.name;
           out.not_preferred += p.leader.v >= 0 && p.preferred.v >= 0 && p.leader != p.preferred;
           look.mix(static_cast<std::uint64_t>(at.topic) << 40 ^ static_cast<std::uint64_t>(at.partition) << 8 ^ trouble);
           look.mix(static_cast<std::uint64_t>(p.leader.v) << 8 ^ p.isr.size());

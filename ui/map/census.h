@@ -44,6 +44,7 @@ struct Census {
   std::int32_t not_preferred = 0;         // led by another broker than the first of Replicas, whatever else is wrong
   std::array<std::int32_t, 6> brokers{};  // by BrokerTrouble
   std::int32_t stuck_groups = 0;
+  std::string longest_name;               // of a partition
   std::int32_t largest_id = 0, most_leads = 0;  // of the brokers
   std::vector<Rack> racks;                // by name; a single one without a name where no broker has one
   std::uint64_t look = 0;                 // two with the same look the same, but for offsets

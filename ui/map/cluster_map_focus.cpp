@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "ui/canvas/layout/broker_menu.h"
+#include "ui/canvas/layout/layout.h"
 #include "ui/canvas/widget/entry_menu.h"
 #include "ui/map/broker_bar.h"
 #include "ui/map/client_list.h"
@@ -56,6 +57,7 @@ void ClusterMap::connectFocus() {
   connect(clients_, &ClientList::chosen, this, &ClusterMap::selectionChanged);
   connect(clients_, &ClientList::opened, this, &ClusterMap::activated);
   connect(clients_, &ClientList::menuWanted, this, &ClusterMap::menuWanted);
+  connect(bar_, &BrokerBar::selectRequested, this, &ClusterMap::selectionChanged);
   connect(bar_, &BrokerBar::commandRequested, this, [this](const Command& command) { emit commandsRequested({command}); });
 }
 
@@ -66,7 +68,7 @@ bool ClusterMap::eventFilter(QObject* watched, QEvent* event) {
 
 void ClusterMap::select(const Selection& selection) {
   // A selection by keyboard takes over from a pointer that rests on something else.
-  pointed_ = {};
+  if (pointed_.kind != Selection::Kind::broker || pointed_.broker != selection.broker) pointed_ = {};
   picture_->select(selection);
   clients_->select(selection);
   if (isVisible()) showFocus();
@@ -77,15 +79,16 @@ Selection ClusterMap::focused() const { return pointed_.kind != Selection::Kind:
 void ClusterMap::showFocus() {
   if (!snapshot_) return;
   const Selection thing = focused();
-  const BrokerId broker = thing.kind == Selection::Kind::broker ? thing.broker : kNoBroker;
+  const BrokerId broker =
+      thing.kind == Selection::Kind::broker && canvas::findBroker(*snapshot_, thing.broker) != nullptr ? thing.broker : kNoBroker;
   bar_->display(snapshot_, broker, picture_->tileOf(broker));
   clients_->apply(snapshot_, broker);
   const std::vector<ClientList::Row>& rows = clients_->rows();
   const auto linked =
       static_cast<int>(std::count_if(rows.begin(), rows.end(), [](const ClientList::Row& row) { return row.linked; }));
   client_title_->setText(broker == kNoBroker ? tr("Clients")
-                         : linked == 0       ? tr("Broker %1 serves no client").arg(broker.v)
-                                             : tr("Broker %1 serves %n client(s)", nullptr, linked).arg(broker.v));
+                         : linked == 0       ? tr("No client uses broker %1").arg(broker.v)
+                                             : tr("%n client(s) use broker %1", nullptr, linked).arg(broker.v));
   client_card_->setVisible(!rows.empty());
   showLinks();
 }
@@ -113,7 +116,8 @@ void ClusterMap::showLinks() {
         continue;
       }
       link(row, broker->id);
-      for (const QRectF& mark : picture_->namedMarks(broker->id, target->second)) shown.used.push_back(mark.translated(origin));
+      for (const QRectF& mark : picture_->otherNamedMarks(broker->id, target->second))
+        shown.faded.push_back(mark.translated(origin));
     }
   }
   links_->display(std::move(shown));

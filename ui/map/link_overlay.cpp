@@ -11,8 +11,6 @@
 namespace hw::ui {
 namespace {
 
-QColor linkColor(bool writes) { return canvas::toneColor(writes ? Tone::packet_produce : Tone::packet_consume); }
-
 void paintClientLink(QPainter& painter, const LinkOverlay::Link& link, const QRect& map) {
   const double trunk = map.left() - scaled(link.writes ? 3 : 8);
   const double edge = std::round(link.writes ? link.tile.top() : link.tile.bottom());
@@ -20,7 +18,7 @@ void paintClientLink(QPainter& painter, const LinkOverlay::Link& link, const QRe
   const double x = std::round(link.tile.left() + std::min<double>(link.tile.width() / 2, scaled(30)));
   // A tile that is scrolled out of view has no arrow.
   if (x < map.left() || x > map.right() || edge < map.top() || edge > map.bottom() + 1) return;
-  const QColor color = linkColor(link.writes);
+  const QColor color = canvas::toneColor(link.writes ? Tone::packet_produce : Tone::packet_consume);
   painter.setPen(QPen(color, 2, Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin));
   painter.drawPolyline(QPolygonF{link.client, {trunk, link.client.y()}, {trunk, lane}, {x, lane}});
   painter.setPen(Qt::NoPen);
@@ -52,11 +50,9 @@ void LinkOverlay::display(Picture picture) {
 void LinkOverlay::paintEvent(QPaintEvent* /*event*/) {
   QPainter painter(this);
   painter.setClipRect(picture_.map);
-  const QColor veil = canvas::withAlpha(canvas::toneColor(Tone::window), 150);
+  const QColor veil = canvas::withAlpha(canvas::toneColor(Tone::panel), 160);
   for (const QRectF& tile : picture_.faded) painter.fillRect(tile, veil);
   painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(QPen(linkColor(!picture_.links.empty() && picture_.links.front().writes), 2));
-  for (const QRectF& replica : picture_.used) painter.drawRoundedRect(replica.adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
   painter.setClipRegion(QRegion(rect()).subtracted(picture_.covered));
   for (const Link& link : picture_.links) paintClientLink(painter, link, picture_.map);
 }

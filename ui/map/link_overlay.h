@@ -21,8 +21,7 @@ class LinkOverlay : public QWidget {
   };
   struct Picture {
     std::vector<Link> links;
-    std::vector<QRectF> faded;  // tiles that the client does not use
-    std::vector<QRectF> used;   // replicas that the client uses
+    std::vector<QRectF> faded;  // tiles and replicas that the client does not use
     QRect map;                  // where the tiles are visible
     QRect covered;              // what stays in front of the arrows
     bool operator==(const Picture&) const = default;

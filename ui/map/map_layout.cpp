@@ -41,14 +41,31 @@ Grid gridOf(const Census& c, QSizeF room, double rack_head) {
   return best;
 }
 
-void fillTile(TileBox& t, std::size_t marks, double worded_width, const canvas::Fonts& f) {
+/// The widths that texts need. They are the same for all tiles, so that all look alike.
+struct TextWidths {
+  double worded = 0;  // of a head with "Broker 17" and "102 leaders"
+  double count = 0;   // of a leader count with its crown
+  double chip = 0;
+};
+
+TextWidths textWidthsOf(const Census& c, const canvas::Fonts& f) {
+  using canvas::CanvasText;
+  using canvas::FontRole;
+  const double name = std::min(f.width(FontRole::small_bold, QString::fromStdString(c.longest_name)), f.width(FontRole::small_bold, QStringLiteral("partition-000")));
+  return {.worded = f.width(FontRole::small_bold, CanvasText::tr("Broker %1").arg(c.largest_id)) +
+                    f.width(FontRole::small, CanvasText::tr("%n leader(s)", nullptr, std::max(10, c.most_leads))) + 20,
+          .count = f.width(FontRole::mono_tiny, QString::number(c.most_leads)) + 11,
+          .chip = name + f.height(FontRole::small) + 8};
+}
+
+void fillTile(TileBox& t, std::size_t marks, const TextWidths& widths, const canvas::Fonts& f) {
   using canvas::FontRole;
   const double line = f.height(FontRole::small), n = static_cast<double>(std::max<std::size_t>(1, marks));
   if (t.rect.height() >= 2.2 * line && t.rect.width() >= f.width(FontRole::small_bold, QStringLiteral("000")))
     t.head = QRectF(t.rect.left(), t.rect.top(), t.rect.width(), line + 4);
-  t.worded = t.rect.width() >= worded_width;
+  t.worded = t.rect.width() >= widths.worded;
   // A narrow tile has no room for its leader count beside its id.
-  if (!t.head.isEmpty() && t.rect.height() >= 4 * line && !t.worded) t.head.setHeight(t.head.height() + f.height(FontRole::mono_tiny));
+  if (!t.head.isEmpty() && t.rect.height() >= 4 * line && !t.worded && t.rect.width() >= widths.count) t.head.setHeight(t.head.height() + f.height(FontRole::mono_tiny));
   t.body = t.rect.adjusted(2, t.head.height() + 1, -2, -2);
   const double cell_w = 150 * f.scale(), cell_h = line + 48 * f.scale();
   if (const int across = static_cast<int>(t.body.width() / cell_w); across >= 1 && std::ceil(n / across) * cell_h <= t.body.height()) {
@@ -57,14 +74,14 @@ void fillTile(TileBox& t, std::size_t marks, double worded_width, const canvas::
     t.mark = QSizeF(t.body.width() / t.columns, std::min(t.body.height() / std::ceil(n / t.columns), cell_h * 1.3));
     return;
   }
-  // Chips, if all have room for a name and a word.
-  const double least = f.width(FontRole::small, QStringLiteral("partition-000 00")), high = line + 5;
-  const int across = static_cast<int>(t.body.width() / least);
+  // Chips, if all have room for a name.
+  const double high = line + 2;
+  const int across = static_cast<int>(t.body.width() / widths.chip);
   if (across >= 1 && std::ceil(n / across) * high <= t.body.height()) {
     t.look = MarkLook::chips;
     // As few columns as there is height for: longer names are whole.
     t.columns = std::max(1, static_cast<int>(std::ceil(n / std::floor(t.body.height() / high))));
-    t.mark = QSizeF(t.body.width() / t.columns, std::min(t.body.height() / std::ceil(n / t.columns), high * 1.6));
+    t.mark = QSizeF(t.body.width() / t.columns, std::min(t.body.height() / std::ceil(n / t.columns), high * 1.8));
     return;
   }
   double side = std::min(kMostMark, std::sqrt(std::max(0.1, t.body.width() * t.body.height() / n)));
@@ -113,8 +130,7 @@ MapLayout layoutMap(const Census& c, MapView view, const canvas::Fonts& f) {
   view.scroll.setY(std::clamp(view.scroll.y(), 0.0, out.content.height() - view.size.height()));
   out.view = view;
   const double rack_head = view.size.height() > 120 ? std::ceil(f.height(canvas::FontRole::small)) + 7 : 0;
-  const double worded_width = f.width(canvas::FontRole::small_bold, canvas::CanvasText::tr("Broker %1").arg(c.largest_id)) +
-                              f.width(canvas::FontRole::small, canvas::CanvasText::tr("%n leader(s)", nullptr, std::max(10, c.most_leads))) + 20;
+  const TextWidths widths = textWidthsOf(c, f);
   // As many columns as when all is in sight: nothing jumps while one zooms.
   Grid grid = gridOf(c, view.size, rack_head);
   grid.w = out.content.width() / grid.columns - kGap;
@@ -130,7 +146,7 @@ MapLayout layoutMap(const Census& c, MapView view, const canvas::Fonts& f) {
       TileBox t;
       t.broker = rack.brokers[i];
       t.rect = QRectF(column * (grid.w + kGap) - view.scroll.x(), y + line * (grid.h + kGap), grid.w, grid.h);
-      fillTile(t, c.tiles[static_cast<std::size_t>(t.broker)].size(), worded_width, f);
+      fillTile(t, c.tiles[static_cast<std::size_t>(t.broker)].size(), widths, f);
       out.tiles.push_back(t);
     }
     y += std::ceil(static_cast<double>(rack.brokers.size()) / grid.columns) * (grid.h + kGap);

@@ -37,14 +37,14 @@ void MapLegend::paintEvent(QPaintEvent*) {
     const double w = side + scaled(5) + fontMetrics().horizontalAdvance(one.words);
     if (x + w > width()) return;  // the rarest stands last
     if (one.trouble == map::RowTrouble::offline) canvas::drawIcon(p, canvas::Icon::warning, QRectF(x, y, side, side), one.colour);
-    else if (!one.colour.isValid()) map::paintNewLeader(p, QRectF(x - 5, y + 3, side + 1, side - 2), true);
+    else if (!one.colour.isValid()) map::paintNewLeader(p, QRectF(x - 8, y + 2, side + 3, side - 2), true);
     else map::paintSquare(p, QRectF(x, y, side, side), one.trouble, one.colour, toneColor(Tone::window));
     p.setPen(toneColor(Tone::text_dim));
     p.drawText(QRectF(x + side + scaled(5), 0, w, height()), Qt::AlignLeft | Qt::AlignVCenter, one.words);
     x += w + scaled(16);
   }
-  const QString id = tr("Each tile: broker id,"), count = tr("leader count");
-  const double id_width = fontMetrics().horizontalAdvance(id) + scaled(6), count_width = fontMetrics().horizontalAdvance(count) + scaled(5);
+  const QString id = tr("Bold: broker id"), count = tr("leader count");
+  const double id_width = fontMetrics().horizontalAdvance(id) + scaled(16), count_width = fontMetrics().horizontalAdvance(count) + scaled(5);
   if (!explains_numbers_ || x + id_width + side + count_width > width()) return;
   x = width() - id_width - side - count_width - scaled(4);
   p.drawText(QRectF(x, 0, id_width, height()), Qt::AlignLeft | Qt::AlignVCenter, id);

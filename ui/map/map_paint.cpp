@@ -53,7 +53,7 @@ void map::paintNewLeader(QPainter& p, const QRectF& rect, bool star) {
   const QPointF center = rect.topRight() + QPointF(-1, 0);
   QPolygonF shape;
   for (int i = 0; i < 10; ++i) {
-    const double radius = i % 2 == 0 ? 7.5 : 3.4, angle = i * std::numbers::pi / 5;
+    const double radius = std::clamp(rect.height() / 2, 5.5, 7.5) * (i % 2 == 0 ? 1 : 0.45), angle = i * std::numbers::pi / 5;
     shape << center + QPointF(radius * std::sin(angle), -radius * std::cos(angle));
   }
   p.setPen(QPen(toneColor(Tone::panel), 2.4, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
@@ -80,7 +80,7 @@ void MapPicture::paintHead(QPainter& p, const TileBox& t) {
   const double line = fonts_.height(FontRole::small), y = t.head.top() + 2;
   const bool up = canvas::brokerIsUp(b), lags = up && b.lag.us > 0;
   const QString name = t.worded ? CanvasText::tr("Broker %1").arg(b.id.v) : QString::number(b.id.v);
-  p.setPen(toneColor(up ? Tone::text : Tone::offline));
+  p.setPen(toneColor(lags ? Tone::trouble : up ? Tone::text : Tone::offline));
   fonts_.draw(p, FontRole::small_bold, {t.head.left() + 4, y}, name);
   double end = t.head.right() - 4;
   const double begin = t.head.left() + 10 + fonts_.width(FontRole::small_bold, name);
@@ -135,7 +135,7 @@ void MapPicture::paintChip(QPainter& p, const QRectF& rect, const Mark& m, Broke
   canvas::drawIcon(p, sign, QRectF(rect.left() + 3, rect.center().y() - side / 2, side, side), toneColor(canvas::replicaTone(state)));
   const double left = rect.left() + side + 7, right = rect.right() - 4;
   QString name = QString::fromStdString(part.name);
-  if (fonts_.width(FontRole::small, name) > right - left) {
+  if (fonts_.width(m.leads ? FontRole::small_bold : FontRole::small, name) > right - left + 2) {
     const QString number = name.mid(name.lastIndexOf(QLatin1Char('-')));
     name = fonts_.fit(FontRole::small_bold, name.chopped(number.size()), right - left - fonts_.width(FontRole::small_bold, number)) + number;
   }

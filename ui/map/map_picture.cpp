@@ -148,13 +148,13 @@ QRectF MapPicture::markOf(TopicPartition partition, BrokerId broker) {
   return {};
 }
 
-std::vector<QRectF> MapPicture::namedMarks(BrokerId broker, const std::vector<TopicPartition>& partitions) {
+std::vector<QRectF> MapPicture::otherNamedMarks(BrokerId broker, const std::vector<TopicPartition>& partitions) {
   std::vector<QRectF> out;
   for (const TileBox& tile : places().tiles) {
     if (tile.look < MarkLook::chips || snapshot_->brokers[static_cast<std::size_t>(tile.broker)]->id != broker || !tile.rect.intersects(QRectF(rect()))) continue;
     const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(tile.broker)];
     for (std::size_t i = 0; i < marks.size(); ++i)
-      if (std::find(partitions.begin(), partitions.end(), map::partitionOf(*snapshot_, marks[i].at).id) != partitions.end()) out.push_back(tile.markRect(i));
+      if (std::find(partitions.begin(), partitions.end(), map::partitionOf(*snapshot_, marks[i].at).id) == partitions.end()) out.push_back(tile.markRect(i));
   }
   return out;
 }

@@ -49,8 +49,8 @@ class MapPicture : public QWidget {
   /// Where a replica stands, in the widget's coordinates; empty: it has no mark of its own.
   QRectF markOf(TopicPartition partition, BrokerId broker);
   QRectF tileOf(BrokerId broker);
-  /// Where these partitions' replicas are on that broker. It is empty unless the tile is in view and shows names.
-  std::vector<QRectF> namedMarks(BrokerId broker, const std::vector<TopicPartition>& partitions);
+  /// Where that broker's replicas of all other partitions are. It is empty unless the tile is in view and shows names.
+  std::vector<QRectF> otherNamedMarks(BrokerId broker, const std::vector<TopicPartition>& partitions);
   /// Whether the tiles are too narrow for the words "Broker" and "leaders".
   bool hasBareNumbers();
   const map::Census& census() const { return census_; }
