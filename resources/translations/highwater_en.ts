@@ -619,17 +619,17 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n client(s) use broker %1</source>
+        <translation>
+            <numerusform>%n client uses broker %1</numerusform>
+            <numerusform>%n clients use broker %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n group(s) stuck</source>
         <translation>
             <numerusform>%n group stuck</numerusform>
             <numerusform>%n groups stuck</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Broker %1 serves %n client(s)</source>
-        <translation>
-            <numerusform>Broker %1 serves %n client</numerusform>
-            <numerusform>Broker %1 serves %n clients</numerusform>
         </translation>
     </message>
 </context>

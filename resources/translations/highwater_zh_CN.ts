@@ -6739,10 +6739,6 @@ Type its name to continue: %1</source>
         <translation>重启 broker %1 可全部恢复，也可能不需要这么多。</translation>
     </message>
     <message>
-        <source>Restart them all to fully recover.</source>
-        <translation>全部重启才能全部恢复。</translation>
-    </message>
-    <message>
         <source>Their brokers are up. A replica lags, or cannot reach its leader.</source>
         <translation>其 broker 都在运行。有副本滞后，或连不上 Leader。</translation>
     </message>
@@ -6881,20 +6877,16 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n client(s) use broker %1</source>
+        <translation>
+            <numerusform>%n 个客户端使用 broker %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n group(s) stuck</source>
         <translation>
             <numerusform>%n 个组卡住</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>Broker %1 serves %n client(s)</source>
-        <translation>
-            <numerusform>Broker %1 服务 %n 个客户端</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Broker %1 serves no client</source>
-        <translation>Broker %1 没有客户端</translation>
     </message>
     <message>
         <source>Broker map</source>
@@ -6951,6 +6943,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Matrix</source>
         <translation>矩阵</translation>
+    </message>
+    <message>
+        <source>No client uses broker %1</source>
+        <translation>没有客户端使用 broker %1</translation>
     </message>
     <message>
         <source>Partitions as rows, brokers as columns (M)</source>
@@ -8318,8 +8314,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::MapLegend</name>
     <message>
-        <source>Each tile: broker id,</source>
-        <translation>方块内：broker ID、</translation>
+        <source>Bold: broker id</source>
+        <translation>粗体：broker ID</translation>
     </message>
     <message>
         <source>broker down</source>
