@@ -114,7 +114,9 @@ void Engine::carry_out(api::CommandId id, const Command& command, As as) {
   }
   // Of one record, whose way somebody wants to see, each step is shown.
   std::vector<history::Caption> way;
-  if (waits && holds_alternative<cmd::ProducerSend>(command) && as != As::scenario && aside_.looks_ahead() && !travel_.clients())
+  const auto* produce = get_if<cmd::Produce>(&command);
+  const bool typed = produce != nullptr && produce->count == 1 && produce->settings.contains("value");
+  if (waits && (typed || holds_alternative<cmd::ProducerSend>(command)) && as != As::scenario && aside_.looks_ahead() && !travel_.clients())
     way = history::record_way(travel_.live(), *waits);
   const bool stands = pace_.paused();
   if (!waits)

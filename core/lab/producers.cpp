@@ -27,7 +27,7 @@ constexpr std::chrono::seconds kReadingMost{5};
 
 /// What only the simulation's producers follow: one here sends one batch to a partition at a time. `serializer` counts for its keys; its values are the
 /// ledger's, who knows them again.
-const std::set<std::string> kNotHere{"buffer.memory", "commit.every.ms", "transaction.timeout.ms", "transactional.id", "max.in.flight.requests.per.connection", "max.request.size", "metadata.max.age.ms"};
+const std::set<std::string> kNotHere{"buffer.memory", "commit.every.ms", "transaction.timeout.ms", "transactional.id", "max.in.flight.requests.per.connection", "max.request.size", "metadata.max.age.ms", "value"};
 
 void add(api::LedgerView& to, const api::LedgerView& more) {
   for (auto sum : {&api::LedgerView::sent, &api::LedgerView::in_flight, &api::LedgerView::acked, &api::LedgerView::failed, &api::LedgerView::acked_then_lost,

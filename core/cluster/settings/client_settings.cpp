@@ -32,6 +32,7 @@ std::shared_ptr<const RecordRecipe> recipe_of(const ProducerSettings& s) {
   if (s.serializer == "integer") recipe->serializer = RecordRecipe::Serializer::integer;
   if (s.serializer == "bytes") recipe->serializer = RecordRecipe::Serializer::bytes;
   recipe->tombstones = s.tombstones;
+  recipe->value_text = s.value;
   return recipe;
 }
 
@@ -149,6 +150,7 @@ Result<ProducerSettings> read_producer_settings(const Preset& preset, const cmd:
     s.delivery_timeout = s.linger + s.request_timeout;
   }
   s.retry_backoff_max = std::max(s.retry_backoff_max, s.retry_backoff);
+  if (s.value && !given.contains("record.size")) s.record_size = std::ssize(*s.value);
   s.recipe = recipe_of(s);
   if (s.tombstones > 0 && !s.recipe->has_key()) return refused("producer.error.tombstone_needs_key"_msg);
   return s;

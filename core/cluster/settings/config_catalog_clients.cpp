@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/api/client_views.h"
 #include "core/base/parse_double.h"
 #include "core/cluster/settings/client_settings.h"
 #include "core/cluster/settings/config_catalog.h"
@@ -90,6 +91,13 @@ Status read_key(P& s, const ConfigDef& def, const std::string& value) {
 Status read_keys(P& s, const ConfigDef& def, const std::string& value) {
   if (Status fine = check_config_value(def, value); !fine) return fine;
   s.key_mode = "by-turns:" + std::to_string(read_config_number(def.name, value, def.type).value());
+  return Done{};
+}
+
+Status read_value(P& s, const ConfigDef& def, const std::string& value) {
+  if (value.size() > api::kValueBytesMax)
+    return invalid_config_value(def.name, fmt::format("of {} bytes", value.size()), fmt::format("Value must be at most {} bytes", api::kValueBytesMax));
+  s.value = value;
   return Done{};
 }
 
@@ -208,6 +216,7 @@ constexpr ConfigDef kProducerConfigs[] = {
     {.name = "transaction.timeout.ms", .type = T::int32, .standard = "60000", .min = 0, .about = "The time after which the coordinator aborts an open transaction.",
      .write_producer = into<&P::transaction_timeout>},
     {.name = "transactional.id", .type = T::text, .about = "Enables transactions, with this transactional id.", .write_producer = into<&P::transactional_id>},
+    {.name = "value", .type = T::text, .about = "The text of every record's value. Its length replaces the default of record.size.", .write_producer = read_value},
 };
 
 constexpr ConfigDef kConsumerConfigs[] = {
