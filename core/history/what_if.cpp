@@ -82,6 +82,27 @@ bool worse(const IfDiedPartition& a, const IfDiedPartition& b) {
   return std::tuple(!a.offline, -a.lost, !a.under_min_isr, a.name) < std::tuple(!b.offline, -b.lost, !b.under_min_isr, b.name);
 }
 
+/// Counts the acknowledged records below `end` that the surviving replicas lack, whether or not their brokers run now.
+void count_unreplicated(const World& base, const IfDiedRow& row, Slot slot, Offset end, IfDiedPartition& out, std::int64_t& events) {
+  const Partition& p = base.meta.partition(slot);
+  const Replica* leader = base.broker(p.now().leader)->replica(slot);
+  if (leader == nullptr) return;
+  // Records that retention has deleted exist nowhere, so a log that ends before them counts as an empty one.
+  PartitionLog empty;
+  empty.reset_to(leader->log.start());
+  std::optional<std::int64_t> fewest;
+  for (const BrokerId id : p.now().replicas) {
+    const Broker* b = base.broker(id);
+    if (b == nullptr || is_victim(row, *b)) continue;
+    const Replica* r = b->replica(slot);
+    const std::int64_t missing = base.ledger.missing_in(slot, r != nullptr && r->hosted && r->log.end() >= empty.end() ? r->log : empty, end, events);
+    fewest = std::min(fewest.value_or(missing), missing);
+    out.at_risk = std::max(out.at_risk, missing);
+  }
+  out.only_there = fewest ? *fewest : base.ledger.missing_in(slot, empty, end, events);
+  out.at_risk = std::max(out.at_risk, out.only_there);
+}
+
 }  // namespace
 
 void WhatIf::look_first(BrokerId broker, std::string rack) {
@@ -276,6 +297,7 @@ void WhatIf::count_partition(const World& base, std::size_t i, std::int64_t& eve
   const Broker* now = world.broker(p.last_leader);
   const Replica* heir = now == nullptr ? nullptr : now->replica(slot);
   if (!out.offline && p.last_leader != was.last_leader && heir != nullptr) out.lost = base.ledger.missing_in(slot, heir->log, was.end, events);
+  if (out.offline) count_unreplicated(base, found_, slot, was.end, out, events);
   if (found_.broker.v >= 0 && was.leader == found_.broker)
     r.heirs.push_back({p.tp, was.epoch, p.now().leader, p.unclean_elections > was.unclean_elections, out.lost});
   if (!out.offline && !out.under_min_isr && !out.at_min_isr && out.lost == 0) return;
@@ -284,6 +306,8 @@ void WhatIf::count_partition(const World& base, std::size_t i, std::int64_t& eve
   r.result.partitions_under_min_isr += out.under_min_isr;
   r.result.partitions_at_min_isr += out.at_min_isr;
   r.result.acked_records_lost += out.lost;
+  r.result.acked_only_there += out.only_there;
+  r.result.acked_at_risk += out.at_risk;
   r.partitions.push_back(std::move(out));
 }
 

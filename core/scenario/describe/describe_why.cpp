@@ -39,6 +39,8 @@ std::string partitions_of(const history::IfDied& died) {
   return out.empty() ? "-" : out;
 }
 
+std::string who_of(const history::IfDiedRow& row) { return row.broker.v >= 0 ? fmt::format("broker {}", row.broker.v) : "rack " + printable(row.rack); }
+
 std::vector<std::string> row_of(const std::string& who, const char* unclean, const history::IfDied& died) {
   return {who, unclean, std::to_string(died.partitions_offline), std::to_string(died.partitions_under_min_isr),
           std::to_string(died.partitions_at_min_isr), std::to_string(died.acked_records_lost), partitions_of(died)};
@@ -54,6 +56,14 @@ std::string notes_on(const std::string& who, const history::IfDied& died) {
     out += english("console.whatif.possible_loss"_msg, who, count > kPartitionsShown ? fmt::format("{} and {} more", names, count - kPartitionsShown) : names);
   }
   return out;
+}
+
+/// An offline partition loses nothing until another replica is elected, so the table shows 0 for it.
+std::string records_at_risk(const history::WhatIfTable& found) {
+  std::string out;
+  for (const history::IfDiedRow& row : found.rows)
+    if (row.clean.acked_at_risk > 0) out += english("console.whatif.at_risk.row"_msg, who_of(row), row.clean.acked_at_risk, row.clean.acked_only_there);
+  return out.empty() ? out : wording_of("console.whatif.at_risk"_msg) + out;
 }
 
 }  // namespace
@@ -72,7 +82,7 @@ std::string show_what_if(const history::WhatIfTable& found) {
   std::vector<std::vector<std::string>> rows{{"IF IT DIED", "UNCLEAN ELECTION", "OFFLINE", "UNDER MIN ISR", "AT MIN ISR", "ACKNOWLEDGED AND LOST", "PARTITIONS"}};
   std::string notes;
   for (const history::IfDiedRow& row : found.rows) {
-    const std::string who = row.broker.v >= 0 ? fmt::format("broker {}", row.broker.v) : "rack " + printable(row.rack);
+    const std::string who = who_of(row);
     notes += notes_on(who, row.as_set);
     if (!row.alive) {
       rows.push_back({who, "-", "-", "-", "-", "-", wording_of("console.whatif.not_running"_msg)});
@@ -83,7 +93,7 @@ std::string show_what_if(const history::WhatIfTable& found) {
       rows.push_back(row_of(who, "on", row.unclean));
     }
   }
-  return table(rows) + notes;
+  return table(rows) + notes + records_at_risk(found);
 }
 
 std::string show_if_controller_died(const history::IfControllerDied& found) {

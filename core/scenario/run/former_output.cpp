@@ -1,6 +1,7 @@
 #include "core/scenario/run/former_output.h"
 
 #include "core/base/catalog.h"
+#include "core/base/text.h"
 #include "core/scenario/run/expected_output.h"
 
 namespace hw::scenario {
@@ -9,7 +10,11 @@ bool FormerOutput::printed(std::size_t index, const std::string& expected) {
   const FormerWording former;
   std::string output;
   for (; next_ <= index; ++next_) output = session_.execute(scenario_.steps[next_].commands).output;
-  return output_matches(expected, output);
+  return output_matches(expected, without_later_additions(output));
+}
+
+std::string without_later_additions(const std::string& output) {
+  return output.substr(0, output.find(wording_of("console.whatif.at_risk"_msg)));
 }
 
 }  // namespace hw::scenario

@@ -129,7 +129,8 @@ class Player {
         complain(fmt::format("{}:{}: {}\n", scenario_.name, step.line, answer.error.text));
         return kFaulty;
       }
-      const bool matches = !step.expected || options_.record || output_matches(*step.expected, outputs_.back()) || former.printed(outputs_.size() - 1, *step.expected);
+      const bool matches = !step.expected || options_.record || output_matches(*step.expected, outputs_.back()) ||
+                           output_matches(*step.expected, without_later_additions(outputs_.back())) || former.printed(outputs_.size() - 1, *step.expected);
       if (options_.json) print_json(step, answer, matches);
       else if (!step.expected && !answer.output.empty()) out_ << printable_lines(answer.output) << '\n';
       if (!answer.ok && !known_form) refuse(step, answer);
