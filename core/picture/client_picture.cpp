@@ -6,11 +6,13 @@
 
 #include <fmt/format.h>
 
+#include "core/api/client_views.h"
 #include "core/cluster/clients/producer.h"
 #include "core/cluster/model/share_partition.h"
 #include "core/cluster/model/streams_state.h"
 #include "core/history/stuck.h"
 #include "core/picture/lag_picture.h"
+#include "core/picture/member_picture.h"
 
 namespace hw::api {
 namespace {
@@ -29,13 +31,21 @@ void show_waiting(const Producer& p, ProducerView& v) {
     for (const auto* batches : {&found->second.flying, &found->second.waiting}) {
       for (const ProducerBatch& b : *batches) {
         v.waits_since = std::min(v.waits_since.value_or(b.created), b.created);
-        v.unanswered += std::ssize(b.numbers);
+        v.unanswered += b.sealed ? b.sealed->count : std::ssize(b.numbers);  // Sealing moves the numbers into the batch.
       }
     }
   }
 }
 
 Acks acks_of(std::int8_t acks) { return acks == 0 ? Acks::none : acks == 1 ? Acks::leader : Acks::all; }
+
+std::shared_ptr<const SentRecordView> single_record_picture(const Producer& p) {
+  auto view = std::make_shared<SentRecordView>();
+  if (!p.partitions.empty()) view->partition = PartitionIndex{p.partitions.begin()->first};
+  if (p.settings->recipe->has_key()) view->key = p.settings->recipe->key_shown(0);
+  view->value = p.settings->value;
+  return view;
+}
 
 ProducerView producer_picture(const World& world, const Producer& p) {
   ProducerView v;
@@ -53,6 +63,7 @@ ProducerView producer_picture(const World& world, const Producer& p) {
   v.last_error = shown(p.last_error);
   v.last_error_at = p.last_error_at;
   show_waiting(p, v);
+  if (p.one_shot && p.settings->count == 1) v.single = single_record_picture(p);
   v.acked_at = p.acked_at;
   v.ledger = ledger_picture(world.ledger.sums(p.index));
   return v;
@@ -238,9 +249,13 @@ std::vector<ConsumerView> consumer_pictures(const World& world) {
     v.last_error = shown(c.last_error);
     v.share = c.settings.share;
     if (v.share) fill_share(world, c, v);
-    for (const ConsumedPartition& p : c.assigned)
+    for (const ConsumedPartition& p : c.assigned) {
       v.assigned.push_back(AssignedPartition{p.tp, world.meta.name_of(p.tp), p.position, p.committed, p.high_watermark, p.lag(), held_at(world, p.tp)});
+      if (p.preferred_replica.v >= 0 && world.now() < p.preferred_until) v.assigned.back().read_replica = p.preferred_replica;
+    }
     show_poll_loop(world, c, v);
+    v.lingering = lingering_picture(world, c);
+    if (c.running) v.stalled = stalled_picture(world, v);
     out.push_back(std::move(v));
   }
   return out;
@@ -272,6 +287,11 @@ std::vector<GroupView> group_pictures(const World& world) {
   std::vector<GroupView> out;
   for (auto& [id, view] : found) {
     view.stuck = history::why_stuck(world, id);
+    if (view.coordinator.v < 0) {
+      // The first request for a coordinator creates the offsets topic, and a broker then loads its partitions.
+      const Broker* next = coordinator_of(world, id);
+      view.starting = topic == nullptr ? view.stuck.empty() : next != nullptr && next->working();
+    }
     out.push_back(std::move(view));
   }
   return out;

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/cluster/clients/consumer_progress.h"
+#include "core/picture/member_picture.h"
 
 namespace hw::api {
 namespace {
@@ -135,6 +136,18 @@ void add_real_owners(const World& world, const coordinator::Group& group, std::m
   }
 }
 
+/// A partition that nobody reads can still belong to a member whose process has ended.
+void show_absent_owners(const World& world, const coordinator::Group& group, std::vector<GroupPartitionView>& rows) {
+  if (std::all_of(rows.begin(), rows.end(), [](const GroupPartitionView& row) { return row.owner.v >= 0; })) return;
+  for (const Consumer& c : world.consumers) {
+    const coordinator::Member* member = c.group == group.id ? lingering_member(group, c) : nullptr;
+    if (member == nullptr) continue;
+    const std::vector<TopicPartition> owned = coordinator::assignment_told(*member, true);
+    for (GroupPartitionView& row : rows)
+      if (row.owner.v < 0 && std::binary_search(owned.begin(), owned.end(), row.partition)) row.absent_owner = c.index;
+  }
+}
+
 const ConsumedPartition* find_assigned(const Consumer* c, TopicPartition tp) {
   if (c == nullptr) return nullptr;
   const auto found = std::partition_point(c->assigned.begin(), c->assigned.end(), [tp](const auto& p) { return p.tp < tp; });
@@ -180,14 +193,17 @@ void show_poll_loop(const World& world, const Consumer& c, ConsumerView& view) {
   loop.max_poll_interval = c.settings.max_poll_interval;
   loop.overran = c.running && (c.loop.overran || (c.loop.overrun_event.v > 0 && c.generation < 0));
   if (c.loop.step == PollLoop::Step::processing && !loop.overran) loop.poll_due = c.loop.polled_at + c.settings.max_poll_interval;
-  if (!c.loop.active) return;
   view.lag = 0;
   for (std::size_t i = 0; i < c.assigned.size(); ++i) {
     AssignedPartition& shown = view.assigned[i];
     shown.position = consumer::next_to_process(c, c.assigned[i]);
-    // A busy consumer sends no fetches, so the high watermark that it knows is out of date.
-    if (const PartitionLog* log = log_of_leader(world, shown.partition)) shown.high_watermark = log->high_watermark();
-    shown.lag = shown.position.v < 0 ? 0 : std::max<std::int64_t>(0, shown.high_watermark - shown.position);
+    const PartitionLog* log = log_of_leader(world, shown.partition);
+    // A busy or disconnected consumer receives no fetch responses, so the high watermark that it knows is out of date.
+    shown.high_watermark = log == nullptr ? kNoOffset : log->high_watermark();
+    view.lag_known = view.lag_known && log != nullptr;
+    // Records that retention has deleted are not lag, as in show_group_lag().
+    const bool known = log != nullptr && shown.position.v >= 0;
+    shown.lag = known ? std::max<std::int64_t>(0, shown.high_watermark - std::max(shown.position, log->start())) : 0;
     view.lag += shown.lag;
   }
 }
@@ -212,6 +228,11 @@ void show_group_lag(const World& world, const coordinator::Group* group, GroupVi
     flow.log = log_of_leader(world, tp);
     flow.next = show_owner(flow.owner, row);
     if (flow.next.v < 0) flow.next = resume_offset(group, progress, tp);
+    row.next = flow.next;
+    if (group != nullptr)
+      if (const auto committed = group->offsets.find(tp); committed != group->offsets.end())
+        row.group_offset = committed->second.offset;
+    view.lag_known = view.lag_known && flow.log != nullptr;
     if (flow.log == nullptr || flow.next.v < 0) continue;
     flow.next = std::max(flow.next, flow.log->start());
     row.lag = std::max<std::int64_t>(0, flow.log->high_watermark() - flow.next);
@@ -221,6 +242,7 @@ void show_group_lag(const World& world, const coordinator::Group* group, GroupVi
     loads[row.owner].lag += row.lag;
     loads[row.owner].produced_per_s += flow.produced_per_s;
   }
+  if (group != nullptr) show_absent_owners(world, *group, view.partitions);
   for (std::size_t i = 0; i < flows.size(); ++i) {
     GroupPartitionView& row = view.partitions[i];
     // Without work.ms, nothing tells how fast the owner is.

@@ -10,7 +10,8 @@ namespace hw::api {
 /// The log that consumers read now, or null while nobody leads the partition.
 const PartitionLog* log_of_leader(const World& world, TopicPartition tp);
 
-/// Fills `poll_loop` for a simulated member of a consumer group. Records that it has fetched but not processed count as its lag.
+/// Fills `poll_loop` and the lag of a simulated member of a consumer group. Records that it has fetched but not processed count as
+/// lag.
 void show_poll_loop(const World& world, const Consumer& c, ConsumerView& view);
 /// Fills `partitions` and `processing`. `group` is null while no coordinator has the group.
 void show_group_lag(const World& world, const coordinator::Group* group, GroupView& view);

@@ -235,6 +235,7 @@ void SnapshotBuilder::refresh_partition(const World& world, Slot slot) {
   const Partition& p = world.meta.partition(slot);
   Kept& kept = partitions_[at(slot)];
   kept.dirty = false;
+  pending_.update(world, slot);
   if (p.deleted) {
     drop_partition(world, slot);
     return;
@@ -390,6 +391,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->zookeeper = zookeeper_picture(world);
   out->topics = topic_list_;
   out->producers = producer_pictures(world);
+  pending_.show(world, out->producers);
   out->consumers = consumer_pictures(world);
   out->groups = group_pictures(world);
   out->packets = packet_pictures(world, first_new_arrival(world), kPacketsMax, detail.records.partition);

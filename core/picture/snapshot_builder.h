@@ -11,6 +11,7 @@
 #include "core/cluster/world/world.h"
 #include "core/picture/leader_only.h"
 #include "core/picture/partition_picture.h"
+#include "core/picture/pending_records.h"
 
 namespace hw::api {
 
@@ -82,6 +83,7 @@ class SnapshotBuilder {
   std::shared_ptr<const WhatIfTable> what_if_;
   std::vector<std::shared_ptr<const TopicView>> topics_;   // by index; null: deleted
   std::set<TopicIndex> dirty_topics_;
+  PendingRecords pending_;
   std::vector<std::shared_ptr<const TopicView>> topic_list_;
   std::vector<std::shared_ptr<const BrokerView>> brokers_;
   std::shared_ptr<const msg::Message> last_arrival_;  // that an earlier snapshot showed

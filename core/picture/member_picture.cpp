@@ -1,0 +1,78 @@
+#include "core/picture/member_picture.h"
+
+#include <algorithm>
+
+#include "core/api/client_views.h"
+#include "core/picture/lag_picture.h"
+
+namespace hw::api {
+namespace {
+
+bool was_killed(const World& world, const Consumer& consumer) {
+  const Event* event = world.event(consumer.event);
+  return event != nullptr &&
+         (event->because == "consumer.stopped.killed"_msg || event->because == "consumer.stopped.share_member_killed"_msg);
+}
+
+}  // namespace
+
+const Broker* coordinator_of(const World& world, const std::string& group) {
+  const Topic* offsets = world.meta.find(coordinator::kOffsetsTopic);
+  if (offsets == nullptr) return nullptr;
+  const std::int32_t number = coordinator::partition_for(group, static_cast<std::int32_t>(offsets->slots.size()));
+  const Broker* broker = world.broker(world.meta.partition(offsets->slots[static_cast<std::size_t>(number)]).now().leader);
+  return broker != nullptr && broker->process_alive() ? broker : nullptr;
+}
+
+const coordinator::Group* coordinated_group(const World& world, const std::string& group) {
+  const Broker* broker = coordinator_of(world, group);
+  if (broker == nullptr) return nullptr;
+  const auto found = broker->groups.groups.find(group);
+  return found != broker->groups.groups.end() && broker->groups.loaded.contains(found->second.partition) ? &found->second : nullptr;
+}
+
+const coordinator::Member* lingering_member(const coordinator::Group& group, const Consumer& consumer) {
+  const bool ended = consumer.real ? !consumer.running : consumer.phase == ConsumerPhase::stopped;
+  // A restarted dynamic member joins under a new id, while its old id keeps the partitions.
+  const auto is_own = [&consumer](const coordinator::Member& member) { return member.client == consumer.name; };
+  const bool has_new_id = !consumer.real && std::count_if(group.members.begin(), group.members.end(), is_own) > 1;
+  if (!ended && !has_new_id) return nullptr;
+  const coordinator::Member* found = nullptr;
+  for (const coordinator::Member& member : group.members) {
+    if (!is_own(member) || (!ended && (member.id == consumer.member || member.assignment.empty()))) continue;
+    if (found == nullptr || found->assignment.empty()) found = &member;
+  }
+  return found;
+}
+
+std::shared_ptr<const LingeringMemberView> lingering_picture(const World& world, const Consumer& consumer) {
+  const coordinator::Group* group = coordinated_group(world, consumer.group);
+  const coordinator::Member* member = group == nullptr ? nullptr : lingering_member(*group, consumer);
+  if (member == nullptr) return nullptr;
+  auto view = std::make_shared<LingeringMemberView>();
+  // The coordinator renews the session of a member to which it owes a response.
+  if (member->session_ends != kNever && !member->joining && !member->syncing) view->session_ends = member->session_ends;
+  view->session_timeout = member->session_timeout;
+  view->killed = was_killed(world, consumer);
+  view->is_static = member->instance.has_value();
+  for (const TopicPartition tp : coordinator::assignment_told(*member, true))
+    view->partitions.push_back({.partition = tp, .name = world.meta.name_of(tp)});
+  return view;
+}
+
+std::shared_ptr<const StalledReadsView> stalled_picture(const World& world, const ConsumerView& view) {
+  StalledReadsView stalled;
+  for (const AssignedPartition& assigned : view.assigned) {
+    const PartitionLog* log = assigned.position.v < 0 ? nullptr : log_of_leader(world, assigned.partition);
+    if (log == nullptr || log->high_watermark() == log->end() || assigned.position < log->high_watermark()) continue;
+    const LogEntry* oldest = log->find(log->high_watermark());
+    if (oldest == nullptr || world.now() - oldest->appended <= kUsualWait) continue;
+    // If the leader is down, that is the reason.
+    if (!world.broker(world.meta.state(assigned.partition).leader)->working()) continue;
+    stalled.partitions.push_back(assigned);
+    stalled.uncommitted += log->end() - log->high_watermark();
+  }
+  return stalled.partitions.empty() ? nullptr : std::make_shared<const StalledReadsView>(std::move(stalled));
+}
+
+}  // namespace hw::api

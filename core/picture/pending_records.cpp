@@ -1,0 +1,219 @@
+#include "core/picture/pending_records.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/api/client_views.h"
+#include "core/cluster/world/topic_rules.h"
+
+namespace hw::api {
+namespace {
+
+/// Healthy followers fetch a record much sooner than this.
+constexpr Duration kUsualReplication = millis(250);
+/// With this much injected lag, a record's age would keep crossing kUsualReplication, and the counts would flicker.
+constexpr Duration kLagThatCounts = millis(100);
+
+const Replica* hosted_replica(const World& world, BrokerId id, Slot slot) {
+  const Broker* broker = world.broker(id);
+  const Replica* replica = broker == nullptr ? nullptr : broker->replica(slot);
+  return replica != nullptr && replica->hosted ? replica : nullptr;
+}
+
+/// An offline partition's records are those of its last leader.
+BrokerId newest_leader(const Partition& partition) {
+  return partition.now().leader.v >= 0 ? partition.now().leader : partition.last_leader;
+}
+
+/// No other replica has the records of the leader's log from this offset on.
+Offset replicated_until(const World& world, Slot slot, const PartitionLog& log) {
+  const Partition& partition = world.meta.partition(slot);
+  Offset until = log.start();
+  for (const BrokerId id : partition.now().replicas) {
+    if (until == log.end()) break;
+    const Replica* other = id == newest_leader(partition) ? nullptr : hosted_replica(world, id, slot);
+    if (other != nullptr) until = std::max(until, diverges_at(other->log, log));
+  }
+  return until;
+}
+
+bool expects_fast_replication(const World& world, const PartitionState& state) {
+  const auto lags = [&](BrokerId id) { return id != state.leader && world.broker(id)->faults.lag >= kLagThatCounts; };
+  return state.isr.size() > 1 && std::none_of(state.isr.begin(), state.isr.end(), lags);
+}
+
+/// What the batches of one producer wait for. Each reason keeps the time of its oldest batch.
+class Blockers {
+ public:
+  explicit Blockers(const World& world) : world_(world) {}
+
+  void add(Slot slot, const ProducerBatch& batch, bool in_flight) {
+    const BatchFate* fate = batch.id < 0 ? nullptr : world_.ledger.find(batch.id);
+    const bool in_log = fate != nullptr && fate->copies > 0;
+    if (in_log) in_log_ += fate->count;
+    if (world_.now() - batch.created <= kUsualWait) return;
+    const BrokerId asked = in_flight ? batch.tried : world_.meta.partition(slot).now().leader;
+    const Broker* broker = world_.broker(asked);
+    if (broker == nullptr)
+      note(Awaited::leader, batch.created);
+    else if (!broker->working())
+      note_broker(asked, batch.created);
+    else if (in_log && batch.settings->acks == -1)
+      add_followers(slot, fate->base + fate->count, batch.created);
+  }
+
+  void show(PendingRecordsView& view) const {
+    view.in_log = in_log_;
+    if (since_.empty()) return;
+    const auto oldest =
+        std::min_element(since_.begin(), since_.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+    view.awaited = oldest->first;
+    view.awaited_since = oldest->second;
+    if (view.awaited == Awaited::brokers) view.awaited_brokers.assign(brokers_.begin(), brokers_.end());
+  }
+
+ private:
+  /// The leader responds when its high watermark reaches `needed`.
+  void add_followers(Slot slot, Offset needed, Time since) {
+    const Partition& partition = world_.meta.partition(slot);
+    const Replica* leader = hosted_replica(world_, partition.now().leader, slot);
+    if (leader == nullptr || leader->log.high_watermark() >= needed) return;
+    if (std::ssize(leader->isr) < effective_min_isr(world_, world_.meta.topic(partition.tp.topic), partition.now().replicas.size()))
+      return note(Awaited::min_isr, since);
+    for (const RemoteReplica& follower : leader->remotes)
+      if (follower.end < needed && contains(leader->isr, follower.broker)) note_broker(follower.broker, since);
+  }
+
+  void note(Awaited reason, Time since) {
+    Time& oldest = since_.try_emplace(reason, since).first->second;
+    oldest = std::min(oldest, since);
+  }
+
+  void note_broker(BrokerId id, Time since) {
+    brokers_.insert(id);
+    note(Awaited::brokers, since);
+  }
+
+  const World& world_;
+  std::int64_t in_log_ = 0;
+  std::map<Awaited, Time> since_;
+  std::set<BrokerId> brokers_;
+};
+
+void show_blockers(const World& world, const Producer& producer, PendingRecordsView& view) {
+  const Topic* topic = world.meta.find(producer.topic);
+  if (topic == nullptr) return;
+  Blockers blockers(world);
+  for (const std::int32_t number : producer.active) {
+    const auto queue = producer.partitions.find(number);
+    if (queue == producer.partitions.end() || number >= std::ssize(topic->slots)) continue;
+    const Slot slot = topic->slots[static_cast<std::size_t>(number)];
+    for (const ProducerBatch& batch : queue->second.flying) blockers.add(slot, batch, true);
+    for (const ProducerBatch& batch : queue->second.waiting) blockers.add(slot, batch, false);
+  }
+  blockers.show(view);
+}
+
+}  // namespace
+
+void AckedTail::count_from(Offset from, const PartitionLog& log, const Ledger& ledger) {
+  if (from < from_ || log.end() < read_until_) *this = AckedTail();
+  drop_before(from);
+  std::erase_if(unanswered_, [&](const Batch& batch) { return add(batch, ledger); });
+  log.for_each_from(std::max(read_until_, from), [&](const LogEntry& entry) {
+    const Batch batch{entry.base, entry.batch->id};
+    if (!add(batch, ledger)) unanswered_.push_back(batch);
+  });
+  read_until_ = log.end();
+}
+
+void AckedTail::drop_before(Offset from) {
+  from_ = from;
+  while (!runs_.empty() && runs_.begin()->first < from) {
+    const auto [first, run] = *runs_.begin();
+    runs_.erase(runs_.begin());
+    counts_[run.producer] -= std::min(run.end, from) - first;
+    if (run.end > from) runs_.emplace(from, run);
+  }
+}
+
+bool AckedTail::add(const Batch& batch, const Ledger& ledger) {
+  const BatchFate* fate = ledger.find(batch.id);
+  // A retry can write a batch twice. Only its newest copy counts.
+  if (fate == nullptr || fate->base != batch.base) return true;
+  const Offset first = std::max(batch.base, from_);
+  const Offset end = batch.base + fate->count;
+  if (end <= first) return true;
+  if (!fate->taken_as_written()) return fate->told != BatchFate::Told::in_flight;
+  counts_[fate->producer] += end - first;
+  Run* last = runs_.empty() ? nullptr : &runs_.rbegin()->second;
+  if (last != nullptr && last->end == first && last->producer == fate->producer)
+    last->end = end;
+  else
+    runs_.emplace(first, Run{end, fate->producer});
+  return true;
+}
+
+const AckedTail* PendingRecords::Range::overdue_records(const World& world, Slot slot) {
+  if (world.now() < overdue_at) return nullptr;
+  if (changed || acked.awaits_responses()) {
+    const Replica* leader = hosted_replica(world, newest_leader(world.meta.partition(slot)), slot);
+    if (leader == nullptr) return nullptr;
+    acked.count_from(from, leader->log, world.ledger);
+    changed = false;
+  }
+  return &acked;
+}
+
+void PendingRecords::update(const World& world, Slot slot) {
+  const Partition& partition = world.meta.partition(slot);
+  const bool counts = !partition.deleted && !world.meta.topic(partition.tp.topic).internal;
+  const Replica* leader = counts ? hosted_replica(world, newest_leader(partition), slot) : nullptr;
+  if (leader == nullptr) return void(partitions_.erase(slot));
+  const PartitionLog& log = leader->log;
+  const Offset replicated = replicated_until(world, slot, log);
+  // A replica that does not lead may have an old high watermark, which does not tell what is committed.
+  const bool leads = leader->role == Replica::Role::leader && world.broker(newest_leader(partition))->process_alive();
+  const Offset committed = leads ? std::max(log.high_watermark(), log.start()) : log.end();
+  if (replicated == log.end() && committed == log.end()) return void(partitions_.erase(slot));
+
+  Exposed& exposed = partitions_[slot];
+  if (exposed.epoch != partition.now().leader_epoch) exposed = {.epoch = partition.now().leader_epoch};
+  const Duration grace = expects_fast_replication(world, partition.now()) ? kUsualReplication : Duration{};
+  const auto begin_at = [&](Range& range, Offset from) {
+    const LogEntry* oldest = from < log.end() ? log.find(from) : nullptr;
+    range.from = from;
+    range.overdue_at = oldest == nullptr ? kNever : oldest->appended + grace;
+    range.changed = true;
+  };
+  begin_at(exposed.uncommitted, committed);
+  begin_at(exposed.on_one_broker, replicated);
+}
+
+void PendingRecords::show(const World& world, std::vector<ProducerView>& producers) {
+  if (producers.empty()) return;
+  std::map<ProducerIndex, PendingRecordsView> views;
+  const auto add = [&views](const AckedTail* tail, std::int64_t PendingRecordsView::*field) {
+    if (tail == nullptr) return;
+    for (const auto& [producer, count] : tail->counts())
+      if (count > 0) views[producer].*field += count;
+  };
+  for (auto& [slot, exposed] : partitions_) {
+    const AckedTail* uncommitted = exposed.uncommitted.overdue_records(world, slot);
+    const AckedTail* on_one_broker = exposed.on_one_broker.overdue_records(world, slot);
+    add(uncommitted, &PendingRecordsView::acked_uncommitted);
+    add(on_one_broker, &PendingRecordsView::acked_on_one_broker);
+    // Both ranges end at the log end, so the longer one contains the other.
+    const bool first_is_longer =
+        on_one_broker == nullptr || (uncommitted != nullptr && exposed.uncommitted.from < exposed.on_one_broker.from);
+    add(first_is_longer ? uncommitted : on_one_broker, &PendingRecordsView::acked_at_risk);
+  }
+  for (ProducerView& producer : producers) {
+    if (producer.waits_since && world.now() - *producer.waits_since > kUsualWait)
+      show_blockers(world, world.producers[static_cast<std::size_t>(producer.index.v)], views[producer.index]);
+    if (const auto view = views.find(producer.index); view != views.end())
+      producer.pending = std::make_shared<const PendingRecordsView>(std::move(view->second));
+  }
+}
+
+}  // namespace hw::api

@@ -1,0 +1,73 @@
+// Counts each producer's acknowledged records that are not replicated yet, and finds what a blocked producer waits for.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "core/api/snapshot.h"
+#include "core/cluster/world/world.h"
+
+namespace hw::api {
+
+/// The acknowledged records from an offset to the end of a log, by producer. It reads each batch once, because the range can be a
+/// whole log and is wanted for every snapshot.
+class AckedTail {
+ public:
+  /// `log` must be the same log as in the call before, or a longer one.
+  void count_from(Offset from, const PartitionLog& log, const Ledger& ledger);
+  /// Whether a count can change although the log does not, because a response is outstanding.
+  bool awaits_responses() const { return !unanswered_.empty(); }
+  const std::map<ProducerIndex, std::int64_t>& counts() const { return counts_; }
+
+ private:
+  struct Run {
+    Offset end;
+    ProducerIndex producer;
+  };
+  struct Batch {
+    Offset base;
+    std::int64_t id = -1;
+  };
+
+  void drop_before(Offset from);
+  /// Returns false if the producer has no response for the batch yet.
+  bool add(const Batch& batch, const Ledger& ledger);
+
+  Offset from_;
+  Offset read_until_;
+  /// Adjacent acknowledged records of one producer, by first offset.
+  std::map<Offset, Run> runs_;
+  std::vector<Batch> unanswered_;
+  std::map<ProducerIndex, std::int64_t> counts_;
+};
+
+/// It belongs to one SnapshotBuilder, and holds only the partitions whose newest records are not replicated.
+class PendingRecords {
+ public:
+  /// Call it for each partition whose logs or metadata have changed.
+  void update(const World& world, Slot slot);
+  /// Fills ProducerView::pending.
+  void show(const World& world, std::vector<ProducerView>& producers);
+
+ private:
+  struct Range {
+    Offset from;
+    /// From then on, replication of the range is overdue. It is kNever for an empty range.
+    Time overdue_at = kNever;
+    bool changed = true;
+    AckedTail acked;
+
+    /// Null while the range is empty or not overdue.
+    const AckedTail* overdue_records(const World& world, Slot slot);
+  };
+  struct Exposed {
+    LeaderEpoch epoch;
+    Range uncommitted;
+    Range on_one_broker;
+  };
+
+  std::map<Slot, Exposed> partitions_;
+};
+
+}  // namespace hw::api
