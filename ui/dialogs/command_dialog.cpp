@@ -95,6 +95,10 @@ void CommandDialog::sendFrom(std::size_t index, const std::vector<Command>& all)
     accept();
     return;
   }
+  if (!waitsForResult()) {
+    bridge_.submit(all[index]);
+    return sendFrom(index + 1, all);
+  }
   bridge_.submit(all[index], this, [this, index, all](const api::CommandResult& result) {
     buttons_->button(QDialogButtonBox::Ok)->setEnabled(true);
     if (result.ok)

@@ -42,6 +42,8 @@ class CommandDialog : public QDialog {
  protected:
   /// A sentence when the fields cannot make a command.
   virtual QString problem() const { return {}; }
+  /// If it is false, the dialog closes when its commands are submitted, and the status bar shows their results.
+  virtual bool waitsForResult() const { return true; }
   void addField(const QString& label, QWidget* field, const QString& tip = {});
   void addWide(QWidget* widget);
   /// Shows the command line again; call when a field changed.

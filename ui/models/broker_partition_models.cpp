@@ -1,5 +1,6 @@
 #include "ui/models/cluster_models.h"
 #include "ui/shared/broker_words.h"
+#include "ui/shared/other_failures.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
 
@@ -72,7 +73,10 @@ QVariant BrokerModel::cell(int at, int column, int role) const {
       return role == ToneRole && d.us > 0 ? tone(Tone::notice) : QVariant();
     }
     case offline_if: return loudNumber(role, b.if_died.partitions_offline, Tone::trouble);
-    case lost_if: return loudNumber(role, b.if_died.acked_records_lost, Tone::loss);
+    case lost_if:
+      if (b.if_died.acked_at_risk > 0 && role == Qt::DisplayRole) return lossRangeText(b.if_died);
+      if (role == Qt::ToolTipRole) return recordsAtRiskText(b.if_died.acked_only_there, b.if_died.acked_at_risk);
+      return loudNumber(role, b.if_died.acked_records_lost + b.if_died.acked_at_risk, Tone::loss);
     default: return {};
   }
 }
@@ -145,7 +149,10 @@ QVariant PartitionModel::cell(int at, int column, int role) const {
     case min_isr: return plainNumber(role, p.min_isr);
     case leo: return plainNumber(role, lead ? lead->leo.v : -1);
     case hw: return plainNumber(role, lead ? lead->hw.v : -1);
-    case would_lose: return p.heir_known ? loudNumber(role, p.would_lose, Tone::loss) : plainNumber(role, -1);
+    case would_lose:
+      // Without a new leader, the loss depends on which replica returns first.
+      if (p.heir_known && p.heir == kNoBroker && p.would_lose == 0 && role == Qt::DisplayRole) return tr("goes offline");
+      return p.heir_known ? loudNumber(role, p.would_lose, Tone::loss) : plainNumber(role, -1);
     default: return {};
   }
 }

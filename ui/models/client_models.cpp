@@ -33,7 +33,7 @@ GroupModel::GroupModel(QObject* parent) : KeyedModel(parent) {
             {tr("Members"), {}, true, 74},
             {tr("Generation"), tr("Increases with each rebalance"), true, 84},
             {tr("Coordinator"), tr("The broker that leads the group's partition of __consumer_offsets"), false, 90},
-            {tr("Lag"), tr("Records between the committed offset and the high watermark"), true, 64},
+            {tr("Offset lag"), tr("Records between the group offset and the high watermark. It includes processed records that are not committed yet."), true, 84},
             {tr("Held"), tr("Records that share group members have acquired but not yet acknowledged"), true, 56}};
   });
 }

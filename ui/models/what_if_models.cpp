@@ -24,11 +24,19 @@ QVariant loud(int role, std::int64_t n, Tone tone, bool known) {
   return {};
 }
 
+/// An offline partition loses nothing until another replica is elected, so a plain zero would reassure.
+QVariant lostCell(int role, const api::IfDiedNow& died, bool known) {
+  if (!known || died.acked_at_risk == 0) return loud(role, died.acked_records_lost, Tone::loss, known);
+  if (role == Qt::ToolTipRole) return recordsAtRiskText(died.acked_only_there, died.acked_at_risk);
+  if (role == Qt::DisplayRole) return lossRangeText(died);
+  return loud(role, died.acked_records_lost + died.acked_at_risk, Tone::loss, true);
+}
+
 using Cost = std::tuple<std::int64_t, qsizetype, int, int>;
 
 Cost costOf(const api::IfDiedRow& row) {
   const auto& d = row.as_set;
-  return {d.acked_records_lost, otherFailures(d).size(), d.partitions_offline, d.partitions_under_min_isr};
+  return {d.acked_records_lost + d.acked_only_there, otherFailures(d).size(), d.partitions_offline, d.partitions_under_min_isr};
 }
 
 }  // namespace
@@ -81,12 +89,12 @@ QVariant WhatIfModel::cell(int at, int column, int role) const {
     }
     case offline: return loud(role, f.clean.partitions_offline, Tone::trouble, known);
     case under: return loud(role, f.clean.partitions_under_min_isr, Tone::notice, known);
-    case lost: return loud(role, f.clean.acked_records_lost, Tone::loss, known);
+    case lost: return lostCell(role, f.clean, known);
     case unclean_offline: return loud(role, f.unclean.partitions_offline, Tone::trouble, known);
     case unclean_lost:
       // The simulation holds none of these partitions' records, so it cannot count them.
       if (known && f.unclean.acked_records_lost == 0 && !f.unclean.possible_loss.empty()) return role == Qt::DisplayRole ? tr("possible") : loud(role, 1, Tone::loss, true);
-      return loud(role, f.unclean.acked_records_lost, Tone::loss, known);
+      return lostCell(role, f.unclean, known);
     case as_of:
       if (role == SortRole) return static_cast<qlonglong>(r.age_us);
       if (role == DimRole) return true;
@@ -137,6 +145,7 @@ QVariant IfDiedPartitionModel::cell(int at, int column, int role) const {
   if (p.under_min_isr) what << tr("under min ISR");
   if (p.at_min_isr) what << tr("at min ISR: one more failure blocks acks=all");
   if (p.lost > 0) what << tr("%1 acked but lost").arg(text::number(p.lost));
+  if (p.at_risk > 0) what << recordsAtRiskText(p.only_there, p.at_risk);
   return what.isEmpty() ? QStringLiteral("–") : what.join(QStringLiteral(", "));
 }
 

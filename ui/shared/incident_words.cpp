@@ -69,6 +69,7 @@ QStringList lagOutlookTexts(const api::GroupPartitionView& partition, Time now) 
             CanvasText::tr("blocked")};
   }
   const bool threatened = retentionThreatens(partition, now);
+  if (partition.absent_owner.v >= 0 && !threatened) return {CanvasText::tr("not being read"), CanvasText::tr("stopped")};
   if (partition.owner.v < 0 && !threatened) return {CanvasText::tr("stopped, no owner"), CanvasText::tr("stopped")};
   if (partition.retention_overtakes_at) {
     const QString left = estimateText(*partition.retention_overtakes_at, now);

@@ -16,6 +16,7 @@
 #include "ui/demos/demo_player.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/dialogs/keys_dialog.h"
+#include "ui/dialogs/send_record_dialog.h"
 #include "ui/docks/console_panel.h"
 #include "ui/docks/dock.h"
 #include "ui/docks/inspector/inspector_panel.h"
@@ -262,6 +263,8 @@ void Actions::addCluster() {
        .does = [this] { (new StartProducerDialog(parts_.bridge, &parts_.window))->open(); }, .why_not = [this] { return whyNot(Command{cmd::ProducerStart{}}); }});
   add({.id = "cluster.start_consumer", .menu = menu, .text = tr("Start &consumer…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_G),
        .does = [this] { (new StartConsumerDialog(parts_.bridge, &parts_.window))->open(); }, .why_not = [this] { return whyNot(Command{cmd::ConsumerStart{}}); }});
+  add({.id = "cluster.send_record", .menu = menu, .text = tr("Se&nd a record…"),
+       .does = [this] { (new SendRecordDialog(parts_.selected.thing(), parts_.canvas.recordsShown(), parts_.bridge, &parts_.window))->open(); }, .simulated = true});
   add({.id = "cluster.add_broker", .menu = menu, .text = tr("A&dd a broker"), .does = [this] { parts_.bridge.submit(canvas::newBroker(*parts_.bridge.current())); },
        .why_not = [this] { return whyNot(Command{cmd::BrokerAdd{}}); }});
   const auto reason = [this](api::WhyNot api::PartitionView::*why) {

@@ -173,6 +173,7 @@ void MainWindow::connectAll() {
     requestRecords();
   });
   connect(&panels_->records(), &RecordsPanel::wantedChanged, this, &MainWindow::requestRecords);
+  connect(canvas_, &ClusterCanvas::sendRecordRequested, this, [this] { actions_->run("cluster.send_record"); });
   connect(canvas_, &ClusterCanvas::wordsRequested, this, [this] { actions_->run("help.words"); });
   connect(map_, &ClusterMap::commandsRequested, &bridge_, &HostBridge::submitAll);
   connect(map_, &ClusterMap::moveWanted, this, [this](TopicPartition partition, BrokerId from, BrokerId to) {

@@ -263,17 +263,16 @@ class TestFirstScreen : public QObject, private HandWindow {
       run(line);
     QCOMPARE(headline(), "Broker 0 running. 6 partitions offline.");
     window_->select(Selection::ofBroker(BrokerId{0}));
-    QTRY_VERIFY_WITH_TIMEOUT((settle(), textsIn("died").contains("0 more offline")), tests::kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT((settle(), textsIn("died").contains("0 more partitions offline")), tests::kPatienceMs);
   }
 
-  void theGroupShowsTheLagOfAKilledConsumer() {
+  void aKilledConsumerShowsTheLagFromItsGroupOffsets() {
     open();
     run("advance 10s");
     run("consumer kill c1");
     run("advance 30s");
     QVERIFY(shown().groups.front().lag >= 299);
-    expectText("group/g1", QStringLiteral("Group lag %1").arg(shown().groups.front().lag));
-    QVERIFY(!textsIn("consumer/c1").join(' ').contains("unread"));
+    expectText("consumer/c1", QStringLiteral("Lag: %1 records").arg(shown().groups.front().lag));
   }
 
   void anActionBeforeTheClockStartsIsNarrated() {

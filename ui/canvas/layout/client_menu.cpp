@@ -152,6 +152,13 @@ void addProtocolEntries(std::vector<MenuEntry>& entries, const QString& title, c
   entries.push_back(std::move(menu));
 }
 
+bool takesTypedRecord(const api::Snapshot& snapshot, const Selection& of) {
+  if (snapshot.source) return false;
+  if (const api::ProducerView* producer = findProducer(snapshot, of.client.producer)) return !producer->real;
+  const api::TopicView* topic = findTopic(snapshot, of.partition.topic);
+  return topic && !topic->internal && (of.kind == Selection::Kind::topic || of.kind == Selection::Kind::partition);
+}
+
 cmd::Settings pollLoopSettings(const api::ConsumerView& consumer) {
   if (!consumer.poll_loop || consumer.poll_loop->work.us == 0) return {};
   return {{"work.ms", std::to_string(consumer.poll_loop->work.ms())},

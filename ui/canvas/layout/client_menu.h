@@ -12,6 +12,9 @@ void addProtocolEntries(std::vector<MenuEntry>& entries, const QString& title, c
 /// The settings that give a restarted consumer the poll loop that it had.
 cmd::Settings pollLoopSettings(const api::ConsumerView& consumer);
 
+/// Whether the menu of a producer, topic or partition offers to send a record that the user types.
+bool takesTypedRecord(const api::Snapshot& snapshot, const Selection& of);
+
 /// Submenus that inject faults into the client's requests, remove its rules and delay its links.
 void addRequestFaultEntries(std::vector<MenuEntry>& entries, const api::Snapshot& snapshot, const api::ProducerView& producer);
 void addRequestFaultEntries(std::vector<MenuEntry>& entries, const api::Snapshot& snapshot, const api::ConsumerView& consumer);

@@ -5,7 +5,9 @@
 #include <cmath>
 #include <tuple>
 
+#include "core/api/client_views.h"
 #include "core/base/sort.h"
+#include "ui/shared/client_words.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/words.h"
 
@@ -24,6 +26,11 @@ bool hasReadRecords(const api::Snapshot& snapshot, const api::GroupView& group) 
   });
 }
 
+/// The consumer whose card lists the partition, or -1 for the group's heading.
+ConsumerIndex listedUnder(const api::GroupPartitionView& partition) {
+  return partition.owner.v >= 0 ? partition.owner : partition.absent_owner;
+}
+
 /// Only the magnitude of the lag counts, so that partitions with similar lag do not keep changing places.
 auto urgencyOf(const api::GroupPartitionView& partition, Time now) {
   return std::tuple(partition.blocked_at.has_value(), retentionThreatens(partition, now),
@@ -32,14 +39,26 @@ auto urgencyOf(const api::GroupPartitionView& partition, Time now) {
 
 }  // namespace
 
+void ClientNotes::addSession(const api::ConsumerView& consumer, Time now) {
+  if (!consumer.lingering) return;
+  addNotice({lingeringText(consumer), sessionEndText(consumer, now)}, Tone::trouble);
+  const api::LingeringMemberView& member = *consumer.lingering;
+  if (!member.session_ends || member.session_timeout.us <= 0) return;
+  // It moves once a second, with the countdown, so that the card is not repainted in every frame.
+  const double left = std::round((*member.session_ends - now).seconds()) / member.session_timeout.seconds();
+  indicators_.gauges.push_back({QRectF(left_, bottom_, width_, 3), std::clamp(left, 0.0, 1.0), Tone::trouble});
+  bottom_ += 7;
+}
+
 void ClientNotes::addConsumer(const api::Snapshot& snapshot, const api::ConsumerView& consumer) {
+  if (consumer.stalled) addNotice({stalledText(consumer)}, Tone::notice);
   if (consumer.running && consumer.poll_loop && consumer.poll_loop->overran)
     addLine({CanvasText::tr("Poll interval exceeded"), CanvasText::tr("Poll timeout")}, Tone::loss);
   const api::GroupView* group = findGroup(snapshot, consumer.group);
   if (!group || group->share) return;
   const auto any_owned = [&](auto predicate) {
     return std::any_of(group->partitions.begin(), group->partitions.end(), [&](const api::GroupPartitionView& partition) {
-      return partition.owner == consumer.index && predicate(partition);
+      return listedUnder(partition) == consumer.index && predicate(partition);
     });
   };
   // A consumer that does work always shows its partitions, so that its card keeps its size while the lag comes and goes.
@@ -52,7 +71,7 @@ void ClientNotes::addConsumer(const api::Snapshot& snapshot, const api::Consumer
 }
 
 void ClientNotes::addStoppedPartitions(const api::Snapshot& snapshot, const api::GroupView& group) {
-  const auto stopped = [](const api::GroupPartitionView& partition) { return partition.owner.v < 0; };
+  const auto stopped = [](const api::GroupPartitionView& partition) { return listedUnder(partition).v < 0; };
   if (!group.share && std::any_of(group.partitions.begin(), group.partitions.end(), stopped) && hasReadRecords(snapshot, group))
     addPartitions(group, ConsumerIndex{-1}, snapshot.now);
 }
@@ -63,6 +82,17 @@ void ClientNotes::addProcessing(const api::GroupView& group) {
     addLine({CanvasText::tr("%1 processed twice").arg(countText(twice))}, Tone::notice);
   if (const std::int64_t skipped = group.processing->skipped; skipped > 0)
     addLine({CanvasText::tr("%1 skipped").arg(countText(skipped))}, Tone::loss);
+}
+
+void ClientNotes::addSingleRecord(const api::ProducerView& producer) {
+  if (!producer.single) return;
+  const api::SentRecordView& record = *producer.single;
+  if (record.value) {
+    const auto oneLine = [](const std::string& text) { return QString::fromStdString(text).simplified(); };
+    addLine({record.key ? CanvasText::tr("Key: %1").arg(oneLine(*record.key)) : CanvasText::tr("No key")}, Tone::text_dim);
+    addLine({CanvasText::tr("Value: %1").arg(oneLine(*record.value))}, Tone::text_dim);
+  }
+  if (record.partition.v >= 0) addLine({CanvasText::tr("To partition %1").arg(record.partition.v)}, Tone::text_dim);
 }
 
 void ClientNotes::addInjected(const api::Snapshot& snapshot, const std::string& client) {
@@ -80,12 +110,26 @@ void ClientNotes::addLine(const QStringList& forms, Tone tone) {
   bottom_ = texts_.back().rect.bottom() + 1;
 }
 
+void ClientNotes::addNotice(const QStringList& sentences, Tone tone) {
+  constexpr int kLinesMax = 5;
+  const double top = bottom_ + 3;
+  bottom_ = top + 3;
+  for (const QString& sentence : sentences) {
+    for (const QString& part : fonts_.wrap(FontRole::small_bold, sentence, width_ - 2, kLinesMax)) {
+      texts_.push_back(textAt(fonts_, FontRole::small_bold, tone, part, left_ + 1, bottom_, width_ - 2));
+      bottom_ = texts_.back().rect.bottom();
+    }
+  }
+  indicators_.chips.push_back({.rect = QRectF(left_ - 5, top, width_ + 10, bottom_ + 3 - top), .tone = tone});
+  bottom_ += 7;
+}
+
 void ClientNotes::addPartitions(const api::GroupView& group, ConsumerIndex owner, Time now) {
   std::vector<const api::GroupPartitionView*> listed;
   std::int64_t largest_lag = 2 * kLagThatMatters;
   bool several_topics = false;
   for (const api::GroupPartitionView& partition : group.partitions) {
-    if (partition.owner == owner) listed.push_back(&partition);
+    if (listedUnder(partition) == owner) listed.push_back(&partition);
     largest_lag = std::max(largest_lag, partition.lag);
     several_topics = several_topics || partition.partition.topic != group.partitions.front().partition.topic;
   }

@@ -17,18 +17,24 @@ class ClientNotes {
   ClientNotes(std::vector<TextBox>& texts, Indicators& indicators, const Fonts& fonts, QPointF top_left, double width)
       : texts_(texts), indicators_(indicators), fonts_(fonts), left_(top_left.x()), width_(width), bottom_(top_left.y()) {}
 
-  /// The lag of each of the member's partitions, and a poll interval that it exceeded.
+  /// What an ended process of the consumer still owns, and the countdown of its session.
+  void addSession(const api::ConsumerView& consumer, Time now);
+  /// The lag of each of the member's partitions, a stalled high watermark, and a poll interval that it exceeded.
   void addConsumer(const api::Snapshot& snapshot, const api::ConsumerView& consumer);
-  /// The partitions that no member reads.
+  /// The partitions that no member owns.
   void addStoppedPartitions(const api::Snapshot& snapshot, const api::GroupView& group);
   /// The records that the group processed twice or skipped.
   void addProcessing(const api::GroupView& group);
+  /// The record of a `produce` command with count=1, and its partition.
+  void addSingleRecord(const api::ProducerView& producer);
   void addInjected(const api::Snapshot& snapshot, const std::string& client);
   double bottom() const { return bottom_; }
 
  private:
   /// Uses the first of the forms that fits.
   void addLine(const QStringList& forms, Tone tone);
+  /// Wraps the sentences inside a frame.
+  void addNotice(const QStringList& sentences, Tone tone);
   void addPartitions(const api::GroupView& group, ConsumerIndex owner, Time now);
   void addPartition(const api::GroupPartitionView& partition, const QString& label, double chip_width, double fraction, Time now);
 

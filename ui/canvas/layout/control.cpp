@@ -10,7 +10,8 @@
 #include "ui/canvas/layout/side_layout.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/broker_words.h"
-#include "ui/shared/lag_text.h"
+#include "ui/shared/client_words.h"
+#include "ui/shared/other_failures.h"
 #include "ui/shared/why_not.h"
 #include "ui/shared/words.h"
 
@@ -53,6 +54,8 @@ Html cellTip(const api::Snapshot& s, const Control& c) {
     + CanvasText::tr("This new leader still has the high watermark that it received as a follower. The high watermark advances after the followers fetch.");
   if (r->leader && p->would_lose > 0) out += lineBreak()
     + CanvasText::tr("If this leader died now, %n acknowledged record(s) would be lost.", nullptr, pluralOf(p->would_lose));
+  if (const QString at_risk = r->leader ? recordsAtRiskText(s, *p) : QString(); !at_risk.isEmpty())
+    out += lineBreak() + CanvasText::tr("If this leader died now, the partition would go offline: %1.").arg(at_risk);
   return out + lineBreak() + CanvasText::tr("Drag to another broker to reassign this replica. Right-click for more options.");
 }
 
@@ -142,6 +145,7 @@ QString controlName(const api::Snapshot& s, const Control& c) {
     case ControlKind::min_isr: return CanvasText::tr("%1: min.insync.replicas=%2").arg(selectionTitle(s, c.target)).arg(c.value);
     case ControlKind::unclean: return CanvasText::tr("%1: unclean leader election").arg(selectionTitle(s, c.target));
     case ControlKind::add_producer: return CanvasText::tr("Start another producer");
+    case ControlKind::send_record: return CanvasText::tr("Send a record with the topic and acks of %1").arg(nodeWord(node(c.target.client.producer), s));
     case ControlKind::add_consumer: return CanvasText::tr("Start another consumer");
     case ControlKind::controller: return selectionTitle(s, c.target);
     case ControlKind::records_back: return CanvasText::tr("Back to all partitions");
@@ -185,13 +189,13 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
     case ControlKind::partition: return partitionWords(s, c);
     case ControlKind::producer: {
       const auto* p = findProducer(s, c.target.client.producer);
-      return p ? ledgerTip(*p) + injectionsTip(s, p->name) : name;
+      return p ? ledgerTip(*p) + pendingRecordsTip(*p) + injectionsTip(s, p->name) : name;
     }
     case ControlKind::consumer: {
       const auto* v = findConsumer(s, c.target.client.consumer);
       if (!v) return name;
       Html out = name + lineBreak()
-          + CanvasText::tr("state %1, records read: %2, lag %3").arg(coreSaid(v->state)).arg(v->records_read).arg(lagText(QString::number(v->lag), v->lag, v->lag_known));
+          + CanvasText::tr("state %1, records read: %2, lag %3").arg(coreSaid(v->state)).arg(v->records_read).arg(lagRecordsText(consumerLag(s, *v)));
       if (!v->assigned.empty()) out += lineBreak() + CanvasText::tr("partitions %1").arg(assignedText(*v));
       out += pollLoopTip(s, *v) + injectionsTip(s, v->name);
       if (v->share) return out + lineBreak() + CanvasText::tr("Share group member. Each record is delivered to one member, which locks it while processing it.");

@@ -12,7 +12,7 @@ namespace hw::ui::canvas {
 
 enum class ControlKind {
   broker, power, kill, pause, lag, topic, partition, cell, producer, acks, consumer, group, died, add_producer, add_consumer,
-  add_broker, min_isr, unclean,
+  add_broker, min_isr, unclean, send_record,
   controller, records_row, records_shares, records_head, records_gone, records_back
 };
 
@@ -30,7 +30,7 @@ struct Control {
   bool isButton() const {
     return kind == ControlKind::power || kind == ControlKind::kill || kind == ControlKind::pause || kind == ControlKind::acks ||
            kind == ControlKind::add_producer || kind == ControlKind::add_consumer || kind == ControlKind::records_back ||
-           kind == ControlKind::add_broker || kind == ControlKind::min_isr || kind == ControlKind::unclean;
+           kind == ControlKind::add_broker || kind == ControlKind::min_isr || kind == ControlKind::unclean || kind == ControlKind::send_record;
   }
 };
 

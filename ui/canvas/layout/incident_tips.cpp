@@ -1,19 +1,36 @@
 #include "ui/canvas/layout/incident_tips.h"
 
+#include "core/api/client_views.h"
+#include "ui/canvas/layout/layout.h"
+#include "ui/shared/client_words.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
 namespace {
 
-Html partitionLagsTip(const api::GroupView& group, ConsumerIndex owner, Time now) {
-  constexpr int kListed = 12;
+/// The offsets from which the different measures of lag follow.
+Html offsetsTip(const api::Snapshot& snapshot, const api::GroupPartitionView& read) {
+  const api::PartitionView* partition = findPartition(snapshot, read.partition);
+  const api::ReplicaView* leader = partition ? findReplica(*partition, partition->leader) : nullptr;
+  if (!leader || read.next.v < 0) return {};
+  const QString group_offset = read.group_offset.v < 0 ? CanvasText::tr("none yet") : offsetText(read.group_offset.v);
+  return lineBreak() +
+         element("i", CanvasText::tr("group offset %1, position %2, high watermark %3, log end %4")
+                          .arg(group_offset, offsetText(read.next.v), offsetText(leader->hw.v), offsetText(leader->leo.v)));
+}
+
+Html partitionLagsTip(const api::Snapshot& snapshot, const api::GroupView& group, ConsumerIndex owner) {
+  constexpr int kListed = 8;
   Html tip;
   int count = 0;
   for (const api::GroupPartitionView& partition : group.partitions) {
-    if (partition.owner != owner || (owner.v >= 0 && partition.lag == 0 && !partition.blocked_at)) continue;
-    if (++count <= kListed)
-      tip += lineBreak() + CanvasText::tr("%1: %2").arg(QString::fromStdString(partition.name), partitionLagText(partition, now));
+    const ConsumerIndex holder = partition.owner.v >= 0 ? partition.owner : partition.absent_owner;
+    if (holder != owner || (partition.owner.v >= 0 && partition.lag == 0 && !partition.blocked_at)) continue;
+    if (++count > kListed) continue;
+    tip += lineBreak() +
+           CanvasText::tr("%1: %2").arg(QString::fromStdString(partition.name), partitionLagText(partition, snapshot.now));
+    tip += offsetsTip(snapshot, partition);
   }
   if (count > kListed) tip += lineBreak() + CanvasText::tr("%n more partition(s)", nullptr, count - kListed);
   return tip;
@@ -36,8 +53,34 @@ Html replicaStorageTip(const api::ReplicaView& replica) {
   return {};
 }
 
+Html pendingRecordsTip(const api::ProducerView& producer) {
+  if (!producer.pending) return {};
+  Html tip;
+  const auto add = [&tip](std::int64_t count, const QString& sentence) {
+    if (count > 0) tip += lineBreak() + sentence.arg(countText(count));
+  };
+  add(producer.pending->acked_uncommitted,
+      CanvasText::tr("Not committed: %1. They are above the high watermark, so consumers cannot read them."));
+  add(producer.pending->acked_on_one_broker,
+      CanvasText::tr("On one broker only: %1. They are lost if another replica becomes the leader."));
+  add(producer.pending->in_log,
+      CanvasText::tr("In the log, waiting: %1. The leader has written them, but the producer has no acknowledgment."));
+  return tip;
+}
+
 Html pollLoopTip(const api::Snapshot& snapshot, const api::ConsumerView& consumer) {
   Html tip;
+  if (consumer.lingering) {
+    tip += lineBreak() + lingeringText(consumer) + lineBreak() + sessionEndText(consumer, snapshot.now) + lineBreak() +
+           (consumer.lingering->is_static
+                ? CanvasText::tr("A static member that restarts within its session gets its partitions back without a rebalance.")
+                : CanvasText::tr(
+                      "The coordinator removes a member only when its heartbeats have been missing for the session timeout."));
+  }
+  if (consumer.stalled) {
+    tip += lineBreak() + stalledText(consumer) + lineBreak() +
+           CanvasText::tr("Records above the high watermark: %1").arg(countText(consumer.stalled->uncommitted));
+  }
   if (const auto& loop = consumer.poll_loop) {
     if (loop->work.us > 0)
       tip += lineBreak() +
@@ -47,8 +90,12 @@ Html pollLoopTip(const api::Snapshot& snapshot, const api::ConsumerView& consume
       tip += lineBreak() + CanvasText::tr("The consumer did not poll within %1 (max.poll.interval.ms), so it left the group.")
                                .arg(durationText(loop->max_poll_interval));
   }
-  if (const api::GroupView* group = findGroup(snapshot, consumer.group))
-    tip += partitionLagsTip(*group, consumer.index, snapshot.now);
+  if (const api::GroupView* group = findGroup(snapshot, consumer.group)) tip += partitionLagsTip(snapshot, *group, consumer.index);
+  if (consumer.poll_loop) {
+    tip += lineBreak() + CanvasText::tr(
+                             "Lag is the high watermark minus the position, which is the next record to process. "
+                             "kafka-consumer-groups.sh measures from the group offset, which changes only with a commit.");
+  }
   return tip;
 }
 
@@ -60,7 +107,7 @@ Html groupProcessingTip(const api::Snapshot& snapshot, const std::string& id) {
     tip +=
         lineBreak() + CanvasText::tr("processed once: %1, processed twice: %2, skipped: %3")
                           .arg(countText(counts->processed_once), countText(counts->processed_twice), countText(counts->skipped));
-  return tip + partitionLagsTip(*group, ConsumerIndex{-1}, snapshot.now);
+  return tip + partitionLagsTip(snapshot, *group, ConsumerIndex{-1});
 }
 
 Html injectionsTip(const api::Snapshot& snapshot, const std::string& client) {

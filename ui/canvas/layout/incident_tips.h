@@ -10,7 +10,9 @@ namespace hw::ui::canvas {
 Html brokerFaultsTip(const api::BrokerView& broker);
 /// An offline log directory, or a replication throttle.
 Html replicaStorageTip(const api::ReplicaView& replica);
-/// The consumer's poll loop, and the lag of its partitions.
+/// A producer's records that are not replicated or not acknowledged yet.
+Html pendingRecordsTip(const api::ProducerView& producer);
+/// The consumer's session and poll loop, and the lag and offsets of its partitions.
 Html pollLoopTip(const api::Snapshot& snapshot, const api::ConsumerView& consumer);
 /// The group's delivery report, and its stopped partitions.
 Html groupProcessingTip(const api::Snapshot& snapshot, const std::string& id);

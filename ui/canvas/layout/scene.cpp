@@ -34,6 +34,7 @@ void addProducerControls(Scene& s, const ProducerCard& c) {
   for (std::size_t i = 0; i < 3; ++i)
     s.controls.push_back({base + names[i], ControlKind::acks, c.acks[i], target, values[i], static_cast<int>(p.acks) == values[i],
                           p.real ? api::WhyNot::real_client : api::WhyNot::possible});
+  if (!c.send.isEmpty()) s.controls.push_back({base + "/send", ControlKind::send_record, c.send, target});
 }
 
 void addRowControls(Scene& s, int row) {
@@ -263,6 +264,7 @@ QRectF Scene::visibleRect(const Control& c) const {
       [[fallthrough]];
     case ControlKind::partition: return c.rect.intersected(layout.rows_area.united(layout.gutter));
     case ControlKind::producer:
+    case ControlKind::send_record:
     case ControlKind::acks: return c.rect.intersected(sides.left_clip);
     case ControlKind::consumer:
     case ControlKind::group: return c.rect.intersected(sides.right_clip);

@@ -3,14 +3,15 @@
 
 #include <algorithm>
 #include <cmath>
-#include <tuple>
+#include <utility>
 
+#include "core/api/client_views.h"
 #include "core/api/source.h"
 #include "ui/canvas/layout/client_notes.h"
+#include "ui/canvas/layout/died_card.h"
 #include "ui/language/core_text.h"
-#include "ui/shared/coming.h"
-#include "ui/shared/lag_text.h"
-#include "ui/shared/other_failures.h"
+#include "ui/shared/client_words.h"
+#include "ui/shared/incident_words.h"
 
 namespace hw::ui::canvas {
 
@@ -31,15 +32,28 @@ struct LedgerLine {
 /// How many counters a producer's card shows.
 enum class Counters { all, usual, fewest };
 
-std::vector<LedgerLine> ledgerLines(const api::ProducerView& p, Counters counters) {
+std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerView& p, Counters counters) {
   const bool full = counters == Counters::all, fewest = counters == Counters::fewest;
   const api::LedgerView& l = p.ledger;
-  // Records that wait for a leader are not sent yet. A few are always about to be sent, and are not worth a line.
-  const std::int64_t queued = p.unanswered - l.in_flight > 2 ? p.unanswered - l.in_flight : 0;
+  static const api::PendingRecordsView nothing;
+  const api::PendingRecordsView& pending = p.pending ? *p.pending : nothing;
+  // Some records are always on their way. They are counted only while the producer is blocked.
+  const bool blocked = waitsTooLong(s, p);
+  const std::int64_t in_log = blocked ? pending.in_log : 0;
+  const std::int64_t not_in_log = blocked ? std::max<std::int64_t>(0, l.in_flight - in_log) : 0;
+  const std::int64_t queued = blocked ? std::max<std::int64_t>(0, p.unanswered - l.in_flight) : 0;
+  const bool shows_sent = full || p.acks == api::Acks::none;
+  const std::int64_t uncommitted = full || pending.acked_uncommitted != pending.acked_on_one_broker ? pending.acked_uncommitted : 0;
+  QStringList uncommitted_labels{CanvasText::tr("Not committed")};
+  if (p.acks != api::Acks::none) uncommitted_labels.prepend(CanvasText::tr("Acked, not committed"));
   std::vector<LedgerLine> all{
-      {{CanvasText::tr("Sent")}, fewest && p.acks != api::Acks::none ? 0 : l.sent, Tone::text, !fewest},
+      {{CanvasText::tr("Sent")}, shows_sent ? l.sent : 0, Tone::text, shows_sent && !fewest},
       {{CanvasText::tr("Acked")}, l.acked, Tone::text, p.acks != api::Acks::none && !fewest},
+      {uncommitted_labels, uncommitted, Tone::notice, false},
+      {{CanvasText::tr("On one broker only"), CanvasText::tr("One replica")}, pending.acked_on_one_broker, Tone::notice, false},
       {{CanvasText::tr("Acked but lost")}, l.acked_then_lost, l.acked_then_lost > 0 ? Tone::loss : Tone::text, full},
+      {{CanvasText::tr("In the log, waiting"), CanvasText::tr("In the log")}, in_log, Tone::notice, false},
+      {{CanvasText::tr("Sent, waiting")}, not_in_log, Tone::notice, false},
       {{CanvasText::tr("Not sent yet")}, queued, Tone::notice, false},
       {{CanvasText::tr("Failed")}, l.failed, l.failed > 0 ? Tone::trouble : Tone::text, full},
       {{CanvasText::tr("Failed but written")}, l.kept_unacked, l.kept_unacked > 0 ? Tone::notice : Tone::text, full},
@@ -72,12 +86,27 @@ double layoutVerdict(ProducerCard& c, const Verdict& v, double left, double righ
   c.verdict_glyph = QRectF(left, c.verdict.center().y() - (line - 4) / 2, line - 4, line - 4);
   c.verdict_icon = v.icon;
   c.verdict_tone = v.tone;
-  const double x = c.verdict_glyph.right() + 5;
-  c.texts.push_back(fitting(f, v.words, v.loud(), v.tone, x, c.verdict.top(), right + 3 - x, c.verdict.height()));
+  const double x = c.verdict_glyph.right() + 5, room = right + 3 - x;
+  if (v.wraps) {
+    c.verdict.setHeight(3);
+    for (const QString& part : f.wrap(FontRole::small_bold, v.words.front(), room, 2)) {
+      c.texts.push_back(textAt(f, FontRole::small_bold, v.tone, part, x, c.verdict.bottom() - 1.5, room, line));
+      c.verdict.setHeight(c.verdict.height() + line);
+    }
+  } else {
+    c.texts.push_back(fitting(f, v.words, v.loud(), v.tone, x, c.verdict.top(), room, c.verdict.height()));
+  }
   return c.verdict.bottom() + 4;
 }
 
-ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double y, double w, Counters counters, const Fonts& f) {
+/// The first screen has no room for another control, so only a selected producer and those of the records view have the button.
+bool offersSending(const api::Snapshot& s, const api::ProducerView& p, const ViewState& view, const Selection& selection) {
+  if (s.source || p.real || p.one_shot) return false;
+  const api::TopicView* shown = findTopic(s, view.records.topic);
+  return selection.client.producer == p.index || (shown && shown->name == p.topic);
+}
+
+ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double y, double w, Counters counters, bool sends, const Fonts& f) {
   const api::ProducerView& p = s.producers[static_cast<std::size_t>(index)];
   ProducerCard c;
   c.index = index;
@@ -86,7 +115,7 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   y += 9;
   const double head = f.height(FontRole::body_bold);
   c.dot = QRectF(left, y + head / 2 - 5, 10, 10);
-  const QString rate = p.real ? (p.running ? realText(p.software) : CanvasText::tr("gone"))
+  const QString rate = p.real ? (p.running ? realText(p.software) : CanvasText::tr("disconnected"))
                               : p.one_shot ? CanvasText::tr("once") : p.running ? rateText(p.rate_per_s) : CanvasText::tr("stopped");
   const QString name = QString::fromStdString(p.name);
   double end = right;
@@ -102,7 +131,7 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   const double seg_x = c.texts.back().rect.right() + 9, seg_w = (right - seg_x) / 3;
   for (int i = 0; i < 3; ++i) c.acks[static_cast<std::size_t>(i)] = QRectF(seg_x + i * seg_w, y, seg_w, seg_h);
   y = layoutVerdict(c, verdictOf(s, p), left, right, y + seg_h + 5, f);
-  for (const LedgerLine& l : ledgerLines(p, counters)) {
+  for (const LedgerLine& l : ledgerLines(s, p, counters)) {
     const bool loud = l.tone == Tone::loss && l.value > 0;
     const double h = loud ? line + 4 : line;
     if (loud) c.loud = QRectF(left - 5, y, right - left + 10, h);
@@ -112,12 +141,34 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
     y += h;
   }
   ClientNotes notes(c.texts, c.indicators, f, {left, y}, right - left);
+  notes.addSingleRecord(p);
   notes.addInjected(s, p.name);
-  c.rect = QRectF(x, top, w, notes.bottom() + 8 - top);
+  y = notes.bottom();
+  if (sends) {
+    c.send = QRectF(left, y + 5, right - left, seg_h);
+    c.texts.push_back({c.send, f.fit(FontRole::small_bold, CanvasText::tr("Send a record…"), c.send.width() - 8), FontRole::small_bold, Tone::accent, Qt::AlignCenter});
+    y = c.send.bottom() + 1;
+  }
+  c.rect = QRectF(x, top, w, y + 8 - top);
   return c;
 }
 
-void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f) {
+/// Says where the button for a typed record is, if no card shows it and the column has room to spare.
+void addSendingHint(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f) {
+  const double line = f.height(FontRole::small) + 1;
+  const auto can_send = [](const api::ProducerView& p) { return !p.real && !p.one_shot; };
+  const auto has_button = [](const ProducerCard& c) { return !c.send.isEmpty(); };
+  if (s.source || std::ranges::none_of(s.producers, can_send) || std::ranges::any_of(out.producers, has_button)) return;
+  if (out.producers.back().rect.bottom() + 8 * line > l.left.bottom()) return;
+  const QStringList parts = f.wrap(FontRole::small, CanvasText::tr("Click a producer to type a record and send it."), l.left.width() - 4, 3);
+  double y = l.left.bottom() - static_cast<double>(parts.size()) * line;
+  for (const QString& part : parts) {
+    out.titles.push_back(textAt(f, FontRole::small, Tone::text_dim, part, l.left.left() + 2, y, l.left.width() - 4, line));
+    y += line;
+  }
+}
+
+void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection) {
   const double x = l.left.left(), w = l.left.width(), head = f.height(FontRole::heading) + 6;
   const double button = 22 * f.scale();
   if (mayStart(s)) out.add_producer = QRectF(l.left.right() - button, l.left.top() + 1, button, button);
@@ -129,7 +180,8 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
     out.producers.clear();
     double y = out.left_clip.top() + 2 - scroll;
     for (int i = 0; i < static_cast<int>(s.producers.size()); ++i) {
-      out.producers.push_back(layoutProducer(s, i, x, y, w, counters, f));
+      const bool sends = offersSending(s, s.producers[static_cast<std::size_t>(i)], l.view, selection);
+      out.producers.push_back(layoutProducer(s, i, x, y, w, counters, sends, f));
       y = out.producers.back().rect.bottom() + 10;
     }
     return y - 10 + scroll - out.left_clip.top();
@@ -140,8 +192,42 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
     out.max_left_scroll = place(Counters::usual, 0) - out.left_clip.height() + 4;
     place(Counters::usual, std::min(l.view.left_scroll, out.max_left_scroll));
   }
+  addSendingHint(out, s, l, f);
   if (s.producers.empty())
     out.titles.push_back(textAt(f, FontRole::small, Tone::text_dim, !mayStart(s) ? CanvasText::tr("not reported") : CanvasText::tr("none yet"), x + 2, out.left_clip.top(), w));
+}
+
+bool showsLag(const api::ConsumerView& v) {
+  return !v.share && ((v.running && !v.assigned.empty()) || (v.lingering && !v.lingering->partitions.empty()));
+}
+
+/// The card of a group's only member shows all of its lag, so the heading does not repeat it.
+bool showsTotalLag(const api::Snapshot& s, const api::GroupView& g) {
+  if (g.coordinator.v < 0) return false;
+  const auto is_member = [&g](const api::ConsumerView& v) { return v.group == g.id && (v.running || v.lingering); };
+  if (g.share || std::ranges::count_if(s.consumers, is_member) != 1) return true;
+  // A real group can have offsets for topics that its member does not read.
+  return s.source && groupLag(s, g).records != std::ranges::find_if(s.consumers, is_member)->lag;
+}
+
+/// The word beside a consumer's name. It is empty while the consumer is a stable member.
+std::pair<QString, Tone> consumerState(const api::Snapshot& s, const api::ConsumerView& v) {
+  if (v.real) return {v.running ? realText(v.software) : CanvasText::tr("disconnected"), Tone::text_dim};
+  if (!v.running && v.lingering && v.lingering->killed) return {CanvasText::tr("killed"), Tone::loss};
+  if (!v.running) return {CanvasText::tr("stopped"), Tone::text_dim};
+  if (isConnecting(s, v)) return {CanvasText::tr("connecting"), Tone::text_dim};
+  const bool calm = v.standing == api::ConsumerState::stable || v.standing == api::ConsumerState::idle;
+  return {calm ? QString() : coreSaid(v.state), Tone::notice};
+}
+
+/// The longest form is first.
+QStringList unassignedWords(const api::Snapshot& s, const api::ConsumerView& v) {
+  const api::GroupView* group = findGroup(s, v.group);
+  // Only the coordinator knows whether a stopped consumer is still a member.
+  if (!v.running && !v.group.empty() && (!group || group->coordinator.v < 0)) return {CanvasText::tr("assignment unknown")};
+  if (v.running && v.standing == api::ConsumerState::idle) return {CanvasText::tr("idle: no free partition"), CanvasText::tr("no partition")};
+  if (isConnecting(s, v) || (v.running && v.standing == api::ConsumerState::joining)) return {CanvasText::tr("waiting for partitions"), CanvasText::tr("no partition")};
+  return {CanvasText::tr("no partition")};
 }
 
 ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double y, double w, const Fonts& f) {
@@ -153,12 +239,10 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
   y += 8;
   const double head = f.height(FontRole::body_bold);
   c.dot = QRectF(left, y + head / 2 - 5, 10, 10);
-  const bool calm = v.standing == api::ConsumerState::stable || c.idle;
-  const QString state = v.real ? (v.running ? realText(v.software) : CanvasText::tr("gone"))
-                        : !v.running ? CanvasText::tr("stopped") : calm ? QString() : coreSaid(v.state);
+  const auto [state, state_tone] = consumerState(s, v);
   double room = right - left - 16;
   if (!state.isEmpty()) {
-    c.texts.push_back(textEndingAt(f, FontRole::small, v.running && !v.real ? Tone::notice : Tone::text_dim, state, right, y, v.real ? w * 0.62 : w / 2, head));
+    c.texts.push_back(textEndingAt(f, FontRole::small, state_tone, state, right, y, v.real ? w * 0.62 : w / 2, head));
     room = c.texts.back().rect.left() - 8 - left - 16;
   }
   c.texts.push_back(textAt(f, FontRole::body_bold, Tone::text, QString::fromStdString(v.name), left + 16, y, room, head));
@@ -167,22 +251,24 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
     const QString word = v.assigned.size() == 1 ? CanvasText::tr("partition %1") : CanvasText::tr("partitions %1");
     const QString words = f.first(FontRole::small, {word.arg(assignedText(v)), CanvasText::tr("%n partition(s)", nullptr, static_cast<int>(v.assigned.size()))}, right - left);
     c.texts.push_back(textAt(f, FontRole::small, Tone::text, words, left, y, right - left, line));
-  } else {
-    QStringList words{CanvasText::tr("no partition")};
-    if (c.idle) words.prepend(CanvasText::tr("idle: no free partition"));
-    c.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, f.first(FontRole::small, words, right - left), left, y, right - left, line));
+    y += line;
+  } else if (!v.lingering) {
+    c.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, f.first(FontRole::small, unassignedWords(s, v), right - left), left, y, right - left, line));
+    y += line;
   }
-  y += line;
+  ClientNotes session(c.texts, c.indicators, f, {left, y}, right - left);
+  session.addSession(v, s.now);
+  y = session.bottom();
   if (!v.assigned.empty() && v.share) {
     const QString holds = CanvasText::tr("%n record(s) acquired", nullptr, pluralOf(v.held));
     c.texts.push_back(textAt(f, FontRole::small_bold, v.held > 0 ? Tone::packet_consume : Tone::text_dim, holds, left, y, right - left, line));
     y += line;
-  } else if (!v.assigned.empty() && v.running) {  // A consumer that is not running does not know its lag; its group does.
-    const TextBox lag = textAt(f, FontRole::small_bold, v.lag > 100 ? Tone::notice : Tone::text_dim,
-                               !v.lag_known && v.lag == 0 ? CanvasText::tr("lag unknown") : CanvasText::tr("%1 unread").arg(lagText(countText(v.lag), v.lag, v.lag_known)),
-                               left, y, right - left, line);
-    // A few unread records are normal, and "0 unread" would seem to contradict the lag of the group's committed offsets.
-    if (v.lag > 10 || !v.lag_known) c.texts.push_back(lag);
+  } else if (showsLag(v)) {
+    const Lag behind = consumerLag(s, v);
+    const bool large = behind.records > 100;
+    const TextBox lag = textAt(f, large ? FontRole::small_bold : FontRole::small, large ? Tone::notice : Tone::text_dim,
+                               CanvasText::tr("Lag: %1").arg(lagRecordsText(behind)), left, y, right - left, line);
+    c.texts.push_back(lag);
     // An open transaction holds it back before the high watermark.
     const bool held = std::any_of(v.assigned.begin(), v.assigned.end(), [](const api::AssignedPartition& a) { return a.last_stable.v >= 0; });
     const QString reads = CanvasText::tr("reads ≤ LSO");
@@ -215,78 +301,20 @@ GroupHeading layoutGroup(const api::Snapshot& s, const api::GroupView& g, double
   else
     second = second.isEmpty() ? state : state + QStringLiteral(" · ") + second;
   y += head;
-  if (g.coordinator.v < 0)
+  if (g.starting)
+    h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, f.first(FontRole::small, {CanvasText::tr("finding its coordinator"), CanvasText::tr("connecting")}, w - 4), x + 2, y, w - 4, line));
+  else if (g.coordinator.v < 0)
     h.texts.push_back(textAt(f, FontRole::small_bold, Tone::loss, CanvasText::tr("no coordinator"), x + 2, y, w - 4, line));
   else if (!second.isEmpty())
     h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, second, x + 2, y, w - 4, line));
-  // Offsets are committed every few seconds, so this is the lag that kafka-consumer-groups reports.
-  const bool knows_lag = g.coordinator.v >= 0;
-  if (knows_lag) h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, CanvasText::tr("Group lag %1").arg(lagText(countText(g.lag), g.lag, g.lag_known)), x + 2, y + line, w - 4, line));
-  h.rect = QRectF(x, y - head, w, head + (knows_lag ? 2 : 1) * line);
+  const bool total = showsTotalLag(s, g);
+  if (total) h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, CanvasText::tr("Total lag: %1").arg(lagRecordsText(groupLag(s, g))), x + 2, y + line, w - 4, line));
+  h.rect = QRectF(x, y - head, w, head + (total ? 2 : 1) * line);
   ClientNotes notes(h.texts, h.indicators, f, {x + 2, h.rect.bottom()}, w - 4);
   notes.addProcessing(g);
   notes.addStoppedPartitions(s, g);
   h.rect.setBottom(notes.bottom());
   return h;
-}
-
-DiedCard layoutDied(const api::Snapshot& s, const Selection& selection, bool details, double x, double bottom, double w, const Fonts& f) {
-  DiedCard c;
-  c.broker = worstToLose(s);
-  if ((selection.kind == Selection::Kind::broker || selection.kind == Selection::Kind::replica ||
-       selection.kind == Selection::Kind::record)) {
-    const api::BrokerView* b = findBroker(s, selection.broker);
-    if (b && !brokerIsDown(*b)) c.broker = selection.broker;
-  }
-  const api::BrokerView* b = findBroker(s, c.broker);
-  if (!b) return c;
-  api::IfDiedNow d = b->if_died;
-  // What is lost already, or will be without this death, is not its price.
-  std::int64_t lost_anyway = 0;
-  for (const api::Coming* coming : coming::ahead(s))
-    if (coming->kind == EventKind::records_lost) lost_anyway += coming->records;
-  d.acked_records_lost = std::max<std::int64_t>(0, d.acked_records_lost - lost_anyway);
-  const bool more = lost_anyway > 0 || !s.lost.empty();
-  const QStringList others = otherFailures(d);
-  c.bad = d.partitions_offline > 0 || d.partitions_under_min_isr > 0 || d.acked_records_lost > 0 || !others.isEmpty();
-  c.known = d.settled || c.bad;
-  if (!c.known && !s.what_if) return {};  // nobody finds it out
-  // "Nothing more would happen" is no news in a healthy cluster, and no comfort in a broken one.
-  if (!c.bad && !details && selection.broker != c.broker) return {};
-  for (const auto& topic : s.topics)
-    for (const auto& partition : topic->partitions)
-      c.already_bad = c.already_bad || (!topic->internal && rowTrouble(*partition) >= RowTrouble::under_min_isr);
-  const double line = f.height(FontRole::small) + 2, head = f.height(FontRole::body_bold) + 3;
-  const double left = x + kPad, room = w - 2 * kPad;
-  const double height = 9 + head + static_cast<double>((s.source ? 2 : 3) + others.size()) * line + 8;
-  double y = bottom - height;
-  c.rect = QRectF(x, y, w, height);
-  y += 9;
-  c.glyph = QRectF(left, y + 1, head - 5, head - 5);
-  QString title = CanvasText::tr("If broker %1 died now").arg(c.broker.v);
-  if (f.width(FontRole::small_bold, title) > room - head + 4) title = CanvasText::tr("If %1 died now").arg(c.broker.v);
-  const FontRole role = f.width(FontRole::body_bold, title) <= room - head - 1 ? FontRole::body_bold : FontRole::small_bold;
-  c.texts.push_back(textAt(f, role, c.bad ? Tone::loss : Tone::text, title, c.glyph.right() + 6, y, room - head + 4, head));
-  y += head;
-  const auto put = [&](const QString& text, bool bad) {
-    c.texts.push_back(textAt(f, bad ? FontRole::small_bold : FontRole::small, bad ? Tone::loss : Tone::text_dim, text, left, y,
-        room, line));
-    y += line;
-  };
-  if (!c.known) {
-    put(CanvasText::tr("calculating…"), false);
-    return c;
-  }
-  for (const QString& failure : others) put(failure, true);
-  put(c.already_bad ? CanvasText::tr("%1 more offline").arg(d.partitions_offline) : CanvasText::tr("%n partition(s) offline", nullptr, d.partitions_offline), d.partitions_offline > 0);
-  put((c.already_bad ? CanvasText::tr("%1 more under min ISR") : CanvasText::tr("%1 under min ISR")).arg(d.partitions_under_min_isr), d.partitions_under_min_isr > 0);
-  if (s.source) return c;  // a real cluster does not tell who was told what
-  const QString n = countText(d.acked_records_lost);
-  QStringList lost{CanvasText::tr("%1 acknowledged record(s) lost", nullptr, pluralOf(d.acked_records_lost)).arg(n)};
-  if (more) lost = {CanvasText::tr("%1 more acked but lost").arg(n)};
-  lost << CanvasText::tr("%1 acked but lost").arg(n) << CanvasText::tr("%1 lost").arg(n);
-  put(f.first(FontRole::small_bold, lost, room), d.acked_records_lost > 0);
-  return c;
 }
 
 void layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection) {
@@ -296,7 +324,7 @@ void layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, const
   out.titles.push_back(textAt(f, FontRole::heading, Tone::text_dim, CanvasText::tr("Consumers"), x + 2, l.right.top(),
       w - button - 8,
                               button));
-  out.died = layoutDied(s, selection, l.view.details, x, l.right.bottom(), w, f);
+  out.died = layoutDied(s, selection, l.view.details, l.right, f);
   const double bottom = out.died.rect.isEmpty() ? l.right.bottom() : out.died.rect.top() - 12;
   out.right_clip = QRectF(x - 4, l.right.top() + head + 4, w + 8, std::max(20.0, bottom - l.right.top() - head - 4));
   const auto place = [&](double scroll) {
@@ -334,44 +362,11 @@ void layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, const
 
 }  // namespace
 
-BrokerId worstToLose(const api::Snapshot& s) {
-  BrokerId worst{-1};
-  std::tuple<std::int64_t, std::int32_t, std::int32_t, std::int32_t> cost{-1, 0, 0, 0};
-  for (const auto& b : s.brokers) {
-    if (brokerIsDown(*b)) continue;
-    const auto& d = b->if_died;
-    const std::tuple c{d.acked_records_lost, static_cast<std::int32_t>(otherFailures(d).size()), d.partitions_offline, d.partitions_under_min_isr};
-    if (c > cost) {
-      cost = c;
-      worst = b->id;
-    }
-  }
-  return worst;
-}
-
-QString assignedText(const api::ConsumerView& c) {
-  QString out;
-  std::int32_t topic = -1;
-  const bool several = std::any_of(c.assigned.begin(), c.assigned.end(), [&](const auto& a) {
-    return a.partition.topic != c.assigned.front().partition.topic;
-  });
-  for (const api::AssignedPartition& a : c.assigned) {
-    if (several && a.partition.topic.v != topic) {
-      const QString name = QString::fromStdString(a.name);
-      if (!out.isEmpty()) out += QStringLiteral(" · ");
-      out += name.left(name.lastIndexOf(QLatin1Char('-'))) + QLatin1Char(' ');
-      topic = a.partition.topic.v;
-    } else if (!out.isEmpty()) {
-      out += QStringLiteral(", ");
-    }
-    out += QString::number(a.partition.partition.v);
-  }
-  return out;
-}
+QString assignedText(const api::ConsumerView& c) { return partitionNumbersText(c.assigned); }
 
 SideLayout layoutSides(const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection) {
   SideLayout out;
-  layoutLeft(out, s, l, f);
+  layoutLeft(out, s, l, f, selection);
   layoutRight(out, s, l, f, selection);
   return out;
 }

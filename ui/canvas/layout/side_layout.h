@@ -18,6 +18,7 @@ struct ProducerCard {
   std::array<QRectF, 3> acks;  // 0, 1, all
   QRectF loud;                 // behind "acknowledged, lost" when there are some
   QRectF verdict, verdict_glyph;  // below acks: what it hears of its records; the place is kept for as long as it runs
+  QRectF send;                 // The button that sends a typed record. It is empty on most cards.
   Icon verdict_icon = Icon::ring;
   Tone verdict_tone = Tone::text_dim;
   std::vector<TextBox> texts;

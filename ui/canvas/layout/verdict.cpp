@@ -1,13 +1,13 @@
 #include "ui/canvas/layout/verdict.h"
 
+#include "core/api/client_views.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
 
 namespace {
 
-// An answer takes that long without anything being wrong.
-constexpr Duration kUsualWait = secs(1);
+constexpr std::size_t kBrokersNamed = 3;
 constexpr Duration kLongTransaction = secs(3);  // others come and go too fast for the eye
 
 /// NOT_ENOUGH_REPLICAS as words: that fits a card, and can be broken.
@@ -24,7 +24,26 @@ bool lacksLeader(const api::Snapshot& s, const api::ProducerView& p) {
   return false;
 }
 
+/// "Waiting 22 s for broker 2", or nothing if the reason is not known.
+QString awaitedWords(const api::PendingRecordsView& pending, Time now) {
+  const std::int64_t seconds = (now - pending.awaited_since).ms() / 1000;
+  const std::vector<BrokerId>& brokers = pending.awaited_brokers;
+  switch (pending.awaited) {
+    case api::Awaited::unknown: return {};
+    case api::Awaited::leader: return CanvasText::tr("Waiting %1 s for a leader").arg(seconds);
+    case api::Awaited::min_isr: return CanvasText::tr("Waiting %1 s: under min ISR").arg(seconds);
+    case api::Awaited::brokers: break;
+  }
+  if (brokers.size() == 1) return CanvasText::tr("Waiting %1 s for broker %2").arg(seconds).arg(brokers.front().v);
+  if (brokers.size() <= kBrokersNamed) return CanvasText::tr("Waiting %1 s for brokers %2").arg(seconds).arg(spacedBrokerList(brokers));
+  return CanvasText::tr("Waiting %1 s for %2 brokers").arg(seconds).arg(brokers.size());
+}
+
 }  // namespace
+
+bool waitsTooLong(const api::Snapshot& s, const api::ProducerView& p) {
+  return p.waits_since && s.now - *p.waits_since > api::kUsualWait + millis(p.linger_ms);
+}
 
 Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   // Who was told yes since then has got over it.
@@ -33,13 +52,16 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   if (news || (!p.running && open)) return {{errorWords(p.last_error)}, Icon::cross, news ? Tone::loss : Tone::text_dim};
   if (!p.running) return {};
   if (p.acks == api::Acks::none) return {{CanvasText::tr("No acks requested"), CanvasText::tr("No acks")}, Icon::ring, Tone::text_dim};
-  if (p.waits_since && s.now - *p.waits_since > kUsualWait + millis(p.linger_ms)) {
+  if (waitsTooLong(s, p)) {
+    if (const QString awaited = p.pending ? awaitedWords(*p.pending, s.now) : QString(); !awaited.isEmpty()) return {{awaited}, Icon::hourglass, Tone::notice, true};
     const QString seconds = QString::number((s.now - *p.waits_since).us / 1000000), count = countText(p.unanswered);
     if (p.unanswered == 0) return {{CanvasText::tr("No ack for %1 s").arg(seconds), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
     return {{CanvasText::tr("%1 waiting for %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
   }
   if (lacksLeader(s, p)) return {{CanvasText::tr("Leader unreachable"), CanvasText::tr("No leader")}, Icon::warning, Tone::trouble};
   if (p.ledger.acked == 0) return {{CanvasText::tr("No ack yet")}, Icon::ring, Tone::text_dim};
+  if (const std::int64_t at_risk = p.pending ? p.pending->acked_at_risk : 0; at_risk > 0)
+    return {{CanvasText::tr("%1 acked record(s) at risk", nullptr, pluralOf(at_risk)).arg(countText(at_risk))}, Icon::warning, Tone::notice, true};
   // Written, and worth nothing yet to who reads committed records.
   if (p.transaction_since && s.now - *p.transaction_since > kLongTransaction)
     return {{CanvasText::tr("Acked, not committed"), CanvasText::tr("Not committed")}, Icon::hourglass, Tone::notice};

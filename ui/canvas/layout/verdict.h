@@ -13,12 +13,15 @@ struct Verdict {
   QStringList words;   // the same in ever fewer words; empty: there is nothing to say
   Icon icon = Icon::ring;
   Tone tone = Tone::text_dim;
+  bool wraps = false;  // The first of the words is kept, on two lines if necessary.
   bool loud() const { return tone != Tone::text_dim; }
 };
 
 /// So long a refusal is news.
 inline constexpr Duration kRefusalIsNews = secs(5);
 
+/// Whether the producer has waited longer for a response than it does in a healthy cluster.
+bool waitsTooLong(const api::Snapshot& s, const api::ProducerView& p);
 Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p);
 
 }  // namespace hw::ui::canvas

@@ -22,6 +22,12 @@ std::optional<QPointF> chipCenter(const Indicators& indicators, TopicPartition p
 /// Where the scene shows the partition with this owner. A stopped partition has a place only if its group's heading lists it.
 std::optional<QPointF> restingPlace(const Scene& scene, const std::string& group, TopicPartition partition, ConsumerIndex owner) {
   if (owner.v < 0) {
+    // A killed member's card lists its partitions until its session ends.
+    for (const ConsumerCard& card : scene.sides.consumers) {
+      const api::ConsumerView& member = scene.snapshot->consumers[static_cast<std::size_t>(card.index)];
+      if (const auto center = chipCenter(card.indicators, partition); center && member.lingering && member.group == group)
+        return center;
+    }
     for (const GroupHeading& heading : scene.sides.groups)
       if (heading.id == QString::fromStdString(group)) return chipCenter(heading.indicators, partition);
     return std::nullopt;

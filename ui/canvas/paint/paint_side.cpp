@@ -59,6 +59,12 @@ void paintProducer(QPainter& p, const Fonts& f, const api::ProducerView& v, cons
     }
     drawIcon(p, c.verdict_icon, c.verdict_glyph, toneColor(c.verdict_tone));
   }
+  if (!c.send.isEmpty()) {
+    const bool hot = hovered && hovered->kind == ControlKind::send_record && hovered->target.client.producer == v.index;
+    p.setPen(QPen(toneColor(hot ? Tone::accent : Tone::panel_border), 1));
+    p.setBrush(toneColor(hot ? Tone::accent_soft : Tone::raised));
+    p.drawRoundedRect(c.send.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+  }
   paintIndicators(p, c.indicators);
   paintTexts(p, f, c.texts);
 }

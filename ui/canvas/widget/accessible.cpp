@@ -139,6 +139,7 @@ class ControlAccessible : public QAccessibleInterface,
       case ControlKind::pause:
       case ControlKind::add_broker:
       case ControlKind::add_producer:
+      case ControlKind::send_record:
       case ControlKind::add_consumer:
       case ControlKind::records_back: return QAccessible::Button;
       case ControlKind::min_isr:

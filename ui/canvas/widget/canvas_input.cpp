@@ -78,6 +78,10 @@ void CanvasImpl::activateControl(const Control& c, QPointF at) {
       if (auto command = newProducer(*snapshot)) send(*command);
       else emit q->messageRequested(CanvasText::tr("There is no topic to write to."));
       break;
+    case ControlKind::send_record:
+      choose(Selection(c.target));  // A copy, because choosing lays the scene out again.
+      emit q->sendRecordRequested();
+      break;
     case ControlKind::add_consumer:
       if (auto command = newConsumer(*snapshot)) send(*command);
       else emit q->messageRequested(CanvasText::tr("There is no topic to read from."));

@@ -6,6 +6,7 @@
 #include <QMenu>
 #include <functional>
 
+#include "ui/canvas/layout/client_menu.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
@@ -89,6 +90,12 @@ QMenu* ClusterCanvas::makeMenu(const Selection& of) {
   if (!title.isEmpty()) {
     QAction* head = menu->addSection(escapeMnemonics(title));
     head->setEnabled(false);
+  }
+  if (takesTypedRecord(*d_->snapshot, of)) {
+    connect(menu->addAction(CanvasText::tr("Send a record…")), &QAction::triggered, this, [this, of] {
+      d_->choose(of);
+      emit sendRecordRequested();
+    });
   }
   const std::vector<MenuEntry> entries = menuFor(*d_->snapshot, of);
   fillMenu(menu, entries, [this](const std::vector<Command>& commands) {

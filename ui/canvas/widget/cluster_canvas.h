@@ -135,6 +135,8 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   void recordsWanted(const hw::api::RecordsWanted& wanted);
   /// The line at the foot was clicked: what do the marks and words mean?
   void wordsRequested();
+  /// The user wants to type a record for the selected producer, topic or partition.
+  void sendRecordRequested();
   /// A sentence for the person, such as why a greyed control does nothing.
   void messageRequested(QString text);
   void zoomChanged(double zoom);

@@ -1,8 +1,10 @@
 #include <QRegularExpression>
 
+#include "core/api/client_views.h"
 #include "ui/dialogs/transcript_dialog.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/language/core_text.h"
+#include "ui/shared/client_words.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/lag_text.h"
 #include "ui/shared/style.h"
@@ -73,6 +75,11 @@ class ProducerPage : public InspectorPage {
     form_->set(tr("in flight"), text::number(l.in_flight));
     form_->set(tr("acknowledged"), text::number(l.acked));
     const auto loud = [this](const QString& key, std::int64_t n, Tone tone) { form_->set(key, text::number(n), n > 0 ? tone : Tone::text_dim); };
+    const api::PendingRecordsView pending = p->pending ? *p->pending : api::PendingRecordsView{};
+    const auto ifAny = [this](const QString& key, std::int64_t n) { form_->setOrHide(key, n > 0 ? text::number(n) : QString(), Tone::notice); };
+    ifAny(tr("acked, not committed"), pending.acked_uncommitted);
+    ifAny(tr("on one broker only"), pending.acked_on_one_broker);
+    ifAny(tr("in the log, waiting"), pending.in_log);
     loud(tr("failed"), l.failed, Tone::trouble);
     loud(tr("acked but lost"), l.acked_then_lost, Tone::loss);
     loud(tr("failed but written"), l.kept_unacked, Tone::notice);
@@ -166,9 +173,12 @@ class ConsumerPage : public InspectorPage {
     group_ = c->group;
     setTitle(tr("Consumer %1").arg(text::qs(c->name)));
     form_->set(tr("group"), text::qs(c->group));
-    form_->set(tr("state"), coreSaid(c->state), c->standing == api::ConsumerState::stable ? Tone::good : Tone::notice);
+    form_->set(tr("state"), canvas::isConnecting(s, *c) ? canvas::CanvasText::tr("connecting") : coreSaid(c->state), c->standing == api::ConsumerState::stable ? Tone::good : Tone::notice);
+    form_->setOrHide(tr("session"), canvas::sessionEndText(*c, s.now), Tone::trouble);
+    form_->setOrHide(tr("stalled"), canvas::stalledText(*c), Tone::notice);
     form_->set(tr("records read"), text::number(c->records_read));
-    form_->setOrHide(tr("lag"), c->share || !c->running ? QString() : lagText(text::number(c->lag), c->lag, c->lag_known), c->lag > 0 ? Tone::text : Tone::text_dim);
+    const canvas::Lag lag = canvas::consumerLag(s, *c);
+    form_->setOrHide(tr("lag"), c->share || (!c->running && !c->lingering) ? QString() : lagText(text::number(lag.records), lag.records, lag.known), lag.records > 0 ? Tone::text : Tone::text_dim);
     showShare(*c);
     showPollLoop(*c);
     form_->setOrHide(tr("last error"), text::qs(c->last_error), Tone::trouble);
@@ -183,12 +193,15 @@ class ConsumerPage : public InspectorPage {
                           .arg(a.position.v < 0 ? QStringLiteral("?") : QString::number(a.position.v),
                                a.high_watermark.v < 0 ? QStringLiteral("?") : QString::number(a.high_watermark.v), lagText(QString::number(a.lag), a.lag, lag_known));
       if (c->share) where = tr("shared with the group's other members");
+      if (a.committed.v >= 0 && !c->share) where += tr("; group offset %1").arg(a.committed.v);
       if (a.last_stable.v >= 0) where += tr("; open transaction from offset %1").arg(a.last_stable.v);
       if (const QString outlook = lagOutlookOf(s, *c, a.partition); !outlook.isEmpty()) where = tr("%1; %2").arg(where, outlook);
       assigned_->set(text::qs(a.name), where, a.lag > 0 && !c->share ? Tone::notice : Tone::text);
     }
     none_->setVisible(c->assigned.empty());
-    none_->setText(!c->running                                           ? tr("None: the consumer is not running. See its group for the lag.")
+    none_->setText(c->lingering                                        ? canvas::lingeringText(*c)
+                   : canvas::isConnecting(s, *c)                       ? tr("None yet: the consumer is finding its coordinator.")
+                   : !c->running                                       ? tr("None: the consumer is not running. See its group for the lag.")
                    : c->standing == api::ConsumerState::no_coordinator ? tr("None: the group has no coordinator.")
                    : c->standing == api::ConsumerState::idle           ? tr("None: the group has more consumers than partitions.")
                                                                        : tr("None: the group is rebalancing."));
@@ -256,15 +269,19 @@ class GroupPage : public InspectorPage {
       if (text::qs(each.id) == id_) g = &each;
     if (!present(g != nullptr, tr("The group does not exist."))) return;
     coordinator_ = g->coordinator;
-    form_->set(tr("state"), g->state.empty() ? tr("No coordinator") : text::qs(g->state), g->standing == api::GroupState::stable ? Tone::good : Tone::notice);
+    form_->set(tr("state"), g->starting ? tr("Finding its coordinator") : g->state.empty() ? tr("No coordinator") : text::qs(g->state), g->standing == api::GroupState::stable ? Tone::good : Tone::notice);
     form_->setOrHide(tr("stuck"), coreSaid(g->stuck), Tone::trouble);
     form_->setOrHide(tr("type"), g->share ? tr("share group: members consume from the same partitions") : text::qs(g->type));
     form_->set(tr("assignor"), text::qs(g->assignor));
     form_->set(tr("generation"), text::number(g->generation));
-    form_->set(tr("coordinator"), g->coordinator == kNoBroker ? tr("none available") : tr("broker %1").arg(g->coordinator.v),
-               g->coordinator == kNoBroker ? Tone::trouble : Tone::text);
+    form_->set(tr("coordinator"), g->starting ? tr("none yet") : g->coordinator == kNoBroker ? tr("none available") : tr("broker %1").arg(g->coordinator.v),
+               g->coordinator == kNoBroker && !g->starting ? Tone::trouble : Tone::text);
     form_->setOrHide(tr("offsets partition"), g->offsets_partition < 0 ? QString() : QStringLiteral("__consumer_offsets-%1").arg(g->offsets_partition));
-    form_->set(tr("lag"), g->coordinator == kNoBroker ? tr("unknown") : lagText(text::number(g->lag), g->lag, g->lag_known));
+    const canvas::Lag lag = canvas::groupLag(s, *g);
+    form_->set(tr("lag"), g->coordinator == kNoBroker ? tr("unknown") : lagText(text::number(lag.records), lag.records, lag.known));
+    // An attached cluster's lag is measured from the group offsets already.
+    const bool differs = g->coordinator != kNoBroker && !g->share && !s.source;
+    form_->setOrHide(tr("lag from group offsets"), differs ? lagText(text::number(g->lag), g->lag, g->lag_known) : QString(), Tone::text_dim);
     form_->setOrHide(tr("acquired"), g->share ? tr("%1 record(s)", nullptr, text::plural(g->held)).arg(text::number(g->held)) : QString(), Tone::text);
     const api::ProcessingView counts = g->processing.value_or(api::ProcessingView{});
     const auto processed = [&](const QString& key, std::int64_t n, Tone tone) {

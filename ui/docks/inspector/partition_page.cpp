@@ -11,6 +11,7 @@
 #include "ui/docks/inspector/page.h"
 #include "ui/models/event_model.h"
 #include "ui/shared/broker_words.h"
+#include "ui/shared/other_failures.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
@@ -220,6 +221,7 @@ class PartitionPage : public InspectorPage {
     form_->setOrHide(tr("recovery"), p->recovering ? tr("unclean election") : QString(), Tone::loss);
     form_->setOrHide(tr("lost if the leader fails now"), p->would_lose > 0 ? tr("%1 acknowledged record(s)", nullptr, text::plural(p->would_lose)).arg(text::number(p->would_lose)) : QString(),
                      Tone::loss);
+    form_->setOrHide(tr("if the leader fails now"), recordsAtRiskText(s, *p), Tone::loss);
     preferred_->setWhy(p->can_elect_preferred);
     unclean_->setWhy(p->can_elect_unclean);
     kill_->setWhy(p->can_kill_leader);

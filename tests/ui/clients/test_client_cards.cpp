@@ -1,0 +1,221 @@
+// The cards beside the brokers, laid out for simulated clusters, and the dialog that sends a typed record.
+#include "core/history/what_if.h"
+#include "core/picture/snapshot_builder.h"
+#include "tests/ui/hand_window.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+
+#include "core/api/client_views.h"
+#include "core/base/partitioner.h"
+#include "tests/ui/window_program.h"
+#include "ui/canvas/layout/scene.h"
+#include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/dialogs/send_record_dialog.h"
+#include "ui/language/language.h"
+#include "ui/models/cluster_models.h"
+#include "ui/models/what_if_models.h"
+
+namespace test_client_cards {
+
+using namespace hw;
+using namespace hw::ui;
+
+#define HW_CARD_SAYS(card, part) QVERIFY2(wordsOf(card).contains(part), qPrintable(wordsOf(card)))
+
+template <class Card>
+QString wordsOf(const Card& card) {
+  QStringList words;
+  for (const canvas::TextBox& text : card.texts) words << text.text;
+  return words.join(' ');
+}
+
+std::shared_ptr<api::Snapshot> snapshotAfter(const QString& scenario, bool with_what_if = false) {
+  scenario::Session session;
+  for (const QString& line : ("cluster brokers=3 offsets.topic.num.partitions=3;" + scenario).split(';'))
+    tests::run(session, line.toStdString());
+  api::Pace pace;
+  if (with_what_if) pace.what_if = std::make_shared<const api::WhatIfTable>(history::what_if(session.cluster(), {}).value());
+  return api::SnapshotBuilder().build(session.cluster().world(), {}, pace);
+}
+
+canvas::SideLayout cardsOf(const std::shared_ptr<api::Snapshot>& snapshot) {
+  return canvas::makeScene(snapshot, {.size = QSizeF(1280, 560)}, canvas::Fonts(QGuiApplication::font()), {}, {}).sides;
+}
+
+constexpr const char* kOnlyTheLeaderRuns =
+    "topic create t assignment=0:1:2 min.insync.replicas=2;stop broker 1,2;advance 5s;"
+    "producer start p topic=t acks=1 rate=8/s;advance 1950ms";
+constexpr const char* kFollowerLags =
+    "topic create t assignment=0:1:2;producer start all topic=t rate=1/s;producer start one topic=t acks=1 rate=2/s;"
+    "consumer start c group=g topic=t;advance 9900ms;lag broker 2 60s;advance 22300ms";
+constexpr const char* kConsumerIsKilled =
+    "topic create t partitions=2 replication=3;consumer start c group=g topic=t;advance 10s;consumer kill c;advance 5s";
+
+class TestClientCards : public QObject, private HandWindow {
+  Q_OBJECT
+
+  void open() {
+    with_panels_ = false;
+    start(scenario::Session::article(), {.paused = true, .foresight = true}, {1280, 720});
+    run("advance 1s");
+  }
+  SendRecordDialog* dialog() { return window_->findChild<SendRecordDialog*>(); }
+  void type(const QString& key, const QString& value) {
+    dialog()->findChild<QLineEdit*>("key")->setText(key);
+    dialog()->findChild<QLineEdit*>("value")->setText(value);
+  }
+  QString destination() { return dialog()->findChild<QLabel*>("destination")->text(); }
+
+ private slots:
+  void init() { Language::instance().choose("en"); }
+  void cleanup() { closeAll(); }
+
+  void theWhatIfCardCountsRecordsThatExistOnlyOnThatBroker() {
+    const auto snapshot = snapshotAfter(kOnlyTheLeaderRuns, true);
+    const canvas::DiedCard card = cardsOf(snapshot).died;
+    HW_CARD_SAYS(card, "16 acked records exist only on broker 0");
+    QVERIFY2(!wordsOf(card).contains(QRegularExpression("\\b0 (ack|lost)")), qPrintable(wordsOf(card)));
+
+    WhatIfModel failures;
+    failures.apply(*snapshot);
+    QCOMPARE(failures.index(0, WhatIfModel::lost).data().toString(), "up to 16");
+    BrokerModel brokers;
+    brokers.apply(*snapshot);
+    QCOMPARE(brokers.index(0, BrokerModel::lost_if).data().toString(), "up to 16");
+    PartitionModel partitions;
+    partitions.apply(*snapshot);
+    QCOMPARE(partitions.index(0, PartitionModel::would_lose).data().toString(), "goes offline");
+    const canvas::Control leader{
+        {}, canvas::ControlKind::cell, {}, Selection::ofReplica(snapshot->topics[0]->partitions[0]->id, BrokerId{0})};
+    QVERIFY(canvas::controlTip(*snapshot, leader).words().contains("16 acked records exist nowhere else"));
+  }
+
+  void aProducerIsNotGreenWhileItsRecordsAreOnOneBroker() {
+    const canvas::ProducerCard card = cardsOf(snapshotAfter(kOnlyTheLeaderRuns)).producers.at(0);
+    QCOMPARE(card.verdict_tone, Tone::notice);
+    HW_CARD_SAYS(card, "16 acked records at risk");
+    HW_CARD_SAYS(card, "16 On one broker only");
+  }
+
+  void theCardsSayWhatALaggingFollowerBlocks() {
+    const canvas::SideLayout cards = cardsOf(snapshotAfter(kFollowerLags));
+    HW_CARD_SAYS(cards.producers.at(0), "Waiting 22 s for broker 2");
+    HW_CARD_SAYS(cards.producers.at(0), "5 In the log, waiting 18 Not sent yet");
+    QCOMPARE(cards.producers.at(1).verdict_tone, Tone::notice);
+    HW_CARD_SAYS(cards.producers.at(1), "45 Acked, not committed");
+    HW_CARD_SAYS(cards.consumers.at(0), "Nothing new to read on partition 0");
+  }
+
+  void aKilledConsumerOwnsItsPartitionsWithACountdown() {
+    const auto snapshot = snapshotAfter(kConsumerIsKilled);
+    const canvas::SideLayout cards = cardsOf(snapshot);
+    const std::int64_t left = ((*snapshot->consumers[0].lingering->session_ends - snapshot->now).ms() + 500) / 1000;
+    HW_CARD_SAYS(cards.consumers.at(0), QStringLiteral("killed c Still owns partitions 0, 1 Session ends in %1 s").arg(left));
+    QVERIFY(cards.groups.at(0).indicators.chips.empty());
+    HW_CARD_SAYS(cardsOf(snapshotAfter(QString(kConsumerIsKilled) + ";advance 45s")).consumers.at(0), "no partition");
+  }
+
+  void aSlowConsumerShowsOneLag() {
+    const auto snapshot = snapshotAfter(
+        "topic create t partitions=2 replication=3;consumer start c group=g topic=t auto.offset.reset=earliest work.ms=200;"
+        "advance 4s;producer start p topic=t rate=20/s key=sequence;advance 45s");
+    const api::GroupView& group = snapshot->groups.at(0);
+    const std::int64_t lag = group.partitions.at(0).lag + group.partitions.at(1).lag;
+    QVERIFY(group.lag > lag);
+    const canvas::SideLayout cards = cardsOf(snapshot);
+    HW_CARD_SAYS(cards.consumers.at(0), QStringLiteral("Lag: %1 records").arg(lag));
+    QVERIFY2(!wordsOf(cards.groups.at(0)).contains("lag", Qt::CaseInsensitive), qPrintable(wordsOf(cards.groups.at(0))));
+    const canvas::Control card{{}, canvas::ControlKind::consumer, {}, Selection::ofConsumer(snapshot->consumers[0].index)};
+    QVERIFY(canvas::controlTip(*snapshot, card)
+                .words()
+                .contains(QStringLiteral("group offset %1, position %2,")
+                              .arg(group.partitions[0].group_offset.v)
+                              .arg(group.partitions[0].next.v)));
+  }
+
+  void aGroupsTotalIsTheSumOfItsMembersLags() {
+    const auto snapshot = snapshotAfter(
+        "topic create t partitions=2 replication=3;consumer start a group=g topic=t work.ms=200;consumer start b group=g topic=t "
+        "work.ms=400;"
+        "advance 8s;producer start p topic=t rate=20/s key=sequence;advance 20s");
+    HW_CARD_SAYS(cardsOf(snapshot).groups.at(0),
+                 QStringLiteral("Total lag: %1 records").arg(snapshot->consumers[0].lag + snapshot->consumers[1].lag));
+  }
+
+  void aNewGroupIsCalm() {
+    const canvas::SideLayout cards =
+        cardsOf(snapshotAfter("topic create t partitions=2 replication=3;consumer start c group=g topic=t"));
+    HW_CARD_SAYS(cards.groups.at(0), "finding its coordinator");
+    for (const auto* texts : {&cards.groups.at(0).texts, &cards.consumers.at(0).texts})
+      for (const canvas::TextBox& text : *texts)
+        QVERIFY2(text.text.isEmpty() || text.tone == Tone::text || text.tone == Tone::text_dim, qPrintable(text.text));
+  }
+
+  void noCardShortensItsWordsInAnyLanguage() {
+    for (const char* scenario : {kOnlyTheLeaderRuns, kFollowerLags, kConsumerIsKilled}) {
+      const auto snapshot = snapshotAfter(scenario, true);
+      for (const QString& language : Language::all()) {
+        Language::instance().choose(language);
+        const canvas::SideLayout cards = cardsOf(snapshot);
+        QString words = wordsOf(cards.died);
+        for (const canvas::ProducerCard& card : cards.producers) words += wordsOf(card);
+        for (const canvas::ConsumerCard& card : cards.consumers) words += wordsOf(card);
+        QVERIFY2(!words.contains(QChar(0x2026)), qPrintable(words));
+      }
+    }
+    Language::instance().choose("en");
+  }
+
+  void aTypedRecordIsSentWithTheProducersAcksAndCanBeUndone() {
+    open();
+    run("producer set orders acks=1");
+    QVERIFY(!window_->canvas().controlIds().contains("producer/orders/send"));
+    QVERIFY(window_->canvas().activate("producer/orders"));
+    QVERIFY(window_->canvas().activate("producer/orders/send"));
+    QVERIFY(dialog());
+    dialog()->send();
+    QCOMPARE(dialog()->error(), "Type a key or a value.");
+    type("alice", QString(400, QChar(0x5496)));
+    dialog()->send();
+    QCOMPARE(dialog()->error(), "The value has 1200 bytes. Shorten it to 1024 bytes.");
+
+    type("alice", "two coffees");
+    const std::int32_t partition = partition_for_key("alice", 6);
+    QVERIFY2(destination().startsWith(QStringLiteral("This key goes to partition %1:").arg(partition)), qPrintable(destination()));
+    dialog()->send();
+    settle();
+    QVERIFY(!dialog());
+    QVERIFY(becomes([](const api::Snapshot& s) { return s.caption && s.caption->steps > 0; }));
+    QVERIFY(becomes([](const api::Snapshot& s) { return s.producers.back().single && s.producers.back().ledger.acked == 1; }));
+    QCOMPARE(shown().producers.back().single->partition.v, partition);
+    QCOMPARE(QString::fromStdString(shown().time.undo), R"(produce test_repli count=1 acks=1 key=fixed:alice value="two coffees")");
+    action("time.undo")->trigger();
+    QVERIFY(becomes([](const api::Snapshot& s) { return s.producers.size() == 1; }));
+  }
+
+  void theRecordsViewSendsToItsPartition() {
+    open();
+    const TopicPartition other = shown().topics[0]->partitions[static_cast<std::size_t>(partition_for_key("alice", 6) + 1) % 6]->id;
+    const std::unique_ptr<QMenu> menu(window_->canvas().makeMenu(Selection::ofPartition(other)));
+    QVERIFY(std::ranges::any_of(menu->actions(), [](const QAction* entry) { return entry->text() == "Send a record…"; }));
+    window_->canvas().showRecords(other);
+    settle();
+    QVERIFY(window_->canvas().controlIds().contains("producer/orders/send"));
+    action("cluster.send_record")->trigger();
+    type("alice", "tea");
+    QVERIFY2(destination().startsWith(QStringLiteral("The record goes to partition %1. By its key").arg(other.partition.v)),
+             qPrintable(destination()));
+    const std::vector<Command> commands = dialog()->commands();
+    QCOMPARE(get<cmd::Produce>(commands.at(0)).partition.value_or(-1), other.partition.v);
+  }
+};
+
+#undef HW_CARD_SAYS
+
+HW_WINDOW_SUITE("ui.client_cards", TestClientCards)
+
+}  // namespace test_client_cards
+
+#include "test_client_cards.moc"

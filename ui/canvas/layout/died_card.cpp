@@ -1,0 +1,159 @@
+#include "ui/canvas/layout/died_card.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "ui/shared/coming.h"
+#include "ui/shared/other_failures.h"
+
+namespace hw::ui::canvas {
+namespace {
+
+constexpr double kDiedPadding = 11;
+
+struct DiedLine {
+  QString text;
+  bool bad = false;
+};
+
+BrokerId brokerOfCard(const api::Snapshot& snapshot, const Selection& selection) {
+  using Kind = Selection::Kind;
+  const bool names_broker = selection.kind == Kind::broker || selection.kind == Kind::replica || selection.kind == Kind::record;
+  const api::BrokerView* selected = names_broker ? findBroker(snapshot, selection.broker) : nullptr;
+  return selected && !brokerIsDown(*selected) ? selected->id : worstToLose(snapshot);
+}
+
+/// Records that will be lost without this failure are not part of its cost.
+std::int64_t lostAnyway(const api::Snapshot& snapshot) {
+  std::int64_t records = 0;
+  for (const api::Coming* coming : coming::ahead(snapshot))
+    if (coming->kind == EventKind::records_lost) records += coming->records;
+  return records;
+}
+
+bool hasOutage(const api::Snapshot& snapshot) {
+  const auto unavailable = [](const auto& partition) { return rowTrouble(*partition) >= RowTrouble::under_min_isr; };
+  return std::any_of(snapshot.topics.begin(), snapshot.topics.end(), [&](const auto& topic) {
+    return !topic->internal && std::any_of(topic->partitions.begin(), topic->partitions.end(), unavailable);
+  });
+}
+
+/// `more` says that other partitions are unavailable already.
+void addPartitionLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, bool more, double room, const Fonts& fonts) {
+  const int offline = died.partitions_offline;
+  const int under = died.partitions_under_min_isr;
+  const QStringList offline_forms = more ? QStringList{CanvasText::tr("%n more partition(s) offline", nullptr, offline),
+                                                       CanvasText::tr("%1 more offline").arg(offline)}
+                                         : QStringList{CanvasText::tr("%n partition(s) offline", nullptr, offline)};
+  lines.push_back({fonts.first(FontRole::small_bold, offline_forms, room), offline > 0});
+  if (offline > 0 && under == 0) return;
+  const QStringList under_forms = more ? QStringList{CanvasText::tr("%1 more under min ISR").arg(under)}
+                                       : QStringList{CanvasText::tr("%n partition(s) under min ISR", nullptr, under),
+                                                     CanvasText::tr("%1 under min ISR").arg(under)};
+  lines.push_back({fonts.first(FontRole::small_bold, under_forms, room), under > 0});
+}
+
+/// `more` says that other records are lost already, or will be.
+void addRecordLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, BrokerId broker, bool more, double room,
+                    const Fonts& fonts) {
+  // A zero would reassure, although the records of an offline partition are lost as soon as a replica without them is elected.
+  if (died.acked_records_lost > 0 || died.acked_at_risk == 0) {
+    const QString count = countText(died.acked_records_lost);
+    const QStringList forms{
+        more ? CanvasText::tr("%1 more acked but lost").arg(count)
+             : CanvasText::tr("%1 acknowledged record(s) lost", nullptr, pluralOf(died.acked_records_lost)).arg(count),
+        CanvasText::tr("%1 acked but lost").arg(count), CanvasText::tr("%1 lost").arg(count)};
+    lines.push_back({fonts.first(FontRole::small_bold, forms, room), died.acked_records_lost > 0});
+  }
+  if (died.acked_only_there > 0) {
+    lines.push_back({CanvasText::tr("%1 acked record(s) exist only on broker %2", nullptr, pluralOf(died.acked_only_there))
+                         .arg(countText(died.acked_only_there))
+                         .arg(broker.v),
+                     true});
+  }
+  if (died.acked_at_risk > died.acked_only_there) {
+    lines.push_back(
+        {CanvasText::tr("Up to %1 acked record(s) lost if another replica is elected", nullptr, pluralOf(died.acked_at_risk))
+             .arg(countText(died.acked_at_risk)),
+         died.acked_only_there == 0});
+  } else if (died.acked_at_risk > 0) {
+    lines.push_back({CanvasText::tr("Lost if another replica is elected")});
+  }
+}
+
+void placeLines(DiedCard& card, const std::vector<DiedLine>& lines, const QRectF& column, const Fonts& fonts) {
+  constexpr int kWrappedLinesMax = 3;
+  const double line = fonts.height(FontRole::small) + 2;
+  const double head = fonts.height(FontRole::body_bold) + 3;
+  const double left = column.left() + kDiedPadding;
+  const double room = column.width() - 2 * kDiedPadding;
+  double y = 9;
+  card.glyph = QRectF(left, y + 1, head - 5, head - 5);
+  QString title = CanvasText::tr("If broker %1 died now").arg(card.broker.v);
+  if (fonts.width(FontRole::small_bold, title) > room - head + 4) title = CanvasText::tr("If broker %1 died").arg(card.broker.v);
+  const FontRole title_role =
+      fonts.width(FontRole::body_bold, title) <= room - head - 1 ? FontRole::body_bold : FontRole::small_bold;
+  card.texts.push_back(
+      textAt(fonts, title_role, card.bad ? Tone::loss : Tone::text, title, card.glyph.right() + 6, y, room - head + 4, head));
+  y += head;
+  for (const DiedLine& each : lines) {
+    const FontRole role = each.bad ? FontRole::small_bold : FontRole::small;
+    for (const QString& part : fonts.wrap(role, each.text, room, kWrappedLinesMax)) {
+      card.texts.push_back(textAt(fonts, role, each.bad ? Tone::loss : Tone::text_dim, part, left, y, room, line));
+      y += line;
+    }
+  }
+  card.rect = QRectF(column.left(), column.bottom() - y - 8, column.width(), y + 8);
+  card.glyph.translate(0, card.rect.top());
+  for (TextBox& text : card.texts) text.rect.translate(0, card.rect.top());
+}
+
+}  // namespace
+
+DiedCard layoutDied(const api::Snapshot& snapshot, const Selection& selection, bool details, const QRectF& column,
+                    const Fonts& fonts) {
+  DiedCard card;
+  card.broker = brokerOfCard(snapshot, selection);
+  const api::BrokerView* broker = findBroker(snapshot, card.broker);
+  if (!broker) return card;
+  api::IfDiedNow died = broker->if_died;
+  const std::int64_t lost_anyway = lostAnyway(snapshot);
+  died.acked_records_lost = std::max<std::int64_t>(0, died.acked_records_lost - lost_anyway);
+  card.bad = died.partitions_offline > 0 || died.partitions_under_min_isr > 0 || died.acked_records_lost > 0 ||
+             !otherFailures(died).isEmpty();
+  card.known = died.settled || card.bad;
+  if (!card.known && !snapshot.what_if) return {};
+  // "Nothing more would happen" is no news in a healthy cluster, and no comfort in a broken one.
+  if (!card.bad && !details && selection.broker != card.broker) return {};
+  card.already_bad = hasOutage(snapshot);
+
+  std::vector<DiedLine> lines;
+  if (card.known) {
+    for (const QString& failure : clusterFailures(died)) lines.push_back({failure, true});
+    const double room = column.width() - 2 * kDiedPadding;
+    addPartitionLines(lines, died, card.already_bad, room, fonts);
+    // A real cluster does not report which records were acknowledged.
+    if (!snapshot.source) addRecordLines(lines, died, card.broker, lost_anyway > 0 || !snapshot.lost.empty(), room, fonts);
+  } else {
+    lines.push_back({CanvasText::tr("calculating…")});
+  }
+  placeLines(card, lines, column, fonts);
+  return card;
+}
+
+BrokerId worstToLose(const api::Snapshot& snapshot) {
+  BrokerId worst{-1};
+  std::tuple<std::int64_t, qsizetype, std::int32_t, std::int32_t> highest{-1, 0, 0, 0};
+  for (const auto& broker : snapshot.brokers) {
+    if (brokerIsDown(*broker)) continue;
+    const api::IfDiedNow& died = broker->if_died;
+    const std::tuple cost{died.acked_records_lost + died.acked_only_there, otherFailures(died).size(), died.partitions_offline,
+                          died.partitions_under_min_isr};
+    if (cost <= highest) continue;
+    highest = cost;
+    worst = broker->id;
+  }
+  return worst;
+}
+
+}  // namespace hw::ui::canvas
