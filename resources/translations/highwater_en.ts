@@ -295,10 +295,38 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%1 acked record(s) at risk</source>
+        <translation>
+            <numerusform>%1 acked record at risk</numerusform>
+            <numerusform>%1 acked records at risk</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 acked record(s) exist nowhere else</source>
+        <translation>
+            <numerusform>%1 acked record exists nowhere else</numerusform>
+            <numerusform>%1 acked records exist nowhere else</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 acked record(s) exist only on broker %2</source>
+        <translation>
+            <numerusform>%1 acked record exists only on broker %2</numerusform>
+            <numerusform>%1 acked records exist only on broker %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%1 acknowledged record(s) lost</source>
         <translation>
             <numerusform>%1 acknowledged record lost</numerusform>
             <numerusform>%1 acknowledged records lost</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 record</numerusform>
+            <numerusform>%1 records</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -365,6 +393,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n more partition(s) offline</source>
+        <translation>
+            <numerusform>%n more partition offline</numerusform>
+            <numerusform>%n more partitions offline</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n partition(s)</source>
         <translation>
             <numerusform>%n partition</numerusform>
@@ -376,6 +411,13 @@
         <translation>
             <numerusform>%n partition offline</numerusform>
             <numerusform>%n partitions offline</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) under min ISR</source>
+        <translation>
+            <numerusform>%n partition under min ISR</numerusform>
+            <numerusform>%n partitions under min ISR</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -460,6 +502,13 @@
         <translation>
             <numerusform>Uncommitted: %1 record waits until the ISR has %2 replicas</numerusform>
             <numerusform>Uncommitted: %1 records wait until the ISR has %2 replicas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %1 acked record(s) lost if another replica is elected</source>
+        <translation>
+            <numerusform>Up to %1 acked record lost if another replica is elected</numerusform>
+            <numerusform>Up to %1 acked records lost if another replica is elected</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -510,6 +510,10 @@
         <translation>停止（离开组）(&amp;S)</translation>
     </message>
     <message>
+        <source>; group offset %1</source>
+        <translation>；组位移 %1</translation>
+    </message>
+    <message>
         <source>; open transaction from offset %1</source>
         <translation>；进行中的事务始于位移 %1</translation>
     </message>
@@ -528,6 +532,10 @@
     <message>
         <source>Go to the &amp;group</source>
         <translation>转到组(&amp;G)</translation>
+    </message>
+    <message>
+        <source>None yet: the consumer is finding its coordinator.</source>
+        <translation>暂无：消费者正在查找协调器。</translation>
     </message>
     <message>
         <source>None: the consumer is not running. See its group for the lag.</source>
@@ -598,12 +606,20 @@
         <translation>已释放</translation>
     </message>
     <message>
+        <source>session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
         <source>shared with the group&apos;s other members</source>
         <translation>与组的其他成员共用</translation>
     </message>
     <message>
         <source>software</source>
         <translation>软件</translation>
+    </message>
+    <message>
+        <source>stalled</source>
+        <translation>停滞</translation>
     </message>
     <message>
         <source>state</source>
@@ -1205,10 +1221,6 @@
         <translation>每次再均衡后递增</translation>
     </message>
     <message>
-        <source>Lag</source>
-        <translation>滞后</translation>
-    </message>
-    <message>
         <source>Leader of __consumer_offsets-%1</source>
         <translation>__consumer_offsets-%1 的 Leader</translation>
     </message>
@@ -1221,12 +1233,16 @@
         <translation>没有协调器</translation>
     </message>
     <message>
+        <source>Offset lag</source>
+        <translation>位移滞后</translation>
+    </message>
+    <message>
         <source>Partition assignment strategy</source>
         <translation>分区的分配策略</translation>
     </message>
     <message>
-        <source>Records between the committed offset and the high watermark</source>
-        <translation>已提交位移与高水位之间的消息数</translation>
+        <source>Records between the group offset and the high watermark. It includes processed records that are not committed yet.</source>
+        <translation>组位移与高水位之间的消息数，包含已处理但尚未提交位移的消息。</translation>
     </message>
     <message>
         <source>Records that share group members have acquired but not yet acknowledged</source>
@@ -1256,6 +1272,10 @@
     <message>
         <source>Describe &amp;offsets</source>
         <translation>描述位移(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Finding its coordinator</source>
+        <translation>正在查找协调器</translation>
     </message>
     <message>
         <source>Go to the &amp;coordinator</source>
@@ -1310,8 +1330,16 @@
         <translation>滞后</translation>
     </message>
     <message>
+        <source>lag from group offsets</source>
+        <translation>自组位移起的滞后</translation>
+    </message>
+    <message>
         <source>none available</source>
         <translation>无可用协调器</translation>
+    </message>
+    <message>
+        <source>none yet</source>
+        <translation>还没有</translation>
     </message>
     <message>
         <source>none: idle</source>
@@ -2168,6 +2196,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>会丢失</translation>
     </message>
     <message>
+        <source>goes offline</source>
+        <translation>将离线</translation>
+    </message>
+    <message>
         <source>min.insync.replicas</source>
         <translation>min.insync.replicas</translation>
     </message>
@@ -2273,6 +2305,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>high watermark</source>
         <translation>高水位</translation>
+    </message>
+    <message>
+        <source>if the leader fails now</source>
+        <translation>若 Leader 现在故障</translation>
     </message>
     <message>
         <source>last stable offset</source>
@@ -2423,6 +2459,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>确认后丢失</translation>
     </message>
     <message>
+        <source>acked, not committed</source>
+        <translation>已确认，未提交</translation>
+    </message>
+    <message>
         <source>acknowledged</source>
         <translation>已确认</translation>
     </message>
@@ -2451,6 +2491,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>发送中</translation>
     </message>
     <message>
+        <source>in the log, waiting</source>
+        <translation>已在日志，等待确认</translation>
+    </message>
+    <message>
         <source>last error</source>
         <translation>最近的错误</translation>
     </message>
@@ -2461,6 +2505,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>no</source>
         <translation>否</translation>
+    </message>
+    <message>
+        <source>on one broker only</source>
+        <translation>只在一个 broker 上</translation>
     </message>
     <message>
         <source>open since %1</source>
@@ -3615,6 +3663,10 @@ Type its name to continue: %1</source>
         <translation>保存会话：这次运行和它的所有分支</translation>
     </message>
     <message>
+        <source>Se&amp;nd a record…</source>
+        <translation>发送一条消息(&amp;N)…</translation>
+    </message>
+    <message>
         <source>Search all actions by name</source>
         <translation>按名称搜索所有操作</translation>
     </message>
@@ -3961,6 +4013,24 @@ Type its name to continue: %1</source>
         <translation>丢失 %1 条已确认</translation>
     </message>
     <message numerus="yes">
+        <source>%1 acked record(s) at risk</source>
+        <translation>
+            <numerusform>%1 条已确认的消息有丢失风险</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 acked record(s) exist nowhere else</source>
+        <translation>
+            <numerusform>%1 条已确认的消息没有其他副本</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 acked record(s) exist only on broker %2</source>
+        <translation>
+            <numerusform>%1 条已确认的消息只存在于 broker %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%1 acknowledged record(s) lost</source>
         <translation>
             <numerusform>丢失 %1 条已确认消息</numerusform>
@@ -4055,6 +4125,12 @@ Type its name to continue: %1</source>
         <translation>%1 条重复处理</translation>
     </message>
     <message numerus="yes">
+        <source>%1 record(s)</source>
+        <translation>
+            <numerusform>%1 条消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%1 record(s) behind</source>
         <translation>
             <numerusform>滞后 %1 条消息</numerusform>
@@ -4093,10 +4169,6 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 unknown</source>
         <translation>%1 个未知</translation>
-    </message>
-    <message>
-        <source>%1 unread</source>
-        <translation>%1 条未读</translation>
     </message>
     <message>
         <source>%1 waiting</source>
@@ -4229,6 +4301,12 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n more partition(s) offline</source>
+        <translation>
+            <numerusform>再有 %n 个分区离线</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n partition(s)</source>
         <translation>
             <numerusform>%n 个分区</numerusform>
@@ -4238,6 +4316,12 @@ Type its name to continue: %1</source>
         <source>%n partition(s) offline</source>
         <translation>
             <numerusform>%n 个分区离线</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) under min ISR</source>
+        <translation>
+            <numerusform>%n 个分区低于最小 ISR</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -4287,6 +4371,10 @@ Type its name to continue: %1</source>
     <message>
         <source>A replication throttle limits how fast this replica catches up.</source>
         <translation>复制限速限制了此副本追赶的速度。</translation>
+    </message>
+    <message>
+        <source>A static member that restarts within its session gets its partitions back without a rebalance.</source>
+        <translation>静态成员若在会话内重启，无需再均衡就能取回分区。</translation>
     </message>
     <message>
         <source>A successful produce response: the records are written as the producer&apos;s acks setting requires.</source>
@@ -4443,6 +4531,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Cancel the reassignment</source>
         <translation>取消副本重分配</translation>
+    </message>
+    <message>
+        <source>Click a producer to type a record and send it.</source>
+        <translation>点击生产者即可输入并发送消息。</translation>
     </message>
     <message>
         <source>Click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
@@ -4703,10 +4795,6 @@ Type its name to continue: %1</source>
         <translation>组 %1</translation>
     </message>
     <message>
-        <source>Group lag %1</source>
-        <translation>组滞后 %1</translation>
-    </message>
-    <message>
         <source>Group request</source>
         <translation>组请求</translation>
     </message>
@@ -4751,8 +4839,8 @@ Type its name to continue: %1</source>
         <translation>幂等性</translation>
     </message>
     <message>
-        <source>If %1 died now</source>
-        <translation>broker %1 若挂掉</translation>
+        <source>If broker %1 died</source>
+        <translation>若 broker %1 故障</translation>
     </message>
     <message>
         <source>If broker %1 died now</source>
@@ -4769,8 +4857,24 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message>
+        <source>If this leader died now, the partition would go offline: %1.</source>
+        <translation>若这个 Leader 现在故障，分区将离线：%1。</translation>
+    </message>
+    <message>
         <source>In sync</source>
         <translation>同步</translation>
+    </message>
+    <message>
+        <source>In the log</source>
+        <translation>已在日志</translation>
+    </message>
+    <message>
+        <source>In the log, waiting</source>
+        <translation>已在日志，等待确认</translation>
+    </message>
+    <message>
+        <source>In the log, waiting: %1. The leader has written them, but the producer has no acknowledgment.</source>
+        <translation>已在日志，等待确认：%1 条。Leader 已写入，但生产者尚未收到确认。</translation>
     </message>
     <message>
         <source>In-sync replicas: the leader and the followers that keep up with it. A follower is removed if it does not catch up within replica.lag.time.max.ms.</source>
@@ -4787,6 +4891,10 @@ Type its name to continue: %1</source>
         <translation>注入的故障：%1</translation>
     </message>
     <message>
+        <source>Its previous process still owns %1</source>
+        <translation>上一个进程仍持有：%1</translation>
+    </message>
+    <message>
         <source>Jitter up to 100 ms</source>
         <translation>抖动，最多 100 ms</translation>
     </message>
@@ -4797,6 +4905,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Key</source>
         <translation>键</translation>
+    </message>
+    <message>
+        <source>Key: %1</source>
+        <translation>键：%1</translation>
     </message>
     <message>
         <source>Kill</source>
@@ -4851,6 +4963,14 @@ Type its name to continue: %1</source>
         <translation>
             <numerusform>滞后 %1 条消息</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Lag is the high watermark minus the position, which is the next record to process. kafka-consumer-groups.sh measures from the group offset, which changes only with a commit.</source>
+        <translation>滞后是高水位减去读取位置，也就是下一条要处理的消息。kafka-consumer-groups.sh 从组位移算起，而组位移只在提交时改变。</translation>
+    </message>
+    <message>
+        <source>Lag: %1</source>
+        <translation>滞后：%1</translation>
     </message>
     <message>
         <source>Lagging</source>
@@ -4911,6 +5031,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Lost connection</source>
         <translation>连接中断</translation>
+    </message>
+    <message>
+        <source>Lost if another replica is elected</source>
+        <translation>若选出其他副本就会丢失</translation>
     </message>
     <message>
         <source>Message</source>
@@ -4977,6 +5101,10 @@ Type its name to continue: %1</source>
         <translation>无消费组</translation>
     </message>
     <message>
+        <source>No key</source>
+        <translation>没有键</translation>
+    </message>
+    <message>
         <source>No leader</source>
         <translation>没有 Leader</translation>
     </message>
@@ -5017,12 +5145,20 @@ Type its name to continue: %1</source>
         <translation>未提交</translation>
     </message>
     <message>
+        <source>Not committed: %1. They are above the high watermark, so consumers cannot read them.</source>
+        <translation>未提交：%1 条。它们在高水位之上，因此消费者无法读取。</translation>
+    </message>
+    <message>
         <source>Not known to be committed</source>
         <translation>无法确定是否已提交</translation>
     </message>
     <message>
         <source>Not sent yet</source>
         <translation>尚未发送</translation>
+    </message>
+    <message>
+        <source>Nothing new to read on %1: the high watermark is stalled</source>
+        <translation>%1 没有新消息可读：高水位停滞</translation>
     </message>
     <message>
         <source>Offline</source>
@@ -5033,12 +5169,24 @@ Type its name to continue: %1</source>
         <translation>位移 %1 到 %2</translation>
     </message>
     <message>
+        <source>On one broker only</source>
+        <translation>只在一个 broker 上</translation>
+    </message>
+    <message>
+        <source>On one broker only: %1. They are lost if another replica becomes the leader.</source>
+        <translation>只在一个 broker 上：%1 条。若其他副本成为 Leader，它们就会丢失。</translation>
+    </message>
+    <message>
         <source>One more failure loses the quorum</source>
         <translation>再有一个故障就不过半数</translation>
     </message>
     <message>
         <source>One more failure stops all metadata changes</source>
         <translation>再有一个故障，就无法变更元数据</translation>
+    </message>
+    <message>
+        <source>One replica</source>
+        <translation>仅一个副本</translation>
     </message>
     <message>
         <source>One share group member is processing the record. No other member receives it until that member responds or the acquisition lock expires.</source>
@@ -5137,6 +5285,10 @@ Type its name to continue: %1</source>
         <translation>请先重新分配它的副本。</translation>
     </message>
     <message>
+        <source>Records above the high watermark: %1</source>
+        <translation>高水位之上的消息：%1 条</translation>
+    </message>
+    <message>
         <source>Records below the high watermark are committed: every in-sync replica has them. Consumers read only these records.</source>
         <translation>高水位之前的消息已提交：每个同步副本都有这些消息。消费者只能读取这些消息。</translation>
     </message>
@@ -5233,6 +5385,14 @@ Type its name to continue: %1</source>
         <translation>滚动消息</translation>
     </message>
     <message>
+        <source>Send a record with the topic and acks of %1</source>
+        <translation>以 %1 的主题和 acks 发送一条消息</translation>
+    </message>
+    <message>
+        <source>Send a record…</source>
+        <translation>发送一条消息…</translation>
+    </message>
+    <message>
         <source>Send and trace one record</source>
         <translation>发送并跟踪一条消息</translation>
     </message>
@@ -5243,6 +5403,18 @@ Type its name to continue: %1</source>
     <message>
         <source>Sent with acks=0</source>
         <translation>以 acks=0 发送</translation>
+    </message>
+    <message>
+        <source>Sent, waiting</source>
+        <translation>已发送，等待中</translation>
+    </message>
+    <message>
+        <source>Session ends in %1 s</source>
+        <translation>会话 %1 秒后结束</translation>
+    </message>
+    <message>
+        <source>Session lasts through the rebalance</source>
+        <translation>会话持续到再均衡结束</translation>
     </message>
     <message>
         <source>Several records in the same state, drawn as one box with their number.</source>
@@ -5311,6 +5483,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Starting</source>
         <translation>启动中</translation>
+    </message>
+    <message>
+        <source>Still a member of its group</source>
+        <translation>仍是组的成员</translation>
+    </message>
+    <message>
+        <source>Still owns %1</source>
+        <translation>仍持有：%1</translation>
     </message>
     <message>
         <source>Stop</source>
@@ -5407,6 +5587,10 @@ Type its name to continue: %1</source>
     <message>
         <source>The controller&apos;s process is not running.</source>
         <translation>控制器的进程没有运行。</translation>
+    </message>
+    <message>
+        <source>The coordinator removes a member only when its heartbeats have been missing for the session timeout.</source>
+        <translation>协调器要等到心跳中断达会话超时，才会移除成员。</translation>
     </message>
     <message>
         <source>The follower is still in the ISR, but its fetches are slow. acks=all waits for it.</source>
@@ -5624,6 +5808,10 @@ Type its name to continue: %1</source>
         <source>Throttled</source>
         <translation>限速中</translation>
     </message>
+    <message>
+        <source>To partition %1</source>
+        <translation>发往分区 %1</translation>
+    </message>
     <message numerus="yes">
         <source>Tolerates %n failure(s)</source>
         <translation>
@@ -5633,6 +5821,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Topic %1</source>
         <translation>主题 %1</translation>
+    </message>
+    <message>
+        <source>Total lag: %1</source>
+        <translation>总滞后：%1</translation>
     </message>
     <message>
         <source>Unclean</source>
@@ -5687,6 +5879,36 @@ Type its name to continue: %1</source>
     <message>
         <source>Up</source>
         <translation>运行中</translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to %1 acked record(s) lost if another replica is elected</source>
+        <translation>
+            <numerusform>若选出其他副本，最多丢失 %1 条已确认的消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Value: %1</source>
+        <translation>值：%1</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s for %2 brokers</source>
+        <translation>等待 %2 个 broker 已 %1 秒</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s for a leader</source>
+        <translation>等待 Leader 已 %1 秒</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s for broker %2</source>
+        <translation>等待 broker %2 已 %1 秒</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s for brokers %2</source>
+        <translation>等待 broker %2 已 %1 秒</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s: under min ISR</source>
+        <translation>已等待 %1 秒：低于最小 ISR</translation>
     </message>
     <message>
         <source>Waiting for %1</source>
@@ -5807,6 +6029,10 @@ Type its name to continue: %1</source>
         <translation>归档中：等待死信写入 %1</translation>
     </message>
     <message>
+        <source>assignment unknown</source>
+        <translation>分配情况未知</translation>
+    </message>
+    <message>
         <source>at min ISR</source>
         <translation>刚好等于最小 ISR</translation>
     </message>
@@ -5899,6 +6125,10 @@ Type its name to continue: %1</source>
         <translation>已被压缩移除</translation>
     </message>
     <message>
+        <source>connecting</source>
+        <translation>连接中</translation>
+    </message>
+    <message>
         <source>consumer position</source>
         <translation>消费位置</translation>
     </message>
@@ -5945,6 +6175,10 @@ Type its name to continue: %1</source>
     <message>
         <source>differs from the other run</source>
         <translation>与另一次运行不同</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>已断开连接</translation>
     </message>
     <message>
         <source>disputed</source>
@@ -5999,6 +6233,10 @@ Type its name to continue: %1</source>
         <translation>拉取延迟 %1</translation>
     </message>
     <message>
+        <source>finding its coordinator</source>
+        <translation>正在查找协调器</translation>
+    </message>
+    <message>
         <source>first in-sync replica in the list</source>
         <translation>副本列表中第一个同步副本</translation>
     </message>
@@ -6023,10 +6261,6 @@ Type its name to continue: %1</source>
         <translation>已满</translation>
     </message>
     <message>
-        <source>gone</source>
-        <translation>已离开</translation>
-    </message>
-    <message>
         <source>group %1</source>
         <translation>组 %1</translation>
     </message>
@@ -6045,6 +6279,10 @@ Type its name to continue: %1</source>
     <message>
         <source>group offset %1 (LAG %2 in kafka-consumer-groups.sh)</source>
         <translation>组位移 %1（kafka-consumer-groups.sh 的 LAG 为 %2）</translation>
+    </message>
+    <message>
+        <source>group offset %1, position %2, high watermark %3, log end %4</source>
+        <translation>组位移 %1，读取位置 %2，高水位 %3，日志末端 %4</translation>
     </message>
     <message>
         <source>growing</source>
@@ -6123,10 +6361,6 @@ Type its name to continue: %1</source>
     <message>
         <source>lag %1, %2</source>
         <translation>滞后 %1，%2</translation>
-    </message>
-    <message>
-        <source>lag unknown</source>
-        <translation>滞后量未知</translation>
     </message>
     <message>
         <source>lagging</source>
@@ -6279,6 +6513,10 @@ Type its name to continue: %1</source>
     <message>
         <source>not acknowledged: being retried</source>
         <translation>未确认：重试中</translation>
+    </message>
+    <message>
+        <source>not being read</source>
+        <translation>无人读取</translation>
     </message>
     <message>
         <source>not below the leader&apos;s high watermark: not visible to consumers</source>
@@ -6565,12 +6803,20 @@ Type its name to continue: %1</source>
         <translation>Leader 无法连接，尚未隔离</translation>
     </message>
     <message>
+        <source>up to %1</source>
+        <translation>最多 %1</translation>
+    </message>
+    <message>
         <source>value %1</source>
         <translation>值 %1</translation>
     </message>
     <message>
         <source>voting, epoch %1</source>
         <translation>投票中，epoch %1</translation>
+    </message>
+    <message>
+        <source>waiting for partitions</source>
+        <translation>等待分配分区</translation>
     </message>
     <message>
         <source>was leader</source>
@@ -9455,6 +9701,81 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Searching…</source>
         <translation>正在搜索…</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::SendRecordDialog</name>
+    <message>
+        <source>&amp;Key</source>
+        <translation>键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Partition</source>
+        <translation>分区(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Topic</source>
+        <translation>主题(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Value</source>
+        <translation>值(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Records with the same key go to the same partition</source>
+        <translation>键相同的消息会发往同一个分区</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>发送</translation>
+    </message>
+    <message>
+        <source>Send a record</source>
+        <translation>发送一条消息</translation>
+    </message>
+    <message>
+        <source>The key has %1 bytes. Shorten it to %2 bytes.</source>
+        <translation>键有 %1 字节。请缩短到 %2 字节以内。</translation>
+    </message>
+    <message>
+        <source>The record goes to partition %1.</source>
+        <translation>消息将发往分区 %1。</translation>
+    </message>
+    <message>
+        <source>The record goes to partition %1. By its key alone, it would go to partition %2.</source>
+        <translation>消息将发往分区 %1。若只看键，则会发往分区 %2。</translation>
+    </message>
+    <message>
+        <source>The value has %1 bytes. Shorten it to %2 bytes.</source>
+        <translation>值有 %1 字节。请缩短到 %2 字节以内。</translation>
+    </message>
+    <message>
+        <source>There is no topic to write to. Create one first.</source>
+        <translation>没有可写入的主题。请先创建主题。</translation>
+    </message>
+    <message>
+        <source>This key goes to partition %1: its murmur2 hash modulo %2 partitions.</source>
+        <translation>这个键会发往分区 %1：其 murmur2 哈希值对 %2 个分区取模。</translation>
+    </message>
+    <message>
+        <source>Topic %1 does not exist. Choose another topic.</source>
+        <translation>主题 %1 不存在。请选择其他主题。</translation>
+    </message>
+    <message>
+        <source>Type a key or a value.</source>
+        <translation>请输入键或值。</translation>
+    </message>
+    <message>
+        <source>Without a key, the producer chooses any available partition.</source>
+        <translation>没有键时，生产者会任选一个可用的分区。</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>no key</source>
+        <translation>没有键</translation>
     </message>
 </context>
 <context>
