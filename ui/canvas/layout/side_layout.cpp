@@ -146,7 +146,7 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   y = notes.bottom();
   if (sends) {
     c.send = QRectF(left, y + 5, right - left, seg_h);
-    c.texts.push_back({c.send, f.fit(FontRole::small_bold, CanvasText::tr("Send a record…"), c.send.width() - 8), FontRole::small_bold, Tone::accent, Qt::AlignCenter});
+    c.texts.push_back({c.send, f.fit(FontRole::small_bold, CanvasText::tr("Send a record"), c.send.width() - 8), FontRole::small_bold, Tone::accent, Qt::AlignCenter});
     y = c.send.bottom() + 1;
   }
   c.rect = QRectF(x, top, w, y + 8 - top);
