@@ -5385,6 +5385,10 @@ Type its name to continue: %1</source>
         <translation>滚动消息</translation>
     </message>
     <message>
+        <source>Send a record</source>
+        <translation>发送一条消息</translation>
+    </message>
+    <message>
         <source>Send a record with the topic and acks of %1</source>
         <translation>以 %1 的主题和 acks 发送一条消息</translation>
     </message>

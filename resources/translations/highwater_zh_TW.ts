@@ -5385,6 +5385,10 @@ Type its name to continue: %1</source>
         <translation>捲動訊息</translation>
     </message>
     <message>
+        <source>Send a record</source>
+        <translation>送出一則訊息</translation>
+    </message>
+    <message>
         <source>Send a record with the topic and acks of %1</source>
         <translation>以 %1 的主題與 acks 送出一則訊息</translation>
     </message>
