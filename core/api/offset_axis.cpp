@@ -98,7 +98,7 @@ class AxisPlanner {
     }
   }
 
-  /// A short log gets empty places at its end. With too many landmarks, everything shrinks.
+  /// A short log gets empty places at its end, and the folds share the rest. With too many landmarks, everything shrinks.
   void fill_width() {
     const double used = used_width();
     if (used > request_.width) {
@@ -108,6 +108,8 @@ class AxisPlanner {
       return;
     }
     open_until(reached() + static_cast<std::int64_t>((request_.width - used) / record_width_));
+    const auto folds = std::count_if(spans_.begin(), spans_.end(), [](const AxisSpan& span) { return span.folded; });
+    if (folds > 0) fold_width_ += (request_.width - used_width()) / static_cast<double>(folds);
   }
 
   const AxisRequest& request_;

@@ -49,7 +49,7 @@ QStringList endTexts(const api::ReplicaView& r) {
 // The longest pair of texts that fits in one line wins; the state comes before the log end.
 void placeTopLine(CellLayout& out, const api::ReplicaView& r, const Fonts& f, double x, double right, double y, double h, const CellNote& note) {
   const FontRole role = out.state == ReplicaState::leader ? FontRole::small_bold : FontRole::small;
-  const QStringList states = cellStateTexts(r, note, out.gap_label.text.isEmpty()), ends = note.details ? endTexts(r) : QStringList();
+  const QStringList states = cellStateTexts(r, note, !out.gap_label.text.contains(QLatin1Char(' '))), ends = note.details ? endTexts(r) : QStringList();
   const Tone tone = stateTone(out, r);
   for (const QString& s : states) {
     for (const QString& e : ends) {
@@ -187,10 +187,11 @@ void placeLog(CellLayout& out, const api::PartitionView& p, const api::ReplicaVi
   const bool troubled = r.online && (note.lagging || !r.in_isr);
   if (!troubled || out.log.gap.height() < f.height(FontRole::small) - 4) return;
   const QString count = countText(out.log.missing);
-  for (const QString& text : {CanvasText::tr("%1 record(s) behind", nullptr, pluralOf(out.log.missing)).arg(count), CanvasText::tr("%1 behind").arg(count)}) {
+  const QRectF gap = out.log.gap;
+  for (const QString& text : {CanvasText::tr("%1 record(s) behind", nullptr, pluralOf(out.log.missing)).arg(count), CanvasText::tr("%1 behind").arg(count), QChar(0x2212) + count}) {
     const double w = std::ceil(f.width(FontRole::small_bold, text)), h = std::min(bar.height(), f.height(FontRole::small));
-    if (w + 8 > out.log.gap.width()) continue;
-    out.gap_label = {QRectF(out.log.gap.center().x() - w / 2, bar.center().y() - h / 2, w, h), text, FontRole::small_bold, Tone::trouble};
+    if (w + 8 > gap.width()) continue;
+    out.gap_label = {QRectF(gap.center().x() - w / 2, bar.center().y() - h / 2, w, h), text, FontRole::small_bold, Tone::trouble};
     return;
   }
 }
@@ -285,25 +286,32 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
   // In a low cell, a high watermark that is held back takes its room from the state.
   const double hw_width = hw.isEmpty() || two_lines || !held_back ? 0 : f.width(FontRole::small_bold, hw.front()) + 10;
   placeTopLine(out, r, f, x, cell.right() - pad - (hw_width < cell.width() * 0.4 ? hw_width : 0), y, line, note);
+  const bool has_state = !out.texts.empty();
+  const double free_end = out.texts.size() > 1 ? out.texts.back().rect.left() - 6 : cell.right() - pad;
   const double bottom_y = cell.bottom() - line - 2;
   if (two_lines) {
     placeBottomLine(out, p, r, f, cell.left() + pad, cell.right() - pad, bottom_y, line, differs);
     // In a tall cell, the label has a line of its own, next to the log.
     const double hw_y = bar.bottom() + 6 + line <= bottom_y ? bar.bottom() + 6 : bottom_y + 1;
     restOfLine(out, f, hw_y, line).place({hw, FontRole::small_bold, Tone::high_watermark, out.hw_x, 0.5, 24});
+    if (const double end_y = bar.top() - line - 4; end_y >= y + line + 6 && r.leo.v >= 0)
+      restOfLine(out, f, end_y, line).place({{CanvasText::tr("log end %1").arg(offsetText(r.leo.v))}, FontRole::small, Tone::text_dim, bar.left() + scale.axis.x(r.leo.v), 1});
   }
-  TextLine top = restOfLine(out, f, y, line);
   const bool on_band = !out.band.isEmpty();
-  if (note.alone_from >= 0) {
-    // In a low cell, the name of the high watermark keeps its room, but its number gives way.
-    const double state_end = out.texts.empty() ? x : out.texts.front().rect.right();
-    const double room = cell.right() - pad - state_end - 13 - (two_lines || hw.isEmpty() ? 0 : std::ceil(f.width(FontRole::small_bold, hw.back())));
+  const Tone hw_tone = on_band ? Tone::text_on_accent : Tone::high_watermark;
+  if (note.alone_from >= 0 && has_state) {
+    // The count comes before the name of the high watermark. After it, it would read as its offset.
     const std::int64_t n = r.leo.v - note.alone_from;
     QStringList forms{CanvasText::tr("%1 only here").arg(countText(n))};
     if (two_lines) forms.prepend(CanvasText::tr("%1 record(s) only here", nullptr, pluralOf(n)).arg(countText(n)));
-    if (std::ceil(f.width(FontRole::small_bold, forms.back())) <= room) top.place({forms, FontRole::small_bold, on_band ? Tone::text_on_accent : Tone::loss, cell.right(), 1});
+    const double from = out.texts.front().rect.right() + 3;
+    const double name = two_lines || hw.isEmpty() ? 0 : std::ceil(f.width(FontRole::small_bold, hw.back())) + 8;
+    for (QString& form : forms) form.prepend(QStringLiteral("· "));
+    TextLine beside(f, QRectF(from, y, free_end - name - from, line), out.texts);
+    beside.place({forms, FontRole::small, on_band ? Tone::text_on_accent : Tone::loss, from});
   }
-  if (!two_lines) top.place({hw, FontRole::small_bold, on_band ? Tone::text_on_accent : Tone::high_watermark, out.hw_x, 0.5, cell.width()});
+  TextLine top = restOfLine(out, f, y, line);
+  if (!two_lines) top.place({hw, FontRole::small_bold, hw_tone, out.hw_x, 0.5});
   if (note.alone_from < 0 && out.state == ReplicaState::offline && !note.details) top.place({keptTexts(p, r, marks), FontRole::small, Tone::text_dim, cell.right(), 1});
   return out;
 }

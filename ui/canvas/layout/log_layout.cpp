@@ -41,7 +41,13 @@ void labelFold(RecordBox& box, const Fonts& fonts) {
     forms.prepend(CanvasText::tr("%1 more").arg(count));
   box.number_font = box.rect.height() >= 2 * fonts.height(FontRole::small) + 2 ? FontRole::small_bold : FontRole::small;
   if (box.rect.height() >= fonts.height(FontRole::small) - 4) box.number = firstThatFits(forms, box.number_font, room, fonts);
-  if (box.number.isEmpty() || box.number_font == FontRole::small) return;
+  if (box.number_font == FontRole::small) return;
+  if (box.number.isEmpty() && box.look == BoxLook::deleted) {
+    box.key = firstThatFits({CanvasText::tr("deleted")}, FontRole::mono_tiny, room, fonts);
+    if (!box.key.isEmpty()) box.number = firstThatFits({count, shortCount(box.count)}, box.number_font, room, fonts);
+    return;
+  }
+  if (box.number.isEmpty()) return;
   const QString range = QStringLiteral("%1\u2013%2").arg(box.offset).arg(box.offset + box.count - 1);
   box.key = firstThatFits({range}, FontRole::mono_tiny, room, fonts);
 }
