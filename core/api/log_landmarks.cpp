@@ -16,10 +16,10 @@ std::vector<GroupOffsets> group_offsets_of(const Snapshot& snapshot, TopicPartit
   // The coordinator also knows the offsets of groups that have no member.
   for (const GroupView& group : snapshot.groups)
     for (const GroupPartitionView& row : group.partitions) {
-      if (row.partition != partition || row.group_offset.v < 0) continue;
+      if (row.partition != partition || (row.group_offset.v < 0 && row.absent_owner.v < 0)) continue;
       const auto known = std::find_if(out.begin(), out.end(), [&](const GroupOffsets& g) { return g.group == group.id; });
       if (known == out.end())
-        out.push_back({group.id, row.owner, kNoOffset, row.group_offset});
+        out.push_back({group.id, row.owner.v >= 0 ? row.owner : row.absent_owner, kNoOffset, row.group_offset});
       else
         known->group_offset = row.group_offset;
     }

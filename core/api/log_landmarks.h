@@ -14,7 +14,7 @@ namespace hw::api {
 /// How far a consumer group, or a consumer without a group, has read a partition. An offset of -1 is unknown.
 struct GroupOffsets {
   std::string group;
-  /// The member that reads the partition, or -1.
+  /// The member that owns the partition, or -1. A killed member owns it until its session ends.
   ConsumerIndex consumer{-1};
   /// The next offset that the member reads. A real cluster does not report it.
   Offset position{-1};

@@ -311,6 +311,17 @@ class TestRecords : public QObject, private HandWindow {
     QVERIFY2(shown().records->from.v > 100 && shown().records->from.v < 400, "a click opens the fold there");
   }
 
+  void aKilledConsumerKeepsItsRowUntilItsSessionEnds() {
+    openRecords(accident(), {"consumer kill c1", "advance 1s"});
+    ViewState view;
+    view.records = partition().id;
+    const Scene scene = makeScene(window_->bridge().current(), view, Fonts(QGuiApplication::font()), {}, {});
+    QCOMPARE(scene.records->groups.size(), std::size_t{1});
+    const auto& texts = scene.records->groups.front().texts;
+    QCOMPARE(texts.at(0).text, QStringLiteral("Consumer c1"));
+    QVERIFY2(texts.at(1).text.startsWith(QStringLiteral("Session ends in")), qPrintable(texts.at(1).text));
+  }
+
   void brokersAreKilledFromHereToo() {
     openRecords(accident());
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, at("broker/0/kill"));

@@ -4,6 +4,7 @@
 
 #include "ui/canvas/layout/records_parts.h"
 #include "ui/canvas/layout/text_line.h"
+#include "ui/shared/client_words.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -26,14 +27,18 @@ void labelGroupName(const RecordsInput& input, const api::GroupOffsets& group, d
   const api::ConsumerView* consumer = findConsumer(input.snapshot, group.consumer);
   const QString group_name = CanvasText::tr("Group %1").arg(QString::fromStdString(group.group));
   const QString name = consumer ? CanvasText::tr("Consumer %1").arg(QString::fromStdString(consumer->name)) : group_name;
-  const QString note = !consumer ? CanvasText::tr("No member reads it") : group.group.empty() ? QString() : group_name;
+  const QString countdown = consumer ? sessionEndText(*consumer, input.snapshot.now) : QString();
+  QString note = group.group.empty() ? QString() : group_name;
+  if (!consumer) note = CanvasText::tr("No member reads it");
+  if (!countdown.isEmpty()) note = countdown;
   const double left = row.rect.left() + kRecordsInset;
   const double line = fonts.height(FontRole::small);
   const double first = fonts.height(FontRole::body_bold);
   const bool two_lines = tall && !note.isEmpty();
   const double y = row.rect.center().y() - (first + (two_lines ? line : 0)) / 2;
   row.texts.push_back(textAt(fonts, FontRole::body_bold, Tone::text, name, left, y, right - left, first));
-  if (two_lines) row.texts.push_back(textAt(fonts, FontRole::small, Tone::text_dim, note, left, y + first, right - left, line));
+  const Tone tone = countdown.isEmpty() ? Tone::text_dim : Tone::trouble;
+  if (two_lines) row.texts.push_back(textAt(fonts, FontRole::small, tone, note, left, y + first, right - left, line));
 }
 
 QStringList positionTexts(const api::GroupOffsets& group, const api::LogLandmarks& landmarks) {
