@@ -71,12 +71,18 @@ CaptionStrip::CaptionStrip(QWidget* outlook, QWidget* parent)
     button(Button::proceed)->setToolTip(tr("Continue (Space)"));
     button(Button::why)->setText(tr("Why?"));
     button(Button::replay)->setText(tr("Replay"));
-    button(Button::other_setting)->setText(tr("Try another setting"));
     button(Button::back)->setText(tr("Back to my cluster"));
     button(Button::exit_presentation)->setText(tr("Exit presentation"));
     for (QPushButton* each : buttons_) each->setAccessibleName(each->text());
   });
   restyle();
+}
+
+void CaptionStrip::nameOtherSetting(const QString& label) {
+  QPushButton* other = button(Button::other_setting);
+  if (other->text() == label) return;
+  other->setText(label);
+  other->setAccessibleName(label);
 }
 
 void CaptionStrip::restyle() {

@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "ui/shared/coming.h"
+#include "ui/caption/cause_words.h"
 #include "ui/shared/text.h"
 
 namespace hw::ui {
@@ -27,10 +27,8 @@ int rebalancesSinceProcessingTrouble(const RecentEvents& recent) {
       std::count_if(first, recent.all.end(), [](const Event* event) { return event->kind == EventKind::group_rebalance; }));
 }
 
-IncidentCaption captionOfEvent(const Event& event, const RecentEvents& recent) {
-  IncidentCaption caption{.subject = event.seq};
-  if (recent.actions.empty() || recent.actions.back() != &event)
-    caption.headline = IncidentText::tr("%1.").arg(coming::begun(text::title(event)));
+IncidentCaption captionOfEvent(const Event& event, const RecentEvents& recent, const api::Snapshot& snapshot) {
+  IncidentCaption caption{.headline = titleSentence(event, snapshot), .event = &event};
   if (const QString because = text::because(event); !because.isEmpty())
     caption.explanation = IncidentText::tr("Cause: %1.").arg(because);
   if (event.tone >= EventTone::notice) caption.mood = CaptionText::Mood::notice;
@@ -66,11 +64,12 @@ IncidentCaption captionOfGrowingLag(const api::Snapshot& snapshot) {
 }
 
 /// Groups also rebalance when a cluster starts or a coordinator moves, which is not what the user asked about.
-IncidentCaption captionOfRebalance(const RecentEvents& recent) {
+IncidentCaption captionOfRebalance(const RecentEvents& recent, const api::Snapshot& snapshot) {
   if (recent.actions.empty() || recent.actions.back()->client.consumer.v < 0) return {};
-  const auto latest = std::find_if(recent.all.rbegin(), recent.all.rend(),
-                                   [](const Event* event) { return event->kind == EventKind::group_rebalance; });
-  return latest == recent.all.rend() ? IncidentCaption{} : captionOfEvent(**latest, recent);
+  const auto latest = std::find_if(recent.all.rbegin(), recent.all.rend(), [&recent](const Event* event) {
+    return event->kind == EventKind::group_rebalance && rootOf(*event, recent).client.consumer.v >= 0;
+  });
+  return latest == recent.all.rend() ? IncidentCaption{} : captionOfEvent(**latest, recent, snapshot);
 }
 
 }  // namespace
@@ -80,17 +79,17 @@ IncidentCaption captionOfIncident(const api::Snapshot& snapshot, const RecentEve
   const auto halt = std::ranges::find_if(recent.all, [](const Event* event) { return event->title == "broker.halted"_msg; });
   if (halt != recent.all.end() &&
       std::ranges::none_of(recent.all, [](const Event* event) { return event->kind == EventKind::log_dir; })) {
-    IncidentCaption caption = captionOfEvent(**halt, recent);
+    IncidentCaption caption = captionOfEvent(**halt, recent, snapshot);
     caption.explanation += QLatin1Char(' ') + IncidentText::tr("Start it with an empty disk, or bring all back.");
     return caption;
   }
   for (const EventKind kind : {EventKind::log_dir, EventKind::processing, EventKind::offsets_expired, EventKind::injected}) {
     const auto latest =
         std::find_if(recent.all.rbegin(), recent.all.rend(), [kind](const Event* event) { return event->kind == kind; });
-    if (latest != recent.all.rend()) return captionOfEvent(**latest, recent);
+    if (latest != recent.all.rend()) return captionOfEvent(**latest, recent, snapshot);
   }
   const IncidentCaption lag = captionOfGrowingLag(snapshot);
-  return lag.headline.isEmpty() ? captionOfRebalance(recent) : lag;
+  return lag.headline.isEmpty() ? captionOfRebalance(recent, snapshot) : lag;
 }
 
 }  // namespace hw::ui

@@ -6,11 +6,11 @@
 namespace hw::ui {
 
 struct IncidentCaption {
-  /// It is empty if the incident is the user's action, which the caption already names.
   QString headline;
   QString explanation;
   CaptionText::Mood mood = CaptionText::Mood::calm;
-  EventSeq subject{0};
+  /// It is null for a state that has no event, such as a growing lag.
+  const Event* event = nullptr;
 };
 
 /// Returns the most serious of the recent incidents. The caption is empty if there is none.

@@ -4,7 +4,6 @@
 #include <QStringList>
 
 #include "ui/caption/recent_events.h"
-#include "ui/shared/recent_changes.h"
 
 namespace hw::ui {
 
@@ -21,9 +20,9 @@ struct CaptionText {
   bool operator==(const CaptionText&) const = default;
 };
 
-/// Describes the last action, its effects and the state of the partitions.
-CaptionText narrate(const api::Snapshot& snapshot, const RecentEvents& recent, const RecentChanges& changes);
+/// Describes the most serious recent effects with their causes, or what is stalled, and the state of the partitions.
+CaptionText narrate(const api::Snapshot& snapshot, const RecentEvents& recent);
 /// Describes the event that the cluster paused for, or the step of a record's path.
-CaptionText narrate(const api::Caption& caption);
+CaptionText narrate(const api::Caption& caption, const api::Snapshot& snapshot);
 
 }  // namespace hw::ui

@@ -1,7 +1,6 @@
 #include "ui/caption/recent_events.h"
 
 #include <algorithm>
-#include <set>
 
 #include "ui/shared/text.h"
 
@@ -33,14 +32,14 @@ bool isUserAction(const Event& event, const api::Snapshot& snapshot) {
 }  // namespace
 
 RecentEvents recentEventsOf(const EventModel& model, const api::Snapshot& snapshot) {
-  std::set<TopicIndex> internal;
-  for (const auto& topic : snapshot.topics)
-    if (topic->internal) internal.insert(topic->index);
-
   RecentEvents recent;
+  recent.log = &model;
+  for (const auto& topic : snapshot.topics)
+    if (topic->internal) recent.internal_topics.insert(topic->index);
+
   for (int row = model.rowCount() - 1; row >= 0; --row) {
     const Event& event = model.event(row);
-    if (event.seq.v > snapshot.events || internal.contains(event.partition.topic)) continue;
+    if (event.seq.v > snapshot.events || recent.internal_topics.contains(event.partition.topic)) continue;
     // The commands at time 0 create the cluster.
     if (event.time == Time{} && (event.kind == EventKind::topic_created || event.kind == EventKind::client_started)) break;
     if (!recent.actions.empty() && recent.actions.front()->time - event.time > kOneAction) break;

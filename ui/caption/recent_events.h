@@ -1,6 +1,7 @@
 // Selects the events since the user's last action. GUI thread.
 #pragma once
 
+#include <set>
 #include <vector>
 
 #include "core/api/snapshot.h"
@@ -14,6 +15,9 @@ struct RecentEvents {
   std::vector<const Event*> actions;
   /// All events from the first of `actions` to the moment shown, oldest first, without those of internal topics.
   std::vector<const Event*> all;
+  /// The whole log, in which older causes are found. Without it, only `all` is searched.
+  const EventModel* log = nullptr;
+  std::set<TopicIndex> internal_topics;
 };
 
 RecentEvents recentEventsOf(const EventModel& model, const api::Snapshot& snapshot);

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 
+#include "ui/caption/stalls.h"
 #include "ui/shared/text.h"
 
 namespace hw::ui {
@@ -25,6 +26,13 @@ std::int64_t lostWith(const api::Snapshot& snapshot, api::Acks acks) {
 QString longestWait(const api::Snapshot& snapshot) {
   const Duration wait = snapshot.now - producerWith(snapshot, api::Acks::all).waits_since.value_or(snapshot.now);
   return wait < millis(100) ? QStringLiteral("0 s") : text::span(millis(wait.ms() / 100 * 100));
+}
+
+/// How many records of the demo's first partition the broker lacks.
+int recordsBehind(const api::Snapshot& snapshot, BrokerId broker) {
+  const auto topic = firstUserTopic(snapshot);
+  const api::ReplicaView* replica = topic ? findReplica(*topic->partitions.front(), broker) : nullptr;
+  return replica ? text::plural(replica->behind) : 0;
 }
 
 int leadersMoved(const DemoRun& run) {
@@ -70,8 +78,9 @@ class DemoScripts {
            }});
     }
     script.steps.push_back({"", Then::pause, {}, 0, [](const DemoRun&) {
-                              return demoCaption(tr("Paused: the controller is about to replace broker 2's leaders."),
-                                                 tr("It elects the first in-sync replica in each replica list. Watch the crowns."));
+                              return demoCaption(
+                                  tr("Paused: the controller is about to replace broker 2's leaders."),
+                                  tr("It elects the first remaining in-sync replica in each replica list. Watch the crowns."));
                             }});
     script.steps.push_back({"", Then::play, secs(3), 3, [](const DemoRun& run) {
                               return demoCaption(tr("%n leader(s) moved.", nullptr, leadersMoved(run)),
@@ -91,19 +100,21 @@ class DemoScripts {
 
   static DemoScript followerLag(bool short_limit) {
     DemoScript script;
+    script.shows_records = true;
     const int limit_s = short_limit ? 10 : 30;
     script.setup = QStringLiteral(
                        "cluster brokers=3 replica.lag.time.max.ms=%1\n"
-                       "topic create orders assignment=0:1:2,1:0:2 min.insync.replicas=2\n"
-                       "producer start checkout topic=orders rate=4/s key=sequence acks=all\n"
-                       "producer start logs topic=orders rate=4/s key=sequence acks=1\n"
+                       "topic create orders assignment=0:1:2 min.insync.replicas=2\n"
+                       "producer start checkout topic=orders rate=1/s key=sequence acks=all\n"
+                       "producer start logs topic=orders rate=2/s key=sequence acks=1\n"
+                       "consumer start billing group=billing topic=orders\n"
                        "advance 2s\n")
                        .arg(limit_s * 1000);
     script.steps = {
         {"", Then::play, secs(4), 4,
          [limit_s](const DemoRun&) {
            return demoCaption(
-               tr("Follower lag: broker 2 follows both partitions."),
+               tr("Follower lag: a record is committed when all three in-sync replicas have it."),
                tr("Demo cluster: 3 brokers, replica.lag.time.max.ms=%1, producers with acks=all and acks=1. Your cluster is kept.")
                    .arg(limit_s * 1000));
          }},
@@ -111,22 +122,27 @@ class DemoScripts {
          Then::play_to_decisive_event,
          {},
          8,
-         [](const DemoRun&) {
-           return demoCaption(tr("Broker 2 falls behind, but it is still in the ISR."),
-                              tr("acks=all waits for every in-sync replica, so those writes stall. acks=1 does not wait."));
+         [](const DemoRun& run) {
+           return demoCaption(
+               tr("Broker 2 is %n record(s) behind, but it is still in the ISR.", nullptr, recordsBehind(run.now, BrokerId{2})),
+               tr("The high watermark waits for every ISR member. acks=all is blocked, and the consumer sees nothing new. acks=1 "
+                  "continues."));
          }},
         {"",
          Then::pause,
          {},
          0,
-         [limit_s](const DemoRun&) {
+         [](const DemoRun& run) {
            return demoCaption(tr("Paused: broker 2 is about to leave the ISR."),
-                              tr("It has lagged for more than %1 s (replica.lag.time.max.ms).").arg(limit_s));
+                              tr("It has lagged for more than %1 (replica.lag.time.max.ms), which the leader checks every %2. "
+                                 "Watch the high watermark.")
+                                  .arg(text::span(run.now.lag_time_max), text::span(run.now.isr_check_interval)));
          }},
         {"", Then::play, secs(4), 4,
          [](const DemoRun&) {
-           return demoCaption(tr("Broker 2 left the ISR."),
-                              tr("acks=all no longer waits for it, and the stalled writes are acknowledged."));
+           return demoCaption(
+               tr("Broker 2 left the ISR."),
+               tr("The high watermark no longer waits for it. The blocked writes are acknowledged, and the consumer catches up."));
          }},
         {"lag broker 2 0",
          Then::play_to_decisive_event,
@@ -200,9 +216,11 @@ class DemoScripts {
                    .arg(none)
                    .arg(leader)
                    .arg(all),
-               lost > 0
-                   ? tr("Only acks=all waits until the followers have a record, so only acks=all survives the loss of the leader.")
-                   : tr("acks=0 and acks=1 lose nothing only if the followers happen to be caught up."),
+               lost > 0 ? tr("The new leader lacked %n record(s). The %1 with acks=all were not acknowledged yet, so their "
+                             "producer sent them again.",
+                             nullptr, recordsBehind(run.at_pause, BrokerId{1}))
+                              .arg(producerWith(run.at_pause, api::Acks::all).ledger.in_flight)
+                        : tr("acks=0 and acks=1 lose nothing only if the followers happen to be caught up."),
                lost > 0);
          }});
     return script;
@@ -210,6 +228,7 @@ class DemoScripts {
 
   static DemoScript minIsr(bool minimum_of_one) {
     DemoScript script;
+    script.shows_records = true;
     const int minimum = minimum_of_one ? 1 : 2;
     script.setup = QStringLiteral(
                        "cluster brokers=3\n"
@@ -227,7 +246,7 @@ class DemoScripts {
          }},
         {"stop broker 2", Then::play, secs(4), 4,
          [](const DemoRun&) {
-           return demoCaption(tr("Broker 2 stopped. Two replicas are in sync."), tr("That is enough for both producers."));
+           return demoCaption(tr("Broker 2 shuts down. Two replicas are in sync."), tr("That is enough for both producers."));
          }},
         {"stop broker 1",
          Then::play_to_decisive_event,
@@ -252,15 +271,14 @@ class DemoScripts {
              return producerWith(run.now, acks).ledger.*field - producerWith(run.at_pause, acks).ledger.*field;
            };
            const std::int64_t rejected = since_pause(api::Acks::all, &api::LedgerView::failed);
-           return demoCaption(
-               tr("Result: acks=all had %1 writes rejected and %2 accepted. acks=1 had %3 accepted.")
-                   .arg(rejected)
-                   .arg(since_pause(api::Acks::all, &api::LedgerView::acked))
-                   .arg(since_pause(api::Acks::leader, &api::LedgerView::acked)),
-               rejected > 0
-                   ? tr("Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS, while acks=1 keeps writing to a single replica.")
-                   : tr("With min.insync.replicas=1, acks=all can be acknowledged by a single replica."),
-               rejected > 0);
+           return demoCaption(tr("Result: acks=all had %1 writes rejected and %2 accepted. acks=1 had %3 accepted.")
+                                  .arg(rejected)
+                                  .arg(since_pause(api::Acks::all, &api::LedgerView::acked))
+                                  .arg(since_pause(api::Acks::leader, &api::LedgerView::acked)),
+                              (rejected > 0 ? tr("Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS, while acks=1 keeps writing.")
+                                            : tr("With min.insync.replicas=1, acks=all can be acknowledged by a single replica.")) +
+                                  QLatin1Char(' ') + soleCopySentence(run.now),
+                              rejected > 0);
          }}};
     return script;
   }
@@ -282,7 +300,7 @@ class DemoScripts {
          }},
         // Broker 1 stops last, so that the records it lacks are exactly those that only broker 0 has.
         {"stop broker 2", Then::play, secs(2), 2,
-         [](const DemoRun&) { return demoCaption(tr("Broker 2 stopped. Two replicas are in sync."), {}); }},
+         [](const DemoRun&) { return demoCaption(tr("Broker 2 shuts down. Two replicas are in sync."), {}); }},
         {"stop broker 1", Then::play, secs(4), 4,
          [](const DemoRun&) {
            return demoCaption(tr("Both followers stop."),
@@ -344,33 +362,37 @@ class DemoScripts {
   static Names names(Demo demo) {
     switch (demo) {
       case Demo::leader_failover:
-        return {"demo.leader_failover", tr("Leader failover"),    tr("Failover"), tr("Demo: a broker dies, and its leaders move"),
-                tr("Kill (SIGKILL)"),   tr("Controlled shutdown")};
+        return {"demo.leader_failover",
+                tr("Leader failover"),
+                tr("Failover"),
+                tr("Demo: a broker dies, and its leaders move"),
+                tr("Try a kill (SIGKILL)"),
+                tr("Try a controlled shutdown")};
       case Demo::follower_lag:
         return {"demo.follower_lag",
                 tr("Follower lag"),
                 tr("Lag"),
                 tr("Demo: a slow follower leaves the ISR and joins it again"),
-                QStringLiteral("replica.lag.time.max.ms=30000"),
-                QStringLiteral("replica.lag.time.max.ms=10000")};
+                tr("Try %1").arg(QLatin1String("replica.lag.time.max.ms=30000")),
+                tr("Try %1").arg(QLatin1String("replica.lag.time.max.ms=10000"))};
       case Demo::acks:
         return {"demo.acks",
                 QStringLiteral("acks 0 / 1 / all"),
                 QStringLiteral("acks"),
                 tr("Demo: which producers lose records when the leader dies"),
-                tr("Followers that lag"),
-                tr("Followers that keep up")};
+                tr("Try followers that lag"),
+                tr("Try followers that keep up")};
       case Demo::min_isr:
         return {"demo.min_isr",
                 tr("Min ISR"),
                 tr("Min ISR"),
                 tr("Demo: acks=all is rejected while acks=1 is accepted"),
-                QStringLiteral("min.insync.replicas=2"),
-                QStringLiteral("min.insync.replicas=1")};
+                tr("Try %1").arg(QLatin1String("min.insync.replicas=2")),
+                tr("Try %1").arg(QLatin1String("min.insync.replicas=1"))};
       case Demo::unclean_election:
-        return {"demo.unclean_election", tr("Unclean election"),
-                tr("Unclean"),           tr("Demo: stay offline, or lose records"),
-                tr("Unclean election"),  tr("Waiting for the last in-sync replica")};
+        return {
+            "demo.unclean_election",       tr("Unclean election"),        tr("Unclean"), tr("Demo: stay offline, or lose records"),
+            tr("Try an unclean election"), tr("Try waiting for broker 0")};
     }
     return {};
   }
@@ -382,7 +404,7 @@ const char* demoId(Demo demo) { return DemoScripts::names(demo).id; }
 QString demoTitle(Demo demo) { return DemoScripts::names(demo).title; }
 QString demoShortTitle(Demo demo) { return DemoScripts::names(demo).short_title; }
 QString demoSummary(Demo demo) { return DemoScripts::names(demo).summary; }
-QString demoSetting(Demo demo, bool variant) {
+QString demoVariantLabel(Demo demo, bool variant) {
   return variant ? DemoScripts::names(demo).other_setting : DemoScripts::names(demo).usual_setting;
 }
 

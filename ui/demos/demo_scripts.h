@@ -54,8 +54,8 @@ const char* demoId(Demo demo);
 QString demoTitle(Demo demo);
 QString demoShortTitle(Demo demo);
 QString demoSummary(Demo demo);
-/// Each demo has two variants that differ in one setting. This names the setting of one of them.
-QString demoSetting(Demo demo, bool variant);
+/// Each demo has two variants that differ in one setting. This is the text of the button that runs one of them.
+QString demoVariantLabel(Demo demo, bool variant);
 DemoScript demoScript(Demo demo, bool variant);
 
 }  // namespace hw::ui

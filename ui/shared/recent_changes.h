@@ -1,4 +1,4 @@
-// The leader and ISR changes since the user's last action. The canvas and the map mark them, and the caption describes them.
+// The leader and ISR changes since the user's last action. The canvas and the map mark them.
 #pragma once
 
 #include <map>

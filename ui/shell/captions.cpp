@@ -7,6 +7,12 @@
 #include "ui/language/language.h"
 
 namespace hw::ui {
+namespace {
+
+// In virtual time.
+constexpr Duration kNarrationInterval = millis(200);
+
+}  // namespace
 
 Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& events, DemoPlayer& demos, QObject* parent)
     : QObject(parent), strip_(strip), bridge_(bridge), events_(events), demos_(demos) {
@@ -36,18 +42,27 @@ void Captions::narrateAgain() {
   refresh();
 }
 
+void Captions::updateNarration(const api::Snapshot& snapshot) {
+  const std::tuple log(snapshot.cluster, snapshot.time.branch, snapshot.events);
+  const bool log_changed = std::exchange(narrated_, log) != log;
+  // Lag and waits grow without an event. A paused picture must match its caption exactly.
+  const Duration age = std::max(snapshot.now - narrated_at_, narrated_at_ - snapshot.now);
+  if (!log_changed && age < (snapshot.paused ? micros(1) : kNarrationInterval)) return;
+  narrated_at_ = snapshot.now;
+  const RecentEvents recent = recentEventsOf(events_, snapshot);
+  narration_ = narrate(snapshot, recent);
+  if (!log_changed) return;
+  if (RecentChanges changes = recentChangesOf(recent.all); changes != *changes_) {
+    changes_ = std::make_shared<RecentChanges>(std::move(changes));
+    emit recentChangesChanged(changes_);
+  }
+}
+
 void Captions::refresh() {
   using Button = CaptionStrip::Button;
   using State = DemoPlayer::State;
   const std::shared_ptr<const api::Snapshot> snapshot = bridge_.current();
-  if (const std::tuple now(snapshot->cluster, snapshot->time.branch, snapshot->events); std::exchange(narrated_, now) != now) {
-    const RecentEvents recent = recentEventsOf(events_, *snapshot);
-    if (RecentChanges changes = recentChangesOf(recent.all); changes != *changes_) {
-      changes_ = std::make_shared<RecentChanges>(std::move(changes));
-      emit recentChangesChanged(changes_);
-    }
-    narration_ = narrate(*snapshot, recent, *changes_);
-  }
+  updateNarration(*snapshot);
 
   std::set<Button> buttons;
   if (presenting_) buttons.insert(Button::exit_presentation);
@@ -55,7 +70,7 @@ void Captions::refresh() {
   if (demos_.state() == State::paused) buttons.insert(Button::proceed);
   if (demos_.state() == State::finished || demos_.state() == State::taken_over) {
     buttons.insert({Button::replay, Button::other_setting});
-    strip_.button(Button::other_setting)->setToolTip(demoSetting(demos_.demo(), !demos_.variant()));
+    strip_.nameOtherSetting(demoVariantLabel(demos_.demo(), !demos_.variant()));
   }
   if (const std::optional<CaptionText> demo = demos_.caption()) return strip_.present(*demo, false, buttons);
 
@@ -63,7 +78,7 @@ void Captions::refresh() {
   if (moment && moment->waits) buttons.insert(Button::proceed);
   // After a single step the core describes that step, unless leaders moved: the narration says more about those.
   if (moment && (moment->waits || moment->step > 0 || (snapshot->paused && changes_->leaders.empty())))
-    return strip_.present(narrate(*moment), !moment->waits, buttons);
+    return strip_.present(narrate(*moment, *snapshot), !moment->waits, buttons);
   // While a lesson asks what will happen, the explanation would give the answer away.
   if (bridge_.futureHidden()) return strip_.present({narration_.headline, {}, narration_.mood}, true, buttons);
   if (narration_.subject.v > 0 && !presenting_) buttons.insert(Button::why);

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "ui/caption/caption_strip.h"
+#include "ui/shared/recent_changes.h"
 
 namespace hw::ui {
 
@@ -27,6 +28,7 @@ class Captions : public QObject {
 
  private:
   void narrateAgain();
+  void updateNarration(const api::Snapshot& snapshot);
 
   CaptionStrip& strip_;
   HostBridge& bridge_;
@@ -37,6 +39,7 @@ class Captions : public QObject {
   std::shared_ptr<const RecentChanges> changes_ = std::make_shared<RecentChanges>();
   /// The cluster, branch and event count that `narration_` describes. It is empty when that is out of date.
   std::optional<std::tuple<std::uint64_t, BranchId, std::int64_t>> narrated_;
+  Time narrated_at_;
 };
 
 }  // namespace hw::ui

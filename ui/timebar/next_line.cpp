@@ -2,6 +2,7 @@
 
 #include <QFontMetrics>
 
+#include "ui/caption/next_event.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/plain_text.h"
@@ -33,11 +34,19 @@ void NextLine::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   const api::Snapshot& s = *snapshot;
   const auto ahead = coming::ahead(s);
   QString words, tip;
+  QStringList shorter;
   if (s.future && !s.future->unknown.empty()) {
-    words = coreFilled(s.future->unknown, {});
+    words = tr("No forecast: %1").arg(coreFilled(s.future->unknown, {}));
   } else if (!ahead.empty()) {
     const QString left = coming::left(ahead.front()->at - s.now), what = coming::sentence(*ahead.front());
     words = (s.time.live ? tr("Next, in %1: %2") : tr("Without further actions, in %1: %2")).arg(left, what);
+    if (const QStringList consequences = consequencesOfNextEvent(s); !consequences.isEmpty()) {
+      words = tr("%1.").arg(words);
+      for (const QString& sentence : consequences) {
+        shorter.prepend(words);
+        words += QLatin1Char(' ') + sentence;
+      }
+    }
     tip = coming::all(s);
   } else if (s.future && s.future->until > s.now) {
     const Duration known = s.future->until - s.now;  // of a large cluster not far
@@ -49,6 +58,7 @@ void NextLine::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   if (name != accessibleName()) setAccessibleName(name);
   if (words == words_) return;
   words_ = words;
+  shorter_ = shorter;
   fit();
 }
 
@@ -58,8 +68,11 @@ void NextLine::resizeEvent(QResizeEvent* event) {
 }
 
 void NextLine::fit() {
-  const QString all = escapeMnemonics(words_);
-  const QString shown = fontMetrics().elidedText(all, Qt::ElideRight, width() - scaled(12));
+  const int room = width() - scaled(12);
+  QString form = words_;
+  for (const QString& shorter : std::as_const(shorter_))
+    if (fontMetrics().horizontalAdvance(form) > room) form = shorter;
+  const QString shown = fontMetrics().elidedText(escapeMnemonics(form), Qt::ElideRight, room);
   if (shown != text()) setText(shown);
 }
 

@@ -30,6 +30,8 @@ class NextLine : public QPushButton {
 
   std::shared_ptr<const api::Snapshot> snapshot_;
   QString words_;
+  /// The same text with fewer and fewer sentences.
+  QStringList shorter_;
 };
 
 }  // namespace hw::ui

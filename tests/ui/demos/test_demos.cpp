@@ -9,6 +9,7 @@
 #include "painted_texts.h"
 #include "tests/seeds.h"
 #include "tests/ui/window_program.h"
+#include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/demos/demo_player.h"
 #include "ui/language/language.h"
@@ -45,6 +46,23 @@ QString expectedResult(Demo demo, bool variant) {
     case Demo::unclean_election:
       return variant ? "Result: waiting for broker 0 lost 0 acked records."
                      : "Result: staying offline lost 0. The unclean election lost 7 acked records.";
+  }
+  return {};
+}
+
+/// The text of the button that runs the demo with its other setting.
+QString expectedOffer(Demo demo, bool variant) {
+  switch (demo) {
+    case Demo::leader_failover:
+      return variant ? "Try a kill (SIGKILL)" : "Try a controlled shutdown";
+    case Demo::follower_lag:
+      return variant ? "Try replica.lag.time.max.ms=30000" : "Try replica.lag.time.max.ms=10000";
+    case Demo::acks:
+      return variant ? "Try followers that lag" : "Try followers that keep up";
+    case Demo::min_isr:
+      return variant ? "Try min.insync.replicas=2" : "Try min.insync.replicas=1";
+    case Demo::unclean_election:
+      return variant ? "Try an unclean election" : "Try waiting for broker 0";
   }
   return {};
 }
@@ -181,6 +199,7 @@ class TestDemos : public QObject, private HandWindow {
       QVERIFY(playsUntil(DemoState::finished, 20));
       QVERIFY2(sandbox_->turned() < std::chrono::seconds{30}, qPrintable(QString::number(sandbox_->turned().count())));
       QCOMPARE(headline(), expectedResult(demo, variant));
+      QCOMPARE(strip().button(Button::other_setting)->text(), expectedOffer(demo, variant));
       if (!variant) lookAt(QString(demoId(demo)) + "-result");
       click(strip().button(Button::other_setting));
     }
@@ -189,6 +208,32 @@ class TestDemos : public QObject, private HandWindow {
     click(strip().button(Button::replay));
     playToTheEnd();
     QCOMPARE(headline(), expectedResult(demo, false));
+  }
+
+  void onlyTheFailoverAndTheUsersClusterShowTheMatrix() {
+    open();
+    const auto shows_records = [this] { return window_->canvas().recordsShown().topic.v >= 0; };
+    for (const Demo demo : {Demo::follower_lag, Demo::leader_failover, Demo::min_isr}) {
+      click(window_->topBar().demoButton(demo));
+      QVERIFY(playsUntil(DemoState::paused, 1000));
+      settle();
+      QCOMPARE(shows_records(), demo != Demo::leader_failover);
+    }
+    click(strip().button(Button::back));
+    settle();
+    QVERIFY(!shows_records());
+  }
+
+  void theResultsAccountForTheRecordsInThePicture() {
+    open();
+    click(window_->topBar().demoButton(Demo::acks));
+    playToTheEnd(1000);
+    QCOMPARE(strip().text().explanation.value(0),
+             "The new leader lacked 15 records. The 5 with acks=all were not acknowledged yet, so their producer sent them again.");
+    click(window_->topBar().demoButton(Demo::min_isr));
+    playToTheEnd(1000);
+    const QString explanation = strip().text().explanation.value(0);
+    QVERIFY2(explanation.endsWith("20 acknowledged records exist only on broker 0."), qPrintable(explanation));
   }
 
   void hasTheSameResultAfterRandomActions() {

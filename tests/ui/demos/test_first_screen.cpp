@@ -188,7 +188,8 @@ class TestFirstScreen : public QObject, private HandWindow {
     QVERIFY(canvas().controlRect("crown/test_repli-1").isEmpty());
     run("advance 60s");
     QCOMPARE(headline(), "Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.");
-    QCOMPARE(explanation(), "The first in-sync replica in each replica list was elected. 6 partitions under-replicated.");
+    QCOMPARE(explanation(),
+             "Broker 0 is the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0. 6 partitions under-replicated.");
     expectText("cell/test_repli-0/0", "New leader, from broker 2");
     expectText("cell/test_repli-4/1", "New leader, from broker 2");
     expectText("cell/test_repli-0/2", "was leader");
@@ -206,10 +207,10 @@ class TestFirstScreen : public QObject, private HandWindow {
     QTest::addColumn<QString>("reason");
     QTest::newRow("kill") << QStringList{"kill broker 2"} << "0"
                           << "from broker 2"
-                          << "session timed out after 9 s";
+                          << "The session of broker 2 timed out after 9 s";
     QTest::newRow("preferred") << QStringList{"stop broker 2", "start broker 2", "elect preferred all"} << "2"
                                << "from broker 0"
-                               << "Preferred election";
+                               << "Broker 2 is the preferred leader";
     QTest::newRow("unclean") << QStringList{"stop broker 0,1", "kill broker 2", "start broker 1", "elect unclean test_repli"} << "1"
                              << "New leader"
                              << "Unclean election";
@@ -261,7 +262,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     open();
     for (const char* line : {"stop broker 0,1", "advance 5s", "kill broker 2", "advance 12s", "start broker 0", "advance 5s"})
       run(line);
-    QCOMPARE(headline(), "Broker 0 running. 6 partitions offline.");
+    QCOMPARE(headline(), "Broker 0 running. 6 partitions still offline.");
     window_->select(Selection::ofBroker(BrokerId{0}));
     QTRY_VERIFY_WITH_TIMEOUT((settle(), textsIn("died").contains("0 more partitions offline")), tests::kPatienceMs);
   }

@@ -23,6 +23,13 @@ DEMO_RESULTS = {
     "Min ISR": "Result: acks=all had 20 writes rejected and 0 accepted. acks=1 had 20 accepted.",
     "Unclean election": "Result: staying offline lost 0. The unclean election lost 7 acked records.",
 }
+DEMO_OFFERS = {
+    "Leader failover": "Try a controlled shutdown",
+    "Follower lag": "Try replica.lag.time.max.ms=10000",
+    "acks 0 / 1 / all": "Try followers that keep up",
+    "Min ISR": "Try min.insync.replicas=1",
+    "Unclean election": "Try waiting for broker 0",
+}
 
 
 def run_demo(desktop, title):
@@ -30,6 +37,7 @@ def run_demo(desktop, title):
     desktop.find(DEMO_PAUSES[title])
     desktop.click("Continue")
     desktop.find(DEMO_RESULTS[title])
+    desktop.find(DEMO_OFFERS[title])
 
 
 def follow_tour(desktop):
@@ -37,6 +45,7 @@ def follow_tour(desktop):
 
     desktop.click("Stop broker 2")
     desktop.find("Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.")
+    desktop.find("Broker 0 is the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0.")
     desktop.click("Start broker 2")
     desktop.find("Broker 2 joined the ISR of 6 partitions.")
 

@@ -109,7 +109,7 @@ class TestReplay : public QObject {
     QVERIFY(canvas::rowTrouble(followed) == canvas::RowTrouble::unknown && followed.min_isr < 0);
     QVERIFY(canvas::replicaState(followed.replicas.at(0)) == canvas::ReplicaState::unknown);
     QCOMPARE(canvas::brokerStateWord(*findBroker(now(), BrokerId{1})), QStringLiteral("Unknown"));
-    QVERIFY(!narrate(now(), {}, {}).headline.join(' ').contains("in sync"));
+    QVERIFY(!narrate(now(), {}).headline.join(' ').contains(QRegularExpression("in sync|in the ISR")));
   }
 
   void simulateFromHereOpensALabelledSimulation() {

@@ -51,18 +51,18 @@ class TestModels : public QObject {
     };
     const Event full = event(1, EventKind::log_dir, "a directory is full"), overran = event(2, EventKind::processing, "c1 is too slow");
     const Event rebalance = event(3, EventKind::group_rebalance, "new generation");
-    const CaptionText disk = narrate(s, {.all = {&full, &overran}}, {});
+    const CaptionText disk = narrate(s, {.all = {&full, &overran}});
     QCOMPARE(disk.headline.front(), QStringLiteral("A directory is full."));
     QVERIFY(disk.mood == CaptionText::Mood::alarm && disk.subject == full.seq);
-    QCOMPARE(narrate(s, {.actions = {&full}, .all = {&full}}, {}).headline.front(), QStringLiteral("A directory is full."));
+    QCOMPARE(narrate(s, {.actions = {&full}, .all = {&full}}).headline.front(), QStringLiteral("A directory is full."));
 
     const Event halted{.seq = EventSeq{4}, .kind = EventKind::broker_state, .title = "broker.halted"_msg, .args = {"0"}};
-    QVERIFY(narrate(s, {.all = {&halted}}, {}).explanation.front().contains("empty disk"));
+    QVERIFY(narrate(s, {.all = {&halted}}).explanation.front().contains("empty disk"));
 
     RecentEvents recent{.all = {&rebalance, &overran, &rebalance, &rebalance}};
-    QCOMPARE(narrate(s, recent, {}).headline.front(), QStringLiteral("C1 is too slow."));
+    QCOMPARE(narrate(s, recent).headline.front(), QStringLiteral("C1 is too slow."));
     recent.all.push_back(&rebalance);
-    const CaptionText storm = narrate(s, recent, {});
+    const CaptionText storm = narrate(s, recent);
     QVERIFY(storm.headline.front().startsWith("Rebalance storm: 3 rebalance"));
     QVERIFY(storm.explanation.front().startsWith("C1 is too slow."));
   }
@@ -70,11 +70,11 @@ class TestModels : public QObject {
   void growingLagAndRebalancesGetACaption() {
     api::Snapshot s = test::articleSnapshot();
     const Event started{.seq = EventSeq{1}, .kind = EventKind::client_started, .title = "{0}"_msg, .args = {"c2 started"}};
-    const Event rebalance{.seq = EventSeq{2}, .kind = EventKind::group_rebalance, .title = "{0}"_msg, .args = {"generation 2"}};
-    QVERIFY(!narrate(s, {.all = {&rebalance}}, {}).headline.front().contains("Generation 2"));
+    const Event rebalance{.seq = EventSeq{2}, .kind = EventKind::group_rebalance, .cause = started.seq, .title = "{0}"_msg, .args = {"generation 2"}};
+    QVERIFY(!narrate(s, {.all = {&rebalance}}).headline.front().contains("Generation 2"));
     Event action = started;
     action.client.consumer = ConsumerIndex{0};
-    QCOMPARE(narrate(s, {.actions = {&action}, .all = {&action, &rebalance}}, {}).headline.front(),
+    QCOMPARE(narrate(s, {.actions = {&action}, .all = {&action, &rebalance}}).headline.front(),
              QStringLiteral("C2 started. Generation 2."));
 
     api::ConsumerView slow;
@@ -85,9 +85,9 @@ class TestModels : public QObject {
     s.groups.assign(1, {});
     s.groups[0].id = "billing";
     s.groups[0].partitions = {{.owner = slow.index, .lag = 400, .lag_clears_at = Time{} + secs(60)}};
-    QVERIFY(!narrate(s, {}, {}).headline.front().contains("lag"));
+    QVERIFY(!narrate(s, {}).headline.front().contains("lag"));
     s.groups[0].partitions = {{.owner = slow.index, .lag = 400, .retention_overtakes_at = Time{} + secs(60)}};
-    QCOMPARE(narrate(s, {}, {}).headline.front(), QStringLiteral("The lag of group billing is growing."));
+    QCOMPARE(narrate(s, {}).headline.front(), QStringLiteral("The lag of group billing is growing."));
   }
 
   void randomDifferences() {

@@ -1,0 +1,146 @@
+#include "ui/caption/causal_chain.h"
+
+#include <algorithm>
+#include <map>
+
+namespace hw::ui {
+namespace {
+
+// Brokers that fail together are fenced up to one session timeout apart.
+constexpr Duration kFailedTogether = secs(10);
+
+enum class Severity : std::uint8_t { none, recovery, disruption, loss };
+
+Severity severityOf(const Event& event) {
+  switch (event.kind) {
+    case EventKind::records_lost:
+      return Severity::loss;
+    case EventKind::leader_changed:
+    case EventKind::leader_unclean:
+    case EventKind::leader_none:
+    case EventKind::isr_shrunk:
+      return Severity::disruption;
+    case EventKind::isr_expanded:
+      return Severity::recovery;
+    default:
+      return Severity::none;
+  }
+}
+
+const Event* findInLog(EventSeq seq, const RecentEvents& recent) {
+  if (recent.log) return recent.log->find(seq);
+  const auto found = std::ranges::find_if(recent.all, [seq](const Event* event) { return event->seq == seq; });
+  return found == recent.all.end() ? nullptr : *found;
+}
+
+/// The controller's timer starts these elections. Their recorded cause is only the partition's previous change.
+bool isStartedByTimer(const Event& event) {
+  return event.because == "election.cause.auto_preferred"_msg || event.because == "election.cause.stale_controller"_msg;
+}
+
+/// A fencing records the broker's latest change as its cause, also if the broker has come back since it fell silent. This returns
+/// the failure before that change, or null if the broker had been serving.
+const Event* causeOfSilence(const Event& change, const RecentEvents& recent) {
+  if (change.title == "broker.up"_msg) return nullptr;
+  const auto is_return = [](const Event& event) {
+    return event.title == "broker.starting"_msg || event.title == "broker.resumed"_msg;
+  };
+  if (!is_return(change) || !recent.log) return &change;
+  for (int row = recent.log->rowOf(change.seq); row >= 0; --row) {
+    const Event& event = recent.log->event(row);
+    if (event.kind == EventKind::broker_state && event.broker == change.broker && !is_return(event))
+      return event.title == "broker.up"_msg ? nullptr : &event;
+  }
+  return nullptr;
+}
+
+/// Whether one headline can name both causes, as in "Broker 1 killed. Broker 2 paused."
+bool areAlikeCauses(const Event& a, const Event& b) {
+  if (changesPartition(a) || changesPartition(b)) return changesPartition(a) && changesPartition(b) && a.because == b.because;
+  return a.kind == b.kind;
+}
+
+std::vector<const Event*> rootsOfWorstEffects(const RecentEvents& recent) {
+  const Event* worst = nullptr;
+  for (const Event* event : recent.all)
+    if (changesPartition(*event) && (!worst || severityOf(*event) >= severityOf(*worst))) worst = event;
+  if (!worst) return {};
+  const Event& main_root = rootOf(*worst, recent);
+  const Severity least = std::min(severityOf(*worst), Severity::disruption);
+  std::map<EventSeq, const Event*> found;
+  for (const Event* event : recent.all) {
+    if (severityOf(*event) < least || std::max(worst->time - event->time, event->time - worst->time) > kFailedTogether) continue;
+    if (const Event& root = rootOf(*event, recent); areAlikeCauses(root, main_root)) found[root.seq] = &root;
+  }
+  std::vector<const Event*> roots;
+  roots.reserve(found.size());
+  for (const auto& [seq, root] : found) roots.push_back(root);
+  return roots;
+}
+
+/// The actions on brokers that still hold, and the very last action.
+std::vector<const Event*> rootsOfLastAction(const RecentEvents& recent) {
+  std::vector<const Event*> roots;
+  for (const Event* action : recent.actions)
+    if (action == recent.actions.back() || (action->kind == EventKind::broker_state && isCurrentAction(*action, recent)))
+      roots.push_back(action);
+  return roots;
+}
+
+}  // namespace
+
+const Event* CausalChain::latest(EventKind kind) const {
+  const auto found = std::find_if(effects.rbegin(), effects.rend(), [kind](const Event* event) { return event->kind == kind; });
+  return found == effects.rend() ? nullptr : *found;
+}
+
+bool CausalChain::changesPartitions() const {
+  return std::ranges::any_of(effects, [](const Event* event) { return changesPartition(*event); });
+}
+
+bool CausalChain::startsWith(const Event& root) const {
+  return std::ranges::binary_search(roots, root.seq, {}, [](const Event* event) { return event->seq; });
+}
+
+bool changesPartition(const Event& event) { return severityOf(event) != Severity::none; }
+
+const Event& rootOf(const Event& event, const RecentEvents& recent) {
+  const Event* root = &event;
+  while (root->cause.v > 0 && root->cause < root->seq && !isStartedByTimer(*root)) {
+    const Event* cause = findInLog(root->cause, recent);
+    if (cause && root->kind == EventKind::broker_fenced) cause = causeOfSilence(*cause, recent);
+    if (!cause) break;
+    root = cause;
+  }
+  return *root;
+}
+
+bool isCurrentAction(const Event& event, const RecentEvents& recent) {
+  if (std::ranges::find(recent.actions, &event) == recent.actions.end()) return false;
+  return event.kind != EventKind::broker_state || std::ranges::none_of(recent.all, [&](const Event* later) {
+           return later->kind == event.kind && later->broker == event.broker && later->seq > event.seq &&
+                  &rootOf(*later, recent) != &event;
+         });
+}
+
+CausalChain mostSeriousChain(const RecentEvents& recent) {
+  CausalChain chain{rootsOfWorstEffects(recent), {}};
+  if (chain.roots.empty()) chain.roots = rootsOfLastAction(recent);
+  if (chain.roots.empty() || recent.all.empty()) return chain;
+
+  const auto add_if_effect = [&](const Event& event) {
+    const bool told = changesPartition(event) || event.kind == EventKind::broker_state || event.kind == EventKind::broker_fenced ||
+                      event.kind == EventKind::controller;
+    if (told && !recent.internal_topics.contains(event.partition.topic) && chain.startsWith(rootOf(event, recent)))
+      chain.effects.push_back(&event);
+  };
+  // A cause that is older than the last action may have had effects before that action too.
+  if (recent.log) {
+    const int end = recent.log->rowOf(recent.all.front()->seq);
+    for (int row = recent.log->rowOf(chain.roots.front()->seq); row < end; ++row) add_if_effect(recent.log->event(row));
+  }
+  for (const Event* event : recent.all) add_if_effect(*event);
+  return chain;
+}
+
+}  // namespace hw::ui
