@@ -1,0 +1,442 @@
+#include "tests/ui/captions/caption_check.h"
+
+#include <QRegularExpression>
+#include <algorithm>
+#include <functional>
+#include <set>
+
+#include "ui/shared/text.h"
+
+namespace hw::tests {
+namespace {
+
+using Words = QStringList;
+using Ids = std::set<BrokerId>;
+using PartitionTest = std::function<bool(const api::PartitionView&)>;
+
+std::vector<BrokerId> idListOf(const QString& text) {
+  std::vector<BrokerId> ids;
+  for (const QString& id : text.split(", ")) ids.emplace_back(id.toInt());
+  return ids;
+}
+
+Ids idSetOf(const QString& text) {
+  const std::vector<BrokerId> ids = idListOf(text);
+  return {ids.begin(), ids.end()};
+}
+
+bool among(const std::vector<BrokerId>& ids, BrokerId id) { return std::ranges::find(ids, id) != ids.end(); }
+
+bool isOffline(const api::PartitionView& partition) { return partition.leader == kNoBroker; }
+bool isUnreachable(const api::PartitionView& partition) {
+  return !isOffline(partition) && !ui::findReplica(partition, partition.leader)->online;
+}
+bool isServed(const api::PartitionView& partition) { return !isOffline(partition) && !isUnreachable(partition); }
+bool rejectsWrites(const api::PartitionView& partition) { return isServed(partition) && partition.under_min_isr; }
+bool lacksReplicas(const api::PartitionView& partition) {
+  return isServed(partition) && !partition.under_min_isr && partition.under_replicated;
+}
+
+class CaptionChecker {
+ public:
+  CaptionChecker(const CaptionEvidence& evidence, std::map<QString, int>& uses)
+      : evidence_(evidence), now_(evidence.now), uses_(uses) {
+    for (const auto& topic : now_.topics)
+      for (const auto& partition : topic->partitions)
+        if (!topic->internal) partitions_[partition->id] = partition.get();
+    addCauseRules();
+    addEffectRules();
+    addElectionRules();
+    addOutageRules();
+    addStallRules();
+  }
+
+  bool holds(const QString& sentence) {
+    // Compiling a pattern takes longer than everything else here.
+    static std::map<QString, QRegularExpression> compiled;
+    for (const Rule& rule : rules_) {
+      auto [pattern, is_new] = compiled.try_emplace(rule.pattern);
+      if (is_new)
+        pattern->second.setPattern(
+            "^(?:" + QString(rule.pattern).replace("IDS", R"([Bb]rokers? (\d+(?:, \d+)*))").replace("#", R"((\d+))") + ")\\.$");
+      const QRegularExpressionMatch match = pattern->second.match(sentence);
+      if (!match.hasMatch()) continue;
+      ++uses_[rule.name];
+      return rule.check(match.capturedTexts().mid(1));
+    }
+    return false;
+  }
+
+  /// A cause that stands before effects must have led to a change of a partition.
+  bool everyCauseHadEffects() const {
+    return !names_effects_ || std::ranges::all_of(causes_, [this](EventSeq cause) { return hasEffects(cause); });
+  }
+
+  void beginExplanation() { in_headline_ = false; }
+
+ private:
+  struct Rule {
+    const char* name;
+    QString pattern;
+    std::function<bool(const Words&)> check;
+  };
+
+  void rule(const char* name, const char* pattern, std::function<bool(const Words&)> check) {
+    rules_.push_back({name, QString::fromLatin1(pattern), std::move(check)});
+  }
+
+  static bool isAutomatic(const Event& event) { return event.because == "election.cause.auto_preferred"_msg; }
+
+  const Event& firstCause(const Event& event) const {
+    if (event.cause.v == 0 || isAutomatic(event)) return event;
+    const Event& cause = evidence_.events.at(static_cast<std::size_t>(event.cause.v - 1));
+    if (event.kind != EventKind::broker_fenced || cause.kind != EventKind::broker_state) return firstCause(cause);
+    // A session ends because the broker went down, never because it came back.
+    const Event* down = newest([&](const Event& e) {
+      return e.seq < event.seq && e.kind == cause.kind && e.broker == event.broker && e.title != "broker.starting"_msg &&
+             e.title != "broker.resumed"_msg;
+    });
+    return down == nullptr || down->title == "broker.up"_msg ? event : firstCause(*down);
+  }
+
+  bool hasEffects(EventSeq cause) const {
+    return newest([&](const Event& event) {
+             return event.seq > cause && partitions_.contains(event.partition) && event.kind != EventKind::produce_error &&
+                    firstCause(event).seq == cause;
+           }) != nullptr;
+  }
+
+  const Event* newest(const std::function<bool(const Event&)>& fits) const {
+    const auto found = std::find_if(evidence_.events.rbegin(), evidence_.events.rend(), fits);
+    return found == evidence_.events.rend() ? nullptr : &*found;
+  }
+
+  /// A headline without a cause describes the latest elections that were requested or automatic.
+  bool inChain(const Event& event) const {
+    const Event& first = firstCause(event);
+    if (!causes_.empty()) return causes_.contains(first.seq);
+    const Event* own = newest([this](const Event& e) { return e.knows<fact::Election>() && &firstCause(e) == &e; });
+    return own && first.because == own->because && first.time == own->time;
+  }
+
+  /// Finds the action that the words name, and adds it to the causes of the headline.
+  bool isAction(const QString& time, const std::function<bool(const Event&)>& fits) {
+    const Event* action = newest([&](const Event& event) { return ui::text::clock(event.time).startsWith(time) && fits(event); });
+    // Times are shown in whole seconds, in which the same action may have been taken twice.
+    const Event* effective = action == nullptr || time.isEmpty() ? nullptr : newest([&](const Event& event) {
+      return ui::text::clock(event.time).startsWith(time) && fits(event) && hasEffects(event.seq);
+    });
+    if (action && in_headline_) causes_.insert(firstCause(effective ? *effective : *action).seq);
+    return action != nullptr;
+  }
+
+  int count(const PartitionTest& test) const {
+    return static_cast<int>(std::ranges::count_if(partitions_, [&](const auto& entry) { return test(*entry.second); }));
+  }
+
+  const api::PartitionView* named(const QString& name) const {
+    for (const auto& [id, partition] : partitions_)
+      if (partition->name == name.toStdString()) return partition;
+    return nullptr;
+  }
+
+  const Event* electionInChain(const api::PartitionView& partition) const {
+    const Event* last =
+        newest([&](const Event& e) { return e.partition == partition.id && e.knows<fact::Election>() && inChain(e); });
+    return last && !isOffline(partition) && last->knows<fact::Election>()->to == partition.leader ? last : nullptr;
+  }
+
+  bool chainHas(EventKind kind, const api::PartitionView& partition) const {
+    return newest([&](const Event& event) { return event.kind == kind && event.partition == partition.id && inChain(event); }) !=
+           nullptr;
+  }
+
+  Ids replicasWhere(const PartitionTest& test, const std::function<bool(const api::ReplicaView&)>& holds) const {
+    Ids ids;
+    for (const auto& [id, partition] : partitions_)
+      for (const api::ReplicaView& replica : partition->replicas)
+        if (test(*partition) && holds(replica)) ids.insert(replica.broker);
+    return ids;
+  }
+
+  void addCauseRules() {
+    rule("broker action",
+         R"(IDS (killed|paused|resumed|stopped|shutting down|restarted|starting|started|running)(?: \(SIG\w+\))?(?: at ([\d:]+))?)",
+         [this](const Words& w) {
+           const QString& verb = w[1];
+           const bool starts = verb.startsWith("start") || verb == "running";
+           const bool stops = verb == "stopped" || verb == "shutting down" || verb == "restarted";
+           const std::string title = starts ? "broker.starting" : "broker." + verb.toStdString();
+           const std::map<QString, api::BrokerState> states{
+               {"killed", api::BrokerState::killed},     {"paused", api::BrokerState::paused},
+               {"stopped", api::BrokerState::stopped},   {"running", api::BrokerState::running},
+               {"starting", api::BrokerState::starting}, {"shutting down", api::BrokerState::shutting_down}};
+           return std::ranges::all_of(idSetOf(w[0]), [&](BrokerId id) {
+             if (w.value(2).isEmpty() && states.contains(verb) && ui::findBroker(now_, id)->state != states.at(verb)) return false;
+             return isAction(w.value(2), [&](const Event& event) {
+               const bool is_stop = event.title == "broker.shutting_down"_msg || event.title == "broker.stopped"_msg;
+               return event.broker == id && (event.outside || !in_headline_) && (stops ? is_stop : event.title.name() == title);
+             });
+           });
+         });
+    rule("automatic rebalance", "Automatic leader rebalance", [this](const Words&) { return newest(isAutomatic) != nullptr; });
+    rule("session", "The sessions? of IDS timed out after # s", [this](const Words& w) {
+      Ids fenced;
+      for (const Event& event : evidence_.events)
+        if (event.kind == EventKind::broker_fenced && inChain(event)) fenced.insert(event.broker);
+      return fenced == idSetOf(w[0]) && secs(w[1].toInt()) == now_.brokers.front()->session_timeout;
+    });
+    rule("new controller", R"((Broker \d+ elected controller, epoch \d+))", [this](const Words& w) {
+      return newest([&](const Event& event) { return inChain(event) && ui::text::title(event) == w[0]; }) != nullptr;
+    });
+    rule("recorded reason", "Cause: (.*)", [this](const Words& w) {
+      return newest([&](const Event& event) { return inChain(event) && ui::text::because(event) == w[0]; }) != nullptr;
+    });
+  }
+
+  void addEffectRules() {
+    rule("elections", "# new leaders?: (.*)", [this](const Words& w) {
+      names_effects_ = true;
+      for (const QString& part : w[1].split(", ")) {
+        if (part.endsWith(" more")) continue;
+        const api::PartitionView* partition = named(part.section(' ', 0, 0));
+        if (!partition || !electionInChain(*partition) || partition->leader.v != part.section(' ', -1).toInt()) return false;
+      }
+      return w[0].toInt() == count([this](const api::PartitionView& partition) { return electionInChain(partition) != nullptr; });
+    });
+    rule("ISR change", "IDS (left|joined) the ISR of # partitions?", [this](const Words& w) {
+      names_effects_ = true;
+      std::map<std::pair<TopicPartition, BrokerId>, bool> joined;
+      for (const Event& event : evidence_.events) {
+        const auto* isr = event.knows<fact::Isr>();
+        if (!isr || !partitions_.contains(event.partition) || !inChain(event)) continue;
+        for (const auto& broker : now_.brokers)
+          if (among(isr->from, broker->id) != among(isr->to, broker->id))
+            joined[{event.partition, broker->id}] = among(isr->to, broker->id);
+      }
+      Ids brokers;
+      std::set<TopicPartition> partitions;
+      for (const auto& [replica, has_joined] : joined) {
+        if (has_joined != (w[1] == "joined")) continue;
+        partitions.insert(replica.first);
+        brokers.insert(replica.second);
+      }
+      return brokers == idSetOf(w[0]) && std::ssize(partitions) == w[2].toInt();
+    });
+    rule("earlier loss", "This run has lost # records?", [this](const Words& w) {
+      std::int64_t lost = 0;
+      for (const api::ProducerView& producer : now_.producers)
+        lost += producer.ledger.acked_then_lost + producer.ledger.unconfirmed_lost;
+      return w[0].toInt() == lost;
+    });
+    rule("loss", "# records? lost", [this](const Words& w) {
+      names_effects_ = true;
+      std::int64_t lost = 0;
+      std::int64_t back = 0;
+      for (const Event& event : evidence_.events) {
+        if (event.kind == EventKind::records_lost && inChain(event)) lost += event.count;
+        if (event.kind == EventKind::records_back && lost > 0) back += event.count;
+      }
+      // Only the snapshot counts what a deposed leader acknowledges after the first such record.
+      std::int64_t missing = 0;
+      for (const api::LostCount& partition : now_.lost)
+        if (chainHas(EventKind::records_lost, *partitions_.at(partition.partition))) missing += partition.records;
+      return w[0].toInt() <= std::max(lost, missing) && w[0].toInt() >= lost - back;
+    });
+  }
+
+  /// The words are the broker, the partition and, if it is named, the replica list.
+  bool electionHolds(const QString& broker, const QString& name, const QString& list,
+                     const std::function<bool(const Event&, const fact::Election&)>& reason) const {
+    const api::PartitionView* partition = named(name);
+    const Event* event = partition ? electionInChain(*partition) : nullptr;
+    if (!event) return false;
+    const fact::Election& election = *event->knows<fact::Election>();
+    return election.to.v == broker.toInt() && (list.isEmpty() || idListOf(list) == election.replicas) && reason(*event, election);
+  }
+
+  void addElectionRules() {
+    rule("replica list",
+         R"(Broker # is the first (remaining in-sync replica|in-sync replica that was available) in the list ([\d, ]+) of (\S+))",
+         [this](const Words& w) {
+           return electionHolds(w[0], w[3], w[2], [&w](const Event&, const fact::Election& e) {
+             const auto first = std::ranges::find_if(e.replicas, [&e](BrokerId id) { return id != e.from && among(e.isr, id); });
+             return among(e.isr, e.to) && (*first == e.to) == w[1].startsWith("remaining");
+           });
+         });
+    rule("preferred leader", R"(Broker # is the preferred leader of (\S+), because it is first in the list ([\d, ]+))",
+         [this](const Words& w) {
+           return electionHolds(w[0], w[1], w[2], [this](const Event& event, const fact::Election& e) {
+             return e.replicas.front() == e.to && &firstCause(event) == &event;
+           });
+         });
+    rule("unclean",
+         R"(Unclean election: broker # was out of sync, but is the first available replica in the list ([\d, ]+) of (\S+))",
+         [this](const Words& w) {
+           return electionHolds(w[0], w[2], w[1],
+                                [](const Event& event, const fact::Election&) { return event.kind == EventKind::leader_unclean; });
+         });
+    rule("ELR", R"(The ISR of (\S+) was empty, so broker #, an eligible leader replica \(ELR\), was elected)",
+         [this](const Words& w) {
+           return electionHolds(w[1], w[0], {},
+                                [](const Event&, const fact::Election& e) { return !among(e.isr, e.to) && among(e.elr, e.to); });
+         });
+    rule("last known leader", R"(The ISR and the ELR of (\S+) were empty, so broker #, the last known leader, was elected)",
+         [this](const Words& w) {
+           return electionHolds(w[1], w[0], {}, [](const Event&, const fact::Election& e) { return e.last_known_leader; });
+         });
+    rule("return", R"(Broker # was still in the ISR of (\S+), so it was elected when it returned)", [this](const Words& w) {
+      return electionHolds(w[0], w[1], {},
+                           [](const Event&, const fact::Election& e) { return e.from == kNoBroker && among(e.isr, e.to); });
+    });
+  }
+
+  void addOutageRules() {
+    rule("outage", "# (?:partition|leader)s? (still |)(offline|unreachable|under min ISR)", [this](const Words& w) {
+      const PartitionTest state = w[2] == "offline" ? isOffline : w[2] == "unreachable" ? isUnreachable : rejectsWrites;
+      const int caused = count([&](const api::PartitionView& partition) {
+        if (!state(partition)) return false;
+        if (w[2] == "offline") return chainHas(EventKind::leader_none, partition);
+        if (w[2] == "unreachable")
+          return newest([&](const Event& e) {
+                   return e.broker == partition.leader && e.tone != EventTone::good && e.title != "broker.starting"_msg &&
+                          (e.kind == EventKind::broker_state || e.kind == EventKind::broker_fenced) && inChain(e);
+                 }) != nullptr;
+        return chainHas(EventKind::isr_shrunk, partition) ||
+               newest([&](const Event& e) {
+                 return inChain(e) && e.partition.topic == partition.id.topic &&
+                        (e.kind == EventKind::topic_created || ui::text::title(e).contains("min.insync.replicas"));
+               }) != nullptr;
+      });
+      other_outages_ = count(state) - caused;
+      if (!w[1].isEmpty()) return caused == 0 && w[0].toInt() == other_outages_;
+      return w[0].toInt() == caused || (causes_.empty() && w[0].toInt() == count(state));
+    });
+    rule("other outages", "# more from other causes", [this](const Words& w) { return w[0].toInt() == other_outages_; });
+    rule("no replica", "No in-sync replica is available", [this](const Words&) { return count(isOffline) > 0; });
+    rule("awaited brokers", "A clean election waits for IDS", [this](const Words& w) {
+      return idSetOf(w[0]) ==
+             replicasWhere(isOffline, [](const api::ReplicaView& replica) { return replica.in_isr || replica.in_elr; });
+    });
+    rule("awaited session", "No leader is elected until the sessions? of IDS times? out", [this](const Words& w) {
+      return std::ranges::includes(replicasWhere(isUnreachable, [](const api::ReplicaView& replica) { return replica.leader; }),
+                                   idSetOf(w[0]));
+    });
+    rule("rejection",
+         "(?:Producers with acks=all|New acks=all writes) get NOT_ENOUGH_REPLICAS|Those already in the log wait until "
+         "REQUEST_TIMED_OUT",
+         [this](const Words&) { return count(rejectsWrites) > 0; });
+    const auto is_out = [](const api::ReplicaView& replica) { return !replica.in_isr; };
+    rule("small ISR", "The ISR lacks IDS",
+         [this, is_out](const Words& w) { return idSetOf(w[0]) == replicasWhere(rejectsWrites, is_out); });
+    rule("under-replicated", "# partitions? under-replicated", [this](const Words& w) {
+      return w[0].toInt() == count(lacksReplicas) && w[0].toInt() == count([this](const api::PartitionView& p) {
+                                                       return lacksReplicas(p) && chainHas(EventKind::isr_shrunk, p);
+                                                     });
+    });
+    rule("incomplete ISR", "The ISRs? of # partitions? lacks? IDS", [this, is_out](const Words& w) {
+      return w[0].toInt() == count(lacksReplicas) && idSetOf(w[1]) == replicasWhere(lacksReplicas, is_out);
+    });
+  }
+
+  const api::ProducerView* producerNamed(const api::Snapshot& snapshot, const std::string& name) const {
+    const auto found = std::ranges::find(snapshot.producers, name, &api::ProducerView::name);
+    return found == snapshot.producers.end() ? nullptr : &*found;
+  }
+
+  /// Whether a record that was waiting a moment ago still waits, for a response or for a follower.
+  bool somethingIsStuck() const {
+    for (const api::ProducerView& producer : now_.producers)
+      if (producer.waits_since && *producer.waits_since <= evidence_.before.now) return true;
+    return count([this](const api::PartitionView& partition) {
+             const auto earlier = ui::findPartition(evidence_.before, partition.id);
+             if (!isServed(partition) || partition.under_replicated) return true;
+             if (!earlier || earlier->leader != partition.leader) return false;
+             const Offset end = ui::findReplica(*earlier, earlier->leader)->leo;
+             return std::ranges::any_of(partition.replicas, [end](const api::ReplicaView& replica) { return replica.leo < end; });
+           }) > 0;
+  }
+
+  void addStallRules() {
+    const auto lags = [](const api::ReplicaView& replica) { return replica.in_isr && !replica.leader && replica.behind > 0; };
+    rule("one follower", R"(Broker # is # records? behind, so (\S+) cannot commit (?:them|it))", [this, lags](const Words& w) {
+      const api::PartitionView* partition = named(w[2]);
+      const api::ReplicaView* replica = partition ? ui::findReplica(*partition, BrokerId{w[0].toInt()}) : nullptr;
+      return replica && lags(*replica) && replica->behind == w[1].toInt();
+    });
+    rule("followers", "IDS lags? on # partitions?, so new records are not committed there", [this, lags](const Words& w) {
+      const Ids ids = idSetOf(w[0]);
+      return std::ranges::includes(replicasWhere(isServed, lags), ids) &&
+             w[1].toInt() <= count([&](const api::PartitionView& partition) {
+               return std::ranges::any_of(partition.replicas, [&](const api::ReplicaView& replica) {
+                 return lags(replica) && ids.contains(replica.broker);
+               });
+             });
+    });
+    rule("sole copies", "# acknowledged records? exists? (?:only on broker #|on one broker only)", [this](const Words& w) {
+      std::int64_t most = 0;
+      for (const auto& [id, partition] : partitions_) {
+        std::vector<std::int64_t> behind;
+        for (const api::ReplicaView& replica : partition->replicas)
+          if (replica.behind > 0 || (!w.value(1).isEmpty() && replica.broker.v != w[1].toInt())) behind.push_back(replica.behind);
+        if (behind.size() + 1 == partition->replicas.size()) most += std::ranges::min(behind);
+      }
+      return w[0].toInt() <= most;
+    });
+    rule("stalled producer", R"(Producer (\S+) is stalled: # records? waiting, for up to .*)",
+         [this](const Words& w) { return producerNamed(now_, w[0].toStdString())->unanswered == w[1].toInt(); });
+    rule("waiting producer", R"(Producer (\S+) is waiting for a response)",
+         [this](const Words& w) { return producerNamed(now_, w[0].toStdString())->waits_since.has_value(); });
+    rule("producer error", R"(Producer (\S+) got (\w+))",
+         [this](const Words& w) { return producerNamed(now_, w[0].toStdString())->last_error == w[1].toStdString(); });
+    rule("slow member", "Each commit waits for IDS, which the ISR still includes", [this](const Words& w) {
+      return std::ranges::includes(replicasWhere(isServed, [](const api::ReplicaView& r) { return r.in_isr && !r.leader; }),
+                                   idSetOf(w[0]));
+    });
+    rule("reassurance", "All replicas are in sync", [this](const Words&) { return !somethingIsStuck(); });
+    rule("general fact",
+         "(?:The high watermark waits for every ISR member|acks=all (?:is blocked|gets REQUEST_TIMED_OUT)|acks=1 continues|"
+         "Consumers see nothing new|A follower joins the ISR when it has caught up with the leader)",
+         [](const Words&) { return true; });
+    rule("frozen", "The replica on broker # is frozen", [this](const Words& w) {
+      return replicasWhere(isServed, [](const api::ReplicaView& replica) { return replica.frozen; })
+          .contains(BrokerId{w[0].toInt()});
+    });
+    rule("other action", R"((?:At ([\d:]+): |)(.*))", [this](const Words& w) {
+      return isAction(w[0], [&](const Event& event) {
+        const QString title = ui::text::title(event);
+        return &firstCause(event) == &event && (w[1] == title || w[1] == "Topic " + title);
+      });
+    });
+  }
+
+  const CaptionEvidence& evidence_;
+  const api::Snapshot& now_;
+  std::map<QString, int>& uses_;
+  std::map<TopicPartition, const api::PartitionView*> partitions_;
+  std::vector<Rule> rules_;
+  std::set<EventSeq> causes_;
+  int other_outages_ = 0;
+  bool in_headline_ = true;
+  bool names_effects_ = false;
+};
+
+}  // namespace
+
+QStringList falseSentences(const QString& headline, const QString& explanation, const CaptionEvidence& evidence,
+                           std::map<QString, int>& uses) {
+  static const QRegularExpression between_sentences("(?<=\\.) ");
+  CaptionChecker checker(evidence, uses);
+  QStringList wrong;
+  for (const QString& line : {headline, explanation}) {
+    if (!line.isEmpty() && line.front().isLower()) wrong << "starts in lower case: " + line;
+    // The line with the size of the cluster is no sentence.
+    for (const QString& sentence : line.split(between_sentences, Qt::SkipEmptyParts))
+      if (!sentence.contains(QStringLiteral(" · ")) && !checker.holds(sentence)) wrong << sentence;
+    checker.beginExplanation();
+  }
+  if (!checker.everyCauseHadEffects()) wrong << "a cause had no effect: " + headline;
+  return wrong;
+}
+
+}  // namespace hw::tests
