@@ -55,6 +55,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Broker 2 is %n record(s) behind, but it is still in the ISR.</source>
+        <translation>
+            <numerusform>Broker 2 is %n record behind, but it is still in the ISR.</numerusform>
+            <numerusform>Broker 2 is %n records behind, but it is still in the ISR.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Choice 1, stay offline: %n write(s) waiting, acked records lost: %1.</source>
         <translation>
             <numerusform>Choice 1, stay offline: %n write waiting, acked records lost: %1.</numerusform>
@@ -89,6 +96,13 @@
             <numerusform>Result: waiting for broker 0 lost %n acked records.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The new leader lacked %n record(s). The %1 with acks=all were not acknowledged yet, so their producer sent them again.</source>
+        <translation>
+            <numerusform>The new leader lacked %n record. The %1 with acks=all were not acknowledged yet, so their producer sent them again.</numerusform>
+            <numerusform>The new leader lacked %n records. The %1 with acks=all were not acknowledged yet, so their producer sent them again.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>GroupPage</name>
@@ -110,10 +124,38 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%1 lag on %n partition(s), so new records are not committed there.</source>
+        <translation>
+            <numerusform>%1 lag on %n partition, so new records are not committed there.</numerusform>
+            <numerusform>%1 lag on %n partitions, so new records are not committed there.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 lags on %n partition(s), so new records are not committed there.</source>
+        <translation>
+            <numerusform>%1 lags on %n partition, so new records are not committed there.</numerusform>
+            <numerusform>%1 lags on %n partitions, so new records are not committed there.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%1 left the ISR of %n partition(s).</source>
         <translation>
             <numerusform>%1 left the ISR of %n partition.</numerusform>
             <numerusform>%1 left the ISR of %n partitions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n acknowledged record(s) exist on one broker only.</source>
+        <translation>
+            <numerusform>%n acknowledged record exists on one broker only.</numerusform>
+            <numerusform>%n acknowledged records exist on one broker only.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n acknowledged record(s) exist only on broker %1.</source>
+        <translation>
+            <numerusform>%n acknowledged record exists only on broker %1.</numerusform>
+            <numerusform>%n acknowledged records exist only on broker %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -131,6 +173,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n leader(s) still unreachable.</source>
+        <translation>
+            <numerusform>%n leader still unreachable.</numerusform>
+            <numerusform>%n leaders still unreachable.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n leader(s) unreachable.</source>
         <translation>
             <numerusform>%n leader unreachable.</numerusform>
@@ -145,10 +194,24 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n more from other causes.</source>
+        <translation>
+            <numerusform>%n more from other causes.</numerusform>
+            <numerusform>%n more from other causes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n new leader(s): %1.</source>
         <translation>
             <numerusform>%n new leader: %1.</numerusform>
             <numerusform>%n new leaders: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new replica(s) not in sync yet.</source>
+        <translation>
+            <numerusform>%n new replica not in sync yet.</numerusform>
+            <numerusform>%n new replicas not in sync yet.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -163,6 +226,20 @@
         <translation>
             <numerusform>%n partition offline.</numerusform>
             <numerusform>%n partitions offline.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) still offline.</source>
+        <translation>
+            <numerusform>%n partition still offline.</numerusform>
+            <numerusform>%n partitions still offline.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) still under min ISR.</source>
+        <translation>
+            <numerusform>%n partition still under min ISR.</numerusform>
+            <numerusform>%n partitions still under min ISR.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -187,6 +264,20 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Broker %1 is %n record(s) behind, so %2 cannot commit them.</source>
+        <translation>
+            <numerusform>Broker %1 is %n record behind, so %2 cannot commit it.</numerusform>
+            <numerusform>Broker %1 is %n records behind, so %2 cannot commit them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
+        <translation>
+            <numerusform>Producer %1 is stalled: %n record waiting, for up to %2.</numerusform>
+            <numerusform>Producer %1 is stalled: %n records waiting, for up to %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Rebalance storm: %n rebalance(s).</source>
         <translation>
             <numerusform>Rebalance storm: %n rebalance.</numerusform>
@@ -194,10 +285,59 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.</source>
+        <translation>
+            <numerusform>The ISR keeps %n replica, enough for min ISR %1, so commits resume.</numerusform>
+            <numerusform>The ISR keeps %n replicas, enough for min ISR %1, so commits resume.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR keeps %n replica(s), enough for min ISR %1.</source>
+        <translation>
+            <numerusform>The ISR keeps %n replica, enough for min ISR %1.</numerusform>
+            <numerusform>The ISR keeps %n replicas, enough for min ISR %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR of %n partition(s) lacks %1.</source>
+        <translation>
+            <numerusform>The ISR of %n partition lacks %1.</numerusform>
+            <numerusform>The ISRs of %n partitions lack %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>The logs do not have the state of %n partition(s).</source>
         <translation>
             <numerusform>The logs do not have the state of %n partition.</numerusform>
             <numerusform>The logs do not have the state of %n partitions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The new replica of %2 on broker %1 is %n record(s) behind.</source>
+        <translation>
+            <numerusform>The new replica of %2 on broker %1 is %n record behind.</numerusform>
+            <numerusform>The new replica of %2 on broker %1 is %n records behind.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The throttled new replica of %2 on broker %1 is %n record(s) behind.</source>
+        <translation>
+            <numerusform>The throttled new replica of %2 on broker %1 is %n record behind.</numerusform>
+            <numerusform>The throttled new replica of %2 on broker %1 is %n records behind.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Then %n partition(s) will be under min ISR and reject acks=all.</source>
+        <translation>
+            <numerusform>Then %n partition will be under min ISR and reject acks=all.</numerusform>
+            <numerusform>Then %n partitions will be under min ISR and reject acks=all.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This run has lost %n record(s).</source>
+        <translation>
+            <numerusform>This run has lost %n record.</numerusform>
+            <numerusform>This run has lost %n records.</numerusform>
         </translation>
     </message>
 </context>

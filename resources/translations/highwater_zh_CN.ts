@@ -832,9 +832,11 @@
         <source>Broker 2 begins a controlled shutdown.</source>
         <translation>Broker 2 开始受控关闭。</translation>
     </message>
-    <message>
-        <source>Broker 2 falls behind, but it is still in the ISR.</source>
-        <translation>Broker 2 滞后了，但仍在 ISR 中。</translation>
+    <message numerus="yes">
+        <source>Broker 2 is %n record(s) behind, but it is still in the ISR.</source>
+        <translation>
+            <numerusform>Broker 2 滞后 %n 条消息，但仍在 ISR 中。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Broker 2 joins the ISR when it has caught up with the leader.</source>
@@ -849,8 +851,8 @@
         <translation>Broker 2 已离开 ISR。</translation>
     </message>
     <message>
-        <source>Broker 2 stopped. Two replicas are in sync.</source>
-        <translation>Broker 2 已停止。两个副本保持同步。</translation>
+        <source>Broker 2 shuts down. Two replicas are in sync.</source>
+        <translation>Broker 2 关闭。还有两个副本保持同步。</translation>
     </message>
     <message numerus="yes">
         <source>Choice 1, stay offline: %n write(s) waiting, acked records lost: %1.</source>
@@ -869,10 +871,6 @@
     <message>
         <source>Choice 2: broker 1 is elected.</source>
         <translation>选择二：broker 1 当选。</translation>
-    </message>
-    <message>
-        <source>Controlled shutdown</source>
-        <translation>受控关闭</translation>
     </message>
     <message>
         <source>Demo cluster: 3 brokers, min.insync.replicas=1, one producer with acks=all. Your cluster is kept.</source>
@@ -927,36 +925,24 @@
         <translation>Follower 滞后</translation>
     </message>
     <message>
-        <source>Follower lag: broker 2 follows both partitions.</source>
-        <translation>Follower 滞后：broker 2 是两个分区的 Follower。</translation>
-    </message>
-    <message>
-        <source>Followers that keep up</source>
-        <translation>跟得上的 Follower</translation>
-    </message>
-    <message>
-        <source>Followers that lag</source>
-        <translation>滞后的 Follower</translation>
+        <source>Follower lag: a record is committed when all three in-sync replicas have it.</source>
+        <translation>Follower 滞后：三个同步副本都有某条消息时，它才会提交。</translation>
     </message>
     <message>
         <source>It asks the controller to move its leaders before it stops.</source>
         <translation>它在停止前请控制器转移它的 Leader。</translation>
     </message>
     <message>
-        <source>It elects the first in-sync replica in each replica list. Watch the crowns.</source>
-        <translation>它会选出每个副本列表中的第一个同步副本。请看皇冠。</translation>
+        <source>It elects the first remaining in-sync replica in each replica list. Watch the crowns.</source>
+        <translation>它会选出每个副本列表中剩下的第一个同步副本。请注意皇冠。</translation>
     </message>
     <message>
         <source>It has every acknowledged record, and leads again.</source>
         <translation>它有每一条已确认的消息，再次成为 Leader。</translation>
     </message>
     <message>
-        <source>It has lagged for more than %1 s (replica.lag.time.max.ms).</source>
-        <translation>它已滞后超过 %1 秒（replica.lag.time.max.ms）。</translation>
-    </message>
-    <message>
-        <source>Kill (SIGKILL)</source>
-        <translation>强制终止（SIGKILL）</translation>
+        <source>It has lagged for more than %1 (replica.lag.time.max.ms), which the leader checks every %2. Watch the high watermark.</source>
+        <translation>它已滞后超过 %1（replica.lag.time.max.ms），Leader 每 %2 检查一次。请注意高水位。</translation>
     </message>
     <message>
         <source>Lag</source>
@@ -981,10 +967,6 @@
     <message>
         <source>New records exist only on the leader. acks=1 is acknowledged, and acks=all waits.</source>
         <translation>新消息只存在于 Leader 上。acks=1 得到确认，acks=all 则在等待。</translation>
-    </message>
-    <message>
-        <source>Only acks=all waits until the followers have a record, so only acks=all survives the loss of the leader.</source>
-        <translation>只有 acks=all 会等到 Follower 也有这条消息，所以只有 acks=all 经得起 Leader 失效。</translation>
     </message>
     <message>
         <source>Only the leader is in sync.</source>
@@ -1063,6 +1045,14 @@
         <translation>Follower 停止拉取。</translation>
     </message>
     <message>
+        <source>The high watermark no longer waits for it. The blocked writes are acknowledged, and the consumer catches up.</source>
+        <translation>高水位不再等它。受阻的写入得到确认，消费者也追了上来。</translation>
+    </message>
+    <message>
+        <source>The high watermark waits for every ISR member. acks=all is blocked, and the consumer sees nothing new. acks=1 continues.</source>
+        <translation>高水位要等待每个 ISR 成员。acks=all 受阻，消费者读不到新消息。acks=1 照常写入。</translation>
+    </message>
+    <message>
         <source>The lag is removed.</source>
         <translation>滞后已解除。</translation>
     </message>
@@ -1073,6 +1063,12 @@
     <message>
         <source>The leader is killed.</source>
         <translation>Leader 被强制终止。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The new leader lacked %n record(s). The %1 with acks=all were not acknowledged yet, so their producer sent them again.</source>
+        <translation>
+            <numerusform>新 Leader 缺少 %n 条消息。其中 acks=all 的 %1 条尚未确认，所以生产者重新发送了它们。</numerusform>
+        </translation>
     </message>
     <message>
         <source>The new leader takes over.</source>
@@ -1087,6 +1083,34 @@
         <translation>生产者更新元数据，改送到新的 Leader。</translation>
     </message>
     <message>
+        <source>Try %1</source>
+        <translation>改试 %1</translation>
+    </message>
+    <message>
+        <source>Try a controlled shutdown</source>
+        <translation>改试受控关闭</translation>
+    </message>
+    <message>
+        <source>Try a kill (SIGKILL)</source>
+        <translation>改试强制终止（SIGKILL）</translation>
+    </message>
+    <message>
+        <source>Try an unclean election</source>
+        <translation>改试 Unclean 选举</translation>
+    </message>
+    <message>
+        <source>Try followers that keep up</source>
+        <translation>改试跟得上的 Follower</translation>
+    </message>
+    <message>
+        <source>Try followers that lag</source>
+        <translation>改试滞后的 Follower</translation>
+    </message>
+    <message>
+        <source>Try waiting for broker 0</source>
+        <translation>改试等待 broker 0</translation>
+    </message>
+    <message>
         <source>Unclean</source>
         <translation>Unclean</translation>
     </message>
@@ -1099,12 +1123,8 @@
         <translation>Unclean 选举：三个副本保持同步。</translation>
     </message>
     <message>
-        <source>Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS, while acks=1 keeps writing to a single replica.</source>
-        <translation>低于最小 ISR 时，acks=all 会收到 NOT_ENOUGH_REPLICAS，acks=1 则继续写入单一副本。</translation>
-    </message>
-    <message>
-        <source>Waiting for the last in-sync replica</source>
-        <translation>等待最后一个同步副本</translation>
+        <source>Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS, while acks=1 keeps writing.</source>
+        <translation>低于最小 ISR 时，acks=all 会收到 NOT_ENOUGH_REPLICAS，acks=1 则照常写入。</translation>
     </message>
     <message>
         <source>When no in-sync replica is left, you choose between an outage and data loss.</source>
@@ -1125,14 +1145,6 @@
     <message>
         <source>acks=0 and acks=1 lose nothing only if the followers happen to be caught up.</source>
         <translation>只有在 Follower 刚好已追上时，acks=0 和 acks=1 才不会丢失消息。</translation>
-    </message>
-    <message>
-        <source>acks=all no longer waits for it, and the stalled writes are acknowledged.</source>
-        <translation>acks=all 不再等它，停滞的写入得到确认。</translation>
-    </message>
-    <message>
-        <source>acks=all waits for every in-sync replica, so those writes stall. acks=1 does not wait.</source>
-        <translation>acks=all 要等每个同步副本，所以这些写入停滞了。acks=1 不必等。</translation>
     </message>
 </context>
 <context>
@@ -1788,11 +1800,31 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%1 killed (SIGKILL).</source>
         <translation>%1 被强制终止（SIGKILL）。</translation>
     </message>
+    <message>
+        <source>%1 killed at %2.</source>
+        <translation>%1 于 %2 被强制终止。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 lag on %n partition(s), so new records are not committed there.</source>
+        <translation>
+            <numerusform>%1 在 %n 个分区滞后，这些分区的新消息无法提交。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 lags on %n partition(s), so new records are not committed there.</source>
+        <translation>
+            <numerusform>%1 在 %n 个分区滞后，这些分区的新消息无法提交。</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>%1 left the ISR of %n partition(s).</source>
         <translation>
             <numerusform>%1 已离开 %n 个分区的 ISR。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 lost power.</source>
+        <translation>%1 断电。</translation>
     </message>
     <message>
         <source>%1 on broker %2</source>
@@ -1803,12 +1835,40 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1 已挂起（SIGSTOP）。</translation>
     </message>
     <message>
+        <source>%1 paused at %2.</source>
+        <translation>%1 于 %2 被挂起。</translation>
+    </message>
+    <message>
+        <source>%1 restarted.</source>
+        <translation>%1 已重启。</translation>
+    </message>
+    <message>
+        <source>%1 resumed (SIGCONT).</source>
+        <translation>%1 已恢复（SIGCONT）。</translation>
+    </message>
+    <message>
+        <source>%1 resumed at %2.</source>
+        <translation>%1 于 %2 恢复。</translation>
+    </message>
+    <message>
         <source>%1 running.</source>
         <translation>%1 运行中。</translation>
     </message>
     <message>
+        <source>%1 shutting down.</source>
+        <translation>%1 正在关闭。</translation>
+    </message>
+    <message>
+        <source>%1 started at %2.</source>
+        <translation>%1 于 %2 启动。</translation>
+    </message>
+    <message>
         <source>%1 starting.</source>
         <translation>%1 正在启动。</translation>
+    </message>
+    <message>
+        <source>%1 stopped at %2.</source>
+        <translation>%1 于 %2 停止。</translation>
     </message>
     <message>
         <source>%1 stopped.</source>
@@ -1823,6 +1883,18 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1。</translation>
     </message>
     <message numerus="yes">
+        <source>%n acknowledged record(s) exist on one broker only.</source>
+        <translation>
+            <numerusform>%n 条已确认的消息只存在于单个 broker。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n acknowledged record(s) exist only on broker %1.</source>
+        <translation>
+            <numerusform>%n 条已确认的消息只存在于 broker %1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n broker(s)</source>
         <translation>
             <numerusform>%n 个 broker</numerusform>
@@ -1832,6 +1904,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n leader(s) elected.</source>
         <translation>
             <numerusform>已选出 %n 个 Leader。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader(s) still unreachable.</source>
+        <translation>
+            <numerusform>仍有 %n 个 Leader 无法连接。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1847,9 +1925,21 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n more from other causes.</source>
+        <translation>
+            <numerusform>另有 %n 个是其他原因造成的。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n new leader(s): %1.</source>
         <translation>
             <numerusform>%n 个新 Leader：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new replica(s) not in sync yet.</source>
+        <translation>
+            <numerusform>%n 个新副本尚未同步。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1862,6 +1952,18 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n partition(s) offline.</source>
         <translation>
             <numerusform>%n 个分区离线。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) still offline.</source>
+        <translation>
+            <numerusform>仍有 %n 个分区离线。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) still under min ISR.</source>
+        <translation>
+            <numerusform>仍有 %n 个分区低于最小 ISR。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1895,40 +1997,112 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>所有副本都已同步。</translation>
     </message>
     <message>
-        <source>Broker %1</source>
-        <translation>Broker %1</translation>
+        <source>At %1: %2</source>
+        <translation>于 %1：%2</translation>
     </message>
     <message>
-        <source>Brokers %1</source>
-        <translation>Broker %1</translation>
+        <source>Automatic leader rebalance.</source>
+        <translation>Leader 自动再均衡。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Broker %1 is %n record(s) behind, so %2 cannot commit them.</source>
+        <translation>
+            <numerusform>Broker %1 滞后 %n 条消息，因此 %2 无法提交这些消息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Broker %1 is limited to %2 per second, and the reassignment of %3 uses that bandwidth.</source>
+        <translation>Broker %1 的带宽限制为每秒 %2，而 %3 的副本重分配占用了这些带宽。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is limited to %2 per second.</source>
+        <translation>Broker %1 的带宽限制为每秒 %2。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is the first in-sync replica that was available in the list %2 of %3.</source>
+        <translation>在 %3 的副本列表 %2 中，broker %1 是当时第一个可用的同步副本。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is the first remaining in-sync replica in the list %2 of %3.</source>
+        <translation>在 %3 的副本列表 %2 中，broker %1 是剩下的第一个同步副本。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is the preferred leader of %3, because it is first in the list %2.</source>
+        <translation>Broker %1 排在副本列表 %2 的第一位，所以是 %3 的首选 Leader。</translation>
+    </message>
+    <message>
+        <source>Broker %1 was still in the ISR of %3, so it was elected when it returned.</source>
+        <translation>Broker %1 仍在 %3 的 ISR 中，所以一恢复就当选。</translation>
+    </message>
+    <message>
+        <source>Broker %1&apos;s disk is delayed by %2.</source>
+        <translation>Broker %1 的磁盘延迟 %2。</translation>
+    </message>
+    <message>
+        <source>Broker %1&apos;s fetches are delayed by %2.</source>
+        <translation>Broker %1 的拉取延迟 %2。</translation>
     </message>
     <message>
         <source>Cause: %1.</source>
         <translation>原因：%1。</translation>
     </message>
     <message>
-        <source>Its session timed out after %1.</source>
-        <translation>它的会话在 %1后超时。</translation>
+        <source>Consumers see nothing new.</source>
+        <translation>消费者读不到新消息。</translation>
+    </message>
+    <message>
+        <source>Each commit waits for %1, which the ISR still includes.</source>
+        <translation>%1 仍在 ISR 中，每次提交都得等待。</translation>
+    </message>
+    <message>
+        <source>Every replica is in the ISR.</source>
+        <translation>每个副本都在 ISR 中。</translation>
+    </message>
+    <message>
+        <source>New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT.</source>
+        <translation>新的 acks=all 写入会收到 NOT_ENOUGH_REPLICAS，已在日志中的则会等到 REQUEST_TIMED_OUT。</translation>
     </message>
     <message>
         <source>No brokers are known yet.</source>
         <translation>尚未得知任何 broker。</translation>
     </message>
     <message>
-        <source>No leader is elected until the broker&apos;s session times out.</source>
-        <translation>在 broker 的会话超时之前，不会选出 Leader。</translation>
+        <source>No controller is active, so no leader can be elected.</source>
+        <translation>没有活跃控制器，因此无法选出 Leader。</translation>
     </message>
     <message>
-        <source>No replica that has every committed record is online.</source>
-        <translation>拥有全部已提交消息的副本都已离线。</translation>
+        <source>No in-sync replica is available.</source>
+        <translation>没有可用的同步副本。</translation>
     </message>
     <message>
-        <source>No replica that has every committed record is running.</source>
-        <translation>拥有所有已提交消息的副本都没有在运行。</translation>
+        <source>No in-sync replica is available. A clean election waits for %1.</source>
+        <translation>没有可用的同步副本。干净选举要等待 %1。</translation>
     </message>
     <message>
-        <source>Preferred election: the first replica in the replica list leads again.</source>
-        <translation>首选 Leader 选举：副本列表中的第一个副本再次成为 Leader。</translation>
+        <source>No leader is elected until the session of %1 times out.</source>
+        <translation>%1 的会话超时后，才会选出新的 Leader。</translation>
+    </message>
+    <message>
+        <source>No leader is elected until the sessions of %1 time out.</source>
+        <translation>%1 的会话超时后，才会选出新的 Leader。</translation>
+    </message>
+    <message>
+        <source>Partition %1</source>
+        <translation>分区 %1</translation>
+    </message>
+    <message>
+        <source>Producer %1 got %2.</source>
+        <translation>生产者 %1 收到 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
+        <translation>
+            <numerusform>生产者 %1 停滞：%n 条消息在等待，最久的已等了 %2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Producer %1 is waiting for a response.</source>
+        <translation>生产者 %1 正在等待响应。</translation>
     </message>
     <message>
         <source>Producers with acks=all get NOT_ENOUGH_REPLICAS.</source>
@@ -1953,24 +2127,58 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>第 %1 步，共 %2 步：%3</translation>
     </message>
     <message>
-        <source>The ISR and the ELR were empty, so the last known leader was elected.</source>
-        <translation>ISR 和 ELR 都是空的，因此选出最后已知的 Leader。</translation>
+        <source>The %1 lag limit is checked every %2.</source>
+        <translation>滞后上限为 %1，每 %2 检查一次。</translation>
     </message>
     <message>
-        <source>The ISR was empty, so an eligible leader replica (ELR) was elected.</source>
-        <translation>ISR 是空的，因此选出合格的 Leader 副本（ELR）。</translation>
+        <source>The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected.</source>
+        <translation>%3 的 ISR 和 ELR 都为空，所以选出最后已知的 Leader：broker %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.</source>
+        <translation>
+            <numerusform>ISR 还有 %n 个副本，满足最小 ISR %1，因此恢复提交。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR keeps %n replica(s), enough for min ISR %1.</source>
+        <translation>
+            <numerusform>ISR 还有 %n 个副本，满足最小 ISR %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The ISR lacks %1.</source>
+        <translation>ISR 中缺少 %1。</translation>
+    </message>
+    <message>
+        <source>The ISR of %3 was empty, so broker %1, an eligible leader replica (ELR), was elected.</source>
+        <translation>%3 的 ISR 为空，所以选出合格 Leader 副本（ELR）：broker %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR of %n partition(s) lacks %1.</source>
+        <translation>
+            <numerusform>%n 个分区的 ISR 中缺少 %1。</numerusform>
+        </translation>
     </message>
     <message>
         <source>The controller has not elected a new leader yet.</source>
         <translation>控制器尚未选出新的 Leader。</translation>
     </message>
     <message>
-        <source>The first in-sync replica in each replica list was elected.</source>
-        <translation>每个副本列表中的第一个同步副本当选。</translation>
+        <source>The high watermark waits for every ISR member.</source>
+        <translation>高水位要等待每个 ISR 成员。</translation>
     </message>
     <message>
         <source>The lag of group %1 is growing.</source>
         <translation>组 %1 的滞后持续增加。</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 is cut.</source>
+        <translation>从 %1 到 %2 的链路已切断。</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 is slow or loses packets.</source>
+        <translation>从 %1 到 %2 的链路缓慢或丢包。</translation>
     </message>
     <message numerus="yes">
         <source>The logs do not have the state of %n partition(s).</source>
@@ -1978,17 +2186,81 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
             <numerusform>日志中没有 %n 个分区的状态。</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The new replica of %2 on broker %1 is %n record(s) behind.</source>
+        <translation>
+            <numerusform>%2 在 broker %1 上的新副本滞后 %n 条消息。</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>The reassignment removed the old leader, so the first in-sync replica of the new list was elected.</source>
-        <translation>重新分配移除了旧 Leader，因此新列表中的第一个同步副本当选。</translation>
+        <source>The reassignment of %3 removed the old leader, and broker %1 is an in-sync replica in the new list.</source>
+        <translation>%3 的副本重分配移除了原来的 Leader，而 broker %1 是新列表中的同步副本。</translation>
+    </message>
+    <message>
+        <source>The replica on broker %1 is frozen.</source>
+        <translation>Broker %1 上的副本已冻结。</translation>
+    </message>
+    <message>
+        <source>The session of %1 timed out after %2.</source>
+        <translation>%1 的会话在 %2 后超时。</translation>
+    </message>
+    <message>
+        <source>The sessions of %1 timed out after %2.</source>
+        <translation>%1 的会话在 %2 后超时。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The throttled new replica of %2 on broker %1 is %n record(s) behind.</source>
+        <translation>
+            <numerusform>%2 在 broker %1 上的新副本受到限速，滞后 %n 条消息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Then %n partition(s) will be under min ISR and reject acks=all.</source>
+        <translation>
+            <numerusform>届时 %n 个分区会低于最小 ISR，并拒绝 acks=all。</numerusform>
+        </translation>
     </message>
     <message>
         <source>There are no topics.</source>
         <translation>没有任何主题。</translation>
     </message>
+    <message numerus="yes">
+        <source>This run has lost %n record(s).</source>
+        <translation>
+            <numerusform>本次运行已丢失 %n 条消息。</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Unclean election: no in-sync replica was running, so an out-of-sync replica was elected.</source>
-        <translation>Unclean 选举：没有同步副本在运行，因此选出未同步的副本。</translation>
+        <source>Topic %1</source>
+        <translation>主题 %1</translation>
+    </message>
+    <message>
+        <source>Unclean election: broker %1 was not in the ISR of %3.</source>
+        <translation>Unclean 选举：broker %1 当时不在 %3 的 ISR 中。</translation>
+    </message>
+    <message>
+        <source>Unclean election: broker %1 was out of sync, but is the first available replica in the list %2 of %3.</source>
+        <translation>Unclean 选举：broker %1 并未同步，但它是 %3 的副本列表 %2 中第一个可用的副本。</translation>
+    </message>
+    <message>
+        <source>acks=1 continues.</source>
+        <translation>acks=1 照常写入。</translation>
+    </message>
+    <message>
+        <source>acks=all gets REQUEST_TIMED_OUT.</source>
+        <translation>acks=all 收到 REQUEST_TIMED_OUT。</translation>
+    </message>
+    <message>
+        <source>acks=all is blocked.</source>
+        <translation>acks=all 受阻。</translation>
+    </message>
+    <message>
+        <source>broker %1</source>
+        <translation>broker %1</translation>
+    </message>
+    <message>
+        <source>brokers %1</source>
+        <translation>broker %1</translation>
     </message>
 </context>
 <context>
@@ -6858,10 +7130,6 @@ Type its name to continue: %1</source>
         <translation>重播</translation>
     </message>
     <message>
-        <source>Try another setting</source>
-        <translation>换个设置试试</translation>
-    </message>
-    <message>
         <source>Why?</source>
         <translation>为什么？</translation>
     </message>
@@ -8741,6 +9009,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::NextLine</name>
     <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
         <source>Next expected event</source>
         <translation>预期的下一个事件</translation>
     </message>
@@ -8755,6 +9027,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>No changes expected for %1 s</source>
         <translation>预期 %1 秒内不会有变化</translation>
+    </message>
+    <message>
+        <source>No forecast: %1</source>
+        <translation>无法预测：%1</translation>
     </message>
     <message>
         <source>Without further actions, in %1: %2</source>

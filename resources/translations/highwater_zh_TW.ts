@@ -832,9 +832,11 @@
         <source>Broker 2 begins a controlled shutdown.</source>
         <translation>Broker 2 開始受控關閉。</translation>
     </message>
-    <message>
-        <source>Broker 2 falls behind, but it is still in the ISR.</source>
-        <translation>Broker 2 落後了，但仍在 ISR 中。</translation>
+    <message numerus="yes">
+        <source>Broker 2 is %n record(s) behind, but it is still in the ISR.</source>
+        <translation>
+            <numerusform>Broker 2 落後 %n 則訊息，但仍在 ISR 中。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Broker 2 joins the ISR when it has caught up with the leader.</source>
@@ -849,8 +851,8 @@
         <translation>Broker 2 已離開 ISR。</translation>
     </message>
     <message>
-        <source>Broker 2 stopped. Two replicas are in sync.</source>
-        <translation>Broker 2 已停止。兩個副本保持同步。</translation>
+        <source>Broker 2 shuts down. Two replicas are in sync.</source>
+        <translation>Broker 2 關閉。還有兩個副本保持同步。</translation>
     </message>
     <message numerus="yes">
         <source>Choice 1, stay offline: %n write(s) waiting, acked records lost: %1.</source>
@@ -869,10 +871,6 @@
     <message>
         <source>Choice 2: broker 1 is elected.</source>
         <translation>選擇二：broker 1 當選。</translation>
-    </message>
-    <message>
-        <source>Controlled shutdown</source>
-        <translation>受控關閉</translation>
     </message>
     <message>
         <source>Demo cluster: 3 brokers, min.insync.replicas=1, one producer with acks=all. Your cluster is kept.</source>
@@ -927,36 +925,24 @@
         <translation>Follower 落後</translation>
     </message>
     <message>
-        <source>Follower lag: broker 2 follows both partitions.</source>
-        <translation>Follower 落後：broker 2 是兩個分割區的 Follower。</translation>
-    </message>
-    <message>
-        <source>Followers that keep up</source>
-        <translation>跟得上的 Follower</translation>
-    </message>
-    <message>
-        <source>Followers that lag</source>
-        <translation>落後的 Follower</translation>
+        <source>Follower lag: a record is committed when all three in-sync replicas have it.</source>
+        <translation>Follower 落後：三個同步副本都有某則訊息時，它才會提交。</translation>
     </message>
     <message>
         <source>It asks the controller to move its leaders before it stops.</source>
         <translation>它在停止前請控制器轉移它的 Leader。</translation>
     </message>
     <message>
-        <source>It elects the first in-sync replica in each replica list. Watch the crowns.</source>
-        <translation>它會選出每個副本清單中的第一個同步副本。請看皇冠。</translation>
+        <source>It elects the first remaining in-sync replica in each replica list. Watch the crowns.</source>
+        <translation>它會選出每份副本清單中剩下的第一個同步副本。請注意皇冠。</translation>
     </message>
     <message>
         <source>It has every acknowledged record, and leads again.</source>
         <translation>它有每一則已確認的訊息，再次成為 Leader。</translation>
     </message>
     <message>
-        <source>It has lagged for more than %1 s (replica.lag.time.max.ms).</source>
-        <translation>它已落後超過 %1 秒（replica.lag.time.max.ms）。</translation>
-    </message>
-    <message>
-        <source>Kill (SIGKILL)</source>
-        <translation>強制終止（SIGKILL）</translation>
+        <source>It has lagged for more than %1 (replica.lag.time.max.ms), which the leader checks every %2. Watch the high watermark.</source>
+        <translation>它已落後超過 %1（replica.lag.time.max.ms），Leader 每 %2 檢查一次。請注意高水位。</translation>
     </message>
     <message>
         <source>Lag</source>
@@ -981,10 +967,6 @@
     <message>
         <source>New records exist only on the leader. acks=1 is acknowledged, and acks=all waits.</source>
         <translation>新訊息只存在於 Leader 上。acks=1 得到確認，acks=all 則在等待。</translation>
-    </message>
-    <message>
-        <source>Only acks=all waits until the followers have a record, so only acks=all survives the loss of the leader.</source>
-        <translation>只有 acks=all 會等到 Follower 也有這則訊息，所以只有 acks=all 經得起 Leader 失效。</translation>
     </message>
     <message>
         <source>Only the leader is in sync.</source>
@@ -1063,6 +1045,14 @@
         <translation>Follower 停止抓取。</translation>
     </message>
     <message>
+        <source>The high watermark no longer waits for it. The blocked writes are acknowledged, and the consumer catches up.</source>
+        <translation>高水位不再等它。受阻的寫入得到確認，消費者也追了上來。</translation>
+    </message>
+    <message>
+        <source>The high watermark waits for every ISR member. acks=all is blocked, and the consumer sees nothing new. acks=1 continues.</source>
+        <translation>高水位要等待每個 ISR 成員。acks=all 受阻，消費者讀不到新訊息。acks=1 照常寫入。</translation>
+    </message>
+    <message>
         <source>The lag is removed.</source>
         <translation>落後已解除。</translation>
     </message>
@@ -1073,6 +1063,12 @@
     <message>
         <source>The leader is killed.</source>
         <translation>Leader 被強制終止。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The new leader lacked %n record(s). The %1 with acks=all were not acknowledged yet, so their producer sent them again.</source>
+        <translation>
+            <numerusform>新 Leader 少了 %n 則訊息。其中 acks=all 的 %1 則尚未確認，所以生產者重新送出了它們。</numerusform>
+        </translation>
     </message>
     <message>
         <source>The new leader takes over.</source>
@@ -1087,6 +1083,34 @@
         <translation>生產者更新中繼資料，改送到新的 Leader。</translation>
     </message>
     <message>
+        <source>Try %1</source>
+        <translation>改試 %1</translation>
+    </message>
+    <message>
+        <source>Try a controlled shutdown</source>
+        <translation>改試受控關閉</translation>
+    </message>
+    <message>
+        <source>Try a kill (SIGKILL)</source>
+        <translation>改試強制終止（SIGKILL）</translation>
+    </message>
+    <message>
+        <source>Try an unclean election</source>
+        <translation>改試 Unclean 選舉</translation>
+    </message>
+    <message>
+        <source>Try followers that keep up</source>
+        <translation>改試跟得上的 Follower</translation>
+    </message>
+    <message>
+        <source>Try followers that lag</source>
+        <translation>改試落後的 Follower</translation>
+    </message>
+    <message>
+        <source>Try waiting for broker 0</source>
+        <translation>改試等待 broker 0</translation>
+    </message>
+    <message>
         <source>Unclean</source>
         <translation>Unclean</translation>
     </message>
@@ -1099,12 +1123,8 @@
         <translation>Unclean 選舉：三個副本保持同步。</translation>
     </message>
     <message>
-        <source>Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS, while acks=1 keeps writing to a single replica.</source>
-        <translation>低於最小 ISR 時，acks=all 會收到 NOT_ENOUGH_REPLICAS，acks=1 則繼續寫入單一副本。</translation>
-    </message>
-    <message>
-        <source>Waiting for the last in-sync replica</source>
-        <translation>等待最後一個同步副本</translation>
+        <source>Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS, while acks=1 keeps writing.</source>
+        <translation>低於最小 ISR 時，acks=all 會收到 NOT_ENOUGH_REPLICAS，acks=1 則照常寫入。</translation>
     </message>
     <message>
         <source>When no in-sync replica is left, you choose between an outage and data loss.</source>
@@ -1125,14 +1145,6 @@
     <message>
         <source>acks=0 and acks=1 lose nothing only if the followers happen to be caught up.</source>
         <translation>只有在 Follower 剛好已追上時，acks=0 和 acks=1 才不會遺失訊息。</translation>
-    </message>
-    <message>
-        <source>acks=all no longer waits for it, and the stalled writes are acknowledged.</source>
-        <translation>acks=all 不再等它，停滯的寫入得到確認。</translation>
-    </message>
-    <message>
-        <source>acks=all waits for every in-sync replica, so those writes stall. acks=1 does not wait.</source>
-        <translation>acks=all 要等每個同步副本，所以這些寫入停滯了。acks=1 不必等。</translation>
     </message>
 </context>
 <context>
@@ -1788,11 +1800,31 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%1 killed (SIGKILL).</source>
         <translation>%1 被強制終止（SIGKILL）。</translation>
     </message>
+    <message>
+        <source>%1 killed at %2.</source>
+        <translation>%1 於 %2 被強制終止。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 lag on %n partition(s), so new records are not committed there.</source>
+        <translation>
+            <numerusform>%1 在 %n 個分割區落後，這些分割區的新訊息無法提交。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 lags on %n partition(s), so new records are not committed there.</source>
+        <translation>
+            <numerusform>%1 在 %n 個分割區落後，這些分割區的新訊息無法提交。</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>%1 left the ISR of %n partition(s).</source>
         <translation>
             <numerusform>%1 已離開 %n 個分割區的 ISR。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 lost power.</source>
+        <translation>%1 斷電。</translation>
     </message>
     <message>
         <source>%1 on broker %2</source>
@@ -1803,12 +1835,40 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1 已凍住（SIGSTOP）。</translation>
     </message>
     <message>
+        <source>%1 paused at %2.</source>
+        <translation>%1 於 %2 被凍住。</translation>
+    </message>
+    <message>
+        <source>%1 restarted.</source>
+        <translation>%1 已重新啟動。</translation>
+    </message>
+    <message>
+        <source>%1 resumed (SIGCONT).</source>
+        <translation>%1 已解凍（SIGCONT）。</translation>
+    </message>
+    <message>
+        <source>%1 resumed at %2.</source>
+        <translation>%1 於 %2 解凍。</translation>
+    </message>
+    <message>
         <source>%1 running.</source>
         <translation>%1 執行中。</translation>
     </message>
     <message>
+        <source>%1 shutting down.</source>
+        <translation>%1 正在關閉。</translation>
+    </message>
+    <message>
+        <source>%1 started at %2.</source>
+        <translation>%1 於 %2 啟動。</translation>
+    </message>
+    <message>
         <source>%1 starting.</source>
         <translation>%1 正在啟動。</translation>
+    </message>
+    <message>
+        <source>%1 stopped at %2.</source>
+        <translation>%1 於 %2 停止。</translation>
     </message>
     <message>
         <source>%1 stopped.</source>
@@ -1823,6 +1883,18 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1。</translation>
     </message>
     <message numerus="yes">
+        <source>%n acknowledged record(s) exist on one broker only.</source>
+        <translation>
+            <numerusform>%n 則已確認的訊息只存在於單一 broker。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n acknowledged record(s) exist only on broker %1.</source>
+        <translation>
+            <numerusform>%n 則已確認的訊息只存在於 broker %1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n broker(s)</source>
         <translation>
             <numerusform>%n 個 broker</numerusform>
@@ -1832,6 +1904,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n leader(s) elected.</source>
         <translation>
             <numerusform>已選出 %n 個 Leader。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader(s) still unreachable.</source>
+        <translation>
+            <numerusform>仍有 %n 個 Leader 無法連線。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1847,9 +1925,21 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n more from other causes.</source>
+        <translation>
+            <numerusform>另有 %n 個是其他原因造成的。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n new leader(s): %1.</source>
         <translation>
             <numerusform>%n 個新 Leader：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new replica(s) not in sync yet.</source>
+        <translation>
+            <numerusform>%n 個新副本尚未同步。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1862,6 +1952,18 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n partition(s) offline.</source>
         <translation>
             <numerusform>%n 個分割區離線。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) still offline.</source>
+        <translation>
+            <numerusform>仍有 %n 個分割區離線。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) still under min ISR.</source>
+        <translation>
+            <numerusform>仍有 %n 個分割區低於最小 ISR。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1895,40 +1997,112 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>所有副本都已同步。</translation>
     </message>
     <message>
-        <source>Broker %1</source>
-        <translation>Broker %1</translation>
+        <source>At %1: %2</source>
+        <translation>於 %1：%2</translation>
     </message>
     <message>
-        <source>Brokers %1</source>
-        <translation>Broker %1</translation>
+        <source>Automatic leader rebalance.</source>
+        <translation>自動重新平衡 Leader。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Broker %1 is %n record(s) behind, so %2 cannot commit them.</source>
+        <translation>
+            <numerusform>Broker %1 落後 %n 則訊息，因此 %2 無法提交這些訊息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Broker %1 is limited to %2 per second, and the reassignment of %3 uses that bandwidth.</source>
+        <translation>Broker %1 的頻寬限制為每秒 %2，而 %3 的副本重新指派佔用了這些頻寬。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is limited to %2 per second.</source>
+        <translation>Broker %1 的頻寬限制為每秒 %2。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is the first in-sync replica that was available in the list %2 of %3.</source>
+        <translation>在 %3 的副本清單 %2 中，broker %1 是當時第一個可用的同步副本。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is the first remaining in-sync replica in the list %2 of %3.</source>
+        <translation>在 %3 的副本清單 %2 中，broker %1 是剩下的第一個同步副本。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is the preferred leader of %3, because it is first in the list %2.</source>
+        <translation>Broker %1 排在副本清單 %2 的第一位，所以是 %3 的偏好 Leader。</translation>
+    </message>
+    <message>
+        <source>Broker %1 was still in the ISR of %3, so it was elected when it returned.</source>
+        <translation>Broker %1 仍在 %3 的 ISR 中，所以一恢復就當選。</translation>
+    </message>
+    <message>
+        <source>Broker %1&apos;s disk is delayed by %2.</source>
+        <translation>Broker %1 的磁碟延遲 %2。</translation>
+    </message>
+    <message>
+        <source>Broker %1&apos;s fetches are delayed by %2.</source>
+        <translation>Broker %1 的抓取延遲 %2。</translation>
     </message>
     <message>
         <source>Cause: %1.</source>
         <translation>原因：%1。</translation>
     </message>
     <message>
-        <source>Its session timed out after %1.</source>
-        <translation>它的工作階段在 %1 後逾時。</translation>
+        <source>Consumers see nothing new.</source>
+        <translation>消費者讀不到新訊息。</translation>
+    </message>
+    <message>
+        <source>Each commit waits for %1, which the ISR still includes.</source>
+        <translation>%1 仍在 ISR 中，每次提交都得等待。</translation>
+    </message>
+    <message>
+        <source>Every replica is in the ISR.</source>
+        <translation>每個副本都在 ISR 中。</translation>
+    </message>
+    <message>
+        <source>New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT.</source>
+        <translation>新的 acks=all 寫入會收到 NOT_ENOUGH_REPLICAS，已在日誌中的則會等到 REQUEST_TIMED_OUT。</translation>
     </message>
     <message>
         <source>No brokers are known yet.</source>
         <translation>尚未得知任何 broker。</translation>
     </message>
     <message>
-        <source>No leader is elected until the broker&apos;s session times out.</source>
-        <translation>在 broker 的工作階段逾時之前，不會選出 Leader。</translation>
+        <source>No controller is active, so no leader can be elected.</source>
+        <translation>沒有作用中的控制器，因此無法選出 Leader。</translation>
     </message>
     <message>
-        <source>No replica that has every committed record is online.</source>
-        <translation>擁有全部已提交訊息的副本都已離線。</translation>
+        <source>No in-sync replica is available.</source>
+        <translation>沒有可用的同步副本。</translation>
     </message>
     <message>
-        <source>No replica that has every committed record is running.</source>
-        <translation>擁有所有已提交訊息的副本都沒有在執行。</translation>
+        <source>No in-sync replica is available. A clean election waits for %1.</source>
+        <translation>沒有可用的同步副本。乾淨選舉要等待 %1。</translation>
     </message>
     <message>
-        <source>Preferred election: the first replica in the replica list leads again.</source>
-        <translation>偏好 Leader 選舉：副本清單中的第一個副本再次成為 Leader。</translation>
+        <source>No leader is elected until the session of %1 times out.</source>
+        <translation>%1 的工作階段逾時後，才會選出新的 Leader。</translation>
+    </message>
+    <message>
+        <source>No leader is elected until the sessions of %1 time out.</source>
+        <translation>%1 的工作階段逾時後，才會選出新的 Leader。</translation>
+    </message>
+    <message>
+        <source>Partition %1</source>
+        <translation>分割區 %1</translation>
+    </message>
+    <message>
+        <source>Producer %1 got %2.</source>
+        <translation>生產者 %1 收到 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
+        <translation>
+            <numerusform>生產者 %1 停滯：%n 則訊息在等待，最久的已等了 %2。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Producer %1 is waiting for a response.</source>
+        <translation>生產者 %1 正在等待回應。</translation>
     </message>
     <message>
         <source>Producers with acks=all get NOT_ENOUGH_REPLICAS.</source>
@@ -1953,24 +2127,58 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>第 %1 步，共 %2 步：%3</translation>
     </message>
     <message>
-        <source>The ISR and the ELR were empty, so the last known leader was elected.</source>
-        <translation>ISR 和 ELR 都是空的，因此選出最後已知的 Leader。</translation>
+        <source>The %1 lag limit is checked every %2.</source>
+        <translation>落後上限為 %1，每 %2 檢查一次。</translation>
     </message>
     <message>
-        <source>The ISR was empty, so an eligible leader replica (ELR) was elected.</source>
-        <translation>ISR 是空的，因此選出合格的 Leader 副本（ELR）。</translation>
+        <source>The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected.</source>
+        <translation>%3 的 ISR 和 ELR 都是空的，所以選出最後已知的 Leader：broker %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.</source>
+        <translation>
+            <numerusform>ISR 還有 %n 個副本，滿足最小 ISR %1，因此恢復提交。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR keeps %n replica(s), enough for min ISR %1.</source>
+        <translation>
+            <numerusform>ISR 還有 %n 個副本，滿足最小 ISR %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The ISR lacks %1.</source>
+        <translation>ISR 中少了 %1。</translation>
+    </message>
+    <message>
+        <source>The ISR of %3 was empty, so broker %1, an eligible leader replica (ELR), was elected.</source>
+        <translation>%3 的 ISR 是空的，所以選出合格 Leader 副本（ELR）：broker %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR of %n partition(s) lacks %1.</source>
+        <translation>
+            <numerusform>%n 個分割區的 ISR 中少了 %1。</numerusform>
+        </translation>
     </message>
     <message>
         <source>The controller has not elected a new leader yet.</source>
         <translation>控制器尚未選出新的 Leader。</translation>
     </message>
     <message>
-        <source>The first in-sync replica in each replica list was elected.</source>
-        <translation>每個副本清單中的第一個同步副本當選。</translation>
+        <source>The high watermark waits for every ISR member.</source>
+        <translation>高水位要等待每個 ISR 成員。</translation>
     </message>
     <message>
         <source>The lag of group %1 is growing.</source>
         <translation>群組 %1 的落後持續增加。</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 is cut.</source>
+        <translation>從 %1 到 %2 的鏈路已切斷。</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 is slow or loses packets.</source>
+        <translation>從 %1 到 %2 的鏈路緩慢或丟包。</translation>
     </message>
     <message numerus="yes">
         <source>The logs do not have the state of %n partition(s).</source>
@@ -1978,17 +2186,81 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
             <numerusform>日誌中沒有 %n 個分割區的狀態。</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The new replica of %2 on broker %1 is %n record(s) behind.</source>
+        <translation>
+            <numerusform>%2 在 broker %1 上的新副本落後 %n 則訊息。</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>The reassignment removed the old leader, so the first in-sync replica of the new list was elected.</source>
-        <translation>重新指派移除了舊 Leader，因此新清單中的第一個同步副本當選。</translation>
+        <source>The reassignment of %3 removed the old leader, and broker %1 is an in-sync replica in the new list.</source>
+        <translation>%3 的副本重新指派移除了原本的 Leader，而 broker %1 是新清單中的同步副本。</translation>
+    </message>
+    <message>
+        <source>The replica on broker %1 is frozen.</source>
+        <translation>Broker %1 上的副本已停住。</translation>
+    </message>
+    <message>
+        <source>The session of %1 timed out after %2.</source>
+        <translation>%1 的工作階段在 %2 後逾時。</translation>
+    </message>
+    <message>
+        <source>The sessions of %1 timed out after %2.</source>
+        <translation>%1 的工作階段在 %2 後逾時。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The throttled new replica of %2 on broker %1 is %n record(s) behind.</source>
+        <translation>
+            <numerusform>%2 在 broker %1 上的新副本受到限速，落後 %n 則訊息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Then %n partition(s) will be under min ISR and reject acks=all.</source>
+        <translation>
+            <numerusform>屆時 %n 個分割區會低於最小 ISR，並拒絕 acks=all。</numerusform>
+        </translation>
     </message>
     <message>
         <source>There are no topics.</source>
         <translation>沒有任何主題。</translation>
     </message>
+    <message numerus="yes">
+        <source>This run has lost %n record(s).</source>
+        <translation>
+            <numerusform>這次執行已遺失 %n 則訊息。</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Unclean election: no in-sync replica was running, so an out-of-sync replica was elected.</source>
-        <translation>Unclean 選舉：沒有同步副本在執行，因此選出未同步的副本。</translation>
+        <source>Topic %1</source>
+        <translation>主題 %1</translation>
+    </message>
+    <message>
+        <source>Unclean election: broker %1 was not in the ISR of %3.</source>
+        <translation>Unclean 選舉：broker %1 當時不在 %3 的 ISR 中。</translation>
+    </message>
+    <message>
+        <source>Unclean election: broker %1 was out of sync, but is the first available replica in the list %2 of %3.</source>
+        <translation>Unclean 選舉：broker %1 並未同步，但它是 %3 的副本清單 %2 中第一個可用的副本。</translation>
+    </message>
+    <message>
+        <source>acks=1 continues.</source>
+        <translation>acks=1 照常寫入。</translation>
+    </message>
+    <message>
+        <source>acks=all gets REQUEST_TIMED_OUT.</source>
+        <translation>acks=all 收到 REQUEST_TIMED_OUT。</translation>
+    </message>
+    <message>
+        <source>acks=all is blocked.</source>
+        <translation>acks=all 受阻。</translation>
+    </message>
+    <message>
+        <source>broker %1</source>
+        <translation>broker %1</translation>
+    </message>
+    <message>
+        <source>brokers %1</source>
+        <translation>broker %1</translation>
     </message>
 </context>
 <context>
@@ -6858,10 +7130,6 @@ Type its name to continue: %1</source>
         <translation>重播</translation>
     </message>
     <message>
-        <source>Try another setting</source>
-        <translation>換個設定試試</translation>
-    </message>
-    <message>
         <source>Why?</source>
         <translation>為什麼？</translation>
     </message>
@@ -8741,6 +9009,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::NextLine</name>
     <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
         <source>Next expected event</source>
         <translation>預期的下一個事件</translation>
     </message>
@@ -8755,6 +9027,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>No changes expected for %1 s</source>
         <translation>預期 %1 秒內不會有變化</translation>
+    </message>
+    <message>
+        <source>No forecast: %1</source>
+        <translation>無法預測：%1</translation>
     </message>
     <message>
         <source>Without further actions, in %1: %2</source>
