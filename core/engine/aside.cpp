@@ -119,7 +119,10 @@ void Aside::follow_deaths(const Travel& travel, const Course& course, bool stand
   if (deaths_at_ == here) return;
   // Real clients ask without end: what they do counts as time that passes.
   const bool acted = !deaths_at_ || (deaths_of_ != course && !travel.clients());
-  if (!acted && !stands && now - deaths_given_ < kDeathsAgain) return;
+  // Without an event, only the counts of records can have changed.
+  const auto& events = travel.shown().world().events;
+  const bool news = !deaths_at_ || (!events.empty() && events.back()->time > deaths_at_->at);
+  if (!acted && !stands && now - deaths_given_ < (news ? kDeathsAgain : 4 * kDeathsAgain)) return;
   std::optional<history::Place> stands_at = deaths_.withdraw();
   const bool stale = here.at - deaths_copied_ > kCopyAgain || here.at < deaths_copied_;
   if (stale) stands_at.reset();

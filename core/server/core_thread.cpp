@@ -23,6 +23,7 @@
 #include "core/server/address.h"
 #include "core/server/listeners.h"
 #include "core/server/session_files.h"
+#include "core/server/turn_timer.h"
 #include "core/system/system.h"
 
 namespace hw::server {
@@ -46,6 +47,7 @@ struct CoreThread::Impl {
                       }};
   std::uint64_t listened_cluster = 0, listened_course = 0;
   std::optional<ListenOptions> listened, rested;  // how ports were opened last; and how those are to be that are closed for a while
+  TurnTimer turns;
   bool work_posted = false;
   bool failed = false;        // whatever the engine holds may be half done: it is not touched any more
   std::string failure_path;   // where the session is saved then; empty: in the folder for temporary files
@@ -218,16 +220,14 @@ struct CoreThread::Impl {
   void work() {
     work_posted = false;
     if (failed) return mailbox.ring();
+    const Clock::time_point began = Clock::now();
     follow_clients();
     const std::optional<Clock::time_point> next = engine.work();
     follow_clients();
     timer.cancel();
     if (!next) return;
-    if (*next <= Clock::now()) {
-      request_work();
-      return;
-    }
-    timer.expires_at(*next);
+    if (*next <= Clock::now()) return request_work();
+    timer.expires_at(turns.next(*next, began, listeners.has_connections()));
     timer.async_wait([this](const boost::system::error_code& error) {
       if (!error) request_work();
     });
