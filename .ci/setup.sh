@@ -41,6 +41,7 @@ libbenchmark-dev               Google Benchmark
 librdkafka-dev                 librdkafka
 kcat                           kcat
 xvfb                           Xvfb
+libxdamage1                    the X DAMAGE library
 xauth                          xauth
 openbox                        a window manager, for the end-to-end test
 xdotool                        xdotool, which clicks in it
