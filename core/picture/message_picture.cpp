@@ -148,9 +148,75 @@ ClientIndex client_of(NodeId from, NodeId to) {
   return {};
 }
 
-}  // namespace
+/// Returns the offset that the broker gave the batch, or -1 if the batch is not among its newest records.
+Offset offset_in_log(const World& world, NodeId at, const msg::ProducePart& part) {
+  constexpr std::int64_t kSearched = 64;
+  const Broker* broker = at.kind == NodeKind::broker ? world.broker(BrokerId{at.id}) : nullptr;
+  const Slot slot = world.meta.slot_of(part.tp);
+  const Replica* replica = broker == nullptr || slot.v < 0 ? nullptr : broker->replica(slot);
+  Offset found{-1};
+  if (replica == nullptr || replica->log.empty()) return found;
+  const PartitionLog& log = replica->log;
+  log.for_each_from(std::max(log.start(), Offset{log.end().v - kSearched}), [&](const LogEntry& entry) {
+    if (entry.batch->id == part.batch->id) found = entry.base;
+  });
+  return found;
+}
 
-PacketView packet_picture(const World& world, const msg::Message& m, TopicPartition looked) {
+/// A producer counts the attempts of a batch, so it knows the number only of the request that it waits for.
+std::int32_t attempt_of(const World& world, const msg::Message& m, const msg::ProducePart& part) {
+  if (m.from.kind != NodeKind::producer) return 0;
+  const Producer& producer = world.producers[static_cast<std::size_t>(m.from.id)];
+  const auto queue = producer.partitions.find(part.tp.partition.v);
+  const auto awaited = [&](const ClientRequest& request) { return request.corr == m.corr; };
+  if (queue == producer.partitions.end() || std::ranges::none_of(producer.net.pending, awaited)) return 0;
+  for (const ProducerBatch& batch : queue->second.flying)
+    if (batch.id == part.batch->id) return static_cast<std::int32_t>(batch.attempts);
+  return 0;
+}
+
+std::vector<PacketPart> parts_of(const World& world, const msg::Message& m, TopicPartition looked, bool delivered) {
+  // A larger message is drawn as its first parts.
+  constexpr std::size_t kPartsMax = 8;
+  std::vector<PacketPart> out;
+  const auto fits = [&](TopicPartition tp) { return out.size() < kPartsMax || tp == looked; };
+  if (const auto* request = get_if<msg::Produce>(&m.body)) {
+    for (const msg::ProducePart& part : request->parts)
+      if (part.batch && fits(part.tp))
+        out.push_back({part.tp, part.batch->id, delivered ? offset_in_log(world, m.to, part) : Offset{-1}, part.batch->count, 0,
+                       attempt_of(world, m, part)});
+  } else if (const auto* response = get_if<msg::ProduceAnswer>(&m.body)) {
+    for (const msg::ProducedPart& part : response->parts)
+      if (fits(part.tp)) out.push_back({part.tp, part.batch, part.base, 0, static_cast<std::int32_t>(part.error)});
+  } else if (const auto* fetched = get_if<msg::FetchAnswer>(&m.body)) {
+    for (const msg::FetchedPart& part : fetched->parts) {
+      if (!fits(part.tp)) continue;
+      if (!part.entries.empty())
+        out.push_back({part.tp, -1, part.entries.front().base, part.entries.back().end().v - part.entries.front().base.v});
+      else if (part.error != ErrorCode::NONE)
+        out.push_back({.partition = part.tp, .error = static_cast<std::int32_t>(part.error)});
+    }
+  }
+  return out;
+}
+
+/// A real client's request is still in Kafka's wire format. The response to it says where its records went.
+void complete_wire_requests(std::vector<PacketView>& packets) {
+  for (PacketView& request : packets) {
+    if (request.kind != PacketKind::produce || !request.parts.empty()) continue;
+    const auto response = std::ranges::find_if(packets, [&](const PacketView& p) {
+      return p.kind == PacketKind::produce_answer && p.correlation == request.correlation && p.from == request.to &&
+             p.to == request.from && p.parts.size() == 1;
+    });
+    if (response == packets.end()) continue;
+    const PacketPart& part = response->parts.front();
+    request.partition = part.partition;
+    request.parts.push_back({part.partition, part.batch, part.first, request.records});
+    request.acks = response->sent > request.arrives ? Acks::all : Acks::leader;
+  }
+}
+
+PacketView picture_of(const World& world, const msg::Message& m, TopicPartition looked, bool delivered) {
   const BodyPicture body = describe_message(m, looked);
   PacketView p;
   p.id = m.id;
@@ -164,13 +230,14 @@ PacketView packet_picture(const World& world, const msg::Message& m, TopicPartit
   p.records = body.records;
   p.error = body.error;
   p.client = client_of(p.from, p.to);
+  p.correlation = m.corr;
+  if (const auto* request = get_if<msg::Produce>(&m.body)) p.acks = static_cast<Acks>(request->acks);
+  p.parts = parts_of(world, m, looked, delivered);
   return p;
 }
 
-namespace {
-
 PacketView arrived(const World& world, const PacketTrace& t, TopicPartition looked) {
-  PacketView p = packet_picture(world, *t.message, looked);
+  PacketView p = picture_of(world, *t.message, looked, true);
   p.arrives = t.arrived;
   p.delivered = true;
   p.held = false;
@@ -184,6 +251,10 @@ int rank(const PacketView& p) {
 }
 
 }  // namespace
+
+PacketView packet_picture(const World& world, const msg::Message& message, TopicPartition looked) {
+  return picture_of(world, message, looked, false);
+}
 
 BodyPicture describe_body(const msg::Body& body, TopicPartition looked) {
   Describe describe{looked, {}};
@@ -216,6 +287,7 @@ std::vector<PacketView> packet_pictures(const World& world, std::size_t arrived_
     out.resize(max);
   }
   stable_sort(out, [](const PacketView& a, const PacketView& b) { return std::pair(a.id, a.sent) < std::pair(b.id, b.sent); });
+  complete_wire_requests(out);
   return out;
 }
 

@@ -343,13 +343,13 @@ class TestLayout : public QObject {
     s->packets[0].delivered = true;
     Traffic t;
     t.apply(*s, 1000, false);
-    QVERIFY(t.advance(1100));
+    QVERIFY(t.advance(1000 + 0.3 * Traffic::kGlideMs));
     QCOMPARE(static_cast<int>(t.tracks().size()), 1);
     QVERIFY(t.tracks()[0].place > 0.2 && t.tracks()[0].place < 0.4);
-    t.apply(*s, 1120, false);  // the same packet does not start anew
-    t.advance(1200);
+    t.apply(*s, 1000 + 0.4 * Traffic::kGlideMs, false);  // the same packet does not start anew
+    t.advance(1000 + 0.6 * Traffic::kGlideMs);
     QVERIFY(t.tracks()[0].place > 0.5);
-    t.advance(1400);
+    t.advance(1000 + Traffic::kGlideMs);
     QVERIFY(t.tracks().empty());
   }
   void aPacketThatIsNotThereYetIsNotDrawnThere() {

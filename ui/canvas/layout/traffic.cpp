@@ -1,99 +1,382 @@
 #include "ui/canvas/layout/traffic.h"
 
 #include <algorithm>
+#include <utility>
+
+#include "ui/canvas/layout/layout.h"
 
 namespace hw::ui::canvas {
+namespace {
 
 using api::PacketKind;
+
+// Each kind has its own limit, so that a flood of requests leaves room for the responses.
+constexpr std::ptrdiff_t kMostOfAKind = 32;
+constexpr std::ptrdiff_t kMostMovingJourneys = 3;
+constexpr std::size_t kMostJourneys = 32;
+constexpr std::size_t kRemembered = 4000;
+// Above this speed, a journey would end long after its record has scrolled away.
+constexpr double kFastestFollowed = 5;
+// With this distance, a record is committed in the picture before the next one reaches a log. The margin allows for jitter.
+constexpr double kHoldDistanceMs = Traffic::kGlideMs + Traffic::kCrossMs - 50;
+
+bool isControlPacket(const api::PacketView& p) {
+  return p.kind == PacketKind::heartbeat || p.kind == PacketKind::control || p.kind == PacketKind::metadata ||
+         p.kind == PacketKind::group || p.kind == PacketKind::other;
+}
+
+/// An empty fetch belongs to no row. It is worth showing only on a faulty link, where it shows the delay.
+bool isShown(const api::PacketView& p, const api::Snapshot& snapshot, bool show_control) {
+  if (show_control) return true;
+  if (isControlPacket(p)) return false;
+  const auto carries = [&](const api::LinkView& link) { return link.from == p.from && link.to == p.to; };
+  return !isIdlePacket(p) || std::ranges::any_of(snapshot.links, carries);
+}
+
+/// A jump in time brings messages that arrived long before the moment shown.
+bool isStale(const api::PacketView& p, const api::Snapshot& snapshot) {
+  return p.delivered && (snapshot.now - p.arrives).seconds() > 0.5 * std::max(1.0, snapshot.tempo);
+}
+
+std::vector<api::PacketPart> partsOf(const api::PacketView& p) {
+  if (!p.parts.empty()) return p.parts;
+  return {{.partition = p.partition, .records = p.records, .error = p.error}};
+}
+
+Track trackOf(const api::PacketView& packet, const api::PacketPart& part, double real_ms) {
+  Track track{.packet = packet, .part = part, .start_ms = real_ms, .gone = packet.delivered, .retry = part.attempt > 1};
+  track.packet.parts = {};
+  track.packet.partition = part.partition;
+  track.packet.records = part.records;
+  track.packet.error = part.error;
+  return track;
+}
+
+double landsAt(const Track& track) { return track.start_ms + Traffic::kGlideMs; }
+
+bool overlap(const api::PacketPart& a, const api::PacketPart& b) {
+  const auto end = [](const api::PacketPart& part) { return part.first.v + std::max<std::int64_t>(1, part.records); };
+  return a.partition == b.partition && a.first.v >= 0 && b.first.v >= 0 && a.first.v < end(b) && b.first.v < end(a);
+}
+
+bool answers(const api::PacketView& response, const api::PacketView& request) {
+  return request.kind == PacketKind::produce && request.correlation == response.correlation && request.from == response.to &&
+         request.to == response.from;
+}
+
+double virtualPlace(const api::PacketView& p, double now_us) {
+  const auto sent = static_cast<double>(p.sent.us);
+  const auto arrives = static_cast<double>(p.arrives.us);
+  const double place = arrives > sent ? std::clamp((now_us - sent) / (arrives - sent), 0.0, 1.0) : 1.0;
+  return p.held ? std::min(place, 0.5) : place;
+}
+
+}  // namespace
 
 bool isIdlePacket(const api::PacketView& p) {
   return p.records == 0 && p.error == 0 && p.kind != PacketKind::produce && p.kind != PacketKind::produce_answer &&
          p.kind != PacketKind::disconnect && p.kind != PacketKind::vote && !p.held;
 }
 
-bool isControlPacket(const api::PacketView& p) {
-  return p.kind == PacketKind::heartbeat || p.kind == PacketKind::control || p.kind == PacketKind::metadata
-      || p.kind == PacketKind::group ||
-         p.kind == PacketKind::other;
-}
-
-bool isAnswer(const api::PacketView& p) {
-  return p.kind == PacketKind::produce_answer || p.kind == PacketKind::fetch_answer || p.kind == PacketKind::consume_answer;
-}
-
-double Traffic::virtualNow(double real_ms) const {
-  // Snapshots come at most once a frame; between two the cluster's clock is carried on, but not far.
-  const double since = paused_ ? 0 : std::clamp(real_ms - applied_ms_, 0.0, 100.0);
-  return static_cast<double>(now_.us) + since * 1000.0 * speed_;
-}
-
-void Traffic::clear() {
-  tracks_.clear();
-  seen_.clear();
-}
-
-void Traffic::apply(const api::Snapshot& s, double real_ms, bool show_control) {
-  const bool back = s.now < now_ || s.speed < 0;
-  now_ = s.now;
-  speed_ = s.tempo;
-  paused_ = s.paused;
-  applied_ms_ = real_ms;
-  // Backwards nothing sets out: everything is where it was at that moment.
-  if (back) {
+void Traffic::apply(const api::Snapshot& snapshot, double real_ms, bool show_control) {
+  const bool back = snapshot.now < now_ || snapshot.speed < 0;
+  if (std::exchange(cluster_, snapshot.cluster) != snapshot.cluster || back) {
+    tracks_.clear();
+    journeys_.clear();
     seen_.clear();
-    return settle(s, show_control);
+    first_requests_.clear();
   }
-  std::unordered_map<std::int64_t, std::size_t> at;
-  for (std::size_t i = 0; i < tracks_.size(); ++i) {
-    tracks_[i].gone = true;
-    at.emplace(tracks_[i].packet.id.v, i);
-  }
-  // Those that carry something come first when there are more than an eye can follow.
-  for (int pass = 0; pass < 2; ++pass) {
-    for (const api::PacketView& p : s.packets) {
-      if (isControlPacket(p) && !show_control) continue;
-      if (isIdlePacket(p) != (pass == 1)) continue;
-      const auto it = at.find(p.id.v);
-      if (it != at.end()) {
-        tracks_[it->second].packet = p;
-        tracks_[it->second].gone = p.delivered;
-        continue;
+  now_ = snapshot.now;
+  tempo_ = snapshot.tempo;
+  paused_ = snapshot.paused;
+  real_ms_ = applied_ms_ = real_ms;
+  ++revision_;
+  ++applied_;
+  if (back) return settle(snapshot, show_control);
+
+  for (Track& track : tracks_) track.gone = true;
+  const auto each_new = [&](auto wanted, auto take) {
+    for (const api::PacketView& packet : snapshot.packets) {
+      if (!wanted(packet.kind) || !isShown(packet, snapshot, show_control) || isStale(packet, snapshot)) continue;
+      for (const api::PacketPart& part : partsOf(packet)) {
+        if (!refresh(packet, part)) take(trackOf(packet, part, real_ms));
+        if (packet.kind == PacketKind::produce) noteAppend(packet, part, snapshot);
       }
-      if (tracks_.size() >= (pass == 0 ? kMost : kMost / 2) || !seen_.emplace(p.id.v, real_ms).second) continue;
-      at.emplace(p.id.v, tracks_.size());
-      tracks_.push_back({p, real_ms, 0, p.delivered});
     }
+  };
+  // Requests and their errors stay in the order of sending, because a retry follows the error before it.
+  const auto writes = [](PacketKind kind) {
+    return kind == PacketKind::produce || kind == PacketKind::produce_answer || kind == PacketKind::disconnect;
+  };
+  std::vector<Track> acknowledgements;
+  each_new(writes, [&](Track track) {
+    if (track.packet.kind == PacketKind::produce)
+      addRequest(std::move(track), snapshot, tempo_ <= kFastestFollowed);
+    else if (track.packet.kind == PacketKind::disconnect)
+      addDisconnect(track);
+    else if (track.part.error != 0)
+      addResponse(std::move(track));
+    else
+      acknowledgements.push_back(std::move(track));
+  });
+  each_new([](PacketKind kind) { return kind == PacketKind::fetch_answer; }, [&](Track track) { addCopy(std::move(track)); });
+  noteCommits(snapshot);
+  for (Track& track : acknowledgements) addResponse(std::move(track));
+  each_new([&](PacketKind kind) { return !writes(kind) && kind != PacketKind::fetch_answer; },
+           [&](Track track) { addRead(std::move(track)); });
+
+  // A paused or narrated picture must show exactly the state that its caption describes.
+  if (snapshot.paused || snapshot.caption)
+    for (Journey& journey : journeys_) journey.holds = false;
+  dropFinished();
+  if (seen_.size() > kRemembered) std::erase_if(seen_, [&](const auto& entry) { return applied_ - entry.second > 8; });
+  while (first_requests_.size() > kRemembered) first_requests_.erase(first_requests_.begin());
+}
+
+bool Traffic::refresh(const api::PacketView& packet, const api::PacketPart& part) {
+  if (seen_.try_emplace(packet.id.v, applied_).first->second != applied_) {
+    for (Track& track : tracks_) {
+      if (track.packet.id != packet.id || (packet.parts.size() > 1 && track.part.partition != part.partition)) continue;
+      Track fresh = trackOf(packet, part, real_ms_);
+      track.packet = std::move(fresh.packet);
+      track.part = part;
+      track.gone = fresh.gone;
+    }
+    return true;
   }
-  if (seen_.size() > 4000) std::erase_if(seen_, [&](const auto& x) { return real_ms - x.second > 2000; });
+  return std::ranges::any_of(
+      tracks_, [&](const Track& track) { return track.packet.id == packet.id && track.part.partition == part.partition; });
+}
+
+void Traffic::add(Track track) {
+  const auto same_kind = [&](const Track& other) { return other.packet.kind == track.packet.kind; };
+  if (track.journey < 0 && std::ranges::count_if(tracks_, same_kind) >= kMostOfAKind) return;
+  if (Journey* journey = journeyOf(track.journey)) journey->end_ms = std::max(journey->end_ms, landsAt(track));
+  track.started = track.start_ms <= real_ms_;
+  tracks_.push_back(std::move(track));
+}
+
+Journey* Traffic::journeyOf(std::int64_t batch) {
+  const auto found = std::ranges::find_if(journeys_, [&](const Journey& journey) { return journey.part.batch == batch; });
+  return found == journeys_.end() ? nullptr : &*found;
+}
+
+Journey& Traffic::follow(const api::PacketView& request, const api::PacketPart& part) {
+  Journey* journey = journeyOf(part.batch);
+  if (journey == nullptr) {
+    if (journeys_.size() >= kMostJourneys) journeys_.erase(journeys_.begin());
+    journey = &journeys_.emplace_back();
+  }
+  if (journey->leader.v != request.to.id) journey->epoch = LeaderEpoch{-1};
+  journey->part = part;
+  journey->producer = request.from;
+  journey->leader = BrokerId{request.to.id};
+  journey->acks = request.acks;
+  return *journey;
+}
+
+void Traffic::addRequest(Track track, const api::Snapshot& snapshot, bool may_follow) {
+  const std::int64_t batch = track.part.batch;
+  if (batch < 0) return add(std::move(track));
+  track.retry = first_requests_.try_emplace(batch, track.packet.id).first->second != track.packet.id || track.retry;
+  if (track.retry) {
+    // The first backoffs are shorter than a round trip in the picture. An attempt that still waits gives way to the newer one.
+    std::vector<api::PacketView> waiting;
+    for (const Track& other : tracks_)
+      if (other.packet.kind == PacketKind::produce && other.part.batch == batch && other.retry && other.start_ms > real_ms_)
+        waiting.push_back(other.packet);
+    for (const api::PacketView& request : waiting)
+      std::erase_if(tracks_, [&](const Track& other) {
+        return other.part.batch == batch && (other.packet.id == request.id || answers(other.packet, request));
+      });
+    for (const Track& other : tracks_)
+      if (other.part.batch == batch) track.start_ms = std::max(track.start_ms, landsAt(other));
+  }
+
+  const bool calm = !last_request_ms_ || real_ms_ - *last_request_ms_ >= kHoldDistanceMs;
+  last_request_ms_ = real_ms_;
+  if (!calm)
+    for (Journey& journey : journeys_) journey.holds = false;
+
+  const auto moves = [&](const Journey& journey) { return journey.end_ms > real_ms_; };
+  const auto blocks = [&](const Journey& journey) { return moves(journey) && journey.producer == track.packet.from; };
+  const Journey* own = journeyOf(batch);
+  const bool free = std::ranges::none_of(journeys_, blocks) && std::ranges::count_if(journeys_, moves) < kMostMovingJourneys;
+  if (may_follow && (calm || free || (own != nullptr && moves(*own)))) {
+    Journey& journey = follow(track.packet, track.part);
+    journey.arrival_ms = landsAt(track);
+    journey.holds = calm && !track.retry && snapshot.tempo <= 1;
+    track.journey = batch;
+  }
+  add(std::move(track));
+}
+
+void Traffic::noteAppend(const api::PacketView& request, const api::PacketPart& part, const api::Snapshot& snapshot) {
+  Journey* journey = part.first.v >= 0 ? journeyOf(part.batch) : nullptr;
+  const api::PartitionView* partition = journey != nullptr ? findPartition(snapshot, part.partition) : nullptr;
+  if (partition == nullptr || partition->leader.v != request.to.id) return;
+  journey->part.first = part.first;
+  journey->leader = partition->leader;
+  journey->epoch = partition->leader_epoch;
+}
+
+double Traffic::landing(PacketKind kind, const api::PacketPart& records, Time sent) const {
+  double last = 0;
+  for (const Track& track : tracks_)
+    if (track.packet.kind == kind && track.packet.arrives <= sent && overlap(track.part, records))
+      last = std::max(last, landsAt(track));
+  return last;
+}
+
+void Traffic::addCopy(Track track) {
+  track.start_ms = std::max(track.start_ms, landing(PacketKind::produce, track.part, track.packet.sent));
+  for (const Journey& journey : journeys_)
+    if (journey.leader.v == track.packet.from.id && overlap(journey.part, track.part)) track.journey = journey.part.batch;
+  add(std::move(track));
+}
+
+void Traffic::noteCommits(const api::Snapshot& snapshot) {
+  for (Journey& journey : journeys_) {
+    if (journey.part.first.v < 0) continue;
+    const api::PartitionView* partition = findPartition(snapshot, journey.part.partition);
+    const api::ReplicaView* leader = partition != nullptr ? findReplica(*partition, journey.leader) : nullptr;
+    // Under another leader, the same offset may hold another record.
+    if (leader == nullptr || !leader->leader || partition->leader_epoch != journey.epoch) {
+      journey.part.first = Offset{-1};
+      journey.holds = false;
+      continue;
+    }
+    if (journey.crossing_ms || leader->hw.v < journey.part.first.v + journey.part.records) continue;
+    double start = std::max(real_ms_, journey.arrival_ms);
+    for (const Track& track : tracks_) {
+      if (track.packet.kind != PacketKind::fetch_answer || !track.gone || !overlap(track.part, journey.part)) continue;
+      const api::ReplicaView* follower = findReplica(*partition, BrokerId{track.packet.to.id});
+      if (follower != nullptr && follower->in_isr) start = std::max(start, landsAt(track));
+    }
+    journey.crossing_ms = start;
+    journey.end_ms = std::max(journey.end_ms, start + kCrossMs);
+  }
+}
+
+void Traffic::addResponse(Track track) {
+  const auto request = std::ranges::find_if(tracks_, [&](const Track& other) {
+    return answers(track.packet, other.packet) && other.part.partition == track.part.partition;
+  });
+  if (request != tracks_.end()) {
+    track.start_ms = std::max(track.start_ms, landsAt(*request));
+    track.part.batch = request->part.batch;
+  }
+  Journey* journey = track.part.batch >= 0 ? journeyOf(track.part.batch) : nullptr;
+
+  if (track.part.error == 0 && track.packet.kind == PacketKind::produce_answer) {
+    if (const double copied = landing(PacketKind::fetch_answer, track.part, track.packet.sent); copied > 0)
+      track.start_ms = std::max(track.start_ms, copied + kCrossMs);
+    if (journey != nullptr) {
+      if (journey->acks == api::Acks::all && journey->crossing_ms)
+        track.start_ms = std::max(track.start_ms, *journey->crossing_ms + kCrossMs);
+      journey->acknowledged = true;
+      track.journey = track.part.batch;
+    }
+    return add(std::move(track));
+  }
+
+  // An error always gets its name, unless this producer already has that name on the screen.
+  const auto named = [&](const Journey& other) {
+    return &other != journey && other.producer == track.packet.to && other.error == track.part.error && other.error_until_ms > real_ms_;
+  };
+  if (tempo_ > kFastestFollowed || std::ranges::any_of(journeys_, named)) return add(std::move(track));
+  if (journey == nullptr && request != tracks_.end() && track.part.batch >= 0) {
+    journey = &follow(request->packet, request->part);
+    journey->arrival_ms = landsAt(*request);
+    request->journey = track.part.batch;
+  } else if (journey == nullptr) {
+    // The request landed long ago, as before a timeout. The response stands in for its batch.
+    api::PacketView sent = track.packet;
+    std::swap(sent.from, sent.to);
+    journey = &follow(sent, {.partition = track.part.partition, .batch = INT64_MAX - track.packet.id.v});
+  }
+  // The name stays while the same error repeats.
+  if (journey->error != track.part.error || journey->error_until_ms <= real_ms_) journey->bounce_ms = track.start_ms;
+  journey->error_until_ms = track.start_ms + kErrorMs;
+  journey->error = track.part.error;
+  journey->holds = false;
+  track.journey = journey->part.batch;
+  add(std::move(track));
+}
+
+void Traffic::addDisconnect(const Track& track) {
+  // A lost connection names no partition, so it returns along the route of the request that it ends.
+  const auto request = std::ranges::find_if(tracks_, [&](const Track& other) { return answers(track.packet, other.packet); });
+  if (request == tracks_.end()) return add(track);
+  Track response = track;
+  response.part.partition = response.packet.partition = request->part.partition;
+  addResponse(std::move(response));
+}
+
+void Traffic::addRead(Track track) {
+  if (track.packet.kind == PacketKind::consume_answer) {
+    const double written = std::max(landing(PacketKind::produce, track.part, track.packet.sent),
+                                    landing(PacketKind::fetch_answer, track.part, track.packet.sent));
+    if (written > 0) track.start_ms = std::max(track.start_ms, written + kCrossMs);
+  }
+  add(std::move(track));
 }
 
 bool Traffic::advance(double real_ms) {
-  const double now = virtualNow(real_ms);
-  bool moving = false;
-  for (Track& t : tracks_) {
-    const double glide = (real_ms - t.born_ms) / kGlideMs;
-    const auto sent = static_cast<double>(t.packet.sent.us), arrives = static_cast<double>(t.packet.arrives.us);
-    double place = glide;
-    if (!t.gone) place = std::min(glide, arrives > sent ? std::clamp((now - sent) / (arrives - sent), 0.0, 1.0) : 1.0);
-    if (t.packet.held) place = std::min(place, 0.5);
-    place = std::clamp(place, 0.0, 1.0);
-    if (place != t.place || t.gone || glide < 1) moving = true;
-    t.place = place;
+  // Between two snapshots, the cluster's clock is carried on, but not far.
+  const double since = paused_ ? 0 : std::clamp(real_ms - applied_ms_, 0.0, 100.0);
+  const double now_us = static_cast<double>(now_.us) + since * 1000.0 * tempo_;
+  const double before = std::exchange(real_ms_, real_ms);
+  ++revision_;
+  bool moving = std::ranges::any_of(journeys_, [&](const Journey& journey) {
+    return journey.end_ms > before || journey.error_until_ms > before;
+  });
+  for (Track& track : tracks_) {
+    const double glide = (real_ms - track.start_ms) / kGlideMs;
+    const double place = std::clamp(track.gone ? glide : std::min(glide, virtualPlace(track.packet, now_us)), 0.0, 1.0);
+    moving = moving || place != track.place || track.gone || glide < 1;
+    track.place = place;
+    track.started = glide >= 0;
   }
-  std::erase_if(tracks_, [&](const Track& t) { return t.gone && !t.packet.held && (real_ms - t.born_ms) >= kGlideMs; });
-  std::erase_if(tracks_, [&](const Track& t) { return t.gone && t.packet.held; });
+  dropFinished();
   return moving;
 }
 
-void Traffic::settle(const api::Snapshot& s, bool show_control) {
-  clear();
-  now_ = s.now;
-  for (const api::PacketView& p : s.packets) {
-    if (isControlPacket(p) && !show_control) continue;
-    const double sent = static_cast<double>(p.sent.us), arrives = static_cast<double>(p.arrives.us);
-    double place = arrives > sent ? std::clamp((static_cast<double>(s.now.us) - sent) / (arrives - sent), 0.0, 1.0) : 1.0;
-    if (p.held) place = std::min(place, 0.5);
-    tracks_.push_back({p, 0, place, p.delivered});
+void Traffic::dropFinished() {
+  std::erase_if(tracks_, [&](const Track& track) { return track.gone && (track.packet.held || real_ms_ >= landsAt(track)); });
+  std::erase_if(journeys_, [&](const Journey& journey) {
+    if (journey.end_ms > real_ms_ || journey.error_until_ms > real_ms_) return false;
+    if (std::ranges::any_of(tracks_, [&](const Track& track) { return track.journey == journey.part.batch; })) return false;
+    // An appended batch may wait a long time for a lagging follower.
+    const bool answered = journey.acknowledged || journey.bounce_ms || journey.acks == api::Acks::none;
+    return journey.part.first.v < 0 || (journey.crossing_ms && answered);
+  });
+}
+
+std::vector<LogHold> Traffic::holds() const {
+  std::vector<LogHold> out;
+  for (const Journey& journey : journeys_) {
+    if (!journey.holds || journey.part.first.v < 0) continue;
+    LogHold hold{journey.part.partition, journey.part.first, {}, journey.crossing_ms && real_ms_ < *journey.crossing_ms + kCrossMs};
+    if (real_ms_ < journey.arrival_ms) hold.lacking.push_back(journey.leader);
+    for (const Track& track : tracks_)
+      if (track.packet.kind == PacketKind::fetch_answer && track.journey == journey.part.batch && real_ms_ < landsAt(track))
+        hold.lacking.emplace_back(track.packet.to.id);
+    if (hold.uncommitted || !hold.lacking.empty()) out.push_back(std::move(hold));
+  }
+  return out;
+}
+
+/// Backwards, nothing sets out. Every message is where it was at that moment.
+void Traffic::settle(const api::Snapshot& snapshot, bool show_control) {
+  for (const api::PacketView& packet : snapshot.packets) {
+    if (packet.delivered || !isShown(packet, snapshot, show_control)) continue;
+    seen_.emplace(packet.id.v, applied_);
+    for (const api::PacketPart& part : partsOf(packet)) {
+      Track track = trackOf(packet, part, real_ms_ - kGlideMs);
+      track.place = virtualPlace(packet, static_cast<double>(snapshot.now.us));
+      add(std::move(track));
+    }
   }
 }
 

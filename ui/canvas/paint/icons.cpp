@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ui/canvas/paint/sprite_cache.h"
+
 namespace hw::ui::canvas {
 
 namespace {
@@ -147,12 +149,13 @@ void drawSign(QPainter& p, Icon icon, const QColor& c) {
 }  // namespace
 
 void drawIcon(QPainter& p, Icon icon, const QRectF& box, const QColor& color) {
-  const double side = std::min(box.width(), box.height());
   p.save();
-  p.setRenderHint(QPainter::Antialiasing);
-  p.translate(box.center().x() - side / 2, box.center().y() - side / 2);
-  p.scale(side / 16, side / 16);
-  drawSign(p, icon, color);
+  drawSprite(p, box, PieceLook(icon, color.rgba()), [&](QPainter& painter, const QRectF& rect) {
+    const double side = std::min(rect.width(), rect.height());
+    painter.translate(rect.center().x() - side / 2, rect.center().y() - side / 2);
+    painter.scale(side / 16, side / 16);
+    drawSign(painter, icon, color);
+  });
   p.restore();
 }
 

@@ -4,6 +4,7 @@
 
 #include "ui/canvas/paint/icons.h"
 #include "ui/canvas/paint/paint.h"
+#include "ui/canvas/paint/sprite_cache.h"
 
 namespace hw::ui::canvas {
 
@@ -35,16 +36,19 @@ void paintFrame(QPainter& p, const CellLayout& c, const api::ReplicaView& r, Lev
     pen.setDashPattern({1.5, 2});
   }
   const double in = pen.widthF() / 2;
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(pen);
-  p.setBrush(fill);
-  p.drawRoundedRect(c.rect.adjusted(in, in, -in, -in), radius, radius);
-  if (c.band.isEmpty()) return;
-  p.save();
-  p.setClipRect(c.band, Qt::IntersectClip);
-  p.setBrush(toneColor(Tone::leader));
-  p.drawRoundedRect(c.rect.adjusted(in, in, -in, -in), radius, radius);
-  p.restore();
+  const QRectF band = c.band.translated(-c.rect.topLeft());
+  const PieceLook look(c.state, r.adding || r.removing, level, pen.color().rgba(), fill.rgba(), toneColor(Tone::leader).rgba(), qRound(band.width()), qRound(band.height()));
+  drawSprite(p, c.rect, look, [&](QPainter& painter, const QRectF& rect) {
+    painter.setPen(pen);
+    painter.setBrush(fill);
+    painter.drawRoundedRect(rect.adjusted(in, in, -in, -in), radius, radius);
+    if (band.isEmpty()) return;
+    painter.save();
+    painter.setClipRect(band.translated(rect.topLeft()), Qt::IntersectClip);
+    painter.setBrush(toneColor(Tone::leader));
+    painter.drawRoundedRect(rect.adjusted(in, in, -in, -in), radius, radius);
+    painter.restore();
+  });
 }
 
 void paintHighWatermark(QPainter& p, const CellLayout& c, Level level) {

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "ui/canvas/paint/paint.h"
+#include "ui/canvas/paint/sprite_cache.h"
 
 namespace hw::ui::canvas {
 namespace {
@@ -70,10 +71,12 @@ void paintLogShape(QPainter& painter, const QRectF& rect, const LogInk& ink) {
   painter.setRenderHint(QPainter::Antialiasing, large);
   if (large) {
     const double inset = ink.edge.isValid() ? 0.75 : 0;
-    painter.setPen(ink.edge.isValid() ? QPen(ink.edge, 1.5, ink.line, Qt::FlatCap) : QPen(Qt::NoPen));
-    painter.setBrush(ink.fill);
-    painter.drawRoundedRect(rect.adjusted(inset, inset, -inset, -inset), 4, 4);
-    return;
+    const PieceLook look(ink.fill.rgba(), ink.edge.rgba(), inset, ink.line);
+    return drawSprite(painter, rect, look, [&](QPainter& target, const QRectF& box) {
+      target.setPen(ink.edge.isValid() ? QPen(ink.edge, 1.5, ink.line, Qt::FlatCap) : QPen(Qt::NoPen));
+      target.setBrush(ink.fill);
+      target.drawRoundedRect(box.adjusted(inset, inset, -inset, -inset), 4, 4);
+    });
   }
   painter.fillRect(rect, ink.fill);
   if (!ink.edge.isValid()) return;

@@ -6,78 +6,14 @@
 #include <optional>
 
 #include "ui/canvas/paint/icons.h"
+#include "ui/canvas/paint/paint_packets.h"
 
 namespace hw::ui::canvas {
 
 namespace {
 
-using api::PacketKind;
-
 NodeId nodeOf(const api::ProducerView& p) { return node(p.index); }
 NodeId nodeOf(const api::ConsumerView& c) { return node(c.index); }
-
-QColor packetColor(const api::PacketView& p, const api::Snapshot&) {
-  if (p.error != 0 || p.kind == PacketKind::disconnect) return toneColor(Tone::packet_error);
-  switch (p.kind) {
-    case PacketKind::produce: return p.client.producer.v >= 0 ? Theme::instance().clientColor(p.client.producer.v) : toneColor(Tone::packet_produce);
-    case PacketKind::produce_answer: return toneColor(Tone::good);
-    case PacketKind::fetch:
-    case PacketKind::fetch_answer: return toneColor(Tone::packet_fetch);
-    case PacketKind::consume:
-    case PacketKind::consume_answer: return toneColor(Tone::packet_consume);
-    default: return toneColor(Tone::packet_control);
-  }
-}
-
-void paintPacket(QPainter& p, const api::PacketView& k, QPointF at, const QColor& color, double r) {
-  const QRectF box(at.x() - r, at.y() - r, 2 * r, 2 * r);
-  const QColor ground = toneColor(Tone::panel);
-  if (k.error != 0 || k.kind == PacketKind::disconnect) {
-    p.setPen(Qt::NoPen);
-    p.setBrush(ground);
-    p.drawEllipse(box.adjusted(-1, -1, 1, 1));
-    drawIcon(p, Icon::cross, box, color);
-    return;
-  }
-  switch (k.kind) {
-    case PacketKind::produce_answer:
-      p.setPen(QPen(color, 1.4));
-      p.setBrush(ground);
-      p.drawEllipse(box);
-      drawIcon(p, Icon::tick, box.adjusted(1.5, 1.5, -1.5, -1.5), color);
-      break;
-    case PacketKind::fetch_answer:
-    case PacketKind::consume_answer:
-      p.setPen(QPen(color, 2.2));
-      p.setBrush(ground);
-      p.drawEllipse(box.adjusted(1, 1, -1, -1));
-      break;
-    case PacketKind::heartbeat:
-    case PacketKind::control:
-    case PacketKind::metadata:
-    case PacketKind::group:
-    case PacketKind::other: drawIcon(p, Icon::diamond, box, color); break;
-    default:
-      p.setPen(QPen(ground, 1.2));
-      p.setBrush(color);
-      p.drawEllipse(box);
-  }
-}
-
-void paintCut(QPainter& p, QPointF at, QPointF dir) {
-  const QPointF n(-dir.y(), dir.x());
-  p.setPen(QPen(toneColor(Tone::panel), 5, Qt::SolidLine, Qt::RoundCap));
-  p.drawLine(QLineF(at + n * 6, at - n * 6));
-  p.setPen(QPen(toneColor(Tone::loss), 2.4, Qt::SolidLine, Qt::RoundCap));
-  p.drawLine(QLineF(at + n * 6, at - n * 6));
-}
-
-void paintArrow(QPainter& p, QPointF at, QPointF dir, double r, const QColor& color) {
-  const QPointF n(-dir.y(), dir.x()), tip = at + dir * (r + 6);
-  p.setPen(Qt::NoPen);
-  p.setBrush(color);
-  p.drawPolygon(QPolygonF({tip, tip - dir * 4.5 + n * 3, tip - dir * 4.5 - n * 3}));
-}
 
 QString faultText(const api::LinkView& f) {
   QStringList parts;
@@ -164,7 +100,7 @@ std::uint64_t linksKey(const Scene& s, const std::vector<LinkLine>& links, const
   return h;
 }
 
-void paintLinks(QPainter& p, const Scene& s, Router& router, const std::vector<LinkLine>& links, const TrafficLook& look) {
+void paintLinks(QPainter& p, const Scene& s, Router& router, const std::vector<LinkLine>& links, const Selection& selection) {
   p.setRenderHint(QPainter::Antialiasing);
   p.setBrush(Qt::NoBrush);
   const Layout& l = s.layout;
@@ -186,8 +122,8 @@ void paintLinks(QPainter& p, const Scene& s, Router& router, const std::vector<L
                                                     : QRectF(l.rows_area.left(), 0, right - l.rows_area.left(), bottom),
                     Qt::IntersectClip);
     }
-    const Selection* sel = look.selection;
-    const bool chosen = sel && ((sel->kind == Selection::Kind::link
+    const Selection* sel = &selection;
+    const bool chosen = ((sel->kind == Selection::Kind::link
         && ((sel->from == k.from && sel->to == k.to) || (sel->from == k.to && sel->to == k.from))) ||
                                 (sel->kind == Selection::Kind::partition && sel->partition == k.partition) ||
                                 (sel->kind == Selection::Kind::producer && k.from == node(sel->client.producer)) ||
@@ -294,68 +230,6 @@ void paintController(QPainter& p, const Fonts& f, const Scene& s, Router& router
   p.drawRoundedRect(box, box.height() / 2, box.height() / 2);
   drawIcon(p, Icon::diamond, QRectF(box.left() + 12, box.center().y() - 6, 12, 12), toneColor(Tone::packet_control));
   paintText(p, f, {box.adjusted(30, 0, -8, 0), text, FontRole::body_bold, Tone::text});
-}
-
-double packetRadius(const api::PacketView& p) {
-  if (isIdlePacket(p)) return 2.6;
-  const double more = std::min(1.6, std::log10(1.0 + static_cast<double>(std::max<std::int64_t>(0, p.records))) * 0.8);
-  switch (p.kind) {
-    case PacketKind::produce: return 4.6 + more;
-    case PacketKind::produce_answer: return 5.6;
-    case PacketKind::fetch:
-    case PacketKind::consume: return 3.4;
-    case PacketKind::fetch_answer:
-    case PacketKind::consume_answer: return 4.4 + more;
-    default: return 4.6;
-  }
-}
-
-std::optional<QPointF> packetPlace(Router& router, const Track& t) {
-  const Route* r = router.route(t.packet.from, t.packet.to, t.packet.partition);
-  if (!r || !r->visible) return std::nullopt;
-  return r->at(t.place);
-}
-
-void paintPackets(QPainter& p, const Scene& s, Router& router, const Traffic& traffic, const TrafficLook& look) {
-  p.setRenderHint(QPainter::Antialiasing);
-  for (int pass = 0; pass < 2; ++pass) {  // what carries something lies on top
-    for (const Track& t : traffic.tracks()) {
-      const bool idle = isIdlePacket(t.packet);
-      if (idle != (pass == 0)) continue;
-      const Route* r = router.route(t.packet.from, t.packet.to, t.packet.partition);
-      if (!r || !r->visible) continue;
-      const QColor color = packetColor(t.packet, *s.snapshot);
-      const double radius = packetRadius(t.packet);
-      if (look.reduced_motion) {
-        // Nothing glides: the link lights up and the packet stands in its middle.
-        p.setPen(QPen(withAlpha(color, idle ? 60 : 190), idle ? 1 : 2.2));
-        p.setBrush(Qt::NoBrush);
-        p.drawPolyline(r->points.data(), static_cast<int>(r->points.size()));
-        if (!idle) paintPacket(p, t.packet, r->at(0.5), color, radius);
-        continue;
-      }
-      const QPointF at = r->at(t.place);
-      const auto paintShape = [&](QPainter& painter, QPointF center) {
-        if (!idle) return paintPacket(painter, t.packet, center, color, radius);
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(withAlpha(color, 90));
-        painter.drawEllipse(center, radius, radius);
-      };
-      if (!idle && look.selection && look.selection->kind == Selection::Kind::packet && look.selection->packet == t.packet.id) {
-        p.setPen(QPen(toneColor(Tone::selection), 2));
-        p.setBrush(toneColor(Tone::accent_soft));
-        p.drawEllipse(at, radius + 5, radius + 5);
-      }
-      if (look.sprites)
-        look.sprites->draw(p, at, packetReach(t.packet), PieceLook(t.packet.kind, t.packet.error != 0, idle, radius, color.rgba(), toneColor(Tone::panel).rgba()), paintShape);
-      else
-        paintShape(p, at);
-      if (idle) continue;
-      const QPointF dir = r->directionAt(t.place);
-      if (t.packet.held) paintCut(p, at + dir * (radius + 4), dir);
-      else if (s.snapshot->paused) paintArrow(p, at, dir, radius, color);
-    }
-  }
 }
 
 }  // namespace hw::ui::canvas

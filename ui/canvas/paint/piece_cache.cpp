@@ -11,6 +11,7 @@ void PieceCache::draw(QPainter& p, Piece kind, int index, const QRectF& rect, co
   const QRect pixels = QRectF(rect.topLeft() * dpr, rect.size() * dpr).toAlignedRect();
   Kept& kept = pieces_[{kind, index}];
   kept.needed = true;
+  if (p.hasClipping() && !p.clipBoundingRect().intersects(rect)) return;
   const PieceLook whole(look.sum(), pixels.x(), pixels.y(), dpr);
   if (kept.look != whole.sum() || kept.image.size() != pixels.size()) {
     ++painting_;

@@ -1,10 +1,9 @@
-// Caches small shapes that are painted many times per frame, such as packets. Copying an image costs far less than stroking an
-// antialiased circle. GUI thread.
+// Caches shapes that are painted again and again: packets, icons, and the frames of cells and records. Copying an image costs far
+// less than stroking an antialiased outline.
 #pragma once
 
-#include <QImage>
+#include <QRectF>
 #include <functional>
-#include <unordered_map>
 
 #include "ui/canvas/paint/piece_cache.h"
 
@@ -12,17 +11,11 @@ class QPainter;
 
 namespace hw::ui::canvas {
 
-class SpriteCache {
- public:
-  /// Paints a shape around the given center.
-  using Paint = std::function<void(QPainter&, QPointF)>;
+/// Paints a shape into the given rectangle. It may extend 2 pixels beyond it.
+using PaintSprite = std::function<void(QPainter&, const QRectF&)>;
 
-  /// Draws the shape at `center`, to a quarter of a device pixel. `look` covers everything that `paint` depends on, and the shape
-  /// extends at most `reach` from its center.
-  void draw(QPainter& painter, QPointF center, double reach, const PieceLook& look, const Paint& paint);
-
- private:
-  std::unordered_map<std::size_t, QImage> sprites_;
-};
+/// Draws the shape at `rect`, to a quarter of a device pixel. `look` covers everything that `paint` depends on, except the size.
+/// A painter that scales, or that does not paint pixels, gets the shape itself.
+void drawSprite(QPainter& painter, const QRectF& rect, const PieceLook& look, const PaintSprite& paint);
 
 }  // namespace hw::ui::canvas

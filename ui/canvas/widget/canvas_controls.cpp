@@ -29,13 +29,8 @@ Html CanvasImpl::tipOf(const Control& c) const {
 QRectF CanvasImpl::rectOf(const QString& id) {
   ensure();
   if (id.startsWith(QLatin1String("packet/"))) {
-    for (const Track& t : traffic.tracks()) {
-      if (id != QStringLiteral("packet/%1").arg(t.packet.id.v)) continue;
-      const auto at = packetPlace(*router, t);
-      if (!at) return {};
-      const double r = packetRadius(t.packet) + 2;
-      return {at->x() - r, at->y() - r, 2 * r, 2 * r};
-    }
+    for (const TrafficMark& mark : trafficMarks())
+      if (mark.track && id == QStringLiteral("packet/%1").arg(mark.track->packet.id.v)) return mark.rect.adjusted(-2, -2, 2, 2);
     return {};
   }
   if (id.startsWith(QLatin1String("legend/"))) {

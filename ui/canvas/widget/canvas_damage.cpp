@@ -1,18 +1,41 @@
 // ClusterCanvas: which part of it a frame has to paint. In a steady cluster that is the packets, a few rows and the counters.
+#include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 
 namespace hw::ui {
 namespace {
 
-// Covers a packet with its direction arrow and its selection ring.
-constexpr double kDecoratedPacketReach = 16;
-
-/// A QRegion splits its rectangles at every top and bottom edge, and painting through it costs the square of their number.
-/// Rectangles that share a few edges stay few.
-QRect alignToBands(const QRect& rect) {
+/// A QRegion splits its rectangles at every top and bottom edge, and adding one costs as much as all before it. So this
+/// aligns them to a few bands, and builds the region in one step.
+QRegion regionOf(const std::vector<QRect>& rects) {
   constexpr int kBand = 16;
-  return {QPoint(rect.left(), rect.top() & -kBand), QPoint(rect.right(), rect.bottom() | (kBand - 1))};
+  std::vector<QRect> pieces;
+  for (const QRect& rect : rects)
+    for (int top = rect.top() & -kBand; top <= rect.bottom(); top += kBand)
+      pieces.emplace_back(rect.left(), top, rect.width(), kBand);
+  std::sort(pieces.begin(), pieces.end(),
+            [](const QRect& a, const QRect& b) { return std::pair(a.top(), a.left()) < std::pair(b.top(), b.left()); });
+  std::vector<QRect> merged;
+  for (const QRect& piece : pieces) {
+    if (!merged.empty() && merged.back().top() == piece.top() && piece.left() <= merged.back().right() + 1)
+      merged.back() |= piece;
+    else
+      merged.push_back(piece);
+  }
+  QRegion region;
+  region.setRects(merged.data(), static_cast<int>(merged.size()));
+  return region;
+}
+
+/// The records view has texts that change with time alone. They are repainted four times per virtual second.
+std::size_t lookOfRecords(const canvas::Scene& scene) {
+  const api::Snapshot& snapshot = *scene.snapshot;
+  const api::PartitionView* partition = canvas::findPartition(snapshot, scene.records->wanted.partition);
+  const std::uint64_t moment =
+      snapshot.paused || snapshot.tempo < 1 ? snapshot.number : static_cast<std::uint64_t>(snapshot.now.us / 250'000);
+  const std::size_t known = snapshot.records ? snapshot.records->records.size() + 1 : 0;
+  return canvas::PieceLook(partition ? partition->version : 0, scene.records->scale.key(), moment, known).sum();
 }
 
 /// Whether the two differ in nothing but packets, log contents and client counters.
@@ -56,21 +79,53 @@ QRectF areaOfCards(const std::vector<Card>& cards) {
 
 }  // namespace
 
-QRegion CanvasImpl::takeDamage(bool offsets_moved) {
+bool CanvasImpl::bringsOnlyPackets() const {
+  const api::Snapshot& before = *snapshot;
+  const api::Snapshot& after = *newest;
+  const auto same_producer = [](const api::ProducerView& a, const api::ProducerView& b) {
+    return a.ledger.sent == b.ledger.sent && a.ledger.acked == b.ledger.acked && a.ledger.failed == b.ledger.failed;
+  };
+  const auto same_consumer = [](const api::ConsumerView& a, const api::ConsumerView& b) {
+    return a.records_read == b.records_read && a.lag == b.lag && a.standing == b.standing;
+  };
+  const bool soon = before.now < after.now && after.now - before.now < millis(120) && !after.paused && after.tempo >= 1;
+  return soon && !scene.records && !compared.all && held.broker.v < 0 && before.topics == after.topics &&
+         before.what_if == after.what_if && differOnlyInTraffic(before, after) &&
+         std::ranges::equal(before.producers, after.producers, same_producer) &&
+         std::ranges::equal(before.consumers, after.consumers, same_consumer);
+}
+
+canvas::PacketLook CanvasImpl::packetLook() const {
+  return {reduced_motion, snapshot->paused,
+          selection.kind == Selection::Kind::packet ? std::optional(selection.packet) : std::nullopt};
+}
+
+const std::vector<canvas::TrafficMark>& CanvasImpl::trafficMarks() {
   ensure();
-  const canvas::Layout& layout = scene.layout;
-  QRegion packets;
-  for (const canvas::Track& track : traffic.tracks()) {
-    const std::optional<QPointF> at = canvas::packetPlace(*router, track);
-    const bool decorated = snapshot->paused || track.packet.held || selection.kind == Selection::Kind::packet;
-    const double reach = decorated ? kDecoratedPacketReach : canvas::packetReach(track.packet) + 1;
-    if (at) packets += alignToBands(QRectF(*at - QPointF(reach, reach), *at + QPointF(reach, reach)).toAlignedRect());
+  if (placed.scene == made && placed.traffic == traffic.revision()) return placed.marks;
+  placed.scene = made;
+  placed.traffic = traffic.revision();
+  placed.marks = canvas::layoutTraffic(scene, fonts, *router, traffic, reduced_motion);
+  // Without frames, as in an export, nothing takes the rectangles. The next frame then paints everything.
+  if (placed.rects.size() > 2000) {
+    placed.rects.clear();
+    painted = {};
   }
+  for (const canvas::TrafficMark& mark : placed.marks)
+    placed.rects.push_back(canvas::paintedRect(mark, packetLook()).toAlignedRect());
+  return placed.marks;
+}
+
+QRegion CanvasImpl::takeDamage(bool offsets_moved) {
+  const auto marks = static_cast<std::ptrdiff_t>(trafficMarks().size());
+  const canvas::Layout& layout = scene.layout;
+  const QRegion packets = regionOf(placed.rects);
+  placed.rects.erase(placed.rects.begin(), placed.rects.end() - marks);
 
   Painted next{
       snapshot,
-      packets,
       canvas::linksKey(scene, links, selection),
+      scene.records ? lookOfRecords(scene) : 0,
       lookOfCards(scene.sides.producers).sum(),
       canvas::PieceLook(lookOfCards(scene.sides.consumers).sum(), lookOfCards(scene.sides.groups).sum(), scene.sides.died.texts)
           .sum(),
@@ -79,8 +134,8 @@ QRegion CanvasImpl::takeDamage(bool offsets_moved) {
       areaOfCards(scene.sides.consumers) | areaOfCards(scene.sides.groups) | scene.sides.died.rect,
       {}};
   const auto [first, end] = layout.visibleRows();
-  const bool plain_view = !scene.records && !reduced_motion && !compared.all && layout.level != canvas::Level::far;
-  for (int row = first; plain_view && row < end; ++row) {
+  const bool plain_view = !compared.all && (scene.records || layout.level != canvas::Level::far);
+  for (int row = first; plain_view && !scene.records && row < end; ++row) {
     const api::PartitionView* partition = canvas::partitionOf(*snapshot, layout.rows[static_cast<std::size_t>(row)]);
     if (!partition) {
       next.rows.emplace_back();
@@ -98,12 +153,12 @@ QRegion CanvasImpl::takeDamage(bool offsets_moved) {
   QRegion damage;
   for (std::size_t i = 0; i < next.rows.size() && (offsets_moved || last.snapshot != snapshot); ++i)
     if (last.rows[i] != next.rows[i]) damage += layout.rowRect(first + static_cast<int>(i)).toAlignedRect();
+  if (scene.records && last.records != next.records) damage += scene.records->area.adjusted(-4, -4, 4, 4).toAlignedRect();
   if (last.log_dirs != next.log_dirs) damage += layout.headers.toAlignedRect();
   if (last.producers != next.producers)
     damage += (last.producers_area | next.producers_area).adjusted(-4, -4, 4, 4).toAlignedRect();
   if (last.consumers != next.consumers)
     damage += (last.consumers_area | next.consumers_area).adjusted(-4, -4, 4, 4).toAlignedRect();
-  packets += last.packets;
   backdrop.expect(damage, packets);
   return damage + packets;
 }

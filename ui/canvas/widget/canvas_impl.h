@@ -17,6 +17,7 @@
 #include "ui/canvas/paint/assignment_motion.h"
 #include "ui/canvas/paint/backdrop.h"
 #include "ui/canvas/paint/leader_motion.h"
+#include "ui/canvas/paint/paint_packets.h"
 #include "ui/canvas/paint/paint_traffic.h"
 #include "ui/canvas/paint/piece_cache.h"
 #include "ui/canvas/paint/row_cache.h"
@@ -33,7 +34,9 @@ struct CanvasImpl {
   explicit CanvasImpl(ClusterCanvas* canvas);
 
   ClusterCanvas* q;
-  std::shared_ptr<const api::Snapshot> snapshot;
+  std::shared_ptr<const api::Snapshot> snapshot;  // What is drawn: `newest` with `holds` applied.
+  std::shared_ptr<const api::Snapshot> newest;
+  std::vector<canvas::LogHold> holds;
   std::function<QString(const Command&)> tool_line;
   canvas::ViewState view;
   canvas::Fonts fonts;
@@ -45,11 +48,9 @@ struct CanvasImpl {
   canvas::LeaderMotion crowns;
   canvas::AssignmentMotion assignments;
   canvas::Backdrop backdrop;
-  canvas::SpriteCache sprites;
   canvas::RowCache cache;
   canvas::PieceCache pieces;
   quint64 made = 0;           // grows with each scene
-  quint64 chosen_number = 0;  // and with each change of what looks selected
   Selection selection;
   std::vector<Selection> marked;  // look selected as well
   canvas::Held held;
@@ -59,6 +60,7 @@ struct CanvasImpl {
   QPointF pointer{-100, -100};
   bool stale = true;  // the scene must be made anew
   QString hint;
+  mutable std::pair<std::size_t, double> hint_height;  // Wrapping is slow, so the last result is kept with its key.
   std::vector<TopicPartition> detail;
   api::RecordsWanted looked;  // the core was told of it
   canvas::Compared compared;
@@ -93,12 +95,23 @@ struct CanvasImpl {
   void invalidate(bool picture = false);
   void wake();
   void tick();
+  /// Makes `snapshot` from `newest` and the traffic.
+  void holdLogs();
+  /// Whether `newest` brings only packets and a few milliseconds, so that the scene can stay (canvas_damage.cpp).
+  bool bringsOnlyPackets() const;
+  /// The traffic as it is drawn now (canvas_damage.cpp).
+  const std::vector<canvas::TrafficMark>& trafficMarks();
+  canvas::PacketLook packetLook() const;
+  struct Placed {
+    quint64 scene = 0, traffic = 0;
+    std::vector<canvas::TrafficMark> marks;
+    std::vector<QRect> rects;  // Where marks may have been painted since the last frame.
+  } placed;
   /// What the last frame showed, as far as takeDamage() compares it.
   struct Painted {
     std::shared_ptr<const api::Snapshot> snapshot;
-    QRegion packets;
     std::uint64_t links = 0;
-    std::size_t producers = 0, consumers = 0, log_dirs = 0;
+    std::size_t records = 0, producers = 0, consumers = 0, log_dirs = 0;
     QRectF producers_area, consumers_area;
     std::vector<std::pair<std::uint64_t, std::uint64_t>> rows;  // the version and the scale's key of each row in view
   } painted;
@@ -128,6 +141,9 @@ struct CanvasImpl {
   /// What of a thing is under the pointer, and pressed.
   QString touchOf(const Selection& thing) const;
   void paintUnderPackets(QPainter& p, bool live);
+  void paintRecordsScene(QPainter& p, bool live);
+  void paintAddButtons(QPainter& p, bool live);
+  void paintFirstHint(QPainter& p, bool live);
   void paintPacketsAndAbove(QPainter& p, bool live);
   void paintTopicHeadings(QPainter& p, bool live);
   void paintLabels(QPainter& p, bool live);
@@ -135,7 +151,7 @@ struct CanvasImpl {
   void paintProducers(QPainter& p, bool live);
   void paintConsumers(QPainter& p, bool live);
   void paintMarkedBrokers(QPainter& p);
-  void paintOverlays(QPainter& p, bool live);
+  void paintOverlays(QPainter& p);
   void paintDrag(QPainter& p);
   QRectF hintRect() const;
   /// The button that the hint speaks of.
@@ -167,7 +183,6 @@ struct CanvasImpl {
   void fitRecords();
   bool wheelRecords(QWheelEvent& e);
   bool keyRecords(QKeyEvent& e);
-  void paintRecordsScene(QPainter& p, bool live);
   void chooseRecord(const canvas::Control& row, QPointF at);
   void askWhyGone();
   Html recordsTipAt(QPointF at);

@@ -32,7 +32,6 @@ void CanvasImpl::choose(const Selection& s, bool tell) {
   if (selection == s && marked.empty()) return;
   marked.clear();
   selection = s;
-  ++chosen_number;
   invalidate();
   emit q->selectionShown(s);
   if (tell) emit q->selectionChanged(s);
@@ -125,10 +124,12 @@ Selection CanvasImpl::hitThing(QPointF at) {
   if (at.x() < l.left.right() || (!scene.records && at.x() > l.right.left())) return {};
   double best = 8;
   Selection found;
-  for (const Track& t : traffic.tracks()) {
-    const auto place = packetPlace(*router, t);
-    if (!place) continue;
-    const double d = std::hypot(place->x() - at.x(), place->y() - at.y()) + (isIdlePacket(t.packet) ? 2 : 0);
+  for (const TrafficMark& mark : trafficMarks()) {
+    if (!mark.track) continue;
+    const Track& t = *mark.track;
+    // A label passes over records and controls, which must stay clickable while time runs.
+    const bool on_label = snapshot->paused && mark.rect.contains(at);
+    const double d = on_label ? 0 : QLineF(mark.rect.center(), at).length() + (isIdlePacket(t.packet) ? 2 : 0);
     if (d < best) {
       best = d;
       found = Selection::ofPacket(t.packet.id);

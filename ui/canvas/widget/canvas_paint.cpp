@@ -5,6 +5,7 @@
 
 #include "ui/canvas/layout/caption_layout.h"
 #include "ui/canvas/layout/menu.h"
+#include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/shared/broker_words.h"
@@ -22,20 +23,21 @@ void paintOutline(QPainter& p, const QRectF& r, Tone tone, double w) {
   p.drawRoundedRect(r.adjusted(-2.5, -2.5, 2.5, 2.5), 9, 9);
 }
 
+bool isInClip(const QPainter& p, const QRectF& rect) { return !p.hasClipping() || p.clipBoundingRect().intersects(rect); }
+
 }  // namespace
 
 void CanvasImpl::paint(QPainter& p, bool live) {
   ensure();
   p.setRenderHint(QPainter::TextAntialiasing);
-  if (scene.records) return paintRecordsScene(p, live);
   paintUnderPackets(p, live);
   paintPacketsAndAbove(p, live);
 }
 
 void CanvasImpl::paintFrame(QPainter& p, const QRegion& region) {
   ensure();
-  // These views repaint the whole canvas in every frame, so a backdrop would only add a copy.
-  if (scene.records || scene.layout.level == Level::far || p.paintEngine()->type() != QPaintEngine::Raster) {
+  // This view repaints the whole canvas in every frame, so a backdrop would only add a copy.
+  if ((!scene.records && scene.layout.level == Level::far) || p.paintEngine()->type() != QPaintEngine::Raster) {
     backdrop = {};
     return paint(p, true);
   }
@@ -47,9 +49,9 @@ void CanvasImpl::paintFrame(QPainter& p, const QRegion& region) {
 void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
   const Layout& l = scene.layout;
   p.setRenderHint(QPainter::TextAntialiasing);
-  const TrafficLook look{reduced_motion, view.show_control, &selection};
+  if (scene.records) return paintRecordsScene(p, live);
   const Underlay underlay{linksKey(scene, links, selection) * 2 + (scene.compared.all ? 1 : 0), [&](QPainter& painter) {
-                            paintLinks(painter, scene, *router, links, look);
+                            paintLinks(painter, scene, *router, links, selection);
                             paintLegend(painter, fonts, scene.legend, l.level);
                           }};
   if (live) {
@@ -87,28 +89,48 @@ void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
 
   paintHeaders(p, live);
   paintTexts(p, fonts, scene.sides.titles);
-  paintAddButton(p, scene.add_broker, hovered == QLatin1String("add/broker"));
-  paintAddButton(p, scene.sides.add_producer, hovered == QLatin1String("add/producer"));
-  paintAddButton(p, scene.sides.add_consumer, hovered == QLatin1String("add/consumer"));
+  paintAddButtons(p, live);
   paintProducers(p, live);
   paintConsumers(p, live);
   piece(p, live, Piece::died, 0, scene.sides.died.rect, PieceLook(scene.sides.died.texts, scene.sides.died.bad, scene.sides.died.already_bad, scene.sides.died.known),
         [&](QPainter& painter) { paintDied(painter, fonts, scene.sides.died); });
   paintScrollBarDifferences(p, scene);
+  paintFirstHint(p, live);
   if (live) pieces.endFrame();
 }
 
+void CanvasImpl::paintRecordsScene(QPainter& p, bool live) {
+  p.fillRect(QRectF(QPointF(), view.size), toneColor(Tone::window));
+  if (isInClip(p, scene.records->area))
+    canvas::paintRecords(p, fonts, scene, scene.find(hovered), scene.find(pressed), [this](const Selection& s) { return isChosen(s); });
+  if (!scene.legend.empty() && isInClip(p, scene.legend.front().rect | scene.legend.back().rect)) paintLegend(p, fonts, scene.legend, scene.layout.level);
+  if (view.sides) {
+    paintTexts(p, fonts, scene.sides.titles);
+    paintAddButton(p, scene.sides.add_producer, hovered == QLatin1String("add/producer"));
+    paintProducers(p, live);
+  }
+  if (live) pieces.endFrame();
+}
+
+void CanvasImpl::paintAddButtons(QPainter& p, bool live) {
+  int index = 0;
+  for (const auto& button : {std::pair(scene.add_broker, "add/broker"), std::pair(scene.sides.add_producer, "add/producer"), std::pair(scene.sides.add_consumer, "add/consumer")}) {
+    const bool hot = hovered == QLatin1String(button.second);
+    if (!button.first.isEmpty()) piece(p, live, Piece::add, index++, button.first, PieceLook(button.first, hot), [&](QPainter& painter) { paintAddButton(painter, button.first, hot); });
+  }
+}
+
 void CanvasImpl::paintPacketsAndAbove(QPainter& p, bool live) {
-  const Layout& l = scene.layout;
-  const TrafficLook look{reduced_motion, view.show_control, &selection, live ? &sprites : nullptr};
   p.save();
-  p.setClipRect(QRectF(l.left.right() - 2, 0, l.right.left() - l.left.right() + 4, l.rows_area.bottom()));
-  paintPackets(p, scene, *router, traffic, look);
+  p.setClipRect(trafficArea(scene), Qt::IntersectClip);
+  paintPackets(p, fonts, trafficMarks(), packetLook());
   p.restore();
-  paintFaults(p, fonts, scene, *router);  // what they say can be read also while packets pass
-  if (live) crowns.paint(p, scene, fonts);
-  if (live) assignments.paint(p, scene, fonts);
-  paintOverlays(p, live);
+  if (!scene.records) {
+    if (!snapshot->links.empty()) paintFaults(p, fonts, scene, *router);  // what they say can be read also while packets pass
+    if (live) crowns.paint(p, scene, fonts);
+    if (live) assignments.paint(p, scene, fonts);
+  }
+  paintOverlays(p);
 }
 
 void CanvasImpl::piece(QPainter& p, bool live, Piece kind, int index, const QRectF& rect, const PieceLook& look, const PieceCache::Paint& paint_it) {
@@ -219,7 +241,7 @@ void CanvasImpl::paintMarkedBrokers(QPainter& p) {
   p.restore();
 }
 
-void CanvasImpl::paintOverlays(QPainter& p, bool live) {
+void CanvasImpl::paintOverlays(QPainter& p) {
   if (pointer_ring) {
     p.setRenderHint(QPainter::Antialiasing);
     p.setBrush(withAlpha(toneColor(Tone::accent), 40));
@@ -234,9 +256,12 @@ void CanvasImpl::paintOverlays(QPainter& p, bool live) {
   }
   if (drag.active) paintDrag(p);
   paintCaption(p, layoutCaption(scene));
+}
+
+void CanvasImpl::paintFirstHint(QPainter& p, bool live) {
   if (const QRectF bubble = hintRect(); !bubble.isEmpty())
     piece(p, live, Piece::hint, 0, bubble.adjusted(-5, -5, 5, 7), PieceLook(bubble, hint), [&](QPainter& painter) { paintHint(painter, fonts, hint, bubble); });
-  if (const QRectF target = hintTarget(); !target.isEmpty()) {
+  if (const QRectF target = hintTarget(); !target.isEmpty() && isInClip(p, target.adjusted(-4, -4, 4, 4))) {
     p.setRenderHint(QPainter::Antialiasing);
     p.setBrush(Qt::NoBrush);
     p.setPen(QPen(toneColor(Tone::accent), 3));
@@ -253,10 +278,11 @@ QRectF CanvasImpl::hintTarget() const {
 /// Under the cards, where there is nothing to hide.
 QRectF CanvasImpl::hintRect() const {
   if (hintTarget().isEmpty() || !view.sides) return {};
-  const QFontMetricsF fm(fonts.font(FontRole::body));
   const auto below = [&](const QRectF& column, double top, double bottom) {
     const double room = column.width() - 20;
-    const double h = fm.boundingRect(QRectF(0, 0, room - 2 * kHintMargin, 400), Qt::TextWordWrap, hint).height() + 2 * kHintMargin + kHintMargin;
+    if (const std::size_t key = PieceLook(room, hint, fonts.width(FontRole::body, hint)).sum(); key != hint_height.first)
+      hint_height = {key, QFontMetricsF(fonts.font(FontRole::body)).boundingRect(QRectF(0, 0, room - 2 * kHintMargin, 400), Qt::TextWordWrap, hint).height()};
+    const double h = hint_height.second + 3 * kHintMargin;
     return top + h > bottom ? QRectF() : QRectF(column.left() + 10, top, room, h);
   };
   const SideLayout& s = scene.sides;

@@ -146,29 +146,4 @@ Html CanvasImpl::recordsTipAt(QPointF at) {
   return c ? tipOf(*c) : Html();
 }
 
-// --- the picture ------------------------------------------------------------------------------------------------------------
-
-void CanvasImpl::paintRecordsScene(QPainter& p, bool live) {
-  p.fillRect(QRectF(QPointF(), view.size), toneColor(Tone::window));
-  // Between two snapshots only the packets move.
-  piece(p, live, Piece::records, 0, QRectF(QPointF(), view.size).adjusted(1, 1, -1, -1), PieceLook(made, chosen_number, hovered, pressed), [&](QPainter& painter) {
-    const Control* hot = scene.find(hovered);
-    const Control* down = scene.find(pressed);
-    canvas::paintRecords(painter, fonts, scene, hot, down, [this](const Selection& s) { return isChosen(s); });
-    paintLegend(painter, fonts, scene.legend, scene.layout.level);
-  });
-  if (view.sides) {
-    paintTexts(p, fonts, scene.sides.titles);
-    paintAddButton(p, scene.sides.add_producer, hovered == QLatin1String("add/producer"));
-    paintProducers(p, live);
-  }
-  p.save();
-  const QRectF area = scene.records->area;
-  p.setClipRect(QRectF(QPointF(view.sides ? scene.layout.left.right() - 2 : area.left(), area.top()), area.bottomRight()));
-  paintPackets(p, scene, *router, traffic, TrafficLook{reduced_motion, view.show_control, &selection});
-  p.restore();
-  paintOverlays(p, live);
-  if (live) pieces.endFrame();
-}
-
 }  // namespace hw::ui

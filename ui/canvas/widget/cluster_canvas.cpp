@@ -70,6 +70,10 @@ void CanvasImpl::tick() {
   const bool offsets = motion.advance(t - last_tick_ms);
   if (offsets && scene.records) stale = true;  // Its scene holds the place of every record.
   last_tick_ms = t;
+  if (traffic.holds() != holds) {
+    holdLogs();
+    fresh = true;
+  }
   const bool chips = assignments.advance(t);
   if (crowns.advance(t) || chips) {
     painted = {};
@@ -79,6 +83,12 @@ void CanvasImpl::tick() {
   } else {
     timer.stop();
   }
+}
+
+void CanvasImpl::holdLogs() {
+  holds = traffic.holds();
+  snapshot = withHeldLogs(newest, holds);
+  stale = true;
 }
 
 void CanvasImpl::refont() {
@@ -165,14 +175,14 @@ void ClusterCanvas::apply(std::shared_ptr<const api::Snapshot> s) {
     d_->invalidate(true);
   }
   if (!d_->reduced_motion) d_->assignments.start(d_->scene, *s, d_->fonts, d_->now());
-  d_->snapshot = std::move(s);
+  d_->newest = std::move(s);
+  d_->traffic.apply(*d_->newest, d_->now(), d_->view.show_control);
+  if (d_->traffic.holds() != d_->holds || !d_->bringsOnlyPackets()) d_->holdLogs();
   if (rewound) d_->cache.invalidate();
   if (d_->held.broker.v >= 0 && !d_->lag_dragging) {
     const api::BrokerView* b = findBroker(*d_->snapshot, d_->held.broker);
     if (!b || b->lag == d_->held.lag || d_->now() - d_->held_since_ms > 1500) d_->held = {};
   }
-  d_->traffic.apply(*d_->snapshot, d_->now(), d_->view.show_control);
-  d_->stale = true;
   d_->ensure();
   d_->tellDetail();
   // While things move the next tick paints this one too: two paintings a frame would show nothing more.
@@ -183,10 +193,10 @@ void ClusterCanvas::apply(std::shared_ptr<const api::Snapshot> s) {
 
 void ClusterCanvas::applyAt(std::shared_ptr<const api::Snapshot> s, double ms) {
   if (!s) return;
-  d_->snapshot = std::move(s);
-  d_->traffic.apply(*d_->snapshot, ms, d_->view.show_control);
+  d_->newest = std::move(s);
+  d_->traffic.apply(*d_->newest, ms, d_->view.show_control);
   d_->traffic.advance(ms);
-  d_->stale = true;
+  d_->holdLogs();
 }
 
 void ClusterCanvas::select(const Selection& s) { d_->choose(s, false); }
@@ -197,7 +207,6 @@ void ClusterCanvas::share(Selected& selected) {
 const Selection& ClusterCanvas::selection() const { return d_->selection; }
 void ClusterCanvas::mark(std::vector<Selection> things) {
   d_->marked = std::move(things);
-  ++d_->chosen_number;
   update();
 }
 const std::vector<Selection>& ClusterCanvas::marked() const { return d_->marked; }
