@@ -4841,6 +4841,10 @@ Type its name to continue: %1</source>
         <translation>已提交：消费者可读取</translation>
     </message>
     <message>
+        <source>Connection lost</source>
+        <translation>连接中断</translation>
+    </message>
+    <message>
         <source>Consumer %1</source>
         <translation>消费者 %1</translation>
     </message>
@@ -6227,6 +6231,10 @@ Type its name to continue: %1</source>
     <message>
         <source>a producer</source>
         <translation>某个生产者</translation>
+    </message>
+    <message>
+        <source>ack</source>
+        <translation>确认</translation>
     </message>
     <message>
         <source>acked but lost</source>

@@ -4841,6 +4841,10 @@ Type its name to continue: %1</source>
         <translation>已提交：消費者可讀取</translation>
     </message>
     <message>
+        <source>Connection lost</source>
+        <translation>連線中斷</translation>
+    </message>
+    <message>
         <source>Consumer %1</source>
         <translation>消費者 %1</translation>
     </message>
@@ -6227,6 +6231,10 @@ Type its name to continue: %1</source>
     <message>
         <source>a producer</source>
         <translation>某個生產者</translation>
+    </message>
+    <message>
+        <source>ack</source>
+        <translation>確認</translation>
     </message>
     <message>
         <source>acked but lost</source>
