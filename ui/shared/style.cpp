@@ -259,7 +259,8 @@ static QString menusFor(const StyleOptions& options) {
   if (options.screen_height <= 0 || row >= usual_font * kLineHeight + 2 * scaled(5)) return {};
   const double font = std::min(usual_font, std::max(kOwnPixels, std::floor((row - 2) / kLineHeight)));
   const int padding = std::max(1, static_cast<int>((row - font * kLineHeight) / 2));
-  return QStringLiteral("QMenu { font-size: %1px; }\nQMenu::item { padding-top: %2px; padding-bottom: %2px; }\n").arg(std::lround(font)).arg(padding);
+  return QStringLiteral("QMenu { font-size: %1px; }\nQMenu::item { padding-top: %2px; padding-bottom: %2px; }\n"
+                        "QMenu::separator { margin-top: %2px; margin-bottom: %2px; }\n").arg(std::lround(font)).arg(padding);
 }
 
 QString styleSheet(const StyleOptions& options) {
