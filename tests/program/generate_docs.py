@@ -142,7 +142,7 @@ def lesson_tables(folder: Path) -> str:
     chapters: dict[str, list[tuple[str, str, str]]] = {}
     for file in sorted(folder.glob("*.hw")):
         # An English text continues over the indented lines up to the next language.
-        pattern = r"^@(lesson|chapter|take)\n +en: (.*(?:\n +(?!zh_).+)*)"
+        pattern = r"^@(lesson|chapter|take)\n +en: (.*(?:\n +(?!zh_)\S.*)*)"
         found = re.findall(pattern, file.read_text(encoding="utf-8"), re.MULTILINE)
         texts = {directive: " ".join(text.split()) for directive, text in found}
         chapters.setdefault(texts["chapter"], []).append((str(int(file.name[:2])), texts["lesson"], texts["take"]))
