@@ -399,13 +399,9 @@ void CoreThread::set_speed(double factor) {
   impl_->post([factor](Engine& engine) { engine.set_speed(factor); });
 }
 
-void CoreThread::set_pacing(api::Pacing pacing) {
-  impl_->post([pacing](Engine& engine) { engine.set_pacing(pacing); });
-}
+void CoreThread::set_pacing(api::Pacing pacing) { impl_->post([pacing](Engine& engine) { engine.set_pacing(pacing); }); }
 
-void CoreThread::set_stops(bool on) {
-  impl_->post([on](Engine& engine) { engine.set_stops(on); });
-}
+void CoreThread::set_stops(bool on) { impl_->post([on](Engine& engine) { engine.set_stops(on); }); }
 
 void CoreThread::seek(Time when) {
   impl_->post([when](Engine& engine) { engine.seek(when); });
