@@ -90,6 +90,8 @@ void Attachment::begin() {
 
 void Attachment::frame() {
   tell_events();
+  if (const Numbers& numbers = watcher_->numbers(); std::exchange(story_numbers_, numbers.changes) != numbers.changes)
+    course_.story().take_groups(watcher_->now(), numbers.groups, numbers.consumers);
   // The copy would elect leaders, which this cluster cannot do now.
   if (watcher_->quorum_unreachable()) {
     what_if_event_ = -1;
@@ -151,6 +153,7 @@ void Attachment::publish() {
   if (!shown_ && options_.hands) options_.hands->add_to(*out);
   if (!shown_) sample(*out);
   fill_time(*out);
+  fill_story(*out);
   out->records = records_.view();
   mailbox_.publish(std::move(out));
 }
@@ -182,6 +185,14 @@ void Attachment::sample(const api::Snapshot& now) {
   if (list->size() >= kSamplesMost) list->erase(list->begin(), list->begin() + kSamplesMost / 10);
   list->push_back(next);
   samples_ = std::move(list);
+}
+
+void Attachment::fill_story(api::Snapshot& out) {
+  std::map<BrokerId, api::BrokerState> processes;
+  if (!shown_ && options_.hands)
+    for (const auto& broker : out.brokers) processes[broker->id] = broker->state;
+  course_.story().take_processes(watcher_->now(), std::move(processes), course_.seen());
+  out.time.story = course_.story().story();
 }
 
 void Attachment::fill_time(api::Snapshot& out) const {

@@ -60,6 +60,7 @@ class Attachment {
   std::shared_ptr<const api::SourceView> source() const;
   void sample(const api::Snapshot& now);
   void fill_time(api::Snapshot& out) const;
+  void fill_story(api::Snapshot& out);
 
   template <class F>
   void post(F f) {
@@ -105,6 +106,7 @@ class Attachment {
   std::optional<Time> shown_;  // a moment of the past; nothing: now
   std::shared_ptr<const api::Snapshot> painted_;
   std::uint64_t painted_version_ = 0, number_ = 0;
+  std::uint64_t story_numbers_ = 0;  // Numbers::changes, when the story last took the groups
   std::optional<Time> painted_at_;
   int frames_since_ = 0;
   std::shared_ptr<std::vector<api::Sample>> samples_ = std::make_shared<std::vector<api::Sample>>();

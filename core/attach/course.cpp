@@ -58,6 +58,7 @@ Result<std::int64_t> Course::keep_in(const std::string& path) {
     if (i + 1 < lines.size() && lines[i + 1].unix_ms == lines[i].unix_ms) continue;
     take(time_of(lines[i].unix_ms), millis(lines[i].between_ms), std::exchange(together, {}));
   }
+  story_.interrupt(last());
   if (const Status opened = open_history(path, file_); !opened) return not_saved(opened.error());
   return stored.value().unreadable_lines;
 }
@@ -67,10 +68,11 @@ bool Course::look(Time at, Duration between, const remote::Seen& now) {
   seen_.cluster_id = now.cluster_id;
   seen_.changes_by = now.changes_by;
   seen_.silent_voters = now.silent_voters;
-  if (changes.empty()) return false;
+  const bool changed = !changes.empty();
   for (const Change& change : changes) write(at, between, change);
-  take(at, between, std::move(changes));
-  return true;
+  if (changed) take(at, between, std::move(changes));
+  story_.answered(at);
+  return changed;
 }
 
 void Course::note(Time at, Change change) {
@@ -90,6 +92,7 @@ void Course::take(Time at, Duration between, std::vector<Change> changes) {
   for (const Change& change : changes) tell(at, between, change);
   if (forgotten_ + past_.size() >= (keys_.empty() ? 0 : keys_.back().entry + kBetweenKeys)) keys_.push_back({forgotten_ + past_.size(), seen_});
   replay(changes, seen_);
+  story_.take(at, between, changes, seen_, [this](const std::string& topic) { return index_of(topic); });
   for (Change& change : changes) past_.push_back({at, std::move(change)});
   while (past_.size() > kEntriesMost && keys_.size() > 1) {
     const std::size_t count = keys_[1].entry - forgotten_;
@@ -144,6 +147,7 @@ void Course::say(Event event, EventKind kind, EventTone tone, TextId title, Text
   event.facts = std::move(facts);
   event.seq = EventSeq{next_event_++};
   if (event.tone != EventTone::quiet) fresh_marks_.push_back({event.time, event.seq, event.kind, event.tone});
+  story_.take(event);
   events_.push_back(std::make_shared<const Event>(std::move(event)));
   if (events_.size() > kEventsMost) events_.pop_front();
 }

@@ -13,6 +13,7 @@
 #include "core/api/event.h"
 #include "core/api/snapshot.h"
 #include "core/attach/changes.h"
+#include "core/attach/observed_story.h"
 
 namespace hw::attach {
 
@@ -45,6 +46,7 @@ class Course {
   std::int64_t first_event() const { return events_.empty() ? next_event_ : events_.front()->seq.v; }
   const Event* event(EventSeq seq) const;
   std::shared_ptr<const std::vector<api::Mark>> marks() const { return marks_; }
+  ObservedStory& story() { return story_; }
   /// A number for each topic, never given twice: the events and pictures of one deleted name another than those of its successor.
   TopicIndex index_of(const std::string& topic) const;
 
@@ -77,6 +79,7 @@ class Course {
   std::int32_t next_index_ = 0;
   std::set<std::string> fresh_topics_;  // of the changes that are being told
   std::map<BrokerId, EventSeq> broker_events_;  // the newest that a broker came or went
+  ObservedStory story_;
   std::ofstream file_;
 };
 

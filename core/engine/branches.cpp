@@ -39,6 +39,7 @@ void Travel::take(external::Input input) {
   const history::Place before = history::place_of(session_.cluster().world());
   session_.cluster().take(input);
   if (timeline_) timeline_->record(before, std::move(input));
+  record_story();
 }
 
 scenario::Answer Travel::act(const std::function<scenario::Answer()>& do_it) {
@@ -46,6 +47,7 @@ scenario::Answer Travel::act(const std::function<scenario::Answer()>& do_it) {
   if (!past_) {
     scenario::Answer given = do_it();
     record_new();
+    record_story();
     return given;
   }
   if (clients_) return scenario::Answer{false, "", clients_are_live()};
@@ -60,6 +62,7 @@ scenario::Answer Travel::act(const std::function<scenario::Answer()>& do_it) {
   past_.reset();
   const BranchId made = timeline_->fork(from, moment, tip);
   record_new();
+  record_story();
   ++course_;
   turned("timeline.cancelled.new_branch"_msg, timeline_->branch(made).first_event);
   show_anew();
@@ -72,6 +75,7 @@ void Travel::go_on_from(Cluster cluster) {
   beside_.close();
   session_.go_on_from(std::move(cluster));
   session_.cluster().draw_packets(options_.packets);
+  gauges_.chronicle().turn(*timeline_, session_.cluster().world());
   ++course_;
   pace_.turn_forward();
   show_anew();

@@ -128,26 +128,30 @@ std::optional<Clock::time_point> Surveyor::work() {
       course_.emplace(history::unwatched(*job_->from), std::move(job_->inputs), job_->until);
       meter_ = Meter(job_->since);
       meter_.look(course_->cluster().world());
+      lanes_ = {};
+      lanes_.look(course_->cluster().world());
     }
   }
   if (!course_) return std::nullopt;
   std::int64_t events = kSlice;
-  const bool over = course_->work(events, [this](const Cluster& cluster) {
+  const history::Course::Look look = [this](const Cluster& cluster) {
     meter_.look(cluster.world());
+    if (cluster.world().timers.next_time() > cluster.now()) lanes_.look(cluster.world());
     return false;
-  });
-  if (over) {
-    course_.reset();
-    desk_.tell({job_->cluster, job_->branch, meter_.samples()});
-  }
+  };
+  if (course_->work(events, look, [this](const Cluster& cluster) { lanes_.look(cluster.world()); })) finish();
   return Clock::time_point::min();
+}
+
+void Surveyor::finish() {
+  lanes_.writer().interrupt(course_->cluster().now());
+  course_.reset();
+  desk_.tell({job_->cluster, job_->branch, meter_.samples(), lanes_.writer().chapters()});
 }
 
 /// What was measured so far is better than nothing, and others have their turn.
 void Surveyor::fail(const std::string&) {
-  if (!course_) return;
-  course_.reset();
-  desk_.tell({job_->cluster, job_->branch, meter_.samples()});
+  if (course_) finish();
 }
 
 // --- of each branch -------------------------------------------------------------------------------------------------------
@@ -173,8 +177,9 @@ Samples Gauges::of(BranchId branch) const {
 std::optional<Surveyor::Job> Gauges::unseen(const history::Timeline& timeline) {
   if (surveyed_) return std::nullopt;
   for (const auto& [id, branch] : timeline.branches()) {
-    if (run_of(branch, branch.end.at).whole || branch.checkpoints.empty()) continue;
+    if ((run_of(branch, branch.end.at).whole && !chronicle_.has_gap(branch)) || branch.checkpoints.empty()) continue;
     surveyed_ = true;
+    chronicle_.begin_survey(id);
     const history::Checkpoint& first = branch.checkpoints.front();
     Surveyor::Job job{cluster_, id, first.cluster, {}, branch.fork.at, branch.end.at};
     for (const history::Entry& e : branch.journal)
@@ -190,6 +195,7 @@ bool Gauges::put(const Surveyor::Found& found) {
   Run& run = runs_[found.branch];
   run.whole = true;
   run.meter.put_before(*found.samples);
+  chronicle_.put_survey(found.branch, found.chapters);
   return true;
 }
 

@@ -8,6 +8,7 @@
 
 #include "core/api/metrics.h"
 #include "core/engine/background.h"
+#include "core/engine/chronicle.h"
 #include "core/engine/desk.h"
 #include "core/history/course.h"
 #include "core/history/timeline.h"
@@ -58,6 +59,7 @@ class Surveyor final : public Errand {
     std::uint64_t cluster = 0;
     BranchId branch{-1};
     Samples samples;  // null: nothing is found yet
+    std::vector<history::Chapter> chapters;
   };
   explicit Surveyor(std::function<void()> news) : desk_(std::move(news)) {}
 
@@ -69,12 +71,14 @@ class Surveyor final : public Errand {
   static constexpr std::int64_t kSlice = 20000;  // events
   std::optional<Clock::time_point> work() override;
   void fail(const std::string& what) override;
+  void finish();
 
   Desk<Job, Found> desk_;
   // Of the thread that works.
   std::optional<Job> job_;
   std::optional<history::Course> course_;
   Meter meter_;
+  history::LaneRecorder lanes_;
 };
 
 /// Of each branch of the run.
@@ -86,6 +90,8 @@ class Gauges {
   void look(const history::Timeline& timeline, const World& world);
   /// A branch's own samples, rising; never null.
   Samples of(BranchId branch) const;
+  /// It shares the surveys, so that a branch is replayed only once.
+  Chronicle& chronicle() { return chronicle_; }
 
   /// A branch that ran before anybody looked; nothing: there is none, or one is looked at already.
   std::optional<Surveyor::Job> unseen(const history::Timeline& timeline);
@@ -101,6 +107,7 @@ class Gauges {
 
   std::uint64_t cluster_ = 0;
   std::map<BranchId, Run> runs_;
+  Chronicle chronicle_;
   bool surveyed_ = false;  // somebody is at it
 };
 

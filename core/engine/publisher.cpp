@@ -173,6 +173,7 @@ api::TimeView Publisher::time_view(Travel& travel) {
   const history::Timeline& timeline = *travel.timeline();
   out.recorded = true;
   out.acts = travel.acts();
+  out.story = travel.gauges().chronicle().story(timeline);
   out.live = !travel.in_past();
   out.real_clients = travel.clients();
   out.seeking = travel.seeking();

@@ -27,6 +27,7 @@ void Travel::begin() {
     if (options_.record) timeline_.emplace(*session_.start());
     record_new();
     if (timeline_) timeline_->moved(session_.cluster());
+    record_story();
   }
   anchor();
 }
@@ -34,6 +35,12 @@ void Travel::begin() {
 void Travel::begin(std::optional<history::Timeline> timeline) {
   begin();
   timeline_ = std::move(timeline);
+  gauges_.begin(cluster_);
+  record_story();
+}
+
+void Travel::record_story() {
+  if (timeline_ && has_cluster()) gauges_.chronicle().look(*timeline_, session_.cluster().world());
 }
 
 // --- what is shown --------------------------------------------------------------------------------------------------------
@@ -140,6 +147,7 @@ bool Travel::run_live(Time target, Clock::time_point deadline) {
     } else {
       cluster.next_moment();
       if (timeline_) gauges_.look(*timeline_, cluster.world());
+      record_story();
       enough = enough_ && enough_(cluster);
     }
   }
@@ -149,6 +157,7 @@ bool Travel::run_live(Time target, Clock::time_point deadline) {
     pace_.pause();
   }
   if (timeline_) timeline_->moved(cluster);
+  record_story();
   keep_in_reach();
   return there;
 }
@@ -174,12 +183,16 @@ bool Travel::step() {
   if (past_) return past_->replay.next_moment();
   const bool more = session_.cluster().next_moment();
   if (timeline_) timeline_->moved(session_.cluster());
+  record_story();
   return more;
 }
 
 std::optional<history::Coming> Travel::step_noticed() {
   leave_past_at_its_end();
-  return past_ ? api::step_noticed(past_->replay) : api::step_noticed(session_.cluster());
+  if (past_) return api::step_noticed(past_->replay);
+  std::optional<history::Coming> noticed = api::step_noticed(session_.cluster());
+  record_story();
+  return noticed;
 }
 
 void Travel::moved() {

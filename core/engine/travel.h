@@ -156,6 +156,8 @@ class Travel {
   void run_goal(Clock::time_point deadline);
   void turned(Text because, EventSeq events_from = EventSeq{INT64_MAX}, bool forgotten = false);
   void go_on_from(Cluster cluster);
+  /// The cluster that goes on has run, or has taken an input.
+  void record_story();
 
   scenario::Session& session_;
   Pace& pace_;

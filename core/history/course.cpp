@@ -13,8 +13,9 @@ Cluster unwatched(const Cluster& cluster) {
 
 Course::Course(Cluster start, std::vector<Entry> inputs, Time until) : cluster_(std::move(start)), inputs_(std::move(inputs)), until_(until) {}
 
-bool Course::work(std::int64_t& events, const Look& enough) {
+bool Course::work(std::int64_t& events, const Look& enough, const std::function<void(const Cluster&)>& took) {
   for (;;) {
+    if (took) took(cluster_);
     const bool more = next_ < inputs_.size();
     const Time target = more ? inputs_[next_].before.at : until_;
     while (cluster_.world().timers.next_time() <= target) {

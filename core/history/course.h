@@ -25,7 +25,8 @@ class Course {
   using Look = std::function<bool(Cluster&)>;
   /// Runs on for at most so many events, and takes off what it ran. True: it has come to its end, and is not to be called again before
   /// go_on_to().
-  bool work(std::int64_t& events, const Look& enough = {});
+  /// `took` is called at the start, and after each input.
+  bool work(std::int64_t& events, const Look& enough = {}, const std::function<void(const Cluster&)>& took = {});
   /// Its end is a later one.
   void go_on_to(Time until) { until_ = until; }
 

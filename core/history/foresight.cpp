@@ -16,7 +16,16 @@ constexpr std::int64_t kEnoughToTell = 20000;
 }  // namespace
 
 Foresight::Foresight(const Cluster& start)
-    : course_(unwatched(start), {}, start.now()), digest_(start.world()), begin_(start.now()), now_(begin_), until_(begin_), next_(begin_) {}
+    : course_(unwatched(start), {}, start.now()), digest_(start.world()), notes_(start.now() - kAhead), begin_(start.now()), now_(begin_), until_(begin_), next_(begin_) {
+  lanes_.look(start.world());
+}
+
+Future Foresight::known() {
+  notes_.look(course_.cluster().world());
+  if (lanes_.writer().is_changed() || notes_.taker().is_changed())
+    story_ = std::make_shared<const Story>(Story{lanes_.writer().chapters(), notes_.taker().notes()});
+  return {until_, digest_.found(), "", story_};
+}
 
 void Foresight::reached(Time now) {
   now_ = std::max(now_, now);
@@ -37,6 +46,7 @@ bool Foresight::wants_more() const { return next_ > until_ || until_ + (until_ >
 void Foresight::work(std::int64_t events) {
   const Course::Look look = [this](Cluster& cluster) {
     digest_.take(cluster.world());
+    if (cluster.world().timers.next_time() > cluster.now()) lanes_.look(cluster.world());
     return false;
   };
   while (events > 0) {

@@ -6,6 +6,7 @@
 
 #include "core/history/course.h"
 #include "core/history/digest.h"
+#include "core/history/story_recorder.h"
 
 namespace hw::history {
 
@@ -29,13 +30,16 @@ class Foresight {
   /// Runs it on for about so many events.
   void work(std::int64_t events);
   Time until() const { return until_; }
-  Future known() const { return {until_, digest_.found(), ""}; }
+  Future known();
 
  private:
   Time goal() const;
 
   Course course_;
   Digest digest_;
+  LaneRecorder lanes_;
+  NoteRecorder notes_;
+  std::shared_ptr<const Story> story_;  // the same until something changes, so that the timeline need not paint it again
   Time begin_, now_, until_;
   Time next_;                 // until_ comes there next
   std::int64_t ran_ = 0;      // events

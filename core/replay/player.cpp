@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/replay/simulation.h"
+#include "core/replay/story.h"
 
 namespace hw::replay {
 namespace {
@@ -52,6 +53,7 @@ std::shared_ptr<api::Snapshot> snapshot_while_reading(const std::string& name, d
 Player::Player(Incident incident, const std::string& name, engine::Mailbox& mailbox)
     : replay_(std::move(incident)), mailbox_(mailbox), branch_(branch_of(replay_)), change_times_(change_times(replay_.timeline)) {
   const Timeline& timeline = replay_.timeline;
+  story_ = std::make_shared<const history::Story>(story_of(timeline));
   source_.name = name;
   source_.cluster_id = timeline.incident().cluster_id;
   source_.began_unix_ms = timeline.begin();
@@ -123,6 +125,7 @@ void Player::publish() {
   time.end = branch_.end;
   time.moment = {snapshot->cluster, branch_.id, now_, 0};
   time.branches = {branch_};
+  time.story = story_;
   send_events(timeline.steps_until(now()));
   mailbox_.publish(snapshot);
 }

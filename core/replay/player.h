@@ -41,6 +41,7 @@ class Player {
   engine::Mailbox& mailbox_;
   api::SourceView source_;
   api::BranchView branch_;
+  std::shared_ptr<const history::Story> story_;
   SnapshotPainter painter_;
   std::shared_ptr<const api::Snapshot> painted_;
   /// The times at which the cluster changes, and how many of them `painted_` includes.

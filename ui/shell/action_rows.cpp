@@ -82,6 +82,9 @@ void Actions::addTime() {
   add({.id = "time.redo", .menu = menu, .text = tr("&Redo"), .keys = QKeySequence::Redo, .does = [this] { parts_.bridge.host().redo(); },
        .why_not = [this] { return parts_.bridge.current()->time.redo.empty() ? tr("There is no command to redo") : QString(); }, .simulated = true});
   add({.id = "time.live", .menu = menu, .text = tr("&Live"), .does = [this] { parts_.bridge.host().go_live(); }});
+  add({.id = "time.lanes", .menu = menu, .text = tr("&Expand the lanes"),
+       .does = [this] { parts_.time.track()->setExpanded(!parts_.time.track()->isExpanded()); },
+       .on = [this] { return parts_.time.track()->isExpanded(); }});
   add({.id = "time.acks_all", .menu = menu, .text = tr("Replay with acks=&all"),
        .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_A),
        .does = [this] { parts_.time.replayWith(QStringLiteral("acks"), QStringLiteral("all")); }, .simulated = true, .line_before = true,

@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/api/replay.h"
+#include "core/api/story.h"
 #include "ui/export/shot.h"
 #include "ui/language/language.h"
 #include "ui/shared/signs.h"
@@ -67,6 +68,7 @@ bool foundOut(const api::Snapshot& s) {
   if (api::is_replay(s)) return !s.source->replay->progress;
   for (const api::BranchView& b : s.time.branches)
     if (b.id == s.time.branch && b.metrics->empty()) return false;
+  if (s.time.story && s.time.story->incomplete) return false;
   const auto due = [](const api::IfDiedRow& row) { return row.alive && !row.known; };
   return s.what_if && !s.what_if->rows.empty() && std::none_of(s.what_if->rows.begin(), s.what_if->rows.end(), due);
 }

@@ -184,10 +184,11 @@ void MainWindow::connectAll() {
   connect(map_, &ClusterMap::menuWanted, canvas_, &ClusterCanvas::openMenu);
   connect(views_, &Views::messageRequested, this, &MainWindow::showMessage);
   canvas_->setToolLine([this](const Command& command) { return bridge_.toolLine(command); });
-  time_->track()->setTeller([this](EventSeq seq) {
-    const Event* e = panels_->eventModel().find(seq);
-    return e ? text::title(*e) : QString();
-  });
+  TimeTrack* track = time_->track();
+  track->setSettings(settings_);
+  connect(selected_, &Selected::changed, track, &TimeTrack::setSelection);
+  connect(canvas_, &ClusterCanvas::recordsWanted, track, [track](const api::RecordsWanted& wanted) { track->setRecordsPartition(wanted.partition); });
+  connect(track, &TimeTrack::expandedChanged, actions_, &Actions::update);
 
   connect(top_, &TopBar::speedChosen, &bridge_, &HostBridge::setSpeed);
 

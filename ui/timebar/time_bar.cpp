@@ -1,5 +1,7 @@
 #include "ui/timebar/time_bar.h"
 
+#include <QEvent>
+#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QInputDialog>
 #include <QMenu>
@@ -33,7 +35,7 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
   setProperty("role", "timebar");
   setAttribute(Qt::WA_StyledBackground);
   auto* rows = new QVBoxLayout(this);
-  rows->setContentsMargins(scaled(8), scaled(2), scaled(8), scaled(2));
+  rows->setContentsMargins(scaled(8), 1, scaled(8), 0);
   rows->setSpacing(0);
   sentence_ = roleLabel({}, "notice", this);
   sentence_->hide();
@@ -55,7 +57,14 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
   live_ = new QPushButton(this);
   live_->setAutoDefault(false);
   live_->setFocusPolicy(Qt::TabFocus);
-  for (auto* b : {reverse_, back_, undo_, redo_}) row->addWidget(b, 0, Qt::AlignTop);
+  auto* buttons = new QGridLayout;
+  buttons->setSpacing(0);
+  for (int i = 0; auto* b : {reverse_, back_, undo_, redo_}) {
+    buttons->addWidget(b, i / 2, i % 2);
+    ++i;
+  }
+  buttons->setRowStretch(2, 1);
+  row->addLayout(buttons);
   row->addWidget(track_, 1);
   row->addWidget(live_, 0, Qt::AlignTop);
   // These two appear only in the history. They keep their space, so that the track does not move.
@@ -96,8 +105,21 @@ void TimeBar::retranslate() {
 }
 
 void TimeBar::restyle() {
-  for (auto* b : {back_, reverse_, undo_, redo_}) b->setIconSize(QSize(scaled(16), scaled(16)));
-  track_->updateGeometry();
+  for (auto* b : {back_, reverse_, undo_, redo_}) {
+    b->setIconSize(QSize(scaled(16), scaled(16)));
+    b->setFixedHeight(scaled(26));
+  }
+  track_->restyle();
+}
+
+bool TimeBar::event(QEvent* event) {
+  if (event->type() == QEvent::ParentChange && parentWidget() != nullptr) parentWidget()->installEventFilter(this);
+  return QWidget::event(event);
+}
+
+bool TimeBar::eventFilter(QObject* object, QEvent* event) {
+  if (object == parentWidget() && event->type() == QEvent::Resize) track_->setRoom(parentWidget()->height());
+  return false;
 }
 
 void TimeBar::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {

@@ -45,6 +45,11 @@ class TimeBar : public QWidget {
  signals:
   void messageRequested(QString text);
 
+ protected:
+  /// These tell the track how high the parent is.
+  bool event(QEvent* event) override;
+  bool eventFilter(QObject* object, QEvent* event) override;
+
  private:
   void retranslate();
   void say();

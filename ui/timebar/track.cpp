@@ -17,17 +17,22 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/timebar/bar_marks.h"
+#include "ui/timebar/story_text.h"
 
 namespace hw::ui {
 
 namespace {
 // The shortest stretch that fills the bar.
 constexpr Duration kShortest = millis(50);
-// Behind the newest moment there is room for what comes: so much, or a quarter of a long run.
-constexpr Duration kAhead = secs(60);
+// After the newest moment there is room for what comes: so much, or a quarter of a long run.
+constexpr Duration kAhead = secs(45), kGrowth = secs(15);
 Duration withRoom(const api::Snapshot& snapshot, Duration run) {
   // A replay does not grow.
-  return api::is_replay(snapshot) ? std::max(kShortest, run + run / 50) : run + std::max(kAhead, run / 4);
+  if (api::is_replay(snapshot)) return std::max(kShortest, run + run / 50);
+  // The axis grows in steps. In between, nothing moves but the moment shown.
+  Duration step = kGrowth;
+  while (step * 16 < run) step = step * 2;
+  return step * ((run + std::max(kAhead, run / 4)).us / step.us + 1);
 }
 constexpr int kMargin = 8;
 constexpr double kNear = 6;
@@ -37,6 +42,7 @@ constexpr int kScrollBar = 8;
 TimeTrack::TimeTrack(QWidget* parent) : QWidget(parent), snapshot_(std::make_shared<const api::Snapshot>()), last_(Time{} + kAhead) {
   setFocusPolicy(Qt::StrongFocus);
   setMouseTracking(true);
+  setAttribute(Qt::WA_OpaquePaintEvent);
   setObjectName(QStringLiteral("TimeTrack"));
   lanes_bar_ = new QScrollBar(Qt::Vertical, this);
   lanes_bar_->hide();
@@ -47,19 +53,15 @@ TimeTrack::TimeTrack(QWidget* parent) : QWidget(parent), snapshot_(std::make_sha
     lanes_bar_->setAccessibleName(tr("Scroll the branches"));
     setAccessibleName(tr("Timeline"));
     setWhatsThis(tr("Drag to move through time. Scroll to zoom. An action in the history starts a new branch."));
-    update();
+    restyle();
   });
 }
 
-int TimeTrack::laneHeight() const { return scaled(17); }
-int TimeTrack::scaleHeight() const { return scaled(13); }
+int TimeTrack::laneHeight() const { return scaled(16); }
 
-QSize TimeTrack::sizeHint() const {
-  const int lanes = std::max(1, static_cast<int>(lanes_.shown().size()));
-  return {scaled(400), scaleHeight() + lanes * laneHeight() + scaled(4)};
-}
+QSize TimeTrack::sizeHint() const { return {scaled(400), picture_.height() + branchRows() * laneHeight()}; }
 
-QSize TimeTrack::minimumSizeHint() const { return {scaled(160), sizeHint().height()}; }
+QSize TimeTrack::minimumSizeHint() const { return {scaled(260), sizeHint().height()}; }
 
 void TimeTrack::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   const bool other = snapshot->cluster != snapshot_->cluster;
@@ -70,17 +72,16 @@ void TimeTrack::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   const std::size_t lanes = lanes_.shown().size();
   lanes_.apply(time());
   if (lanes_.shown().size() != lanes) updateGeometry();
-  followLanes();
   keepInSight();
-  describe();
-  update();
+  refresh();
 }
 
 void TimeTrack::describe() {
   QString words = time().live ? tr("Live, at %1").arg(text::clock(now())) : tr("History, at %1").arg(text::clock(now()));
   const api::BranchView* b = time().branches.size() > 1 ? branch(key_lane_) : nullptr;
   if (b != nullptr) words += QStringLiteral(". ") + tr("Lane: %1").arg(branchName(*b));
-  setAccessibleDescription(words);
+  words += QStringLiteral(". ") + StoryText::description(picture_.rows(), now());
+  if (words != accessibleDescription()) setAccessibleDescription(words);
 }
 
 void TimeTrack::moveLane(int by) {
@@ -119,35 +120,28 @@ void TimeTrack::keepInSight() {
 void TimeTrack::showAll() {
   follows_ = true;
   keepInSight();
-  update();
+  refresh();
 }
 
-double TimeTrack::xOf(Time t) const {
-  const double span = std::max<double>(1, static_cast<double>((last_ - first_).us));
-  return kMargin + (width() - 2 * kMargin) * static_cast<double>((t - first_).us) / span;
-}
-
-Time TimeTrack::timeAt(double x) const {
-  const double share = (x - kMargin) / std::max(1, width() - 2 * kMargin);
-  return first_ + micros(static_cast<std::int64_t>(std::llround(share * static_cast<double>((last_ - first_).us))));
-}
+TimeAxis TimeTrack::axis() const { return {first_, last_, static_cast<double>(StoryPicture::gutter()), static_cast<double>(width() - kMargin)}; }
 
 double TimeTrack::laneY(BranchId id) const {
   const int row = lanes_.rowOf(id);
-  return row < 0 ? 0 : scaleHeight() + laneHeight() * (row + 0.5);
+  if (row < 0) return 0;
+  return branchRows() == 0 ? picture_.rowRect(0).center().y() : picture_.height() + laneHeight() * (row + 0.5);
 }
 
 BranchId TimeTrack::laneAt(double y) const {
-  const int lane = static_cast<int>((y - scaleHeight()) / laneHeight());
-  const auto n = static_cast<int>(lanes_.shown().size());
-  return n == 0 ? BranchId{0} : lanes_.shown()[static_cast<std::size_t>(std::clamp(lane, 0, n - 1))];
+  if (branchRows() == 0 || y < picture_.height()) return time().branch;
+  const int lane = static_cast<int>((y - picture_.height()) / laneHeight());
+  return lanes_.shown()[static_cast<std::size_t>(std::min(lane, branchRows() - 1))];
 }
 
 void TimeTrack::followLanes() {
   const int hidden = lanes_.hidden(), shown = static_cast<int>(lanes_.shown().size());
   lanes_bar_->setVisible(hidden > 0);
   if (hidden <= 0) return;
-  lanes_bar_->setGeometry(width() - scaled(kScrollBar) - 1, scaleHeight(), scaled(kScrollBar), laneHeight() * shown);
+  lanes_bar_->setGeometry(width() - scaled(kScrollBar) - 1, picture_.height(), scaled(kScrollBar), laneHeight() * shown);
   lanes_bar_->setToolTip(tr("%n more branch(es). Scroll with Ctrl+wheel, or Up and Down.", nullptr, hidden));
   const QSignalBlocker quiet(lanes_bar_);
   lanes_bar_->setRange(0, hidden);
@@ -157,7 +151,7 @@ void TimeTrack::followLanes() {
 
 void TimeTrack::resizeEvent(QResizeEvent* event) {
   QWidget::resizeEvent(event);
-  followLanes();
+  refresh();
 }
 
 const api::BranchView* TimeTrack::branch(BranchId id) const {
@@ -168,7 +162,7 @@ const api::BranchView* TimeTrack::branch(BranchId id) const {
 
 void TimeTrack::zoom(double factor, double aroundX) {
   const Time around = timeAt(aroundX);
-  const double share = std::clamp((aroundX - kMargin) / std::max(1, width() - 2 * kMargin), 0.0, 1.0);
+  const double share = std::clamp((aroundX - axis().left) / std::max(1.0, axis().right - axis().left), 0.0, 1.0);
   Duration run{};
   for (const api::BranchView& b : time().branches) run = std::max(run, b.end - time().begin);
   const Duration whole = withRoom(*snapshot_, run);
@@ -179,7 +173,7 @@ void TimeTrack::zoom(double factor, double aroundX) {
   if (first_ < time().begin) first_ = time().begin;
   last_ = first_ + span;
   if (follows_) keepInSight();
-  update();
+  refresh();
 }
 
 // --- by mouse ---------------------------------------------------------------------------------------------------------------
@@ -190,7 +184,12 @@ void TimeTrack::drag(double x) {
 
 void TimeTrack::mousePressEvent(QMouseEvent* event) {
   if (event->button() != Qt::LeftButton || !time().recorded) return;
-  if (const api::Coming* next = comingAt(event->position())) return emit goToBeforeRequested(next->at);
+  if (isOnNames(event->position())) return setExpanded(!isExpanded());
+  if (const StoryMarker* marker = picture_.markerAt(event->position())) {
+    // The notes are in one array, oldest first.
+    if (marker->is_forecast) return emit goToBeforeRequested((*std::min_element(marker->notes.begin(), marker->notes.end()))->at);
+    return emit seekRequested(marker->notes.front()->at);
+  }
   const BranchId lane = laneAt(event->position().y());
   if (lane != time().branch && branch(lane) != nullptr) {
     emit branchRequested(lane, timeAt(event->position().x()));
@@ -203,7 +202,7 @@ void TimeTrack::mousePressEvent(QMouseEvent* event) {
 void TimeTrack::mouseMoveEvent(QMouseEvent* event) {
   if (dragging_) return drag(event->position().x());
   const BranchId lane = laneAt(event->position().y());
-  setCursor(lane != time().branch || comingAt(event->position()) != nullptr ? Qt::PointingHandCursor : Qt::ArrowCursor);
+  setCursor(lane != time().branch || isOnNames(event->position()) || picture_.markerAt(event->position()) != nullptr ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
 void TimeTrack::mouseReleaseEvent(QMouseEvent* event) {
@@ -212,7 +211,9 @@ void TimeTrack::mouseReleaseEvent(QMouseEvent* event) {
   dragging_ = false;
 }
 
-void TimeTrack::mouseDoubleClickEvent(QMouseEvent*) { showAll(); }
+void TimeTrack::mouseDoubleClickEvent(QMouseEvent* event) {
+  if (!isOnNames(event->position())) showAll();
+}
 
 void TimeTrack::wheelEvent(QWheelEvent* event) {
   const QPoint turn = event->angleDelta();
@@ -225,7 +226,7 @@ void TimeTrack::wheelEvent(QWheelEvent* event) {
     follows_ = false;
     first_ = std::max(time().begin, first_ + move);
     last_ = first_ + span;
-    update();
+    refresh();
   } else if (turn.y() != 0) {
     zoom(std::pow(0.8, turn.y() / 120.0), event->position().x());
   }
@@ -267,17 +268,23 @@ void TimeTrack::keyPressEvent(QKeyEvent* event) {
 // --- what is under the pointer ------------------------------------------------------------------------------------------------
 
 QString TimeTrack::tipAt(QPointF at) const {
-  if (const QString next = comingTip(at); !next.isEmpty()) return next;
+  const StoryRow* row = picture_.rowAt(at);
+  if (isOnNames(at)) {
+    const QString name = row != nullptr ? row->name : picture_.rows().title();
+    return name + QLatin1Char('\n') + (isExpanded() ? tr("Click to collapse the lanes.") : tr("Click to expand the lanes."));
+  }
+  if (const StoryMarker* marker = picture_.markerAt(at)) return picture_.markerTip(*marker);
+  const Time when = timeAt(at.x());
+  if (row != nullptr && when <= std::max(time().end, picture_.rows().forecastUntil()))
+    if (QString tip = StoryText::rowTip(picture_.rows(), *row, when, time().end); !tip.isEmpty()) return tip;
   const api::BranchView* b = branch(laneAt(at.y()));
-  if (b == nullptr || !b->marks) return text::clock(timeAt(at.x()));
+  if (b == nullptr || b->id == time().branch || !b->marks) return text::clock(timeAt(at.x()));
   const api::Mark* best = nullptr;
   const auto loud = [](const api::Mark& m) { return static_cast<int>(m.tone); };
   for (const api::Mark& m : *b->marks)
     if (std::abs(xOf(m.at) - at.x()) <= kNear && (best == nullptr || loud(m) >= loud(*best))) best = &m;
   if (best == nullptr) return text::clock(timeAt(at.x()));
-  QString what = teller_ && b->id == time().branch ? teller_(best->seq) : QString();
-  if (what.isEmpty()) what = text::kindLabel(best->kind);
-  return text::clock(best->at) + QLatin1Char('\n') + what;
+  return text::clock(best->at) + QLatin1Char('\n') + text::kindLabel(best->kind);
 }
 
 bool TimeTrack::event(QEvent* event) {

@@ -1,15 +1,18 @@
-// The painted part of the time bar: a lane for each branch, a mark for each event worth one, and the moment shown. GUI thread.
+// The painted part of the time bar: the story of the branch shown, below it a lane for each branch if there are several, and the moment shown. GUI thread.
 #pragma once
 
 #include <QWidget>
-#include <functional>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "core/api/snapshot.h"
+#include "ui/shared/selection.h"
 #include "ui/timebar/lanes.h"
+#include "ui/timebar/story_picture.h"
 
 class QScrollBar;
+class QSettings;
 
 namespace hw::ui {
 
@@ -23,15 +26,27 @@ class TimeTrack : public QWidget {
  public:
   explicit TimeTrack(QWidget* parent = nullptr);
   void apply(const std::shared_ptr<const api::Snapshot>& snapshot);
-  /// Says what an event of the branch shown was; empty where it is not known.
-  void setTeller(std::function<QString(EventSeq)> teller) { teller_ = std::move(teller); }
+
+  // The story (track_story.cpp). It is about a selected group, else the partition of the records view, else a selected partition, else
+  // the brokers.
+  void setSelection(const Selection& selection);
+  void setRecordsPartition(TopicPartition partition);
+  /// The height that the timeline shares with the canvas. It decides whether the lanes are expanded, until the user does.
+  void setRoom(int height);
+  /// Keeps the user's choice. It may be null.
+  void setSettings(QSettings* settings);
+  bool isExpanded() const;
+  void setExpanded(bool expanded);
+  const StoryPicture& story() const { return picture_; }
+  void restyle();
+  QString tipAt(QPointF at) const;
 
   /// What is in sight: [first, last].
   Time first() const { return first_; }
   Time last() const { return last_; }
-  double xOf(Time time) const;
-  Time timeAt(double x) const;
-  /// Middle of a branch's lane; 0 where it has none in sight.
+  double xOf(Time time) const { return axis().xOf(time); }
+  Time timeAt(double x) const { return axis().timeAt(x); }
+  /// Middle of a branch's lane; 0 where it has none in sight. The only branch of a run has the story's first row.
   double laneY(BranchId branch) const;
   const Lanes& lanes() const { return lanes_; }
   /// The lane that the keyboard is at.
@@ -45,6 +60,7 @@ class TimeTrack : public QWidget {
   void showAll();
 
  signals:
+  void expandedChanged();
   void seekRequested(hw::Time when);
   void stepBackRequested();
   void stepRequested();
@@ -76,34 +92,46 @@ class TimeTrack : public QWidget {
   void zoom(double factor, double aroundX);
   void keepInSight();
   void drag(double x);
-  QString tipAt(QPointF at) const;
+  TimeAxis axis() const;
+  StorySubject subject() const;
+  /// Brings the story up to date, and schedules a repaint of what has moved.
+  void refresh();
+  /// The lanes' names and their title, where a click expands or collapses them.
+  bool isOnNames(QPointF at) const { return at.x() < StoryPicture::gutter() - 2 && at.y() < picture_.height() && picture_.markerAt(at) == nullptr; }
+  int branchRows() const { return time().branches.size() > 1 ? static_cast<int>(lanes_.shown().size()) : 0; }
   void moveLane(int by);
   void describe();
   /// The bar at the right edge stands where the lanes are.
   void followLanes();
-  void paintScale(QPainter& painter) const;
   void paintLane(QPainter& painter, const api::BranchView& branch) const;
   void paintBranchName(QPainter& painter, const api::BranchView& branch) const;
   void paintMarks(QPainter& painter, const api::BranchView& branch, double y) const;
   void paintNow(QPainter& painter) const;
   void paintHidden(QPainter& painter) const;
-  // What comes (track_future.cpp).
-  std::vector<const api::Coming*> coming() const;
-  std::vector<const api::Coming*> comingMarks() const;
-  const api::Coming* comingAt(QPointF at) const;
-  QString comingTip(QPointF at) const;
-  void paintFuture(QPainter& painter) const;
   int laneHeight() const;
-  int scaleHeight() const;
 
   std::shared_ptr<const api::Snapshot> snapshot_;
-  std::function<QString(EventSeq)> teller_;
   Time first_, last_;
   bool follows_ = true;     // all of it is in sight, also when it grows
   bool dragging_ = false;
   Lanes lanes_;
   QScrollBar* lanes_bar_;
   BranchId key_lane_{0};
+
+  StoryPicture picture_;
+  Selection selection_;
+  TopicPartition records_partition_;
+  QSettings* settings_ = nullptr;
+  int room_ = 0;
+  std::optional<bool> expanded_choice_;
+  bool shown_expanded_ = false;
+  /// What moves while the story stays the same, in pixels.
+  struct Drawn {
+    int now_x = 0;
+    int end_x = 0;
+    bool live = true;
+  };
+  Drawn drawn_;
 };
 
 }  // namespace hw::ui

@@ -13,43 +13,21 @@ namespace hw::ui {
 
 void TimeTrack::paintEvent(QPaintEvent*) {
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.fillRect(rect(), toned(Tone::panel));
-  paintScale(painter);
+  picture_.paint(painter, drawn_.end_x);
+  painter.fillRect(0, picture_.height(), width(), height() - picture_.height(), toned(Tone::panel));
   if (!time().recorded) return;
+  painter.setRenderHint(QPainter::Antialiasing);
   for (const api::BranchView& b : time().branches)
-    if (laneY(b.id) > 0) paintLane(painter, b);
-  paintFuture(painter);
+    if (branchRows() > 0 && laneY(b.id) > 0) paintLane(painter, b);
   // Last, so that no line runs through a name.
   for (const api::BranchView& b : time().branches)
-    if (laneY(b.id) > 0 && time().branches.size() > 1) paintBranchName(painter, b);
+    if (branchRows() > 0 && laneY(b.id) > 0) paintBranchName(painter, b);
   paintNow(painter);
   paintHidden(painter);
   if (hasFocus()) {
     painter.setPen(QPen(toned(Tone::focus), 1.5));
     painter.setBrush(Qt::NoBrush);
     painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 3, 3);
-  }
-}
-
-void TimeTrack::paintScale(QPainter& painter) const {
-  QFont font = this->font();
-  font.setPixelSize(scaled(10));
-  painter.setFont(font);
-  const double label = QFontMetricsF(font).horizontalAdvance(QStringLiteral("00:00:00.000")) + scaled(14);
-  const Duration step = timeStep(static_cast<double>((last_ - first_).us) / std::max(1, width()), label);
-  painter.setPen(toned(Tone::text_dim));
-  for (std::int64_t t = first_.us / step.us * step.us; t <= last_.us; t += step.us) {
-    if (t < first_.us) continue;
-    const double x = xOf(Time{t});
-    painter.setPen(toned(Tone::grid));
-    painter.drawLine(QPointF(x, scaleHeight()), QPointF(x, height()));
-    painter.setPen(toned(Tone::text_dim));
-    QString words = text::clock(Time{t});
-    if (step.us >= 1000000) words = words.section(QLatin1Char('.'), 0, 0);
-    const double end = x + 3 + QFontMetricsF(font).horizontalAdvance(words), marker = xOf(now());
-    const bool under_marker = marker + scaled(5) > x + 3 && marker - scaled(5) < end;
-    if (end <= width() && !under_marker) painter.drawText(QRectF(x + 3, 0, label, scaleHeight()), Qt::AlignLeft | Qt::AlignVCenter, words);
   }
 }
 
@@ -76,7 +54,7 @@ void TimeTrack::paintLane(QPainter& painter, const api::BranchView& b) const {
     painter.setPen(line);
     painter.drawLine(QPointF(from, y), QPointF(to, y));
   }
-  paintMarks(painter, b, y);
+  if (!shown) paintMarks(painter, b, y);
 }
 
 void TimeTrack::paintBranchName(QPainter& painter, const api::BranchView& b) const {
@@ -93,9 +71,8 @@ void TimeTrack::paintBranchName(QPainter& painter, const api::BranchView& b) con
   const double width = QFontMetricsF(font).horizontalAdvance(name);
   const bool right = room + width < this->width() - 4;
   const double before = from - width - scaled(8);
-  // Without room at either end it stands on the end of the lane; there too where what comes has the room behind it.
-  const bool taken = shown && !coming().empty();
-  const double x = right && !taken ? room : before >= 4 ? before : this->width() - width - 12;
+  // Without room at either end it stands on the end of the lane.
+  const double x = right ? room : before >= 4 ? before : this->width() - width - 12;
   const QRectF where(x, y - laneHeight() * 0.5, width + 8, laneHeight());
   painter.fillRect(where, toned(Tone::panel));
   painter.setPen(toned(shown ? Tone::text : Tone::text_dim));
@@ -114,7 +91,7 @@ void TimeTrack::paintHidden(QPainter& painter) const {
   painter.setFont(font);
   const QString words = tr("%n more branch(es)", nullptr, lanes_.hidden());
   const double w = QFontMetricsF(font).horizontalAdvance(words) + 8;
-  const QRectF where(width() - w - 2, 0, w, scaleHeight());
+  const QRectF where(0, height() - laneHeight(), w, laneHeight());
   painter.fillRect(where, toned(Tone::panel));
   painter.setPen(toned(Tone::text_dim));
   painter.drawText(where, Qt::AlignCenter, words);
@@ -125,8 +102,6 @@ void TimeTrack::paintMarks(QPainter& painter, const api::BranchView& b, double y
   const double side = scaled(9);
   const auto at = [this](Time t) { return xOf(t); };
   for (const auto& [mark, stands_for] : loudestMarks(*b.marks, first_, last_, at, side * 0.6)) {
-    const bool future = b.id == time().branch && mark->at > now();
-    painter.setOpacity(future ? 0.45 : 1);
     const QRectF where(xOf(mark->at) - side / 2, y - side / 2, side, side);
     if (mark->kind == EventKind::command) {
       painter.setPen(QPen(toned(Tone::text), 1.6));
@@ -134,19 +109,20 @@ void TimeTrack::paintMarks(QPainter& painter, const api::BranchView& b, double y
     } else {
       paintEventGlyph(painter, where, mark->kind, mark->tone);
     }
-    painter.setOpacity(1);
   }
 }
 
 void TimeTrack::paintNow(QPainter& painter) const {
-  const double x = xOf(now());
-  if (x < 0 || x > width()) return;
-  painter.setPen(QPen(toned(time().live ? Tone::accent : Tone::notice), 2));
-  painter.drawLine(QPointF(x, scaleHeight() - 2), QPointF(x, height() - 2));
+  const double x = drawn_.now_x, top = StoryPicture::scaleHeight(), w = scaled(5);
+  if (x < axis().left || x > width()) return;
+  const QColor color = toned(time().live ? Tone::accent : Tone::notice);
+  // It leaves out the labels, whose text it would cross.
+  const double lanes = StoryPicture::rowHeight() * picture_.rows().height();
+  painter.fillRect(QRectF(x - 1, top, 2, lanes), color);
+  painter.fillRect(QRectF(x - 1, picture_.height(), 2, branchRows() * laneHeight()), color);
   painter.setPen(Qt::NoPen);
-  painter.setBrush(toned(time().live ? Tone::accent : Tone::notice));
-  const double w = scaled(5);
-  painter.drawPolygon(QPolygonF({{x - w, scaleHeight() - w - 3}, {x + w, scaleHeight() - w - 3}, {x, double(scaleHeight())}}));
+  painter.setBrush(color);
+  painter.drawPolygon(QPolygonF({{x - w, top - w + 1}, {x + w, top - w + 1}, {x, top + 3}}));
 }
 
 }  // namespace hw::ui

@@ -1,0 +1,163 @@
+#include "ui/timebar/story_labels.h"
+
+#include <QFontMetricsF>
+#include <algorithm>
+#include <cmath>
+
+#include "core/base/sort.h"
+#include "ui/shared/style.h"
+#include "ui/timebar/story_text.h"
+
+namespace hw::ui {
+namespace {
+
+/// Notes this close to the first of a marker belong to it.
+constexpr int kOneMarker = 7;
+constexpr int kWordsWidthMax = 260;
+constexpr double kLabelGap = 6;
+/// No more labels than this could fit, so the others are not even worded.
+constexpr std::size_t kLabelsTried = 40;
+constexpr std::size_t kNotesInLabel = 3;
+
+/// Routine actions, such as starting a client, give way to failures and their damage.
+int importanceOf(const history::Note& note) {
+  switch (note.kind) {
+    case EventKind::records_lost:
+      return 7;
+    case EventKind::leader_none:
+    case EventKind::leader_unclean:
+      return note.is_action ? 8 : 6;
+    case EventKind::broker_fenced:
+    case EventKind::leader_changed:
+      return note.is_action ? 8 : 4;
+    case EventKind::broker_registered:
+    case EventKind::broker_unfenced:
+    case EventKind::client_started:
+    case EventKind::client_stopped:
+    case EventKind::topic_created:
+      return note.is_action ? 3 : 1;
+    default:
+      return note.is_action ? 8 : note.tone >= EventTone::trouble ? 2 : 1;
+  }
+}
+
+std::vector<StoryMarker> gatherMarkers(const StoryRows& story, const TimeAxis& axis) {
+  std::vector<StoryMarker> markers;
+  for (const history::Note* note : story.notes()) {
+    if (note->at < axis.first || note->at > axis.last) continue;
+    const double x = std::round(axis.xOf(note->at));
+    const bool is_forecast = note->at > story.recordedUntil();
+    if (markers.empty() || x - markers.back().x >= scaled(kOneMarker) || markers.back().is_forecast != is_forecast)
+      markers.push_back({x, {}, is_forecast});
+    markers.back().notes.push_back(note);
+  }
+  for (StoryMarker& marker : markers)
+    stable_sort(marker.notes, [](const history::Note* a, const history::Note* b) { return importanceOf(*a) > importanceOf(*b); });
+  return markers;
+}
+
+class LabelPlacer {
+ public:
+  LabelPlacer(const std::vector<StoryMarker>& markers, const StorySubject& subject, const QRectF& area, int rows, const QFont& font)
+      : markers_(markers), subject_(subject), area_(area), rows_(rows), font_(font) {}
+
+  /// Labels the marker with its first `count` notes, if there is room. Otherwise it stays as it is.
+  bool place(StoryMarker& marker, std::size_t count) const {
+    const QFontMetricsF metrics(labelFont(font_, marker));
+    const Time at = marker.notes.front()->at;
+    QStringList parts;
+    for (std::size_t i = 0; i < count; ++i) {
+      // The label has one time, which must be true of all that it names.
+      if (std::abs((marker.notes[i]->at - at).us) >= secs(1).us) return false;
+      parts << metrics.elidedText(StoryText::label(*marker.notes[i], subject_), Qt::ElideRight, scaled(kWordsWidthMax));
+    }
+    QString words = parts.join(QStringLiteral(" \u00B7 "));
+    if (marker.notes.size() > count) words += QStringLiteral(" (+%1)").arg(marker.notes.size() - count);
+    const QString time = StoryText::wholeSeconds(at) + QStringLiteral(" \u00B7");
+    const double width =
+        std::ceil(QFontMetricsF(font_).horizontalAdvance(time) + metrics.horizontalAdvance(words) + 3 * kLabelPadding);
+    const double height = area_.height() / rows_;
+    QRectF best;
+    for (const double left : {marker.x, marker.x - width}) {
+      for (int row = 0; row < rows_; ++row) {
+        const QRectF rect(left, area_.top() + row * height, width, height);
+        if (isFree(rect, marker) && (best.isEmpty() || costOf(rect, marker) < costOf(best, marker))) best = rect;
+      }
+    }
+    if (best.isEmpty()) return false;
+    marker.rect = best;
+    marker.time = time;
+    marker.words = words;
+    return true;
+  }
+
+ private:
+  /// A label in the first row takes the chance of a label from each marker above it. One in the second row leaves them the first.
+  int costOf(const QRectF& rect, const StoryMarker& own) const {
+    int cost = 0;
+    for (const StoryMarker& other : markers_) {
+      if (&other == &own || !other.rect.isEmpty() || other.x < rect.left() || other.x > rect.right()) continue;
+      const int importance = importanceOf(*other.notes.front());
+      cost += rect.top() > area_.top() ? 1 : 1 + importance * importance;
+    }
+    return cost;
+  }
+
+  /// A line runs from each marker down to its label, and must not cross another label.
+  QRectF stemOf(double x, const QRectF& label) const { return {x - 1, area_.top(), 2, label.bottom() - area_.top()}; }
+
+  bool isFree(const QRectF& rect, const StoryMarker& own) const {
+    if (rect.left() < area_.left() || rect.right() > area_.right()) return false;
+    return std::none_of(markers_.begin(), markers_.end(), [&](const StoryMarker& other) {
+      if (&other == &own || other.rect.isEmpty()) return false;
+      return other.rect.adjusted(-kLabelGap, 1, kLabelGap, -1).intersects(rect) ||
+             stemOf(other.x, other.rect).adjusted(0, 0, 0, -1).intersects(rect) ||
+             stemOf(own.x, rect).adjusted(0, 0, 0, -1).intersects(other.rect);
+    });
+  }
+
+  const std::vector<StoryMarker>& markers_;
+  const StorySubject& subject_;
+  QRectF area_;
+  int rows_;
+  QFont font_;
+};
+
+}  // namespace
+
+double TimeAxis::xOf(Time at) const {
+  return left + (right - left) * static_cast<double>((at - first).us) / std::max(1.0, static_cast<double>((last - first).us));
+}
+
+Time TimeAxis::timeAt(double x) const {
+  return first + micros(std::llround((x - left) / std::max(1.0, right - left) * static_cast<double>((last - first).us)));
+}
+
+QFont labelFont(QFont font, const StoryMarker& marker) {
+  font.setBold(marker.notes.front()->is_action);
+  return font;
+}
+
+std::vector<StoryMarker> placeMarkers(const StoryRows& story, const TimeAxis& axis, const QRectF& area, int rows,
+                                      const QFont& font) {
+  std::vector<StoryMarker> markers = gatherMarkers(story, axis);
+  std::vector<StoryMarker*> order;
+  for (auto marker = markers.rbegin(); marker != markers.rend(); ++marker)
+    if (!marker->is_forecast) order.push_back(&*marker);
+  for (StoryMarker& marker : markers)
+    if (marker.is_forecast) order.push_back(&marker);
+  stable_sort(order, [](const StoryMarker* a, const StoryMarker* b) {
+    return importanceOf(*a->notes.front()) > importanceOf(*b->notes.front());
+  });
+  order.resize(std::min(order.size(), kLabelsTried));
+  const LabelPlacer placer(markers, story.subject(), area, rows, font);
+  for (StoryMarker* marker : order) placer.place(*marker, 1);
+  // What room is left goes to the notes that share a marker.
+  for (StoryMarker* marker : order) {
+    std::size_t count = std::min(marker->notes.size(), kNotesInLabel);
+    while (!marker->rect.isEmpty() && count > 1 && !placer.place(*marker, count)) --count;
+  }
+  return markers;
+}
+
+}  // namespace hw::ui

@@ -1,0 +1,68 @@
+// The upper part of the timeline: the scale, the lanes and the labels. It is painted into two pixmaps, one as recorded and one as a
+// forecast, so that time can pass without painting it again. GUI thread.
+#pragma once
+
+#include <QCoreApplication>
+#include <QPixmap>
+#include <optional>
+#include <vector>
+
+#include "ui/timebar/story_labels.h"
+#include "ui/timebar/story_rows.h"
+
+class QPainter;
+
+namespace hw::ui {
+
+class StoryPicture {
+  Q_DECLARE_TR_FUNCTIONS(StoryPicture)
+
+ public:
+  /// The width of the lanes' names, left of the axis.
+  static int gutter();
+  static int scaleHeight();
+  static int rowHeight();
+
+  /// Call these two in this order. They return whether it looks different now. `rows_max` 1 collapses it.
+  bool setGeometry(const TimeAxis& axis, int width, const QFont& font);
+  bool setStory(const api::Snapshot& snapshot, const StorySubject& subject, int rows_max);
+  /// The theme, the language or the text size has changed.
+  void forget();
+
+  int height() const;
+  const StoryRows& rows() const { return rows_; }
+  const std::vector<StoryMarker>& markers() const;
+  QRectF rowRect(std::size_t row) const;
+  /// These return null if there is none. A marker also counts under its label, and a forecast's marker in the lanes above it.
+  const StoryRow* rowAt(QPointF at) const;
+  const StoryMarker* markerAt(QPointF at) const;
+  QString markerTip(const StoryMarker& marker) const;
+
+  /// What is right of `end_x` is drawn as a forecast.
+  void paint(QPainter& painter, int end_x);
+  /// How often the pixmaps were painted.
+  int timesRendered() const { return times_rendered_; }
+
+ private:
+  int lanesBottom() const;
+  int labelRows() const { return expanded_ ? 2 : 1; }
+  void invalidate();
+  void render(QPainter& painter, bool as_forecast) const;
+  void paintScale(QPainter& painter) const;
+  void paintNames(QPainter& painter) const;
+  void paintRow(QPainter& painter, std::size_t index, bool as_forecast) const;
+  void paintSpan(QPainter& painter, const QRectF& rect, const history::SpanState& state, bool as_forecast) const;
+  void paintMarker(QPainter& painter, const StoryMarker& marker) const;
+
+  StoryRows rows_;
+  bool expanded_ = false;
+  TimeAxis axis_;
+  int width_ = 0;
+  QFont font_;
+  mutable std::optional<std::vector<StoryMarker>> markers_;
+  QPixmap recorded_;
+  QPixmap forecast_;
+  int times_rendered_ = 0;
+};
+
+}  // namespace hw::ui
