@@ -379,6 +379,124 @@
     </message>
 </context>
 <context>
+    <name>StoryPicture</name>
+    <message numerus="yes">
+        <source>%n more event(s)</source>
+        <translation>
+            <numerusform>%n more event</numerusform>
+            <numerusform>%n more events</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>StoryText</name>
+    <message numerus="yes">
+        <source>%n ISR(s) expand</source>
+        <translation>
+            <numerusform>%n ISR expands</numerusform>
+            <numerusform>%n ISRs expand</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ISR(s) shrink</source>
+        <translation>
+            <numerusform>%n ISR shrinks</numerusform>
+            <numerusform>%n ISRs shrink</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n broker</numerusform>
+            <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more broker(s)</source>
+        <translation>
+            <numerusform>%n more broker</numerusform>
+            <numerusform>%n more brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more partition(s)</source>
+        <translation>
+            <numerusform>%n more partition</numerusform>
+            <numerusform>%n more partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new leader(s)</source>
+        <translation>
+            <numerusform>%n new leader</numerusform>
+            <numerusform>%n new leaders</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n partition</numerusform>
+            <numerusform>%n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) offline</source>
+        <translation>
+            <numerusform>%n partition offline</numerusform>
+            <numerusform>%n partitions offline</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost</source>
+        <translation>
+            <numerusform>%n record lost</numerusform>
+            <numerusform>%n records lost</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) recovered</source>
+        <translation>
+            <numerusform>%n record recovered</numerusform>
+            <numerusform>%n records recovered</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unclean election(s)</source>
+        <translation>
+            <numerusform>%n unclean election</numerusform>
+            <numerusform>%n unclean elections</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>assigned to %n member(s)</source>
+        <translation>
+            <numerusform>assigned to %n member</numerusform>
+            <numerusform>assigned to %n members</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>lagging on %n partition(s)</source>
+        <translation>
+            <numerusform>lagging on %n partition</numerusform>
+            <numerusform>lagging on %n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>leads %n partition(s)</source>
+        <translation>
+            <numerusform>leads %n partition</numerusform>
+            <numerusform>leads %n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>out of %n ISR(s)</source>
+        <translation>
+            <numerusform>out of %n ISR</numerusform>
+            <numerusform>out of %n ISRs</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Things</name>
     <message numerus="yes">
         <source>Topic, %n partition(s)</source>

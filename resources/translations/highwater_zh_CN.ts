@@ -3123,6 +3123,272 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
+    <name>StoryPicture</name>
+    <message numerus="yes">
+        <source>%n more event(s)</source>
+        <translation>
+            <numerusform>另有 %n 个事件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Expected without further actions. Click to go to just before it.</source>
+        <translation>若无其他操作，预计会发生。单击可前往它发生之前。</translation>
+    </message>
+    <message>
+        <source>Faint: forecast</source>
+        <translation>浅色：预测</translation>
+    </message>
+</context>
+<context>
+    <name>StoryText</name>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已停止运行</translation>
+    </message>
+    <message>
+        <source>%1 is down, but still the owner</source>
+        <translation>%1 已停止运行，但仍是所有者</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ISR(s) expand</source>
+        <translation>
+            <numerusform>%n 个 ISR 扩大</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ISR(s) shrink</source>
+        <translation>
+            <numerusform>%n 个 ISR 缩小</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n 个 broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more broker(s)</source>
+        <translation>
+            <numerusform>另 %n 个 Broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more partition(s)</source>
+        <translation>
+            <numerusform>另有 %n 个分区</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new leader(s)</source>
+        <translation>
+            <numerusform>%n 个新 Leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n 个分区</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) offline</source>
+        <translation>
+            <numerusform>%n 个分区离线</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost</source>
+        <translation>
+            <numerusform>%n 条消息丢失</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) recovered</source>
+        <translation>
+            <numerusform>%n 条消息已恢复</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unclean election(s)</source>
+        <translation>
+            <numerusform>%n 次 Unclean 选举</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Broker %1</source>
+        <translation>Broker %1</translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>From %1</source>
+        <translation>从 %1 起</translation>
+    </message>
+    <message>
+        <source>From %1 to %2 (%3)</source>
+        <translation>从 %1 到 %2（%3）</translation>
+    </message>
+    <message>
+        <source>Group %1</source>
+        <translation>组 %1</translation>
+    </message>
+    <message>
+        <source>ISR expands</source>
+        <translation>ISR 扩大</translation>
+    </message>
+    <message>
+        <source>ISR shrinks</source>
+        <translation>ISR 缩小</translation>
+    </message>
+    <message>
+        <source>Log truncated</source>
+        <translation>日志已截断</translation>
+    </message>
+    <message>
+        <source>New leader</source>
+        <translation>新 Leader</translation>
+    </message>
+    <message>
+        <source>Partition %1</source>
+        <translation>分区 %1</translation>
+    </message>
+    <message>
+        <source>Partition offline</source>
+        <translation>分区离线</translation>
+    </message>
+    <message>
+        <source>Partitions %1</source>
+        <translation>分区 %1</translation>
+    </message>
+    <message>
+        <source>Times after %1 are a forecast.</source>
+        <translation>%1 之后的时间是预测。</translation>
+    </message>
+    <message>
+        <source>Unclean election</source>
+        <translation>Unclean 选举</translation>
+    </message>
+    <message>
+        <source>all running</source>
+        <translation>全部运行中</translation>
+    </message>
+    <message>
+        <source>assigned</source>
+        <translation>已分配</translation>
+    </message>
+    <message numerus="yes">
+        <source>assigned to %n member(s)</source>
+        <translation>
+            <numerusform>已分配给 %n 个成员</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>fenced</source>
+        <translation>已隔离</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in sync</source>
+        <translation>同步</translation>
+    </message>
+    <message>
+        <source>in the ISR</source>
+        <translation>在 ISR 中</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>已强制终止</translation>
+    </message>
+    <message>
+        <source>lagging</source>
+        <translation>滞后中</translation>
+    </message>
+    <message numerus="yes">
+        <source>lagging on %n partition(s)</source>
+        <translation>
+            <numerusform>在 %n 个分区滞后</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message numerus="yes">
+        <source>leads %n partition(s)</source>
+        <translation>
+            <numerusform>是 %n 个分区的 Leader</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not yet fenced</source>
+        <translation>尚未隔离</translation>
+    </message>
+    <message numerus="yes">
+        <source>out of %n ISR(s)</source>
+        <translation>
+            <numerusform>不在 %n 个 ISR 中</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>out of the ISR</source>
+        <translation>不在 ISR 中</translation>
+    </message>
+    <message>
+        <source>owner is down</source>
+        <translation>所有者已停止运行</translation>
+    </message>
+    <message>
+        <source>process paused</source>
+        <translation>进程已挂起</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>shutting down</source>
+        <translation>关闭中</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>正在启动</translation>
+    </message>
+    <message>
+        <source>still in the ISR</source>
+        <translation>仍在 ISR 里</translation>
+    </message>
+    <message>
+        <source>still the leader</source>
+        <translation>仍是 Leader</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>unassigned</source>
+        <translation>未分配</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+</context>
+<context>
     <name>Text</name>
     <message>
         <source>%1 min</source>
@@ -3481,6 +3747,10 @@ Type its name to continue: %1</source>
     <message>
         <source>&amp;Example incident</source>
         <translation>示例事故(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Expand the lanes</source>
+        <translation>展开泳道(&amp;E)</translation>
     </message>
     <message>
         <source>&amp;File</source>
@@ -10488,6 +10758,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>
             <numerusform>还有 %n 个分支。可用 Ctrl+滚轮或上下方向键滚动。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Click to collapse the lanes.</source>
+        <translation>单击可折叠泳道。</translation>
+    </message>
+    <message>
+        <source>Click to expand the lanes.</source>
+        <translation>单击可展开泳道。</translation>
     </message>
     <message>
         <source>Drag to move through time. Scroll to zoom. An action in the history starts a new branch.</source>

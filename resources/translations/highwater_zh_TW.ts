@@ -3123,6 +3123,272 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
+    <name>StoryPicture</name>
+    <message numerus="yes">
+        <source>%n more event(s)</source>
+        <translation>
+            <numerusform>另有 %n 個事件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Expected without further actions. Click to go to just before it.</source>
+        <translation>若無其他操作，預期會發生。按一下可前往它發生之前。</translation>
+    </message>
+    <message>
+        <source>Faint: forecast</source>
+        <translation>淡色：預測</translation>
+    </message>
+</context>
+<context>
+    <name>StoryText</name>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已停止運作</translation>
+    </message>
+    <message>
+        <source>%1 is down, but still the owner</source>
+        <translation>%1 已停止運作，但仍是擁有者</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ISR(s) expand</source>
+        <translation>
+            <numerusform>%n 個 ISR 擴大</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ISR(s) shrink</source>
+        <translation>
+            <numerusform>%n 個 ISR 縮小</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s)</source>
+        <translation>
+            <numerusform>%n 個 broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more broker(s)</source>
+        <translation>
+            <numerusform>另 %n 個 Broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more partition(s)</source>
+        <translation>
+            <numerusform>另有 %n 個分割區</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new leader(s)</source>
+        <translation>
+            <numerusform>%n 個新 Leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s)</source>
+        <translation>
+            <numerusform>%n 個分割區</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) offline</source>
+        <translation>
+            <numerusform>%n 個分割區離線</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost</source>
+        <translation>
+            <numerusform>%n 則訊息遺失</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) recovered</source>
+        <translation>
+            <numerusform>%n 則訊息已復原</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unclean election(s)</source>
+        <translation>
+            <numerusform>%n 次 Unclean 選舉</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Broker %1</source>
+        <translation>Broker %1</translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>From %1</source>
+        <translation>從 %1 起</translation>
+    </message>
+    <message>
+        <source>From %1 to %2 (%3)</source>
+        <translation>從 %1 到 %2（%3）</translation>
+    </message>
+    <message>
+        <source>Group %1</source>
+        <translation>群組 %1</translation>
+    </message>
+    <message>
+        <source>ISR expands</source>
+        <translation>ISR 擴大</translation>
+    </message>
+    <message>
+        <source>ISR shrinks</source>
+        <translation>ISR 縮小</translation>
+    </message>
+    <message>
+        <source>Log truncated</source>
+        <translation>日誌已截斷</translation>
+    </message>
+    <message>
+        <source>New leader</source>
+        <translation>新 Leader</translation>
+    </message>
+    <message>
+        <source>Partition %1</source>
+        <translation>分割區 %1</translation>
+    </message>
+    <message>
+        <source>Partition offline</source>
+        <translation>分割區離線</translation>
+    </message>
+    <message>
+        <source>Partitions %1</source>
+        <translation>分割區 %1</translation>
+    </message>
+    <message>
+        <source>Times after %1 are a forecast.</source>
+        <translation>%1 之後的時間是預測。</translation>
+    </message>
+    <message>
+        <source>Unclean election</source>
+        <translation>Unclean 選舉</translation>
+    </message>
+    <message>
+        <source>all running</source>
+        <translation>全部運作中</translation>
+    </message>
+    <message>
+        <source>assigned</source>
+        <translation>已分派</translation>
+    </message>
+    <message numerus="yes">
+        <source>assigned to %n member(s)</source>
+        <translation>
+            <numerusform>已分派給 %n 個成員</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>fenced</source>
+        <translation>已隔離</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>in sync</source>
+        <translation>同步</translation>
+    </message>
+    <message>
+        <source>in the ISR</source>
+        <translation>在 ISR 中</translation>
+    </message>
+    <message>
+        <source>killed</source>
+        <translation>已強制終止</translation>
+    </message>
+    <message>
+        <source>lagging</source>
+        <translation>落後中</translation>
+    </message>
+    <message numerus="yes">
+        <source>lagging on %n partition(s)</source>
+        <translation>
+            <numerusform>在 %n 個分割區落後</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message numerus="yes">
+        <source>leads %n partition(s)</source>
+        <translation>
+            <numerusform>是 %n 個分割區的 Leader</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not yet fenced</source>
+        <translation>尚未隔離</translation>
+    </message>
+    <message numerus="yes">
+        <source>out of %n ISR(s)</source>
+        <translation>
+            <numerusform>不在 %n 個 ISR 中</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>out of the ISR</source>
+        <translation>不在 ISR 中</translation>
+    </message>
+    <message>
+        <source>owner is down</source>
+        <translation>擁有者已停止運作</translation>
+    </message>
+    <message>
+        <source>process paused</source>
+        <translation>程序已凍住</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>執行中</translation>
+    </message>
+    <message>
+        <source>shutting down</source>
+        <translation>關閉中</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>正在啟動</translation>
+    </message>
+    <message>
+        <source>still in the ISR</source>
+        <translation>仍在 ISR 裡</translation>
+    </message>
+    <message>
+        <source>still the leader</source>
+        <translation>仍是 Leader</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>unassigned</source>
+        <translation>未分派</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+</context>
+<context>
     <name>Text</name>
     <message>
         <source>%1 min</source>
@@ -3481,6 +3747,10 @@ Type its name to continue: %1</source>
     <message>
         <source>&amp;Example incident</source>
         <translation>範例事故(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Expand the lanes</source>
+        <translation>展開泳道(&amp;E)</translation>
     </message>
     <message>
         <source>&amp;File</source>
@@ -10488,6 +10758,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>
             <numerusform>還有 %n 個分支。可用 Ctrl+滾輪或上下方向鍵捲動。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Click to collapse the lanes.</source>
+        <translation>按一下可收合泳道。</translation>
+    </message>
+    <message>
+        <source>Click to expand the lanes.</source>
+        <translation>按一下可展開泳道。</translation>
     </message>
     <message>
         <source>Drag to move through time. Scroll to zoom. An action in the history starts a new branch.</source>
