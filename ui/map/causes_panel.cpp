@@ -122,6 +122,9 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
   if (cause.trouble == RowTrouble::offline && n == 1 && part && !cause.together.empty()) words = wordsOfOne(*part, cause);
   else words << wordsOfHelp(cause);
   if (cause.hopeless > 0 && !cause.alone.empty()) words << tr("No restart recovers %n of these partitions.", nullptr, cause.hopeless);
+  // A button does not wrap its text.
+  if (const auto space = title.lastIndexOf(QLatin1Char(' '), title.size() * 2 / 3); space > 0 && fontMetrics().horizontalAdvance(title) > scaled(190))
+    title[space] = QLatin1Char('\n');
   c.title->setText(title);
   c.words->setText(words.join(QLatin1Char(' ')));
   c.first = Selection::ofPartition(cause.first);

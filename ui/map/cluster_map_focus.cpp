@@ -82,6 +82,7 @@ void ClusterMap::showFocus() {
   const BrokerId broker =
       thing.kind == Selection::Kind::broker && canvas::findBroker(*snapshot_, thing.broker) != nullptr ? thing.broker : kNoBroker;
   bar_->display(snapshot_, broker, picture_->tileOf(broker));
+  picture_->outline(broker);
   clients_->apply(snapshot_, broker);
   const std::vector<ClientList::Row>& rows = clients_->rows();
   const auto linked =

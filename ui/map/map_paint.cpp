@@ -141,9 +141,10 @@ void MapPicture::paintChip(QPainter& p, const QRectF& rect, const Mark& m, Broke
   }
   p.setPen(toneColor(down ? Tone::offline : Tone::text));
   fonts_.draw(p, m.leads ? FontRole::small_bold : FontRole::small, {left, y}, name);
-  const double after = left + fonts_.width(m.leads ? FontRole::small_bold : FontRole::small, name) + 8;
+  const double after = left + fonts_.width(m.leads ? FontRole::small_bold : FontRole::small, name) + 3;
   for (const QString& words : {CanvasText::tr("LEO %1").arg(canvas::offsetText(r->leo.v)) + QStringLiteral("  ") + CanvasText::tr("HW %1").arg(canvas::offsetText(r->hw.v)),
-                               CanvasText::tr("LEO %1").arg(canvas::offsetText(r->leo.v))}) {
+                               CanvasText::tr("LEO %1").arg(canvas::offsetText(r->leo.v)),
+                               CanvasText::tr("LEO %1").arg(canvas::offsetText(r->leo.v)).remove(QLatin1Char(' '))}) {
     const double w = fonts_.width(FontRole::mono_tiny, words);
     if (w > right - after) continue;
     p.setPen(toneColor(Tone::text_dim));
@@ -264,6 +265,11 @@ void MapPicture::paintStill(QPainter& p) {
 void MapPicture::paintSelection(QPainter& p) {
   using K = Selection::Kind;
   p.setRenderHint(QPainter::Antialiasing);
+  if (outlined_ != kNoBroker) {
+    p.setPen(QPen(toneColor(Tone::selection), 1.2));
+    p.setBrush(Qt::NoBrush);
+    p.drawRoundedRect(tileOf(outlined_), 3, 3);
+  }
   if (selection_.kind == K::broker) {
     p.setPen(QPen(toneColor(Tone::selection), 2.4));
     p.setBrush(Qt::NoBrush);

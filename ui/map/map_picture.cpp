@@ -79,6 +79,10 @@ void MapPicture::select(const Selection& selection) {
   update();
 }
 
+void MapPicture::outline(BrokerId broker) {
+  if (std::exchange(outlined_, broker) != broker) update();
+}
+
 /// Screen readers say this when the arrow keys select another tile.
 void MapPicture::describeSelection() {
   const bool broker = snapshot_ && selection_.kind == Selection::Kind::broker;

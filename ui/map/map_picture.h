@@ -35,6 +35,8 @@ class MapPicture : public QWidget {
   void setRecentChanges(std::shared_ptr<const RecentChanges> changes, bool animate);
   bool crownsTravel() const { return crown_timer_.isActive(); }
   void select(const Selection& selection);
+  /// Outlines the tile that the broker controls belong to.
+  void outline(BrokerId broker);
   const Selection& selection() const { return selection_; }
   /// All others become faint.
   enum class Only { all, offline, refusing, under_replicated, at_floor, unclean, not_preferred };
@@ -120,6 +122,7 @@ class MapPicture : public QWidget {
   QPixmap still_;            // what does not change with the selection
   std::vector<TopicPartition> detail_;
   Selection selection_;
+  BrokerId outlined_{-1};
   Only only_ = Only::all;
   QPointF dragged_from_;
   Selection held_;           // the replica that is dragged

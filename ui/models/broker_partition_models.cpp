@@ -1,5 +1,4 @@
 #include "ui/models/cluster_models.h"
-#include "ui/shared/broker_words.h"
 #include "ui/shared/other_failures.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
@@ -92,11 +91,11 @@ TopicPartition partitionOfKey(qint64 key) {
 PartitionModel::PartitionModel(QObject* parent) : KeyedModel(parent) {
   setColumns([]() -> std::vector<Column> {
     return {{tr("Partition"), {}, false, 130},
-            {tr("Leader"), tr("The broker that currently leads the partition"), false, 80},
+            {tr("Leader"), tr("The broker that currently leads the partition"), false, 88},
             {tr("Epoch"), tr("Leader epoch: increases with each leader election"), true, 60},
-            {tr("Replicas"), tr("Assigned replicas, including offline ones. The first is the preferred leader."), false, 128},
-            {tr("Isr"), tr("In-sync replicas"), false, 128},
-            {tr("Elr"), tr("Eligible leader replicas: replicas outside the ISR that have all records below the high watermark"), false, 96},
+            {tr("Replica IDs"), tr("Assigned replicas, including offline ones. The first is the preferred leader."), false, 92},
+            {tr("ISR IDs"), tr("In-sync replicas"), false, 84},
+            {tr("ELR IDs"), tr("Eligible leader replicas: replicas outside the ISR that have all records below the high watermark"), false, 72},
             {tr("State"), {}, false, 150},
             {tr("Min ISR"), tr("min.insync.replicas"), true, 66},
             {tr("Log end"), tr("Log end offset of the leader"), true, 80},
@@ -136,12 +135,12 @@ QVariant PartitionModel::cell(int at, int column, int role) const {
       if (role != Qt::DisplayRole) return {};
       std::vector<BrokerId> ids;
       for (const auto& r : p.replicas) ids.push_back(r.broker);
-      return brokersPhrase(ids);
+      return canvas::brokerList(ids);
     }
     case isr:
-      if (role == Qt::DisplayRole) return p.isr_known ? brokersPhrase(p.isr) : tr("unknown");
+      if (role == Qt::DisplayRole) return p.isr_known ? canvas::brokerList(p.isr) : tr("unknown");
       return role == ToneRole && p.under_replicated ? tone(Tone::notice) : QVariant();
-    case elr: return role == Qt::DisplayRole ? QVariant(brokersPhrase(p.elr)) : QVariant();
+    case elr: return role == Qt::DisplayRole ? QVariant(canvas::brokerList(p.elr)) : QVariant();
     case state:
       if (role == Qt::DisplayRole) return text::trouble(p);
       if (role == SortRole) return static_cast<int>(p.trouble);

@@ -178,9 +178,9 @@ class TestModels : public QObject {
     model.apply(test::troubledSnapshot());
     QCOMPARE(model.rowCount(), 6);
     QCOMPARE(cellText(model, 2, PartitionModel::name), QString("test_repli-2"));
-    QCOMPARE(cellText(model, 2, PartitionModel::replicas), QString("brokers 2, 0, 1"));
-    QCOMPARE(cellText(model, 2, PartitionModel::isr), QString("broker 0"));
-    QCOMPARE(cellText(model, 2, PartitionModel::elr), QString("broker 1"));
+    QCOMPARE(cellText(model, 2, PartitionModel::replicas), QString("2,0,1"));
+    QCOMPARE(cellText(model, 2, PartitionModel::isr), QString("0"));
+    QCOMPARE(cellText(model, 2, PartitionModel::elr), QString("1"));
     QCOMPARE(cellText(model, 2, PartitionModel::state), QString("under min ISR"));
     QCOMPARE(cellText(model, 2, PartitionModel::would_lose), QString("9"));
     // Internal topics stay out until asked for.
