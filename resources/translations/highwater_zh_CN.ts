@@ -2400,12 +2400,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>消费者只能读取这个位移之前的消息</translation>
     </message>
     <message>
-        <source>Eligible leader replicas: replicas outside the ISR that have all records below the high watermark</source>
-        <translation>合格 Leader 副本：不在 ISR 中，但拥有高水位以下所有消息的副本</translation>
+        <source>ELR IDs</source>
+        <translation>ELR ID</translation>
     </message>
     <message>
-        <source>Elr</source>
-        <translation>Elr</translation>
+        <source>Eligible leader replicas: replicas outside the ISR that have all records below the high watermark</source>
+        <translation>合格 Leader 副本：不在 ISR 中，但拥有高水位以下所有消息的副本</translation>
     </message>
     <message>
         <source>Epoch</source>
@@ -2416,12 +2416,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>高水位</translation>
     </message>
     <message>
-        <source>In-sync replicas</source>
-        <translation>同步副本</translation>
+        <source>ISR IDs</source>
+        <translation>ISR ID</translation>
     </message>
     <message>
-        <source>Isr</source>
-        <translation>Isr</translation>
+        <source>In-sync replicas</source>
+        <translation>同步副本</translation>
     </message>
     <message>
         <source>Leader</source>
@@ -2448,8 +2448,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>分区</translation>
     </message>
     <message>
-        <source>Replicas</source>
-        <translation>副本</translation>
+        <source>Replica IDs</source>
+        <translation>副本 ID</translation>
     </message>
     <message>
         <source>State</source>

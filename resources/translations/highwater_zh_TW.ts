@@ -2400,12 +2400,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>消費者只能讀取這個位移之前的訊息</translation>
     </message>
     <message>
-        <source>Eligible leader replicas: replicas outside the ISR that have all records below the high watermark</source>
-        <translation>合格 Leader 副本：不在 ISR 中，但擁有高水位以下所有訊息的副本</translation>
+        <source>ELR IDs</source>
+        <translation>ELR ID</translation>
     </message>
     <message>
-        <source>Elr</source>
-        <translation>Elr</translation>
+        <source>Eligible leader replicas: replicas outside the ISR that have all records below the high watermark</source>
+        <translation>合格 Leader 副本：不在 ISR 中，但擁有高水位以下所有訊息的副本</translation>
     </message>
     <message>
         <source>Epoch</source>
@@ -2416,12 +2416,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>高水位</translation>
     </message>
     <message>
-        <source>In-sync replicas</source>
-        <translation>同步副本</translation>
+        <source>ISR IDs</source>
+        <translation>ISR ID</translation>
     </message>
     <message>
-        <source>Isr</source>
-        <translation>Isr</translation>
+        <source>In-sync replicas</source>
+        <translation>同步副本</translation>
     </message>
     <message>
         <source>Leader</source>
@@ -2448,8 +2448,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>分割區</translation>
     </message>
     <message>
-        <source>Replicas</source>
-        <translation>副本</translation>
+        <source>Replica IDs</source>
+        <translation>副本 ID</translation>
     </message>
     <message>
         <source>State</source>
