@@ -44,7 +44,7 @@ struct Film {
   std::shared_ptr<const api::Snapshot> next() {
     session.cluster().advance_to(session.cluster().now() + millis(kFrameMs));
     now += kFrameMs;
-    return builder.build(session.cluster().world(), {}, pace);
+    return builder.build(session.cluster().world(), detail, pace);
   }
 
   void frame() {
@@ -87,6 +87,7 @@ struct Film {
 
   scenario::Session session;
   api::SnapshotBuilder builder;
+  api::Detail detail;
   api::Pace pace;
   std::shared_ptr<const api::Snapshot> latest;
   Fonts fonts{QGuiApplication::font()};
@@ -102,6 +103,11 @@ std::vector<std::string> cluster(std::initializer_list<std::string> more) {
   std::vector<std::string> lines{"cluster brokers=3", "topic create t assignment=0:1:2 min.insync.replicas=2", "advance 1s"};
   lines.insert(lines.end(), more);
   return lines;
+}
+
+std::shared_ptr<const api::Snapshot> withoutPackets(api::Snapshot snapshot) {
+  snapshot.packets.clear();
+  return std::make_shared<const api::Snapshot>(std::move(snapshot));
 }
 
 QString oneRecord() { return CanvasText::tr("%n record(s)", nullptr, 1); }
@@ -213,6 +219,18 @@ class TestJourney : public QObject {
     QCOMPARE(calm.scene.snapshot, calm.latest);
   }
 
+  void theRecordsViewFollowsOnlyItsOwnPartition() {
+    Film film(cluster({"topic create other assignment=1:2", "producer start q topic=other rate=10/s", "advance 1s",
+                       "producer start p topic=t rate=10/s count=1"}),
+              true);
+    film.detail.records.partition = kPartition;
+    for (int frame = 0; frame < 50; ++frame) {
+      film.frame();
+      for (const Journey& journey : film.traffic.journeys()) QVERIFY(journey.part.partition == kPartition);
+    }
+    QVERIFY(film.inOrder(oneRecord(), "in log 0"));
+  }
+
   // Empty fetches and the replication of offset commits used to cross under the lag sliders.
   void anIdleClusterHasNoSpecks() {
     Film film(cluster({"producer start p topic=t count=1", "consumer start c group=g topic=t", "advance 4s"}));
@@ -227,7 +245,7 @@ class TestJourney : public QObject {
       Film film(cluster({"producer start p topic=t rate=10/s count=3 acks=all"}));
       ClusterCanvas canvas;
       ClusterCanvas still;
-      const auto first = film.next();
+      const auto first = withoutPackets(*film.next());
       for (ClusterCanvas* each : {&canvas, &still}) {
         each->resize(760, 560);
         each->apply(first);
@@ -236,8 +254,7 @@ class TestJourney : public QObject {
       canvas.show();
       QVERIFY(QTest::qWaitForWindowExposed(&canvas));
       for (int frame = 0; frame < 50; ++frame) canvas.apply(film.next());
-      const auto last = std::make_shared<api::Snapshot>(*film.next());
-      last->packets.clear();
+      const auto last = withoutPackets(*film.next());
       canvas.apply(last);
       still.apply(last);
       QImage expected(still.size(), QImage::Format_RGB32);
@@ -245,7 +262,7 @@ class TestJourney : public QObject {
       still.paintScene(painter, QRectF(expected.rect()));
       const auto screen = [&] { return canvas.screen()->grabWindow(canvas.winId()).toImage().convertToFormat(expected.format()); };
       QVERIFY(!alike(screen(), expected));
-      QTRY_VERIFY_WITH_TIMEOUT(alike(screen(), expected), tests::kPatienceMs);
+      QVERIFY(QTest::qWaitFor([&] { return alike(screen(), expected); }, tests::kPatienceMs));
     }
   }
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/api/records.h"
 #include "ui/canvas/layout/layout.h"
 
 namespace hw::ui::canvas {
@@ -36,6 +37,11 @@ bool isShown(const api::PacketView& p, const api::Snapshot& snapshot, bool show_
 /// A jump in time brings messages that arrived long before the moment shown.
 bool isStale(const api::PacketView& p, const api::Snapshot& snapshot) {
   return p.delivered && (snapshot.now - p.arrives).seconds() > 0.5 * std::max(1.0, snapshot.tempo);
+}
+
+/// The records view has one partition. A journey in another would take the turn of one that can be seen.
+bool isOutOfView(const api::PacketPart& part, const api::Snapshot& snapshot) {
+  return snapshot.records && part.partition.partition.v >= 0 && part.partition != snapshot.records->partition;
 }
 
 std::vector<api::PacketPart> partsOf(const api::PacketView& p) {
@@ -99,6 +105,7 @@ void Traffic::apply(const api::Snapshot& snapshot, double real_ms, bool show_con
     for (const api::PacketView& packet : snapshot.packets) {
       if (!wanted(packet.kind) || !isShown(packet, snapshot, show_control) || isStale(packet, snapshot)) continue;
       for (const api::PacketPart& part : partsOf(packet)) {
+        if (isOutOfView(part, snapshot)) continue;
         if (!refresh(packet, part)) take(trackOf(packet, part, real_ms));
         if (packet.kind == PacketKind::produce) noteAppend(packet, part, snapshot);
       }
@@ -284,7 +291,10 @@ void Traffic::addResponse(Track track) {
   const auto named = [&](const Journey& other) {
     return &other != journey && other.producer == track.packet.to && other.error == track.part.error && other.error_until_ms > real_ms_;
   };
-  if (tempo_ > kFastestFollowed || std::ranges::any_of(journeys_, named)) return add(std::move(track));
+  if (tempo_ > kFastestFollowed || std::ranges::any_of(journeys_, named)) {
+    if (request != tracks_.end()) track.journey = request->journey;
+    return add(std::move(track));
+  }
   if (journey == nullptr && request != tracks_.end() && track.part.batch >= 0) {
     journey = &follow(request->packet, request->part);
     journey->arrival_ms = landsAt(*request);

@@ -153,7 +153,7 @@ class TrafficPlacer {
       addMark(MarkKind::crossing, outline.adjusted(0, -3, 0, 3), journey);
       marks_.back().crossed = reduced_motion_ ? 1 : crossed;
     }
-    if (crossed < 2) addNote(CanvasText::tr("committed"), {outline.center().x(), outline.top()}, journey, false);
+    if (crossed > 0.4 && crossed < 2) addNote(CanvasText::tr("committed"), {outline.center().x(), outline.top()}, journey, false);
   }
 
   void placeError(const Journey& journey) {

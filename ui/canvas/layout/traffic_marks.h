@@ -19,10 +19,10 @@ struct TrafficMark {
     slot,
     /// The high watermark, passing over that record.
     crossing,
-    /// A labelled leg of a journey.
-    token,
     /// The word "committed", or the name of an error, at the leader.
-    note
+    note,
+    /// A labelled leg of a journey.
+    token
   };
 
   Kind kind = Kind::dot;

@@ -25,10 +25,16 @@ void Backdrop::draw(QPainter& painter, const QRegion& region, QSize size, const 
     paint(layers);
   }
   for (const QRect& rect : region) {
+    // Setting a clip costs more than copying a packet's few pixels. Without one, Qt hands a tall copy to its thread pool, which
+    // costs more still.
+    if (rect.height() <= 32 && rect.width() <= 128 && ratio == 1) {
+      painter.drawImage(rect.topLeft(), image_, rect);
+      continue;
+    }
     painter.setClipRect(rect);
     painter.drawImage(QPoint(), image_);
+    painter.setClipping(false);
   }
-  painter.setClipping(false);
   changed_ = expected_ = QRegion();
 }
 

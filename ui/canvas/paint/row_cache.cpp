@@ -38,6 +38,14 @@ QRectF panelRect(const Scene& s, int column) {
   return r;
 }
 
+QRectF scaleRect(const Scene& s, const Fonts& f, int row) {
+  const QRectF cell = s.layout.cellRect(row, 0), lane = barRect(cell, s.layout.level, f);
+  // A low cell has the label above its log.
+  const bool label_below = lane.bottom() + f.height(FontRole::small) <= cell.bottom();
+  const QRectF strip(QPointF(s.layout.rows_area.left(), label_below ? lane.top() - 4 : cell.top()), QPointF(s.layout.rows_area.right(), cell.bottom()));
+  return QRectF(strip.toAlignedRect()).intersected(s.layout.rowRect(row));
+}
+
 void paintGround(QPainter& p, const Scene& s, const Selection& selection, const Underlay& underlay) {
   const Layout& l = s.layout;
   p.fillRect(QRectF(QPointF(), l.view.size), toneColor(Tone::window));
@@ -110,7 +118,7 @@ const QImage& RowCache::update(const Fonts& f, const Scene& s, const Selection& 
   }
   if (!(frame == frame_) || a != first_ || keys_.size() != static_cast<std::size_t>(b - a)) whole_ = true;
   std::vector<Key> keys(static_cast<std::size_t>(b - a));
-  std::vector<int> dirty;
+  std::vector<std::pair<int, QRectF>> dirty;
   for (int row = a; row < b; ++row) {
     const api::PartitionView* part = partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(row)]);
     if (!part) continue;
@@ -119,8 +127,8 @@ const QImage& RowCache::update(const Fonts& f, const Scene& s, const Selection& 
     if (whole_) continue;
     const Key& old = keys_[static_cast<std::size_t>(row - a)];
     // The same version is the same picture, also where the object is another.
-    const bool same = old.part && old.scale == k.scale && old.version == k.version && old.differs == k.differs && s.snapshot->now >= last_->now;
-    if (!same) dirty.push_back(row);
+    const bool same = old.part && old.version == k.version && old.differs == k.differs && s.snapshot->now >= last_->now;
+    if (!same || old.scale != k.scale) dirty.emplace_back(row, same ? scaleRect(s, f, row) : l.rowRect(row));
   }
   painted_ = whole_ ? b - a : static_cast<int>(dirty.size());
   if (whole_) {
@@ -133,8 +141,8 @@ const QImage& RowCache::update(const Fonts& f, const Scene& s, const Selection& 
     paintCells(p, f, s, a, b);
   } else if (!dirty.empty()) {
     QPainter p(&image_);
-    for (int row : dirty) {
-      p.setClipRect(l.rowRect(row).intersected(l.rows_area));
+    for (const auto& [row, rect] : dirty) {
+      p.setClipRect(rect.intersected(l.rows_area));
       p.drawImage(QPointF(0, 0), ground_);
       paintCells(p, f, s, row, row + 1);
     }

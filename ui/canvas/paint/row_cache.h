@@ -18,6 +18,8 @@ struct Underlay {
 
 /// A broker's column, head and cells.
 QRectF panelRect(const Scene& s, int column);
+/// The part of a row that changes when only its scale does: the logs, and the labels of the high watermark.
+QRectF scaleRect(const Scene& s, const Fonts& f, int row);
 /// Background, column panels, links.
 void paintGround(QPainter& p, const Scene& s, const Selection& selection, const Underlay& underlay);
 /// The cells of these rows.

@@ -151,8 +151,12 @@ QRegion CanvasImpl::takeDamage(bool offsets_moved) {
   }
 
   QRegion damage;
-  for (std::size_t i = 0; i < next.rows.size() && (offsets_moved || last.snapshot != snapshot); ++i)
-    if (last.rows[i] != next.rows[i]) damage += layout.rowRect(first + static_cast<int>(i)).toAlignedRect();
+  for (std::size_t i = 0; i < next.rows.size() && (offsets_moved || last.snapshot != snapshot); ++i) {
+    if (last.rows[i] == next.rows[i]) continue;
+    const int row = first + static_cast<int>(i);
+    const bool only_scale = last.rows[i].first == next.rows[i].first;
+    damage += (only_scale ? canvas::scaleRect(scene, fonts, row) : layout.rowRect(row)).toAlignedRect();
+  }
   if (scene.records && last.records != next.records) damage += scene.records->area.adjusted(-4, -4, 4, 4).toAlignedRect();
   if (last.log_dirs != next.log_dirs) damage += layout.headers.toAlignedRect();
   if (last.producers != next.producers)
