@@ -3299,7 +3299,7 @@ Type its name to continue: %1</source>
     </message>
     <message>
         <source>gone</source>
-        <translation type="unfinished"></translation>
+        <translation>已消失</translation>
     </message>
     <message>
         <source>in sync</source>
