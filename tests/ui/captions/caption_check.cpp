@@ -122,9 +122,10 @@ class CaptionChecker {
   /// Finds the action that the words name, and adds it to the causes of the headline.
   bool isAction(const QString& time, const std::function<bool(const Event&)>& fits) {
     const Event* action = newest([&](const Event& event) { return ui::text::clock(event.time).startsWith(time) && fits(event); });
-    // Times are shown in whole seconds, in which the same action may have been taken twice.
-    const Event* effective = action == nullptr || time.isEmpty() ? nullptr : newest([&](const Event& event) {
-      return ui::text::clock(event.time).startsWith(time) && fits(event) && hasEffects(event.seq);
+    // The same action may have been taken twice within the second that the words name. Only the first then has effects.
+    const Event* effective = newest([&](const Event& event) {
+      const bool same_time = time.isEmpty() ? action && event.time == action->time : ui::text::clock(event.time).startsWith(time);
+      return same_time && fits(event) && hasEffects(event.seq);
     });
     if (action && in_headline_) causes_.insert(firstCause(effective ? *effective : *action).seq);
     return action != nullptr;
