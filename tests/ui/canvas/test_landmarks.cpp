@@ -143,7 +143,7 @@ class TestLandmarks : public QObject {
         QVERIFY2(names(row.texts, QStringLiteral("log end ") + offsetText(replica.leo.v)), qPrintable(name));
       }
       QCOMPARE(records.groups.size(), std::size_t{1});
-      const GroupRow& group = records.groups.front();
+      const RecordsGroupRow& group = records.groups.front();
       const GroupTrack& track = group.tracks.front();
       QVERIFY2(track.group_offset_x >= records.scale.left, qPrintable(name));
       QCOMPARE(track.group_offset_x < track.position_x, cluster.group_offset < cluster.position);

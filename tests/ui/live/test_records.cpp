@@ -104,7 +104,7 @@ class TestRecords : public QObject, private HandWindow {
           std::vector<TextBox> texts = l.texts;
           texts.insert(texts.end(), l.gone_texts.begin(), l.gone_texts.end());
           texts.insert(texts.end(), l.settings.labels.begin(), l.settings.labels.end());
-          for (const GroupRow& g : l.groups) texts.insert(texts.end(), g.texts.begin(), g.texts.end());
+          for (const RecordsGroupRow& g : l.groups) texts.insert(texts.end(), g.texts.begin(), g.texts.end());
           QCOMPARE(static_cast<int>(l.rows.size()), brokers);
           for (const RecordsRow& r : l.rows) {
             texts.insert(texts.end(), r.texts.begin(), r.texts.end());

@@ -22,7 +22,7 @@ GroupTrack trackOfGroup(const api::GroupOffsets& group, const LogScale& scale) {
           unread ? x(scale.landmarks.high_watermark) : -1};
 }
 
-void labelGroupName(const RecordsInput& input, const api::GroupOffsets& group, double right, bool tall, GroupRow& row) {
+void labelGroupName(const RecordsInput& input, const api::GroupOffsets& group, double right, bool tall, RecordsGroupRow& row) {
   const Fonts& fonts = input.fonts;
   const api::ConsumerView* consumer = findConsumer(input.snapshot, group.consumer);
   const QString group_name = CanvasText::tr("Group %1").arg(QString::fromStdString(group.group));
@@ -52,7 +52,7 @@ QStringList positionTexts(const api::GroupOffsets& group, const api::LogLandmark
 }
 
 /// The lag on the consumer's card counts from the position, and Kafka's tools count from the group offset. Both are named here.
-void labelGroupOffsets(const Fonts& fonts, const api::GroupOffsets& group, const LogScale& scale, bool tall, GroupRow& row) {
+void labelGroupOffsets(const Fonts& fonts, const api::GroupOffsets& group, const LogScale& scale, bool tall, RecordsGroupRow& row) {
   constexpr std::int64_t kNoticeableGroupLag = 10;
   const GroupTrack& track = row.tracks.front();
   const double line = fonts.height(FontRole::small);
@@ -105,7 +105,7 @@ void layoutGroupRows(const RecordsInput& input, const QRectF& room, RecordsLayou
   const std::size_t rows = std::min(groups.size(), rows_of(height));
   const double name_end = out.scale.left - kRecordsInset;
   for (std::size_t i = 0; i < rows; ++i) {
-    GroupRow& row = out.groups.emplace_back();
+    RecordsGroupRow& row = out.groups.emplace_back();
     row.rect = QRectF(room.left(), room.top() + static_cast<double>(i) * (height + kRecordsRowGap), room.width(), height);
     row.track_y = std::round(tall ? row.rect.center().y() : row.rect.top() + 8);
     const std::size_t end = i + 1 == rows ? groups.size() : i + 1;

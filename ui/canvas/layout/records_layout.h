@@ -51,7 +51,7 @@ struct GroupTrack {
 };
 
 /// One group, or all that have no room for a row of their own.
-struct GroupRow {
+struct RecordsGroupRow {
   QRectF rect;
   double track_y = 0;
   std::vector<GroupTrack> tracks;
@@ -70,7 +70,7 @@ struct RecordsLayout {
   std::vector<TextBox> texts;  // of the head, the bands and the flag
   std::vector<SharesRow> shares;
   std::vector<RecordsRow> rows;
-  std::vector<GroupRow> groups;
+  std::vector<RecordsGroupRow> groups;
   QRectF gone, gone_glyph;     // the row of what was left out
   bool loses = false;          // some of it is lost; else all of it is safe, or will be
   std::vector<TextBox> gone_texts;

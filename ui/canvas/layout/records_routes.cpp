@@ -57,7 +57,7 @@ class Finder {
 
   /// From where it reads on.
   std::optional<Route> fromConsumer(std::int32_t index, const RecordsRow& row) const {
-    for (const GroupRow& group : l_.groups)
+    for (const RecordsGroupRow& group : l_.groups)
       for (const GroupTrack& t : group.tracks)
         if (t.consumer.v == index && t.position_x >= 0) return roundedRoute({{t.position_x, group.track_y}, {t.position_x, row.log.lane.bottom()}}, 0);
     return std::nullopt;

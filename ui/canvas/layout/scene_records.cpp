@@ -28,7 +28,7 @@ void addRecordsControls(Scene& s, const api::PartitionView& p) {
     for (Control& button : brokerButtonControls(*b, row.buttons)) own.push_back(std::move(button));
     if (!row.lag_slider.isEmpty()) own.push_back({QStringLiteral("broker/%1/lag").arg(b->id.v), ControlKind::lag, row.lag_slider, Selection::ofBroker(b->id)});
   }
-  for (const GroupRow& row : r.groups) {
+  for (const RecordsGroupRow& row : r.groups) {
     if (row.tracks.size() > 1) continue;
     const GroupTrack& t = row.tracks.front();
     if (const api::ConsumerView* c = findConsumer(*s.snapshot, t.consumer))

@@ -57,7 +57,7 @@ void paintRecordsBroker(QPainter& p, const Fonts& f, const Scene& s, const Recor
   if (!r.lag_slider.isEmpty()) paintLagSlider(p, r.lag_slider, r.lag, s.snapshot->lag_time_max, is_slider(hovered) || is_slider(pressed));
 }
 
-void paintGroupFrame(QPainter& p, const GroupRow& r, bool chosen) {
+void paintGroupFrame(QPainter& p, const RecordsGroupRow& r, bool chosen) {
   p.setRenderHint(QPainter::Antialiasing);
   p.setPen(chosen ? QPen(toneColor(Tone::selection), 2.2) : QPen(toneColor(Tone::panel_border), 1.2));
   p.setBrush(toneColor(Tone::panel));
@@ -65,7 +65,7 @@ void paintGroupFrame(QPainter& p, const GroupRow& r, bool chosen) {
 }
 
 /// The track is pale up to the group offset, full up to the position, and dashed over the unread records.
-void paintGroupTracks(QPainter& p, const Fonts& f, const GroupRow& r, const LogScale& scale) {
+void paintGroupTracks(QPainter& p, const Fonts& f, const RecordsGroupRow& r, const LogScale& scale) {
   for (const TextBox& t : r.texts) paintCoveringText(p, f, t, false);
   const QColor color = toneColor(Tone::packet_consume);
   const double y = r.track_y, start = scale.x(scale.landmarks.start);
@@ -160,12 +160,12 @@ void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* ho
     paintRecordsFrame(p, r, chosen(Selection::ofReplica(id, r.broker)));
     paintRecordsLog(p, f, r);
   }
-  for (const GroupRow& r : l.groups) {
+  for (const RecordsGroupRow& r : l.groups) {
     const GroupTrack& first = r.tracks.front();
     paintGroupFrame(p, r, chosen(Selection::ofGroup(first.group)) || (first.consumer.v >= 0 && chosen(Selection::ofConsumer(first.consumer))));
   }
   if (!l.hw_line.isNull()) p.fillRect(QRectF(l.hw_line.p1() - QPointF(1.5, 0), l.hw_line.p2() + QPointF(1, 0)), toneColor(Tone::high_watermark));
-  for (const GroupRow& r : l.groups) paintGroupTracks(p, f, r, l.scale);
+  for (const RecordsGroupRow& r : l.groups) paintGroupTracks(p, f, r, l.scale);
   for (const RecordsRow& r : l.rows) {
     paintRecordsBroker(p, f, s, r, hovered, pressed);
     for (const RecordBox& b : r.log.boxes) {
