@@ -16,7 +16,7 @@ class AxisPlanner {
         record_width_(request.record_width),
         fold_width_(request.fold_width),
         places_(std::max<std::int64_t>(1, static_cast<std::int64_t>(request.width / request.record_width))),
-        step_(std::max<std::int64_t>(1, places_ / 4)),
+        step_(request.window_first >= 0 ? 2 : std::max<std::int64_t>(1, places_ / 4)),
         log_end_(std::max<std::int64_t>(0, request.end)),
         start_(std::clamp<std::int64_t>(request.start, 0, log_end_)),
         // The axis advances in steps, so that records stand still while one looks at them.
@@ -30,7 +30,8 @@ class AxisPlanner {
 
   /// Gives up the records next to the landmarks first, and then the labels of the folds.
   void plan() {
-    radius_ = std::max<std::int64_t>(1, places_ / 6);
+    // A window that was asked for gets nearly all the room.
+    radius_ = request_.window_first >= 0 ? 1 : std::max<std::int64_t>(1, places_ / 6);
     while (!fits(least_window()) && radius_ > 0) --radius_;
     if (!fits(least_window())) fold_width_ = std::min(fold_width_, std::max(record_width_, fold_width_ / 2));
     std::int64_t low = least_window();

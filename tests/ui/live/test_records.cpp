@@ -158,6 +158,7 @@ class TestRecords : public QObject, private HandWindow {
     run("advance 7600ms");
     const Fonts f(QGuiApplication::font());
     ViewState view;
+    view.size = {1280, 500};
     view.records = partition().id;
     const Scene scene = makeScene(window_->bridge().current(), view, f, {}, {});
     std::map<std::int64_t, double> x;
@@ -171,9 +172,7 @@ class TestRecords : public QObject, private HandWindow {
     for (const RecordBox& b : scene.records->gone_boxes) QVERIFY(same(b));
     QVERIFY(rows_with_it >= 1);
     QVERIFY(std::is_sorted(x.begin(), x.end(), [](const auto& a, const auto& b) { return a.second < b.second; }));
-    std::int64_t gone = 0;
-    for (const RecordBox& b : scene.records->gone_boxes) gone += b.count;
-    QCOMPARE(gone, shown().records->left_out->records);
+    QCOMPARE(static_cast<std::int64_t>(scene.records->gone_boxes.size()), shown().records->left_out->records);
     // What only the dead broker has is drawn so, and only that.
     for (const RecordBox& b : scene.records->row(BrokerId{0})->log.boxes) {
       QCOMPARE(b.look == RecordBox::Look::divergent, b.offset >= shown().records->left_out->first.v);

@@ -84,8 +84,14 @@ class RecordsBuilder {
     addLandmarks(request);
     request.window_first = in_.view.records_from;
     request.width = k.right - k.left;
+    double places = 21;
+    // What an election left out matters more than the newest records.
+    if (in_.records != nullptr && in_.records->left_out) {
+      if (request.window_first < 0) request.window_first = std::max<std::int64_t>(0, in_.records->left_out->first.v - 1);
+      places = std::max(places, static_cast<double>(in_.records->left_out->records) + 11);
+    }
     const double least = numberedRecordWidth(request.end, FontRole::mono_tiny, f_);
-    request.record_width = std::max(5.0, std::floor(std::max(least, std::clamp(request.width / 21, 28 * f_.scale(), 42 * f_.scale())) * in_.view.records_zoom));
+    request.record_width = std::max(5.0, std::floor(std::max(least, std::clamp(request.width / places, 28 * f_.scale(), 42 * f_.scale())) * in_.view.records_zoom));
     request.fold_width = std::floor(std::clamp(request.width / 10, 50 * f_.scale(), 92 * f_.scale()));
     k.numbered = request.record_width >= least;
     const api::OffsetAxis rest(request);
