@@ -360,7 +360,6 @@ void Actions::addFiles() {
        .why_not = [=] { return replay() ? tr("A replay has no connection to a cluster.") : looked_at(); }});
   add({.id = "file.open_session", .menu = menu, .text = tr("Open s&ession…"), .keys = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_O),
        .does = [this] { parts_.files.askSession(); }, .simulated = true, .line_before = true});
-  menuOf(InMenu::recent);
   add({.id = "file.save_session", .menu = menu, .text = tr("&Save session"), .keys = QKeySequence::Save, .does = [this, replay] { replay() ? parts_.files.incidents().save() : parts_.work.save(); }, .simulated = true, .in_replay = true,
        .help = tr("Save the session: this run, with all its branches")});
   add({.id = "file.save_session_as", .menu = menu, .text = tr("Sa&ve session as…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S),

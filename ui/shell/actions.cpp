@@ -93,7 +93,10 @@ void Actions::rebuild() {
   entries_.clear();
   makeRows();
   for (const auto top : {InMenu::file, InMenu::cluster, InMenu::time, InMenu::view, InMenu::help}) menuOf(top);
-  for (const Action& row : rows_) entries_.push_back(makeEntry(row));
+  for (const Action& row : rows_) {
+    entries_.push_back(makeEntry(row));
+    if (row.id == "file.open_session") menuOf(InMenu::recent);  // It has no rows of its own.
+  }
   parts_.panel_bar.moreButton()->setMenu(menuOf(InMenu::panels));
   connect(menuOf(InMenu::cluster), &QMenu::hovered, this, [this](const QAction* entry) {
     preview(entry->objectName() == QLatin1String("cluster.below_min_isr"), entry->objectName() == QLatin1String("cluster.kill_leader"));
