@@ -95,15 +95,19 @@ SpanState replica_span_state(const BrokerStanding& broker, ReplicaRole role) {
 std::vector<Span> with_whole_lag(const std::vector<Span>& spans) {
   std::vector<Span> out;
   for (const Span& span : spans) {
-    Time from = span.from;
-    if (span.state.kind == SpanKind::lagging && !out.empty()) {
-      const Span& last = out.back();
-      const bool was_well = last.state.kind == SpanKind::running || last.state.kind == SpanKind::in_sync;
+    const SpanKind before = out.empty() ? SpanKind::unknown : out.back().state.kind;
+    if (span.state.kind == SpanKind::lagging && (before == SpanKind::running || before == SpanKind::in_sync)) {
       const bool lagged_before = out.size() > 1 && out[out.size() - 2].state.kind == SpanKind::lagging;
-      if (was_well) from = std::max(last.from, from - kLagsAfter);
-      if (was_well && lagged_before && from - last.from < kLagPause) from = last.from;
+      Time from = std::max(out.back().from, span.from - kLagsAfter);
+      if (lagged_before && from - out.back().from < kLagPause) from = out.back().from;
+      // Only the lag moves back. Leaders and ISRs change when they did.
+      SpanState earlier = out.back().state;
+      earlier.kind = SpanKind::lagging;
+      earlier.role = span.state.role;
+      earlier.lagging = span.state.lagging;
+      append_span(out, from, std::move(earlier));
     }
-    append_span(out, from, span.state);
+    append_span(out, span.from, span.state);
   }
   return out;
 }

@@ -283,6 +283,15 @@ TEST(Story, TheElectionsAfterEachFailureAreCountedApart) {
   EXPECT_THAT(counts, ElementsAre(0, 2, 0, 1));
 }
 
+TEST(Story, OnlyTheLagIsDatedBack) {
+  const auto changes = std::make_shared<const std::vector<BrokerStanding>>(std::vector<BrokerStanding>{
+      {.state = api::BrokerState::running}, {.at = second(5), .state = api::BrokerState::running, .lagging = 1, .out_of_isr = 1}});
+  const StoryLane lane = broker_lanes({.chapters = {{.brokers = changes}}}).at(0);
+  EXPECT_EQ(start_of(lane, lagging), second(4));
+  EXPECT_EQ(lane.at(second(4)).out_of_isr, 0);
+  EXPECT_EQ(lane.at(second(5)).out_of_isr, 1);
+}
+
 TEST(Story, WhatRanUnseenIsUnknownUntilItIsSurveyed) {
   Driven run({"cluster brokers=3", "topic create t partitions=1 replication=3", "advance 5s", "kill broker 1", "advance 20s"});
   EXPECT_TRUE(run.story()->incomplete);

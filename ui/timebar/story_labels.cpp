@@ -13,10 +13,12 @@ namespace {
 
 /// Notes this close to the first of a marker belong to it.
 constexpr int kOneMarker = 7;
-constexpr int kWordsWidthMax = 260;
+constexpr int kWordsWidthMax = 300;
 constexpr double kLabelGap = 6;
 /// No more labels than this could fit, so the others are not even worded.
 constexpr std::size_t kLabelsTried = 40;
+/// Only the most important markers may ask a neighbour to move its label.
+constexpr std::size_t kLabelsRetried = 10;
 constexpr std::size_t kNotesInLabel = 3;
 
 /// Routine actions, such as starting a client, give way to failures and their damage.
@@ -123,6 +125,18 @@ class LabelPlacer {
   QFont font_;
 };
 
+/// Labels `marker` by moving one label that is in its way, if that one finds another place.
+void makeRoomFor(StoryMarker& marker, std::vector<StoryMarker>& markers, const LabelPlacer& placer) {
+  for (StoryMarker& other : markers) {
+    if (other.rect.isEmpty() || std::abs(other.x - marker.x) > scaled(kWordsWidthMax)) continue;
+    const StoryMarker before = other;
+    other.rect = {};
+    if (placer.place(marker, 1) && placer.place(other, 1)) return;
+    marker = {marker.x, marker.notes, marker.is_forecast};
+    other = before;
+  }
+}
+
 }  // namespace
 
 double TimeAxis::xOf(Time at) const {
@@ -151,7 +165,8 @@ std::vector<StoryMarker> placeMarkers(const StoryRows& story, const TimeAxis& ax
   });
   order.resize(std::min(order.size(), kLabelsTried));
   const LabelPlacer placer(markers, story.subject(), area, rows, font);
-  for (StoryMarker* marker : order) placer.place(*marker, 1);
+  for (std::size_t i = 0; i < order.size(); ++i)
+    if (!placer.place(*order[i], 1) && i < kLabelsRetried) makeRoomFor(*order[i], markers, placer);
   // What room is left goes to the notes that share a marker.
   for (StoryMarker* marker : order) {
     std::size_t count = std::min(marker->notes.size(), kNotesInLabel);

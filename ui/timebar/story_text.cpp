@@ -92,7 +92,7 @@ QString StoryText::kindWord(SpanKind kind, bool knows_lag) {
     case SpanKind::stopped:
       return tr("stopped");
     case SpanKind::gone:
-      return tr("gone");
+      return tr("offline");
     case SpanKind::fenced:
       return tr("fenced");
     case SpanKind::starting:

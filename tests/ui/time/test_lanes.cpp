@@ -36,9 +36,9 @@ class TestLanes : public QObject, private TimeWindow {
     for (const StoryRow& row : rows().rows()) all << row.name + ": " + StoryText::rowAt(rows(), row, second(at)).value(0);
     return all;
   }
-  const StoryMarker* markerWith(const char* words) {
+  const StoryMarker* markerWith(const char* words, bool is_forecast = false) {
     for (const StoryMarker& marker : track().story().markers())
-      if (marker.words.contains(QLatin1String(words))) return &marker;
+      if (marker.is_forecast == is_forecast && marker.words.contains(QLatin1String(words))) return &marker;
     return nullptr;
   }
   void clickNames() { QTest::mouseClick(&track(), Qt::LeftButton, {}, QPoint(20, 8)); }
@@ -62,7 +62,8 @@ class TestLanes : public QObject, private TimeWindow {
              qPrintable(track().accessibleDescription()));
     const QString tip = track().tipAt({track().xOf(second(12)), track().story().rowRect(0).center().y()});
     QVERIFY2(tip.startsWith("Broker 0: killed, not yet fenced\nFrom 00:10.000 to "), qPrintable(tip));
-    QVERIFY(markerWith("2 ISRs shrink") != nullptr && markerWith("2 ISRs shrink")->is_forecast);
+    QVERIFY(markerWith("Broker 0 fenced") != nullptr);
+    QVERIFY(markerWith("2 ISRs shrink", true) != nullptr);
     const StoryMarker* kill = markerWith("Broker 0 killed");
     QVERIFY(kill != nullptr && kill->time.startsWith("00:10"));
     QTest::mouseClick(&track(), Qt::LeftButton, {}, kill->rect.center().toPoint());
