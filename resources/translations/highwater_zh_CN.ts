@@ -3298,10 +3298,6 @@ Type its name to continue: %1</source>
         <translation>已隔离</translation>
     </message>
     <message>
-        <source>gone</source>
-        <translation>已消失</translation>
-    </message>
-    <message>
         <source>in sync</source>
         <translation>同步</translation>
     </message>
@@ -3336,6 +3332,10 @@ Type its name to continue: %1</source>
     <message>
         <source>not yet fenced</source>
         <translation>尚未隔离</translation>
+    </message>
+    <message>
+        <source>offline</source>
+        <translation>离线</translation>
     </message>
     <message numerus="yes">
         <source>out of %n ISR(s)</source>
