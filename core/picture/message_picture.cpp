@@ -165,7 +165,7 @@ Offset offset_in_log(const World& world, NodeId at, const msg::ProducePart& part
 
 /// A producer counts the attempts of a batch, so it knows the number only of the request that it waits for.
 std::int32_t attempt_of(const World& world, const msg::Message& m, const msg::ProducePart& part) {
-  if (m.from.kind != NodeKind::producer) return 0;
+  if (m.from.kind != NodeKind::producer || m.from.id >= std::ssize(world.producers)) return 0;
   const Producer& producer = world.producers[static_cast<std::size_t>(m.from.id)];
   const auto queue = producer.partitions.find(part.tp.partition.v);
   const auto awaited = [&](const ClientRequest& request) { return request.corr == m.corr; };
