@@ -150,9 +150,9 @@ QString StoryPicture::markerTip(const StoryMarker& marker) const {
 void StoryPicture::paint(QPainter& painter, int end_x) {
   const int split = std::clamp(end_x, 0, width_);
   // A vector image gets shapes and text instead of pixmaps.
-  const bool uses_pixmaps = painter.paintEngine()->type() == QPaintEngine::Raster;
+  if (painter.paintEngine()->type() != QPaintEngine::Raster) return paintAsVectors(painter, split);
   const double ratio = painter.device()->devicePixelRatioF();
-  if (uses_pixmaps && (recorded_.isNull() || recorded_.devicePixelRatio() != ratio)) {
+  if (recorded_.isNull() || recorded_.devicePixelRatio() != ratio) {
     ++times_rendered_;
     for (QPixmap* pixmap : {&recorded_, &forecast_}) {
       *pixmap = QPixmap(static_cast<int>(std::ceil(width_ * ratio)), static_cast<int>(std::ceil(height() * ratio)));
@@ -165,22 +165,36 @@ void StoryPicture::paint(QPainter& painter, int end_x) {
   for (const bool as_forecast : {false, true}) {
     painter.save();
     painter.setClipRect(as_forecast ? QRect(split, 0, width_ - split, height()) : QRect(0, 0, split, height()), Qt::IntersectClip);
-    if (uses_pixmaps) {
-      painter.drawPixmap(0, 0, as_forecast ? forecast_ : recorded_);
-    } else {
-      painter.fillRect(QRect(0, 0, width_, height()), toned(Tone::panel));
-      render(painter, as_forecast);
-    }
+    painter.drawPixmap(0, 0, as_forecast ? forecast_ : recorded_);
     painter.restore();
   }
+}
+
+void StoryPicture::paintAsVectors(QPainter& painter, int split) const {
+  painter.fillRect(QRect(0, 0, width_, height()), toned(Tone::panel));
+  painter.setRenderHint(QPainter::Antialiasing);
+  paintScale(painter);
+  paintNames(painter);
+  for (const bool as_forecast : {false, true}) {
+    painter.save();
+    painter.setClipRect(as_forecast ? QRect(split, 0, width_ - split, height()) : QRect(0, 0, split, height()), Qt::IntersectClip);
+    paintRows(painter, RowPart::spans, as_forecast ? 0 : width_);
+    painter.restore();
+  }
+  paintRows(painter, RowPart::texts, split);
+  for (const StoryMarker& marker : markers()) paintMarker(painter, marker);
 }
 
 void StoryPicture::render(QPainter& painter, bool as_forecast) const {
   painter.setRenderHint(QPainter::Antialiasing);
   paintScale(painter);
   paintNames(painter);
-  for (std::size_t row = 0; row < rows_.rows().size(); ++row) paintRow(painter, row, as_forecast);
+  for (const RowPart part : {RowPart::spans, RowPart::texts}) paintRows(painter, part, as_forecast ? 0 : width_);
   for (const StoryMarker& marker : markers()) paintMarker(painter, marker);
+}
+
+void StoryPicture::paintRows(QPainter& painter, RowPart part, int forecast_x) const {
+  for (std::size_t row = 0; row < rows_.rows().size(); ++row) paintRow(painter, row, part, forecast_x);
 }
 
 void StoryPicture::paintScale(QPainter& painter) const {
@@ -251,11 +265,11 @@ void StoryPicture::paintSpan(QPainter& painter, const QRectF& rect, const histor
     painter.fillRect(QRectF(rect.left(), rect.bottom() - scaled(2), rect.width(), scaled(2)), toned(Tone::leader, opacity));
 }
 
-void StoryPicture::paintRow(QPainter& painter, std::size_t index, bool as_forecast) const {
+void StoryPicture::paintRow(QPainter& painter, std::size_t index, RowPart part, int forecast_x) const {
+  const bool as_forecast = forecast_x == 0;
   const StoryRow& row = rows_.rows()[index];
   const std::vector<history::Span>& spans = row.lane.spans;
   const QRectF lane = rowRect(index);
-  const QFontMetricsF metrics(font_);
   const Time filled_until = as_forecast ? std::clamp(rows_.forecastUntil(), axis_.first, axis_.last) : axis_.last;
   painter.setFont(font_);
   double painted_to = lane.left();
@@ -272,17 +286,26 @@ void StoryPicture::paintRow(QPainter& painter, std::size_t index, bool as_foreca
     // A gap of one pixel separates neighbours of one colour.
     const double gap = right - left > 2 * kTroubleWidthMin ? 1 : 0;
     const double filled_to = to <= filled_until ? right - gap : std::round(axis_.xOf(filled_until));
-    if (filled_to > left) paintSpan(painter, QRectF(left, lane.top(), filled_to - left, lane.height()), state, as_forecast);
-    if (right - left < kSpanTextWidthMin) continue;
-    const QRectF room(left + kLabelPadding, lane.top() - 1, right - left - kLabelPadding - 2, lane.height());
-    const QStringList forms = StoryText::rowAt(rows_, row, from);
-    const auto fits = std::find_if(forms.begin(), forms.end(),
-                                   [&](const QString& form) { return metrics.horizontalAdvance(form) <= room.width(); });
-    if (fits == forms.end()) continue;
-    const bool on_solid = state.kind == history::SpanKind::leader && !as_forecast;
-    painter.setPen(toned(on_solid ? Tone::text_on_accent : from > rows_.recordedUntil() ? Tone::text_dim : Tone::text));
-    painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, *fits);
+    if (part == RowPart::spans && filled_to > left)
+      paintSpan(painter, QRectF(left, lane.top(), filled_to - left, lane.height()), state, as_forecast);
+    if (part == RowPart::texts && right - left >= kSpanTextWidthMin)
+      paintSpanText(painter, row, spans[i], QRectF(left, lane.top(), right - left, lane.height()), forecast_x);
   }
+}
+
+void StoryPicture::paintSpanText(QPainter& painter, const StoryRow& row, const history::Span& span, const QRectF& rect,
+                                 int forecast_x) const {
+  const QFontMetricsF metrics(font_);
+  const Time from = std::max(span.from, axis_.first);
+  const QRectF room = rect.adjusted(kLabelPadding, -1, -2, -1);
+  const QStringList forms = StoryText::rowAt(rows_, row, from);
+  const auto fits = std::find_if(forms.begin(), forms.end(),
+                                 [&](const QString& form) { return metrics.horizontalAdvance(form) <= room.width(); });
+  if (fits == forms.end()) return;
+  const bool on_solid =
+      span.state.kind == history::SpanKind::leader && room.left() + metrics.horizontalAdvance(*fits) / 2 < forecast_x;
+  painter.setPen(toned(on_solid ? Tone::text_on_accent : from > rows_.recordedUntil() ? Tone::text_dim : Tone::text));
+  painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, *fits);
 }
 
 void StoryPicture::paintMarker(QPainter& painter, const StoryMarker& marker) const {

@@ -50,8 +50,14 @@ class StoryPicture {
   void render(QPainter& painter, bool as_forecast) const;
   void paintScale(QPainter& painter) const;
   void paintNames(QPainter& painter) const;
-  void paintRow(QPainter& painter, std::size_t index, bool as_forecast) const;
+  /// A vector image needs the spans and their texts apart, because only the spans are cut at the playhead.
+  enum class RowPart : std::uint8_t { spans, texts };
+  /// The lanes are faint from `forecast_x` on.
+  void paintRow(QPainter& painter, std::size_t index, RowPart part, int forecast_x) const;
+  void paintRows(QPainter& painter, RowPart part, int forecast_x) const;
+  void paintAsVectors(QPainter& painter, int split) const;
   void paintSpan(QPainter& painter, const QRectF& rect, const history::SpanState& state, bool as_forecast) const;
+  void paintSpanText(QPainter& painter, const StoryRow& row, const history::Span& span, const QRectF& rect, int forecast_x) const;
   void paintMarker(QPainter& painter, const StoryMarker& marker) const;
 
   StoryRows rows_;
