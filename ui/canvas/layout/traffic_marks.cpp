@@ -37,11 +37,13 @@ class TrafficPlacer {
         router_(router),
         traffic_(traffic),
         reduced_motion_(reduced_motion),
+        has_labels_(!scene.snapshot->paused || (scene.snapshot->caption && scene.snapshot->caption->steps > 0)),
         area_(trafficArea(scene)) {}
 
   std::vector<TrafficMark> place() {
     for (const Track& track : traffic_.tracks())
       if (track.started) placeTrack(track);
+    if (!has_labels_) return std::move(marks_);
     for (const Journey& journey : traffic_.journeys()) placeError(journey);
     for (const Journey& journey : traffic_.journeys()) placeRecord(journey);
     std::ranges::stable_sort(marks_, {}, &TrafficMark::kind);
@@ -104,7 +106,7 @@ class TrafficPlacer {
     mark.failed = packet.error != 0 || packet.kind == PacketKind::disconnect;
     const std::vector<Journey>& journeys = traffic_.journeys();
     const auto journey = std::ranges::find_if(journeys, [&](const Journey& j) { return j.part.batch == track.journey; });
-    if (journey == journeys.end() || (scene_.layout.level == Level::far && !scene_.records)) {
+    if (!has_labels_ || journey == journeys.end() || (scene_.layout.level == Level::far && !scene_.records)) {
       const double radius = dotRadius(packet, track.retry);
       const QPointF center = route->at(reduced_motion_ ? 0.5 : track.place);
       mark.rect = QRectF(center - QPointF(radius, radius), center + QPointF(radius, radius));
@@ -172,6 +174,8 @@ class TrafficPlacer {
   Router& router_;
   const Traffic& traffic_;
   bool reduced_motion_;
+  /// In a paused picture, a label would stay on top of the logs. Only the steps of one traced record keep theirs.
+  bool has_labels_;
   QRectF area_;
   std::vector<TrafficMark> marks_;
 };
