@@ -170,8 +170,8 @@ void ComparePanel::refresh(const api::Snapshot& s) {
   chart_->show(*model_);
   chart_->setVisible(model_->rowCount() > 0);
   save_->setEnabled(model_->rowCount() > 0);
-  fitColumns();
   fitRows();
+  fitColumns();
 }
 
 /// Loss and outage are always in sight. The chart gives way first, and then the settings are shortened.
@@ -199,6 +199,13 @@ void ComparePanel::fitColumns() {
     split_->setSizes({table, room - table});
   }
   table_->setColumnWidth(CompareModel::kSettings, std::min(settings, std::max(scaled(120), split_->sizes().front() - results)));
+  // The last column that fits takes the rest, so that no heading is cut at the edge.
+  int last = -1, rest = table_->viewport()->width();
+  for (int column = 0; column < model_->columnCount() && table_->columnWidth(column) <= rest; ++column) {
+    rest -= table_->columnWidth(column);
+    if (!table_->isColumnHidden(column)) last = column;
+  }
+  if (last >= 0) table_->setColumnWidth(last, table_->columnWidth(last) + rest);
 }
 
 /// Rows lose their padding before the table scrolls.
@@ -211,8 +218,8 @@ void ComparePanel::fitRows() {
 
 void ComparePanel::resizeEvent(QResizeEvent* event) {
   LivePanel::resizeEvent(event);
-  fitColumns();
   fitRows();
+  fitColumns();
 }
 
 }  // namespace hw::ui

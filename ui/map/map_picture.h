@@ -57,7 +57,7 @@ class MapPicture : public QWidget {
   bool hasBareNumbers();
   const map::Census& census() const { return census_; }
   const canvas::Fonts& fonts() const { return fonts_; }
-  QSize minimumSizeHint() const override { return {300, 160}; }
+  QSize minimumSizeHint() const override { return {300, 120}; }
 
  signals:
   void selectionChanged(hw::ui::Selection selection);

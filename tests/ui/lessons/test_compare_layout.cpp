@@ -34,7 +34,6 @@ class TestCompareLayout : public QObject, private HandWindow {
       window_->presenter().setLargeText(large);
       settle();
       settle();
-      window_->grab().save(QStringLiteral("/tmp/w/shots/teaching-compare%1.png").arg(large));
       QStringList headings;
       for (int column = 0; column < CompareModel::kFirstDetail; ++column) {
         if (table.isColumnHidden(column)) continue;

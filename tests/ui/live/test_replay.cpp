@@ -127,7 +127,7 @@ class TestReplay : public QObject {
     window_->source().compareButton()->click();
     const auto* panel = window_->findChild<ComparePanel*>();
     QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible() && panel->model()->rowCount() == 4, tests::kPatienceMs);
-    const auto lost = [panel](int row) { return panel->model()->index(row, 3).data(SortRole).toDouble(); };
+    const auto lost = [panel](int row) { return panel->model()->index(row, CompareModel::kFirstSum).data(SortRole).toDouble(); };
     QCOMPARE(CompareModel::settingsOf(panel->model()->row(0)), "min.insync.replicas=1, unclean.leader.election.enable=true");
     QVERIFY(lost(0) > 0 && lost(1) == 0 && lost(2) == 0);
   }
