@@ -73,7 +73,7 @@ CaptionStrip::CaptionStrip(QWidget* outlook, QWidget* parent)
     button(Button::replay)->setText(tr("Replay"));
     button(Button::back)->setText(tr("Back to my cluster"));
     button(Button::exit_presentation)->setText(tr("Exit presentation"));
-    for (QPushButton* each : buttons_) each->setAccessibleName(each->text());
+    for (QPushButton* each : buttons_) each->setAccessibleName(each->text().isEmpty() ? tr("Try another setting") : each->text());
   });
   restyle();
 }
@@ -82,7 +82,7 @@ void CaptionStrip::nameOtherSetting(const QString& label) {
   QPushButton* other = button(Button::other_setting);
   if (other->text() == label) return;
   other->setText(label);
-  other->setAccessibleName(label);
+  if (!label.isEmpty()) other->setAccessibleName(label);
 }
 
 void CaptionStrip::restyle() {

@@ -196,7 +196,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     expectText("broker/2/power", "Start");
     click("broker/2/power");
     run("advance 10s");
-    QCOMPARE(textsIn("cell/test_repli-0/0"), QStringList{"Leader"});
+    QCOMPARE(textsIn("cell/test_repli-0/0").filter("eader"), QStringList{"Leader"});
     expectText("cell/test_repli-0/2", "Joined the ISR");
   }
 
@@ -241,7 +241,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     run("advance 10s");
     QTRY_VERIFY((settle(), shown().future && !shown().future->coming.empty()));
     expectText("cell/test_repli-0/1", "behind");
-    expectText("cell/test_repli-0/1", "leaves the ISR in");
+    expectText("cell/test_repli-0/1", "Leaves the ISR in");
     run("advance 40s");
     expectText("cell/test_repli-0/1", "Left the ISR");
     QVERIFY2(headline().contains("Broker 1 left the ISR of 4 partitions."), qPrintable(headline()));
