@@ -7408,6 +7408,10 @@ Type its name to continue: %1</source>
         <translation>重播</translation>
     </message>
     <message>
+        <source>Try another setting</source>
+        <translation>试试其他设置</translation>
+    </message>
+    <message>
         <source>Why?</source>
         <translation>为什么？</translation>
     </message>

@@ -7408,6 +7408,10 @@ Type its name to continue: %1</source>
         <translation>重播</translation>
     </message>
     <message>
+        <source>Try another setting</source>
+        <translation>試試其他設定</translation>
+    </message>
+    <message>
         <source>Why?</source>
         <translation>為什麼？</translation>
     </message>
