@@ -172,8 +172,14 @@ class ReplicaRowBuilder {
 
   void labelWhy(TextLine& line, bool is_in_gap) const {
     if (is_in_gap || words_.why.isEmpty()) return;
+    // It keeps away from the log end, whose offset would read as a part of it.
+    const bool right = scale_.x(replica_.leo.v) < (scale_.left + scale_.right) / 2;
     const bool calm = words_.tone == Tone::in_sync || words_.tone == Tone::leader;
-    line.place({{words_.why, words_.short_why}, FontRole::small, calm ? Tone::text_dim : Tone::text, scale_.left});
+    line.place({{words_.why, words_.short_why},
+                FontRole::small,
+                calm ? Tone::text_dim : Tone::text,
+                right ? scale_.right : scale_.left,
+                right ? 1.0 : 0.0});
   }
 
   bool isEpochShown(const api::EpochStart& epoch) const {

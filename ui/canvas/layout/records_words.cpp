@@ -49,7 +49,7 @@ ReplicaWords goneWords(const api::Snapshot& s, const api::BrokerView& b, const a
   if (p.leader.v < 0 && (r.in_isr || r.in_elr)) w.why = CanvasText::tr("has all committed records: can lead when it returns");
   else if (r.in_isr) w.why = CanvasText::tr("still in the ISR");
   else if (b.state == api::BrokerState::starting) w.why = CanvasText::tr("rejoins the ISR after catching up");
-  else if (b.registration == api::Registration::fenced && !s.source) w.why = CanvasText::tr("fenced and removed from the ISR");
+  else if (b.registration == api::Registration::fenced && b.state != api::BrokerState::stopped && !s.source) w.why = CanvasText::tr("fenced and removed from the ISR");
   else if (p.isr_known) w.why = CanvasText::tr("not in the ISR");
   return w;
 }
