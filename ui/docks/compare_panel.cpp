@@ -176,11 +176,10 @@ void ComparePanel::refresh(const api::Snapshot& s) {
 
 /// Loss and outage are always in sight. The chart gives way first, and then the settings are shortened.
 void ComparePanel::fitColumns() {
-  if (model_->rowCount() == 0) return;
   QFont bold = table_->font();
   bold.setBold(true);
   const auto widthOf = [&](int column) {
-    int width = column == CompareModel::kSettings ? 0 : table_->horizontalHeader()->sectionSizeHint(column);
+    int width = column == CompareModel::kSettings ? scaled(120) : table_->horizontalHeader()->sectionSizeHint(column);
     for (int row = 0; row < model_->rowCount(); ++row)
       width = std::max(width, QFontMetrics(bold).horizontalAdvance(model_->index(row, column).data().toString()) + scaled(20));
     return width;
@@ -194,7 +193,7 @@ void ComparePanel::fitColumns() {
   const int settings = widthOf(CompareModel::kSettings);
   const int room = split_->width() - split_->handleWidth();
   // The splitter stays where the user has dragged it until the needs change.
-  if (const QSize needs(settings + results, room); std::exchange(fitted_, needs) != needs) {
+  if (const QSize needs(settings + results, room); model_->rowCount() > 0 && std::exchange(fitted_, needs) != needs) {
     const int table = std::min(std::max(settings + results, room / 2), room - chart_->minimumWidth());
     split_->setSizes({table, room - table});
   }

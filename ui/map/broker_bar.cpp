@@ -110,6 +110,10 @@ BrokerBar::BrokerBar(QWidget* parent)
     connect(button, &QAbstractButton::clicked, this, [this, button] { emit commandRequested(button->command()); });
   lag_held_.setSingleShot(true);
   lag_held_.setInterval(500);
+  // display() replaces these names with ones that include the broker.
+  power_->setAccessibleName(CanvasText::tr("Stop"));
+  kill_->setAccessibleName(CanvasText::tr("Kill"));
+  lag_->setAccessibleName(CanvasText::tr("Lag"));
   connect(&lag_held_, &QTimer::timeout, this, &BrokerBar::showLag);
   // A drag is one command, so that Undo takes it back in one step.
   connect(lag_, &QSlider::sliderReleased, this, &BrokerBar::sendLag);
