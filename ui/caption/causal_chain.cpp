@@ -69,7 +69,11 @@ std::vector<const Event*> rootsOfWorstEffects(const RecentEvents& recent) {
   const Severity least = std::min(severityOf(*worst), Severity::disruption);
   std::map<EventSeq, const Event*> found;
   for (const Event* event : recent.all) {
-    if (severityOf(*event) < least || std::max(worst->time - event->time, event->time - worst->time) > kFailedTogether) continue;
+    // Elections of one instant belong together, even if only one of them lost records.
+    const bool same_instant = changesPartition(main_root) && event->time == main_root.time;
+    if ((severityOf(*event) < least && !same_instant) ||
+        std::max(worst->time - event->time, event->time - worst->time) > kFailedTogether)
+      continue;
     if (const Event& root = rootOf(*event, recent); areAlikeCauses(root, main_root)) found[root.seq] = &root;
   }
   std::vector<const Event*> roots;
