@@ -234,11 +234,12 @@ void TopBar::apply(const api::Snapshot& s) {
 
 void TopBar::fitTexts() {
   // From roomy to tight; the first that fits is taken.
-  for (int tier = 0; tier < 5; ++tier) {
+  for (int tier = 0; tier < 6; ++tier) {
     for (const Demo demo : kDemos) demoButton(demo)->setText(tier < 2 ? demoTitle(demo) : demoShortTitle(demo));
     speed_->setFixedWidth(scaled(tier < 1 ? 110 : tier < 4 ? 60 : 30));
     for (QWidget* w : std::initializer_list<QWidget*>{speed_, speed_text_}) w->setVisible((tier < 3 || presenting_) && (!real_ || replay_));
     if (tier == 4) speed_text_->hide();
+    min_isr_->setVisible(presenting_ && tier < 5);  // The topic's heading has it too.
     min_isr_->setRoomy(tier < 3);
     demos_label_->setVisible(tier < 3);
     preset_->setVisible(!real_);

@@ -150,6 +150,7 @@ class TestTexts : public QObject, private HandWindow {
   void beforeAnAudience() {
     open(broken());
     window_->stage().enter();
+    settle();  // Going full screen would otherwise undo the first size.
     look(QStringLiteral("stage"), {{1280, 720}, {1920, 1080}});
     window_->stage().leave();
   }
