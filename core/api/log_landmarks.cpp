@@ -4,6 +4,19 @@
 #include <utility>
 
 namespace hw::api {
+namespace {
+
+/// The coordinator also knows the offsets of groups that have no member.
+void add_coordinators_offset(const GroupView& group, const GroupPartitionView& row, std::vector<GroupOffsets>& out) {
+  if (row.group_offset.v < 0 && row.absent_owner.v < 0) return;
+  const auto known = std::find_if(out.begin(), out.end(), [&](const GroupOffsets& g) { return g.group == group.id; });
+  if (known == out.end())
+    out.push_back({group.id, row.owner.v >= 0 ? row.owner : row.absent_owner, kNoOffset, row.group_offset});
+  else
+    known->group_offset = row.group_offset;
+}
+
+}  // namespace
 
 std::vector<GroupOffsets> group_offsets_of(const Snapshot& snapshot, TopicPartition partition) {
   std::vector<GroupOffsets> out;
@@ -13,16 +26,9 @@ std::vector<GroupOffsets> group_offsets_of(const Snapshot& snapshot, TopicPartit
       if (assigned.partition == partition)
         out.push_back({consumer.group, consumer.index, snapshot.source ? kNoOffset : assigned.position, assigned.committed});
   }
-  // The coordinator also knows the offsets of groups that have no member.
   for (const GroupView& group : snapshot.groups)
-    for (const GroupPartitionView& row : group.partitions) {
-      if (row.partition != partition || (row.group_offset.v < 0 && row.absent_owner.v < 0)) continue;
-      const auto known = std::find_if(out.begin(), out.end(), [&](const GroupOffsets& g) { return g.group == group.id; });
-      if (known == out.end())
-        out.push_back({group.id, row.owner.v >= 0 ? row.owner : row.absent_owner, kNoOffset, row.group_offset});
-      else
-        known->group_offset = row.group_offset;
-    }
+    for (const GroupPartitionView& row : group.partitions)
+      if (row.partition == partition) add_coordinators_offset(group, row, out);
   return out;
 }
 

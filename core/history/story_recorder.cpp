@@ -62,6 +62,25 @@ std::uint64_t hash_of_owners(const World& world) {
   return hash;
 }
 
+void add_coordinated_owners(const coordinator::Group& coordinated, const std::map<std::string, const Consumer*>& consumers,
+                            GroupOwners& group) {
+  group.known = true;
+  // The coordinator of a classic group does not know what its members keep during a rebalance.
+  const bool is_settled =
+      coordinated.type != coordinator::GroupType::classic || coordinated.state == coordinator::GroupState::stable;
+  for (const coordinator::Member& member : coordinated.members) {
+    const auto found = consumers.find(member.client);
+    const Consumer* consumer = found == consumers.end() ? nullptr : found->second;
+    const bool running = consumer == nullptr || consumer_lives(*consumer);
+    if (member.assignment.empty() || (running && consumer != nullptr && !consumer->real)) continue;
+    if (running && !is_settled) {
+      group.known = false;
+    } else {
+      group.owners.push_back({member.client, running, member.assignment});
+    }
+  }
+}
+
 /// A simulated consumer that runs knows what it owns. Of a real one, and of one that died, only the coordinator knows.
 std::vector<GroupOwners> owners_in(const World& world) {
   std::map<std::string, GroupOwners> groups;
@@ -76,22 +95,7 @@ std::vector<GroupOwners> owners_in(const World& world) {
     for (const ConsumedPartition& assigned : consumer.assigned) group.owners.back().partitions.push_back(assigned.tp);
   }
   for_each_coordinated_group(world, [&](const coordinator::Group& coordinated) {
-    GroupOwners& group = groups[coordinated.id];
-    group.known = true;
-    // The coordinator of a classic group does not know what its members keep during a rebalance.
-    const bool is_settled =
-        coordinated.type != coordinator::GroupType::classic || coordinated.state == coordinator::GroupState::stable;
-    for (const coordinator::Member& member : coordinated.members) {
-      const auto found = consumers.find(member.client);
-      const Consumer* consumer = found == consumers.end() ? nullptr : found->second;
-      const bool running = consumer == nullptr || consumer_lives(*consumer);
-      if (member.assignment.empty() || (running && consumer != nullptr && !consumer->real)) continue;
-      if (running && !is_settled) {
-        group.known = false;
-      } else {
-        group.owners.push_back({member.client, running, member.assignment});
-      }
-    }
+    add_coordinated_owners(coordinated, consumers, groups[coordinated.id]);
   });
   std::vector<GroupOwners> all;
   for (auto& [name, group] : groups) {

@@ -154,6 +154,12 @@ const ConsumedPartition* find_assigned(const Consumer* c, TopicPartition tp) {
   return found != c->assigned.end() && found->tp == tp ? &*found : nullptr;
 }
 
+Offset committed_offset(const coordinator::Group* group, TopicPartition tp) {
+  if (group == nullptr) return kNoOffset;
+  const auto found = group->offsets.find(tp);
+  return found == group->offsets.end() ? kNoOffset : found->second.offset;
+}
+
 /// Where a new owner would start, or -1 if that is not known.
 Offset resume_offset(const coordinator::Group* group, const GroupProgress* progress, TopicPartition tp) {
   if (group != nullptr)
@@ -229,10 +235,8 @@ void show_group_lag(const World& world, const coordinator::Group* group, GroupVi
     flow.next = show_owner(flow.owner, row);
     if (flow.next.v < 0) flow.next = resume_offset(group, progress, tp);
     row.next = flow.next;
-    if (group != nullptr)
-      if (const auto committed = group->offsets.find(tp); committed != group->offsets.end())
-        row.group_offset = committed->second.offset;
-    view.lag_known = view.lag_known && flow.log != nullptr;
+    row.group_offset = committed_offset(group, tp);
+    view.lag_known &= flow.log != nullptr;
     if (flow.log == nullptr || flow.next.v < 0) continue;
     flow.next = std::max(flow.next, flow.log->start());
     row.lag = std::max<std::int64_t>(0, flow.log->high_watermark() - flow.next);

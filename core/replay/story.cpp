@@ -26,6 +26,7 @@ struct StoryChange {
 std::vector<StoryChange> story_changes(const Timeline& timeline) {
   const Incident& incident = timeline.incident();
   std::vector<StoryChange> changes;
+  changes.reserve(incident.broker_changes.size());
   for (std::int32_t i = 0; const BrokerChange& change : incident.broker_changes) changes.push_back({change.ms, -1, -1, i++});
   for (std::int32_t t = 0; t < std::ssize(incident.topics); ++t) {
     const TopicHistory& topic = timeline.topic(t);

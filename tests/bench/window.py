@@ -82,7 +82,9 @@ def running(command: list[str], environment: dict[str, str] | None = None) -> It
 
 def cpu_seconds(pid: int) -> tuple[float, float]:
     """Returns the CPU time of all threads, and that of the GUI thread."""
-    threads = {int(task.name): int((task / "schedstat").read_text().split()[0]) / 1e9 for task in Path(f"/proc/{pid}/task").iterdir()}
+    threads = {
+        int(task.name): int((task / "schedstat").read_text().split()[0]) / 1e9 for task in Path(f"/proc/{pid}/task").iterdir()
+    }
     return sum(threads.values()), threads[pid]
 
 

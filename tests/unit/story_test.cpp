@@ -86,6 +86,17 @@ void expect_brokers_match(const Story& story, const api::Snapshot& snapshot, Tim
   }
 }
 
+ReplicaRole role_of(const api::ReplicaView& replica) {
+  if (replica.leader) return ReplicaRole::leader;
+  if (!replica.role_known) return ReplicaRole::unknown;
+  return replica.in_isr ? ReplicaRole::in_sync : ReplicaRole::out_of_isr;
+}
+
+bool lags_clearly(const api::ReplicaView& replica, const SpanState& state, Time at) {
+  if (state.kind != in_sync && state.kind != lagging) return false;
+  return replica.behind_since && replica.divergent_from.v < 0 && at - *replica.behind_since >= kLagsAfter * 2;
+}
+
 /// Returns the number of replicas that clearly lag.
 int expect_replicas_match(const Story& story, const api::Snapshot& snapshot, Time at) {
   int lag_seen = 0;
@@ -100,14 +111,8 @@ int expect_replicas_match(const Story& story, const api::Snapshot& snapshot, Tim
       for (const api::ReplicaView& replica : partition->replicas) {
         SCOPED_TRACE(fmt::format("{} on broker {}", partition->name, replica.broker.v));
         const SpanState state = state_of(lanes, replica.broker, at);
-        const ReplicaRole role = replica.leader        ? ReplicaRole::leader
-                                 : !replica.role_known ? ReplicaRole::unknown
-                                 : replica.in_isr      ? ReplicaRole::in_sync
-                                                       : ReplicaRole::out_of_isr;
-        EXPECT_EQ(state.role == ReplicaRole::lagging ? ReplicaRole::in_sync : state.role, role);
-        if (state.kind != in_sync && state.kind != lagging) continue;
-        if (!leader_runs || !replica.behind_since || replica.divergent_from.v >= 0 || at - *replica.behind_since < kLagsAfter * 2)
-          continue;
+        EXPECT_EQ(state.role == ReplicaRole::lagging ? ReplicaRole::in_sync : state.role, role_of(replica));
+        if (!leader_runs || !lags_clearly(replica, state, at)) continue;
         EXPECT_EQ(state.kind, lagging);
         ++lag_seen;
       }
@@ -313,6 +318,7 @@ TEST(Story, ALargeClusterKeepsTheBrokersThatChanged) {
   std::vector<StoryLane> lanes = broker_lanes(*run.story());
   EXPECT_EQ(leave_out_lanes(lanes, 6, Time{}, BrokerId{9}).size(), 27U);
   std::vector<std::int32_t> kept;
+  kept.reserve(lanes.size());
   for (const StoryLane& lane : lanes) kept.push_back(lane.broker.v);
   EXPECT_THAT(kept, ElementsAre(4, 9, 17));
 }

@@ -78,7 +78,7 @@ CaptionStrip::CaptionStrip(QWidget* outlook, QWidget* parent)
   restyle();
 }
 
-void CaptionStrip::nameOtherSetting(const QString& label) {
+void CaptionStrip::nameOtherSetting(const QString& label) const {
   QPushButton* other = button(Button::other_setting);
   if (other->text() == label) return;
   other->setText(label);

@@ -24,7 +24,7 @@ class CaptionStrip : public QWidget {
   /// Without the outlook, the explanation may take two lines.
   void present(const CaptionText& text, bool with_outlook, const std::set<Button>& buttons);
   /// Sets the text of the button that runs a demo with its other setting.
-  void nameOtherSetting(const QString& label);
+  void nameOtherSetting(const QString& label) const;
   /// Call it when the text size or the language changed.
   void restyle();
 

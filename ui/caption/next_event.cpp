@@ -27,7 +27,7 @@ struct RemainingIsrs {
   std::set<int> minimums;
 };
 
-RemainingIsrs remainingIsrs(const std::vector<const api::Coming*>& ahead, const api::Snapshot& snapshot) {
+std::map<TopicPartition, std::set<BrokerId>> leavingFollowers(const std::vector<const api::Coming*>& ahead) {
   std::map<TopicPartition, std::set<BrokerId>> leaving;
   for (const TopicPartition id : ahead.front()->out_of_isr) leaving[id];
   // One check can remove several followers, and the forecast lists each broker separately.
@@ -36,8 +36,12 @@ RemainingIsrs remainingIsrs(const std::vector<const api::Coming*>& ahead, const 
     for (const TopicPartition id : event->out_of_isr)
       if (const auto found = leaving.find(id); found != leaving.end()) found->second.insert(event->broker);
   }
+  return leaving;
+}
+
+RemainingIsrs remainingIsrs(const std::vector<const api::Coming*>& ahead, const api::Snapshot& snapshot) {
   RemainingIsrs remaining;
-  for (const auto& entry : leaving) {
+  for (const auto& entry : leavingFollowers(ahead)) {
     const auto partition = findPartition(snapshot, entry.first);
     if (!partition) continue;
     ++remaining.partitions;

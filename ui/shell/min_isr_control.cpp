@@ -55,7 +55,7 @@ void MinIsrControl::choose(int min_isr) {
   if (min_isr != min_isr_) emit commandRequested(cmd::SetTopic{topic_, setting::kMinIsr, std::to_string(min_isr)});
 }
 
-void MinIsrControl::showChosen() {
+void MinIsrControl::showChosen() const {
   for (int value = 1; value <= kMostButtons; ++value) button(value)->setChecked(value == min_isr_);
 }
 

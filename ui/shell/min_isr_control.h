@@ -29,7 +29,7 @@ class MinIsrControl : public QWidget {
  private:
   static constexpr int kMostButtons = 5;
   void choose(int min_isr);
-  void showChosen();
+  void showChosen() const;
 
   QLabel* label_;
   std::array<QPushButton*, kMostButtons> buttons_{};

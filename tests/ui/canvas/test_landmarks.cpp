@@ -1,4 +1,7 @@
 // Every landmark of a partition is on the screen, for random logs and window sizes, in the matrix and in the records view.
+// This includes the core before Qt, which defines `slots` as a macro.
+#include "tests/ui/hand_window.h"
+
 #include <QGuiApplication>
 #include <QtTest>
 #include <random>

@@ -45,9 +45,12 @@ class CaptionChecker {
       for (const auto& partition : topic->partitions)
         if (!topic->internal) partitions_[partition->id] = partition.get();
     addCauseRules();
-    addEffectRules();
+    addNewLeaderRule();
+    addIsrRule();
+    addLossRules();
     addElectionRules();
     addOutageRules();
+    addOutageDetailRules();
     addStallRules();
   }
 
@@ -195,7 +198,7 @@ class CaptionChecker {
     });
   }
 
-  void addEffectRules() {
+  void addNewLeaderRule() {
     rule("elections", "# new leaders?: (.*)", [this](const Words& w) {
       names_effects_ = true;
       for (const QString& part : w[1].split(", ")) {
@@ -205,6 +208,9 @@ class CaptionChecker {
       }
       return w[0].toInt() == count([this](const api::PartitionView& partition) { return electionInChain(partition) != nullptr; });
     });
+  }
+
+  void addIsrRule() {
     rule("ISR change", "IDS (left|joined) the ISR of # partitions?", [this](const Words& w) {
       names_effects_ = true;
       std::map<std::pair<TopicPartition, BrokerId>, bool> joined;
@@ -224,6 +230,9 @@ class CaptionChecker {
       }
       return brokers == idSetOf(w[0]) && std::ssize(partitions) == w[2].toInt();
     });
+  }
+
+  void addLossRules() {
     rule("earlier loss", "This run has lost # records?", [this](const Words& w) {
       std::int64_t lost = 0;
       for (const api::ProducerView& producer : now_.producers)
@@ -313,6 +322,9 @@ class CaptionChecker {
       if (!w[1].isEmpty()) return caused == 0 && w[0].toInt() == other_outages_;
       return w[0].toInt() == caused || (causes_.empty() && w[0].toInt() == count(state));
     });
+  }
+
+  void addOutageDetailRules() {
     rule("other outages", "# more from other causes", [this](const Words& w) { return w[0].toInt() == other_outages_; });
     rule("no replica", "No in-sync replica is available", [this](const Words&) { return count(isOffline) > 0; });
     rule("awaited brokers", "A clean election waits for IDS", [this](const Words& w) {

@@ -1,6 +1,7 @@
 // What a trainer relies on: the bar of presentation mode, menus that fit, and a cluster that lessons and presentations leave alone.
 #include "tests/ui/lessons/lesson_window.h"
 
+#include <QLayout>
 #include <QMenu>
 #include <QMessageBox>
 

@@ -129,7 +129,7 @@ void describeRecord(RecordBox& box, const api::RecordCell& record, const Fonts& 
   // One line holds the offset, and half a line the producer's shape.
   int lines = static_cast<int>((box.rect.height() - fonts.height(box.number_font)) / fonts.height(FontRole::mono_tiny) - 0.6);
   const auto fitting = [&](const std::string& text) {
-    const QString shown =
+    QString shown =
         lines > 0 ? firstThatFits({QString::fromStdString(text)}, FontRole::mono_tiny, box.rect.width() - 4, fonts) : QString();
     if (!shown.isEmpty()) --lines;
     return shown;

@@ -70,7 +70,7 @@ QString replicaListSentence(const api::PartitionView& partition) {
   if (replicas.empty()) return {};
   QString isr = CanvasText::tr("unknown");
   if (partition.isr_known) isr = partition.isr.empty() ? CanvasText::tr("no broker") : brokersPhrase(partition.isr);
-  const QString sentence = CanvasText::tr("Replicas: %1. In the ISR: %2.").arg(brokersPhrase(replicas), isr);
+  QString sentence = CanvasText::tr("Replicas: %1. In the ISR: %2.").arg(brokersPhrase(replicas), isr);
   if (partition.preferred.v < 0) return sentence;
   return sentence + QLatin1Char(' ') + CanvasText::tr("Preferred leader: broker %1.").arg(partition.preferred.v);
 }
