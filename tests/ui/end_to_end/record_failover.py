@@ -30,7 +30,7 @@ def record(desktop, video):
                 desktop.click(control)
                 time.sleep(0.5)
                 # A pointer that rests on the button would open its tooltip.
-                xdotool("mousemove_relative", "--", 0, -45)
+                xdotool("mousemove", 150, 500)
             time.sleep(END_S)
         finally:
             recorder.communicate(b"q")
