@@ -12,6 +12,7 @@
 #include "core/api/source.h"
 #include "ui/canvas/layout/header_layout.h"
 #include "ui/canvas/paint/paint.h"
+#include "ui/language/language.h"
 #include "ui/shared/plain_text.h"
 #include "ui/shared/style.h"
 
@@ -111,9 +112,12 @@ BrokerBar::BrokerBar(QWidget* parent)
   lag_held_.setSingleShot(true);
   lag_held_.setInterval(500);
   // display() replaces these names with ones that include the broker.
-  power_->setAccessibleName(CanvasText::tr("Stop"));
-  kill_->setAccessibleName(CanvasText::tr("Kill"));
-  lag_->setAccessibleName(CanvasText::tr("Lag"));
+  inEveryLanguage(this, [this] {
+    if (!isHidden()) return;
+    power_->setAccessibleName(CanvasText::tr("Stop"));
+    kill_->setAccessibleName(CanvasText::tr("Kill"));
+    lag_->setAccessibleName(CanvasText::tr("Lag"));
+  });
   connect(&lag_held_, &QTimer::timeout, this, &BrokerBar::showLag);
   // A drag is one command, so that Undo takes it back in one step.
   connect(lag_, &QSlider::sliderReleased, this, &BrokerBar::sendLag);
