@@ -15,7 +15,7 @@ namespace hw::api {
 struct RecordsWanted {
   TopicPartition partition;  // {-1,-1}: nothing
   Offset from{-1};           // first offset in sight; -1: the newest records, and on with them
-  std::int32_t places = 0;   // so many offsets are in sight; 0: only sums are wanted
+  std::int32_t places = 0;   // The number of offsets in sight. With 0, only the sums are returned.
   std::vector<std::pair<Offset, Offset>> ranges;  // Further offsets in sight, as first and end, rising. A real cluster ignores them.
   bool operator==(const RecordsWanted&) const = default;
 };
