@@ -358,7 +358,6 @@ struct PacketPart {
   std::int64_t records = 0;          // 0 in a produce response.
   std::int32_t error = 0;            // Kafka's code in a response.
   std::int32_t attempt = 0;          // Of a produce request: 1 for the first send, 2 for the first retry. 0 if it is not known.
-  ProducerIndex producer{-1};        // The producer of the first record, if it is drawn.
 };
 
 /// A message. `delivered`: it has arrived; the window may still let it glide to its end so that an eye can follow.

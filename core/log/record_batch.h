@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/partitioner.h"
 #include "core/base/types.h"
 
 namespace hw {
@@ -89,10 +90,5 @@ struct RecordBatch {
   }
 };
 using BatchRef = std::shared_ptr<const RecordBatch>;
-
-/// Java's murmur2 as Kafka's default partitioner uses it (golden/murmur2.tsv).
-std::int32_t murmur2(std::string_view bytes);
-/// Partition of a keyed record: toPositive(murmur2(key)) mod partitions.
-std::int32_t partition_for_key(std::string_view key, std::int32_t partitions);
 
 }  // namespace hw

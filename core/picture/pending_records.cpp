@@ -132,7 +132,9 @@ void AckedTail::drop_before(Offset from) {
   while (!runs_.empty() && runs_.begin()->first < from) {
     const auto [first, run] = *runs_.begin();
     runs_.erase(runs_.begin());
-    counts_[run.producer] -= std::min(run.end, from) - first;
+    const std::int64_t dropped = std::min(run.end, from) - first;
+    counts_[run.producer] -= dropped;
+    if (run.confirmed) confirmed_ -= dropped;
     if (run.end > from) runs_.emplace(from, run);
   }
 }
@@ -146,16 +148,21 @@ bool AckedTail::add(const Batch& batch, const Ledger& ledger) {
   if (end <= first) return true;
   if (!fate->taken_as_written()) return fate->told != BatchFate::Told::in_flight;
   counts_[fate->producer] += end - first;
+  const bool confirmed = fate->told == BatchFate::Told::acked;
+  if (confirmed) confirmed_ += end - first;
   Run* last = runs_.empty() ? nullptr : &runs_.rbegin()->second;
-  if (last != nullptr && last->end == first && last->producer == fate->producer)
+  if (last != nullptr && last->end == first && last->producer == fate->producer && last->confirmed == confirmed)
     last->end = end;
   else
-    runs_.emplace(first, Run{end, fate->producer});
+    runs_.emplace(first, Run{end, fate->producer, confirmed});
   return true;
 }
 
 const AckedTail* PendingRecords::Range::overdue_records(const World& world, Slot slot) {
-  if (world.now() < overdue_at) return nullptr;
+  return world.now() < overdue_at ? nullptr : records(world, slot);
+}
+
+const AckedTail* PendingRecords::Range::records(const World& world, Slot slot) {
   if (changed || acked.awaits_responses()) {
     const Replica* leader = hosted_replica(world, newest_leader(world.meta.partition(slot)), slot);
     if (leader == nullptr) return nullptr;
@@ -188,6 +195,13 @@ void PendingRecords::update(const World& world, Slot slot) {
   };
   begin_at(exposed.uncommitted, committed);
   begin_at(exposed.on_one_broker, replicated);
+}
+
+bool PendingRecords::show(const World& world, Slot slot, PartitionView& view) {
+  const auto exposed = partitions_.find(slot);
+  const AckedTail* tail = exposed == partitions_.end() ? nullptr : exposed->second.on_one_broker.records(world, slot);
+  view.acked_on_leader_only = tail == nullptr ? 0 : tail->confirmed();
+  return tail != nullptr && tail->awaits_responses();
 }
 
 void PendingRecords::show(const World& world, std::vector<ProducerView>& producers) {

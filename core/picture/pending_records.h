@@ -19,11 +19,14 @@ class AckedTail {
   /// Whether a count can change although the log does not, because a response is outstanding.
   bool awaits_responses() const { return !unanswered_.empty(); }
   const std::map<ProducerIndex, std::int64_t>& counts() const { return counts_; }
+  /// The total without the records of acks=0, which no broker confirms.
+  std::int64_t confirmed() const { return confirmed_; }
 
  private:
   struct Run {
     Offset end;
     ProducerIndex producer;
+    bool confirmed = false;
   };
   struct Batch {
     Offset base;
@@ -40,6 +43,7 @@ class AckedTail {
   std::map<Offset, Run> runs_;
   std::vector<Batch> unanswered_;
   std::map<ProducerIndex, std::int64_t> counts_;
+  std::int64_t confirmed_ = 0;
 };
 
 /// It belongs to one SnapshotBuilder, and holds only the partitions whose newest records are not replicated.
@@ -47,6 +51,8 @@ class PendingRecords {
  public:
   /// Call it for each partition whose logs or metadata have changed.
   void update(const World& world, Slot slot);
+  /// Fills PartitionView::acked_on_leader_only after update(). Returns true if an outstanding response can still change it.
+  bool show(const World& world, Slot slot, PartitionView& view);
   /// Fills ProducerView::pending.
   void show(const World& world, std::vector<ProducerView>& producers);
 
@@ -58,6 +64,8 @@ class PendingRecords {
     bool changed = true;
     AckedTail acked;
 
+    /// Null if the partition has no leader's log.
+    const AckedTail* records(const World& world, Slot slot);
     /// Null while the range is empty or not overdue.
     const AckedTail* overdue_records(const World& world, Slot slot);
   };

@@ -243,7 +243,7 @@ void SnapshotBuilder::refresh_partition(const World& world, Slot slot) {
   kept.internal = world.meta.topic(p.tp.topic).internal;
   kept.detail = all_detail_ || std::binary_search(detail_.begin(), detail_.end(), p.tp);
   PartitionPicture picture = picture_of(world, standings_, slot, kept.detail, what_if_.get());
-  if (kept.leader_only.fill(world, slot, *picture.view) || picture.undecided) undecided_.push_back(slot);
+  if (pending_.show(world, slot, *picture.view) || picture.undecided) undecided_.push_back(slot);
   picture.view->version = kept.view == nullptr ? 0 : kept.view->version;
   if (kept.view != nullptr && *kept.view == *picture.view) return;
   picture.view->version = ++version_;

@@ -9,7 +9,6 @@
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
 #include "core/cluster/world/world.h"
-#include "core/picture/leader_only.h"
 #include "core/picture/partition_picture.h"
 #include "core/picture/pending_records.h"
 
@@ -46,7 +45,6 @@ class SnapshotBuilder {
   struct Kept {
     std::shared_ptr<const PartitionView> view;
     bool detail = false, internal = false, dirty = false;
-    LeaderOnlyCount leader_only;
   };
   /// Sums over the partitions of topics that are not internal, for one broker.
   struct Counts {
