@@ -41,7 +41,11 @@ QString begun(QString sentence) {
   return sentence;
 }
 
-QString left(Duration span) { return ComingText::tr("%1 s").arg(QString::number(span.seconds(), 'f', span < secs(100) ? 1 : 0)); }
+QString left(Duration span) {
+  // A pause just before an event would otherwise read "in 0.0 s".
+  if (span.us > 0 && span < millis(50)) return ComingText::tr("%1 ms").arg((span.us + 999) / 1000);
+  return ComingText::tr("%1 s").arg(QString::number(span.seconds(), 'f', span < secs(100) ? 1 : 0));
+}
 
 QString line(const api::Coming& c, Time now) { return ComingText::tr("in %1: %2").arg(left(c.at - now), sentence(c)); }
 
