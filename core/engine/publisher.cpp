@@ -189,7 +189,9 @@ api::TimeView Publisher::time_view(Travel& travel) {
     for (std::size_t i = 0; i < action.size() && i < kNamed; ++i) text += (i == 0 ? "" : ", ") + scenario::format_command(get<Command>(action[i]->input));
     return action.size() > kNamed ? text + ", …" : text;
   };
-  out.undo = text_of(history::action_before(timeline, out.branch, here));
+  const api::Moment course{out.moment.cluster, out.branch, {}, out.moment.inputs};
+  if (undo_.moment != course || undo_.acts != out.acts) undo_ = {course, out.acts, text_of(history::action_before(timeline, out.branch, here))};
+  out.undo = undo_.text;
   if (travel.in_past()) out.redo = text_of(history::action_from(timeline, out.branch, here));
   return out;
 }

@@ -65,6 +65,12 @@ class Publisher {
   history::FutureRef future_;              // and so are these
   history::RemediesRef remedies_;
   CompareTableRef compared_;
+  /// The text of the newest action. Writing it costs more than the rest of a snapshot's time view.
+  struct UndoText {
+    api::Moment moment;  // Without its time.
+    std::int64_t acts = -1;
+    std::string text;
+  } undo_;
   struct Marks {
     std::int64_t seen = 0;                 // events up to this number are in
     std::shared_ptr<const std::vector<api::Mark>> list;

@@ -171,9 +171,16 @@ void TopBar::restyle() {
   mono.setPixelSize(scaled(15));
   mono.setBold(true);
   clock_->setFont(mono);
-  clock_->setMinimumWidth(QFontMetrics(mono).horizontalAdvance(QStringLiteral("00:00.000")) + scaled(6));
+  fitClock();
   speed_text_->setFixedWidth(QFontMetrics(font()).horizontalAdvance(QStringLiteral("0.025×")) + scaled(10));
   fitTexts();
+}
+
+/// A label without a fixed size has the whole window laid out again for each new text.
+void TopBar::fitClock() {
+  const QFontMetrics metrics(clock_->font());
+  const int width = std::max(metrics.horizontalAdvance(QStringLiteral("00:00.000")), metrics.horizontalAdvance(clock_->text()));
+  clock_->setFixedSize(width + scaled(6), metrics.height() + 2);
 }
 
 void TopBar::showSpeed(double factor) {
@@ -192,7 +199,10 @@ void TopBar::apply(const api::Snapshot& s) {
     name(clock_, tr("Time"), real_ ? tr("Wall-clock time") : tr("Virtual time since the cluster started"));
     fitTexts();
   }
-  clock_->setText(text::clock(s.now));
+  const QString time = text::clock(s.now);
+  const bool other_length = time.size() != clock_->text().size();
+  clock_->setText(time);
+  if (other_length) fitClock();
   // Said where time stands, not with every picture.
   const QString said = s.paused ? tr("Virtual time %1").arg(text::clock(s.now)) : tr("Virtual time");
   if (clock_->accessibleName() != said) clock_->setAccessibleName(said);
@@ -226,9 +236,12 @@ void TopBar::apply(const api::Snapshot& s) {
   const QString last = servers.last().section(QLatin1Char(':'), -1);
   // Free ports that the system chose are not a range.
   const bool range = servers.size() > 1 && last.toInt() - first.section(QLatin1Char(':'), -1).toInt() == servers.size() - 1;
-  listen_text_->setText(!range ? tr("Bootstrap server: %1").arg(first) : tr("Bootstrap servers: %1–%2").arg(first, last));
   copy_->setProperty("servers", servers.join(QLatin1Char(',')));
-  listeners_->updateGeometry();  // else the bar would measure it as it was before it had this text
+  const QString address = !range ? tr("Bootstrap server: %1").arg(first) : tr("Bootstrap servers: %1–%2").arg(first, last);
+  if (address != listen_text_->text()) {
+    listen_text_->setText(address);
+    listeners_->updateGeometry();  // else the bar would measure it as it was before it had this text
+  }
   fit(had);
 }
 

@@ -60,6 +60,7 @@ class TopBar : public QWidget {
   void sayPlay();
   void showSpeed(double factor);
   void fitTexts();
+  void fitClock();
   QWidget* menu_row_;
   QMenuBar* menu_bar_;
   MinIsrControl* min_isr_;
