@@ -352,6 +352,19 @@ class TestLayout : public QObject {
     t.advance(1000 + Traffic::kGlideMs);
     QVERIFY(t.tracks().empty());
   }
+  void aConnectionReplaysOneRoutineMessageAtATime() {
+    auto s = std::make_shared<api::Snapshot>(*fake::article());
+    api::PacketView packet = s->packets[0];
+    packet.delivered = true;
+    packet.parts = {};
+    s->packets = {packet, packet, packet, packet};
+    for (int i = 0; i < 4; ++i) s->packets[static_cast<std::size_t>(i)].id = MessageId{1000 + i};
+    s->packets[3].delivered = false;
+    Traffic t;
+    t.apply(*s, 1000, false);
+    QCOMPARE(t.tracks().size(), std::size_t{2});
+    QCOMPARE(t.tracks()[1].packet.id, MessageId{1003});
+  }
   void aPacketThatIsNotThereYetIsNotDrawnThere() {
     auto s = std::make_shared<api::Snapshot>(*fake::article());
     s->paused = true;

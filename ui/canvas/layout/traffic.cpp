@@ -70,6 +70,9 @@ bool answers(const api::PacketView& response, const api::PacketView& request) {
          request.to == response.from;
 }
 
+/// Whether the leg only replays a message that arrived without incident.
+bool isRoutine(const Track& track) { return track.journey < 0 && track.gone && track.part.error == 0 && !track.retry; }
+
 double virtualPlace(const api::PacketView& p, double now_us) {
   const auto sent = static_cast<double>(p.sent.us);
   const auto arrives = static_cast<double>(p.arrives.us);
@@ -158,6 +161,12 @@ bool Traffic::refresh(const api::PacketView& packet, const api::PacketPart& part
 void Traffic::add(Track track) {
   const auto same_kind = [&](const Track& other) { return other.packet.kind == track.packet.kind; };
   if (track.journey < 0 && std::ranges::count_if(tracks_, same_kind) >= kMostOfAKind) return;
+  // A stream of dots would hide the labelled record, so a connection replays one routine message of a kind at a time.
+  const auto takes_its_turn = [&](const Track& other) {
+    return same_kind(other) && other.packet.from == track.packet.from && other.packet.to == track.packet.to &&
+           other.packet.id != track.packet.id && landsAt(other) > track.start_ms;
+  };
+  if (isRoutine(track) && std::ranges::any_of(tracks_, takes_its_turn)) return;
   if (Journey* journey = journeyOf(track.journey)) journey->end_ms = std::max(journey->end_ms, landsAt(track));
   track.started = track.start_ms <= real_ms_;
   tracks_.push_back(std::move(track));
