@@ -72,6 +72,9 @@ MainWindow::MainWindow(api::Host& host, QSettings* settings, QWidget* parent) : 
   tells_.setInterval(kTellsMs);
   connect(&tells_, &QTimer::timeout, this, &MainWindow::showAll);
   build();
+  connect(canvas_, &ClusterCanvas::frameStarted, this, [this] {
+    if (tells_.isActive() && tells_.remainingTime() <= 2 * ClusterCanvas::kFrameMs) showAll();
+  });
   connectAll();
   connectPanels();
   connectCaptions();

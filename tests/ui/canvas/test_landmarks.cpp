@@ -109,9 +109,10 @@ class TestLandmarks : public QObject {
       const Scene scene = makeScene(cluster.snapshot, cluster.view, fonts_, {}, {});
       const api::PartitionView& partition = *cluster.partition;
       const int row = scene.layout.rowOf(partition.id);
-      const std::optional<QLineF> line = highWatermarkLine(scene, fonts_, partition.id);
-      QVERIFY2(line.has_value(), qPrintable(name));
-      const double from_left = line->x1() - scene.layout.cellRect(row, scene.layout.columnOf(partition.leader)).left();
+      const std::optional<QRectF> uncommitted =
+          recordRect(scene, fonts_, partition.id, partition.leader, Offset{cluster.high_watermark});
+      QVERIFY2(uncommitted.has_value(), qPrintable(name));
+      const double from_left = uncommitted->left() - scene.layout.cellRect(row, scene.layout.columnOf(partition.leader)).left();
       for (const api::ReplicaView& replica : partition.replicas) {
         const QRectF rect = scene.layout.cellRect(row, scene.layout.columnOf(replica.broker));
         const CellLayout cell = layoutCell(partition, replica, rect, scene.layout.level, shownScale(scene, row), fonts_, 0,
@@ -120,7 +121,7 @@ class TestLandmarks : public QObject {
         for (const RecordBox& box : cell.log.boxes)
           QVERIFY2(box.count > 1 || box.rect.height() <= 21 || !box.number.isEmpty(), qPrintable(name));
         if (!replica.leader) continue;
-        QVERIFY2(std::abs(cell.hw_x - line->x1()) <= 0.5, qPrintable(name));
+        QVERIFY2(std::abs(cell.hw_x - uncommitted->left()) <= 0.5, qPrintable(name));
         QVERIFY2(scene.layout.level == Level::compact || names(cell.texts, QStringLiteral("HW")), qPrintable(name));
         QCOMPARE(cell.groups.size(), std::size_t{1});
         const GroupMark mark = cell.groups.front();
@@ -155,6 +156,25 @@ class TestLandmarks : public QObject {
                qPrintable(name));
       QVERIFY2(group.rect.bottom() <= records.area.bottom() + 1, qPrintable(name));
     }
+  }
+
+  void aFoldOfTheDefaultClusterHasItsSizeAtEveryHeight() {
+    const auto snapshot = fake::healthy(3, 6);
+    int folds = 0;
+    for (int height = 440; height <= 900; height += 4) {
+      ViewState view;
+      view.size = {1280, static_cast<double>(height)};
+      const Scene scene = makeScene(snapshot, view, fonts_, {}, {});
+      const api::PartitionView& partition = *snapshot->topics.front()->partitions.front();
+      const int row = scene.layout.rowOf(partition.id);
+      const CellLayout cell = layoutCell(partition, partition.replicas.front(), scene.layout.cellRect(row, 0), scene.layout.level,
+                                         shownScale(scene, row), fonts_);
+      for (const RecordBox& box : cell.log.boxes) {
+        folds += box.count > 1 ? 1 : 0;
+        QVERIFY2(box.count == 1 || !box.number.isEmpty(), qPrintable(QStringLiteral("height %1").arg(height)));
+      }
+    }
+    QVERIFY(folds > 100);
   }
 
   void aTallCellShowsNumberedRecords() {

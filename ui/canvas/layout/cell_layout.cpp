@@ -185,13 +185,15 @@ void placeLog(CellLayout& out, const api::PartitionView& p, const api::ReplicaVi
   if (reference)
     for (const api::GroupOffsets& g : marks.groups) out.groups.push_back({x(g.position.v), x(g.group_offset.v)});
   const bool troubled = r.online && (note.lagging || !r.in_isr);
-  if (!troubled || out.log.gap.height() < f.height(FontRole::small) - 4) return;
+  const std::optional<FontRole> fitting = countFont(out.log.gap.height(), f);
+  if (!troubled || !fitting) return;
+  const FontRole font = fitting == FontRole::tiny ? FontRole::tiny : FontRole::small_bold;
   const QString count = countText(out.log.missing);
   const QRectF gap = out.log.gap;
   for (const QString& text : {CanvasText::tr("%1 record(s) behind", nullptr, pluralOf(out.log.missing)).arg(count), CanvasText::tr("%1 behind").arg(count), QChar(0x2212) + count}) {
-    const double w = std::ceil(f.width(FontRole::small_bold, text)), h = std::min(bar.height(), f.height(FontRole::small));
+    const double w = std::ceil(f.width(font, text)), h = std::min(bar.height(), f.height(font));
     if (w + 8 > gap.width()) continue;
-    out.gap_label = {QRectF(gap.center().x() - w / 2, bar.center().y() - h / 2, w, h), text, FontRole::small_bold, Tone::trouble};
+    out.gap_label = {QRectF(gap.center().x() - w / 2, bar.center().y() - h / 2, w, h), text, font, Tone::trouble};
     return;
   }
 }
@@ -221,7 +223,9 @@ QRectF barRect(const QRectF& c, Level level, const Fonts& f) {
     const double right = c.width() > 150 ? f.width(FontRole::mono_tiny, QStringLiteral("0,000,000")) + 12 : 6;
     return {c.left() + side + 10, c.top() + c.height() * 0.28, std::max(0.0, c.width() - side - 10 - right), c.height() * 0.44};
   }
-  const double top = f.height(FontRole::small) + (hasBottomLine(c, f) ? 9 : 6), bottom = hasBottomLine(c, f) ? f.height(FontRole::small) + 5 : 6;
+  // The lowest cells give up some of their margins, so that a fold can still show its size.
+  const double margin = c.height() < f.height(FontRole::small) + 22 ? 5 : 6;
+  const double top = f.height(FontRole::small) + (hasBottomLine(c, f) ? 9 : margin), bottom = hasBottomLine(c, f) ? f.height(FontRole::small) + 5 : 2 * margin - 6;
   const double pad = padOf(c);
   const double width = c.width() - 2 * pad, room = std::max(5.0, c.height() - top - bottom);
   // A record is never much taller than wide, so a tall cell has numbered records and some space around them.
@@ -278,7 +282,6 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
   x += side + (cell.width() < 90 ? 3 : 5);
   const api::LogLandmarks& marks = scale.landmarks;
   const bool reference = p.replicas[marks.reference].broker == r.broker, two_lines = hasBottomLine(cell, f);
-  constexpr std::int64_t kHeldBack = 3;
   const bool held_back = reference && (r.leo.v - marks.high_watermark >= kHeldBack || note.alone_from >= 0);
   QStringList hw;
   if (out.hw_x >= 0 && (reference || (note.details && two_lines)))

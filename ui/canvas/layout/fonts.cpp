@@ -20,7 +20,7 @@ Fonts::Fonts(const QFont& base, double scale) : scale_(scale) {
   };
   fonts_ = {make(1.5, QFont::Bold, false),  make(1.25, QFont::Bold, false), make(1.05, QFont::Bold, false), make(1.0, QFont::Normal, false),
             make(1.0, QFont::Bold, false),  make(0.9, QFont::Normal, false),    make(0.9, QFont::Bold, false),
-            make(0.88, QFont::Normal, true),    make(0.78, QFont::Normal, true)};
+            make(0.88, QFont::Normal, true),    make(0.78, QFont::Normal, true),    make(0.75, QFont::Normal, false)};
   for (const QFont& f : fonts_) metrics_.emplace_back(f);
 }
 

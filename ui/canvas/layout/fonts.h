@@ -16,7 +16,7 @@ class QPainter;
 
 namespace hw::ui::canvas {
 
-enum class FontRole { caption, title, heading, body, body_bold, small, small_bold, mono, mono_tiny };
+enum class FontRole { caption, title, heading, body, body_bold, small, small_bold, mono, mono_tiny, tiny };
 
 class Fonts {
  public:
@@ -46,9 +46,9 @@ class Fonts {
     bool prepared = false;
   };
   Known& known(FontRole role, const QString& text) const;
-  std::array<QFont, 9> fonts_;
+  std::array<QFont, 10> fonts_;
   std::vector<QFontMetricsF> metrics_;
-  mutable std::array<QHash<QString, Known>, 9> known_;
+  mutable std::array<QHash<QString, Known>, 10> known_;
 };
 
 /// A line of text with its place: what layouts hand to painters, and what tests check for overlaps.

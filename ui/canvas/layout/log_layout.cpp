@@ -31,25 +31,38 @@ QString shortCount(std::int64_t count) {
   return QString::number(with_decimal ? std::floor(value * 10) / 10 : std::floor(value), 'f', with_decimal ? 1 : 0) + unit;
 }
 
+/// Returns the size of a fold in the longest form that fits, or nothing.
+QString foldSize(const RecordBox& box, FontRole font, double room, const Fonts& fonts) {
+  const QString count = countText(box.count);
+  if (box.look == BoxLook::deleted)
+    return firstThatFits({CanvasText::tr("%1 deleted").arg(count), CanvasText::tr("%1 deleted").arg(shortCount(box.count))}, font,
+                         room, fonts);
+  const QString plus = QLatin1Char('+') + count;
+  const double width = fonts.width(font, plus);
+  if (width > room) return firstThatFits({QLatin1Char('+') + shortCount(box.count)}, font, room, fonts);
+  const QString more = width + fonts.height(font) > room ? plus : CanvasText::tr("%1 more").arg(count);
+  return fonts.width(font, more) <= room ? more : plus;
+}
+
 void labelFold(RecordBox& box, const Fonts& fonts) {
   const double room = box.rect.width() - 5;
-  const QString count = countText(box.count);
-  QStringList forms{QLatin1Char('+') + count, QLatin1Char('+') + shortCount(box.count)};
-  if (box.look == BoxLook::deleted)
-    forms = {CanvasText::tr("%1 deleted").arg(count), CanvasText::tr("%1 deleted").arg(shortCount(box.count))};
-  else
-    forms.prepend(CanvasText::tr("%1 more").arg(count));
-  box.number_font = box.rect.height() >= 2 * fonts.height(FontRole::small) + 2 ? FontRole::small_bold : FontRole::small;
-  if (box.rect.height() >= fonts.height(FontRole::small) - 4) box.number = firstThatFits(forms, box.number_font, room, fonts);
-  if (box.number_font == FontRole::small) return;
-  if (box.number.isEmpty() && box.look == BoxLook::deleted) {
+  const std::optional<FontRole> font = countFont(box.rect.height(), fonts);
+  if (!font) return;
+  box.number_font = *font;
+  box.number = foldSize(box, *font, room, fonts);
+  const bool two_lines = font == FontRole::small_bold;
+  if (!box.number.isEmpty()) {
+    if (two_lines)
+      box.key = firstThatFits({QStringLiteral("%1\u2013%2").arg(box.offset).arg(box.offset + box.count - 1)}, FontRole::mono_tiny,
+                              room, fonts);
+  } else if (box.look != BoxLook::deleted) {
+    // Among many landmarks, a fold is narrow.
+    box.number_font = FontRole::tiny;
+    box.number = firstThatFits({QLatin1Char('+') + shortCount(box.count), shortCount(box.count)}, FontRole::tiny, room, fonts);
+  } else if (two_lines) {
     box.key = firstThatFits({CanvasText::tr("deleted")}, FontRole::mono_tiny, room, fonts);
-    if (!box.key.isEmpty()) box.number = firstThatFits({count, shortCount(box.count)}, box.number_font, room, fonts);
-    return;
+    if (!box.key.isEmpty()) box.number = firstThatFits({countText(box.count), shortCount(box.count)}, *font, room, fonts);
   }
-  if (box.number.isEmpty()) return;
-  const QString range = QStringLiteral("%1\u2013%2").arg(box.offset).arg(box.offset + box.count - 1);
-  box.key = firstThatFits({range}, FontRole::mono_tiny, room, fonts);
 }
 
 void labelRecord(RecordBox& box, const OffsetScale& scale, const Fonts& fonts) {
@@ -88,11 +101,19 @@ QRectF rectOfOffsets(std::int64_t first, std::int64_t end, const api::OffsetAxis
 
 }  // namespace
 
-std::uint64_t OffsetScale::key() const {
-  std::uint64_t sum = axis.hash() + static_cast<std::uint64_t>(landmarks.high_watermark);
+std::uint64_t OffsetScale::key(const api::OffsetAxis& shown) const {
+  std::uint64_t sum = shown.hash() + static_cast<std::uint64_t>(landmarks.high_watermark);
   for (const api::GroupOffsets& group : landmarks.groups)
     for (const Offset offset : {group.position, group.group_offset}) sum = sum * 31 + static_cast<std::uint64_t>(offset.v);
   return sum;
+}
+
+std::optional<FontRole> countFont(double height, const Fonts& fonts) {
+  if (height >= 2 * fonts.height(FontRole::small) + 2) return FontRole::small_bold;
+  // Digits are lower than their line.
+  for (const FontRole font : {FontRole::small, FontRole::tiny})
+    if (height >= fonts.font(font).pixelSize() - (font == FontRole::tiny ? 1 : 0)) return font;
+  return std::nullopt;
 }
 
 double numberedRecordWidth(std::int64_t end, FontRole font, const Fonts& fonts) {

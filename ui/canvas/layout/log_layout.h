@@ -4,12 +4,16 @@
 #include <QRectF>
 #include <QString>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "core/api/log_landmarks.h"
 #include "ui/canvas/layout/fonts.h"
 
 namespace hw::ui::canvas {
+
+/// The high watermark counts as held back if it is this many records below the leader's log end.
+inline constexpr std::int64_t kHeldBack = 3;
 
 /// What all replicas of a partition are drawn against.
 struct OffsetScale {
@@ -19,7 +23,9 @@ struct OffsetScale {
   bool numbered = false;
 
   /// It changes whenever the logs look different for another reason than a change of the partition.
-  std::uint64_t key() const;
+  std::uint64_t key() const { return key(axis); }
+  /// The same with another form of the axis, while it glides.
+  std::uint64_t key(const api::OffsetAxis& shown) const;
 };
 
 /// One record, or a fold of several that are in the same state.
@@ -76,6 +82,8 @@ LogLayout layoutLog(const api::ReplicaView& replica, const OffsetScale& scale, c
 /// Returns a labelled box for the offsets of `span`, which is one record or a fold.
 RecordBox layoutRecordBox(const api::AxisSpan& span, RecordBox::Look look, const OffsetScale& scale, const QRectF& lane,
                           const Fonts& fonts);
+/// Returns the largest font whose digits fit into a box of this height, if there is one.
+std::optional<FontRole> countFont(double height, const Fonts& fonts);
 /// Adds the producer, and the key and the value as far as they fit.
 void describeRecord(RecordBox& box, const api::RecordCell& record, const Fonts& fonts);
 

@@ -45,7 +45,6 @@ QStringList positionTexts(const api::GroupOffsets& group, const api::LogLandmark
   const QString position = offsetText(group.position.v);
   QStringList forms{CanvasText::tr("position %1").arg(position)};
   // A healthy partition has a few uncommitted records for some milliseconds at a time.
-  constexpr std::int64_t kHeldBack = 3;
   if (group.position.v == landmarks.high_watermark && landmarks.leader_end - landmarks.high_watermark >= kHeldBack)
     forms.prepend(CanvasText::tr("position %1: waiting at the high watermark").arg(position));
   return forms;

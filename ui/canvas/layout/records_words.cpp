@@ -273,7 +273,7 @@ Html recordTip(const api::Snapshot& s, const api::PartitionView& p, const api::R
   return tipOf(CanvasText::tr("offset %1").arg(offsetText(c.offset.v)), others);
 }
 
-Html foldTip(const RecordBox& b) {
+Html foldTip(const RecordBox& b, bool opens) {
   using Look = RecordBox::Look;
   const QString first = offsetText(b.offset);
   const QString title = b.count == 1 ? CanvasText::tr("offset %1").arg(first) : CanvasText::tr("Offsets %1 to %2").arg(first, offsetText(b.offset + b.count - 1));
@@ -281,7 +281,7 @@ Html foldTip(const RecordBox& b) {
   for (const auto& [look, term] : {std::pair(Look::committed, Term::committed), std::pair(Look::uncommitted, Term::uncommitted), std::pair(Look::alone, Term::alone),
                                    std::pair(Look::divergent, Term::divergent), std::pair(Look::deleted, Term::deleted)})
     if (look == b.look) state = termText(term);
-  return tipOf(title, {state, b.count > 1 && b.look != Look::deleted ? CanvasText::tr("Click to show these records.") : QString()});
+  return tipOf(title, {state, opens && b.count > 1 && b.look != Look::deleted ? CanvasText::tr("Click to show these records.") : QString()});
 }
 
 Html goneTip(const api::Snapshot& s, const api::GoneRecord& g) {

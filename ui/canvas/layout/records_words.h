@@ -57,7 +57,7 @@ QString recordsControlName(const api::Snapshot& s, const Control& control);
 /// Offset, key, value, headers, producer, epoch, when it was written: for a tooltip.
 Html recordTip(const api::Snapshot& s, const api::PartitionView& p, const api::RecordView& record);
 /// What a fold, or a record that retention deleted, stands for.
-Html foldTip(const RecordBox& box);
+Html foldTip(const RecordBox& box, bool opens = true);
 Html goneTip(const api::Snapshot& s, const api::GoneRecord& record);
 
 }  // namespace hw::ui::canvas

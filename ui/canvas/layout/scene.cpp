@@ -213,13 +213,15 @@ const OffsetScale* Scene::scaleOf(int row) const {
   return it == labels.end() || it->row != row ? nullptr : &scales[static_cast<std::size_t>(it - labels.begin())];
 }
 
+const api::OffsetAxis& shownAxis(const Scene& s, int row) {
+  const api::OffsetAxis& rest = s.scaleOf(row)->axis;
+  OffsetMotion* motion = s.layout.view.motion;
+  return motion ? motion->shown(partitionOf(*s.snapshot, s.layout.rows[static_cast<std::size_t>(row)])->id, rest) : rest;
+}
+
 OffsetScale shownScale(const Scene& s, int row) {
   const OffsetScale* rest = s.scaleOf(row);
-  if (!rest) return {};
-  OffsetScale out = *rest;
-  if (OffsetMotion* motion = s.layout.view.motion)
-    out.axis = motion->shown(partitionOf(*s.snapshot, s.layout.rows[static_cast<std::size_t>(row)])->id, rest->axis);
-  return out;
+  return rest ? OffsetScale{rest->landmarks, shownAxis(s, row), rest->numbered} : OffsetScale{};
 }
 
 std::optional<QRectF> recordRect(const Scene& s, const Fonts& f, TopicPartition partition, BrokerId broker, Offset offset) {
@@ -232,15 +234,7 @@ std::optional<QRectF> recordRect(const Scene& s, const Fonts& f, TopicPartition 
   }
   const int row = s.layout.rowOf(partition), column = s.layout.columnOf(broker);
   if (!s.scaleOf(row) || column < 0) return std::nullopt;
-  return on(shownScale(s, row).axis, barRect(s.layout.cellRect(row, column), s.layout.level, f));
-}
-
-std::optional<QLineF> highWatermarkLine(const Scene& s, const Fonts& f, TopicPartition partition) {
-  const api::PartitionView* p = findPartition(*s.snapshot, partition);
-  const OffsetScale* scale = s.records ? &s.records->scale : s.scaleOf(s.layout.rowOf(partition));
-  if (!p || !scale || scale->landmarks.high_watermark < 0 || scale->landmarks.reference >= p->replicas.size()) return std::nullopt;
-  const auto first = recordRect(s, f, partition, p->replicas[scale->landmarks.reference].broker, Offset{scale->landmarks.high_watermark});
-  return first ? std::optional(QLineF(first->topLeft(), first->bottomLeft())) : std::nullopt;
+  return on(shownAxis(s, row), barRect(s.layout.cellRect(row, column), s.layout.level, f));
 }
 
 const Control* Scene::find(const QString& id) const {

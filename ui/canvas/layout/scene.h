@@ -75,10 +75,10 @@ void showRecords(Scene& scene, const api::PartitionView& p, const Fonts& fonts, 
 
 /// The scale to draw a row of the matrix with now, while its axis glides. It is empty if the row shows no logs.
 OffsetScale shownScale(const Scene& scene, int row);
+/// The axis of that scale. The row must show logs.
+const api::OffsetAxis& shownAxis(const Scene& scene, int row);
 /// The place of an offset in a replica's log, in either view, even before the replica has that record.
 std::optional<QRectF> recordRect(const Scene& scene, const Fonts& fonts, TopicPartition partition, BrokerId broker, Offset offset);
-/// The high watermark in the leader's log, in either view.
-std::optional<QLineF> highWatermarkLine(const Scene& scene, const Fonts& fonts, TopicPartition partition);
 
 TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& layout, int row, const Fonts& fonts);
 

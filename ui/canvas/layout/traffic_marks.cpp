@@ -108,7 +108,8 @@ class TrafficPlacer {
     const auto journey = std::ranges::find_if(journeys, [&](const Journey& j) { return j.part.batch == track.journey; });
     if (!has_labels_ || journey == journeys.end() || (scene_.layout.level == Level::far && !scene_.records)) {
       const double radius = dotRadius(packet, track.retry);
-      const QPointF center = route->at(reduced_motion_ ? 0.5 : track.place);
+      // On whole pixels, all dots of a kind share one sprite.
+      const QPointF center = route->at(reduced_motion_ ? 0.5 : track.place).toPoint();
       mark.rect = QRectF(center - QPointF(radius, radius), center + QPointF(radius, radius));
       mark.producer = packet.client.producer.v;
     } else {

@@ -25,7 +25,10 @@ void paintText(QPainter& p, const Fonts& f, const TextBox& box) {
 }
 
 void paintTexts(QPainter& p, const Fonts& f, const std::vector<TextBox>& boxes) {
-  for (const TextBox& b : boxes) paintText(p, f, b);
+  // Qt looks up every glyph of a text before it finds that the text is clipped away.
+  const QRectF clip = p.hasClipping() ? p.clipBoundingRect().adjusted(-4, -4, 4, 4) : QRectF();
+  for (const TextBox& b : boxes)
+    if (clip.isNull() || clip.intersects(b.rect)) paintText(p, f, b);
 }
 
 void paintAddButton(QPainter& p, const QRectF& r, bool hovered) {

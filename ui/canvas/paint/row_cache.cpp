@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "ui/canvas/paint/paint.h"
+#include "ui/canvas/paint/piece_cache.h"
 
 namespace hw::ui::canvas {
 
@@ -38,11 +39,28 @@ QRectF panelRect(const Scene& s, int column) {
   return r;
 }
 
+RowLook lookOfRow(const Scene& s, int row) {
+  const api::PartitionView* p = partitionOf(*s.snapshot, s.layout.rows[static_cast<std::size_t>(row)]);
+  if (!p) return {};
+  // While every replica keeps up, no text above the logs has a count.
+  const auto keeps_up = [&](const api::ReplicaView& r) {
+    if (!r.online || !r.in_isr || r.throttled || r.adding || r.removing || r.dir_offline) return false;
+    const CellNote note = cellNoteOf(*s.snapshot, s.layout.view, *p, r);
+    return !note.lagging && note.alone_from < 0 && !note.details;
+  };
+  const bool has_logs = s.scaleOf(row) != nullptr;
+  const bool steady = has_logs && std::all_of(p->replicas.begin(), p->replicas.end(), keeps_up);
+  PieceLook states(steady ? 0 : p->version + 1, p->id.topic.v, p->id.partition.v, p->leader.v, p->leader_epoch.v, p->trouble, p->min_isr);
+  for (const api::ReplicaView& r : p->replicas) states.add(r.broker.v);
+  return {states.sum(), PieceLook(p->version, has_logs ? s.scaleOf(row)->key(shownAxis(s, row)) : 0).sum()};
+}
+
 QRectF scaleRect(const Scene& s, const Fonts& f, int row) {
   const QRectF cell = s.layout.cellRect(row, 0), lane = barRect(cell, s.layout.level, f);
-  // A low cell has the label above its log.
-  const bool label_below = lane.bottom() + f.height(FontRole::small) <= cell.bottom();
-  const QRectF strip(QPointF(s.layout.rows_area.left(), label_below ? lane.top() - 4 : cell.top()), QPointF(s.layout.rows_area.right(), cell.bottom()));
+  // A low cell has the label of the high watermark above its log, and a tall one has the label of the log end there.
+  const double line = f.height(FontRole::small);
+  const bool labels_below = lane.bottom() + line <= cell.bottom() && lane.top() - cell.top() < 2 * line + 12;
+  const QRectF strip(QPointF(s.layout.rows_area.left(), labels_below ? lane.top() - 4 : cell.top()), QPointF(s.layout.rows_area.right(), cell.bottom()));
   return QRectF(strip.toAlignedRect()).intersected(s.layout.rowRect(row));
 }
 
@@ -123,12 +141,12 @@ const QImage& RowCache::update(const Fonts& f, const Scene& s, const Selection& 
     const api::PartitionView* part = partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(row)]);
     if (!part) continue;
     Key& k = keys[static_cast<std::size_t>(row - a)];
-    k = {part, part->version, shownScale(s, row).key(), marksOf(s.compared.of(part->id))};
+    k = {part, lookOfRow(s, row), marksOf(s.compared.of(part->id))};
     if (whole_) continue;
     const Key& old = keys_[static_cast<std::size_t>(row - a)];
     // The same version is the same picture, also where the object is another.
-    const bool same = old.part && old.version == k.version && old.differs == k.differs && s.snapshot->now >= last_->now;
-    if (!same || old.scale != k.scale) dirty.emplace_back(row, same ? scaleRect(s, f, row) : l.rowRect(row));
+    const bool same = old.part && old.look.states == k.look.states && old.differs == k.differs && s.snapshot->now >= last_->now;
+    if (!same || old.look.logs != k.look.logs) dirty.emplace_back(row, same ? scaleRect(s, f, row) : l.rowRect(row));
   }
   painted_ = whole_ ? b - a : static_cast<int>(dirty.size());
   if (whole_) {

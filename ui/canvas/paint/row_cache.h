@@ -18,7 +18,13 @@ struct Underlay {
 
 /// A broker's column, head and cells.
 QRectF panelRect(const Scene& s, int column);
-/// The part of a row that changes when only its scale does: the logs, and the labels of the high watermark.
+/// What a row shows, as two hashes. If only `logs` differs, the change lies within scaleRect().
+struct RowLook {
+  std::uint64_t states = 0, logs = 0;
+  bool operator==(const RowLook&) const = default;
+};
+RowLook lookOfRow(const Scene& s, int row);
+/// The part of a row that holds the logs and the labels of their offsets.
 QRectF scaleRect(const Scene& s, const Fonts& f, int row);
 /// Background, column panels, links.
 void paintGround(QPainter& p, const Scene& s, const Selection& selection, const Underlay& underlay);
@@ -37,8 +43,7 @@ class RowCache {
  private:
   struct Key {
     const api::PartitionView* part = nullptr;
-    std::uint64_t version = 0;
-    std::uint64_t scale = 0;    // OffsetScale::key
+    RowLook look;
     std::uint64_t differs = 0;  // what its marks of difference tell
     bool operator==(const Key&) const = default;
   };

@@ -9,7 +9,7 @@ namespace {
 /// A QRegion splits its rectangles at every top and bottom edge, and adding one costs as much as all before it. So this
 /// aligns them to a few bands, and builds the region in one step.
 QRegion regionOf(const std::vector<QRect>& rects) {
-  constexpr int kBand = 16;
+  constexpr int kBand = 8;
   std::vector<QRect> pieces;
   for (const QRect& rect : rects)
     for (int top = rect.top() & -kBand; top <= rect.bottom(); top += kBand)
@@ -64,10 +64,22 @@ canvas::PieceLook lookOfCards(const std::vector<Card>& cards) {
   canvas::PieceLook look;
   for (const Card& card : cards) {
     look.add(card.rect);
-    look.add(card.texts);
+    if constexpr (std::is_same_v<Card, canvas::ProducerCard>)
+      for (const canvas::TextBox& text : card.texts) look.add(canvas::isCounter(text) ? canvas::TextBox{} : text);
+    else
+      look.add(card.texts);
     look.add(card.indicators);
   }
   return look;
+}
+
+/// Both lists are of the same cards.
+QRect changedCounters(const std::vector<canvas::TextBox>& before, const std::vector<canvas::TextBox>& after) {
+  QRectF area;
+  for (std::size_t i = 0; i < std::min(before.size(), after.size()); ++i)
+    if (before[i].text != after[i].text || before[i].tone != after[i].tone)
+      area |= (before[i].rect | after[i].rect).adjusted(-2, -2, 2, 2);
+  return area.toAlignedRect();
 }
 
 template <class Card>
@@ -116,12 +128,15 @@ const std::vector<canvas::TrafficMark>& CanvasImpl::trafficMarks() {
   return placed.marks;
 }
 
-QRegion CanvasImpl::takeDamage(bool offsets_moved) {
-  const auto marks = static_cast<std::ptrdiff_t>(trafficMarks().size());
-  const canvas::Layout& layout = scene.layout;
-  const QRegion packets = regionOf(placed.rects);
-  placed.rects.erase(placed.rects.begin(), placed.rects.end() - marks);
+bool CanvasImpl::keepsRoutes(const canvas::Layout& before) const {
+  const canvas::Layout& now = scene.layout;
+  return painted.snapshot && painted.records == 0 && !scene.records && before.rows_area == now.rows_area &&
+         before.column_x0 == now.column_x0 && before.column_w == now.column_w && before.row_h == now.row_h &&
+         before.view.scroll_y == now.view.scroll_y && painted.links == canvas::linksKey(scene, links, selection) &&
+         painted.producers_area == areaOfCards(scene.sides.producers) && differOnlyInTraffic(*painted.snapshot, *snapshot);
+}
 
+CanvasImpl::Painted CanvasImpl::shownNow() const {
   Painted next{
       snapshot,
       canvas::linksKey(scene, links, selection),
@@ -129,21 +144,34 @@ QRegion CanvasImpl::takeDamage(bool offsets_moved) {
       lookOfCards(scene.sides.producers).sum(),
       canvas::PieceLook(lookOfCards(scene.sides.consumers).sum(), lookOfCards(scene.sides.groups).sum(), scene.sides.died.texts)
           .sum(),
-      layout.notes_h > 0 ? lookOfCards(scene.headers).sum() : 0,
+      scene.layout.notes_h > 0 ? lookOfCards(scene.headers).sum() : 0,
       areaOfCards(scene.sides.producers),
       areaOfCards(scene.sides.consumers) | areaOfCards(scene.sides.groups) | scene.sides.died.rect,
-      {}};
-  const auto [first, end] = layout.visibleRows();
+      {},
+      {},
+      made};
+  const auto [first, end] = scene.layout.visibleRows();
+  for (int row = first; !scene.records && scene.layout.level != canvas::Level::far && row < end; ++row)
+    next.rows.push_back(canvas::lookOfRow(scene, row));
+  for (const canvas::ProducerCard& card : scene.sides.producers)
+    std::copy_if(card.texts.begin(), card.texts.end(), std::back_inserter(next.counters), canvas::isCounter);
+  return next;
+}
+
+QRegion CanvasImpl::takeDamage(bool offsets_moved) {
+  const auto marks = static_cast<std::ptrdiff_t>(trafficMarks().size());
+  const canvas::Layout& layout = scene.layout;
+  const QRegion packets = regionOf(placed.rects);
+  placed.rects.erase(placed.rects.begin(), placed.rects.end() - marks);
+
   const bool plain_view = !compared.all && (scene.records || layout.level != canvas::Level::far);
-  for (int row = first; plain_view && !scene.records && row < end; ++row) {
-    const api::PartitionView* partition = canvas::partitionOf(*snapshot, layout.rows[static_cast<std::size_t>(row)]);
-    if (!partition) {
-      next.rows.emplace_back();
-      continue;
-    }
-    next.rows.emplace_back(partition->version, canvas::shownScale(scene, row).key());
+  if (plain_view && !offsets_moved && painted.scene == made && differOnlyInTraffic(*snapshot, *snapshot)) {
+    backdrop.expect({}, packets);
+    return packets;
   }
-  const Painted last = std::exchange(painted, next);
+  const Painted last = std::exchange(painted, shownNow());
+  const Painted& next = painted;
+  const int first = layout.visibleRows().first;
   if (!plain_view || !last.snapshot || last.links != next.links || last.rows.size() != next.rows.size() ||
       !differOnlyInTraffic(*last.snapshot, *snapshot)) {
     backdrop.expect(q->rect(), {});
@@ -151,16 +179,18 @@ QRegion CanvasImpl::takeDamage(bool offsets_moved) {
   }
 
   QRegion damage;
-  for (std::size_t i = 0; i < next.rows.size() && (offsets_moved || last.snapshot != snapshot); ++i) {
+  for (std::size_t i = 0; i < next.rows.size(); ++i) {
     if (last.rows[i] == next.rows[i]) continue;
     const int row = first + static_cast<int>(i);
-    const bool only_scale = last.rows[i].first == next.rows[i].first;
+    const bool only_scale = last.rows[i].states == next.rows[i].states;
     damage += (only_scale ? canvas::scaleRect(scene, fonts, row) : layout.rowRect(row)).toAlignedRect();
   }
   if (scene.records && last.records != next.records) damage += scene.records->area.adjusted(-4, -4, 4, 4).toAlignedRect();
   if (last.log_dirs != next.log_dirs) damage += layout.headers.toAlignedRect();
   if (last.producers != next.producers)
     damage += (last.producers_area | next.producers_area).adjusted(-4, -4, 4, 4).toAlignedRect();
+  else
+    damage += changedCounters(last.counters, next.counters);
   if (last.consumers != next.consumers)
     damage += (last.consumers_area | next.consumers_area).adjusted(-4, -4, 4, 4).toAlignedRect();
   backdrop.expect(damage, packets);

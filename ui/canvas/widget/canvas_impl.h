@@ -71,7 +71,8 @@ struct CanvasImpl {
 
   QTimer timer;
   QElapsedTimer clock;
-  double last_tick_ms = 0;
+  int frame_ms;
+  double last_tick_ms = 0, next_tick_ms = 0;
   bool fresh = false;  // another picture came since the last tick
 
   // Input.
@@ -94,6 +95,7 @@ struct CanvasImpl {
   }
   void invalidate(bool picture = false);
   void wake();
+  void awaitFrame();
   void tick();
   /// Makes `snapshot` from `newest` and the traffic.
   void holdLogs();
@@ -113,8 +115,13 @@ struct CanvasImpl {
     std::uint64_t links = 0;
     std::size_t records = 0, producers = 0, consumers = 0, log_dirs = 0;
     QRectF producers_area, consumers_area;
-    std::vector<std::pair<std::uint64_t, std::uint64_t>> rows;  // the version and the scale's key of each row in view
+    std::vector<canvas::RowLook> rows;  // of each row in view
+    std::vector<canvas::TextBox> counters;  // of the producers' cards
+    quint64 scene = 0;
   } painted;
+  Painted shownNow() const;
+  /// Whether the routes of the last frame also fit the scene that was just made (canvas_damage.cpp).
+  bool keepsRoutes(const canvas::Layout& before) const;
   /// The region that has changed since the last call (canvas_damage.cpp).
   QRegion takeDamage(bool offsets_moved);
   void refont();

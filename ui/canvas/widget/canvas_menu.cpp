@@ -8,6 +8,7 @@
 
 #include "ui/canvas/layout/client_menu.h"
 #include "ui/canvas/layout/menu.h"
+#include "ui/canvas/layout/records_words.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/canvas/widget/entry_menu.h"
@@ -16,6 +17,22 @@
 namespace hw::ui {
 
 using namespace canvas;
+
+namespace {
+
+/// A narrow fold has no room for its size, so its tooltip gives its offsets.
+Html foldTipAt(const Scene& scene, const Fonts& fonts, const Control& cell, QPointF at) {
+  const api::PartitionView* p = cell.kind == ControlKind::cell ? findPartition(*scene.snapshot, cell.target.partition) : nullptr;
+  const api::ReplicaView* r = p ? findReplica(*p, cell.target.broker) : nullptr;
+  if (!r || r->log_start.v < 0) return {};
+  const CellLayout layout = layoutCell(*p, *r, cell.rect, scene.layout.level, shownScale(scene, scene.layout.rowOf(p->id)), fonts, 0,
+                                       cellNoteOf(*scene.snapshot, scene.layout.view, *p, *r));
+  for (const RecordBox& box : layout.log.boxes)
+    if (box.count > 1 && box.rect.contains(at)) return foldTip(box, false) + lineBreak();
+  return {};
+}
+
+}  // namespace
 
 Html CanvasImpl::tipAt(QPointF at) {
   ensure();
@@ -51,7 +68,7 @@ Html CanvasImpl::tipAt(QPointF at) {
     }
     return out + lineBreak() + CanvasText::tr("Right-click to add delay or packet loss, or to cut the link.");
   }
-  if (const Control* c = scene.at(at)) return tipOf(*c);
+  if (const Control* c = scene.at(at)) return foldTipAt(scene, fonts, *c, at) + tipOf(*c);
   // Far away a mark is no control, but it still says what it is.
   const int row = scene.layout.rowAt(at.y()), col = scene.layout.columnAt(at.x());
   if (scene.layout.level == Level::far && row >= 0 && col >= 0) {

@@ -201,8 +201,13 @@ void CanvasImpl::paintProducers(QPainter& p, bool live) {
   for (const ProducerCard& c : scene.sides.producers) {
     const api::ProducerView& v = snapshot->producers[static_cast<std::size_t>(c.index)];
     const Selection thing = Selection::ofProducer(v.index);
-    const PieceLook look(c.rect, c.texts, c.indicators, c.loud, c.verdict, c.verdict_icon, c.verdict_tone, v.index.v, v.acks, v.running, isChosen(thing), touchOf(thing));
-    piece(p, live, Piece::producer, c.index, c.rect, look, [&](QPainter& painter) { paintProducer(painter, fonts, v, c, isChosen(thing), hot); });
+    ProducerCard card = c;
+    std::vector<TextBox> counters;
+    std::copy_if(c.texts.begin(), c.texts.end(), std::back_inserter(counters), isCounter);
+    std::erase_if(card.texts, isCounter);
+    const PieceLook look(c.rect, card.texts, c.indicators, c.loud, c.verdict, c.verdict_icon, c.verdict_tone, v.index.v, v.acks, v.running, isChosen(thing), touchOf(thing));
+    piece(p, live, Piece::producer, c.index, c.rect, look, [&](QPainter& painter) { paintProducer(painter, fonts, v, card, isChosen(thing), hot); });
+    paintTexts(p, fonts, counters);
   }
   p.restore();
 }

@@ -18,11 +18,10 @@ namespace hw::ui {
 
 using namespace canvas;
 
-CanvasImpl::CanvasImpl(ClusterCanvas* canvas) : q(canvas), snapshot(std::make_shared<api::Snapshot>()), fonts(canvas->font()) {
+CanvasImpl::CanvasImpl(ClusterCanvas* canvas) : q(canvas), snapshot(std::make_shared<api::Snapshot>()), fonts(canvas->font()), frame_ms(ClusterCanvas::kFrameMs) {
   clock.start();
   makeBars();
   timer.setTimerType(Qt::PreciseTimer);
-  timer.setInterval(ClusterCanvas::kFrameMs);
   QObject::connect(&timer, &QTimer::timeout, q, [this] { tick(); });
   QObject::connect(&Theme::instance(), &Theme::changed, q, [this] {
     cache.invalidate();
@@ -35,11 +34,12 @@ void CanvasImpl::remake() {
   view.size = q->size();
   if (reduced_motion) motion.finish();
   view.motion = reduced_motion ? nullptr : &motion;
+  const Layout before = std::move(scene.layout);
   scene = makeScene(snapshot, view, fonts, selection, held);
   canvas::setCompared(scene, compared, fonts);
   view = scene.layout.view;  // scroll positions, brought into their bounds
-  router = std::make_unique<Router>(scene);
   links = linksOf(scene);
+  if (!keepsRoutes(before)) router = std::make_unique<Router>(scene);
   stale = false;
   ++made;
   placeBars();
@@ -59,12 +59,22 @@ void CanvasImpl::invalidate(bool picture) {
 void CanvasImpl::wake() {
   // Nobody sees a hidden picture move.
   if (!timer.isActive() && q->isVisible() && !q->window()->isMinimized()) {
-    last_tick_ms = now();
-    timer.start();
+    last_tick_ms = next_tick_ms = now();
+    awaitFrame();
   }
 }
 
+void CanvasImpl::awaitFrame() {
+  // A timer counts whole milliseconds. Every 16 ms, it would paint more frames than a screen of 60 Hz shows.
+  const double period = frame_ms == ClusterCanvas::kFrameMs ? 1000.0 / 60 : frame_ms;
+  const double t = now();
+  next_tick_ms = std::max(next_tick_ms + period, t + period / 2);
+  timer.start(qRound(next_tick_ms - t));
+}
+
 void CanvasImpl::tick() {
+  awaitFrame();
+  emit q->frameStarted();
   const double t = now();
   const bool packets = traffic.advance(t);
   const bool offsets = motion.advance(t - last_tick_ms);
@@ -312,8 +322,8 @@ void ClusterCanvas::setReducedMotion(bool on) {
   d_->reduced_motion = on;
   d_->invalidate();
 }
-void ClusterCanvas::setFrameMs(int ms) { d_->timer.setInterval(ms); }
-int ClusterCanvas::frameMs() const { return d_->timer.interval(); }
+void ClusterCanvas::setFrameMs(int ms) { d_->frame_ms = ms; }
+int ClusterCanvas::frameMs() const { return d_->frame_ms; }
 void ClusterCanvas::setShowLegend(bool on) {
   d_->view.legend = on;
   d_->invalidate(true);

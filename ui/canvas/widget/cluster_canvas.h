@@ -125,6 +125,8 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   void selectionChanged(hw::ui::Selection selection);
   /// Another thing is marked as selected, by hand or by select().
   void selectionShown(hw::ui::Selection selection);
+  /// What other widgets change now is painted in the same frame as the canvas.
+  void frameStarted();
   /// Zoomed or scrolled.
   void viewChanged();
   /// A double click or Enter on something: show it in the inspector. (A double click on a partition shows its records instead.)
