@@ -103,6 +103,10 @@ void Aside::follow_remedies(const Travel& travel, const Course& course, Clock::t
   const Time at = travel.shown().now();
   const bool same = remedies_of_ == course && at >= remedies_from_;
   if (same && (at - remedies_from_ < (remedier_.wrong() ? kWrongAgain : kWellAgain) || now - remedies_given_ < kRemediesAgain)) return;
+  // A healthy cluster without events needs a new look only when the last one no longer reaches this far.
+  const auto& events = travel.shown().world().events;
+  const bool quiet = !remedier_.wrong() && (events.empty() || events.back()->time <= remedies_from_);
+  if (same && quiet && at - remedies_from_ < scenario::RemedySearch::kAhead) return;
   remedies_of_ = course;
   remedies_from_ = at;
   remedies_given_ = now;
