@@ -110,7 +110,7 @@ class Engine {
   /// passed), later, or never (nothing).
   std::optional<Clock::time_point> work();
 
-  static constexpr std::chrono::milliseconds kSlice = engine::kSlice, kTick = Pace::kTick, kFrame{33};
+  static constexpr std::chrono::milliseconds kSlice = engine::kSlice, kTick = Pace::kTick, kFrame{50};
 
  private:
   Clock::time_point wall() const { return travel_.wall(); }

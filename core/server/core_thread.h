@@ -24,7 +24,7 @@ class CoreThread final : public api::Host {
     double speed = 1;
     bool packets = true;  // pictures show what has just arrived
     bool record = true;   // the past can be shown and acted on; costs memory for what real clients send
-    std::chrono::milliseconds frame{33};  // pictures are made no more often
+    std::chrono::milliseconds frame{50};  // pictures are made no more often
   };
   /// Takes the session over and starts the thread. A session without a cluster is fine: the picture is empty until CreateCluster.
   explicit CoreThread(scenario::Session session);
