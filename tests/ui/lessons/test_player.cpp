@@ -90,7 +90,8 @@ class TestPlayer : public QObject {
     player_->open(usual());
     QVERIFY(until([&] { return player_->waiting() == secs(10) && !shown().paused; }));
     QCOMPARE(shown().speed, 5.0);
-    const auto begun = core_->turned();
+    // The first snapshot that shows the wait comes up to a frame after it began.
+    const auto begun = core_->turned() - std::chrono::microseconds{shown().now.us / 5};
     QVERIFY(idle());
     const auto took = core_->turned() - begun;
     QVERIFY2(took > std::chrono::milliseconds{1950} && took < std::chrono::milliseconds{2150}, std::to_string(took.count()).c_str());
