@@ -1,6 +1,7 @@
 #include "ui/caption/causal_chain.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 namespace hw::ui {
@@ -60,6 +61,19 @@ bool areAlikeCauses(const Event& a, const Event& b) {
   return a.kind == b.kind;
 }
 
+std::vector<const Event*> eventsOfInstant(const Event& one, const RecentEvents& recent) {
+  std::vector<const Event*> events;
+  if (!recent.log) {
+    std::ranges::copy_if(recent.all, std::back_inserter(events), [&](const Event* event) { return event->time == one.time; });
+    return events;
+  }
+  int row = recent.log->rowOf(one.seq);
+  while (row > 0 && recent.log->event(row - 1).time == one.time) --row;
+  for (; row < recent.log->rowCount() && recent.log->event(row).time == one.time; ++row)
+    if (recent.log->event(row).seq <= recent.all.back()->seq) events.push_back(&recent.log->event(row));
+  return events;
+}
+
 std::vector<const Event*> rootsOfWorstEffects(const RecentEvents& recent) {
   const Event* worst = nullptr;
   for (const Event* event : recent.all)
@@ -68,14 +82,15 @@ std::vector<const Event*> rootsOfWorstEffects(const RecentEvents& recent) {
   const Event& main_root = rootOf(*worst, recent);
   const Severity least = std::min(severityOf(*worst), Severity::disruption);
   std::map<EventSeq, const Event*> found;
-  for (const Event* event : recent.all) {
-    // Elections of one instant belong together, even if only one of them lost records.
-    const bool same_instant = changesPartition(main_root) && event->time == main_root.time;
-    if ((severityOf(*event) < least && !same_instant) ||
-        std::max(worst->time - event->time, event->time - worst->time) > kFailedTogether)
-      continue;
-    if (const Event& root = rootOf(*event, recent); areAlikeCauses(root, main_root)) found[root.seq] = &root;
-  }
+  const auto add_root_of = [&](const Event& event) {
+    if (const Event& root = rootOf(event, recent); areAlikeCauses(root, main_root)) found[root.seq] = &root;
+  };
+  for (const Event* event : recent.all)
+    if (severityOf(*event) >= least && std::max(worst->time - event->time, event->time - worst->time) <= kFailedTogether)
+      add_root_of(*event);
+  // Elections of one instant belong together, even if only one of them lost records, and that much later.
+  if (changesPartition(main_root))
+    for (const Event* event : eventsOfInstant(main_root, recent)) add_root_of(*event);
   std::vector<const Event*> roots;
   roots.reserve(found.size());
   for (const auto& [seq, root] : found) roots.push_back(root);

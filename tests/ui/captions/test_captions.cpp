@@ -2,6 +2,7 @@
 #include "tests/ui/hand_window.h"
 
 #include <QLabel>
+#include <numeric>
 #include <random>
 
 #include "tests/seeds.h"
@@ -110,7 +111,7 @@ class TestCaptions : public QObject, private HandWindow {
     run.run({"advance 20s"});
     QCOMPARE(run.headline(), "Broker 0 killed at 00:07. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.");
     QCOMPARE(run.explanation(),
-             "The session of broker 0 timed out after 9 s. Broker 1 is the first remaining in-sync replica in the list 2, 0, 1 of "
+             "The session of broker 0 timed out after 9 s. Broker 1 was the first remaining in-sync replica in the list 2, 0, 1 of "
              "orders-0. 3 partitions under-replicated.");
   }
 
@@ -265,7 +266,12 @@ class TestCaptions : public QObject, private HandWindow {
   void everyClaimBelongsToItsCausalChain() {
     std::map<QString, int> uses;
     int failures = 0;
-    for (unsigned seed = 1; seed <= tests::seeds(12U, 400U) && failures < 20; ++seed) {
+    std::vector<unsigned> seeds(tests::seeds(12U, 400U));
+    std::iota(seeds.begin(), seeds.end(), 1U);
+    // In these, records are lost long after the leader rebalance that caused it.
+    seeds.insert(seeds.end(), {46, 250, 309});
+    for (const unsigned seed : seeds) {
+      if (failures >= 20) break;
       std::mt19937 random(seed);
       QStringList script{seed % 3 == 0 ? "cluster brokers=4 preset=2.8" : "cluster brokers=4",
                          "topic create orders partitions=4 replication=3 min.insync.replicas=2",
