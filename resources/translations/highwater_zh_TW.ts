@@ -2023,12 +2023,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的頻寬限制為每秒 %2。</translation>
     </message>
     <message>
-        <source>Broker %1 is the first in-sync replica that was available in the list %2 of %3.</source>
+        <source>Broker %1 was the first in-sync replica that was available in the list %2 of %3.</source>
         <translation>在 %3 的副本清單 %2 中，broker %1 是當時第一個可用的同步副本。</translation>
     </message>
     <message>
-        <source>Broker %1 is the first remaining in-sync replica in the list %2 of %3.</source>
-        <translation>在 %3 的副本清單 %2 中，broker %1 是剩下的第一個同步副本。</translation>
+        <source>Broker %1 was the first remaining in-sync replica in the list %2 of %3.</source>
+        <translation>在 %3 的副本清單 %2 中，broker %1 是當時剩下的第一個同步副本。</translation>
     </message>
     <message>
         <source>Broker %1 is the preferred leader of %3, because it is first in the list %2.</source>

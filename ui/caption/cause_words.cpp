@@ -82,8 +82,8 @@ QString electionPattern(const Event& event, const fact::Election& election, cons
                                    : event.cause.v == 0 && is_first && isListed(partition.isr, election.from);
   if (preferred) return CauseText::tr("Broker %1 is the preferred leader of %3, because it is first in the list %2.");
   if (firstOtherInSync(election.replicas, election) == election.to)
-    return CauseText::tr("Broker %1 is the first remaining in-sync replica in the list %2 of %3.");
-  return simulated ? CauseText::tr("Broker %1 is the first in-sync replica that was available in the list %2 of %3.") : QString();
+    return CauseText::tr("Broker %1 was the first remaining in-sync replica in the list %2 of %3.");
+  return simulated ? CauseText::tr("Broker %1 was the first in-sync replica that was available in the list %2 of %3.") : QString();
 }
 
 }  // namespace

@@ -267,7 +267,7 @@ class CaptionChecker {
 
   void addElectionRules() {
     rule("replica list",
-         R"(Broker # is the first (remaining in-sync replica|in-sync replica that was available) in the list ([\d, ]+) of (\S+))",
+         R"(Broker # was the first (remaining in-sync replica|in-sync replica that was available) in the list ([\d, ]+) of (\S+))",
          [this](const Words& w) {
            return electionHolds(w[0], w[3], w[2], [&w](const Event&, const fact::Election& e) {
              const auto first = std::ranges::find_if(e.replicas, [&e](BrokerId id) { return id != e.from && among(e.isr, id); });

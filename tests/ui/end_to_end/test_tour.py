@@ -45,7 +45,7 @@ def follow_tour(desktop):
 
     desktop.click("Stop broker 2")
     desktop.find("Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.")
-    desktop.find("Broker 0 is the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0.")
+    desktop.find("Broker 0 was the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0.")
     desktop.click("Start broker 2")
     desktop.find("Broker 2 joined the ISR of 6 partitions.")
 
