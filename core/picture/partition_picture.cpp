@@ -217,7 +217,8 @@ ReplicaView replica_picture(const World& world, const std::vector<Standing>& sta
   if (leader != nullptr && !r.leader) {
     const Offset common = diverges_at(log, leader->log);
     r.behind = leader->log.end() - std::max(common, leader->log.start());
-    if (common < log.end()) r.divergent_from = common;
+    // Without a leader, records past the last leader's log end may be the ones that it lost in a crash.
+    if (common < log.end() && (s.leader.v >= 0 || common < leader->log.end())) r.divergent_from = common;
   }
   const auto& epochs = log.epochs();
   for (std::size_t i = epochs.size() > kEpochsShown ? epochs.size() - kEpochsShown : 0; i < epochs.size(); ++i)

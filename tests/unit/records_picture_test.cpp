@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/picture/partition_picture.h"
 #include "core/picture/records_picture.h"
 #include "lines.h"
 
@@ -46,6 +47,17 @@ TEST(RecordsPicture, TellsWhatOnlyTheLeaderHas) {
   EXPECT_EQ(sum_of(leader.only, Acks::all, Told::waiting), log.end() - other.end() - 10);
   EXPECT_GE(world.now() - seen->replicas[1].caught_up, millis(900));
   EXPECT_FALSE(seen->left_out);
+}
+
+TEST(RecordsPicture, WhatAnOfflinePartitionsLastLeaderLostIsNotDivergentElsewhere) {
+  scenario::Session session = tests::session({"cluster brokers=2", "topic create orders assignment=0:1 min.insync.replicas=2", "advance 1s",
+                                              "produce orders-0 count=7", "produce orders-0 count=3", "stop broker 1", "advance 5s",
+                                              "kill broker 0 lose=3", "advance 12s", "start broker 0", "advance 3s"});
+  const World& world = session.cluster().world();
+  const auto view = picture_of(world, standings_of(world), Slot{0}, false, nullptr).view;
+  ASSERT_EQ(view->leader, kNoBroker);
+  ASSERT_GT(view->replicas[1].leo, view->replicas[0].leo);
+  EXPECT_EQ(view->replicas[1].divergent_from, kNoOffset);
 }
 
 TEST(RecordsPicture, ARecordIsThereOnceAndStandsAtItsOffset) {
