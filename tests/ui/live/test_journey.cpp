@@ -174,6 +174,15 @@ class TestJourney : public QObject {
     QVERIFY(film.inOrder("copy to 2", "crossing") && film.inOrder("crossing", "ack"));
   }
 
+  void noCopyLandsOnABrokerThatIsDown() {
+    Film film(cluster({"producer start p topic=t rate=10/s count=1 acks=all"}));
+    while (!film.saw(oneRecord()) && film.now < 2000) film.frame();
+    film.play(100);
+    tests::run(film.session, "kill broker 2");
+    film.play(3000);
+    QVERIFY(film.saw("copy to 1") && film.saw("in log 2") && !film.saw("copy to 2"));
+  }
+
   void aRejectedWriteBouncesWithItsError() {
     for (const bool records : {false, true}) {
       Film film(cluster({"stop broker 1", "stop broker 2", "advance 10s",

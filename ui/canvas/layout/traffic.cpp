@@ -138,6 +138,13 @@ void Traffic::apply(const api::Snapshot& snapshot, double real_ms, bool show_con
   // A paused or narrated picture must show exactly the state that its caption describes.
   if (snapshot.paused || snapshot.caption)
     for (Journey& journey : journeys_) journey.holds = false;
+  // A copy is replayed more slowly than it travelled, and must not land on a broker that has stopped since.
+  std::erase_if(tracks_, [&](const Track& track) {
+    const bool is_replayed_copy = track.packet.kind == PacketKind::fetch_answer && track.gone;
+    const api::PartitionView* partition = is_replayed_copy ? findPartition(snapshot, track.part.partition) : nullptr;
+    const api::ReplicaView* follower = partition != nullptr ? findReplica(*partition, BrokerId{track.packet.to.id}) : nullptr;
+    return follower != nullptr && !follower->online;
+  });
   dropFinished();
   if (seen_.size() > kRemembered) std::erase_if(seen_, [&](const auto& entry) { return applied_ - entry.second > 8; });
   while (first_requests_.size() > kRemembered) first_requests_.erase(first_requests_.begin());
