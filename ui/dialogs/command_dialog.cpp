@@ -72,6 +72,13 @@ void CommandDialog::preview() {
   line_->setVisible(!lines.isEmpty());
 }
 
+void CommandDialog::reservePreview(int lines) {
+  QSizePolicy policy = line_->sizePolicy();
+  policy.setRetainSizeWhenHidden(true);
+  line_->setSizePolicy(policy);
+  line_->setMinimumHeight(lines * line_->fontMetrics().lineSpacing() + scaled(16));
+}
+
 void CommandDialog::showError(const QString& text) {
   error_->setText(text);
   error_->setVisible(!text.isEmpty());

@@ -48,6 +48,8 @@ class CommandDialog : public QDialog {
   void addWide(QWidget* widget);
   /// Shows the command line again; call when a field changed.
   void preview();
+  /// Keeps room for this many lines of the command, so that the buttons stay in place while the user types.
+  void reservePreview(int lines);
   HostBridge& bridge() const { return bridge_; }
 
  private:

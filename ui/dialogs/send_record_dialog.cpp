@@ -43,6 +43,7 @@ SendRecordDialog::SendRecordDialog(const Selection& selected, TopicPartition sho
   destination_->setAlignment(Qt::AlignTop | Qt::AlignLeft);
   destination_->setMinimumHeight(scaled(40));
   addWide(destination_);
+  reservePreview(2);
 
   preselect(selected, shown);
   for (QLineEdit* edit : {key_, value_}) connect(edit, &QLineEdit::textChanged, this, &SendRecordDialog::refresh);
