@@ -85,15 +85,16 @@ TEST(Engine, WhereTheMachineCannotFollowVirtualTimeSlips) {
 TEST(Engine, APictureIsMadeOnceAFrameAndWhenTheLastWasTaken) {
   Slow slow(small(), 0us, 1);
   const auto first = slow.latest();
+  constexpr auto kSpan = engine::Engine::kFrame * 9 / 2;
   int made = 0;
-  for (int ms = 1; ms <= 160; ++ms) {
+  for (int ms = 1; ms <= kSpan.count(); ++ms) {
     slow.now += 1ms;
     slow.engine.work();
     made += slow.latest()->number != first->number + static_cast<std::uint64_t>(made) ? 1 : 0;
   }
-  EXPECT_EQ(made, 4) << "160 ms are four frames";
+  EXPECT_EQ(made, 4) << "four frames and a half";
   slow.latest();
-  for (int ms = 1; ms <= 160; ++ms) {
+  for (int ms = 1; ms <= kSpan.count(); ++ms) {
     slow.now += 1ms;
     slow.engine.work();
   }
