@@ -161,7 +161,7 @@ CanvasImpl::Painted CanvasImpl::shownNow() const {
 QRegion CanvasImpl::takeDamage(bool offsets_moved) {
   const auto marks = static_cast<std::ptrdiff_t>(trafficMarks().size());
   const canvas::Layout& layout = scene.layout;
-  const QRegion packets = regionOf(placed.rects);
+  QRegion packets = regionOf(placed.rects);
   placed.rects.erase(placed.rects.begin(), placed.rects.end() - marks);
 
   const bool plain_view = !compared.all && (scene.records || layout.level != canvas::Level::far);
