@@ -6,7 +6,10 @@
 
 #include "core/base/command_input.h"
 #include "core/base/secrets.h"
+#include "core/base/strings.h"
 #include "core/scenario/words/command_text.h"
+#include "core/scenario/words/lexer.h"
+#include "core/scenario/words/spelling.h"
 #include "core/system/memory_limit.h"
 #include "core/system/system.h"
 
@@ -22,6 +25,65 @@ std::vector<std::string> split(const std::string& text, char at, std::size_t mos
       out.back() += c;
   }
   return out;
+}
+
+// The number of key=value words that a command reads from the text. It is 0 if the text holds anything else, such as a comment or an
+// open quote, which would swallow the options after it.
+std::size_t count_settings(const std::string& text) {
+  constexpr std::string_view kNextOption = " next=1";
+  Result<std::vector<scenario::Word>> read = scenario::split_words(text + std::string(kNextOption));
+  if (!read || read.value().empty() || read.value().back().column != text.size() + 2) return 0;
+  const std::vector<scenario::Word> words = scenario::with_canonical_settings(std::move(read.value()));
+  return std::all_of(words.begin(), words.end(), [](const scenario::Word& word) { return word.is_setting(); }) ? words.size() - 1 : 0;
+}
+
+// A setting of an option, as part of a command. Well-formed settings stay as they are, so that units and quotes keep their meaning.
+// In any other text, everything after the first = is the value.
+Result<std::string> setting_in_command(std::string_view option, const std::string& given) {
+  // The simulation has no secret settings and refuses them, so their values could only end up in an error message.
+  const std::string text = redact_secrets(clean_command(given));
+  if (text.empty()) return text;
+  if (count_settings(text) > 0) return ' ' + text;
+  const std::size_t equals = text.find('=');
+  if (equals == 0 || equals == std::string::npos)
+    return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: expected key=value, but got '{}'", option, text)};
+  const std::string_view whole = text;
+  return ' ' + scenario::quoted_setting(trim(whole.substr(0, equals)), trim(whole.substr(equals + 1)));
+}
+
+std::string racks_in_command(const std::vector<std::string>& given) {
+  if (given.empty()) return {};
+  std::vector<std::string> racks = split(clean_command(fmt::format("racks={}", fmt::join(given, ","))), ',', SIZE_MAX);
+  racks.front().erase(0, racks.front().find('=') + 1);
+  for (std::string& rack : racks) rack = std::string(trim(rack));
+  const std::string plain = fmt::format("racks={}", fmt::join(racks, ","));
+  return ' ' + (count_settings(plain) == 1 ? plain : scenario::quoted_list("racks", racks));
+}
+
+Result<std::string> topic_command(const std::string& topic) {
+  const std::string option = "--topic " + redact_secrets(topic);
+  const std::vector<std::string> parts = split(topic, ':', 4);
+  if (parts.size() < 3) return Error{ErrorCode::INVALID_REQUEST, option + ": expected NAME:PARTITIONS:RF[:key=value,...]"};
+  // The name may be in quotes already, as it is in a command.
+  std::string name = clean_command(parts[0]);
+  if (name.size() > 1 && (name.front() == '"' || name.front() == '\'') && name.back() == name.front()) name = name.substr(1, name.size() - 2);
+  std::string line = fmt::format("topic create {} {} {}", scenario::in_quotes(name), scenario::quoted_setting("partitions", clean_command(parts[1])),
+                                 scenario::quoted_setting("replication", clean_command(parts[2])));
+  if (parts.size() == 3) return line;
+  // A comma also separates the items of a value, as in cleanup.policy=compact,delete.
+  std::vector<std::string> settings;
+  for (const std::string& piece : split(redact_secrets(parts[3]), ',', SIZE_MAX)) {
+    const std::string item = clean_command(piece);
+    if (item == "if-not-exists") line += ' ' + item;
+    else if (settings.empty() || item.empty() || has_substring(item, "=")) settings.push_back(item);
+    else settings.back() += ',' + item;
+  }
+  for (const std::string& setting : settings) {
+    const Result<std::string> text = setting_in_command(option, setting);
+    if (!text) return text.error();
+    line += text.value();
+  }
+  return line;
 }
 
 // Clients connect to what they are told: a host, beside which stands each broker's own port.
@@ -57,7 +119,7 @@ std::string sentence_of(const api::Failure& failure) {
 Result<std::vector<std::string>> serve_lines(const ServeOptions& options) {
   if (const Status told = check_advertised(options.listen.advertise); !told) return told.error();
   // Brokers on one machine answer each other faster than those of a data centre, which the window draws.
-  std::string ids, racks, settings;
+  std::string ids, racks = racks_in_command(options.racks), settings;
   const auto unless_given = [&](std::string_view name, std::int32_t value) {
     const std::string begin = fmt::format("{}=", name);
     if (std::none_of(options.settings.begin(), options.settings.end(), [&](const std::string& s) { return s.starts_with(begin); }))
@@ -71,21 +133,19 @@ Result<std::vector<std::string>> serve_lines(const ServeOptions& options) {
     unless_given("transaction.state.log.min.isr", 1);
   }
   for (std::int32_t i = 1; i <= options.brokers; ++i) ids += (i > 1 ? "," : "") + std::to_string(i);
-  for (const std::string& rack : options.racks) racks += (racks.empty() ? " racks=" : ",") + rack;
   if (options.controllers > 0) racks += fmt::format(" controllers={}", options.controllers);
-  // The simulation has no secret settings and refuses them, so their values could only end up in an error message.
-  for (const std::string& setting : options.settings) settings += " " + redact_secrets(clean_command(setting));
-  std::vector<std::string> lines{fmt::format("cluster ids={} preset={} seed={}{}{}", ids, options.preset, options.seed, racks, settings)};
-  for (const std::string& topic : options.topics) {
-    const std::vector<std::string> parts = split(topic, ':', 4);
-    if (parts.size() < 3)
-      return Error{ErrorCode::INVALID_REQUEST, fmt::format("--topic {}: expected NAME:PARTITIONS:RF[:key=value,...]", redact_secrets(topic))};
-    std::string line = fmt::format("topic create {} partitions={} replication={}", parts[0], parts[1], parts[2]);
-    if (parts.size() == 4)
-      for (const std::string& setting : split(redact_secrets(parts[3]), ',', SIZE_MAX)) line += " " + setting;
-    lines.push_back(std::move(line));
+  for (const std::string& setting : options.settings) {
+    const Result<std::string> text = setting_in_command("--set", setting);
+    if (!text) return text.error();
+    settings += text.value();
   }
-  for (std::string& line : lines) line = clean_command(line);
+  std::vector<std::string> lines{
+      fmt::format("cluster ids={} {} seed={}{}{}", ids, scenario::quoted_setting("preset", options.preset), options.seed, racks, settings)};
+  for (const std::string& topic : options.topics) {
+    Result<std::string> line = topic_command(topic);
+    if (!line) return line.error();
+    lines.push_back(std::move(line.value()));
+  }
   for (const std::string& line : lines)
     if (Result<Command> command = scenario::parse_command(line); !command)
       return Error{command.error().code, fmt::format("`{}`: {}", line, command.error().text)};

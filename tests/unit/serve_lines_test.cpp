@@ -28,6 +28,45 @@ TEST(ServeLines, OptionsAreCommands) {
                           "topic create small partitions=1 replication=1"));
 }
 
+TEST(ServeLines, RacksAreValues) {
+  ServeOptions options;
+  options.settings = {"num.partitions=7"};
+  options.racks = {"a", " b", " c"};
+  EXPECT_THAT(serve_lines(options).value(), ElementsAre(HasSubstr(" racks=a,b,c highwater.link.delay.us=200 num.partitions=7")));
+  options.racks = {"a", "it's", "c #x"};
+  const Result<scenario::Session> session = serve_session(options);
+  ASSERT_TRUE(session.ok()) << session.error().text;
+  const World& world = session.value().cluster().world();
+  EXPECT_EQ(world.brokers[1].rack, "it's");
+  EXPECT_EQ(world.brokers[2].rack, "c #x");
+  EXPECT_EQ(world.static_settings.at("num.partitions"), "7");
+}
+
+TEST(ServeLines, NoOptionHidesTheOnesAfterIt) {
+  for (const char* topic : {"t #x:1:1", "t:1 #x:1", "t:1:1 #x", "t:1:1:retention.ms=5 #x,segment.ms=9", "t:1:1:#x"}) {
+    ServeOptions options;
+    options.topics = {topic};
+    EXPECT_FALSE(serve_session(options).ok()) << topic;
+  }
+  for (const char* setting : {"num.partitions=7 #x", "#x", "num.partitions='7"}) {
+    ServeOptions options;
+    options.settings = {setting, "broker.rack=a'"};
+    EXPECT_FALSE(serve_session(options).ok()) << setting;
+  }
+}
+
+TEST(ServeLines, SettingsKeepTheirUnitsAndLists) {
+  ServeOptions options;
+  options.settings = {"log.segment.bytes=2 MB", "log.cleanup.policy=compact, delete"};
+  options.topics = {"t:1:1:cleanup.policy=compact,delete, retention.bytes=1MB"};
+  const Result<scenario::Session> session = serve_session(options);
+  ASSERT_TRUE(session.ok()) << session.error().text;
+  const World& world = session.value().cluster().world();
+  EXPECT_EQ(world.static_settings.at("log.segment.bytes"), "2097152");
+  EXPECT_EQ(world.static_settings.at("log.cleanup.policy"), "compact, delete");
+  EXPECT_EQ(world.meta.find("t")->config.overrides, (cmd::Settings{{"cleanup.policy", "compact,delete"}, {"retention.bytes", "1048576"}}));
+}
+
 TEST(ServeLines, TheDelayBetweenBrokersIsTheOneGiven) {
   ServeOptions options;
   options.settings = {"highwater.link.delay.us=1500"};
