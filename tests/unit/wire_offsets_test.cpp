@@ -90,6 +90,26 @@ TEST(WireOffsets, CommitsAreRefusedAsKafkaDoes) {
   EXPECT_EQ(lab.call<ListGroupsResponse>(j.connection, 5, list).groups.size(), 0u);
 }
 
+TEST(WireOffsets, OffsetDeleteReadsEverySubscriptionAsVersion0) {
+  WireLab lab;
+  lab.say("topic create t partitions=1 replication=3");
+  lab.say("topic create left partitions=1 replication=3");
+  const std::int32_t connection = connect_to_coordinator(lab, "g", "a");
+  JoinGroupRequest join = join_request("g");
+  // It claims version 1, but ends after the topics and the user data.
+  join.protocols.at(0).metadata = {std::string("\0\1\0\0\0\1\0\1t\xff\xff\xff\xff", 13)};
+  join.member_id = lab.call<JoinGroupResponse>(connection, 9, join).member_id;
+  const auto joined = lab.call<JoinGroupResponse>(connection, 9, join);
+  ASSERT_EQ(lab.call<SyncGroupResponse>(connection, 5, sync_request("g", joined.member_id, joined.generation_id)).error_code, 0);
+  OffsetDeleteRequest r;
+  r.group_id = "g";
+  r.topics.push_back({"t", {{0}}});
+  r.topics.push_back({"left", {{0}}});
+  const auto deleted = lab.call<OffsetDeleteResponse>(connection, 0, r);
+  EXPECT_EQ(deleted.topics.at(0).partitions.at(0).error_code, code(ErrorCode::GROUP_SUBSCRIBED_TO_TOPIC));
+  EXPECT_EQ(deleted.topics.at(1).partitions.at(0).error_code, 0);
+}
+
 TEST(WireOffsets, OffsetsAndGroupsAreDeleted) {
   WireLab lab;
   lab.say("topic create t partitions=2 replication=3");

@@ -213,10 +213,10 @@ bool subscribed_to(const Group& group, const std::string& topic) {
   for (const Member& m : group.members)
     for (const Protocol& p : m.protocols) {
       if (p.name != group.assignor) continue;
-      const auto subscription = consumer_protocol::decode_subscription(p.metadata);
+      const auto topics = consumer_protocol::subscribed_topics(p.metadata);
       // Whose subscription cannot be read may use any topic.
-      if (!subscription) return true;
-      if (std::find(subscription->topics.begin(), subscription->topics.end(), topic) != subscription->topics.end()) return true;
+      if (!topics) return true;
+      if (std::find(topics->begin(), topics->end(), topic) != topics->end()) return true;
     }
   return !group.members.empty() && group.assignor.empty();
 }

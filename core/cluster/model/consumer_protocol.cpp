@@ -45,6 +45,14 @@ void skip_bytes(protocol::Reader& r) {
   if (const std::int32_t size = r.int32(); size > 0) r.take(static_cast<std::size_t>(size));
 }
 
+// The fields that every version begins with.
+std::vector<std::string> take_version_0(protocol::Reader& r) {
+  std::vector<std::string> topics;
+  for (std::int32_t n = r.int32(); n > 0 && !r.failed(); --n) topics.push_back(take_text(r));
+  skip_bytes(r);
+  return topics;
+}
+
 }  // namespace
 
 std::string encode_subscription(const Subscription& s) {
@@ -66,13 +74,20 @@ std::optional<Subscription> decode_subscription(std::string_view bytes) {
   protocol::Reader r(bytes);
   Subscription s;
   const std::int16_t version = r.int16();
-  for (std::int32_t n = r.int32(); n > 0 && !r.failed(); --n) s.topics.push_back(take_text(r));
-  skip_bytes(r);
+  s.topics = take_version_0(r);
   if (version >= 1) s.owned = take_partitions(r);
   if (version >= 2) s.generation = r.int32();
   if (version >= 3) s.rack = take_text(r);
   if (r.failed() || version < 0) return std::nullopt;
   return s;
+}
+
+std::optional<std::vector<std::string>> subscribed_topics(std::string_view bytes) {
+  protocol::Reader r(bytes);
+  r.int16();
+  std::vector<std::string> topics = take_version_0(r);
+  if (r.failed()) return std::nullopt;
+  return topics;
 }
 
 std::string encode_assignment(const Partitions& partitions, std::int16_t version) {

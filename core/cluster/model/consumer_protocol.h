@@ -31,6 +31,8 @@ struct Subscription {
 std::string encode_subscription(const Subscription& subscription);
 /// Of any version; a newer one is read as version 3. Nothing if the bytes are not that.
 std::optional<Subscription> decode_subscription(std::string_view bytes);
+/// Reads only the fields of version 0, whatever version the bytes claim, as Kafka's ClassicGroup.computeSubscribedTopics does.
+std::optional<std::vector<std::string>> subscribed_topics(std::string_view bytes);
 std::string encode_assignment(const Partitions& partitions, std::int16_t version = 3);
 /// The version that such bytes are written in; an answer to them is written in the same.
 std::int16_t version_of(std::string_view bytes);
