@@ -12,7 +12,11 @@ namespace hw::api {
 std::string transactions_text(std::vector<TransactionLine> lines) {
   if (lines.empty()) return {};
   stable_sort(lines, [](const TransactionLine& a, const TransactionLine& b) { return a.id < b.id; });
-  for (TransactionLine& t : lines) t.id = printable(t.id);
+  for (TransactionLine& t : lines) {
+    t.id = printable(t.id);
+    // A coordinator keeps the start time of a transaction that has ended.
+    if (t.state != "Ongoing" && !t.state.starts_with("Prepare")) t.open_for.reset();
+  }
   std::size_t width = 16;
   for (const TransactionLine& t : lines) width = std::max(width, t.id.size());
   const auto row = [&](std::string_view id, std::string_view coordinator, std::string_view producer, std::string_view epoch, std::string_view state, std::string_view open,
