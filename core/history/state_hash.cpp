@@ -19,9 +19,9 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
   /// Messages and timers as they will run: neither where they lie nor how they are numbered counts.
   void struct_(const State& s) {
     const auto& [preset, seed, config, static_settings, min_isr_default, unclean_default, timers, links, random, inputs, messages, free_places,
-                 held, next_corr, next_batch, next_producer_id, meta, controller, quorum, zookeeper, brokers, producers, consumers, external, injections, cause, outside,
+                 held, next_corr, next_batch, next_producer_id, meta, controller, quorum, zookeeper, brokers, producers, produce_names, consumers, external, injections, cause, outside,
                  link_events, heal_event, clients_still, disk_losses, bandwidth_limited] = s;
-    (void)messages, (void)free_places, (void)bandwidth_limited;
+    (void)messages, (void)free_places, (void)produce_names, (void)bandwidth_limited;
     all(preset, seed, config, static_settings, min_isr_default, unclean_default, links, random, inputs, next_corr, next_batch, next_producer_id,
         meta, controller, quorum, zookeeper, brokers, producers, consumers, external, cause, outside, link_events, heal_event, clients_still, disk_losses);
     if (!injections.unused()) add(injections);

@@ -91,15 +91,27 @@ Status check_name(const std::string& name) {
   return Done{};
 }
 
-// Where a producer of that name goes: a stopped one's place, or a new one.
-Producer& place_for(World& world, const std::string& name) {
-  if (Producer* old = find(world, name)) return *old;
+Producer& add_producer(World& world, const std::string& name) {
   Producer p;
   p.index = ProducerIndex{static_cast<std::int32_t>(world.producers.size())};
   p.name = name;
   p.random = Random{world.seed * 0xd1342543de82ef95ULL + static_cast<std::uint64_t>(p.index.v) + 1};
   world.producers.push_back(std::move(p));
   return world.producers.back();
+}
+
+// Where a producer of that name goes: a stopped one's place, or a new one.
+Producer& place_for(World& world, const std::string& name) {
+  Producer* old = find(world, name);
+  return old != nullptr ? *old : add_producer(world, name);
+}
+
+std::string free_produce_name(World& world) {
+  ProduceNames& names = world.produce_names;
+  for (; names.producers_seen < world.producers.size(); ++names.producers_seen)
+    if (const std::string& name = world.producers[names.producers_seen].name; name.starts_with("produce")) names.taken.insert(name);
+  while (names.taken.erase(fmt::format("produce{}", names.next)) > 0) ++names.next;
+  return fmt::format("produce{}", names.next);
 }
 
 void begin(World& world, Producer& p, const std::string& topic, cmd::Settings given, ProducerSettings read) {
@@ -218,9 +230,7 @@ Result<ProducerIndex> produce_once(World& world, const cmd::Produce& command) {
   given["count"] = std::to_string(command.count);
   auto read = read_producer_settings(world.preset, given);
   if (!read) return read.error();
-  std::int32_t number = 1;
-  while (find(world, fmt::format("produce{}", number)) != nullptr) ++number;
-  Producer& p = place_for(world, fmt::format("produce{}", number));
+  Producer& p = add_producer(world, free_produce_name(world));
   p.one_shot = true;
   begin(world, p, command.topic, std::move(given), read.value());
   Event e;

@@ -107,4 +107,11 @@ struct Producer {
   Time wake = kNever;                   // the timer that counts
 };
 
+/// Finds the first free name of produce1, produce2, ... without a search of all producers. No producer is ever removed or renamed.
+struct ProduceNames {
+  std::size_t producers_seen = 0;  // The names of the producers before this index are in `taken`, or are of no interest.
+  std::int32_t next = 1;           // Every lower number is in use.
+  std::set<std::string> taken;     // The names that begin with "produce", except those that `next` has passed.
+};
+
 }  // namespace hw

@@ -86,6 +86,7 @@ struct State {
   Zookeeper zookeeper;
   std::vector<Broker> brokers;              // in the order of the cluster's ids
   std::vector<Producer> producers;          // by ProducerIndex
+  ProduceNames produce_names;               // Derived from `producers`.
   std::vector<Consumer> consumers;          // by ConsumerIndex
   External external;                        // connections of real clients
   InjectionState injections;
