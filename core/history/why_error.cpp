@@ -21,11 +21,13 @@ namespace {
 /// Of a producer: {0} the broker that said it, {1} the partition, {2} its ISR then, {3} min.insync.replicas, {4} the producer,
 /// {5} the leader now, {6} delivery.timeout.ms, {7} request.timeout.ms, {8} replicas that were not in the ISR, {9} see values_of.
 /// `possible`: whether it could be done, and would change something; null: always. What cannot be done is no advice.
+/// `cost`: what the advice gives up. Advice that weakens a delivery guarantee has one, unless its own text says so.
 struct Advice {
   TextId text;
   bool (*possible)(const World&, const ToldError&) = nullptr;
+  TextId cost;
   constexpr Advice() = default;
-  constexpr Advice(TextId what, bool (*when)(const World&, const ToldError&) = nullptr) : text(what), possible(when) {}
+  constexpr Advice(TextId what, bool (*when)(const World&, const ToldError&) = nullptr, TextId price = {}) : text(what), possible(when), cost(price) {}
 };
 struct Explanation {
   ErrorCode error;
@@ -73,8 +75,8 @@ constexpr Explanation kProducer[] = {
      "why.producer.not_enough_replicas"_msg,
      {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, some_are_missing},
       Advice{"why.producer.fix.add_replicas"_msg, none_is_missing},
-      "why.producer.fix.lower_min_isr"_msg,
-      "why.producer.fix.use_acks_1"_msg}},
+      Advice{"why.producer.fix.lower_min_isr"_msg, nullptr, "why.cost.lower_min_isr"_msg},
+      Advice{"why.producer.fix.use_acks_1"_msg, nullptr, "why.cost.acks_1"_msg}}},
     {ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND,
      "why.producer.not_enough_replicas_after_append"_msg,
      {Advice{"why.producer.fix.restore_brokers"_msg, some_are_missing},
@@ -94,7 +96,7 @@ constexpr Explanation kProducer[] = {
      {"why.producer.fix.raise_delivery_timeout"_msg}},
     {ErrorCode::NETWORK_EXCEPTION,
      "why.producer.network_exception"_msg,
-     {Advice{"why.producer.fix.enable_retries"_msg, does_not_try_again},
+     {Advice{"why.producer.fix.enable_retries"_msg, does_not_try_again, "why.cost.retries"_msg},
       Advice{"why.producer.fix.idempotence_discards_retry"_msg, is_not_idempotent}}},
     {ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER,
      "why.producer.out_of_order_sequence"_msg,
@@ -205,7 +207,7 @@ constexpr Explanation kConsumer[] = {
      {"why.consumer.fix.raise_group_max_size"_msg}},
     {ErrorCode::OFFSET_OUT_OF_RANGE,
      "why.consumer.offset_out_of_range"_msg,
-     {"why.consumer.fix.auto_offset_reset"_msg,
+     {Advice{"why.consumer.fix.auto_offset_reset"_msg, nullptr, "why.cost.offset_reset"_msg},
       "why.consumer.fix.prevent_truncation"_msg}},
     {ErrorCode::OFFSET_NOT_AVAILABLE,
      "why.consumer.offset_not_available"_msg,
@@ -380,9 +382,11 @@ WhySteps explain(const World& world, const ToldError& told) {
   WhySteps out;
   const auto say = [&](const Explanation& row) {
     out.push_back(sentence(told, WhyRole::rule, row.rule, values));
-    for (const Advice& remedy : row.remedies)
-      if (!remedy.text.empty() && (remedy.possible == nullptr || remedy.possible(world, told)))
-        out.push_back(sentence(told, WhyRole::remedy, remedy.text, values));
+    for (const Advice& remedy : row.remedies) {
+      if (remedy.text.empty() || (remedy.possible != nullptr && !remedy.possible(world, told))) continue;
+      out.push_back(sentence(told, WhyRole::remedy, remedy.text, values));
+      out.back().because = remedy.cost;
+    }
   };
   const auto add = [&](const Explanation& row) {
     const bool older = row.error == ErrorCode::REQUEST_TIMED_OUT && told.producer != nullptr && !world.preset.has(Rule::delivery_timeout);

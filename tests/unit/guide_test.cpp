@@ -214,5 +214,14 @@ TEST(Remedies, OnlyWhatWasSeenToHelpIsOffered) {
   EXPECT_TRUE(unclean);
 }
 
+TEST(Remedies, WeakerDurabilityHasItsCostEvenIfNothingIsLostYet) {
+  const auto has_cost = [](const std::string& faults, const std::string& command) {
+    const history::Remedies all = remedies("cluster brokers=3\ntopic create t assignment=0:1:2 min.insync.replicas=2\n" + faults);
+    return std::ranges::any_of(all.found, [&](const history::Remedy& r) { return r.command == command && !r.costs.empty(); });
+  };
+  EXPECT_TRUE(has_cost("stop broker 1,2\nadvance 5s\n", "set topic t min.insync.replicas=1"));
+  EXPECT_TRUE(has_cost("stop broker 2\nadvance 5s\nkill broker 0,1\nadvance 12s\nstart broker 2\nadvance 5s\n", "elect unclean t"));
+}
+
 }  // namespace guide_test
 }  // namespace hw

@@ -14,7 +14,13 @@ bool FormerOutput::printed(std::size_t index, const std::string& expected) {
 }
 
 std::string without_later_additions(const std::string& output) {
-  return output.substr(0, output.find(wording_of("console.whatif.at_risk"_msg)));
+  std::string out = output.substr(0, output.find(wording_of("console.whatif.at_risk"_msg)));
+  for (const TextId cost :
+       {"why.cost.acks_1"_msg, "why.cost.lower_min_isr"_msg, "why.cost.offset_reset"_msg, "why.cost.retries"_msg}) {
+    const std::string added = std::string("; ") + wording_of(cost);
+    for (std::size_t at = out.find(added); at != std::string::npos; at = out.find(added, at)) out.erase(at, added.size());
+  }
+  return out;
 }
 
 }  // namespace hw::scenario

@@ -24,7 +24,8 @@ class FormerOutput {
   std::size_t next_ = 0;
 };
 
-/// The output without the section on records at risk, which `what-if` did not print in releases 0.1.0 and 0.2.0.
+/// The output without what releases 0.1.0 and 0.2.0 did not print: the section of `what-if` on records at risk, and the costs of
+/// the fixes that `why` suggests.
 std::string without_later_additions(const std::string& output);
 
 }  // namespace hw::scenario

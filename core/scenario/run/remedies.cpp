@@ -175,6 +175,10 @@ history::Remedies RemedySearch::known() const {
   for (std::size_t i = 1; i < at_ && i < tries_.size(); ++i) {
     if (!tries_[i].fared) continue;
     history::Remedy remedy = told(tries_[i].line, *tries_.front().fared, *tries_[i].fared, lost_by_now);
+    // The simulation shows only the losses of the next moments, and an imported cluster has no records to lose.
+    const Command& first = tries_[i].commands.front();
+    if (holds_alternative<cmd::SetTopic>(first)) remedy.costs.push_back({"fix.effect.risk.fewer_replicas"_msg, {}});
+    if (holds_alternative<cmd::Elect>(first) && tries_[i].fared->lost <= lost_by_now) remedy.costs.push_back({"fix.effect.risk.unclean"_msg, {}});
     if (!remedy.saves.empty()) found.emplace_back(*tries_[i].fared, std::move(remedy));
   }
   stable_sort(found, [](const auto& a, const auto& b) { return rank(a.first) < rank(b.first); });
