@@ -62,6 +62,7 @@ Status LogScan::consume(std::string_view bytes, const Visit& visit) {
   if (is_between_windows()) position_ = window_begin_ = std::clamp(batches.front().header.base_offset, log_start_, window_begin_);
   const std::int64_t from = position_;
   std::int64_t bytes_read = 0;
+  markers_.clear();
   for (const protocol::BatchView& batch : batches) {
     if (batch.header.base_offset >= window_end_) position_ = window_end_;
     if (position_ == window_end_) break;
@@ -71,7 +72,10 @@ Status LogScan::consume(std::string_view bytes, const Visit& visit) {
       if (record.timestamp_ms >= 0) window_timestamp_ms_ = std::min(window_timestamp_ms_, record.timestamp_ms);
       visit(record);
     };
-    if (!batch.header.is_control()) {
+    transactional_producer_ = batch.header.is_transactional() ? batch.header.producer_id : -1;
+    if (batch.header.is_control()) {
+      if (batch.header.base_offset >= position_) note_marker(batch);
+    } else {
       const Status read = protocol::each_record(batch, protocol::kUnpackedMax, visit_in_window);
       if (!read.ok()) skipped_ = read.error().text;
     }
@@ -83,6 +87,39 @@ Status LogScan::consume(std::string_view bytes, const Visit& visit) {
   const std::int64_t grown = std::min(window_end_ - window_begin_, window_begin_ / kWindowGrowth + kWindowBytes) * kWindowGrowth;
   begin_window(window_begin_, bytes_read == 0 ? grown : std::clamp<std::int64_t>(kWindowBytes / bytes_per_offset_, 1, grown));
   return Done{};
+}
+
+void LogScan::note_marker(const protocol::BatchView& batch) {
+  Marker marker{batch.header.producer_id, batch.header.base_offset};
+  // The key is a version and a ControlRecordType, of 16 bits each. A marker that cannot be read leaves the outcome unknown.
+  (void)protocol::each_record(batch, protocol::kUnpackedMax, [&](const protocol::RecordView& record) {
+    if (!record.key || record.key->size() < 4 || (*record.key)[2] != 0) return;
+    if ((*record.key)[3] == 0) marker.outcome = api::TransactionOutcome::aborted;
+    if ((*record.key)[3] == 1) marker.outcome = api::TransactionOutcome::committed;
+  });
+  markers_.push_back(marker);
+  window_outcomes_.try_emplace(marker.producer_id, marker.outcome);
+}
+
+void LogScan::decide_transactions(TopicPartition partition, std::vector<api::FoundRecord>& found) {
+  const bool is_window_complete = is_between_windows() || is_finished();
+  for (api::FoundRecord& record : found) {
+    if (record.partition != partition || record.producer_id < 0) continue;
+    const auto marker = std::ranges::find_if(
+        markers_, [&](const Marker& m) { return m.producer_id == record.producer_id && m.offset > record.offset.v; });
+    if (marker != markers_.end()) {
+      record.transaction = marker->outcome;
+    } else if (is_window_complete) {
+      const auto later = later_outcomes_.find(record.producer_id);
+      record.transaction = later == later_outcomes_.end() ? api::TransactionOutcome::open : later->second;
+    } else {
+      continue;
+    }
+    record.producer_id = -1;
+  }
+  if (!is_window_complete) return;
+  for (const auto& [producer_id, outcome] : window_outcomes_) later_outcomes_[producer_id] = outcome;
+  window_outcomes_.clear();
 }
 
 void LogScan::advance_log_start(std::int64_t log_start) {

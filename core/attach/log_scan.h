@@ -4,9 +4,12 @@
 #include <cstdint>
 #include <functional>
 #include <limits>
+#include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "core/api/found.h"
 #include "core/base/result.h"
 #include "core/protocol/batch.h"
 
@@ -37,11 +40,23 @@ class LogScan {
   std::int32_t fetch_bytes() const;
   /// Visits the records of the response that belong to the window. Fails, and changes nothing, if the scan cannot advance.
   Status consume(std::string_view bytes, const Visit& visit);
+  /// The producer of the record that is being visited, or -1 if the record is not transactional.
+  std::int64_t transactional_producer() const { return transactional_producer_; }
+  /// Gives the records of `partition` the outcome of their transactions, where it is known by now. Call it after each
+  /// successful consume().
+  void decide_transactions(TopicPartition partition, std::vector<api::FoundRecord>& found);
   /// Gives up the offsets that were deleted during the scan.
   void advance_log_start(std::int64_t log_start);
 
  private:
+  struct Marker {
+    std::int64_t producer_id = -1;
+    std::int64_t offset = 0;
+    api::TransactionOutcome outcome = api::TransactionOutcome::unknown;
+  };
+
   void begin_window(std::int64_t end, std::int64_t offsets);
+  void note_marker(const protocol::BatchView& batch);
 
   // Offsets from window_end_ on are done, as are those in [window_begin_, position_).
   std::int64_t log_start_;
@@ -52,6 +67,10 @@ class LogScan {
   std::int64_t oldest_timestamp_ms_ = std::numeric_limits<std::int64_t>::max();
   std::int64_t window_timestamp_ms_ = std::numeric_limits<std::int64_t>::max();
   Text skipped_;
+  std::int64_t transactional_producer_ = -1;
+  std::vector<Marker> markers_;  // Those of the last response, by rising offset.
+  // The outcome of each producer's first marker in the current window, and in the completed windows.
+  std::map<std::int64_t, api::TransactionOutcome> window_outcomes_, later_outcomes_;
 };
 
 }  // namespace hw::attach

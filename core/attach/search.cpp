@@ -245,6 +245,8 @@ awaitable<Status> Search::fetch_page(ScannedPartition& partition) {
   const Status consumed = scan.consume(bytes, [&](const protocol::RecordView& record) { examine(partition, record); });
   has_dropped_matches_ |= found_.size() > history::kFoundMax;
   history::keep_newest(found_);
+  if (consumed.ok())
+    scan.decide_transactions({course_.index_of(partition.id.topic), PartitionIndex{partition.id.partition}}, found_);
   const std::int64_t budget_us = static_cast<std::int64_t>(bytes.size()) * 1000000 / kSearchBytesPerSecond;
   const auto spent = std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() - began);
   if (budget_us > spent.count()) co_await remote::pause(micros(budget_us - spent.count()));
@@ -267,13 +269,16 @@ void Search::examine(const ScannedPartition& partition, const protocol::RecordVi
   ++records_read_;
   if (!record_matches(record, text_)) return;
   const remote::PartitionId& id = partition.id;
+  const std::int64_t producer_id = partition.scan.transactional_producer();
   found_.push_back({{course_.index_of(id.topic), PartitionIndex{id.partition}},
                     fmt::format("{}-{}", id.topic, id.partition),
                     partition.state.leader,
                     Offset{record.offset},
                     time_of_record(course_, record.timestamp_ms),
                     wire::shown_text(record.key),
-                    wire::shown_text(record.value)});
+                    wire::shown_text(record.value),
+                    producer_id < 0 ? api::TransactionOutcome::none : api::TransactionOutcome::unknown,
+                    producer_id});
   // One compressed batch can hold millions of matches.
   if (found_.size() < 20 * history::kFoundMax) return;
   has_dropped_matches_ = true;

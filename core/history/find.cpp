@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -36,6 +37,16 @@ std::vector<std::pair<std::string, std::string>> shown(const RecordBatch& batch)
   out.reserve(batch.numbers.size());
   for (const std::int64_t n : batch.numbers) out.emplace_back(batch.recipe->key_shown(n), batch.recipe->value_shown(n));
   return out;
+}
+
+api::TransactionOutcome outcome_of(const PartitionLog& log, const LogEntry& entry) {
+  using enum api::TransactionOutcome;
+  if (!entry.batch->transactional) return none;
+  const std::int64_t producer_id = entry.batch->producer_id;
+  const ProducerState* producer = log.producers().find(producer_id);
+  if (producer != nullptr && producer->transaction_start.v >= 0 && producer->transaction_start <= entry.base) return open;
+  const auto is_its_own = [&](const AbortedTransaction& t) { return t.producer_id == producer_id; };
+  return std::ranges::any_of(log.aborted(entry.base, entry.end()), is_its_own) ? aborted : committed;
 }
 
 }  // namespace
@@ -74,11 +85,13 @@ std::vector<api::FoundRecord> find_records(const World& world, std::string_view 
       const auto records = shown(*entry.batch);
       const std::vector<std::string> headers = entry.batch->recipe == nullptr && !records.empty() ? wire::shown_headers(*entry.batch) : std::vector<std::string>();
       const bool then = !records.empty() && is_of_time(text, wire::max_timestamp_ms(world, *entry.batch));
+      std::optional<api::TransactionOutcome> outcome;
       for (std::size_t i = 0; i < records.size(); ++i) {
         if (!entry.batch->has(static_cast<std::int32_t>(i))) continue;
         const Offset offset = entry.base + static_cast<std::int64_t>(i);
         if (offset < log.start() || !(then || has_text(records[i].first, text) || has_text(records[i].second, text) || (i < headers.size() && has_text(headers[i], text)))) continue;
-        found.push_back({partition.tp, world.meta.name_of(partition.tp), broker, offset, entry.appended, records[i].first, records[i].second});
+        if (!outcome) outcome = outcome_of(log, entry);
+        found.push_back({partition.tp, world.meta.name_of(partition.tp), broker, offset, entry.appended, records[i].first, records[i].second, *outcome});
         if (found.size() == kHeldMax) keep_newest(found);
       }
     });

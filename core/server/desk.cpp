@@ -2,6 +2,7 @@
 
 #include <boost/asio/post.hpp>
 
+#include "core/api/found_text.h"
 #include "core/base/command_input.h"
 #include "core/base/json.h"
 #include "core/base/printable.h"
@@ -18,7 +19,8 @@ LineKind kind_of_line(std::string_view line) {
 }
 
 std::string answer_json(const api::CommandResult& result) {
-  const nlohmann::ordered_json out{{"ok", result.ok}, {"output", result.output}, {"error", result.error}};
+  nlohmann::ordered_json out{{"ok", result.ok}, {"output", result.output}, {"error", result.error}};
+  api::add_found_records(out, result.found);
   return json_text(out);
 }
 

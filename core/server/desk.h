@@ -20,7 +20,7 @@ inline constexpr std::size_t kLineBytesMax = 16 << 20;
 enum class LineKind : std::uint8_t { nothing, quit, command };
 /// Blank lines and comments are nothing, and have no answer.
 LineKind kind_of_line(std::string_view line);
-/// {"ok":true,"output":"...","error":""}, on one line.
+/// {"ok":true,"output":"...","error":""}, on one line. `find` adds "records".
 std::string answer_json(const api::CommandResult& result);
 
 class Desk {

@@ -43,11 +43,21 @@ std::vector<Locator::Entry> eventsWith(const Shows& by, const QString& typed) {
   return out;
 }
 
+/// The place of a record, with a warning if a read_committed consumer does not receive it.
+QString placeOfRecord(const api::FoundRecord& r) {
+  const QString place = Things::tr("Record %1 of %2").arg(r.offset.v).arg(text::qs(r.name));
+  const auto marked = [&](TextId mark) { return coreFilled(mark, {place.toStdString()}); };
+  if (r.transaction == api::TransactionOutcome::aborted) return marked("find.transaction.aborted"_msg);
+  if (r.transaction == api::TransactionOutcome::open) return marked("find.transaction.open"_msg);
+  if (r.transaction == api::TransactionOutcome::unknown) return marked("find.transaction.unknown"_msg);
+  return place;
+}
+
 std::vector<Locator::Entry> recordEntries(const Shows& by, const api::CommandResult& answer) {
   std::vector<Locator::Entry> out;
   for (const api::FoundRecord& r : answer.found) {
     const QString what = r.key.empty() ? text::qs(r.value) : text::qs(r.key) + QStringLiteral(" = ") + text::qs(r.value);
-    const QString where = Things::tr("Record %1 of %2").arg(r.offset.v).arg(text::qs(r.name));
+    const QString where = placeOfRecord(r);
     out.push_back({what, where, {}, {}, [by, r] {
                      by.canvas.showRecord(r.partition, r.offset);
                      goTo(by, Selection::ofRecord(r.partition, r.broker, r.offset));

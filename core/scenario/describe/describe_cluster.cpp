@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/api/answers.h"
+#include "core/api/found_text.h"
 #include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/world/bookkeeping.h"
@@ -308,6 +309,17 @@ std::string show_found(const std::vector<api::FoundRecord>& found) {
   std::vector<std::vector<std::string>> rows{{"PARTITION", "OFFSET", "WRITTEN", "KEY", "VALUE"}};
   for (const api::FoundRecord& r : found)
     rows.push_back({r.name, std::to_string(r.offset.v), format_moment(r.written), r.key.empty() ? "-" : r.key, r.value.empty() ? "-" : r.value});
+  // The column appears only when it warns of something, so that other results keep their released form.
+  const auto is_in_doubt = [](const api::FoundRecord& r) {
+    return r.transaction != api::TransactionOutcome::none && r.transaction != api::TransactionOutcome::committed;
+  };
+  if (std::any_of(found.begin(), found.end(), is_in_doubt)) {
+    rows.front().emplace_back("TRANSACTION");
+    for (std::size_t i = 0; i < found.size(); ++i) {
+      const std::string_view word = api::outcome_word(found[i].transaction);
+      rows[i + 1].emplace_back(word.empty() ? "-" : word);
+    }
+  }
   return found.empty() ? "none" : table(rows);
 }
 

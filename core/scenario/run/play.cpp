@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "core/api/found_text.h"
 #include "core/api/link.h"
 #include "core/base/check.h"
 #include "core/base/json.h"
@@ -171,6 +172,7 @@ class Player {
     object["output"] = answer.output;
     object["error"] = error_json(answer);
     object["time_us"] = executor_->now().us;
+    api::add_found_records(object, answer.found);
     if (step.expected) object["as_expected"] = matches;
     out_ << json_text(object) << '\n';
   }
