@@ -102,6 +102,22 @@ TEST(WireDescribeConfigs, OfATopicIsWhatKafkaShowed) {
   EXPECT_EQ(lab.describe(kTopic, "test_repli", 2, {{"segment.ms", "flush.ms"}}).configs.size(), 2u);
 }
 
+TEST(WireDescribeConfigs, EverySettingHasDocumentationOnRequest) {
+  for (const ConfigDef& def : broker_configs()) EXPECT_NE(description_of_broker_config(def), nullptr) << def.name;
+  ConfigLab lab;
+  lab.say("set broker default num.io.threads=4");
+  lab.wait(secs(1));
+  for (const auto& [type, name] : {std::pair{kBroker, "1"}, {kBroker, ""}, {kGroup, "g"}}) {
+    const auto described = lab.describe(type, name);
+    EXPECT_FALSE(described.configs.empty()) << name;
+    for (const auto& c : described.configs) EXPECT_NE(c.documentation.value_or(""), "") << c.name;
+  }
+  DescribeConfigsRequest unasked;
+  unasked.resources = {{kBroker, "1", std::nullopt, {}}};
+  const auto response = lab.ask<DescribeConfigsResponse>(1, unasked, 4);
+  for (const auto& c : response.results.at(0).configs) EXPECT_FALSE(c.documentation.has_value()) << c.name;
+}
+
 TEST(WireDescribeConfigs, UnknownThings) {
   ConfigLab lab;
   EXPECT_EQ(error_of(lab.describe(kTopic, "nosuch").error_code), ErrorCode::UNKNOWN_TOPIC_OR_PARTITION);

@@ -86,6 +86,9 @@ const ConfigDef* find_config(std::span<const ConfigDef> defs, std::string_view n
 /// What it is without being told, in the preset's version; null: nothing.
 const char* default_of(const ConfigDef& def, const Preset& preset);
 
+/// One sentence for DescribeConfigs, also for a setting without `about`.
+const char* description_of_broker_config(const ConfigDef& def);
+
 /// The number that these settings come to for one of them: for what is asked for too seldom to have a field.
 std::int64_t config_number(std::span<const ConfigDef> defs, const cmd::Settings& given, std::string_view name);
 

@@ -131,7 +131,7 @@ ShownConfig shown_broker_config(const World& world, const Broker& broker, const 
   if (!c.synonyms.empty()) c.source = c.synonyms.front().source;
   if (const ConfigDef* def = find_config(broker_configs(), name)) {
     c.type = static_cast<std::int8_t>(type_in(*def, world.preset));
-    c.about = def->about;
+    c.about = description_of_broker_config(*def);
     c.read_only = !def->dynamic;
   } else {
     // Of a setting that Kafka does not know it cannot know whether it is a secret.
@@ -165,7 +165,10 @@ std::vector<ShownConfig> shown_defaults(const World& world) {
     c.name = key;
     c.value = value;
     c.source = ConfigSource::broker_default;
-    if (const ConfigDef* def = find_config(broker_configs(), key)) c.type = static_cast<std::int8_t>(def->type);
+    if (const ConfigDef* def = find_config(broker_configs(), key)) {
+      c.type = static_cast<std::int8_t>(def->type);
+      c.about = description_of_broker_config(*def);
+    }
     c.synonyms.push_back({key, value, ConfigSource::broker_default});
     out.push_back(std::move(c));
   }
