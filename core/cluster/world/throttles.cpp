@@ -20,11 +20,15 @@ const ReplicationQuota& quota_of(const Broker& broker, Side side) {
   return side == Side::leader ? broker.quotas.leader : broker.quotas.follower;
 }
 
+/// Older brokers accept a cluster-wide rate and ignore it (KAFKA-10190, BrokerConfigHandler).
+constexpr Since<bool> kDefaultRateApplies[] = {{true, {3, 9}}};
+
 /// Kafka takes the rates from dynamic settings only.
 std::optional<std::int64_t> configured_rate(const World& world, BrokerId broker, Side side) {
   const char* key = rate_key(side);
   const auto own = world.meta.dynamic_brokers.find(broker);
   const bool has_own = own != world.meta.dynamic_brokers.end() && own->second.contains(key);
+  if (!has_own && !at_age(kDefaultRateApplies, world.preset)) return std::nullopt;
   const cmd::Settings& settings = has_own ? own->second : world.meta.dynamic_defaults;
   if (!settings.contains(key)) return std::nullopt;
   return config_number(broker_configs(), settings, key);
