@@ -78,6 +78,16 @@ bool is_exceeded(const World& world, const Broker& broker, Side side, std::int64
   return side == Side::follower || !has_in_sync_follower(broker) || exceeds(quotas.window * quotas.windows);
 }
 
+/// A leader counts whole responses (KafkaApis.sizeOfThrottledPartitions), so empty ones alone keep it above a rate of a few bytes
+/// per second. They begin with the first response to a follower, and last as long as any follower keeps fetching.
+bool is_exceeded_by_empty_responses(const Broker& leader, const Broker* follower, std::int64_t rate) {
+  constexpr double kEmptyResponseBytes = 16;
+  if (follower == nullptr || static_cast<double>(rate) * follower->config.fetch_wait_max.seconds() >= kEmptyResponseBytes)
+    return false;
+  const auto& samples = leader.quotas.leader.samples;
+  return has_in_sync_follower(leader) || (!samples.empty() && samples.back().last >= follower->state_since);
+}
+
 void report_throttled(World& world, const Broker& broker, Side side, Replica& follower_replica, BrokerId follower,
                       std::int64_t rate) {
   const TopicPartition tp = follower_replica.tp;
@@ -129,9 +139,12 @@ std::optional<std::int64_t> rate_of(const World& world, const Broker& broker, Si
 
 bool holds_back(World& world, const Broker& broker, Side side, TopicPartition tp, BrokerId follower) {
   const std::optional<std::int64_t> rate = rate_of(world, broker, side, tp);
-  if (!rate || !is_exceeded(world, broker, side, *rate)) return false;
+  if (!rate) return false;
   // A real client can claim any replica id.
   Broker* fetching = world.broker(follower);
+  if (!is_exceeded(world, broker, side, *rate) &&
+      !(side == Side::leader && is_exceeded_by_empty_responses(broker, fetching, *rate)))
+    return false;
   Replica* r = fetching == nullptr ? nullptr : fetching->replica(world.meta.slot_of(tp));
   if (r != nullptr && !r->throttle_reported) report_throttled(world, broker, side, *r, follower, *rate);
   return true;
