@@ -194,12 +194,9 @@ namespace {
 
 // ConsumerCoordinator.onJoinComplete
 void complete_rebalance(World& world, Consumer& c, const std::vector<TopicPartition>& assignment) {
-  // What is taken away was read on while the group rebalanced: its new owner is to begin where this one ended.
-  const bool revokes = revokes_any(c, assignment);
-  if (revokes) commit(world, c);
-  take_share(c, assignment);
-  // Cooperative: its partitions are free only now, so the group must share out once more.
-  if (revokes) c.rejoin = true;
+  // Kafka does not commit the partitions that it revokes here, so their new owner reads again what this member read during the
+  // rebalance (recorded-rules/cooperative-revocation.txt). They are free only now, so the group must rebalance once more.
+  if (take_share(c, assignment)) c.rejoin = true;
   metadata_changed(c);
   report_share(world, c);
 }
