@@ -171,6 +171,25 @@ func (c *Cluster) Wait(state string) {
 	c.Run("wait " + state)
 }
 
+// FindCommitted returns the values of the records that `find` lists, without those of aborted and open transactions.
+func (c *Cluster) FindCommitted(text string) (values []string) {
+	c.t.Helper()
+	answer, err := c.server.request("find " + quoted(text))
+	if err != nil {
+		c.t.Error(err)
+	}
+	for _, record := range answer.Records {
+		if record.Transaction == "" || record.Transaction == "committed" {
+			values = append(values, record.Value)
+		}
+	}
+	return values
+}
+
+func quoted(text string) string {
+	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(text) + `"`
+}
+
 // waitWhile does not use `settle`, which would hold up the lines of other threads.
 func (c *Cluster) waitWhile(line, says string) {
 	c.t.Helper()

@@ -110,3 +110,19 @@ func TestAnInjectedErrorIsCounted(t *testing.T) {
 	c.Uninject(rule)
 	want(t, c.Run("injections"), `no injection rules`)
 }
+
+func TestFindCommittedLeavesOutAbortedAndOpenTransactions(t *testing.T) {
+	c := orders(t)
+	c.Run(`produce orders-0 count=1 value="plain order"`)
+	for i, end := range []string{"commit", "abort", "open"} {
+		c.Run(fmt.Sprintf(`producer start p%d topic=orders partition=0 rate=0.001/s value="%s order" transactional.id=%[2]s commit.every.ms=0`, i, end))
+		c.Wait(fmt.Sprint("offset orders-0 ", 2*i+2))
+		if end != "open" {
+			c.Run(fmt.Sprintf("producer %s p%d", end, i))
+			c.Wait(fmt.Sprint("offset orders-0 ", 2*i+3))
+		}
+	}
+	want(t, c.Run("find order"), `abort order`)
+	want(t, c.FindCommitted(" order"), `^\[commit order plain order\]$`)
+	want(t, c.FindCommitted(`no "such" order`), `^\[\]$`)
+}

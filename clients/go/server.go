@@ -26,9 +26,10 @@ type message struct {
 	Control   string
 	PID       int
 
-	OK     bool
-	Output string
-	Error  string
+	OK      bool
+	Output  string
+	Error   string
+	Records []struct{ Value, Transaction string } // of `find`
 }
 
 // A server is the process of `highwater serve`: a line goes in, a line of JSON comes out.
@@ -84,15 +85,20 @@ func startServer(c config) (s *server, ready message, err error) {
 }
 
 func (s *server) ask(line string) (string, error) {
+	answer, err := s.request(line)
+	return answer.Output, err
+}
+
+func (s *server) request(line string) (message, error) {
 	// Anything else gets no answer, or several.
 	if bare := strings.TrimSpace(line); bare == "" || bare[0] == '#' || strings.ContainsAny(line, "\r\n") {
-		return "", fmt.Errorf("%q is not one command on one line", line)
+		return message{}, fmt.Errorf("%q is not one command on one line", line)
 	}
 	answer, err := s.exchange(line+"\n", "at '"+line+"'")
 	if err == nil && !answer.OK {
 		err = fmt.Errorf("%w '%s': %s", ErrRefused, line, answer.Error)
 	}
-	return answer.Output, err
+	return answer, err
 }
 
 func (s *server) exchange(text, when string) (m message, err error) {

@@ -1,7 +1,7 @@
 package shop
 
 import (
-	"strings"
+	"slices"
 	"testing"
 
 	"highwater"
@@ -49,7 +49,7 @@ func mustPlace(t *testing.T, shop *Shop, order string) {
 
 func wantStored(t *testing.T, cluster *highwater.Cluster, order string) {
 	t.Helper()
-	if !strings.Contains(cluster.Run("find order-"), order) {
+	if !slices.Contains(cluster.FindCommitted(order), order) {
 		t.Errorf("%s was confirmed, but is not in Kafka", order)
 	}
 }

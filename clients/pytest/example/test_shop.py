@@ -6,7 +6,7 @@ pytestmark = pytest.mark.highwater("orders:1:3:min.insync.replicas=2", quick=Tru
 
 
 def assert_stored(highwater, order):
-    assert order in highwater.run("find order-"), f"{order} was confirmed, but is not in Kafka"
+    assert order in highwater.find_committed(order), f"{order} was confirmed, but is not in Kafka"
 
 
 def test_orders_survive_the_leader(highwater):

@@ -89,3 +89,17 @@ def test_an_injected_error_is_counted(highwater):
     highwater.uninject(rule)
     with pytest.raises(Refused):
         highwater.hits(rule)
+
+
+def test_find_committed_leaves_out_aborted_and_open_transactions(highwater):
+    highwater.run('produce orders-0 count=1 value="plain order"')
+    for name, end in (("committed", 2), ("aborted", 4), ("open", 6)):
+        highwater.run(f'producer start {name} topic=orders partition=0 rate=0.001/s value="{name} order" '
+                      f"transactional.id={name} commit.every.ms=0")
+        highwater.wait(f"offset orders-0 {end}")
+        if name != "open":
+            highwater.run(f"producer {'commit' if name == 'committed' else 'abort'} {name}")
+            highwater.wait(f"offset orders-0 {end + 1}")
+    assert "aborted order" in highwater.run("find order")
+    assert highwater.find_committed(" order") == ["committed order", "plain order"]
+    assert highwater.find_committed('no "such" order') == []

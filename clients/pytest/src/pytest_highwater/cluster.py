@@ -11,6 +11,10 @@ def _pairs(settings):
     return [f"{key}={str(value).lower() if isinstance(value, bool) else value}" for key, value in settings.items()]
 
 
+def _quoted(text):
+    return '"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"'
+
+
 class Cluster:
     """A running cluster with the brokers 1, 2, ...; `with` ends it. Several threads may use it.
 
@@ -80,6 +84,11 @@ class Cluster:
     def wait(self, state: str) -> None:
         """Blocks until a state such as "injection 1", "group g" or "leader orders-0" is reached. A timeout raises Refused."""
         self.run(f"wait {state}")
+
+    def find_committed(self, text: str) -> list[str]:
+        """Returns the values of the records that `find` lists, without those of aborted and open transactions."""
+        records = self._server.request(f"find {_quoted(text)}").get("records", [])
+        return [record["value"] for record in records if record["transaction"] in (None, "committed")]
 
     def close(self):
         """Ends the program. Raises if it has died and nobody was told yet."""

@@ -61,6 +61,9 @@ class Server:
             raise
 
     def ask(self, line):
+        return self.request(line)["output"]
+
+    def request(self, line):
         # Anything else gets no answer, or several.
         if line.strip()[:1] in ("", "#") or "\n" in line or "\r" in line:
             raise ValueError(f"{line!r} is not one command on one line")
@@ -68,7 +71,7 @@ class Server:
             answer = self._exchange(line + "\n", "ok", f"at '{line}'")
         if not answer["ok"]:
             raise Refused(f"highwater refused '{line}': {answer['error']}")
-        return answer["output"]
+        return answer
 
     def close(self):
         with self._ending:

@@ -36,6 +36,6 @@ class ShopTest {
   }
 
   private static void assertStored(Cluster cluster, String order) {
-    assertTrue(cluster.run("find order-").contains(order), order + " was confirmed, but is not in Kafka");
+    assertTrue(cluster.findCommitted(order).contains(order), order + " was confirmed, but is not in Kafka");
   }
 }

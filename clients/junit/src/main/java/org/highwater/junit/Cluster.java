@@ -1,5 +1,8 @@
 package org.highwater.junit;
 
+import java.util.Arrays;
+import java.util.List;
+
 /** A running cluster, as {@link Highwater} gives it to a test. Several threads may use it. */
 public final class Cluster {
   private final Server server;
@@ -81,5 +84,19 @@ public final class Cluster {
   /** Blocks until a state such as "injection 1", "group g" or "leader orders-0" is reached. A timeout throws Refused. */
   public void waitFor(String state) {
     run("wait " + state);
+  }
+
+  /** Returns the values of the records that {@code find} lists, without those of aborted and open transactions. */
+  public List<String> findCommitted(String text) {
+    // Quotes within strings are escaped, so this splits only where a record begins.
+    return Arrays.stream(server.request("find " + quoted(text)).split("\\{\"partition\":"))
+        .skip(1)
+        .filter(record -> Json.field(record, "transaction") == null || Json.field(record, "transaction").equals("committed"))
+        .map(record -> Json.field(record, "value"))
+        .toList();
+  }
+
+  private static String quoted(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 }

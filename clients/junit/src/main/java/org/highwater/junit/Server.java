@@ -72,6 +72,11 @@ final class Server implements AutoCloseable {
   }
 
   String ask(String line) {
+    return Json.field(request(line), "output");
+  }
+
+  /** Returns the whole line of JSON. */
+  String request(String line) {
     // Anything else gets no answer, or several.
     if (line.isBlank() || line.strip().startsWith("#") || line.contains("\n") || line.contains("\r")) {
       throw new IllegalArgumentException("'" + line + "' is not one command on one line");
@@ -80,7 +85,7 @@ final class Server implements AutoCloseable {
     synchronized (turn) {
       answer = exchange(line + "\n", "ok", "at '" + line + "'");
     }
-    if (Json.field(answer, "ok").equals("true")) return Json.field(answer, "output");
+    if (Json.field(answer, "ok").equals("true")) return answer;
     throw new HighwaterException.Refused("highwater refused '" + line + "': " + Json.field(answer, "error"));
   }
 

@@ -50,6 +50,22 @@ class ClusterTest {
   }
 
   @Test
+  void findCommittedLeavesOutAbortedAndOpenTransactions(Cluster cluster) {
+    cluster.run("produce orders-0 count=1 value='plain order'");
+    int offset = 1;
+    for (String end : List.of("commit", "abort", "open")) {
+      cluster.run("producer start p-%s topic=orders partition=0 rate=0.001/s value='%<s order' transactional.id=%<s commit.every.ms=0".formatted(end));
+      cluster.waitFor("offset orders-0 " + ++offset);
+      if (end.equals("open")) break;
+      cluster.run("producer " + end + " p-" + end);
+      cluster.waitFor("offset orders-0 " + ++offset);
+    }
+    Expect.text("abort order", cluster.run("find order"));
+    assertEquals(List.of("commit order", "plain order"), cluster.findCommitted(" order"));
+    assertEquals(List.of(), cluster.findCommitted("no \"such\" order"));
+  }
+
+  @Test
   void stopAndStart(Cluster cluster) {
     cluster.stopBroker(2);
     cluster.settle();
