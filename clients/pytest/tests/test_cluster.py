@@ -7,6 +7,7 @@ import socket
 import pytest
 
 from pytest_highwater import Refused
+from pytest_highwater.delivery import problem_in
 
 pytestmark = pytest.mark.highwater("orders:2:3:min.insync.replicas=2", quick=True)
 
@@ -103,3 +104,38 @@ def test_find_committed_leaves_out_aborted_and_open_transactions(highwater):
     assert "aborted order" in highwater.run("find order")
     assert highwater.find_committed(" order") == ["committed order", "plain order"]
     assert highwater.find_committed('no "such" order') == []
+
+
+def test_a_duplicate_fails_its_assertion(highwater):
+    highwater.run("produce orders-0 count=1")
+    highwater.assert_no_duplicates("produce1")
+    highwater.inject("Produce error=REQUEST_TIMED_OUT count=1 when=after")
+    highwater.run("produce orders-0 count=1 enable.idempotence=false")
+    highwater.assert_no_loss("produce2")
+    with pytest.raises(AssertionError, match="(?s)'produce2' has 1 duplicated record:.*twice orders-0"):
+        highwater.assert_no_duplicates("produce2")
+
+
+def test_a_loss_fails_its_assertion(highwater):
+    for line in ("topic create t assignment=1:2", "settle", "freeze replica t-0 2", "produce t-0 count=3 acks=1", "kill broker 1", "settle"):
+        highwater.run(line)
+    with pytest.raises(AssertionError, match="(?s)'produce1' has 3 lost records:.*lost t-0"):
+        highwater.assert_no_loss("produce1")
+
+
+def test_an_unknown_producer_fails_both_assertions(highwater):
+    for assertion in (highwater.assert_no_loss, highwater.assert_no_duplicates):
+        with pytest.raises(AssertionError, match="'no body' is not a producer"):
+            assertion("no body")
+
+
+@pytest.mark.parametrize(("report", "what", "problem"), [
+    ("p: sent 1, duplicated unknown", "duplicated", "unknown number"),
+    ("p: sent 1, duplicated 0 or more", "duplicated", "unknown number"),
+    ("p: sent 1, duplicated 0", "lost", "unknown number"),
+    ("p: sent 2, acknowledged and then lost 0, sent and never acknowledged 2 (2 of them lost)", "lost", "2 lost"),
+    ("p: sent 0, duplicated 0", "duplicated", "no records"),
+    ("group g: processed once 1, processed twice 0, skipped 0", "lost", "not a producer"),
+])
+def test_only_a_measured_zero_passes(report, what, problem):
+    assert problem in problem_in(report, what)

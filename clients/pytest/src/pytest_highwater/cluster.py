@@ -2,6 +2,7 @@
 
 import time
 
+from .delivery import problem_in
 from .server import HighwaterError, Refused, Server
 
 QUICK = {"broker.session.timeout.ms": 2000, "broker.heartbeat.interval.ms": 500, "group.initial.rebalance.delay.ms": 0}
@@ -90,9 +91,28 @@ class Cluster:
         records = self._server.request(f"find {_quoted(text)}").get("records", [])
         return [record["value"] for record in records if record["transaction"] in (None, "committed")]
 
+    def assert_no_loss(self, producer: str) -> None:
+        """Fails if a record of this client.id was acknowledged, or sent with acks=0, and is not in the log."""
+        __tracebackhide__ = True
+        self._assert_none(producer, "lost")
+
+    def assert_no_duplicates(self, producer: str) -> None:
+        """Fails if a retry of this client.id stored a record again."""
+        __tracebackhide__ = True
+        self._assert_none(producer, "duplicated")
+
     def close(self):
         """Ends the program. Raises if it has died and nobody was told yet."""
         self._server.close()
+
+    def _assert_none(self, producer, what):
+        __tracebackhide__ = True
+        try:
+            report = self.run(f"ledger {_quoted(producer)}")
+        except Refused:
+            raise AssertionError(f"'{producer}' is not a producer. Use the client.id of one of these:\n{self.run('ledger')}") from None
+        if problem := problem_in(report, what):
+            raise AssertionError(f"'{producer}' {problem}:\n{report}")
 
     def _wait_while(self, line, says):
         """Not by `settle`, which would hold up the lines of other threads."""

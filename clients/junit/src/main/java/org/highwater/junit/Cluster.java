@@ -2,9 +2,16 @@ package org.highwater.junit;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A running cluster, as {@link Highwater} gives it to a test. Several threads may use it. */
 public final class Cluster {
+  // A count that is not a plain number is unknown, and must never pass for 0.
+  private static final String LOST = ", acknowledged and then lost (\\d+)(?:,|$)";
+  private static final String LOST_WITH_ACKS_0 = ", sent and never acknowledged \\d+ \\((\\d+) of them lost\\)";
+  private static final String DUPLICATED = ", duplicated (\\d+)(?:,|$)";
+
   private final Server server;
 
   Cluster(Server server) {
@@ -94,6 +101,45 @@ public final class Cluster {
         .filter(record -> Json.field(record, "transaction") == null || Json.field(record, "transaction").equals("committed"))
         .map(record -> Json.field(record, "value"))
         .toList();
+  }
+
+  /** Fails if a record of this client.id was acknowledged, or sent with acks=0, and is not in the log. */
+  public void assertNoLoss(String producer) {
+    assertNone(producer, "lost");
+  }
+
+  /** Fails if a retry of this client.id stored a record again. */
+  public void assertNoDuplicates(String producer) {
+    assertNone(producer, "duplicated");
+  }
+
+  private void assertNone(String producer, String what) {
+    String report;
+    try {
+      report = run("ledger " + quoted(producer));
+    } catch (HighwaterException.Refused refusal) {
+      throw new AssertionError("'" + producer + "' is not a producer. Use the client.id of one of these:\n" + run("ledger"), refusal);
+    }
+    String problem = problemIn(report, what);
+    if (problem != null) throw new AssertionError("'" + producer + "' " + problem + ":\n" + report);
+  }
+
+  /** Returns why the output of {@code ledger} does not show that no record was lost or duplicated, or null if it does. */
+  static String problemIn(String report, String what) {
+    List<String> lines = Pattern.compile("(?md)^\\S.*?(: sent .*)").matcher(report).results().map(line -> line.group(1)).toList();
+    if (lines.isEmpty()) return "is not a producer";
+    if (lines.stream().allMatch(line -> line.startsWith(": sent 0,"))) return "has sent no records";
+    long total = 0;
+    for (String line : lines) {
+      List<String> patterns = List.of(DUPLICATED);
+      if (what.equals("lost")) patterns = line.contains(", sent and never acknowledged ") ? List.of(LOST, LOST_WITH_ACKS_0) : List.of(LOST);
+      for (String pattern : patterns) {
+        Matcher count = Pattern.compile(pattern).matcher(line);
+        if (!count.find()) return "has an unknown number of " + what + " records";
+        total += Long.parseLong(count.group(1));
+      }
+    }
+    return total == 0 ? null : "has " + total + " " + what + (total == 1 ? " record" : " records");
   }
 
   private static String quoted(String text) {

@@ -66,6 +66,39 @@ class ClusterTest {
   }
 
   @Test
+  void aDuplicateFailsItsAssertion(Cluster cluster) {
+    cluster.run("produce orders-0 count=1");
+    cluster.assertNoDuplicates("produce1");
+    cluster.inject("Produce error=REQUEST_TIMED_OUT count=1 when=after");
+    cluster.run("produce orders-0 count=1 enable.idempotence=false");
+    cluster.assertNoLoss("produce2");
+    Expect.failure("(?s)'produce2' has 1 duplicated record:.*twice orders-0", () -> cluster.assertNoDuplicates("produce2"));
+  }
+
+  @Test
+  void aLossFailsItsAssertion(Cluster cluster) {
+    List.of("topic create t assignment=1:2", "settle", "freeze replica t-0 2", "produce t-0 count=3 acks=1", "kill broker 1", "settle")
+        .forEach(cluster::run);
+    Expect.failure("(?s)'produce1' has 3 lost records:.*lost t-0", () -> cluster.assertNoLoss("produce1"));
+  }
+
+  @Test
+  void anUnknownProducerFailsBothAssertions(Cluster cluster) {
+    Expect.failure("'no body' is not a producer", () -> cluster.assertNoLoss("no body"));
+    Expect.failure("'no body' is not a producer", () -> cluster.assertNoDuplicates("no body"));
+  }
+
+  @Test
+  void onlyAMeasuredZeroPasses() {
+    Expect.text("unknown number", Cluster.problemIn("p: sent 1, duplicated unknown", "duplicated"));
+    Expect.text("unknown number", Cluster.problemIn("p: sent 1, duplicated 0 or more", "duplicated"));
+    Expect.text("unknown number", Cluster.problemIn("p: sent 1, duplicated 0", "lost"));
+    Expect.text("2 lost", Cluster.problemIn("p: sent 2, acknowledged and then lost 0, sent and never acknowledged 2 (2 of them lost)", "lost"));
+    Expect.text("no records", Cluster.problemIn("p: sent 0, duplicated 0", "duplicated"));
+    Expect.text("not a producer", Cluster.problemIn("group g: processed once 1, processed twice 0, skipped 0", "lost"));
+  }
+
+  @Test
   void stopAndStart(Cluster cluster) {
     cluster.stopBroker(2);
     cluster.settle();

@@ -17,6 +17,10 @@ final class Expect {
     text(pattern, assertThrows(HighwaterException.class, act).getMessage());
   }
 
+  static void failure(String pattern, Executable assertion) {
+    text(pattern, assertThrows(AssertionError.class, assertion).getMessage());
+  }
+
   static void gone(long pid) {
     assertTrue(ProcessHandle.of(pid).isEmpty(), "the process is left behind");
   }
