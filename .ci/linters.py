@@ -8,8 +8,8 @@ import re
 import shutil
 import subprocess
 import sys
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 
 import tidy
@@ -31,6 +31,8 @@ class Check:
     folder: str = "."
     # Whether any output is a finding, for a tool that exits with status 0 after it found something.
     must_be_silent: bool = False
+    # Environment variables that the tool needs in addition to the inherited ones.
+    variables: Mapping[str, str] = field(default_factory=dict)
 
 
 def all_files(root: Path) -> Iterator[str]:
@@ -88,6 +90,20 @@ def go_checks(_: Path, files: list[str]) -> Iterator[Check]:
         yield Check(f"go vet {folder}", ["go", "vet", "."], folder)
 
 
+def javascript_checks(_: Path, files: list[str]) -> Iterator[Check]:
+    if scripts := [name for name in files if name.endswith((".js", ".cjs"))]:
+        # Debian's ESLint has its modules in a folder that only Debian's own Node.js searches.
+        # Its default format needs a package that Debian only recommends.
+        yield Check(
+            "eslint", ["eslint", "--format=unix", "--max-warnings=0", *scripts], variables={"NODE_PATH": "/usr/share/nodejs"}
+        )
+
+
+def java_checks(_: Path, files: list[str]) -> Iterator[Check]:
+    if sources := [name for name in files if name.endswith(".java")]:
+        yield Check("checkstyle", ["checkstyle", "-c", ".checkstyle.xml", *sources])
+
+
 def shell_checks(root: Path, files: list[str]) -> Iterator[Check]:
     if scripts := [name for name in files if is_shell_script(root / name)]:
         yield Check("shellcheck", ["shellcheck", "--external-sources", *scripts])
@@ -97,6 +113,8 @@ LANGUAGES: dict[str, Callable[[Path, list[str]], Iterator[Check]]] = {
     "cpp": cpp_checks,
     "python": python_checks,
     "go": go_checks,
+    "javascript": javascript_checks,
+    "java": java_checks,
     "shell": shell_checks,
 }
 
@@ -106,7 +124,13 @@ def run_check(root: Path, check: Check) -> tuple[str, str]:
     if not shutil.which(check.command[0]):
         return "skipped", f"{check.command[0]} is not installed.\n"
     done = subprocess.run(
-        check.command, cwd=root / check.folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False
+        check.command,
+        cwd=root / check.folder,
+        env={**os.environ, **check.variables},
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        check=False,
     )
     return ("failed", done.stdout) if done.returncode != 0 or (check.must_be_silent and done.stdout) else ("passed", "")
 

@@ -40,6 +40,7 @@ libgmock-dev                   GoogleMock
 libbenchmark-dev               Google Benchmark
 librdkafka-dev                 librdkafka
 kcat                           kcat
+python3-confluent-kafka        librdkafka for Python
 xvfb                           Xvfb
 libxdamage1                    the X DAMAGE library
 xauth                          xauth
@@ -59,7 +60,6 @@ fish                           fish, whose completion is tested
 proof_packages='
 spin                           SPIN
 tshark                         tshark
-python3-confluent-kafka        librdkafka for Python
 '
 
 packing_packages='
@@ -88,6 +88,8 @@ lint_packages='
 clang-format-16|clang-format   clang-format 16
 clang-tidy-16|clang-tidy       clang-tidy 16
 shellcheck                     ShellCheck
+eslint                         ESLint 6 to 8
+checkstyle                     Checkstyle
 python3-venv                   the venv module of Python, for ruff and mypy
 '
 

@@ -18,6 +18,8 @@ FAULTS = {
     "core/a.cpp": "double half(int n) {return n / 2 * 1.0;}\n",
     "tool/a.py": "import os\ndef untyped(a): return a\n",
     "go/a.go": 'package a\nimport "fmt"\nfunc A() { fmt.Printf("%d", "text") }\n',
+    "tool/a.js": "const unused = 1;\n",
+    "tool/A.java": "import java.util.List;\n\nclass A {}\n",
     "script": "#!/bin/sh\nrm $1\n",
 }
 
@@ -29,7 +31,7 @@ def lint(files, older=()):
         for name, text in {**PROJECT, **files, ".ci/older-files.txt": "\n".join(older)}.items():
             (root / name).parent.mkdir(exist_ok=True)
             (root / name).write_text(text)
-        for name in (".clang-format", ".clang-tidy", ".ruff.toml"):
+        for name in (".clang-format", ".clang-tidy", ".ruff.toml", ".eslintrc.json", ".checkstyle.xml"):
             shutil.copy(ROOT / name, root)
         words = [sys.executable, "-B", ROOT / ".ci/linters.py", "--root", root]
         done = subprocess.run(words, stdout=subprocess.PIPE, text=True, check=False)
@@ -41,7 +43,11 @@ def lint(files, older=()):
 class Linters(unittest.TestCase):
     def test_each_linter_finds_its_fault(self):
         cpp = ["clang-format", "clang-tidy planted"]
-        self.assertEqual(lint(FAULTS), (1, [*cpp, "ruff check", "ruff format", "mypy tool", "gofmt", "go vet go", "shellcheck"]))
+        python = ["ruff check", "ruff format", "mypy tool"]
+        self.assertEqual(lint(FAULTS), (1, [*cpp, *python, "gofmt", "go vet go", "eslint", "checkstyle", "shellcheck"]))
+
+    def test_clean_javascript_and_java_pass(self):
+        self.assertEqual(lint({"tool/a.js": "console.log('a');\n", "tool/A.java": "class A {}\n"}), (0, []))
 
     def test_older_files_are_exempt(self):
         self.assertEqual(lint(FAULTS, older=FAULTS), (0, []))
