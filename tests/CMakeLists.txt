@@ -3,6 +3,7 @@
 #   scenarios/             *.hw, one test for each: `highwater play` must find its output as expected. resources/ too: lessons
 #   ui/                    tests of the window, in one program
 #   rdkafka/ kcat/ clients/   real clients against `highwater serve`, each by its own CMakeLists.txt
+#   verify/                `highwater verify`, and applications with planted bugs
 #   program/               the command line, and the commands that the docs show
 #   released/              what released versions offer and have stored
 #   ci/                    the scripts in .ci
@@ -66,7 +67,7 @@ if(HIGHWATER_UI)
   add_subdirectory(ui)
 endif()
 
-foreach(folder rdkafka kcat clients program released ci)
+foreach(folder rdkafka kcat clients verify program released ci)
   if(TARGET highwater AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

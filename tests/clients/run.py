@@ -185,6 +185,12 @@ def run_kafkajs(suite):
                    {"SERVE_COMMAND": json.dumps(words), "KAFKAJS": str(modules)})
 
 
+def run_verify(suite):
+    sys.path.insert(0, str(HERE.parent / "verify"))
+    import repeat  # pylint: disable=import-outside-toplevel
+    repeat.run_suite(suite)
+
+
 PLAN = "produce, consume, groups, admin, transactions, brokers stopped and killed"
 SUITES = {
     "java": ("Kafka's own tools", "4.1.2", "kafka-topics, -configs, -consumer-groups, -reassign-partitions and 14 more", run_java),
@@ -211,10 +217,11 @@ SUITES = {
     "confluent": ("confluent-kafka", "", PLAN + ", KIP-848", run_python("client_confluent.py")),
     "helpers": ("our test helpers", "", "pytest, go, junit, wheel: their own tests; each example green, and red when careless",
                 lambda suite: helpers.run(suite, BUILD / "helpers")),
+    "verify": ("highwater verify", "", "planted bugs and their fixed twins in librdkafka, Java and KafkaJS, 10 times each", run_verify),
 }
 
-# Other people's tests that take long: run when they are named, or with `all`.
-LONG = ("kafka-go", "librdkafka", "both", "combined", "quorum")
+# Suites that take long: run when they are named, or with `all`.
+LONG = ("kafka-go", "librdkafka", "both", "combined", "quorum", "verify")
 
 
 def main():
