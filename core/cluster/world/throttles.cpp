@@ -79,13 +79,18 @@ bool is_exceeded(const World& world, const Broker& broker, Side side, std::int64
 }
 
 /// A leader counts whole responses (KafkaApis.sizeOfThrottledPartitions), so empty ones alone keep it above a rate of a few bytes
-/// per second. They begin with the first response to a follower, and last as long as any follower keeps fetching.
-bool is_exceeded_by_empty_responses(const Broker& leader, const Broker* follower, std::int64_t rate) {
+/// per second. Only a follower that was away for longer than its own throttle can hold it back finds the quota free.
+bool is_exceeded_by_empty_responses(const World& world, const Broker& leader, TopicPartition tp, BrokerId follower,
+                                    std::int64_t rate) {
   constexpr double kEmptyResponseBytes = 16;
-  if (follower == nullptr || static_cast<double>(rate) * follower->config.fetch_wait_max.seconds() >= kEmptyResponseBytes)
-    return false;
-  const auto& samples = leader.quotas.leader.samples;
-  return has_in_sync_follower(leader) || (!samples.empty() && samples.back().last >= follower->state_since);
+  const BrokerConfig& config = leader.config;
+  if (static_cast<double>(rate) * config.fetch_wait_max.seconds() >= kEmptyResponseBytes) return false;
+  if (has_in_sync_follower(leader)) return true;
+  const Duration longest_pause = leader.quotas.window * leader.quotas.windows + config.fetch_backoff + config.fetch_wait_max;
+  const Replica* replica = leader.replica(world.meta.slot_of(tp));
+  return replica != nullptr && std::ranges::any_of(replica->remotes, [&](const RemoteReplica& remote) {
+           return remote.broker == follower && world.now() - remote.last_fetch <= longest_pause;
+         });
 }
 
 void report_throttled(World& world, const Broker& broker, Side side, Replica& follower_replica, BrokerId follower,
@@ -140,11 +145,10 @@ std::optional<std::int64_t> rate_of(const World& world, const Broker& broker, Si
 bool holds_back(World& world, const Broker& broker, Side side, TopicPartition tp, BrokerId follower) {
   const std::optional<std::int64_t> rate = rate_of(world, broker, side, tp);
   if (!rate) return false;
+  const bool is_starved = side == Side::leader && is_exceeded_by_empty_responses(world, broker, tp, follower, *rate);
+  if (!is_starved && !is_exceeded(world, broker, side, *rate)) return false;
   // A real client can claim any replica id.
   Broker* fetching = world.broker(follower);
-  if (!is_exceeded(world, broker, side, *rate) &&
-      !(side == Side::leader && is_exceeded_by_empty_responses(broker, fetching, *rate)))
-    return false;
   Replica* r = fetching == nullptr ? nullptr : fetching->replica(world.meta.slot_of(tp));
   if (r != nullptr && !r->throttle_reported) report_throttled(world, broker, side, *r, follower, *rate);
   return true;
