@@ -67,18 +67,7 @@ Status LogScan::consume(std::string_view bytes, const Visit& visit) {
     if (batch.header.base_offset >= window_end_) position_ = window_end_;
     if (position_ == window_end_) break;
     bytes_read += static_cast<std::int64_t>(batch.bytes.size());
-    const auto visit_in_window = [&](const protocol::RecordView& record) {
-      if (record.offset < position_ || record.offset >= window_end_) return;
-      if (record.timestamp_ms >= 0) window_timestamp_ms_ = std::min(window_timestamp_ms_, record.timestamp_ms);
-      visit(record);
-    };
-    transactional_producer_ = batch.header.is_transactional() ? batch.header.producer_id : -1;
-    if (batch.header.is_control()) {
-      if (batch.header.base_offset >= position_) note_marker(batch);
-    } else {
-      const Status read = protocol::each_record(batch, protocol::kUnpackedMax, visit_in_window);
-      if (!read.ok()) skipped_ = read.error().text;
-    }
+    read_batch(batch, visit);
     position_ = std::clamp(batch.header.last_offset(), position_ - 1, window_end_ - 1) + 1;
   }
   bytes_per_offset_ = 1 + bytes_read / std::max<std::int64_t>(1, position_ - from);
@@ -87,6 +76,20 @@ Status LogScan::consume(std::string_view bytes, const Visit& visit) {
   const std::int64_t grown = std::min(window_end_ - window_begin_, window_begin_ / kWindowGrowth + kWindowBytes) * kWindowGrowth;
   begin_window(window_begin_, bytes_read == 0 ? grown : std::clamp<std::int64_t>(kWindowBytes / bytes_per_offset_, 1, grown));
   return Done{};
+}
+
+void LogScan::read_batch(const protocol::BatchView& batch, const Visit& visit) {
+  if (batch.header.is_control()) {
+    if (batch.header.base_offset >= position_) note_marker(batch);
+    return;
+  }
+  transactional_producer_ = batch.header.is_transactional() ? batch.header.producer_id : -1;
+  const Status read = protocol::each_record(batch, protocol::kUnpackedMax, [&](const protocol::RecordView& record) {
+    if (record.offset < position_ || record.offset >= window_end_) return;
+    if (record.timestamp_ms >= 0) window_timestamp_ms_ = std::min(window_timestamp_ms_, record.timestamp_ms);
+    visit(record);
+  });
+  if (!read.ok()) skipped_ = read.error().text;
 }
 
 void LogScan::note_marker(const protocol::BatchView& batch) {

@@ -56,6 +56,7 @@ class LogScan {
   };
 
   void begin_window(std::int64_t end, std::int64_t offsets);
+  void read_batch(const protocol::BatchView& batch, const Visit& visit);
   void note_marker(const protocol::BatchView& batch);
 
   // Offsets from window_end_ on are done, as are those in [window_begin_, position_).
