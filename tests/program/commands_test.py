@@ -35,6 +35,20 @@ class InAFolder(unittest.TestCase):
 
 
 class Serve(InAFolder):
+    def test_racks_are_values_and_hide_no_setting(self):
+        process, ready = self.serve("--racks", "a, b, c #x", "--set", "num.partitions=7")
+        self.assertEqual([b["rack"] for b in ready["brokers"]], ["a", "b", "c #x"])
+        print("topic create t\ndescribe t", file=process.stdin, flush=True)
+        self.assertIn("PartitionCount: 7", process.stdout.readline() + process.stdout.readline())
+
+    def test_find_names_the_transaction_of_each_record(self):
+        process, _ = self.serve("--topic", "t:1:3")
+        start = "producer start p topic=t rate=0.001/s transactional.id=p commit.every.ms=0 value=order"
+        for line in (start, "wait offset t-0 1", "producer abort p", "wait offset t-0 2", "find order"):
+            print(line, file=process.stdin, flush=True)
+            response = json.loads(process.stdout.readline())
+        self.assertEqual(response["records"], [{"partition": "t-0", "offset": 0, "key": "", "value": "order", "transaction": "aborted"}])
+
     def test_json_tells_ports_ids_and_racks_and_answers_each_line(self):
         process, ready = self.serve("--racks", "a,b,c", "--seed", "7", "--metrics", "0", "--end-with-stdin")
         self.assertEqual([(b["id"], b["rack"]) for b in ready["brokers"]], [(1, "a"), (2, "b"), (3, "c")])

@@ -51,6 +51,14 @@ class InAFolder(unittest.TestCase):
         return "input"
 
 
+class LongScenarios(InAFolder):
+    def test_thousands_of_produce_commands_take_little_time(self):
+        scenario = "cluster brokers=3\ntopic create t partitions=1 replication=3\n" + "produce t-0 count=1\n" * 4000
+        status, output = self.run_capped("play", self.write(scenario + "ledger produce4000\n"), seconds=5)
+        self.assertEqual(status, 0, output[-500:])
+        self.assertIn("produce4000: sent 1,", output)
+
+
 class Page(unittest.TestCase):
     def test_the_page_is_current(self):
         page = (ROOT / "docs/limits.md").read_text(encoding="utf-8")

@@ -320,6 +320,28 @@ TEST(AttachFind, AScanVisitsEachRecordOnceAcrossGapsAndLargeBatches) {
   EXPECT_EQ(scan.offsets_left(), 0);
 }
 
+TEST(AttachFind, TransactionsHaveTheOutcomesThatTheClusterKnows) {
+  // The transactions overlap, and span several windows of the scan.
+  scenario::Session session = tests::session(
+      {"cluster ids=1,2,3 transaction.state.log.num.partitions=1", "topic create t assignment=1", "produce t-0 count=2 value=order",
+       "producer start p topic=t rate=2/s count=24 transactional.id=p commit.every.ms=0 value=order",
+       "producer start q topic=t rate=0.001/s transactional.id=q commit.every.ms=0 value=order",
+       "producer start r topic=t rate=0.001/s transactional.id=r commit.every.ms=0 value=order", "advance 5s", "producer abort p",
+       "advance 3s", "producer commit p", "advance 2s", "producer abort p", "advance 1s", "producer abort q", "advance 5s"});
+  const auto outcomes = [](const std::vector<api::FoundRecord>& found) {
+    std::map<std::int64_t, api::TransactionOutcome> out;
+    for (const api::FoundRecord& record : found) out[record.offset.v] = record.transaction;
+    return out;
+  };
+  const auto expected = outcomes(session.execute(cmd::Find{"order"}).found);
+  using Outcome = api::TransactionOutcome;
+  for (const auto outcome : {Outcome::none, Outcome::committed, Outcome::aborted, Outcome::open})
+    EXPECT_THAT(expected, testing::Contains(testing::Pair(testing::_, outcome)));
+  server::CoreThread cluster(std::move(session));
+  AttachedHost host(options_for(listen_on(cluster)));
+  EXPECT_EQ(outcomes(ask(host, "find order").found), expected);
+}
+
 TEST(AttachFind, AScanReportsWhatItCannotRead) {
   const auto ignore = [](const protocol::RecordView&) {};
   LogScan scan(0, 2);
