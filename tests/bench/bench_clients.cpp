@@ -133,7 +133,7 @@ struct Serve {
       for (int fd : {to[0], to[1], from[0], from[1]}) close(fd);
       if (brief)
         execl(program.c_str(), program.c_str(), "serve", "--port", "0", "--topic", "load:6:3:retention.bytes=5000000,segment.bytes=1048576", "--set",
-              "log.retention.check.interval.ms=50", nullptr);
+              "log.retention.check.interval.ms=50", "--set", "log.initial.task.delay.ms=50", nullptr);
       execl(program.c_str(), program.c_str(), "serve", "--port", "0", "--topic", "load:6:3", nullptr);
       _exit(127);
     }

@@ -40,7 +40,7 @@ TEST(PollLoopSnapshot, LagClearsWhenTheEstimateSays) {
 
 TEST(PollLoopSnapshot, RetentionOvertakesSoonAfterTheEstimate) {
   for (const std::string limit : {"retention.ms=30000", "retention.bytes=50000"}) {
-    Lab lab(kOneBroker + " log.retention.check.interval.ms=500");
+    Lab lab(kOneBroker + " log.retention.check.interval.ms=500 log.initial.task.delay.ms=500");
     lab.say("topic create t partitions=1 replication=1 segment.ms=500 " + limit);
     lab.say("producer start p topic=t rate=10/s");
     lab.say("consumer start c group=g topic=t auto.offset.reset=earliest work.ms=200 max.poll.records=1");

@@ -142,7 +142,7 @@ TEST(WireDeleteRecords, AFollowerThatWasAwayBeginsAtTheLeadersStart) {
 }
 
 TEST(Retention, ByAgeTakesWholeSegmentsOnly) {
-  LogLab lab("cluster ids=1,2,3 seed=1 log.retention.check.interval.ms=10000");
+  LogLab lab("cluster ids=1,2,3 seed=1 log.retention.check.interval.ms=10000 log.initial.task.delay.ms=10000");
   lab.say("topic create t assignment=1:2:3 retention.ms=60000 segment.ms=20000");
   lab.say("topic create forever assignment=1:2:3 retention.ms=-1");
   lab.say("producer start P topic=t rate=10/s acks=all");
@@ -164,7 +164,7 @@ TEST(Retention, ByAgeTakesWholeSegmentsOnly) {
 }
 
 TEST(Retention, BySizeKeepsAtLeastThatMuch) {
-  LogLab lab("cluster ids=1,2,3 seed=1 log.retention.check.interval.ms=10000");
+  LogLab lab("cluster ids=1,2,3 seed=1 log.retention.check.interval.ms=10000 log.initial.task.delay.ms=10000");
   lab.say("topic create t assignment=1:2:3 retention.bytes=3000000 segment.bytes=1048576");
   lab.say("producer start P topic=t rate=100/s acks=all record.size=1000");
   lab.wait(secs(100));

@@ -22,7 +22,7 @@ struct Row {
 };
 
 struct Checks : testing::Test {
-  WireRun run{"cluster ids=1,2 log.retention.check.interval.ms=5000 producer.id.expiration.check.interval.ms=1000"};
+  WireRun run{"cluster ids=1,2 log.retention.check.interval.ms=5000 log.initial.task.delay.ms=5000 producer.id.expiration.check.interval.ms=1000"};
   std::int32_t one = run.connect(1), two = run.connect(2);
 
   std::int64_t now_ms() { return wall_ms(run.world()); }

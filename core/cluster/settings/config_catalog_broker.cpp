@@ -224,7 +224,7 @@ constexpr ConfigDef kBrokerConfigs[] = {
     live("log.index.interval.bytes", T::int32, "4096", 0),
     live("log.index.size.max.bytes", T::int32, "10485760", 4),
     {.name = "log.initial.task.delay.ms", .type = T::int64, .standard = "30000", .min = 0, .max = kSpanMax,
-     .about = "The time from the start of a broker's process to its first retention check. A new cluster waits for it only if it is set.", .hidden = true, HW_MS(initial_task_delay)},
+     .about = "The time from the start of a broker's process to its first retention check.", .hidden = true, HW_MS(initial_task_delay)},
     live("log.local.retention.bytes", T::int64, "-2", -2),
     live("log.local.retention.ms", T::int64, "-2", -2),
     {.name = "log.message.timestamp.after.max.ms", .type = T::int64, .standard = "3600000", .min = 0,

@@ -93,9 +93,9 @@ void begin(World& world, const std::vector<BrokerId>& down) {
     plan(b.config.heartbeat_interval * (place + 1) / (count + 1), timer::Task::heartbeat);
     plan(replica::isr_check_interval(world, b), timer::Task::isr_check);
     plan(b.config.hw_checkpoint, timer::Task::hw_checkpoint);
-    // The default initial delay is long past, but a delay that the user sets is meant for this start too.
-    const bool is_delayed = world.static_settings.contains("log.initial.task.delay.ms");
-    plan(is_delayed ? b.config.initial_task_delay : b.config.retention_check, timer::Task::retention);
+    // No check precedes the initial delay. Unless the delay is set, a longer interval decides, as in the released sessions.
+    const bool is_set = world.static_settings.contains("log.initial.task.delay.ms");
+    plan(is_set ? b.config.initial_task_delay : std::max(b.config.initial_task_delay, b.config.retention_check), timer::Task::retention);
     plan(b.config.producer_expiration_check, timer::Task::producer_expiry);
   }
   world.controller.published = world.meta.offset();
