@@ -37,13 +37,14 @@ std::string produced_text(std::int64_t acked, std::int64_t failed, const std::ma
 
 /// A producer's ledger as one line. `Sums` has the fields of LedgerView.
 template <class Sums>
-std::string ledger_text(const std::string& producer, const Sums& s, bool order_known) {
+std::string ledger_text(const std::string& producer, const Sums& s, bool order_known, bool duplicates_known = true) {
   std::string out = fmt::format("{}: sent {}, in flight {}, acknowledged {}, failed {}, acknowledged and then lost {}, "
                                 "kept though never acknowledged {}, duplicated {}",
-                                producer, s.sent, s.in_flight, s.acked, s.failed, s.acked_then_lost, s.kept_unacked, s.duplicated);
+                                producer, s.sent, s.in_flight, s.acked, s.failed, s.acked_then_lost, s.kept_unacked,
+                                duplicates_known || s.duplicated > 0 ? std::to_string(s.duplicated) : "unknown");
   // Few producers know these.
   if (s.out_of_order > 0) out += fmt::format(", out of order {}", s.out_of_order);
-  if (!order_known && s.sent > 0) out += ", out of order not known (it sends without sequences: enable.idempotence=false)";
+  if (!order_known && s.out_of_order == 0 && s.sent > 0) out += ", out of order not known (it sends without sequences: enable.idempotence=false)";
   if (s.unconfirmed > 0) out += fmt::format(", sent and never acknowledged {} ({} of them lost)", s.unconfirmed, s.unconfirmed_lost);
   return out;
 }

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "core/base/text.h"
 #include "core/base/types.h"
 
 namespace hw::api {
@@ -28,6 +29,21 @@ struct ProcessingView {
   std::int64_t processed_twice = 0;
   /// The group moved past them without processing them.
   std::int64_t skipped = 0;
+};
+
+/// What the brokers see of a group's real members.
+struct GroupTrafficView {
+  /// False if fetches cannot be attributed to the group. The next three counts of offsets then mean nothing.
+  bool fetches_known = false;
+  std::int64_t fetched = 0;
+  std::int64_t fetched_again = 0;
+  std::int64_t skipped_unfetched = 0;
+  std::int64_t commits = 0;
+  std::int64_t rejected_commits = 0;
+  std::int64_t rebalances = 0;
+  std::int64_t rebalances_without_progress = 0;
+  /// The member that left or was removed last, with the reason. It is empty if there was none.
+  Text last_departure;
 };
 
 /// The poll loop of a simulated member of a consumer group.

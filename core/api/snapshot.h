@@ -13,6 +13,7 @@
 #include "core/api/future.h"
 #include "core/api/if_died.h"
 #include "core/api/incident_views.h"
+#include "core/api/ledger_view.h"
 #include "core/base/types.h"
 
 namespace hw::api {
@@ -216,17 +217,6 @@ struct TopicView {
   std::vector<std::shared_ptr<const PartitionView>> partitions;
 };
 
-/// What became of a producer's records. All count records.
-struct LedgerView {
-  std::int64_t sent = 0, in_flight = 0, acked = 0, failed = 0;
-  std::int64_t acked_then_lost = 0;   // told "acknowledged", and no longer in the leader's log
-  std::int64_t kept_unacked = 0;      // told "failed" (or never told), and in the log all the same
-  std::int64_t duplicated = 0;        // extra copies in the log
-  std::int64_t out_of_order = 0;      // stand in the log behind records that were made after them
-  std::int64_t unconfirmed = 0;       // sent with acks=0: nobody ever says what became of them
-  std::int64_t unconfirmed_lost = 0;  // those of them that no leader has
-};
-
 /// A run of lost records, newest last in ProducerView::lost.
 struct LostView {
   TopicPartition partition;
@@ -277,9 +267,10 @@ struct ProducerView {
   bool one_shot = false;             // made by `produce`; shown while it is busy, and after that only if its ledger is not clean
   std::shared_ptr<const PendingRecordsView> pending;  // Its records that are overdue for replication. Null if there are none.
   std::shared_ptr<const SentRecordView> single;       // Set if `produce` made it for exactly one record.
+  bool duplicates_known = true;                       // False if some retries of a real client could not be told from new records.
 
-  /// Without sequences nobody knows in what order a real client made its records: LedgerView::out_of_order says nothing then.
-  bool order_known() const { return !real || idempotent; }
+  /// Without sequences, only the reordering that retries cause can be seen, so a count of 0 says nothing.
+  bool order_known() const { return !real || idempotent || ledger.out_of_order > 0; }
 };
 
 struct AssignedPartition {
@@ -345,6 +336,8 @@ struct GroupView {
   std::vector<GroupPartitionView> partitions;  // Filled for a simulation's consumer groups of at most 200 partitions.
   std::vector<std::pair<TopicPartition, std::int64_t>> committed_lags;  // The terms of `lag`, for a simulation's consumer groups.
   std::optional<ProcessingView> processing;    // Set if the group has or had simulated members.
+  std::optional<GroupTrafficView> traffic;     // Set if it has or had real members.
+  bool offsets_missing = false;      // A partition that it reads has records and no committed offset, so `lag` is a lower bound.
   bool starting = false;             // No coordinator has the group yet, and nothing prevents one from taking it.
 };
 

@@ -91,9 +91,9 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
     } else {
       add(static_cast<const State&>(w));
     }
-    const auto& [ledger, events, first_event, never_arrived, steps, next_message, failed_produce, touched, keep_told, told, trace_packets, trace, transcripts] =
+    const auto& [ledger, events, first_event, never_arrived, steps, next_message, failed_produce, touched, keep_told, told, trace_packets, trace, transcripts, group_traffic] =
         static_cast<const Observers&>(w);
-    (void)steps, (void)next_message, (void)failed_produce, (void)touched, (void)keep_told, (void)told, (void)trace_packets, (void)trace, (void)transcripts;  // whoever looks takes them away
+    (void)steps, (void)next_message, (void)failed_produce, (void)touched, (void)keep_told, (void)told, (void)trace_packets, (void)trace, (void)transcripts, (void)group_traffic;  // whoever looks takes them away
     add(ledger), add(first_event), add(never_arrived);
     number(events.size());
     if (!events.empty()) add(*events.back());

@@ -8,6 +8,7 @@
 
 #include "core/api/client_views.h"
 #include "core/cluster/clients/producer.h"
+#include "core/cluster/model/resends.h"
 #include "core/cluster/model/share_partition.h"
 #include "core/cluster/model/streams_state.h"
 #include "core/history/stuck.h"
@@ -66,6 +67,7 @@ ProducerView producer_picture(const World& world, const Producer& p) {
   if (p.one_shot && p.settings->count == 1) v.single = single_record_picture(p);
   v.acked_at = p.acked_at;
   v.ledger = ledger_picture(world.ledger.sums(p.index));
+  v.duplicates_known = world.ledger.resends() == nullptr || !world.ledger.resends()->is_uncertain(p.index);
   return v;
 }
 

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/cluster/clients/consumer_progress.h"
+#include "core/cluster/world/real_groups.h"
 #include "core/picture/member_picture.h"
 
 namespace hw::api {
@@ -114,6 +115,10 @@ std::vector<TopicPartition> partitions_of_group(const World& world, const std::s
     for (const coordinator::Member& member : group->members)
       for (const TopicPartition tp : member.assignment) topics.insert(tp.topic);
   }
+  // Real members that left without a commit leave no trace in the group itself.
+  if (const GroupTraffic* traffic = real_groups::find(world, id); traffic != nullptr && topics.empty()) {
+    for (const auto& [tp, partition] : traffic->partitions) topics.insert(tp.topic);
+  }
   std::vector<TopicPartition> out;
   for (const TopicIndex index : topics) {
     const std::vector<Slot>& slots = world.meta.topic(index).slots;
@@ -180,6 +185,21 @@ Offset show_owner(const Consumer* owner, GroupPartitionView& row) {
   return consumer::next_to_process(*owner, *assigned);
 }
 
+/// A group has no lag of 0 in a partition where it has no offset.
+void show_unknown_lag(const std::vector<PartitionFlow>& flows, GroupView& view) {
+  for (std::size_t i = 0; i < flows.size(); ++i) {
+    const PartitionLog* log = flows[i].log;
+    const bool has_records = log != nullptr && log->high_watermark() > log->start();
+    if (has_records && view.partitions[i].group_offset.v < 0) view.offsets_missing = true;
+    if (log == nullptr || (has_records && view.traffic && flows[i].next.v < 0)) view.lag_known = false;
+  }
+}
+
+void show_group_totals(const World& world, const GroupProgress* progress, GroupView& view) {
+  if (progress != nullptr) view.processing = consumer::processing_totals(world, view.id, *progress);
+  if (const GroupTraffic* traffic = real_groups::find(world, view.id)) view.traffic = real_groups::totals(*traffic);
+}
+
 }  // namespace
 
 const PartitionLog* log_of_leader(const World& world, TopicPartition tp) {
@@ -216,9 +236,10 @@ void show_poll_loop(const World& world, const Consumer& c, ConsumerView& view) {
 
 void show_group_lag(const World& world, const coordinator::Group* group, GroupView& view) {
   const GroupProgress* progress = consumer::find_progress(world, view.id);
-  if (progress != nullptr) view.processing = consumer::processing_totals(world, view.id, *progress);
+  show_group_totals(world, progress, view);
   if (group == nullptr ? progress == nullptr : group->type == coordinator::GroupType::share) return;
   const std::vector<TopicPartition> partitions = partitions_of_group(world, view.id, group);
+  view.offsets_missing = partitions.empty() && group != nullptr && group->offsets.empty();
   if (partitions.empty()) return;
   std::map<TopicPartition, const Consumer*> owners = consumer::partition_owners(world, view.id);
   if (group != nullptr) add_real_owners(world, *group, owners);
@@ -236,7 +257,6 @@ void show_group_lag(const World& world, const coordinator::Group* group, GroupVi
     if (flow.next.v < 0) flow.next = resume_offset(group, progress, tp);
     row.next = flow.next;
     row.group_offset = committed_offset(group, tp);
-    view.lag_known &= flow.log != nullptr;
     if (flow.log == nullptr || flow.next.v < 0) continue;
     flow.next = std::max(flow.next, flow.log->start());
     row.lag = std::max<std::int64_t>(0, flow.log->high_watermark() - flow.next);
@@ -246,6 +266,7 @@ void show_group_lag(const World& world, const coordinator::Group* group, GroupVi
     loads[row.owner].lag += row.lag;
     loads[row.owner].produced_per_s += flow.produced_per_s;
   }
+  show_unknown_lag(flows, view);
   if (group != nullptr) show_absent_owners(world, *group, view.partitions);
   for (std::size_t i = 0; i < flows.size(); ++i) {
     GroupPartitionView& row = view.partitions[i];

@@ -56,6 +56,27 @@ class Injection(unittest.TestCase):
         self.assertIn("Injected into the Produce request of app", self.ctl("why error app"))
         self.assertEqual(self.read(), ["a"])
 
+    def test_the_ledger_counts_a_retry_as_the_topic_has_it(self):
+        self.ctl("inject Produce error=REQUEST_TIMED_OUT count=1 when=after")
+        self.produce("a")
+        self.produce("a\na")
+        self.assertEqual(self.read(), ["a"] * 4)
+        self.assertRegex(self.ctl("ledger app"), r"sent 3, in flight 0, acknowledged 3, failed 0, .* duplicated 1,")
+
+    def test_the_ledger_counts_the_failures_that_the_client_reports(self):
+        self.ctl("set topic t min.insync.replicas=2", "drop-below-min-isr t-0", "settle")
+        told = self.produce("\n".join("0123456789"), "-X", "retries=0", status=1)
+        self.assertEqual(told.count("Not enough in-sync replicas"), 10)
+        self.assertIn("sent 10, in flight 0, acknowledged 0, failed 10,", self.ctl("ledger app"))
+
+    def test_the_ledger_counts_the_records_that_a_retry_has_reordered(self):
+        self.ctl("inject Produce error=NOT_ENOUGH_REPLICAS count=3")
+        self.produce("\n".join(map(str, range(1000))), "-X", "batch.num.messages=50")
+        numbers = list(map(int, self.read()))
+        late = sum(number < max(numbers[: index + 1]) for index, number in enumerate(numbers))
+        self.assertGreater(late, 0)
+        self.assertIn(f"duplicated 0, out of order {late}\n", self.ctl("ledger app"))
+
     def test_filters_spare_other_partitions_and_clients(self):
         self.ctl("inject Produce error=POLICY_VIOLATION topic=t partition=1 client=app")
         self.produce("a")

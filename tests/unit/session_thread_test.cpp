@@ -53,6 +53,24 @@ TEST_F(SessionThread, CommandsKeepTheirOrderAroundSavingAndOpening) {
   EXPECT_EQ(topics(), "after_opening\nmine");
 }
 
+TEST_F(SessionThread, ASessionOpensAtTheMomentThatItNames) {
+  std::ofstream(path_) << R"({"format":"hwsession","version":2,"cluster":"cluster brokers=3","current":0,"open_at":2000000})"
+                       << '\n'
+                       << R"({"type":"branch","branch":0,"parent":-1,"fork":[0,0],"end":[5000000,0]})" << '\n'
+                       << R"({"type":"end"})" << '\n';
+  ASSERT_TRUE(answer(core_.open_session(path_)).ok);
+  EXPECT_TRUE(eventually([&] { return core_.latest()->now == Time{} + secs(2); }));
+  EXPECT_EQ(core_.latest()->time.end, Time{} + secs(5));
+}
+
+TEST_F(SessionThread, ASessionThatCountedEachRetryOpensWithTheCorrectedReport) {
+  // It was saved before retries were joined, and stores "sent 2, duplicated 0" for one record that kcat sent twice.
+  const api::CommandResult opened = answer(core_.open_session(tests::folder() + "/data/sessions/retries-by-attempt.hwsession"));
+  ASSERT_TRUE(opened.ok) << opened.error;
+  EXPECT_EQ(opened.session_warning, nullptr);
+  EXPECT_THAT(answer(core_.submit_line("ledger rdkafka")).output, testing::AllOf(HasSubstr("sent 1,"), HasSubstr("duplicated 1")));
+}
+
 TEST_F(SessionThread, OpeningShowsProgressAndCanBeCancelled) {
   std::ofstream(path_) << R"({"format":"hwsession","version":2,"cluster":"cluster brokers=3","current":0})" << '\n'
                        << R"({"type":"branch","branch":0,"parent":-1,"fork":[0,0],"end":[31536000000000,0]})" << '\n'

@@ -65,6 +65,11 @@ int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& o
       return 0;
     }
     if (!wrong.empty()) return fail(wrong);
+    // A session of `verify` opens before its fault, but the report covers the whole run.
+    host.go_live();
+    bool at_end = false;
+    bridge.ask(cmd::Topics{}, nullptr, [&](const api::CommandResult&) { at_end = true; });
+    if (!waitFor(bridge, [&] { return at_end && bridge.current()->time.live; })) return fail("the cluster could not be shown in time");
   }
   // An answer may come before the picture.
   const auto shown = [&] { return !bridge.current()->brokers.empty() && bridge.current()->time.recorded; };

@@ -42,7 +42,7 @@ void GroupModel::apply(const api::Snapshot& snapshot) {
   std::vector<GroupRow> next;
   for (const auto& g : snapshot.groups)
     next.push_back({g.id, g.type, g.state, g.assignor, g.coordinator.v, g.offsets_partition, g.generation,
-                    static_cast<int>(g.members.size()), g.lag, g.standing, g.stuck, g.held, g.lag_known});
+                    static_cast<int>(g.members.size()), g.lag, g.standing, g.stuck, g.held, g.lag_known && !g.offsets_missing});
   setRows(std::move(next));
 }
 
@@ -145,7 +145,7 @@ void LedgerModel::apply(const api::Snapshot& snapshot) {
   for (const auto& p : snapshot.producers) {
     const auto& l = p.ledger;
     next.push_back({p.index.v, p.name, p.topic, text::acks(p.acks).toStdString(), p.last_error, p.running, l.sent, l.in_flight,
-                    l.acked, l.failed, l.acked_then_lost, l.kept_unacked, l.duplicated, p.order_known() ? l.out_of_order : -1, l.unconfirmed,
+                    l.acked, l.failed, l.acked_then_lost, l.kept_unacked, p.duplicates_known || l.duplicated > 0 ? l.duplicated : -1, p.order_known() ? l.out_of_order : -1, l.unconfirmed,
                     l.unconfirmed_lost});
   }
   setRows(std::move(next));
@@ -169,7 +169,7 @@ QVariant LedgerModel::cell(int at, int column, int role) const {
     case failed: return count(role, p.failed, Tone::trouble);
     case lost: return count(role, p.lost, Tone::loss);
     case kept: return count(role, p.kept, Tone::notice);
-    case duplicated: return count(role, p.duplicated, Tone::notice);
+    case duplicated: return p.duplicated >= 0 ? count(role, p.duplicated, Tone::notice) : plain(role, std::string("?"));
     case out_of_order:
       if (p.out_of_order >= 0) return count(role, p.out_of_order, Tone::notice);
       if (role == Qt::ToolTipRole) return tr("Unknown: this producer's records have no sequence numbers (enable.idempotence=false)");

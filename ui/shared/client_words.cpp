@@ -37,7 +37,7 @@ Lag groupLag(const api::Snapshot& snapshot, const api::GroupView& group) {
     lag.records += member.running ? member.lag : 0;
     lag.known = lag.known && member.lag_known && !member.lingering;
   }
-  if (!knows_positions || !has_reader) return {group.lag, group.lag_known};
+  if (!knows_positions || !has_reader) return {group.lag, group.lag_known && !group.offsets_missing};
   lag.known = lag.known && group.standing == api::GroupState::stable;
   return lag;
 }

@@ -9,6 +9,7 @@
 #include "core/cluster/model/consumer_protocol.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/reply.h"
+#include "core/cluster/world/real_groups.h"
 #include "core/cluster/world/views.h"
 
 namespace hw::coordinator {
@@ -167,6 +168,7 @@ EventSeq report_member(World& world, const Broker& broker, const Group& group, c
   e.title = title;
   e.args = {group.id, member.client};
   if (world.cause.v == 0) e.cause = causes::client(world, member.client);
+  if (title == "group.member.left"_msg || title == "group.member.left_temporarily"_msg) real_groups::note_departure(world, group.id, member, {});
   return report(world, std::move(e));
 }
 
@@ -179,6 +181,7 @@ EventSeq report_silent(World& world, const Broker& broker, const Group& group, c
   e.title = "group.member.evicted"_msg;
   e.because = because;
   e.args = {group.id, member.client, std::move(detail)};
+  real_groups::note_departure(world, group.id, member, Text::of(because, group.id, member.client, e.args.back()));
   if (world.cause.v == 0) e.cause = causes::silence_of_member(world, broker, member.client);
   return report(world, std::move(e));
 }
@@ -194,6 +197,7 @@ void report_generation(World& world, const Broker& broker, Group& group) {
   e.because = "{3}"_msg;
   e.args = {group.id, std::to_string(group.generation), std::to_string(group.members.size()), group.because};
   group.event = report(world, std::move(e));
+  real_groups::note_rebalance(world, group.id);
 }
 
 void set_state(const World& world, Group& group, GroupState state) {

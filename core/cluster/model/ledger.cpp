@@ -4,6 +4,7 @@
 
 #include "core/base/check.h"
 #include "core/base/sole.h"
+#include "core/cluster/model/resends.h"
 
 namespace hw {
 namespace {
@@ -76,11 +77,21 @@ BatchFate* Ledger::get(std::int64_t batch) { return fates_.edit(batch); }
 
 const BatchFate* Ledger::find(std::int64_t batch) const { return fates_.find(batch); }
 
-void Ledger::add(const BatchFate& fate, std::int64_t sign) {
-  auto i = static_cast<std::size_t>(fate.producer.v);
-  if (sums_.size() <= i) sums_.resize(i + 1);
-  LedgerSums& s = sums_[i];
-  const std::int64_t n = sign * fate.count;
+void LedgerSums::add(const LedgerSums& other, std::int64_t sign) {
+  sent += sign * other.sent;
+  in_flight += sign * other.in_flight;
+  acked += sign * other.acked;
+  failed += sign * other.failed;
+  acked_then_lost += sign * other.acked_then_lost;
+  kept_unacked += sign * other.kept_unacked;
+  duplicated += sign * other.duplicated;
+  unconfirmed += sign * other.unconfirmed;
+  unconfirmed_lost += sign * other.unconfirmed_lost;
+  out_of_order += sign * other.out_of_order;
+}
+
+namespace {
+void add_fate(LedgerSums& s, const BatchFate& fate, std::int64_t n) {
   s.sent += n;
   switch (fate.told) {
     case BatchFate::Told::in_flight:
@@ -99,9 +110,31 @@ void Ledger::add(const BatchFate& fate, std::int64_t sign) {
       if (fate.copies > 0) s.kept_unacked += n;
       break;
   }
-  if (fate.lost() && (lost_now_[fate.tp] += n) == 0) lost_now_.erase(fate.tp);
   if (fate.copies > 1) s.duplicated += n * (fate.copies - 1);
   if (fate.late) s.out_of_order += n;
+}
+}  // namespace
+
+LedgerSums sums_of(const BatchFate& fate) {
+  LedgerSums out;
+  add_fate(out, fate, fate.count);
+  return out;
+}
+
+void Ledger::add(const BatchFate& fate, std::int64_t sign) {
+  auto i = static_cast<std::size_t>(fate.producer.v);
+  if (sums_.size() <= i) sums_.resize(i + 1);
+  const std::int64_t n = sign * fate.count;
+  add_fate(sums_[i], fate, n);
+  if (fate.lost() && (lost_now_[fate.tp] += n) == 0) lost_now_.erase(fate.tp);
+}
+
+Resends& Ledger::edit_resends() {
+  if (resends_ == nullptr)
+    resends_ = std::make_shared<Resends>();
+  else if (!sole_owner(resends_))
+    resends_ = std::make_shared<Resends>(*resends_);
+  return *resends_;
 }
 
 template <class F>
@@ -111,6 +144,7 @@ void Ledger::change(std::int64_t batch, F f) {
   add(*fate, -1);
   f(*fate);
   add(*fate, +1);
+  if (resends_ != nullptr && resends_->follows(batch)) edit_resends().follow(batch, *fate);
 }
 
 Lineage& Ledger::lineage(Slot slot) {
@@ -335,6 +369,12 @@ bool Ledger::holds(const OddRun& run) const {
 }
 
 LedgerSums Ledger::sums(ProducerIndex producer) const {
+  LedgerSums out = sums_by_attempt(producer);
+  if (resends_ != nullptr) out.add(resends_->correction(producer), +1);
+  return out;
+}
+
+LedgerSums Ledger::sums_by_attempt(ProducerIndex producer) const {
   auto i = static_cast<std::size_t>(producer.v);
   return i < sums_.size() ? sums_[i] : LedgerSums{};
 }

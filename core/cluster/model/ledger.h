@@ -45,7 +45,11 @@ struct LedgerSums {
   std::int64_t unconfirmed = 0, unconfirmed_lost = 0;  // sent with acks=0; those of them that no leader has
   std::int64_t out_of_order = 0;
   bool operator==(const LedgerSums&) const = default;
+  void add(const LedgerSums& other, std::int64_t sign);
 };
+
+/// One batch's share of its producer's sums.
+LedgerSums sums_of(const BatchFate& fate);
 
 /// A run of records that their producer took as written, and that no leader has.
 struct LostRun {
@@ -135,6 +139,8 @@ class BatchFates {
   std::vector<std::shared_ptr<Piece>> pieces_;  // none is empty
 };
 
+class Resends;  // resends.h
+
 class Ledger {
  public:
   /// Producer: a new batch leaves (its first try). Returns nothing; the batch's id is its key from now on.
@@ -182,6 +188,11 @@ class Ledger {
   std::int64_t missing_in(Slot slot, const PartitionLog& log, Offset until, std::int64_t& steps) const;
   const BatchFate* find(std::int64_t batch) const;
   LedgerSums sums(ProducerIndex producer) const;
+  /// The same without joining a real producer's retries. Sessions of release 0.2.0 store these sums.
+  LedgerSums sums_by_attempt(ProducerIndex producer) const;
+  /// Null until an attempt of a real producer has failed.
+  const Resends* resends() const { return resends_.get(); }
+  Resends& edit_resends();
   const std::vector<LostRun>& lost_runs() const { return lost_; }
   const std::vector<OddRun>& odd_runs() const { return odd_; }
   /// Null: no leader left anything out.
@@ -215,6 +226,7 @@ class Ledger {
   std::vector<std::shared_ptr<Lineage>> lineages_;          // by slot; null: its leaders never held a batch of a drawn producer
   std::vector<LostRun> lost_;
   std::vector<OddRun> odd_;
+  std::shared_ptr<Resends> resends_;
   std::map<std::int64_t, SentAgain> again_;                 // the newest batches that were sent more than once
   std::map<TopicPartition, std::int64_t> lost_now_;         // follows from the fates
   std::map<TopicPartition, std::shared_ptr<const LeftOut>> left_out_;  // the newest of each partition

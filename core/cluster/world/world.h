@@ -100,6 +100,8 @@ struct State {
   bool bandwidth_limited = false;           // Some broker has a bandwidth limit.
 };
 
+struct GroupTraffic;  // core/cluster/model/group_traffic.h
+
 /// What watches the run and changes nothing of it.
 struct Observers {
   // what came of it
@@ -118,6 +120,7 @@ struct Observers {
   bool trace_packets = false;
   std::vector<PacketTrace> trace;
   std::map<std::string, std::shared_ptr<Transcript>> transcripts;  // of real clients, by the name that the picture gives them; see sole_owner
+  std::map<std::string, std::shared_ptr<GroupTraffic>> group_traffic;  // By group id. See real_groups.h.
 };
 
 struct World : State, Observers {

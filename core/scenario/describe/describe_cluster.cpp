@@ -8,6 +8,7 @@
 #include "core/api/found_text.h"
 #include "core/base/printable.h"
 #include "core/base/words.h"
+#include "core/cluster/model/resends.h"
 #include "core/cluster/world/bookkeeping.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/injected.h"
@@ -89,6 +90,15 @@ std::string odd_line(const World& world, const OddRun& run) {
   const std::string where = fmt::format("{} offsets {}..{} ({} records)", world.meta.name_of(run.tp), run.first.v, run.first.v + run.count - 1, run.count);
   return run.kind == OddRun::Kind::twice ? fmt::format("  twice {}, first at {}{}\n", where, run.other.v, why)
                                          : fmt::format("  out of order {}, behind later ones at {}{}\n", where, run.other.v, why);
+}
+
+std::string resend_lines(const World& world, const Resends& resends, ProducerIndex producer) {
+  std::string out;
+  for (const OddRun& run : resends.odd_runs(producer)) out += odd_line(world, run);
+  for (const DroppedRecords& dropped : resends.dropped(producer))
+    out += fmt::format("  failed {} ({} records): {}, and not sent again so far\n", dropped.tp.topic.v < 0 ? "unknown partition" : world.meta.name_of(dropped.tp),
+                       dropped.count, dropped.error == ErrorCode::NETWORK_EXCEPTION ? "no response" : error_name(dropped.error));
+  return out;
 }
 
 std::string doubt_line(const World& world, const Broker& broker, const bookkeeping::Doubt& doubt) {
@@ -216,11 +226,15 @@ Result<std::string> show_ledger(const World& world, const cmd::Ledger& what) {
   for (const Producer& producer : world.producers) {
     if (what.producer && producer.name != *what.producer) continue;
     found = true;
-    out += api::ledger_text(printable(producer.name), world.ledger.sums(producer.index), producer.order_known()) + '\n';
+    const Resends* resends = world.ledger.resends();
+    const bool is_certain = resends == nullptr || !resends->is_uncertain(producer.index);
+    out += api::ledger_text(printable(producer.name), world.ledger.sums(producer.index), producer.order_known(), is_certain) + '\n';
+    if (!is_certain) out += "  unknown: records that equal failed ones may be retries or new records. They are counted as new.\n";
     for (const LostRun& run : world.ledger.lost_runs())
       if (run.producer == producer.index && world.ledger.holds(run)) out += lost_line(world, run);
     for (const OddRun& run : world.ledger.odd_runs())
       if (run.producer == producer.index && world.ledger.holds(run)) out += odd_line(world, run);
+    if (resends != nullptr) out += resend_lines(world, *resends, producer.index);
   }
   const std::string processing = show_processing(world, what.producer);
   if (what.producer && !found && processing.empty()) return Error{ErrorCode::INVALID_REQUEST, Text::of("describe.error.unknown_producer"_msg, *what.producer)};

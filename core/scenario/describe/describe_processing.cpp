@@ -6,6 +6,7 @@
 
 #include "core/base/printable.h"
 #include "core/cluster/clients/consumer_progress.h"
+#include "core/cluster/world/real_groups.h"
 #include "core/scenario/describe/describe.h"
 
 namespace hw::scenario {
@@ -44,6 +45,40 @@ std::string group_processing_lines(const World& world, const std::string& group,
   return out;
 }
 
+std::string group_traffic_lines(const World& world, const std::string& group, const GroupTraffic& traffic) {
+  const api::GroupTrafficView totals = real_groups::totals(traffic);
+  const auto if_known = [&](std::int64_t count) { return totals.fetches_known ? std::to_string(count) : "unknown"; };
+  std::string out = fmt::format(
+      "group {}: fetched {}, fetched again {}, skipped without a fetch {}, commits {}, rejected commits {}, rebalances {}, "
+      "rebalances without progress {}, processed unknown (only the application knows)\n",
+      printable(group), if_known(totals.fetched), if_known(totals.fetched_again), if_known(totals.skipped_unfetched),
+      totals.commits, totals.rejected_commits, totals.rebalances, if_known(totals.rebalances_without_progress));
+  if (!totals.fetches_known) {
+    out += traffic.clients.empty() ? "  a fetch names no group, and no real client has joined this one\n"
+                                   : "  a fetch names no group, and several groups use the same client.id on one partition\n";
+  }
+  for (const auto& [tp, partition] : traffic.partitions) {
+    if (!totals.fetches_known) break;
+    const std::string name = world.meta.name_of(tp);
+    if (partition.fetched.processed_twice > 0) out += ranges_line("fetched again", name, partition.fetched.revisited.ranges());
+    out += ranges_line("skipped", name, partition.unfetched());
+  }
+  for (const auto& [error, count] : traffic.rejected_commits)
+    out += fmt::format("  rejected commits with {}: {}\n", error_name(error), count);
+  for (const MemberDeparture& departure : traffic.departures)
+    out += fmt::format("  at {}, {}\n", format_moment(departure.at), real_groups::departure_text(departure).english());
+  return out;
+}
+
+/// `name` is a group or a client id. A client id that a producer has too keeps meaning the producer.
+std::string real_group_lines(const World& world, const std::string& name, bool names_producer) {
+  std::string out;
+  for (const auto& [group, traffic] : world.group_traffic) {
+    if (group == name || (!names_producer && traffic->clients.contains(name))) out += group_traffic_lines(world, group, *traffic);
+  }
+  return out;
+}
+
 }  // namespace
 
 std::string show_processing(const World& world, const std::optional<std::string>& only) {
@@ -62,7 +97,7 @@ std::string show_processing(const World& world, const std::optional<std::string>
     if (progress != nullptr && (progress->has_poll_loop || (only && !names_producer)))
       out += group_processing_lines(world, group, *progress);
   }
-  return out;
+  return only ? out + real_group_lines(world, *only, names_producer) : out;
 }
 
 }  // namespace hw::scenario

@@ -166,6 +166,7 @@ class Opening {
     saved_.program = printable(head.value("program", "unknown"));
     saved_.preset = printable(head.value("preset", ""));
     saved_.has_details = head.value("details", true);
+    if (head.contains("open_at")) out_.open_at = Time{whole(head.at("open_at"))};
     if (head.contains("compression")) source_.decompress_rest();
     const Result<cmd::CreateCluster> command = cluster_of(head);
     if (!command) return command.error();
@@ -354,8 +355,11 @@ class Opening {
     if (!state_.empty() && !is_saved(history::state_hash_without_texts(cluster_.world())) && !is_saved(history::state_hash(cluster_.world())))
       may_differ(wording_of("console.session.file.mismatch.end_state"_msg));
     const auto saved = std::find_if(saved_.branches.begin(), saved_.branches.end(), [&](const api::SavedBranch& b) { return b.id == branch_.v; });
-    if (!departure_ && saved != saved_.branches.end())
-      departure_ = first_difference(*saved, outcome_of(out_.timeline->branch(ids_[branch_]), cluster_), saved_.has_details);
+    if (!departure_ && saved != saved_.branches.end()) {
+      api::SavedBranch corrected = *saved;
+      correct_deliveries(corrected, cluster_.world());
+      departure_ = first_difference(corrected, outcome_of(out_.timeline->branch(ids_[branch_]), cluster_), saved_.has_details);
+    }
     open_ = false;
     return Done{};
   }

@@ -20,6 +20,7 @@ struct OpenedSession {
   Session session;                        // at the end of the branch that was current
   std::optional<history::Timeline> timeline;  // Empty if the inputs cannot be replayed. `warning` then has the saved run.
   std::shared_ptr<const api::SessionWarning> warning;  // Null if the replay is the saved run.
+  std::optional<Time> open_at;  // The moment to show first, if it is not the end.
 };
 /// Runs through all of it, which may take long: a file may say any number of events. The monitor is asked every few thousand of them; once it
 /// says to stop that is an error. A truncated file opens as far as it goes, with a warning. Errors: `path:line: ...`.

@@ -70,8 +70,7 @@ api::SavedPartition saved_partition(const World& world, const Partition& partiti
           .high_watermark = replica == nullptr ? -1 : replica->log.high_watermark().v};
 }
 
-api::SavedDelivery saved_delivery(const World& world, const Producer& producer) {
-  const LedgerSums sums = world.ledger.sums(producer.index);
+api::SavedDelivery saved_delivery(const Producer& producer, const LedgerSums& sums) {
   return {printable(producer.name),
           {.sent = sums.sent,
            .in_flight = sums.in_flight,
@@ -160,9 +159,17 @@ api::SavedBranch outcome_of(const history::Timeline::Branch& branch, const Clust
   for (const Partition& partition : world.meta.partitions()) {
     if (!partition.deleted) out.partitions.push_back(saved_partition(world, partition));
   }
-  for (const Producer& producer : world.producers) out.deliveries.push_back(saved_delivery(world, producer));
+  for (const Producer& producer : world.producers) out.deliveries.push_back(saved_delivery(producer, world.ledger.sums(producer.index)));
   out.digest = add_to_digest(add_to_digest(0, out.events), out.partitions);
   return out;
+}
+
+void correct_deliveries(api::SavedBranch& saved, const World& replayed) {
+  for (std::size_t i = 0; i < std::min(saved.deliveries.size(), replayed.producers.size()); ++i) {
+    const Producer& producer = replayed.producers[i];
+    if (compared_text(saved.deliveries[i]) == compared_text(saved_delivery(producer, replayed.ledger.sums_by_attempt(producer.index))))
+      saved.deliveries[i] = saved_delivery(producer, replayed.ledger.sums(producer.index));
+  }
 }
 
 void write_outcome(const api::SavedBranch& outcome, const std::function<void(const json&)>& write_line) {

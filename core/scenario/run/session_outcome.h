@@ -14,6 +14,8 @@ namespace hw::scenario {
 
 /// `end` is the cluster at the end of `branch`.
 api::SavedBranch outcome_of(const history::Timeline::Branch& branch, const Cluster& end);
+/// Release 0.2.0 counted each attempt of a real producer on its own. If `saved` has those sums of this run, they are corrected.
+void correct_deliveries(api::SavedBranch& saved, const World& replayed);
 
 void write_outcome(const api::SavedBranch& outcome, const std::function<void(const nlohmann::json&)>& write_line);
 

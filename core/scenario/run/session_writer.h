@@ -25,6 +25,8 @@ struct SessionContents {
   /// The newest state of the current branch. Without it, only the inputs are saved: after an internal error, no state can be
   /// trusted.
   std::optional<Cluster> tip;
+  /// The moment that the window shows first. The default is the end.
+  std::optional<Time> open_at;
 };
 
 /// If this fails or is cancelled, the file at `path` stays as it was. An error begins with the path.

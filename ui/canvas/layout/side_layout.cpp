@@ -57,7 +57,7 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
       {{CanvasText::tr("Not sent yet")}, queued, Tone::notice, false},
       {{CanvasText::tr("Failed")}, l.failed, l.failed > 0 ? Tone::trouble : Tone::text, full},
       {{CanvasText::tr("Failed but written")}, l.kept_unacked, l.kept_unacked > 0 ? Tone::notice : Tone::text, full},
-      {{CanvasText::tr("Duplicated")}, l.duplicated, l.duplicated > 0 ? Tone::notice : Tone::text, full},
+      {{CanvasText::tr("Duplicated")}, l.duplicated, l.duplicated > 0 ? Tone::notice : Tone::text, full && p.duplicates_known},
       {{CanvasText::tr("Out of order")}, l.out_of_order, Tone::notice, false},
       {{CanvasText::tr("Sent with acks=0"), CanvasText::tr("With acks=0")}, p.acks == api::Acks::none && l.unconfirmed == l.sent ? 0 : l.unconfirmed, Tone::text, false},
       {{CanvasText::tr("Lost (acks=0)")}, l.unconfirmed_lost, Tone::loss, false}};

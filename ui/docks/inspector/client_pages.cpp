@@ -83,7 +83,7 @@ class ProducerPage : public InspectorPage {
     loud(tr("failed"), l.failed, Tone::trouble);
     loud(tr("acked but lost"), l.acked_then_lost, Tone::loss);
     loud(tr("failed but written"), l.kept_unacked, Tone::notice);
-    loud(tr("duplicated"), l.duplicated, Tone::notice);
+    form_->set(tr("duplicated"), lagText(text::number(l.duplicated), l.duplicated, p->duplicates_known), l.duplicated > 0 ? Tone::notice : Tone::text_dim);
     if (p->order_known())
       loud(tr("out of order"), l.out_of_order, Tone::notice);
     else
@@ -281,15 +281,16 @@ class GroupPage : public InspectorPage {
     form_->set(tr("lag"), g->coordinator == kNoBroker ? tr("unknown") : lagText(text::number(lag.records), lag.records, lag.known));
     // An attached cluster's lag is measured from the group offsets already.
     const bool differs = g->coordinator != kNoBroker && !g->share && !s.source;
-    form_->setOrHide(tr("lag from group offsets"), differs ? lagText(text::number(g->lag), g->lag, g->lag_known) : QString(), Tone::text_dim);
+    form_->setOrHide(tr("lag from group offsets"), differs ? lagText(text::number(g->lag), g->lag, g->lag_known && !g->offsets_missing) : QString(), Tone::text_dim);
     form_->setOrHide(tr("acquired"), g->share ? tr("%1 record(s)", nullptr, text::plural(g->held)).arg(text::number(g->held)) : QString(), Tone::text);
     const api::ProcessingView counts = g->processing.value_or(api::ProcessingView{});
     const auto processed = [&](const QString& key, std::int64_t n, Tone tone) {
-      form_->setOrHide(key, g->processing ? text::number(n) : QString(), n > 0 ? tone : Tone::text_dim);
+      form_->setOrHide(key, g->processing ? text::number(n) : g->traffic ? tr("unknown") : QString(), n > 0 ? tone : Tone::text_dim);
     };
     processed(tr("processed once"), counts.processed_once, Tone::text);
     processed(tr("processed twice"), counts.processed_twice, Tone::notice);
     processed(tr("skipped"), counts.skipped, Tone::loss);
+    showTraffic(g->traffic);
     QStringList names;
     for (const auto& [name, owned] : g->members) names << text::qs(name);
     if (names != shown_) members_->clear();
@@ -306,6 +307,19 @@ class GroupPage : public InspectorPage {
   }
 
  private:
+  void showTraffic(const std::optional<api::GroupTrafficView>& seen) {
+    const api::GroupTrafficView traffic = seen.value_or(api::GroupTrafficView{});
+    const auto row = [&](const QString& key, std::int64_t n, Tone tone, bool known) {
+      form_->setOrHide(key, !seen ? QString() : known ? text::number(n) : tr("unknown"), known && n > 0 ? tone : Tone::text_dim);
+    };
+    row(tr("fetched"), traffic.fetched, Tone::text, traffic.fetches_known);
+    row(tr("fetched again"), traffic.fetched_again, Tone::notice, traffic.fetches_known);
+    row(tr("skipped without a fetch"), traffic.skipped_unfetched, Tone::loss, traffic.fetches_known);
+    row(tr("commits"), traffic.commits, Tone::text, true);
+    row(tr("rejected commits"), traffic.rejected_commits, Tone::trouble, true);
+    row(tr("rebalances without progress"), traffic.rebalances_without_progress, Tone::trouble, traffic.fetches_known);
+    form_->setOrHide(tr("last departure"), coreSaid(traffic.last_departure), Tone::text);
+  }
   /// "tasks 0_0, 1_0; copies of 1_1; waits for 0_1", of a member of a streams group.
   static QString tasksOf(const api::StreamsMemberView& m) {
     const auto named = [](const std::vector<std::string>& tasks) {

@@ -12,6 +12,7 @@
 #include "core/base/sole.h"
 #include "core/cluster/apis/gate/external_input.h"
 #include "core/cluster/apis/records/data.h"
+#include "core/cluster/apis/records/produce_attempts.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/shares/shares.h"
@@ -160,6 +161,7 @@ void closed(World& world, std::int32_t connection, const Text& why) {
       share::forget(world, *broker, node_of(connection));
     }
   }
+  wire::attempts::connection_closed(world, c);
   // A hung process hears of it when it goes on, and a dead one has no sessions.
   if (Broker* broker = world.broker(c.broker); broker != nullptr && broker->working()) {
     CauseScope scope(world, c.event);

@@ -4,6 +4,7 @@
 
 #include "core/base/printable.h"
 #include "core/cluster/apis/gate/injection_messages.h"
+#include "core/cluster/apis/records/produce_attempts.h"
 #include "core/cluster/apis/shared/wire.h"
 #include "core/cluster/broker/membership.h"
 #include "core/cluster/world/bookkeeping.h"
@@ -171,6 +172,8 @@ RequestFate on_request(World& world, Broker& broker, msg::Message& request, Mess
       command.effect == Effect::disconnect ? msg::Disconnected{} : response_without_work(request.body, *rule);
   if (!response) return RequestFate::handle;
   bookkeeping::dropped(world, request);
+  if (const auto* real = get_if<msg::WireRequest>(&request.body))
+    wire::attempts::dropped(world, world.external.connections.at(request.from.id), *real->request);
   answer(world, request, std::move(*response));
   return RequestFate::answered;
 }

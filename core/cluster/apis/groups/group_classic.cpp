@@ -2,6 +2,7 @@
 #include "core/cluster/apis/groups/groups.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/broker/broker.h"
+#include "core/cluster/world/real_groups.h"
 #include "core/protocol/generated/groups.h"
 
 namespace hw::wire::groups {
@@ -100,6 +101,7 @@ void say_sync(World& world, const Broker& broker, const coordinator::Asker& aske
 
 static void heartbeat(World& world, Broker& broker, const Caller& caller) {
   const auto& in = caller.body<protocol::HeartbeatRequest>();
+  real_groups::note_heartbeat(world, in.group_id, client_name(*caller.request));
   protocol::HeartbeatResponse out;
   out.error_code =
       code(coordinator::heartbeat(world, broker, in.group_id, in.member_id, instance_of(world, in.group_instance_id),
@@ -114,6 +116,8 @@ static void leave(World& world, Broker& broker, const Caller& caller) {
   if (one) leavers.push_back({in.member_id, std::nullopt, ErrorCode::NONE});
   for (const auto& m : in.members) leavers.push_back({m.member_id, instance_of(world, m.group_instance_id), ErrorCode::NONE});
   const ErrorCode error = coordinator::leave(world, broker, in.group_id, leavers);
+  for (const auto& m : in.members)
+    if (m.reason) real_groups::note_leave_reason(world, in.group_id, m.member_id, *m.reason);
   protocol::LeaveGroupResponse out;
   out.error_code = code(error);
   if (one && error == ErrorCode::NONE) out.error_code = code(leavers.front().error);

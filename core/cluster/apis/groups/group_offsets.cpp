@@ -9,6 +9,7 @@
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/txn/transactions.h"
+#include "core/cluster/world/real_groups.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/generated/offsets.h"
 #include "core/protocol/generated/transactions.h"
@@ -83,6 +84,24 @@ Response response_of(const coordinator::OffsetsReply& told) {
   return out;
 }
 
+template <class Request>
+void note_commit(World& world, const Caller& caller, const coordinator::OffsetsReply& told, ErrorCode error) {
+  const auto& in = caller.body<Request>();
+  const bool transactional = caller.request->api == protocol::ApiKey::txn_offset_commit;
+  const bool by_id = caller.version() >= (transactional ? kTxnOffsetsById : kOffsetsById);
+  std::vector<std::pair<TopicPartition, Offset>> accepted;
+  for (std::size_t t = 0; t < told.topics.size(); ++t) {
+    const Topic* topic = topic_of(world, *world.broker(BrokerId{caller.self.id}), in.topics[t], by_id);
+    for (std::size_t p = 0; p < told.topics[t].parts.size(); ++p) {
+      const auto& part = told.topics[t].parts[p];
+      if (error == ErrorCode::NONE) error = part.error;
+      if (part.error == ErrorCode::NONE && topic != nullptr)
+        accepted.emplace_back(TopicPartition{topic->index, PartitionIndex{part.partition}}, Offset{in.topics[t].partitions[p].committed_offset});
+    }
+  }
+  real_groups::note_commit(world, in.group_id, accepted, error, transactional);
+}
+
 template <class Request, class Response>
 void say_commit(World& world, const Caller& caller, coordinator::OffsetsReply told, ErrorCode error) {
   // Every partition that the coordinator was asked about has its error.
@@ -90,6 +109,7 @@ void say_commit(World& world, const Caller& caller, coordinator::OffsetsReply to
     for (auto& topic : told.topics)
       for (auto& part : topic.parts)
         if (part.error == ErrorCode::NONE || part.error == ErrorCode::OFFSET_METADATA_TOO_LARGE) part.error = error;
+  note_commit<Request>(world, caller, told, error);
   Response out = response_of<Response>(told);
   // The same topics in the same order as they were asked about; an id that nobody knows has no name.
   const auto& asked = caller.body<Request>().topics;
@@ -173,6 +193,7 @@ FetchResponse::Group fetch_group(World& world, Broker& broker, const FetchReques
     for (std::int32_t p : topic.partition_indexes) {
       topic_out.partitions.push_back(
           fetched(broker, group, known == nullptr ? TopicPartition{} : TopicPartition{known->index, PartitionIndex{p}}, p, stable));
+      if (known != nullptr && p >= 0 && p < std::ssize(known->slots)) real_groups::note_offset_fetch(world, in.group_id, {known->index, PartitionIndex{p}});
       if (known == nullptr && by_id) topic_out.partitions.back().error_code = code(ErrorCode::UNKNOWN_TOPIC_ID);
     }
   }

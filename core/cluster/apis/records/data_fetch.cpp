@@ -9,6 +9,7 @@
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/world/batch_bytes.h"
+#include "core/cluster/world/real_groups.h"
 
 namespace hw::wire {
 namespace {
@@ -204,6 +205,13 @@ Answer translate_fetch(World& world, ExternalConnection& connection, const Exter
   out.request = wait.request;
   out.body = response_of(world, *world.broker(connection.broker), context, wait.request->version, answer);
   clients::note_records(world, connection, answer);
+  if (world.group_traffic.empty() || context.of_broker) return out;
+  auto fetched = answer.parts.begin();
+  for (std::size_t i = 0; i < context.plan.parts.size(); ++i) {
+    if (context.errors[i] != ErrorCode::NONE) continue;
+    if (fetched->error == ErrorCode::NONE) real_groups::note_fetch(world, connection.client_id, context.plan.parts[i].part.offset, *fetched);
+    ++fetched;
+  }
   return out;
 }
 

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "core/cluster/apis/records/data.h"
+#include "core/cluster/apis/records/produce_attempts.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/apis/shared/leader_hint.h"
 #include "core/cluster/broker/broker.h"
@@ -216,8 +217,10 @@ static void produce(World& world, Broker& broker, const Caller& caller) {
         item.idempotent = batch->producer_id >= 0;
         clients::note_batch(world, producer, topic->name, item.idempotent);
         world.ledger.sent(producer, item.tp, *batch);
+        attempts::sent(world, *batch);
         own.parts.push_back({item.tp, std::move(batch)});
       }
+      if (item.batch < 0) attempts::ended(world, *connection, *caller.request, item, item.error);
       context.items.push_back(std::move(item));
     }
   }
@@ -258,6 +261,7 @@ Answer translate_produce(World& world, ExternalConnection& connection, const Ext
     item.faults = part.faults;
     item.append_ms = part.append_ms;
     clients::note_error(world, connection.producer, item.tp, connection.broker, part.error, part.text);
+    attempts::ended(world, connection, *wait.request, item, part.error);
   }
   const auto& request = wait.request->as<ProduceRequest>();
   Answer out;
@@ -267,7 +271,7 @@ Answer translate_produce(World& world, ExternalConnection& connection, const Ext
   return out;
 }
 
-void connection_lost(World& world, ExternalConnection&, const ExternalWait& wait) {
+void connection_lost(World& world, ExternalConnection& connection, const ExternalWait& wait) {
   if (wait.request->api != protocol::ApiKey::produce) return;
   // Nobody will tell the client: what stands in a log counts as kept, what does not is on its client to send again.
   for (const Item& item : get<ProduceContext>(wait.context).items) {
@@ -277,6 +281,7 @@ void connection_lost(World& world, ExternalConnection&, const ExternalWait& wait
       world.ledger.failed(item.batch);
     else
       world.ledger.withdrawn(item.batch);
+    attempts::ended(world, connection, *wait.request, item, ErrorCode::NETWORK_EXCEPTION);
   }
 }
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/cluster/world/causes.h"
+#include "core/cluster/world/real_groups.h"
 #include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/consumer_groups.h"
 #include "core/protocol/generated/streams_groups.h"
@@ -90,6 +91,14 @@ void note_group(World& world, ExternalConnection& c, const std::string& group) {
   if (!group.empty()) drawn_consumer(world, c).group = group;
 }
 
+void note_reading_group(World& world, ExternalConnection& c, const Request& request, const std::string& group, bool joins) {
+  note_group(world, c, group);
+  if (joins)
+    real_groups::note_join(world, group, c.client_id, request.connection);
+  else
+    real_groups::note_heartbeat(world, group, c.client_id);
+}
+
 // Letters and digits, with dots and dashes between them.
 bool is_software_word(const std::string& text) {
   const auto plain = [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); };
@@ -112,15 +121,17 @@ void note_software(World&, ExternalConnection& c, const Request& request) {
 
 void note_member(World& world, ExternalConnection& c, const Request& request) {
   const auto& body = request.as<protocol::JoinGroupRequest>();
-  if (body.protocol_type == "consumer") note_group(world, c, body.group_id);
+  if (body.protocol_type == "consumer") note_reading_group(world, c, request, body.group_id, true);
 }
 
 void note_consumer(World& world, ExternalConnection& c, const Request& request) {
-  note_group(world, c, request.as<protocol::ConsumerGroupHeartbeatRequest>().group_id);
+  const auto& body = request.as<protocol::ConsumerGroupHeartbeatRequest>();
+  note_reading_group(world, c, request, body.group_id, body.member_epoch == 0);
 }
 
 void note_streams(World& world, ExternalConnection& c, const Request& request) {
-  note_group(world, c, request.as<protocol::StreamsGroupHeartbeatRequest>().group_id);
+  const auto& body = request.as<protocol::StreamsGroupHeartbeatRequest>();
+  note_reading_group(world, c, request, body.group_id, body.member_epoch == 0);
 }
 
 void note_sharer(World& world, ExternalConnection& c, const Request& request) {
@@ -139,6 +150,7 @@ void note_gone(World& world, ExternalConnection& c) {
       x.running = false;
       x.phase = ConsumerPhase::stopped;
       x.assigned.clear();
+      if (c.corr != ExternalConnection::kEnded && world.broker(c.broker)->working()) real_groups::note_disconnected(world, c.client_id);
     }
   }
 }
