@@ -2,7 +2,7 @@
 find_package(CLI11 REQUIRED)
 add_compile_options(${HW_COLD_OPTIONS})
 
-add_library(highwater_program STATIC program.cpp manual.cpp replay_command.cpp standard_output.cpp)
+add_library(highwater_program STATIC program.cpp manual.cpp replay_command.cpp standard_output.cpp verify_command.cpp)
 target_link_libraries(highwater_program PUBLIC highwater_core CLI11::CLI11)
 
 add_executable(highwater-cli main_cli.cpp)

@@ -8,6 +8,7 @@
 #include "app/manual.h"
 #include "app/replay_command.h"
 #include "app/standard_output.h"
+#include "app/verify_command.h"
 #include "core/api/link.h"
 #include "core/base/printable.h"
 #include "core/attach/tool.h"
@@ -335,6 +336,10 @@ class Commands {
     add_ctl_options(add("ctl", "Sends scenario commands to a running `serve` and prints the responses",
                         [this] { return server::ctl(ctl_, std::cin, std::cout, std::cerr); }), ctl_);
 
+    add_verify_options(add("verify", "Runs your application against one fault after another, and reports lost, duplicated and "
+                                     "skipped records",
+                           [this] { return verify::run_tool(verify_, std::cout, std::cerr); }), verify_);
+
     add_import_options(add("import", "Imports a real cluster from the output of Kafka tools, and simulates the loss of "
                                      "brokers or racks",
                            [this] { return importer::run_tool(import_, std::cin, std::cout, std::cerr); }), import_);
@@ -379,6 +384,8 @@ class Commands {
     return std::nullopt;
   }
 
+  verify::ToolOptions& verify_options() { return verify_; }
+
  private:
   CLI::App& add(const char* name, const char* about, std::function<int()> does) { return *all_.emplace_back(app_.add_subcommand(name, about), std::move(does)).first; }
 
@@ -387,6 +394,7 @@ class Commands {
   PlayArguments play_;
   server::ServeOptions serve_;
   server::CtlOptions ctl_;
+  verify::ToolOptions verify_;
   importer::ToolOptions import_;
   attach::ToolOptions attach_;
   lab::ToolOptions lab_;
@@ -414,9 +422,9 @@ int parse_and_run(int argc, char** argv, Window* window) {
                                              "" : "") +
              "Exit codes: 0 success, 1 unexpected output or a failed check, 2 an invalid option or file, or a rejected "
              "command,\n"
-             "70 internal error. `ctl` and `serve --exec` describe their exit codes in their own help.");
+             "70 internal error. `ctl`, `verify` and `serve --exec` describe their exit codes in their own help.");
   try {
-    app.parse(without_qt_options(argc, argv));
+    app.parse(without_qt_options(take_verified_command(argc, argv, commands.verify_options()), argv));
   } catch (const CLI::Success& success) {
     return app.exit(success);
   } catch (const CLI::ParseError& error) {

@@ -1,12 +1,13 @@
 # One library. The folders are levels: base, system, sim, log, protocol, api, cluster, history, scenario (words, describe, run), importer, picture, engine,
-# server, attach, lab, replay; each includes only those before it in that list (tests/lint/include_levels.py checks it).
+# server, attach, lab, replay, verify; each includes only those before it in that list (tests/lint/include_levels.py checks it).
 file(GLOB_RECURSE HW_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 # The catalogs are a unit of their own, so that rewording a message compiles nothing else.
 set(HW_MESSAGES ${CMAKE_SOURCE_DIR}/resources/messages)
+file(GLOB HW_FAULTS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/faults/*.hw)
 add_custom_command(OUTPUT embedded_messages.cpp
   COMMAND ${CMAKE_COMMAND} -DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp -P ${HW_MESSAGES}/embed.cmake
   DEPENDS ${HW_MESSAGES}/embed.cmake ${HW_MESSAGES}/en.txt ${HW_MESSAGES}/en-0.1.0.txt
-          ${CMAKE_SOURCE_DIR}/resources/incidents/example.hwreplay VERBATIM)
+          ${CMAKE_SOURCE_DIR}/resources/incidents/example.hwreplay ${HW_FAULTS} VERBATIM)
 add_library(highwater_core STATIC ${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp)
 set_target_properties(highwater_core PROPERTIES UNITY_BUILD OFF)
 # What core/protocol needs: CRC32C, and Kafka's codecs; core/base/pattern: RE2; core/importer: yaml-cpp; core/remote and core/server: OpenSSL.
@@ -43,6 +44,7 @@ hw_part(core_cold ${from} COLD UNITS
   "protocol/generated|cluster/(apis/(admin|groups|txn)|groups/coordinator_streams|settings/config_catalog_|top/execute)"
   "lab|remote|server/(control_port|ctl|desk|login|metrics|play_live|secure|serve|serving|session_files)"
   "attach"
+  "verify"
   "system|scenario/(describe|words/(command_text|format|kafka_tools|offset|parse|tool_line|topic))|history/(why|stuck)|api/(.*_text|answers|output|saved_run|child_process)"
   "importer/(advice|commands|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)|scenario/run/([^sw]|scenario_file|session_link|session_outcome)|replay/(events|host|outputs|player|questions|report_page|simulation|summary|tool)")
 hw_part(core_hot ${from} UNITS

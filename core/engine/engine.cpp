@@ -68,6 +68,13 @@ void Engine::execute(api::CommandId id, Command command) {
   carry_out(id, command, As::asked);
 }
 
+scenario::Answer Engine::perform(const Command& command) {
+  // A command in the past would start a branch, or be refused while real clients are connected.
+  go_live();
+  arrive();
+  return act([&] { return session_.begin(command, nullptr); });
+}
+
 void Engine::run(api::CommandId id, std::vector<Command> line, bool watched) {
   end_watched("session.cancelled.run_replaced"_msg);
   arrive();

@@ -46,6 +46,8 @@ class Engine {
   void execute_line(api::CommandId id, const std::string& line);
   /// See Host::submit_all. `text` is the line that was typed, or empty.
   void execute_all(api::CommandId id, std::vector<Command> commands, std::string text);
+  /// The same for a caller on the core thread, which gets the answer at once. The command must not take time.
+  scenario::Answer perform(const Command& command);
   /// A line of a scenario; see api::Host::run.
   void run(api::CommandId id, std::vector<Command> line, bool watched);
   void pause();
@@ -102,6 +104,7 @@ class Engine {
   void set_listeners(std::vector<api::ListenerView> listeners) { publisher_.set_listeners(std::move(listeners)); }
   /// The cluster that goes on, whatever is shown; null if there is none.
   World* cluster_world() { return travel_.has_cluster() ? &session_.cluster().world() : nullptr; }
+  const Cluster* live_cluster() const { return travel_.has_cluster() ? &session_.cluster() : nullptr; }
   std::uint64_t cluster_number() const { return travel_.cluster_number(); }
   /// Grows where the cluster that goes on was taken from another moment or branch: what it had for real clients is void.
   std::uint64_t course_number() const { return travel_.course_number(); }

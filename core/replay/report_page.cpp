@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/html_text.h"
 #include "core/base/sort.h"
 #include "core/replay/names.h"
 #include "core/replay/outputs.h"
@@ -28,18 +29,6 @@ svg { width: 100% } svg text { font-size: 12px; fill: currentColor }
 .lane { fill: #8882 } .running { fill: #3c9a5f } .starting, .shutting_down, .under_replicated { fill: #e0b341 }
 .stopped, .removed { fill: #777 } .under_min_isr { fill: #e87d2a } .fenced, .offline { fill: #d1342c } .unknown { fill: #9ab8 }
 )css";
-
-std::string html_text(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    if (c == '<' || c == '>' || c == '&' || c == '"') {
-      out += fmt::format("&#{};", static_cast<int>(c));
-    } else {
-      out += c;
-    }
-  }
-  return out;
-}
 
 std::string spaced(std::string_view name) {
   std::string words(name);

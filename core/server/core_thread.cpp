@@ -330,6 +330,8 @@ Result<std::string> CoreThread::listen(const ListenOptions& options) {
 
 void CoreThread::run_there(std::function<void()> what) { asio::post(impl_->io, std::move(what)); }
 
+void CoreThread::post(std::function<void(Engine&)> work) { impl_->post(std::move(work)); }
+
 std::optional<api::Failure> CoreThread::failure() { return impl_->mailbox.failure(); }
 
 void CoreThread::save_at_failure(std::string path) {

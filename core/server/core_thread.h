@@ -9,6 +9,10 @@
 #include "core/scenario/run/session.h"
 #include "core/server/listeners.h"
 
+namespace hw::engine {
+class Engine;
+}
+
 namespace hw::server {
 
 /// One thread with one Asio loop. Virtual time follows the wall clock times the speed; where the machine cannot follow, virtual
@@ -36,6 +40,8 @@ class CoreThread final : public api::Host {
   Result<std::string> listen(const ListenOptions& options);
   /// Any thread: does that on the core thread, as a fault of the program would come. For tests.
   void run_there(std::function<void()> what);
+  /// Any thread: has `work` done on the core thread, in order with the other calls. A core that has failed discards it.
+  void post(std::function<void(engine::Engine&)> work);
   CoreThread(const CoreThread&) = delete;
   CoreThread& operator=(const CoreThread&) = delete;
 

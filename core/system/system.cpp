@@ -22,11 +22,13 @@
 #endif
 
 #include <algorithm>
+#include <atomic>
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <fstream>
 #include <mutex>
 #include <sstream>
 
@@ -56,7 +58,41 @@ std::vector<std::string> environment_of(const Program& program) {
   return out;
 }
 
+std::atomic<bool> interrupted = false;
+
 }  // namespace
+
+void catch_interrupts() {
+  const auto note = [](int) { interrupted = true; };
+  for (const int number : {SIGINT, SIGTERM}) std::signal(number, note);
+#if !defined(_WIN32)
+  std::signal(SIGPIPE, note);
+  // Under nohup, a hangup stays ignored.
+  if (std::signal(SIGHUP, note) == SIG_IGN) std::signal(SIGHUP, SIG_IGN);
+#endif
+}
+
+bool was_interrupted() { return interrupted; }
+
+void kill_processes_with([[maybe_unused]] const std::string& variable, [[maybe_unused]] const std::string& value) {
+#if defined(__linux__)
+  const std::string wanted = variable + '=' + value;
+  // A process may start another one while the list is being read.
+  constexpr int kPassesMax = 20;
+  bool found = true;
+  for (int pass = 0; found && pass < kPassesMax; ++pass) {
+    found = false;
+    std::error_code error;
+    for (std::filesystem::directory_iterator it("/proc", error), end; !error && it != end; it.increment(error)) {
+      const int process = std::atoi(it->path().filename().c_str());
+      if (process <= 0) continue;
+      std::ifstream environment(it->path() / "environ", std::ios::binary);
+      for (std::string entry; std::getline(environment, entry, '\0');)
+        if (entry == wanted && ::kill(process, SIGKILL) == 0) found = true;
+    }
+  }
+#endif
+}
 
 #if !defined(_WIN32)
 
@@ -92,7 +128,8 @@ void close_all_at_exec() {
   bool fine = true;
   if (!program.log.empty()) {
     const int in = ::open("/dev/null", O_RDONLY), out = ::open(program.log.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0600);
-    fine = in >= 0 && out >= 0 && ::dup2(in, 0) >= 0 && ::dup2(out, 1) >= 0 && ::dup2(out, 2) >= 0;
+    const int err = program.error_log.empty() ? out : ::open(program.error_log.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0600);
+    fine = in >= 0 && out >= 0 && err >= 0 && ::dup2(in, 0) >= 0 && ::dup2(out, 1) >= 0 && ::dup2(err, 2) >= 0;
   }
   if (fine && ::chdir(program.folder.c_str()) == 0) {
     close_all_at_exec();
@@ -252,6 +289,11 @@ void wait_for(int process) {
   }
 }
 
+bool has_ended(int process) {
+  siginfo_t info{};
+  return ::waitid(P_PID, static_cast<id_t>(process), &info, WEXITED | WNOWAIT | WNOHANG) == 0 && info.si_pid != 0;
+}
+
 std::optional<int> reap(int process) {
   int status = 0;
   if (::waitpid(process, &status, WNOHANG) != process) return std::nullopt;
@@ -370,6 +412,8 @@ bool send(int process, Signal signal) {
 }
 
 void wait_for(int process) { ::WaitForSingleObject(child_of(process).process, INFINITE); }
+
+bool has_ended(int process) { return ::WaitForSingleObject(child_of(process).process, 0) == WAIT_OBJECT_0; }
 
 std::optional<int> reap(int process) {
   const Child child = child_of(process);

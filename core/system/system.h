@@ -43,6 +43,7 @@ struct Program {
   std::string folder = ".";
   std::string log;                // the file to which its output is added; empty: it has this program's input and output
   std::map<std::string, std::string> environment;  // beside this program's
+  std::string error_log;          // With `log`, a separate file for standard error (not on Windows).
 };
 /// Gives its number. It is killed when the calling thread ends (Linux) or this program does (Windows), however that comes; macOS has no such thing.
 /// Errors: the system's words.
@@ -53,6 +54,13 @@ enum class Signal : std::uint8_t { end, kill, pause, resume };
 bool send(int process, Signal signal);
 /// Until it has ended. Its number is its own until it is reaped.
 void wait_for(int process);
+/// Unlike reap(), this keeps the process's number and group, so that send() still reaches its children.
+bool has_ended(int process);
+/// Kills this user's processes that were started with that environment variable. Only Linux can find them.
+void kill_processes_with(const std::string& variable, const std::string& value);
+/// From now on, Ctrl-C, SIGTERM, a hangup and a closed pipe do not end this program. They make was_interrupted() true.
+void catch_interrupts();
+bool was_interrupted();
 /// Its exit code, or the signal that ended it, below 0; nothing while it runs.
 std::optional<int> reap(int process);
 

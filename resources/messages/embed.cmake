@@ -1,5 +1,5 @@
-# Writes OUTPUT, a C++ file that holds the English catalogs and the example incident. They are arrays of bytes, because compilers limit the length of a literal.
-set(code "#include <string_view>\n\nnamespace hw {\n")
+# Writes OUTPUT, a C++ file that holds the English catalogs, the example incident and the faults of `verify`. The first two are arrays of bytes, because compilers limit the length of a literal.
+set(code "#include <string_view>\n#include <utility>\n#include <vector>\n\nnamespace hw {\n")
 foreach(pair "english_messages;en.txt" "former_messages;en-0.1.0.txt" "example_incident;../incidents/example.hwreplay")
   list(GET pair 0 name)
   list(GET pair 1 file)
@@ -8,4 +8,12 @@ foreach(pair "english_messages;en.txt" "former_messages;en-0.1.0.txt" "example_i
   string(APPEND code "std::string_view embedded_${name}() {\n  static const unsigned char bytes[] = {${bytes}};\n"
                      "  return {reinterpret_cast<const char*>(bytes), sizeof bytes};\n}\n")
 endforeach()
+string(APPEND code "std::vector<std::pair<std::string_view, std::string_view>> embedded_faults() {\n  return {\n")
+file(GLOB faults ${CMAKE_CURRENT_LIST_DIR}/../faults/*.hw)
+foreach(fault ${faults})
+  cmake_path(GET fault FILENAME name)
+  file(READ ${fault} text)
+  string(APPEND code "{\"${name}\", R\"fault(${text})fault\"},\n")
+endforeach()
+string(APPEND code "  };\n}\n")
 file(WRITE ${OUTPUT} "${code}}\n")

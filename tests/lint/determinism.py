@@ -1,4 +1,4 @@
-"""A run is its version, seed and inputs. What the core (but for core/system, engine, server, remote, attach, lab and replay) must not use, since two runs would differ by it."""
+"""A run is its version, seed and inputs. What the core (but for core/system, engine, server, remote, attach, lab, replay and verify) must not use, since two runs would differ by it."""
 
 import re
 
@@ -31,7 +31,7 @@ EXEMPT = {"core/base/types.h": "std::hash", "core/base/catalog.cpp": "thread_loc
 
 def check(root):
     for name in lint.files(root):
-        if not name.endswith(lint.CPP) or not name.startswith("core/") or name.startswith(("core/system/", "core/engine/", "core/server/", "core/remote/", "core/attach/", "core/lab/", "core/replay/")):
+        if not name.endswith(lint.CPP) or not name.startswith("core/") or name.startswith(("core/system/", "core/engine/", "core/server/", "core/remote/", "core/attach/", "core/lab/", "core/replay/", "core/verify/")):
             continue
         text = lint.code(lint.read(root, name) or "")
         if name in EXEMPT:

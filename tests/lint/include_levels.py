@@ -49,6 +49,7 @@ LEVELS = {
     "core/attach": 22,
     "core/lab": 23,
     "core/replay": 23,
+    "core/verify": 23,
 
     "ui/theme": 0,
     "ui/language": 1,
@@ -74,7 +75,7 @@ LEVELS = {
 # without a line the file goes.
 OWED = "tests/lint/levels_owed.txt"
 UI_MAY = ("core/api/", "core/base/", "ui/", "resources/")
-APP_MAY = ("core/api/", "core/base/", "core/importer/", "core/scenario/", "core/server/", "core/attach/", "core/lab/", "core/replay/", "ui/", "app/")
+APP_MAY = ("core/api/", "core/base/", "core/importer/", "core/scenario/", "core/server/", "core/attach/", "core/lab/", "core/replay/", "core/verify/", "ui/", "app/")
 THREADS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore", "latch", "barrier", "stop_token",
            "chrono", "ctime", "time.h", "sys/time.h", "sys/socket.h", "netinet/in.h"}
 
@@ -112,8 +113,8 @@ def fault(name, quoted, target):
             return f"core/ must not know {target}"
         if rest[0] not in ("server", "remote", "attach", "lab") and target.startswith("boost/"):
             return f"only what talks to the world (core/server, remote, attach, lab) may include <{target}>"
-        if rest[0] not in ("system", "engine", "server", "remote", "attach", "lab", "replay") and target in THREADS:
-            return f"only core/engine and what talks to the world (server, remote, attach, lab, replay) may include <{target}>"
+        if rest[0] not in ("system", "engine", "server", "remote", "attach", "lab", "replay", "verify") and target in THREADS:
+            return f"only core/engine and what talks to the world (server, remote, attach, lab, replay, verify) may include <{target}>"
     elif top == "ui":
         if target.startswith(("core/", "app/", "tests/", "boost/")) and not target.startswith(UI_MAY):
             return f"ui/ must not include {target}; of the core it knows {', '.join(UI_MAY[:2])} alone"

@@ -125,7 +125,7 @@ def assert_found(bug, app):
     failures = [finding for run in outcome.runs(bug.fault) for finding in run["findings"] if finding["severity"] == "fail"]
     found = [finding for finding in failures if finding["check"] in bug.checks and finding["cause"] == bug.cause]
     outcome.require(found, f"{bug.fault} has no failure of the check {' or '.join(bug.checks)} with the cause {bug.cause}.")
-    explained = all(finding["count"] > 0 and finding["evidence"] and finding["fix"] for finding in found)
+    explained = all(finding["count"] != 0 and finding["evidence"] and finding["fix"] for finding in found)
     outcome.require(explained, "The finding lacks its count, its evidence or its fix.")
 
 

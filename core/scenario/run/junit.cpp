@@ -31,7 +31,9 @@ std::string junit_xml(const std::string& suite, const std::vector<Verdict>& verd
                                 verdicts.size(), count(Verdict::Kind::failed), count(Verdict::Kind::faulty));
   for (const Verdict& v : verdicts) {
     out += fmt::format("    <testcase classname=\"{}\" name=\"{}\">", suite, xml_text(v.name));
-    if (v.kind != Verdict::Kind::passed)
+    if (v.kind == Verdict::Kind::skipped)
+      out += fmt::format("<skipped message=\"{}\"/>", xml_text(v.text.substr(0, v.text.find('\n'))));
+    else if (v.kind != Verdict::Kind::passed)
       out += fmt::format("<{0} message=\"{1}\">{2}</{0}>", v.kind == Verdict::Kind::failed ? "failure" : "error", xml_text(v.text.substr(0, v.text.find('\n'))), xml_text(v.text));
     out += "</testcase>\n";
   }

@@ -8,7 +8,7 @@ namespace hw::scenario {
 
 /// A file that was played, or a random run.
 struct Verdict {
-  enum class Kind { passed, failed, faulty };  // as the exit codes 0, 1 and 2
+  enum class Kind { passed, failed, faulty, skipped };  // The first three are the exit codes 0, 1 and 2.
   std::string name;
   Kind kind = Kind::passed;
   std::string text;  // why not; its first line is the message

@@ -1,0 +1,136 @@
+#include "core/verify/application.h"
+
+#include <fmt/format.h>
+
+#include <atomic>
+#include <filesystem>
+#include <fstream>
+
+#include "core/base/printable.h"
+#include "core/base/strings.h"
+#include "core/server/ctl.h"
+#include "core/system/output_file.h"
+
+namespace hw::verify {
+namespace {
+
+/// Every process of a run inherits this variable, also one that leaves its process group.
+constexpr const char* kRunVariable = "HIGHWATER_VERIFY_RUN";
+constexpr std::size_t kOutputChunkBytes = std::size_t{1} << 18;
+constexpr std::int64_t kLastWordsBytes = 300;
+
+std::int64_t size_of_log(const std::string& path) {
+  std::error_code error;
+  const std::uintmax_t size = std::filesystem::file_size(path, error);
+  return error ? 0 : static_cast<std::int64_t>(size);
+}
+
+std::string read_log(const std::string& path, std::int64_t from, std::size_t most) {
+  std::ifstream file(path, std::ios::binary);
+  file.seekg(from);
+  std::string bytes(most, '\0');
+  file.read(bytes.data(), std::ssize(bytes));
+  bytes.resize(static_cast<std::size_t>(file.gcount()));
+  return bytes;
+}
+
+}  // namespace
+
+Application::Application(std::vector<std::string> command, const std::string& bootstrap, const std::string& log_stem) {
+  static std::atomic<int> runs = 0;
+  program_.line = std::move(command);
+  program_.log = log_stem + ".out";
+  program_.error_log = log_stem + ".err";
+  // Python buffers its output in a file, and a killed process would lose the lines that it has printed.
+  program_.environment = {{"KAFKA_BROKERS", bootstrap},
+                          {server::kControlVariable, server::kNoControl},
+                          {"PYTHONUNBUFFERED", "1"},
+                          {kRunVariable, fmt::format("{}-{}", os::own_process(), ++runs)}};
+  std::error_code ignored;
+  std::filesystem::remove(program_.log, ignored);
+  std::filesystem::remove(program_.error_log, ignored);
+}
+
+Status Application::start() {
+  const Result<int> started = os::start(program_);
+  if (!started)
+    return Error{started.error().code,
+                 fmt::format("{} cannot be started: {}", printable(program_.line.front()), started.error().text)};
+  process_ = started.value();
+  exit_status_.reset();
+  return Done{};
+}
+
+bool Application::read_output() {
+  if (size_of_log(program_.log) <= bytes_read_) return false;
+  const std::string bytes = read_log(program_.log, bytes_read_, kOutputChunkBytes);
+  bytes_read_ += std::ssize(bytes);
+  partial_line_ += bytes;
+  std::size_t begin = 0;
+  for (std::size_t end = 0; (end = partial_line_.find('\n', begin)) != std::string::npos; begin = end + 1)
+    reports_.read_line(std::string_view(partial_line_).substr(begin, end - begin));
+  partial_line_.erase(0, begin);
+  return !bytes.empty();
+}
+
+int Application::end_all_processes() {
+  os::send(*process_, os::Signal::kill);
+  os::wait_for(*process_);
+  const int status = os::reap(*process_).value_or(0);
+  process_.reset();
+  os::kill_processes_with(kRunVariable, program_.environment.at(kRunVariable));
+  flooded_ = flooded_ || size_of_log(program_.log) + size_of_log(program_.error_log) > kOutputBytesMax;
+  if (flooded_) {
+    // The start of a flood is enough to see what it is.
+    for (const std::string& log : {program_.log, program_.error_log})
+      (void)os::replace_file(log, read_log(log, 0, kOutputChunkBytes));
+    return status;
+  }
+  while (read_output()) {
+  }
+  // A line that a signal has cut off may have only a part of its id.
+  if (status == 0) reports_.read_line(partial_line_);
+  partial_line_.clear();
+  return status;
+}
+
+void Application::poll() {
+  if (!process_) return;
+  if (size_of_log(program_.log) + size_of_log(program_.error_log) > kOutputBytesMax) return kill();
+  read_output();
+  if (os::has_ended(*process_)) exit_status_ = end_all_processes();
+}
+
+void Application::ask_to_stop() const {
+  if (process_) os::send(*process_, os::Signal::end);
+}
+
+void Application::kill() {
+  if (process_) end_all_processes();
+}
+
+std::string Application::last_words() const {
+  for (const std::string& log : {program_.error_log, program_.log}) {
+    const std::string tail(trim(read_log(log, std::max<std::int64_t>(0, size_of_log(log) - kLastWordsBytes), kLastWordsBytes)));
+    if (!tail.empty()) return printable(tail.substr(tail.rfind('\n') + 1));
+  }
+  return {};
+}
+
+Result<std::vector<std::string>> resolve_command(std::vector<std::string> command) {
+  const auto refuse = [](std::string why) { return Error{ErrorCode::INVALID_REQUEST, std::move(why)}; };
+  if (command.empty()) return refuse("no command was given. Use: verify [options] -- COMMAND");
+  std::string& program = command.front();
+  std::error_code error;
+  if (program.find_first_of("/\\") != std::string::npos && std::filesystem::exists(program, error)) return command;
+  if (const std::optional<std::string> path = program.empty() ? std::nullopt : os::find_program(program, {})) {
+    program = *path;
+    return command;
+  }
+  const char* hint = program.find(' ') != std::string::npos    ? "To run a shell line, use: -- sh -c 'LINE'"
+                     : std::filesystem::exists(program, error) ? "Write ./ before a program in this directory"
+                                                               : "Check its path";
+  return refuse(fmt::format("the command '{}' was not found. {}", printable(program), hint));
+}
+
+}  // namespace hw::verify

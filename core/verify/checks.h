@@ -1,0 +1,83 @@
+// Judges a run from the ledger, the groups' traffic, the topics and the application's own reports. Any thread that owns the world.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/verify/application_reports.h"
+#include "core/verify/findings.h"
+#include "core/verify/traffic.h"
+
+namespace hw::verify {
+
+/// What the baseline has shown about the application's records. Checks that rely on it are off without it.
+struct RecordShape {
+  /// No confirmed id is stored twice in a topic.
+  bool unique_ids = false;
+  /// For a transform: how many output records carry the id of each input record. 0 if that varies or is not known.
+  std::int64_t outputs_per_input = 0;
+};
+
+/// What the application's process did.
+struct ProcessHistory {
+  ApplicationReports reports;
+  /// It was killed by the fault, or it exited with an error.
+  bool killed = false, crashed = false;
+  /// The failed records that no leader had before `verify` stopped it. It had no chance to retry later ones.
+  std::int64_t dropped_before_stop = 0;
+  /// Set if it stopped making progress. It is the evidence.
+  std::optional<std::string> stall;
+  /// It still had errors when it ended for the second time.
+  bool crashed_again = false;
+};
+
+struct RunEvidence {
+  const World& world;
+  const ProcessHistory& process;
+  /// The records of `--feed`. One that was not written has no offset.
+  std::vector<StoredRecord> fed;
+  /// Absent in the baseline.
+  std::optional<RecordShape> shape;
+};
+
+/// Adds the findings, the counts and the impossible checks to `result`. Returns the shape of this run's records.
+RecordShape judge(const RunEvidence& evidence, RunResult& result);
+
+/// The findings that the ledger alone gives, for batches from `first_batch` on. `before` has the sums until then.
+std::vector<Finding> ledger_findings(const World& world, const Subject& subject, const LedgerSums& before,
+                                     std::int64_t first_batch);
+/// For `count` records whose last attempt failed.
+Finding dropped_finding(const World& world, const Subject& subject, std::int64_t count);
+/// Warnings about acks and idempotence.
+std::vector<std::string> traffic_warnings(const World& world, const Subject& subject);
+
+// The rest is shared by the files of the checks.
+
+/// Offsets by partition.
+class Places {
+ public:
+  void add(TopicPartition tp, Offset first, std::int64_t count = 1) { ranges_[tp].add({first, first + count}); }
+  bool contains(TopicPartition tp, Offset offset) const;
+  /// " in orders-0 (offsets 51, 75..76)", or nothing without offsets.
+  std::string text(const World& world) const;
+
+ private:
+  std::map<TopicPartition, OffsetRanges> ranges_;
+};
+
+/// The finding, with the fix for the library of the application's producer or consumer.
+Finding producer_finding(const World& world, const Subject& subject, Finding finding);
+Finding consumer_finding(const World& world, Finding finding);
+/// The second copies that the ledger knows.
+Places retried_copies(const World& world, const Subject& subject, std::int64_t first_batch);
+
+/// For each fed record, how often the application's output has it. Nothing if the output does not carry its id.
+using OutputCounts = std::optional<std::vector<std::int64_t>>;
+/// `outputs` is set only if every input is known to give output.
+void check_consumer(const RunEvidence& evidence, const OutputCounts& outputs, RunResult& result);
+void check_progress(const RunEvidence& evidence, RunResult& result);
+
+}  // namespace hw::verify

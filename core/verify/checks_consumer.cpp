@@ -1,0 +1,194 @@
+// Compares the records of `--feed` with what the application fetched, processed and committed.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/base/printable.h"
+#include "core/base/words.h"
+#include "core/cluster/world/real_groups.h"
+#include "core/verify/checks.h"
+#include "core/verify/fixes.h"
+#include "core/verify/own_requests.h"
+
+namespace hw::verify {
+namespace {
+
+/// Fed records with the same fate.
+struct FedRecords {
+  std::int64_t count = 0;
+  Places places;
+
+  void add(const StoredRecord& record) {
+    ++count;
+    places.add(record.tp, record.offset);
+  }
+  std::string evidence(const World& world, std::string_view what) const {
+    return fmt::format("{} {}{}", counted(static_cast<std::uint64_t>(count), "record"), what, places.text(world));
+  }
+};
+
+/// For each fed record, how often the application reported it as processed. Nothing if its reports name no fed records.
+std::optional<std::vector<std::int64_t>> processed_counts(const RunEvidence& evidence) {
+  const ApplicationReports& reports = evidence.process.reports;
+  std::vector<std::int64_t> counts;
+  if (!reports.processed_offsets.empty()) {
+    for (const StoredRecord& record : evidence.fed) {
+      const auto found =
+          reports.processed_offsets.find({evidence.world.meta.topic(record.tp.topic).name, record.tp.partition.v, record.offset.v});
+      counts.push_back(found == reports.processed_offsets.end() ? 0 : found->second);
+    }
+    return counts;
+  }
+  const std::optional<std::vector<std::string>> ids = ids_of(evidence.fed, reports.processed);
+  if (!ids) return std::nullopt;
+  // Lines of a file can share an id. Each then takes one report, and the last one takes the rest.
+  IdCounts records_left;
+  for (const std::string& id : *ids) ++records_left[id];
+  IdCounts reports_left = reports.processed;
+  for (const std::string& id : *ids) {
+    counts.push_back(--records_left[id] == 0 ? reports_left[id] : std::min<std::int64_t>(reports_left[id], 1));
+    reports_left[id] -= counts.back();
+  }
+  return counts;
+}
+
+/// Whether a group has moved past the record without fetching it.
+bool is_unfetched(const World& world, const StoredRecord& record) {
+  return std::ranges::any_of(Subject{}.groups(world), [&](const auto& group) {
+    const auto partition = group.second->partitions.find(record.tp);
+    if (!group.second->fetches_known() || partition == group.second->partitions.end()) return false;
+    const PartitionProgress& fetched = partition->second.fetched;
+    return record.offset < fetched.frontier && fetched.visited.within({record.offset, record.offset + 1}).empty();
+  });
+}
+
+std::optional<MemberDeparture> poll_overrun(const World& world) {
+  for (const auto& [name, group] : Subject{}.groups(world)) {
+    const auto found = std::ranges::find_if(group->departures, &MemberDeparture::exceeded_poll_interval);
+    if (found != group->departures.end()) return *found;
+  }
+  return std::nullopt;
+}
+
+void explain_overrun(const MemberDeparture& departure, Finding& finding) {
+  finding.cause = Cause::poll_interval_exceeded;
+  finding.explanation =
+      fmt::format("A batch took longer than max.poll.interval.ms ({} ms), so its offsets could not be committed ({}).",
+                  departure.poll_interval.ms(), real_groups::departure_text(departure));
+}
+
+bool was_interrupted(const RunEvidence& evidence) {
+  const auto rebalanced = [](const auto& group) { return group.second->joins_after_fetch > 0; };
+  return evidence.process.killed || evidence.process.crashed || std::ranges::any_of(Subject{}.groups(evidence.world), rebalanced);
+}
+
+void check_skipped(const RunEvidence& evidence, const std::optional<std::vector<std::int64_t>>& handled, bool by_output,
+                   RunResult& result) {
+  const World& world = evidence.world;
+  FedRecords unfetched;
+  FedRecords unhandled;
+  std::int64_t pending = 0;
+  for (std::size_t i = 0; i < evidence.fed.size(); ++i) {
+    const StoredRecord& record = evidence.fed[i];
+    if (record.offset.v < 0 || (handled && (*handled)[i] > 0)) continue;
+    if (is_unfetched(world, record)) {
+      unfetched.add(record);
+    } else if (handled && record.offset < committed_offset(world, record.tp)) {
+      unhandled.add(record);
+    } else if (handled) {
+      ++pending;
+    }
+  }
+  if (unfetched.count > 0) {
+    result.findings.push_back(consumer_finding(
+        world, {Check::skipped, Cause::offset_reset, unfetched.count, unfetched.evidence(world, "never fetched"),
+                "The consumer resumed after them, as it does at the latest offset when its group has no committed one."}));
+  }
+  if (pending > 0 && !evidence.process.stall)
+    result.notes.push_back(fmt::format("The run ended with {} neither processed nor committed.",
+                                       counted(static_cast<std::uint64_t>(pending), "record")));
+  // Output that a producer's finding already counts is not skipped as well.
+  std::int64_t explained = 0;
+  for (const Finding& finding : result.findings)
+    explained += finding.check == Check::lost || finding.check == Check::dropped ? finding.count : 0;
+  if (unhandled.count <= (by_output ? explained : 0)) return;
+  Finding finding{Check::skipped, Cause::unknown, unhandled.count,
+                  unhandled.evidence(world, by_output ? "committed without output" : "committed but never processed"),
+                  "The consumer was not interrupted, so the cause is unknown. It may filter records, or not report all of them."};
+  if (was_interrupted(evidence)) {
+    finding.cause = Cause::commit_before_processing;
+    finding.explanation = "The consumer committed their offsets first, and was interrupted before it had processed them.";
+  }
+  result.findings.push_back(consumer_finding(world, finding));
+}
+
+void check_repeated(const RunEvidence& evidence, const std::vector<std::int64_t>& processed, RunResult& result) {
+  const World& world = evidence.world;
+  FedRecords repeated;
+  for (std::size_t i = 0; i < processed.size(); ++i) {
+    if (processed[i] > 1) repeated.add(evidence.fed[i]);
+  }
+  if (repeated.count == 0) return;
+  Finding finding{Check::processed_twice, Cause::unknown, repeated.count, repeated.evidence(world, "processed twice"),
+                  "The consumer was not interrupted, so the cause is unknown."};
+  if (const std::optional<MemberDeparture> overrun = poll_overrun(world)) {
+    explain_overrun(*overrun, finding);
+  } else if (was_interrupted(evidence)) {
+    finding.cause = Subject{}.producers(world).empty() ? Cause::uncommitted_offsets : Cause::no_transactions;
+    finding.explanation = "The consumer was interrupted after it had processed them and before it had committed their offsets.";
+  }
+  result.findings.push_back(consumer_finding(world, finding));
+}
+
+}  // namespace
+
+Finding consumer_finding(const World& world, Finding finding) {
+  const std::vector<const Consumer*> consumers = Subject{}.consumers(world);
+  finding.fix =
+      consumers.empty() ? fix_for(finding.cause, "", "") : fix_for(finding.cause, consumers[0]->software, consumers[0]->name);
+  return finding;
+}
+
+void check_consumer(const RunEvidence& evidence, const OutputCounts& outputs, RunResult& result) {
+  if (evidence.fed.empty()) {
+    if (!Subject{}.consumers(evidence.world).empty())
+      result.not_checked.insert(
+          "Skipped and repeated records were not checked. Use --feed TOPIC to give the consumer known records.");
+    return;
+  }
+  result.counts->fed = std::ranges::count_if(evidence.fed, [](const StoredRecord& record) { return record.offset.v >= 0; });
+  const std::optional<std::vector<std::int64_t>> processed = processed_counts(evidence);
+  if (processed) result.counts->processed = std::ranges::count_if(*processed, [](std::int64_t count) { return count > 0; });
+  const bool reports = evidence.process.reports.processed_total > 0;
+  if (!processed && (reports || Subject{}.producers(evidence.world).empty() || (evidence.shape && !outputs))) {
+    result.not_checked.insert(
+        fmt::format("Records that were fetched and then skipped or processed twice were not checked. {}",
+                    reports ? "The processed ids were not found in the fed records." : "Print `processed ID` after each record."));
+  }
+  check_skipped(evidence, outputs ? outputs : processed, outputs.has_value(), result);
+  // Work in an aborted transaction is repeated by design, and the output shows whether that had any effect.
+  const auto transactional = [](const auto& group) { return group.second->transactional_commits > 0; };
+  if (processed && !(outputs && std::ranges::any_of(Subject{}.groups(evidence.world), transactional)))
+    check_repeated(evidence, *processed, result);
+}
+
+void check_progress(const RunEvidence& evidence, RunResult& result) {
+  const std::optional<MemberDeparture> overrun = poll_overrun(evidence.world);
+  Finding finding{.check = Check::no_progress,
+                  .evidence = evidence.process.stall.value_or(""),
+                  .explanation = "The cause is unknown. See the application's output, and `why error CLIENT` in the session."};
+  if (evidence.process.crashed_again) {
+    finding.cause = Cause::crashed;
+    finding.explanation = "The application exits with an error although the cluster is healthy.";
+  } else if (overrun) {
+    explain_overrun(*overrun, finding);
+  }
+  finding = consumer_finding(evidence.world, finding);
+  if (evidence.process.stall) {
+    result.findings.push_back(finding);
+  } else if (overrun && std::ranges::count(result.findings, Cause::poll_interval_exceeded, &Finding::cause) == 0) {
+    result.notes.push_back(finding.explanation + ' ' + finding.fix);
+  }
+}
+
+}  // namespace hw::verify

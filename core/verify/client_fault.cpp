@@ -1,0 +1,122 @@
+// Runs a fault of `verify` on a client that is connected to the window's cluster.
+#include "core/api/client_fault.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <mutex>
+
+#include "core/scenario/describe/describe.h"
+#include "core/server/core_thread.h"
+#include "core/verify/checks.h"
+#include "core/verify/fault_run.h"
+#include "core/verify/outputs.h"
+
+namespace hw::verify {
+namespace {
+
+/// The client has this long after the recovery to retry its failed records.
+constexpr Duration kClientRetryTime = secs(5);
+
+/// The window's thread reads the result, and the core thread does all else.
+class ClientFaultState {
+ public:
+  ClientFaultState(const FaultScript& script, const std::string& client) : subject_{client}, fault_(script, subject_) {
+    result_.fault = script.name;
+  }
+
+  void step(engine::Engine& engine) {
+    if (report()) return;
+    if (!cluster_) begin(engine);
+    if (*cluster_ != std::pair{engine.cluster_number(), engine.course_number()}) {
+      result_.reason = "the cluster was replaced";
+      return publish("");
+    }
+    const World& world = engine.live_cluster()->world();
+    if (fault_.step(engine, false) != FaultRun::State::over) return;
+    if (!recovered_) recovered_ = world.now();
+    if (!fault_.began() || world.now() - *recovered_ >= kClientRetryTime) conclude(world);
+  }
+
+  std::optional<std::string> report() {
+    const std::lock_guard guard(mutex_);
+    return report_;
+  }
+
+ private:
+  void begin(engine::Engine& engine) {
+    cluster_ = {engine.cluster_number(), engine.course_number()};
+    before_ = observe(engine.live_cluster()->world(), subject_).records;
+    first_batch_ = engine.live_cluster()->world().next_batch;
+  }
+
+  void conclude(const World& world) {
+    const Traffic traffic = observe(world, subject_);
+    LedgerSums records = traffic.records;
+    records.add(before_, -1);
+    result_.counts = {.sent = records.sent, .acknowledged = records.acked, .failed = records.failed};
+    result_.findings = ledger_findings(world, subject_, before_, first_batch_);
+    if (records.failed > records.kept_unacked && !traffic.has_transactions)
+      result_.findings.push_back(dropped_finding(world, subject_, records.failed - records.kept_unacked));
+    const std::optional<std::string> missed = fault_.why_not_exercised(traffic);
+    if (std::ranges::any_of(result_.findings,
+                            [](const Finding& finding) { return violates(finding.check, Guarantee::at_least_once); })) {
+      result_.verdict = RunResult::Verdict::failed;
+    } else if (!fault_.error().empty()) {
+      result_.reason = fault_.error();
+    } else if (missed) {
+      result_.verdict = RunResult::Verdict::not_exercised;
+      result_.reason = *missed;
+    } else if (records.sent <= 0) {
+      result_.reason = "the fault has run, but the brokers cannot see what a consumer processes";
+    } else {
+      result_.verdict = RunResult::Verdict::passed;
+    }
+    std::string groups;
+    for (const auto& [group, seen] : subject_.groups(world)) groups += scenario::show_processing(world, group);
+    publish(groups + "This is the brokers' view. `highwater verify` also checks what the application confirms and processes.");
+  }
+
+  void publish(const std::string& more) {
+    const std::lock_guard guard(mutex_);
+    report_ = run_text(result_, Guarantee::at_least_once) + more;
+  }
+
+  Subject subject_;
+  FaultRun fault_;
+  /// The engine's numbers of the cluster and of its branch.
+  std::optional<std::pair<std::uint64_t, std::uint64_t>> cluster_;
+  LedgerSums before_;
+  std::int64_t first_batch_ = 0;
+  std::optional<Time> recovered_;
+  RunResult result_;
+  std::mutex mutex_;
+  std::optional<std::string> report_;
+};
+
+}  // namespace
+}  // namespace hw::verify
+
+namespace hw::api {
+
+std::vector<std::string> client_fault_names(bool for_producer) {
+  std::vector<std::string> names;
+  for (const verify::FaultScript& fault : verify::built_in_faults()) {
+    const bool needs_group = fault.needs.contains(verify::Need::group);
+    const bool applies = fault.needs.empty() || needs_group != for_producer;
+    if (applies && !fault.steps.empty() && !fault.restarts_application()) names.push_back(fault.name);
+  }
+  return names;
+}
+
+ClientFaultPoll start_client_fault(Host& host, const std::string& fault, const std::string& client) {
+  auto* core = dynamic_cast<server::CoreThread*>(&host);
+  const auto script = std::ranges::find(verify::built_in_faults(), fault, &verify::FaultScript::name);
+  if (core == nullptr || script == verify::built_in_faults().end() || script->restarts_application()) return {};
+  return [core, state = std::make_shared<verify::ClientFaultState>(*script, client)] {
+    core->post([state](engine::Engine& engine) { state->step(engine); });
+    return state->report();
+  };
+}
+
+}  // namespace hw::api

@@ -1,0 +1,185 @@
+#include "core/verify/fault_script.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <filesystem>
+#include <sstream>
+#include <utility>
+
+#include "core/base/command_input.h"
+#include "core/base/printable.h"
+#include "core/base/strings.h"
+#include "core/base/text_lines.h"
+#include "core/scenario/run/play.h"
+#include "core/scenario/words/command_text.h"
+
+namespace hw {
+/// The names and texts of the files in resources/faults. resources/messages/embed.cmake generates it.
+std::vector<std::pair<std::string_view, std::string_view>> embedded_faults();
+}  // namespace hw
+
+namespace hw::verify {
+namespace {
+
+constexpr std::size_t kFaultLinesMax = 10000;
+constexpr std::array<std::string_view, 3> kNeedWords{"produce", "group", "transactions"};
+constexpr std::array<std::string_view, 6> kTriggerWords{"traffic", "produce", "fetch", "commit", "failure", "join"};
+
+Error invalid_fault(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+
+/// Values with which a line's syntax can be checked before any traffic exists.
+const Variables& example_variables() {
+  static const Variables examples{{"topic", "t"},
+                                  {"partition", "t-0"},
+                                  {"leader", "1"},
+                                  {"follower1", "2"},
+                                  {"follower2", "3"},
+                                  {"broker1", "1"},
+                                  {"broker2", "2"},
+                                  {"broker3", "3"},
+                                  {"client", "c"},
+                                  {"group", "g"},
+                                  {"rule", "1"},
+                                  {"group_coordinator", "1"},
+                                  {"transaction_coordinator", "1"}};
+  return examples;
+}
+
+template <class Enum, std::size_t N>
+Result<Enum> read_choice(const std::array<std::string_view, N>& words, const std::string& word) {
+  const auto found = std::ranges::find(words, word);
+  if (found != words.end()) return static_cast<Enum>(found - words.begin());
+  return invalid_fault(fmt::format("expected one of {}, but found '{}'", fmt::join(words, ", "), printable(word)));
+}
+
+Status read_await_option(const std::string& word, FaultStep& step) {
+  const std::string value = word.substr(word.find('=') + 1);
+  if (word == "optional") {
+    step.optional = true;
+  } else if (word.starts_with("timeout=")) {
+    const Result<Duration> timeout = scenario::parse_duration(value);
+    if (!timeout) return timeout.error();
+    step.timeout = timeout.value();
+  } else if (word.starts_with("count=")) {
+    const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), step.count);
+    if (error != std::errc() || end != value.data() + value.size() || step.count < 1)
+      return invalid_fault("count= takes a whole number of at least 1");
+  } else {
+    return invalid_fault(fmt::format("unknown option '{}' (expected: count=N, timeout=10s, optional)", printable(word)));
+  }
+  return Done{};
+}
+
+Status read_directive(const std::string& line, FaultStep step, FaultScript& script) {
+  std::istringstream words(to_lower(line.substr(0, line.find('#'))));
+  std::string directive;
+  std::string word;
+  words >> directive >> word;
+  if (directive == "@needs") {
+    const Result<Need> need = read_choice<Need>(kNeedWords, word);
+    if (!need) return need.error();
+    script.needs.insert(need.value());
+    return words >> word ? Status(invalid_fault("@needs takes one word. Use a line for each")) : Done{};
+  }
+  if (directive == "@restart") {
+    step.kind = FaultStep::Kind::restart;
+    script.steps.push_back(step);
+    return word.empty() ? Status(Done{}) : invalid_fault("@restart takes no arguments");
+  }
+  if (directive != "@await")
+    return invalid_fault(fmt::format("unknown directive '{}' (expected: @needs, @await, @restart)", printable(directive)));
+  const Result<Trigger> trigger = read_choice<Trigger>(kTriggerWords, word);
+  if (!trigger) return trigger.error();
+  step.kind = FaultStep::Kind::await;
+  step.trigger = trigger.value();
+  while (words >> word) {
+    if (Status read = read_await_option(word, step); !read) return read;
+  }
+  script.steps.push_back(step);
+  return Done{};
+}
+
+Status read_fault_command(const std::string& line, FaultStep step, FaultScript& script) {
+  const Result<std::string> example = substitute(line, example_variables());
+  if (!example) return invalid_fault(fmt::format("unknown variable ${}", example.error().text));
+  const Result<std::vector<Command>> commands = scenario::parse_line(example.value());
+  if (!commands) return commands.error();
+  const Command& first = commands.value().front();
+  if (holds_alternative<cmd::CreateCluster>(first) || holds_alternative<cmd::Listen>(first))
+    return invalid_fault("a fault runs on the cluster that `verify` has started. Remove this line");
+  step.command = line;
+  script.steps.push_back(std::move(step));
+  return Done{};
+}
+
+/// "03-leader-killed.hw" has the name "leader-killed". The number only sets the order.
+std::string fault_name(const std::string& path) {
+  std::string name = std::filesystem::path(path).stem().string();
+  const std::size_t digits = name.find_first_not_of("0123456789");
+  if (digits > 0 && digits != std::string::npos && name[digits] == '-' && digits + 1 < name.size()) name.erase(0, digits + 1);
+  return name;
+}
+
+}  // namespace
+
+bool FaultScript::restarts_application() const {
+  return std::ranges::any_of(steps, [](const FaultStep& step) { return step.kind == FaultStep::Kind::restart; });
+}
+
+Result<std::string> substitute(const std::string& line, const Variables& variables) {
+  std::string out;
+  for (std::size_t at = 0; at < line.size();) {
+    const std::size_t end = std::min(line.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_", at + 1), line.size());
+    if (line[at] != '$' || end == at + 1) {
+      out += line[at++];
+      continue;
+    }
+    const std::string name = line.substr(at + 1, end - at - 1);
+    const auto found = variables.find(name);
+    if (found == variables.end()) return invalid_fault(name);
+    out += found->second;
+    at = end;
+  }
+  return out;
+}
+
+Result<FaultScript> parse_fault(const std::string& path, std::string_view text) {
+  const Result<TextLines> file = read_text_lines(path, text, kFaultLinesMax);
+  if (!file) return file.error();
+  FaultScript script{.name = fault_name(path)};
+  std::size_t number = 0;
+  for (const TextLine& source : file.value().lines) {
+    const FaultStep step{.line = ++number};
+    const std::string line(trim(clean_command(std::string(without_log_timestamp(with_plain_spaces(source.text))))));
+    if (line.starts_with('#') && script.description.empty() && script.steps.empty()) script.description = trim(line.substr(1));
+    if (line.empty() || line.starts_with('#') || is_markdown_fence(line)) continue;
+    const Status read = line.starts_with('@') ? read_directive(line, step, script) : read_fault_command(line, step, script);
+    if (!read) return invalid_fault(fmt::format("{}:{}: {}", path, number, read.error().text));
+  }
+  return script;
+}
+
+Result<FaultScript> load_fault(const std::string& path) {
+  const Result<std::string> text = scenario::read_text_file(path);
+  if (!text) return text.error();
+  Result<FaultScript> script = parse_fault(path, text.value());
+  if (!script) return script;
+  if (std::ranges::all_of(script.value().steps, [](const FaultStep& step) { return step.kind == FaultStep::Kind::await; }))
+    return invalid_fault(fmt::format("{}: the file has no command, so it would inject nothing", path));
+  script.value().path = path;
+  return script;
+}
+
+const std::vector<FaultScript>& built_in_faults() {
+  static const std::vector<FaultScript> faults = [] {
+    std::vector<FaultScript> out;
+    for (const auto& [name, text] : embedded_faults()) out.push_back(parse_fault(std::string(name), text).value());
+    return out;
+  }();
+  return faults;
+}
+
+}  // namespace hw::verify

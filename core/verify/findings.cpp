@@ -1,0 +1,40 @@
+#include "core/verify/findings.h"
+
+#include <algorithm>
+#include <array>
+
+namespace hw::verify {
+
+std::string_view name_of(Guarantee guarantee) {
+  constexpr auto kNames = std::to_array<std::string_view>({"at-least-once", "at-most-once", "exactly-once"});
+  return kNames.at(static_cast<std::size_t>(guarantee));
+}
+
+std::string_view name_of(Check check) {
+  constexpr auto kNames =
+      std::to_array<std::string_view>({"lost", "dropped", "duplicated", "reordered", "skipped", "processed-twice", "no-progress"});
+  return kNames.at(static_cast<std::size_t>(check));
+}
+
+std::string_view name_of(Cause cause) {
+  constexpr auto kNames = std::to_array<std::string_view>(
+      {"unknown", "weak-acks", "ignored-errors", "confirmed-before-ack", "retries-without-idempotence", "application-retries",
+       "resent-after-restart", "commit-before-processing", "offset-reset", "uncommitted-offsets", "poll-interval-exceeded",
+       "no-transactions", "crashed"});
+  return kNames.at(static_cast<std::size_t>(cause));
+}
+
+bool violates(Check check, Guarantee guarantee) {
+  if (check == Check::no_progress || guarantee == Guarantee::exactly_once) return true;
+  if (guarantee == Guarantee::at_most_once) return check == Check::duplicated || check == Check::processed_twice;
+  return check == Check::lost || check == Check::dropped || check == Check::skipped;
+}
+
+RunResult::Verdict Report::verdict() const {
+  using Verdict = RunResult::Verdict;
+  if (std::ranges::count(runs, Verdict::failed, &RunResult::verdict) > 0) return Verdict::failed;
+  const auto passed = std::ranges::count(runs, Verdict::passed, &RunResult::verdict);
+  return passed >= (runs.size() > 1 ? 2 : 1) ? Verdict::passed : Verdict::not_judged;
+}
+
+}  // namespace hw::verify

@@ -1,0 +1,123 @@
+#include "core/verify/fixes.h"
+
+#include <fmt/format.h>
+
+#include <array>
+
+#include "core/base/strings.h"
+
+namespace hw::verify {
+namespace {
+
+struct ClientLibrary {
+  /// A part of the software name or of the client id.
+  std::array<std::string_view, 2> signs;
+  std::string_view acks = "Set acks=all.";
+  std::string_view idempotence = "Set enable.idempotence=true.";
+  std::string_view send_result = "the result of every send";
+  std::string_view manual_commit = "enable.auto.commit=false";
+  std::string_view poll_interval = "Lower max.poll.records, or raise max.poll.interval.ms.";
+  std::string_view transactional_id = "transactional.id";
+  std::string_view earliest = "auto.offset.reset=earliest";
+};
+
+constexpr auto kClientLibraries = std::to_array<ClientLibrary>({
+    {.signs = {"rdkafka", "confluent-kafka"},
+     .send_result = "the error in every delivery report",
+     .poll_interval = "Consume fewer records per call, or raise max.poll.interval.ms."},
+    {.signs = {"apache-kafka-java", "apache-kafka-java"}, .send_result = "the Future or the Callback of every send()"},
+    {.signs = {"sarama", "watermill"},
+     .acks = "Set Producer.RequiredAcks = sarama.WaitForAll.",
+     .idempotence = "Set Producer.Idempotent = true and Net.MaxOpenRequests = 1.",
+     .send_result = "the error of every SendMessage or Publish, or the Errors() channel",
+     .manual_commit = "MarkMessage only after processing",
+     .poll_interval = "Process less per claim loop, or raise Consumer.Group.Rebalance.Timeout.",
+     .transactional_id = "Producer.Transaction.ID",
+     .earliest = "Consumer.Offsets.Initial = sarama.OffsetOldest"},
+    {.signs = {"kgo", "franz-go"},
+     .acks = "Use kgo.RequiredAcks(kgo.AllISRAcks()).",
+     .idempotence = "Remove kgo.DisableIdempotentWrite().",
+     .send_result = "the error in the promise of every Produce",
+     .manual_commit = "kgo.DisableAutoCommit()",
+     .poll_interval = "Poll fewer records with PollRecords, or raise kgo.RebalanceTimeout.",
+     .transactional_id = "kgo.TransactionalID",
+     .earliest = "kgo.ConsumeResetOffset(kgo.NewOffset().AtStart())"},
+    {.signs = {"segmentio", "kafka-go"},
+     .acks = "Set RequiredAcks: kafka.RequireAll.",
+     .idempotence = "kafka-go's Writer is not idempotent, so consumers must tolerate this.",
+     .send_result = "the error of every WriteMessages",
+     .manual_commit = "FetchMessage and CommitMessages instead of ReadMessage",
+     .poll_interval = "Process less at a time, or raise RebalanceTimeout.",
+     .earliest = "StartOffset: kafka.FirstOffset"},
+    {.signs = {"aiokafka", "faststream"},
+     .acks = "Set acks=\"all\".",
+     .idempotence = "Set enable_idempotence=True.",
+     .send_result = "the future of every send(), or use send_and_wait()",
+     .manual_commit = "enable_auto_commit=False",
+     .poll_interval = "Lower max_poll_records, or raise max_poll_interval_ms.",
+     .transactional_id = "transactional_id",
+     .earliest = "auto_offset_reset=\"earliest\""},
+    {.signs = {"kafka-python", "kafka-python"},
+     .acks = "Set acks=\"all\".",
+     .idempotence = "Set enable_idempotence=True.",
+     .send_result = "the future of every send()",
+     .manual_commit = "enable_auto_commit=False",
+     .poll_interval = "Lower max_poll_records, or raise max_poll_interval_ms.",
+     .transactional_id = "transactional_id",
+     .earliest = "auto_offset_reset=\"earliest\""},
+    {.signs = {"kafkajs", "kafkajs"},
+     .acks = "Pass acks: -1 to send().",
+     .idempotence = "Create the producer with idempotent: true.",
+     .send_result = "the promise of every send()",
+     .manual_commit = "autoCommit: false",
+     .poll_interval = "Call heartbeat() while processing, or raise sessionTimeout and rebalanceTimeout.",
+     .transactional_id = "transactionalId",
+     .earliest = "fromBeginning: true"},
+});
+
+ClientLibrary library_of(const std::string& software, const std::string& client_id) {
+  for (const std::string& name : {to_lower(software), to_lower(client_id)}) {
+    for (const ClientLibrary& library : kClientLibraries) {
+      if (has_substring(name, library.signs[0]) || has_substring(name, library.signs[1])) return library;
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string fix_for(Cause cause, const std::string& software, const std::string& client_id) {
+  const ClientLibrary library = library_of(software, client_id);
+  switch (cause) {
+    case Cause::unknown:
+      break;
+    case Cause::weak_acks:
+      return std::string(library.acks);
+    case Cause::ignored_errors:
+      return fmt::format("Check {}, and send a failed record again.", library.send_result);
+    case Cause::confirmed_before_ack:
+      return fmt::format("Check {} before you treat a record as written.", library.send_result);
+    case Cause::retries_without_idempotence:
+      return std::string(library.idempotence);
+    case Cause::application_retries:
+      return "Leave retries to the library with a longer delivery timeout, or use transactions.";
+    case Cause::resent_after_restart:
+      return "Store the application's progress in the same transaction as the records, or let consumers drop repeated ids.";
+    case Cause::commit_before_processing:
+      return fmt::format("Commit offsets only after their records are processed ({}).", library.manual_commit);
+    case Cause::offset_reset:
+      return fmt::format("Start at the earliest offset ({}).", library.earliest);
+    case Cause::uncommitted_offsets:
+      return "Make the processing idempotent, or store offsets together with its results.";
+    case Cause::poll_interval_exceeded:
+      return std::string(library.poll_interval);
+    case Cause::no_transactions:
+      return fmt::format("Set a stable {}, and commit the offsets in the transaction that writes the output.",
+                         library.transactional_id);
+    case Cause::crashed:
+      return "Handle the error that ends the process.";
+  }
+  return {};
+}
+
+}  // namespace hw::verify

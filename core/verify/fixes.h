@@ -1,0 +1,13 @@
+// The fix for each cause, in the terms of the application's client library. Any thread.
+#pragma once
+
+#include <string>
+
+#include "core/verify/findings.h"
+
+namespace hw::verify {
+
+/// `software` is the name from ApiVersions. Libraries that send none are known by their default client id.
+std::string fix_for(Cause cause, const std::string& software, const std::string& client_id);
+
+}  // namespace hw::verify

@@ -1,0 +1,218 @@
+#include "core/verify/outputs.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <filesystem>
+
+#include "core/base/html_text.h"
+#include "core/base/json.h"
+#include "core/base/printable.h"
+#include "core/base/sort.h"
+#include "core/scenario/run/junit.h"
+
+namespace hw::verify {
+namespace {
+
+using RunVerdict = RunResult::Verdict;
+using OrderedJson = nlohmann::ordered_json;
+
+constexpr std::string_view kVerifyPageStyle = R"css(
+:root { color-scheme: light dark }
+body { font: 15px/1.5 system-ui, sans-serif; max-width: 980px; margin: 2em auto; padding: 0 1em }
+h2 { font-size: 1.15em; margin: 1.6em 0 .3em } p { margin: .4em 0 } code { overflow-wrap: anywhere }
+table { border-collapse: collapse; width: 100% } td, th { padding: 4px 14px 4px 0; text-align: left; vertical-align: top }
+tr { border-bottom: 1px solid #8884 } td:nth-child(-n+2) { white-space: nowrap }
+.FAIL { color: #d1342c } .WARN { color: #b26a00 } .PASS { color: #2e8b57 } .SKIP, .ERROR, .dim { color: #767676 }
+)css";
+
+std::string_view verdict_name(RunVerdict verdict) {
+  constexpr auto kNames = std::to_array<std::string_view>({"passed", "failed", "not_exercised", "not_judged"});
+  return kNames.at(static_cast<std::size_t>(verdict));
+}
+
+std::string_view label_of(const RunResult& run) {
+  constexpr auto kLabels = std::to_array<std::string_view>({"PASS", "FAIL", "SKIP", "ERROR"});
+  return run.verdict == RunVerdict::passed && !run.findings.empty() ? "WARN" : kLabels.at(static_cast<std::size_t>(run.verdict));
+}
+
+/// The findings that fail the run come first.
+std::vector<Finding> by_severity(const RunResult& run, Guarantee guarantee) {
+  std::vector<Finding> findings = run.findings;
+  stable_sort(findings, [guarantee](const Finding& a, const Finding& b) {
+    return violates(a.check, guarantee) && !violates(b.check, guarantee);
+  });
+  return findings;
+}
+
+std::string counts_text(const RunCounts& counts) {
+  std::vector<std::string> parts;
+  if (counts.fed) parts.push_back(fmt::format("{} fed", *counts.fed));
+  if (counts.processed) parts.push_back(fmt::format("{} processed", *counts.processed));
+  if (counts.sent > 0) parts.push_back(fmt::format("{} sent, {} acknowledged", counts.sent, counts.acknowledged));
+  if (counts.confirmed) parts.push_back(fmt::format("{} confirmed", *counts.confirmed));
+  if (counts.stored) parts.push_back(fmt::format("{} stored", *counts.stored));
+  return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+std::string evidence_text(const Finding& finding, Guarantee guarantee) {
+  return violates(finding.check, guarantee) ? finding.evidence
+                                            : fmt::format("{}; {} allows this", finding.evidence, name_of(guarantee));
+}
+
+std::string headline_of(const RunResult& run, Guarantee guarantee) {
+  if (run.verdict == RunVerdict::not_exercised) return "not exercised: " + run.reason;
+  if (run.verdict == RunVerdict::not_judged) return "not judged: " + run.reason;
+  return run.findings.empty() ? counts_text(run.counts.value_or(RunCounts{}))
+                              : evidence_text(by_severity(run, guarantee).front(), guarantee);
+}
+
+/// The lines under the headline.
+std::vector<std::string> details_of(const RunResult& run, Guarantee guarantee) {
+  std::vector<std::string> lines;
+  for (const Finding& finding : by_severity(run, guarantee)) {
+    if (!lines.empty() || !run.reason.empty()) lines.push_back(evidence_text(finding, guarantee));
+    lines.push_back(finding.fix.empty() ? finding.explanation : finding.explanation + ' ' + finding.fix);
+  }
+  lines.insert(lines.end(), run.notes.begin(), run.notes.end());
+  if (run.verdict == RunVerdict::failed) lines.push_back("Repeat: " + run.repeat_command);
+  if (!run.session.empty()) lines.push_back("Watch:  highwater " + shell_word(run.session));
+  const bool has_output = run.verdict == RunVerdict::not_judged && !run.log_stem.empty();
+  if (has_output) lines.push_back(fmt::format("Output: {0}.out and {0}.err", run.log_stem));
+  return lines;
+}
+
+std::set<std::string> not_checked_in(const Report& report) {
+  std::set<std::string> all;
+  for (const RunResult& run : report.runs) all.insert(run.not_checked.begin(), run.not_checked.end());
+  return all;
+}
+
+std::string totals_text(const Report& report) {
+  const auto runs = [&](RunVerdict verdict) { return std::ranges::count(report.runs, verdict, &RunResult::verdict); };
+  return fmt::format("{} passed, {} failed, {} not exercised, {} not judged, against {}, in {:.0f} s.{}", runs(RunVerdict::passed),
+                     runs(RunVerdict::failed), runs(RunVerdict::not_exercised), runs(RunVerdict::not_judged),
+                     name_of(report.guarantee), report.seconds,
+                     report.verdict() == RunVerdict::not_judged ? " No fault could be judged." : "");
+}
+
+OrderedJson json_or_null(const std::optional<std::int64_t>& count) { return count ? OrderedJson(*count) : OrderedJson(); }
+OrderedJson json_or_null(const std::string& text) { return text.empty() ? OrderedJson() : OrderedJson(text); }
+
+OrderedJson run_json(const RunResult& run, Guarantee guarantee) {
+  OrderedJson findings = OrderedJson::array();
+  for (const Finding& finding : by_severity(run, guarantee)) {
+    findings.push_back({{"check", name_of(finding.check)},
+                        {"severity", violates(finding.check, guarantee) ? "fail" : "warn"},
+                        {"count", finding.check == Check::no_progress ? OrderedJson() : OrderedJson(finding.count)},
+                        {"cause", name_of(finding.cause)},
+                        {"evidence", finding.evidence},
+                        {"explanation", finding.explanation},
+                        {"fix", json_or_null(finding.fix)}});
+  }
+  OrderedJson counts;
+  if (run.counts) {
+    counts = {{"sent", run.counts->sent},
+              {"acknowledged", run.counts->acknowledged},
+              {"failed", run.counts->failed},
+              {"stored", json_or_null(run.counts->stored)},
+              {"confirmed", json_or_null(run.counts->confirmed)},
+              {"fed", json_or_null(run.counts->fed)},
+              {"processed", json_or_null(run.counts->processed)}};
+  }
+  return {{"fault", run.fault},
+          {"result", verdict_name(run.verdict)},
+          {"reason", json_or_null(run.reason)},
+          {"findings", findings},
+          {"counts", counts},
+          {"notes", run.notes},
+          {"not_checked", run.not_checked},
+          {"repeat", run.repeat_command},
+          {"session", json_or_null(run.session)},
+          {"seconds", std::round(run.seconds * 100) / 100}};
+}
+
+template <class Sentences>
+std::string html_section(std::string_view title, const Sentences& sentences) {
+  std::string html;
+  for (const std::string& sentence : sentences) html += fmt::format("<p>{}</p>\n", html_text(sentence));
+  return html.empty() ? html : fmt::format("<h2>{}</h2>\n{}", title, html);
+}
+
+std::string run_html(const RunResult& run, Guarantee guarantee) {
+  std::string details;
+  for (const std::string& line : details_of(run, guarantee)) {
+    const bool is_command = line.starts_with("Repeat:") || line.starts_with("Watch:");
+    details += fmt::format("<br><{0}>{1}</{0}>", is_command ? "code" : "span", html_text(line));
+  }
+  return fmt::format("<tr><td class={0}><b>{0}</b><td>{1}<td><span class=dim>{2}</span><br><{3}>{4}</{3}>{5}\n", label_of(run),
+                     html_text(run.fault), html_text(run.description), run.findings.empty() ? "span" : "b",
+                     html_text(headline_of(run, guarantee)), details);
+}
+
+}  // namespace
+
+std::string shell_word(const std::string& word) {
+  constexpr std::string_view kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=/.,:@%";
+  if (!word.empty() && word.find_first_not_of(kPlain) == std::string::npos) return word;
+  std::string quoted = "'";
+  for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return quoted + "'";
+}
+
+std::string run_text(const RunResult& run, Guarantee guarantee) {
+  std::string text = fmt::format("{:<5} {:<30} {}\n", label_of(run), run.fault, headline_of(run, guarantee));
+  for (const std::string& line : details_of(run, guarantee)) text += fmt::format("      {}\n", line);
+  return printable_lines(text);
+}
+
+std::string summary_text(const Report& report) {
+  std::string text = "\n";
+  for (const std::string& warning : report.warnings) text += fmt::format("Warning: {}\n", warning);
+  for (const std::string& sentence : not_checked_in(report)) text += fmt::format("Limit: {}\n", sentence);
+  text += fmt::format("The brokers' timeouts were shortened: {}\n", fmt::join(report.shortened, ", "));
+  return text + fmt::format("Report: {}\n{}\n", report.page, totals_text(report));
+}
+
+std::string report_json(const Report& report) {
+  OrderedJson runs = OrderedJson::array();
+  for (const RunResult& run : report.runs) runs.push_back(run_json(run, report.guarantee));
+  const OrderedJson all{{"result", verdict_name(report.verdict())},
+                        {"command", report.command},
+                        {"expect", name_of(report.guarantee)},
+                        {"shortened", report.shortened},
+                        {"warnings", report.warnings},
+                        {"runs", runs},
+                        {"report", report.page},
+                        {"seconds", std::round(report.seconds * 100) / 100}};
+  return json_text(all, 2) + '\n';
+}
+
+std::string report_junit(const Report& report) {
+  using Kind = scenario::Verdict::Kind;
+  constexpr auto kKinds = std::to_array({Kind::passed, Kind::failed, Kind::skipped, Kind::faulty});
+  std::vector<scenario::Verdict> verdicts;
+  verdicts.reserve(report.runs.size());
+  for (const RunResult& run : report.runs) {
+    verdicts.push_back(
+        {run.fault, kKinds.at(static_cast<std::size_t>(run.verdict)),
+         fmt::format("{}\n{}", headline_of(run, report.guarantee), fmt::join(details_of(run, report.guarantee), "\n"))});
+  }
+  return scenario::junit_xml("highwater.verify", verdicts);
+}
+
+std::string report_html(const Report& report) {
+  std::string rows;
+  for (const RunResult& run : report.runs) rows += run_html(run, report.guarantee);
+  return printable_lines(fmt::format(
+      "<!DOCTYPE html>\n<html lang=en>\n<meta charset=utf-8>\n<meta name=viewport content=\"width=device-width\">\n"
+      "<title>Highwater verify</title>\n<style>{}</style>\n<h1>Highwater verify</h1>\n<p><code>{}</code></p>\n<p>{}</p>\n"
+      "<table>\n<tr><th>Result<th>Fault<th>Details\n{}</table>\n{}{}{}</html>\n",
+      kVerifyPageStyle, html_text(report.command), totals_text(report), rows, html_section("Warnings", report.warnings),
+      html_section("Limits of this run", not_checked_in(report)),
+      html_section("Shortened broker timeouts", std::array{fmt::format("{}", fmt::join(report.shortened, ", "))})));
+}
+
+}  // namespace hw::verify

@@ -1,0 +1,21 @@
+// The results of `verify` as text, JSON, JUnit XML and HTML. Any thread.
+#pragma once
+
+#include <string>
+
+#include "core/verify/findings.h"
+
+namespace hw::verify {
+
+/// The word as a POSIX shell reads it back.
+std::string shell_word(const std::string& word);
+
+/// Each text ends with a line feed.
+std::string run_text(const RunResult& run, Guarantee guarantee);
+/// What follows the runs: warnings, the checks that were impossible, and the totals.
+std::string summary_text(const Report& report);
+std::string report_json(const Report& report);
+std::string report_junit(const Report& report);
+std::string report_html(const Report& report);
+
+}  // namespace hw::verify

@@ -1,0 +1,132 @@
+#include "core/verify/plan.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/base/strings.h"
+#include "core/base/text_lines.h"
+#include "core/scenario/run/play.h"
+#include "core/verify/application.h"
+#include "core/verify/outputs.h"
+
+namespace hw::verify {
+namespace {
+
+constexpr std::size_t kFeedLinesMax = 100'000;
+/// A batch with such a line still fits the default max.message.bytes.
+constexpr std::size_t kFeedLineBytesMax = 1'000'000;
+
+Error invalid_option(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+
+Result<std::vector<StoredRecord>> records_of_file(const std::string& path) {
+  const Result<std::string> bytes = scenario::read_text_file(path);
+  if (!bytes) return bytes.error();
+  const Result<TextLines> file = read_text_lines(path, bytes.value(), kFeedLinesMax);
+  if (!file) return file.error();
+  std::vector<StoredRecord> records;
+  for (const TextLine& line : file.value().lines) {
+    if (line.text.size() > kFeedLineBytesMax)
+      return invalid_option(fmt::format("{}: a line has more than {} bytes", path, kFeedLineBytesMax));
+    if (!trim(line.text).empty()) records.push_back({.value = line.text});
+  }
+  if (records.empty()) return invalid_option(fmt::format("{}: the file has no lines", path));
+  return records;
+}
+
+Status add_feed(const ToolOptions& options, RunPlan& plan) {
+  const std::size_t equals = options.feed.find('=');
+  plan.feed_topic = options.feed.substr(0, equals);
+  if (plan.feed_topic.empty() || plan.feed_topic.find_first_of(": ") != std::string::npos)
+    return invalid_option("--feed: expected TOPIC or TOPIC=FILE. Use --topic to set its partitions");
+  if (equals == std::string::npos) {
+    for (std::int32_t id = 1; id <= options.records; ++id)
+      plan.feed.push_back({.key = std::to_string(id), .value = fmt::format("{{\"id\":{}}}", id)});
+  } else {
+    Result<std::vector<StoredRecord>> records = records_of_file(options.feed.substr(equals + 1));
+    if (!records) return invalid_option("--feed " + records.error().text);
+    plan.feed = std::move(records.value());
+  }
+  std::vector<std::string>& topics = plan.cluster.topics;
+  if (std::ranges::none_of(topics, [&](const std::string& topic) { return topic.starts_with(plan.feed_topic + ':'); }))
+    topics.push_back(plan.feed_topic + ":3:3");
+  return Done{};
+}
+
+}  // namespace
+
+std::vector<std::string> shortened_settings() {
+  return {"broker.session.timeout.ms=1000",    "broker.heartbeat.interval.ms=200",
+          "replica.fetch.backoff.ms=100",      "group.initial.rebalance.delay.ms=0",
+          "group.min.session.timeout.ms=1000", "transaction.abort.timed.out.transaction.cleanup.interval.ms=1000",
+          "highwater.startup.ms=200"};
+}
+
+Result<std::vector<FaultScript>> chosen_faults(const ToolOptions& options) {
+  std::vector<FaultScript> faults = built_in_faults();
+  for (const std::string& path : options.fault_files) {
+    Result<FaultScript> fault = load_fault(path);
+    if (!fault) return invalid_option("--fault " + fault.error().text);
+    if (std::ranges::count(faults, fault.value().name, &FaultScript::name) > 0)
+      return invalid_option(
+          fmt::format("--fault {}: there is already a fault named {}. Rename the file", path, fault.value().name));
+    faults.push_back(std::move(fault.value()));
+  }
+  for (const auto* names : {&options.only, &options.skip}) {
+    for (const std::string& name : *names) {
+      if (std::ranges::count(faults, name, &FaultScript::name) == 0)
+        return invalid_option(fmt::format("there is no fault named '{}'. `verify --list` shows the names", name));
+    }
+  }
+  if (std::ranges::count(options.skip, kBaseline) > 0) return invalid_option("--skip: every fault needs the baseline");
+  std::erase_if(faults, [&](const FaultScript& fault) {
+    const bool wanted = options.only.empty() || std::ranges::count(options.only, fault.name) > 0;
+    return fault.name != kBaseline && (!wanted || std::ranges::count(options.skip, fault.name) > 0);
+  });
+  return faults;
+}
+
+Result<RunPlan> plan_of(const ToolOptions& options) {
+  Result<std::vector<std::string>> command = resolve_command(options.command);
+  if (!command) return command.error();
+  RunPlan plan{.command = std::move(command.value()), .timeout = secs(options.timeout_s), .folder = options.folder};
+  for (const Guarantee guarantee : {Guarantee::at_most_once, Guarantee::exactly_once}) {
+    if (options.expect == name_of(guarantee)) plan.guarantee = guarantee;
+  }
+  plan.cluster.listen.port = 0;
+  plan.cluster.settings = shortened_settings();
+  plan.cluster.settings.insert(plan.cluster.settings.end(),
+                               {"num.partitions=3", "default.replication.factor=3", "min.insync.replicas=2",
+                                "offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3"});
+  for (std::string topic : options.topics) {
+    // The number of partitions and the replication factor are both 3 by default.
+    while (std::ranges::count(topic, ':') < 2) topic += ":3";
+    plan.cluster.topics.push_back(std::move(topic));
+  }
+  if (const Status fed = options.feed.empty() ? Status(Done{}) : add_feed(options, plan); !fed) return fed.error();
+  if (const Result<scenario::Session> cluster = server::serve_session(plan.cluster); !cluster) return cluster.error();
+  return plan;
+}
+
+std::string shell_line_of(const std::vector<std::string>& words) {
+  std::string line;
+  for (const std::string& word : words) line += (line.empty() ? "" : " ") + shell_word(word);
+  return line;
+}
+
+std::string repeat_command(const ToolOptions& options, const FaultScript& fault) {
+  const ToolOptions defaults;
+  std::vector<std::string> words{options.program, "verify", "--only", fault.name};
+  const auto add = [&words](const char* option, const std::string& value, const std::string& standard) {
+    if (value != standard) words.insert(words.end(), {option, value});
+  };
+  add("--fault", fault.path, "");
+  add("--expect", options.expect, defaults.expect);
+  for (const std::string& topic : options.topics) add("--topic", topic, "");
+  add("--feed", options.feed, "");
+  add("--records", std::to_string(options.records), std::to_string(defaults.records));
+  add("--timeout", std::to_string(options.timeout_s), std::to_string(defaults.timeout_s));
+  return shell_line_of(words) + " -- " + shell_line_of(options.command);
+}
+
+}  // namespace hw::verify

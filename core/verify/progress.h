@@ -1,0 +1,23 @@
+// Waits, after the cluster has recovered, until the application has done what it can.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/verify/test_bed.h"
+
+namespace hw::verify {
+
+/// Both texts are empty if the application made progress or ended.
+struct ProgressOutcome {
+  /// The evidence that it is stuck.
+  std::string stall;
+  /// Why it cannot be told whether it is stuck.
+  std::string doubt;
+};
+
+ProgressOutcome await_consumer(TestBed& bed, const RunPlan& plan);
+/// `fault_began` is when the fault's first command ran.
+ProgressOutcome await_producer(TestBed& bed, const RunPlan& plan, const Baseline& baseline, Time fault_began);
+
+}  // namespace hw::verify

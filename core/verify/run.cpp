@@ -1,0 +1,245 @@
+#include "core/verify/run.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "core/verify/fault_run.h"
+#include "core/verify/progress.h"
+#include "core/verify/test_bed.h"
+
+namespace hw::verify {
+namespace {
+
+/// How long the baseline watches a producer that does not end.
+constexpr Duration kBaselineTime = secs(3);
+constexpr Duration kBurstTime = secs(1);
+constexpr Duration kWarmUpTime = millis(300);
+/// A burst would be over before a fault could be set up, so its requests take this long to reach a broker until then.
+constexpr Duration kBurstDelay = millis(150);
+constexpr Duration kStopGrace = secs(5);
+/// The session opens this long before the fault.
+constexpr Duration kLeadIn = millis(50);
+
+std::string exit_text(int status) {
+  return status < 0 ? fmt::format("was ended by signal {}", -status) : fmt::format("exited with status {}", status);
+}
+
+class Run {
+ public:
+  Run(const RunPlan& plan, const FaultScript& script, const Baseline* baseline, TestBed& bed, RunOutcome& outcome)
+      : plan_(plan), baseline_(baseline), bed_(bed), status_(bed.status()), outcome_(outcome), fault_(script, {}) {}
+
+  void run() {
+    if (holds_burst()) set_burst_delay(cmd::ClientLink::Change::delay);
+    if (const Status started = bed_.application().start(); !started) return give_up(started.error().text);
+    if (!await_traffic()) return;
+    if (baseline_ == nullptr) {
+      watch_baseline();
+    } else {
+      inject();
+      recover();
+    }
+    stop_application();
+    if (!bed_.problem().empty()) return give_up(bed_.problem());
+    conclude();
+  }
+
+ private:
+  bool has_feed() const { return !plan_.feed_topic.empty(); }
+  bool has_ended() const { return !bed_.application().is_running(); }
+  bool has_crashed() const { return bed_.application().exit_status().value_or(0) != 0; }
+  bool holds_burst() const { return baseline_ != nullptr && baseline_->writes_in_a_burst && !has_feed(); }
+
+  void give_up(std::string reason) { outcome_.result.reason = std::move(reason); }
+
+  std::string how_it_ended() const {
+    const std::string words = bed_.application().last_words();
+    return fmt::format("{}{}", exit_text(bed_.application().exit_status().value_or(0)), words.empty() ? "" : " (" + words + ")");
+  }
+
+  void set_burst_delay(cmd::ClientLink::Change change) {
+    bed_.on_core([&](engine::Engine& engine) {
+      for (const std::string& client : baseline_->producers) {
+        for (std::int32_t broker = 1; broker <= plan_.cluster.brokers; ++broker)
+          engine.perform(cmd::ClientLink{.change = change, .client = client, .broker = BrokerId{broker}, .span = kBurstDelay});
+      }
+    });
+  }
+
+  std::string why_no_traffic(bool ever_connected, const std::string& fetched_topic) const {
+    const std::string what = has_ended() ? "the command " + how_it_ended() : "the command ran for " + shown(plan_.timeout);
+    if (!ever_connected) return what + " and never connected. It must read the brokers' addresses from KAFKA_BROKERS";
+    if (has_feed()) return fmt::format("{} and never fetched from {}, the topic of --feed", what, plan_.feed_topic);
+    if (!fetched_topic.empty())
+      return fmt::format("{} and found no records in {}. Add --feed {}", what, fetched_topic, fetched_topic);
+    return what + " and connected, but wrote no record. If it needs a topic that exists, add --topic NAME";
+  }
+
+  bool await_traffic() {
+    const auto has_traffic = [this] {
+      return has_feed() ? status_.feed_began.has_value() : status_.traffic.records.sent > 0 || status_.traffic.produce_in_transit;
+    };
+    bed_.wait_until([&] { return has_traffic() || has_ended(); }, plan_.timeout);
+    // With acks=0, a command can end before a broker has read its records.
+    if (has_traffic() || bed_.wait_until(has_traffic, kWarmUpTime)) return true;
+    bool ever_connected = false;
+    std::string fetched_topic;
+    bed_.on_core([&](engine::Engine& engine) {
+      const World& world = engine.live_cluster()->world();
+      ever_connected = !world.transcripts.empty();
+      for (const Consumer* consumer : Subject{}.consumers(world)) {
+        if (!consumer->assigned.empty()) fetched_topic = world.meta.topic(consumer->assigned.front().tp.topic).name;
+      }
+    });
+    outcome_.failed_to_start = has_crashed();
+    give_up(bed_.problem().empty() ? why_no_traffic(ever_connected, fetched_topic) : bed_.problem());
+    return false;
+  }
+
+  void take(const ProgressOutcome& progress) {
+    if (!progress.stall.empty()) process_.stall = progress.stall;
+    doubt_ = progress.doubt;
+  }
+
+  void watch_baseline() {
+    if (has_feed()) {
+      take(await_consumer(bed_, plan_));
+    } else {
+      bed_.wait_until([this] { return has_ended(); }, kBaselineTime);
+      bed_.wait_until([this] { return has_ended() || status_.last_written; }, plan_.timeout);
+      if (!status_.last_written && !has_ended()) doubt_ = "none of its records was acknowledged, although there was no fault";
+    }
+    if (has_crashed()) {
+      process_.crashed = true;
+      doubt_ = fmt::format("the command {}, although there was no fault", how_it_ended());
+    }
+    const Time last_written = status_.last_written.value_or(Time{});
+    Baseline& behaviour = outcome_.behaviour;
+    behaviour.writes_in_a_burst = last_written - status_.first_written.value_or(Time{}) < kBurstTime;
+    behaviour.writes_steadily = !has_ended() && !behaviour.writes_in_a_burst && status_.now - last_written < kBaselineTime / 2;
+  }
+
+  void inject() {
+    if (!holds_burst()) bed_.wait_until([this] { return has_ended(); }, kWarmUpTime);
+    bool delayed = holds_burst();
+    bed_.wait_until([&] {
+      FaultRun::State state = FaultRun::State::over;
+      // The requests of an ended process may still be on their way.
+      const bool ended = has_ended() && !status_.traffic.connected;
+      bed_.on_core([&](engine::Engine& engine) { state = fault_.step(engine, ended); });
+      if (delayed && (fault_.began() || state == FaultRun::State::over)) set_burst_delay(cmd::ClientLink::Change::heal);
+      delayed = delayed && !fault_.began();
+      if (state == FaultRun::State::wants_restart) {
+        process_.killed = true;
+        bed_.restart_application();
+        fault_.restarted();
+      }
+      return state == FaultRun::State::over;
+    });
+  }
+
+  /// An application may exit on an error, as long as it loses nothing. A supervisor would start it again.
+  void recover() {
+    for (;;) {
+      if (has_crashed() && process_.crashed) {
+        process_.crashed_again = true;
+        process_.stall = fmt::format("no progress: after its restart, the command {}", how_it_ended());
+        return;
+      }
+      if (has_crashed()) {
+        process_.crashed = true;
+        outcome_.result.notes.push_back(fmt::format("The command {}, and was started again.", how_it_ended()));
+        bed_.restart_application();
+      }
+      take(has_feed() ? await_consumer(bed_, plan_)
+                      : await_producer(bed_, plan_, *baseline_, fault_.began().value_or(status_.now)));
+      if (!has_crashed() || !bed_.problem().empty()) return;
+    }
+  }
+
+  void stop_application() {
+    const LedgerSums& records = status_.traffic.records;
+    process_.dropped_before_stop = records.failed - records.kept_unacked;
+    bed_.application().ask_to_stop();
+    bed_.wait_until([this] { return has_ended(); }, kStopGrace);
+    bed_.application().kill();
+    // Its last writes and transaction markers must reach the logs.
+    bed_.wait_until([this] { return !status_.traffic.connected; }, kWarmUpTime);
+    bed_.wait_until([] { return false; }, millis(100));
+    process_.reports = bed_.application().reports();
+  }
+
+  void choose_verdict() {
+    RunResult& result = outcome_.result;
+    const auto fails = [this](const Finding& finding) { return violates(finding.check, plan_.guarantee); };
+    if (std::ranges::any_of(result.findings, fails)) {
+      result.verdict = RunResult::Verdict::failed;
+    } else if (!fault_.error().empty()) {
+      give_up(fault_.error());
+    } else if (const std::optional<std::string> why = fault_.why_not_exercised(status_.traffic); why && result.findings.empty()) {
+      result.verdict = RunResult::Verdict::not_exercised;
+      result.reason = *why;
+    } else if (!doubt_.empty()) {
+      give_up(doubt_);
+    } else {
+      result.verdict = why ? RunResult::Verdict::not_exercised : RunResult::Verdict::passed;
+      result.reason = why.value_or("");
+    }
+  }
+
+  void conclude() {
+    std::optional<scenario::SessionContents> contents;
+    bed_.on_core([&](engine::Engine& engine) { contents = engine.begin_saving(0); });
+    if (!contents) return give_up(bed_.problem());
+    const World& world = contents->tip->world();
+    Baseline& behaviour = outcome_.behaviour;
+    RunResult& result = outcome_.result;
+    behaviour.shape =
+        judge({world, process_, bed_.fed_records(), baseline_ == nullptr ? std::nullopt : std::optional(baseline_->shape)}, result);
+    behaviour.traffic = observe(world, {});
+    behaviour.warnings = traffic_warnings(world, {});
+    for (const Producer* producer : Subject{}.producers(world)) behaviour.producers.push_back(producer->name);
+    choose_verdict();
+    if (result.findings.empty()) return;
+    // Without a fault, the session opens where the traffic starts.
+    const Time began = fault_.began().value_or(status_.feed_began.value_or(status_.first_written.value_or(Time{})));
+    contents->open_at = std::max(Time{}, began - kLeadIn);
+    const std::string path = result.log_stem + ".hwsession";
+    const Status saved = scenario::save_session(path, std::move(*contents));
+    if (saved) {
+      result.session = path;
+    } else {
+      result.notes.push_back(fmt::format("The session was not saved: {}", saved.error().text));
+    }
+  }
+
+  const RunPlan& plan_;
+  const Baseline* baseline_;
+  TestBed& bed_;
+  const BedStatus& status_;
+  RunOutcome& outcome_;
+  FaultRun fault_;
+  ProcessHistory process_;
+  /// Why the run cannot be called passed, although it has no finding.
+  std::string doubt_;
+};
+
+}  // namespace
+
+RunOutcome run_fault(const RunPlan& plan, const FaultScript& script, const Baseline* baseline) {
+  const auto began = std::chrono::steady_clock::now();
+  RunOutcome outcome;
+  outcome.result.log_stem = (std::filesystem::path(plan.folder) / script.name).string();
+  Result<std::unique_ptr<TestBed>> bed = TestBed::open(plan, outcome.result.log_stem);
+  if (bed) {
+    Run(plan, script, baseline, *bed.value(), outcome).run();
+  } else {
+    outcome.result.reason = bed.error().text;
+  }
+  outcome.result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
+  return outcome;
+}
+
+}  // namespace hw::verify

@@ -1,0 +1,51 @@
+// One run of `verify`: a new cluster, the application, one fault, and the verdict. It blocks its thread, and runs share nothing.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/server/serve.h"
+#include "core/verify/checks.h"
+
+namespace hw::verify {
+
+/// What all runs have in common.
+struct RunPlan {
+  std::vector<std::string> command;
+  server::ServeOptions cluster;
+  /// The topic is empty without `--feed`.
+  std::string feed_topic;
+  std::vector<StoredRecord> feed;
+  Guarantee guarantee = Guarantee::at_least_once;
+  /// How long the application may take to start, and to make progress.
+  Duration timeout;
+  std::string folder;
+};
+
+/// How the application behaves without a fault.
+struct Baseline {
+  Traffic traffic;
+  RecordShape shape;
+  std::vector<std::string> producers;
+  std::vector<std::string> warnings;
+  /// All its writes came in one short burst.
+  bool writes_in_a_burst = false;
+  /// It was still writing when it was stopped.
+  bool writes_steadily = false;
+};
+
+struct RunOutcome {
+  RunResult result;
+  /// It describes this run, and is of use only if that was the baseline.
+  Baseline behaviour;
+  /// The application failed before it had any traffic, as it does if another run holds its port.
+  bool failed_to_start = false;
+};
+
+/// `baseline` is null for the baseline itself.
+RunOutcome run_fault(const RunPlan& plan, const FaultScript& script, const Baseline* baseline);
+
+}  // namespace hw::verify

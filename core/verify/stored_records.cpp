@@ -1,0 +1,119 @@
+#include "core/verify/stored_records.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+
+#include "core/picture/lag_picture.h"
+#include "core/protocol/batch.h"
+#include "core/verify/traffic.h"
+
+namespace hw::verify {
+namespace {
+
+constexpr std::size_t kStoredRecordsMax = 2'000'000;
+/// An id is looked for only at the start of a large value.
+constexpr std::size_t kValueBytesSearched = 2048;
+constexpr std::size_t kRecordsSampled = 2000;
+
+Error unreadable(std::string why) { return {ErrorCode::INVALID_REQUEST, std::move(why)}; }
+
+void add_records(TopicPartition tp, const LogEntry& entry, std::vector<StoredRecord>& out) {
+  const Result<protocol::BatchHeader> header = protocol::read_batch_header(entry.batch->stored());
+  if (!header) return;
+  const auto add = [&](const protocol::RecordView& view) {
+    StoredRecord& record = out.emplace_back(StoredRecord{tp, entry.base + view.offset_delta, std::string(view.key.value_or("")),
+                                                         std::string(view.value.value_or("").substr(0, kValueBytesSearched))});
+    for (const protocol::RecordHeader& each : view.headers()) record.headers.emplace_back(each.key, each.value.value_or(""));
+  };
+  // The leader has validated the batch.
+  (void)protocol::each_record({header.value(), entry.batch->stored()}, protocol::kUnpackedMax, add);
+}
+
+/// The batches of the application that are not part of an open or aborted transaction, by offset.
+std::map<Offset, const LogEntry*> committed_batches(const World& world, const PartitionLog& log) {
+  std::map<Offset, const LogEntry*> committed;
+  std::map<std::int64_t, std::map<Offset, const LogEntry*>> open_transactions;
+  log.for_each_from(log.start(), [&](const LogEntry& entry) {
+    const RecordBatch& batch = *entry.batch;
+    if (batch.control) {
+      if (batch.commit) committed.merge(open_transactions[batch.producer_id]);
+      open_transactions.erase(batch.producer_id);
+    } else if (batch.origin.v >= 0) {
+      const Producer& producer = world.producers[static_cast<std::size_t>(batch.origin.v)];
+      if (producer.real && Subject{}.includes(producer.name))
+        (batch.transactional ? open_transactions[batch.producer_id] : committed)[entry.base] = &entry;
+    }
+  });
+  return committed;
+}
+
+bool is_word_character(char c) {
+  return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '-' || c == '_' || c == '.' ||
+         static_cast<unsigned char>(c) >= 0x80;
+}
+
+std::string_view last_number(std::string_view text) {
+  const std::size_t end = text.find_last_of("0123456789") + 1;
+  const std::size_t begin = end == 0 ? 0 : text.find_last_not_of("0123456789", end - 1) + 1;
+  return text.substr(begin, end - begin);
+}
+
+/// Each place that may hold an id, with its text. The names sort by preference.
+std::map<std::string, std::string_view> places_in(const StoredRecord& record) {
+  std::map<std::string, std::string_view> places{{"1 key", record.key},
+                                                 {"2 value", record.value},
+                                                 {"6 number", last_number(record.key)},
+                                                 {"7 number", last_number(record.value)}};
+  for (const auto& [name, value] : record.headers) places.try_emplace("4 header " + name, value);
+  std::string_view previous;
+  std::size_t index = 0;
+  for (auto at = record.value.begin(); (at = std::find_if(at, record.value.end(), is_word_character)) != record.value.end();) {
+    const auto end = std::find_if_not(at, record.value.end(), is_word_character);
+    const std::string_view word(&*at, static_cast<std::size_t>(end - at));
+    // The word before a JSON value is its field's name.
+    places.try_emplace("3 after " + std::string(previous), word);
+    places.try_emplace("5 word " + std::to_string(index++), word);
+    previous = word;
+    at = end;
+  }
+  return places;
+}
+
+}  // namespace
+
+Result<std::vector<StoredRecord>> application_records(const World& world) {
+  std::vector<StoredRecord> records;
+  for (const Partition& partition : world.meta.partitions()) {
+    if (world.meta.topic(partition.tp.topic).internal) continue;
+    const std::string name = world.meta.name_of(partition.tp);
+    const PartitionLog* log = api::log_of_leader(world, partition.tp);
+    if (log == nullptr) return unreadable(fmt::format("{} has no leader or was deleted", name));
+    if (log->start().v > 0 || log->compacted() > 0) return unreadable(fmt::format("records of {} were deleted or compacted", name));
+    for (const auto& [offset, entry] : committed_batches(world, *log)) {
+      add_records(partition.tp, *entry, records);
+      if (records.size() > kStoredRecordsMax) return unreadable(fmt::format("there are more than {} records", kStoredRecordsMax));
+    }
+  }
+  return records;
+}
+
+std::optional<std::vector<std::string>> ids_of(const std::vector<StoredRecord>& records, const IdCounts& ids) {
+  const std::size_t stride = records.size() / kRecordsSampled + 1;
+  std::map<std::string, std::set<std::string_view>> matches;
+  for (std::size_t i = 0; i < records.size(); i += stride) {
+    for (const auto& [place, text] : places_in(records[i])) {
+      if (ids.contains(std::string(text))) matches[place].insert(text);
+    }
+  }
+  const auto best = std::ranges::max_element(matches, {}, [](const auto& entry) { return entry.second.size(); });
+  if (best == matches.end() || 2 * best->second.size() * stride < std::min(records.size(), ids.size())) return std::nullopt;
+  std::vector<std::string> out;
+  out.reserve(records.size());
+  for (const StoredRecord& record : records) out.emplace_back(places_in(record)[best->first]);
+  return out;
+}
+
+}  // namespace hw::verify

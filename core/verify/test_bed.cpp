@@ -1,0 +1,112 @@
+#include "core/verify/test_bed.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <future>
+#include <thread>
+
+namespace hw::verify {
+namespace {
+
+constexpr std::chrono::milliseconds kBedPollInterval{5};
+/// The feed starts with a burst, so that batches are large, and then spreads most records over the time that a fault takes.
+constexpr double kFeedBurstShare = 0.3;
+constexpr double kFeedPacedShare = 0.6;
+constexpr Duration kFeedPacedTime = secs(6);
+/// A consumer that starts at the latest offset must have its positions before the feed starts. Some read only a few partitions.
+constexpr Duration kWaitForOtherPartitions = secs(1);
+
+}  // namespace
+
+TestBed::TestBed(scenario::Session session) : core_(std::move(session), {.packets = false, .frame = std::chrono::seconds(1)}) {}
+
+Result<std::unique_ptr<TestBed>> TestBed::open(const RunPlan& plan, const std::string& log_stem) {
+  Result<scenario::Session> session = server::serve_session(plan.cluster);
+  if (!session) return session.error();
+  std::optional<Feed> feed;
+  if (!plan.feed_topic.empty()) feed.emplace(session.value().cluster().world(), plan.feed_topic, plan.feed);
+  std::unique_ptr<TestBed> bed(new TestBed(std::move(session.value())));
+  bed->feed_ = std::move(feed);
+  const Result<std::string> bootstrap = bed->core_.listen(plan.cluster.listen);
+  if (!bootstrap) return bootstrap.error();
+  bed->application_.emplace(plan.command, bootstrap.value(), log_stem);
+  return bed;
+}
+
+void TestBed::on_core(const std::function<void(engine::Engine&)>& work) {
+  auto done = std::make_shared<std::promise<void>>();
+  std::future<void> finished = done->get_future();
+  core_.post([&work, done = std::move(done)](engine::Engine& engine) {
+    work(engine);
+    done->set_value();
+  });
+  try {
+    finished.get();
+  } catch (const std::future_error&) {
+    // A core that has failed discards its work.
+    const std::optional<api::Failure> failure = core_.failure();
+    problem_ = failure ? server::sentence_of(*failure) : "an internal error stopped the cluster";
+  }
+}
+
+void TestBed::note_traffic(const World& world) {
+  const Traffic before = std::exchange(status_.traffic, observe(world, {}));
+  status_.now = world.now();
+  if (status_.traffic.written() > before.written()) status_.last_written = status_.now;
+  if (!status_.first_written) status_.first_written = status_.last_written;
+  if (status_.traffic.failed_attempts > before.failed_attempts) status_.last_failure = status_.now;
+}
+
+void TestBed::step_feed(engine::Engine& engine) {
+  const World& world = engine.live_cluster()->world();
+  if (!status_.feed_began) {
+    const std::size_t fetched = feed_->partitions_fetched(world);
+    if (fetched == 0) return;
+    if (!first_fetch_) first_fetch_ = status_.now;
+    if (fetched < feed_->partition_count() && status_.now - *first_fetch_ < kWaitForOtherPartitions) return;
+    status_.feed_began = status_.now;
+    status_.feed_partitions = static_cast<std::int64_t>(feed_->partition_count());
+  }
+  const double paced = std::min(1.0, (status_.now - *status_.feed_began).seconds() / kFeedPacedTime.seconds());
+  const double share = feed_released_ ? 1 : kFeedBurstShare + kFeedPacedShare * paced;
+  feed_->release(std::max<std::size_t>(1, static_cast<std::size_t>(share * static_cast<double>(feed_->records().size()))));
+  feed_->step(engine);
+  status_.feed_complete = feed_->is_complete();
+  status_.unfetched = feed_->unfetched(world);
+  status_.uncommitted = feed_->uncommitted(world);
+}
+
+void TestBed::poll() {
+  application_->poll();
+  on_core([this](engine::Engine& engine) {
+    note_traffic(engine.live_cluster()->world());
+    if (feed_) step_feed(engine);
+    status_.has_dead_members = dead_members_.step(engine);
+  });
+  if (application_->has_flooded())
+    problem_ =
+        fmt::format("the command was killed because it wrote more than {} MiB of output. Make it log less", kOutputBytesMax >> 20);
+  if (os::was_interrupted()) problem_ = "verify was interrupted";
+}
+
+bool TestBed::wait_until(const std::function<bool()>& done, std::optional<Duration> timeout) {
+  poll();
+  for (const Time began = status_.now; problem_.empty(); poll()) {
+    if (done()) return true;
+    if (timeout && status_.now - began >= *timeout) break;
+    std::this_thread::sleep_for(kBedPollInterval);
+  }
+  return false;
+}
+
+void TestBed::restart_application() {
+  application_->kill();
+  // A broker notices a closed connection only after its response, which must not count as the new process's progress.
+  wait_until([this] { return !status_.traffic.connected; }, secs(2));
+  dead_members_.mark_all();
+  if (const Status started = application_->start(); !started) problem_ = started.error().text;
+}
+
+}  // namespace hw::verify

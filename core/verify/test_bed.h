@@ -1,0 +1,66 @@
+// A served cluster with the application that uses it. The owner's thread polls both, and every wait keeps the feed going.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "core/server/core_thread.h"
+#include "core/verify/application.h"
+#include "core/verify/own_requests.h"
+#include "core/verify/run.h"
+
+namespace hw::verify {
+
+/// The state after the last poll.
+struct BedStatus {
+  Time now;
+  Traffic traffic;
+  /// When the application first and last had new records acknowledged, and when an attempt last failed.
+  std::optional<Time> first_written, last_written, last_failure;
+  /// When the application was ready for the feed.
+  std::optional<Time> feed_began;
+  bool feed_complete = false;
+  std::int64_t feed_partitions = 0;
+  std::int64_t unfetched = 0, uncommitted = 0;
+  bool has_dead_members = false;
+};
+
+class TestBed {
+ public:
+  static Result<std::unique_ptr<TestBed>> open(const RunPlan& plan, const std::string& log_stem);
+
+  /// Runs `work` on the core thread and waits for it.
+  void on_core(const std::function<void(engine::Engine&)>& work);
+  /// Polls until `done` returns true. Returns false after `timeout`, or once problem() is set.
+  bool wait_until(const std::function<bool()>& done, std::optional<Duration> timeout = std::nullopt);
+  /// Kills what is left of the application, removes it from its groups, and starts it again.
+  void restart_application();
+  /// The feed holds its last records back until this is called, so that there is traffic after the fault.
+  void release_feed() { feed_released_ = true; }
+
+  Application& application() { return *application_; }
+  const BedStatus& status() const { return status_; }
+  std::vector<StoredRecord> fed_records() const { return feed_ ? feed_->records() : std::vector<StoredRecord>(); }
+  /// Why the run cannot continue: Ctrl-C, a flood of output, or an internal error.
+  const std::string& problem() const { return problem_; }
+
+ private:
+  explicit TestBed(scenario::Session session);
+  void poll();
+  void note_traffic(const World& world);
+  void step_feed(engine::Engine& engine);
+
+  server::CoreThread core_;
+  /// It is declared after the cluster, so the application ends first.
+  std::optional<Application> application_;
+  std::optional<Feed> feed_;
+  std::optional<Time> first_fetch_;
+  bool feed_released_ = false;
+  DeadMembers dead_members_;
+  BedStatus status_;
+  std::string problem_;
+};
+
+}  // namespace hw::verify

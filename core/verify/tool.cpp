@@ -1,0 +1,195 @@
+#include "core/verify/tool.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <filesystem>
+#include <mutex>
+#include <ostream>
+#include <thread>
+
+#include "core/base/checks_throw.h"
+#include "core/base/printable.h"
+#include "core/scenario/run/output_paths.h"
+#include "core/system/output_file.h"
+#include "core/system/system.h"
+#include "core/verify/outputs.h"
+#include "core/verify/plan.h"
+
+namespace hw::verify {
+namespace {
+
+constexpr int kNothingJudged = 2;
+constexpr int kInterrupted = 130;
+/// Marks a directory as an output of `verify`, and locks it during a run.
+constexpr const char* kFolderMarker = ".highwater-verify";
+
+/// Returns the lock. `verify` replaces files there, so it takes only a directory that is empty or its own.
+Result<int> claim_folder(const std::string& folder) {
+  namespace fs = std::filesystem;
+  const auto refuse = [&](const std::string& why) {
+    return Error{ErrorCode::INVALID_REQUEST, fmt::format("--out {}: {}", folder, why)};
+  };
+  std::error_code error;
+  fs::create_directories(folder, error);
+  if (error) return refuse(error.message());
+  const fs::path marker = fs::path(folder) / kFolderMarker;
+  if (!fs::exists(marker, error) && !fs::is_empty(folder, error))
+    return refuse("the directory has files that `verify` did not write. Choose an empty or new one");
+  const int lock = os::lock(marker.string(), true);
+  if (lock < 0) return refuse("the directory is not writable, or another `verify` is using it");
+  return lock;
+}
+
+class Verification {
+ public:
+  Verification(const ToolOptions& options, RunPlan plan, std::vector<FaultScript> faults, std::ostream& out, std::ostream& err)
+      : options_(options), plan_(std::move(plan)), faults_(std::move(faults)), out_(out), err_(err) {
+    report_.command = shell_line_of(options.command);
+    report_.guarantee = plan_.guarantee;
+    report_.shortened = shortened_settings();
+    report_.page = (std::filesystem::path(plan_.folder) / "report.html").string();
+    report_.runs.resize(faults_.size());
+  }
+
+  const Report& run() {
+    const auto began = std::chrono::steady_clock::now();
+    RunOutcome first = start(0, nullptr);
+    baseline_ = std::move(first.behaviour);
+    report_.warnings = baseline_.warnings;
+    finish(0, std::move(first.result));
+    run_side_by_side();
+    for (const std::size_t index : to_run_alone_) finish(index, start(index, &baseline_).result);
+    report_.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
+    return report_;
+  }
+
+ private:
+  RunOutcome start(std::size_t index, const Baseline* baseline) {
+    if (os::was_interrupted()) return {};
+    {
+      const std::lock_guard guard(mutex_);
+      err_ << fmt::format("[{}/{}] running {}\n", index + 1, faults_.size(), printable(faults_[index].name)) << std::flush;
+    }
+    const ChecksThrow throwing;
+    try {
+      return run_fault(plan_, faults_[index], baseline);
+    } catch (const std::exception& error) {
+      return {.result = {.reason = fmt::format("internal error: {}", error.what())}};
+    }
+  }
+
+  void finish(std::size_t index, RunResult result) {
+    const FaultScript& fault = faults_[index];
+    result.fault = fault.name;
+    result.description = fault.description;
+    result.repeat_command = repeat_command(options_, fault);
+    // The session of an earlier run must not pass for this one's.
+    std::error_code ignored;
+    if (result.session.empty() && !os::was_interrupted())
+      std::filesystem::remove(std::filesystem::path(plan_.folder) / (fault.name + ".hwsession"), ignored);
+    const std::lock_guard guard(mutex_);
+    if (!options_.json && !os::was_interrupted() && (index == 0 || baseline_is_sound()))
+      out_ << run_text(result, plan_.guarantee) << std::flush;
+    report_.runs[index] = std::move(result);
+  }
+
+  bool baseline_is_sound() const {
+    const RunResult& baseline = report_.runs.front();
+    return baseline.verdict != RunResult::Verdict::not_judged &&
+           std::ranges::count(baseline.findings, Check::no_progress, &Finding::check) == 0;
+  }
+
+  std::optional<std::string> why_not_to_run(const FaultScript& fault) const {
+    constexpr std::array<const char*, 3> kUnmet{"the application wrote no records", "the application uses no consumer group",
+                                                "the application uses no transactions"};
+    if (!baseline_is_sound()) return "the application does not work in the baseline";
+    for (const Need need : fault.needs) {
+      if (!baseline_.traffic.meets(need)) return kUnmet.at(static_cast<std::size_t>(need));
+    }
+    return std::nullopt;
+  }
+
+  void run_one(std::size_t index, bool alone) {
+    if (const std::optional<std::string> why = why_not_to_run(faults_[index]))
+      return finish(index, {.verdict = RunResult::Verdict::not_exercised, .reason = *why});
+    RunOutcome outcome = start(index, &baseline_);
+    if (alone || !outcome.failed_to_start) return finish(index, std::move(outcome.result));
+    const std::lock_guard guard(mutex_);
+    to_run_alone_.insert(index);
+  }
+
+  void run_side_by_side() {
+    // Most of a run is waiting.
+    const std::size_t jobs =
+        options_.jobs > 0 ? static_cast<std::size_t>(options_.jobs) : std::max(4U, 2 * std::thread::hardware_concurrency());
+    std::atomic<std::size_t> next = 1;
+    std::vector<std::thread> workers;
+    for (std::size_t i = 0; i < std::min(jobs, faults_.size() - 1); ++i) {
+      workers.emplace_back([&] {
+        for (std::size_t index = next++; index < faults_.size(); index = next++) run_one(index, jobs == 1);
+      });
+    }
+    for (std::thread& worker : workers) worker.join();
+  }
+
+  const ToolOptions& options_;
+  const RunPlan plan_;
+  const std::vector<FaultScript> faults_;
+  std::ostream& out_;
+  std::ostream& err_;
+  Baseline baseline_;
+  /// Guards the streams and the two members below.
+  std::mutex mutex_;
+  Report report_;
+  std::set<std::size_t> to_run_alone_;
+};
+
+Status write_reports(const ToolOptions& options, const Report& report) {
+  if (Status written = os::replace_file(report.page, report_html(report)); !written || options.junit.empty()) return written;
+  return os::replace_file(options.junit, report_junit(report));
+}
+
+Result<int> verify_command(const ToolOptions& options, std::vector<FaultScript> faults, std::ostream& out, std::ostream& err) {
+  Result<RunPlan> plan = plan_of(options);
+  if (!plan) return plan.error();
+  std::vector<std::string> inputs = options.fault_files;
+  inputs.insert(inputs.end(), options.command.begin(), options.command.end());
+  if (const std::size_t equals = options.feed.find('='); equals != std::string::npos)
+    inputs.push_back(options.feed.substr(equals + 1));
+  if (const Status allowed = scenario::check_outputs({{"--junit", options.junit}}, inputs); !allowed) return allowed.error();
+  const Result<int> lock = claim_folder(options.folder);
+  if (!lock) return lock.error();
+  os::catch_interrupts();
+  Verification verification(options, std::move(plan.value()), std::move(faults), out, err);
+  const Report& report = verification.run();
+  const Status written = os::was_interrupted() ? Status(Done{}) : write_reports(options, report);
+  os::unlock(lock.value());
+  if (os::was_interrupted()) {
+    err << "highwater: interrupted. The application's processes were killed.\n";
+    return kInterrupted;
+  }
+  out << (options.json ? report_json(report) : summary_text(report));
+  if (!written) return written.error();
+  if (report.verdict() == RunResult::Verdict::not_judged) return kNothingJudged;
+  return report.verdict() == RunResult::Verdict::failed ? 1 : 0;
+}
+
+}  // namespace
+
+int run_tool(const ToolOptions& options, std::ostream& out, std::ostream& err) {
+  Result<std::vector<FaultScript>> faults = chosen_faults(options);
+  if (faults && options.list) {
+    for (const FaultScript& fault : faults.value())
+      out << printable(fmt::format("{:<31} {}", fault.name, fault.description)) << '\n';
+    return 0;
+  }
+  const Result<int> status = faults ? verify_command(options, std::move(faults.value()), out, err) : faults.error();
+  if (status) return status.value();
+  err << "highwater: " << printable_lines(status.error().text.english()) << '\n';
+  return kNothingJudged;
+}
+
+}  // namespace hw::verify

@@ -1,0 +1,57 @@
+// What a cluster has seen of the application under test. It only reads the ledger and the groups' traffic. Any thread that owns
+// the world.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "core/cluster/model/group_traffic.h"
+#include "core/cluster/world/world.h"
+#include "core/verify/fault_script.h"
+
+namespace hw::verify {
+
+/// The client id of the requests that `verify` itself sends.
+inline constexpr std::string_view kOwnClientId = "highwater-verify";
+
+/// The real clients that make up the application.
+struct Subject {
+  /// Empty for all of them.
+  std::string client;
+
+  bool includes(const std::string& client_id) const { return client.empty() ? client_id != kOwnClientId : client_id == client; }
+  std::vector<const Producer*> producers(const World& world) const;
+  std::vector<const Consumer*> consumers(const World& world) const;
+  std::vector<std::pair<std::string, const GroupTraffic*>> groups(const World& world) const;
+};
+
+struct Traffic {
+  LedgerSums records;
+  std::int64_t failed_attempts = 0;
+  std::int64_t fetched = 0;
+  /// Only the commits that moved an offset forward.
+  std::int64_t commits = 0;
+  std::int64_t rejected_commits = 0;
+  std::int64_t joins = 0;
+  std::int64_t rebalances_without_progress = 0;
+  bool connected = false;
+  /// A Produce request is on its way to a broker.
+  bool produce_in_transit = false;
+  bool consumes = false;
+  bool has_transactions = false;
+
+  /// The records that the application takes as written.
+  std::int64_t written() const { return records.acked + records.unconfirmed; }
+  std::int64_t count_of(Trigger trigger) const;
+  bool meets(Need need) const;
+};
+
+Traffic observe(const World& world, const Subject& subject);
+/// The variables of a fault that have a value now.
+Variables variables_of(const World& world, const Subject& subject);
+
+/// The group as its coordinator has it, or null while it has none. `coordinator` may be null.
+const coordinator::Group* coordinated_group(const World& world, const std::string& group, BrokerId* coordinator);
+
+}  // namespace hw::verify

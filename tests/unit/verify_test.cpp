@@ -1,0 +1,91 @@
+// The parts of `verify` that need no application: fault files, printed ids, and the verdict.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "core/api/client_fault.h"
+#include "core/verify/application_reports.h"
+#include "core/verify/fault_script.h"
+#include "core/verify/fixes.h"
+
+namespace hw::verify::verify_test {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Optional;
+
+std::string error_of(std::string_view text) {
+  const Result<FaultScript> script = parse_fault("f.hw", text);
+  return script ? "no error" : script.error().text.english();
+}
+
+TEST(VerifyFaults, EveryBuiltInFaultHasADescriptionAndWaitsForTraffic) {
+  ASSERT_EQ(built_in_faults().size(), 12U);
+  EXPECT_EQ(built_in_faults().front().name, kBaseline);
+  for (const FaultScript& fault : built_in_faults()) {
+    EXPECT_FALSE(fault.description.empty()) << fault.name;
+    EXPECT_TRUE(fault.name == kBaseline || fault.steps.front().kind == FaultStep::Kind::await) << fault.name;
+  }
+}
+
+TEST(VerifyFaults, AnErrorNamesItsLine) {
+  EXPECT_THAT(error_of("# a\nkill broker $boss\n"), HasSubstr("f.hw:2: unknown variable $boss"));
+  EXPECT_THAT(error_of("@await lunch\n"), HasSubstr("f.hw:1: expected one of traffic,"));
+  EXPECT_THAT(error_of("@await produce count=0\n"), HasSubstr("at least 1"));
+  EXPECT_THAT(error_of("@pause\n"), HasSubstr("unknown directive"));
+  EXPECT_THAT(error_of("cluster brokers=3\n"), HasSubstr("Remove this line"));
+  EXPECT_THAT(error_of("kill brokre 1\n"), HasSubstr("f.hw:1: "));
+  EXPECT_EQ(error_of("\xef\xbb\xbf@AWAIT Produce count=2 optional # why\r\n  kill broker $leader\r\n"), "no error");
+}
+
+TEST(VerifyFaults, TheWindowIsOfferedOnlyFaultsThatFitTheClient) {
+  EXPECT_THAT(api::client_fault_names(false), ElementsAre("controlled-shutdown", "leader-killed", "under-min-isr",
+                                                          "group-coordinator-killed", "rolling-restart", "rebalance"));
+  EXPECT_THAT(api::client_fault_names(true), testing::Contains("lost-response"));
+}
+
+TEST(VerifyIds, AreTakenFromThePlaceThatHasMostOfThem) {
+  const IdCounts ids{{"1", 1}, {"2", 1}, {"3", 1}};
+  EXPECT_THAT(ids_of({{.key = "customer-1", .value = R"({"note":"a b","qty":2,"id":1})"},
+                      {.key = "customer-1", .value = R"({"note":"c","qty":2,"id":3})"}},
+                     ids),
+              Optional(ElementsAre("1", "3")));
+  EXPECT_THAT(ids_of({{.value = "order-2"}, {.value = "order-3"}}, ids), Optional(ElementsAre("2", "3")));
+  EXPECT_THAT(ids_of({{.headers = {{"id", "2"}}}, {.headers = {{"id", "9"}}}}, ids), Optional(ElementsAre("2", "9")));
+}
+
+TEST(VerifyIds, ThatTheRecordsDoNotCarryAreNotCalledMissing) {
+  EXPECT_EQ(ids_of({{.value = "x 1"}, {.value = "y"}, {.value = "z"}}, {{"1", 1}, {"2", 1}, {"3", 1}}), std::nullopt);
+}
+
+TEST(VerifyReports, ReadsPlainLinesAndTheEventsOfTheVerifiableClients) {
+  ApplicationReports reports;
+  for (const char* line : {"confirmed 7\r", "\x1b[32mprocessed a b\x1b[0m", "unconfirmed 8", "confirmed ",
+                           R"({"name":"producer_send_success","value":"9"})", R"({"name":"producer_send_success","value":null})",
+                           R"({"name":"producer_send_error","value":"10"})", "{records_consumed",
+                           R"({"name":"records_consumed","partitions":[{"topic":"t","partition":1,"minOffset":4,"maxOffset":5}]})"})
+    reports.read_line(line);
+  EXPECT_EQ(reports.confirmed, (IdCounts{{"7", 1}, {"9", 1}}));
+  EXPECT_EQ(reports.processed, (IdCounts{{"a b", 1}}));
+  EXPECT_EQ(reports.processed_offsets.size(), 2U);
+}
+
+TEST(VerifyFixes, NameTheSettingOfTheClientLibrary) {
+  EXPECT_EQ(fix_for(Cause::retries_without_idempotence, "librdkafka 2.0.2", "kafkajs-bridge"), "Set enable.idempotence=true.");
+  EXPECT_THAT(fix_for(Cause::retries_without_idempotence, "", "kafkajs"), HasSubstr("idempotent: true"));
+  EXPECT_THAT(fix_for(Cause::weak_acks, "sarama v1.45", "shop"), HasSubstr("sarama.WaitForAll"));
+  EXPECT_EQ(fix_for(Cause::weak_acks, "", "shop"), "Set acks=all.");
+}
+
+TEST(VerifyVerdict, ABaselineAloneDoesNotPassWhenNoFaultWasExercised) {
+  using Verdict = RunResult::Verdict;
+  Report report{.runs = {{.verdict = Verdict::passed}}};
+  EXPECT_EQ(report.verdict(), Verdict::passed);
+  report.runs.push_back({.verdict = Verdict::not_exercised});
+  EXPECT_EQ(report.verdict(), Verdict::not_judged);
+  report.runs.push_back({.verdict = Verdict::passed});
+  EXPECT_EQ(report.verdict(), Verdict::passed);
+  report.runs.push_back({.verdict = Verdict::failed});
+  EXPECT_EQ(report.verdict(), Verdict::failed);
+}
+
+}  // namespace hw::verify::verify_test

@@ -1,0 +1,166 @@
+"""The command line of `highwater verify`, with kcat and shell scripts as applications. HIGHWATER_PROGRAM names the program."""
+
+import json
+import os
+import pathlib
+import shlex
+import signal
+import subprocess
+import tempfile
+import time
+import unittest
+import xml.etree.ElementTree as ET
+
+PROGRAM = os.path.abspath(os.environ["HIGHWATER_PROGRAM"])
+PRODUCE = 'kcat -P -b "$KAFKA_BROKERS" -t orders -p 0'
+CONSUME = "kcat -b \"$KAFKA_BROKERS\" -G readers -u -q -X auto.commit.interval.ms=100 -f 'processed %s\\n' orders"
+
+
+def has_ended(pid):
+    try:
+        return pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(") ")[2].startswith("Z")
+    except (FileNotFoundError, ProcessLookupError):
+        return True
+
+
+class Command(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+
+    def run_program(self, *words, status):
+        done = subprocess.run([PROGRAM, *words], cwd=self.folder, capture_output=True, text=True, timeout=120, check=False)
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        return done.stdout + done.stderr if status == 2 else done.stdout
+
+    def verify(self, options, script, status):
+        return self.run_program("verify", *options.split(), "--", "sh", "-c", script, status=status)
+
+    def runs(self, options, script, status):
+        return {run["fault"]: run for run in json.loads(self.verify(f"--json {options}", script, status))["runs"]}
+
+    def wait_until(self, condition):
+        deadline = time.monotonic() + 60
+        while not condition():
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.01)
+
+    def test_a_finding_has_its_evidence_fix_session_and_reports(self):
+        text = self.verify("--only lost-response,rebalance --expect exactly-once --junit j.xml", f"echo a | {PRODUCE}", status=1)
+        self.assertRegex(text, r"FAIL +lost-response +3 records stored twice in orders-0 \(offsets 1\.\.3\)")
+        self.assertIn("The producer retried without idempotence. Set enable.idempotence=true.", text)
+        self.assertRegex(text, r"SKIP +rebalance +not exercised: the application uses no consumer group")
+        self.assertIn("Print `confirmed ID`", text)
+        self.assertIn("timeouts were shortened", text)
+        self.assertIn("3 records stored twice", (self.folder / "verify-out/report.html").read_text())
+        cases = {case.get("name"): [child.tag for child in case] for case in ET.parse(self.folder / "j.xml").iter("testcase")}
+        self.assertEqual(cases, {"baseline": [], "lost-response": ["failure"], "rebalance": ["skipped"]})
+        session = self.folder / "verify-out/lost-response.hwsession"
+        self.assertGreater(json.loads(session.read_bytes().partition(b"\n")[0])["open_at"], 0)
+        # `link` replays a session, and warns if the result differs.
+        link = subprocess.run([PROGRAM, "link", session], capture_output=True, text=True, check=True)
+        self.assertEqual(link.stderr, "")
+        repeat = shlex.split(text.partition("Repeat: ")[2].partition("\n")[0])
+        self.assertIn("3 records stored twice", self.run_program(*repeat[1:], status=1))
+
+    def test_the_guarantee_decides_what_fails(self):
+        twice = self.runs("--only lost-response", f"echo a | {PRODUCE}", status=0)["lost-response"]
+        self.assertEqual([(each["check"], each["severity"]) for each in twice["findings"]], [("duplicated", "warn")])
+        self.assertEqual((twice["counts"]["sent"], twice["counts"]["stored"], twice["counts"]["confirmed"]), (1, 4, None))
+        weak = f"seq 5 | {PRODUCE} -X acks=1 -X linger.ms=100"
+        lost = self.runs("--only leader-killed-lagging", weak, status=1)["leader-killed-lagging"]
+        self.assertEqual([(each["check"], each["cause"], each["count"]) for each in lost["findings"]], [("lost", "weak-acks", 5)])
+        self.assertEqual(lost["counts"]["stored"], 0)
+        self.assertIn("uses acks=1", self.verify("--only leader-killed-lagging --expect at-most-once", weak, status=0))
+
+    def test_an_idempotent_command_passes_and_leaves_no_old_session(self):
+        self.verify("--only lost-response", f"echo a | {PRODUCE}", status=0)
+        self.assertTrue((self.folder / "verify-out/lost-response.hwsession").exists())
+        script = f"echo a | {PRODUCE} -X enable.idempotence=true && echo confirmed a"
+        runs = self.runs("--only lost-response,leader-killed --expect exactly-once", script, status=0)
+        self.assertEqual({(run["result"], run["counts"]["stored"]) for run in runs.values()}, {("passed", 1)})
+        self.assertFalse((self.folder / "verify-out/lost-response.hwsession").exists())
+
+    def test_a_fault_that_never_hits_is_not_passed(self):
+        text = self.verify("--only lost-response", f"echo a | {PRODUCE} -X acks=0", status=2)
+        self.assertRegex(text, r"SKIP +lost-response +not exercised")
+        self.assertIn("No fault could be judged", text)
+
+    def test_a_fault_of_the_users_finds_dropped_records(self):
+        (self.folder / "rejected.hw").write_text(
+            "# Every write is rejected.\n@await produce\ninject Produce error=POLICY_VIOLATION client=$client\n@await failure\n"
+        )
+        self.assertIn("Every write is rejected.", self.run_program("verify", "--list", "--fault", "rejected.hw", status=0))
+        text = self.verify("--fault rejected.hw --only rejected", f"seq 3 | {PRODUCE} -X linger.ms=100; true", status=1)
+        self.assertIn("3 records rejected and never sent again", text)
+        self.assertIn("POLICY_VIOLATION", text)
+
+    def test_a_consumer_gets_the_lines_of_a_file(self):
+        (self.folder / "lines").write_bytes(b"\xef\xbb\xbffirst order\r\n\r\nsecond order\r\nsecond order\r\nthird")
+        baseline = self.runs("--only baseline --expect exactly-once --feed orders=lines", CONSUME, status=0)["baseline"]
+        self.assertEqual((baseline["counts"]["fed"], baseline["counts"]["processed"], baseline["findings"]), (4, 4, []))
+
+    def test_ids_that_match_no_record_are_not_called_lost(self):
+        baseline = self.runs("--only baseline", f"echo a | {PRODUCE}; echo confirmed z", status=0)["baseline"]
+        self.assertEqual(baseline["findings"], [])
+        self.assertIn("The confirmed ids were not found", baseline["not_checked"][0])
+
+    def test_a_command_that_does_not_work_gets_a_clear_message(self):
+        for script, timeout, message in (
+            ("echo no settings >&2; exit 3", 20, "exited with status 3 (no settings) and never connected"),
+            ("kill -SEGV $$", 20, "was ended by signal 11"),
+            ("sleep 600", 1, "ran for 1 s and never connected. It must read the brokers' addresses from KAFKA_BROKERS"),
+            ('kcat -L -b "$KAFKA_BROKERS"', 20, "connected, but wrote no record"),
+            (CONSUME, 4, "found no records in orders. Add --feed orders"),
+            (f"echo a | {PRODUCE}; exit 4", 20, "exited with status 4, although there was no fault"),
+            ("yes", 60, "wrote more than 64 MiB of output"),
+        ):
+            with self.subTest(script):
+                self.assertIn(message, self.verify(f"--timeout {timeout} --topic orders:1", script, status=2))
+        self.assertLess((self.folder / "verify-out/baseline.out").stat().st_size, 1 << 20)
+
+    def test_invalid_options_are_refused_and_lose_nothing(self):
+        (self.folder / "mine").mkdir()
+        (self.folder / "mine/report.html").write_text("mine")
+        (self.folder / "typo.hw").write_text("@await traffic\nkill broker $laeder\n")
+        for words, message in (
+            ("", "no command was given"),
+            ("-- ./missing", "the command './missing' was not found"),
+            ("--only everything -- true", "there is no fault named 'everything'"),
+            ("--fault typo.hw -- true", "typo.hw:2: unknown variable $laeder"),
+            ("--feed orders=missing -- true", "--feed missing"),
+            ("--topic orders:1:9 -- true", "orders"),
+            ("--out mine -- true", "has files that `verify` did not write"),
+            ("--junit typo.hw -- true", "--junit"),
+        ):
+            with self.subTest(words):
+                self.assertIn(message, self.run_program("verify", *words.split(), status=2))
+        self.assertEqual((self.folder / "mine/report.html").read_text(), "mine")
+
+    def test_the_commands_arguments_are_passed_unchanged(self):
+        arguments = ["--json", "-style", "[a,b]", "--", ""]
+        self.run_program("verify", "--", "sh", "-c", 'printf "%s|" "$@" > seen', "sh", *arguments, status=2)
+        self.assertEqual((self.folder / "seen").read_text(), "|".join(arguments) + "|")
+
+    def test_no_process_survives(self):
+        # One child leaves the process group, and all ignore SIGTERM.
+        script = "trap '' TERM; sleep 600 & a=$!; setsid sleep 600 & echo $$ $a $! > new; mv new pids; "
+        for ending, status in (("exit", 2), (signal.SIGINT, 130), (signal.SIGTERM, 130), (signal.SIGHUP, 130)):
+            with self.subTest(ending):
+                pids = self.folder / "pids"
+                pids.unlink(missing_ok=True)
+                words = [PROGRAM, "verify", "--timeout", "600", "--", "sh", "-c", script + ("exit" if ending == "exit" else "wait")]
+                quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
+                # The tests themselves may run under nohup.
+                signal.signal(signal.SIGHUP, signal.SIG_DFL)
+                with subprocess.Popen(words, cwd=self.folder, **quiet) as process:
+                    self.wait_until(pids.exists)
+                    if ending != "exit":
+                        process.send_signal(ending)
+                    self.assertEqual(process.wait(60), status)
+                self.wait_until(lambda file=pids: all(has_ended(pid) for pid in file.read_text().split()))
+
+
+if __name__ == "__main__":
+    unittest.main()
