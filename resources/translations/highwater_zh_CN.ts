@@ -236,6 +236,17 @@
     </message>
 </context>
 <context>
+    <name>ClientFaults</name>
+    <message>
+        <source>Another fault is still running. Wait for its result.</source>
+        <translation>另一个故障仍在运行，请等待其结果。</translation>
+    </message>
+    <message>
+        <source>Running %1 on %2. The fault starts with the client&apos;s next request.</source>
+        <translation>正在对 %2 运行 %1。故障会在客户端的下一个请求时开始。</translation>
+    </message>
+</context>
+<context>
     <name>ClientPages</name>
     <message>
         <source>Request &amp;transcript</source>
@@ -1334,8 +1345,20 @@
         <translation>broker %1</translation>
     </message>
     <message>
+        <source>commits</source>
+        <translation>提交次数</translation>
+    </message>
+    <message>
         <source>coordinator</source>
         <translation>协调器</translation>
+    </message>
+    <message>
+        <source>fetched</source>
+        <translation>已拉取</translation>
+    </message>
+    <message>
+        <source>fetched again</source>
+        <translation>重复拉取</translation>
     </message>
     <message>
         <source>generation</source>
@@ -1348,6 +1371,10 @@
     <message>
         <source>lag from group offsets</source>
         <translation>自组位移起的滞后</translation>
+    </message>
+    <message>
+        <source>last departure</source>
+        <translation>最近离开的成员</translation>
     </message>
     <message>
         <source>none available</source>
@@ -1374,12 +1401,24 @@
         <translation>重复处理</translation>
     </message>
     <message>
+        <source>rebalances without progress</source>
+        <translation>没有进展的再均衡</translation>
+    </message>
+    <message>
+        <source>rejected commits</source>
+        <translation>被拒绝的提交</translation>
+    </message>
+    <message>
         <source>share group: members consume from the same partitions</source>
         <translation>共享组：成员共同消费相同的分区</translation>
     </message>
     <message>
         <source>skipped</source>
         <translation>已跳过</translation>
+    </message>
+    <message>
+        <source>skipped without a fetch</source>
+        <translation>未拉取即跳过</translation>
     </message>
     <message>
         <source>standby %1</source>
@@ -2023,20 +2062,20 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的带宽限制为每秒 %2。</translation>
     </message>
     <message>
-        <source>Broker %1 was the first in-sync replica that was available in the list %2 of %3.</source>
-        <translation>在 %3 的副本列表 %2 中，broker %1 是当时第一个可用的同步副本。</translation>
-    </message>
-    <message>
-        <source>Broker %1 was the first remaining in-sync replica in the list %2 of %3.</source>
-        <translation>在 %3 的副本列表 %2 中，broker %1 是当时剩下的第一个同步副本。</translation>
-    </message>
-    <message>
         <source>Broker %1 is the preferred leader of %3, because it is first in the list %2.</source>
         <translation>Broker %1 排在副本列表 %2 的第一位，所以是 %3 的首选 Leader。</translation>
     </message>
     <message>
         <source>Broker %1 was still in the ISR of %3, so it was elected when it returned.</source>
         <translation>Broker %1 仍在 %3 的 ISR 中，所以一恢复就当选。</translation>
+    </message>
+    <message>
+        <source>Broker %1 was the first in-sync replica that was available in the list %2 of %3.</source>
+        <translation>在 %3 的副本列表 %2 中，broker %1 是当时第一个可用的同步副本。</translation>
+    </message>
+    <message>
+        <source>Broker %1 was the first remaining in-sync replica in the list %2 of %3.</source>
+        <translation>在 %3 的副本列表 %2 中，broker %1 是当时剩下的第一个同步副本。</translation>
     </message>
     <message>
         <source>Broker %1&apos;s disk is delayed by %2.</source>
@@ -6443,6 +6482,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Value: %1</source>
         <translation>值：%1</translation>
+    </message>
+    <message>
+        <source>Verify against a fault</source>
+        <translation>用故障验证</translation>
     </message>
     <message>
         <source>Waiting %1 s for %2 brokers</source>

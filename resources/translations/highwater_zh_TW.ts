@@ -236,6 +236,17 @@
     </message>
 </context>
 <context>
+    <name>ClientFaults</name>
+    <message>
+        <source>Another fault is still running. Wait for its result.</source>
+        <translation>另一個故障仍在執行，請等待其結果。</translation>
+    </message>
+    <message>
+        <source>Running %1 on %2. The fault starts with the client&apos;s next request.</source>
+        <translation>正在對 %2 執行 %1。故障會在用戶端的下一個請求時開始。</translation>
+    </message>
+</context>
+<context>
     <name>ClientPages</name>
     <message>
         <source>Request &amp;transcript</source>
@@ -1334,8 +1345,20 @@
         <translation>broker %1</translation>
     </message>
     <message>
+        <source>commits</source>
+        <translation>提交次數</translation>
+    </message>
+    <message>
         <source>coordinator</source>
         <translation>協調器</translation>
+    </message>
+    <message>
+        <source>fetched</source>
+        <translation>已抓取</translation>
+    </message>
+    <message>
+        <source>fetched again</source>
+        <translation>重複抓取</translation>
     </message>
     <message>
         <source>generation</source>
@@ -1348,6 +1371,10 @@
     <message>
         <source>lag from group offsets</source>
         <translation>自群組位移起的落後</translation>
+    </message>
+    <message>
+        <source>last departure</source>
+        <translation>最近離開的成員</translation>
     </message>
     <message>
         <source>none available</source>
@@ -1374,12 +1401,24 @@
         <translation>重複處理</translation>
     </message>
     <message>
+        <source>rebalances without progress</source>
+        <translation>沒有進展的重新平衡</translation>
+    </message>
+    <message>
+        <source>rejected commits</source>
+        <translation>被拒絕的提交</translation>
+    </message>
+    <message>
         <source>share group: members consume from the same partitions</source>
         <translation>共享群組：成員共同讀取相同的分割區</translation>
     </message>
     <message>
         <source>skipped</source>
         <translation>已略過</translation>
+    </message>
+    <message>
+        <source>skipped without a fetch</source>
+        <translation>未抓取即略過</translation>
     </message>
     <message>
         <source>standby %1</source>
@@ -2023,20 +2062,20 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的頻寬限制為每秒 %2。</translation>
     </message>
     <message>
-        <source>Broker %1 was the first in-sync replica that was available in the list %2 of %3.</source>
-        <translation>在 %3 的副本清單 %2 中，broker %1 是當時第一個可用的同步副本。</translation>
-    </message>
-    <message>
-        <source>Broker %1 was the first remaining in-sync replica in the list %2 of %3.</source>
-        <translation>在 %3 的副本清單 %2 中，broker %1 是當時剩下的第一個同步副本。</translation>
-    </message>
-    <message>
         <source>Broker %1 is the preferred leader of %3, because it is first in the list %2.</source>
         <translation>Broker %1 排在副本清單 %2 的第一位，所以是 %3 的偏好 Leader。</translation>
     </message>
     <message>
         <source>Broker %1 was still in the ISR of %3, so it was elected when it returned.</source>
         <translation>Broker %1 仍在 %3 的 ISR 中，所以一恢復就當選。</translation>
+    </message>
+    <message>
+        <source>Broker %1 was the first in-sync replica that was available in the list %2 of %3.</source>
+        <translation>在 %3 的副本清單 %2 中，broker %1 是當時第一個可用的同步副本。</translation>
+    </message>
+    <message>
+        <source>Broker %1 was the first remaining in-sync replica in the list %2 of %3.</source>
+        <translation>在 %3 的副本清單 %2 中，broker %1 是當時剩下的第一個同步副本。</translation>
     </message>
     <message>
         <source>Broker %1&apos;s disk is delayed by %2.</source>
@@ -6443,6 +6482,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Value: %1</source>
         <translation>值：%1</translation>
+    </message>
+    <message>
+        <source>Verify against a fault</source>
+        <translation>以故障驗證</translation>
     </message>
     <message>
         <source>Waiting %1 s for %2 brokers</source>

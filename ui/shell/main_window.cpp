@@ -36,6 +36,7 @@
 #include "ui/shared/text.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/captions.h"
+#include "ui/shell/client_faults.h"
 #include "ui/shell/demonstration.h"
 #include "ui/shell/frames.h"
 #include "ui/shell/incident_dock.h"
@@ -177,6 +178,7 @@ void MainWindow::connectAll() {
   });
   connect(&panels_->records(), &RecordsPanel::wantedChanged, this, &MainWindow::requestRecords);
   connect(canvas_, &ClusterCanvas::sendRecordRequested, this, [this] { actions_->run("cluster.send_record"); });
+  connect(canvas_, &ClusterCanvas::faultRequested, new ClientFaults(bridge_, *panels_, this), &ClientFaults::start);
   connect(canvas_, &ClusterCanvas::wordsRequested, this, [this] { actions_->run("help.words"); });
   connect(map_, &ClusterMap::commandsRequested, &bridge_, &HostBridge::submitAll);
   connect(map_, &ClusterMap::moveWanted, this, [this](TopicPartition partition, BrokerId from, BrokerId to) {

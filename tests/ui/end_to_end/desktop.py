@@ -92,7 +92,7 @@ class Desktop:
         except AssertionError as error:
             raise AssertionError(f"{error}. On the screen: {[each.name for each in self.shown() if each.name]}") from None
 
-    def click(self, text, across=0.5):
+    def click(self, text, across=0.5, button=1):
         """Clicks at that fraction of the control's width."""
         box = self.find(text).queryComponent().getExtents(pyatspi.DESKTOP_COORDS)
-        xdotool("mousemove", box.x + int(box.width * across), box.y + box.height // 2, "click", 1)
+        xdotool("mousemove", box.x + int(box.width * across), box.y + box.height // 2, "click", button)

@@ -1,11 +1,14 @@
 """Follows the tour of the README in order, with real mouse events, and then runs all five demos: test_tour.py PROGRAM"""
 
+import os
 import re
 import socket
+import subprocess
 import sys
 import tempfile
+from pathlib import Path
 
-from desktop import Desktop, xdotool
+from desktop import Desktop, wait_for, xdotool
 
 # A demo's first captions last a few seconds, and on a busy machine one reading of the window takes longer.
 # So this test waits for the captions that stay until the next click, and ui.demos checks the first one.
@@ -83,17 +86,33 @@ def follow_tour(desktop):
 
     desktop.click("Lessons")
     desktop.find("Open a lesson from a file")
+    return port
+
+
+def verify_connected_client(desktop, port):
+    app = Path(__file__).resolve().parents[2] / "verify/apps/no_idempotence.py"
+    environment = {**os.environ, "KAFKA_BROKERS": f"127.0.0.1:{port}"}
+    with subprocess.Popen([sys.executable, "-B", app], env=environment, stdout=subprocess.DEVNULL) as producer:
+        try:
+            desktop.click("Producer payments", button=3)
+            desktop.click("Verify against a fault")
+            desktop.click("lost-response")
+            output = desktop.find("Console output").queryText()
+            wait_for("the result", lambda: re.search(r"WARN +lost-response .* stored twice in orders-0", output.getText(0, -1)))
+        finally:
+            producer.kill()
 
 
 def main():
     with tempfile.TemporaryDirectory() as home:
         desktop = Desktop(sys.argv[1], home)
         try:
-            follow_tour(desktop)
+            port = follow_tour(desktop)
             for title in DEMO_RESULTS:
                 run_demo(desktop, title)
             desktop.click("Back to my cluster")
             desktop.find("Topic tour")
+            verify_connected_client(desktop, port)
         finally:
             desktop.close()
     print("The tour and the five demos work.")

@@ -6,6 +6,7 @@
 #include <QMenu>
 #include <functional>
 
+#include "core/api/client_fault.h"
 #include "ui/canvas/layout/client_menu.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/layout/records_words.h"
@@ -96,6 +97,20 @@ void fillCopies(QMenu* menu, const std::vector<MenuEntry>& entries, const QStrin
   }
 }
 
+/// Offers the faults of `verify` if the selection is a real client of a simulated cluster.
+void addVerifyMenu(QMenu* menu, const api::Snapshot& snapshot, const Selection& of, ClusterCanvas* canvas) {
+  const api::ProducerView* producer = findProducer(snapshot, of.client.producer);
+  const api::ConsumerView* consumer = findConsumer(snapshot, of.client.consumer);
+  const bool is_connected = producer ? producer->real && producer->running : consumer && consumer->real && consumer->running;
+  if (snapshot.source || !is_connected) return;
+  const std::string client = producer ? producer->name : consumer->name;
+  QMenu* faults = menu->addMenu(CanvasText::tr("Verify against a fault"));
+  for (const std::string& name : api::client_fault_names(producer != nullptr)) {
+    const QString fault = QString::fromStdString(name);
+    QObject::connect(faults->addAction(fault), &QAction::triggered, canvas, [canvas, fault, client] { emit canvas->faultRequested(fault, client); });
+  }
+}
+
 }  // namespace
 
 void ClusterCanvas::setToolLine(std::function<QString(const Command&)> line) { d_->tool_line = std::move(line); }
@@ -114,6 +129,7 @@ QMenu* ClusterCanvas::makeMenu(const Selection& of) {
       emit sendRecordRequested();
     });
   }
+  addVerifyMenu(menu, *d_->snapshot, of, this);
   const std::vector<MenuEntry> entries = menuFor(*d_->snapshot, of);
   fillMenu(menu, entries, [this](const std::vector<Command>& commands) {
     if (commands.size() == 1) return d_->send(commands.front());

@@ -139,6 +139,8 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   void wordsRequested();
   /// The user wants to type a record for the selected producer, topic or partition.
   void sendRecordRequested();
+  /// The user chose a fault of `verify` for a real client.
+  void faultRequested(const QString& fault, const std::string& client);
   /// A sentence for the person, such as why a greyed control does nothing.
   void messageRequested(QString text);
   void zoomChanged(double zoom);
