@@ -33,7 +33,9 @@ class Retries : public testing::Test {
     request.topic_data.back().partition_data.push_back({0, records_of(values, stamp, how), {}});
     const std::int32_t correlation = run_.send(connection_, request, 9);
     run_.advance(millis(50));
-    const wire::Answer answer = run_.take(correlation).value();
+    // A connection that is closed before its request is read gives an answer without a correlation id.
+    const std::optional<wire::Answer> response = run_.take(correlation);
+    const wire::Answer answer = response ? *response : run_.take(0).value();
     if (!answer.close) return ErrorCode{answer.as<protocol::ProduceResponse>().responses[0].partition_responses[0].error_code};
     run_.cluster().take(external::Closed{connection_, ""});
     connection_ = run_.connect(1);

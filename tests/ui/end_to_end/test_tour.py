@@ -95,8 +95,8 @@ def verify_connected_client(desktop, port):
     with subprocess.Popen([sys.executable, "-B", app], env=environment, stdout=subprocess.DEVNULL) as producer:
         try:
             desktop.click("Producer payments", button=3)
-            desktop.click("Verify against a fault")
-            desktop.click("lost-response")
+            # Qt does not list a context menu in AT-SPI. These keys choose "Verify against a fault", and then lost-response.
+            xdotool("key", "Down", "Right", "Down", "Down", "Down", "Return")
             output = desktop.find("Console output").queryText()
             wait_for("the result", lambda: re.search(r"WARN +lost-response .* stored twice in orders-0", output.getText(0, -1)))
         finally:
