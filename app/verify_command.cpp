@@ -32,6 +32,10 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
       ->capture_default_str();
   command.add_flag("--json", options.json, "Prints the results as JSON");
   command.add_option("--junit", options.junit, "Writes the results as JUnit XML, for CI");
+  command.add_option("COMMAND", "The application's command, after `--`")
+      ->expected(0, -1)
+      ->allow_extra_args()
+      ->check([](const std::string& word) { return "write `--` before it, as in: verify -- " + word; });
   command.footer(
       "The application's command follows `--`, as in: verify --feed orders -- ./my-service --verbose\n"
       "It reads the brokers' addresses from KAFKA_BROKERS. The results say what it can print to enable more checks.\n"

@@ -34,6 +34,7 @@ class Application {
   std::optional<int> exit_status() const { return exit_status_; }
   /// It was killed because it wrote more than kOutputBytesMax.
   bool has_flooded() const { return flooded_; }
+  bool has_partial_line() const { return !partial_line_.empty(); }
   const ApplicationReports& reports() const { return reports_; }
   /// The last line of its standard error, or else of its standard output.
   std::string last_words() const;

@@ -19,6 +19,8 @@ struct RecordShape {
   bool unique_ids = false;
   /// For a transform: how many output records carry the id of each input record. 0 if that varies or is not known.
   std::int64_t outputs_per_input = 0;
+  /// Records were skipped or processed twice for an unknown reason.
+  bool has_unexplained_reports = false;
 };
 
 /// What the application's process did.
@@ -26,6 +28,8 @@ struct ProcessHistory {
   ApplicationReports reports;
   /// It was killed by the fault, or it exited with an error.
   bool killed = false, crashed = false;
+  /// It writes its output in blocks, and whether a signal has ended it before it wrote the last one.
+  bool buffers_output = false, lost_output = false;
   /// The failed records that no leader had before `verify` stopped it. It had no chance to retry later ones.
   std::int64_t dropped_before_stop = 0;
   /// Set if it stopped making progress. It is the evidence.

@@ -52,12 +52,13 @@ std::optional<std::vector<std::int64_t>> processed_counts(const RunEvidence& evi
   return counts;
 }
 
-/// Whether a group has moved past the record without fetching it.
-bool is_unfetched(const World& world, const StoredRecord& record) {
+/// Whether a group has moved past the record without fetching it, or by an offset reset.
+bool is_passed_over(const World& world, const StoredRecord& record, bool is_unprocessed) {
   return std::ranges::any_of(Subject{}.groups(world), [&](const auto& group) {
     const auto partition = group.second->partitions.find(record.tp);
     if (!group.second->fetches_known() || partition == group.second->partitions.end()) return false;
     const PartitionProgress& fetched = partition->second.fetched;
+    if (is_unprocessed && record.offset < partition->second.reset_to) return true;
     return record.offset < fetched.frontier && fetched.visited.within({record.offset, record.offset + 1}).empty();
   });
 }
@@ -77,7 +78,9 @@ void explain_overrun(const MemberDeparture& departure, Finding& finding) {
                   departure.poll_interval.ms(), real_groups::departure_text(departure));
 }
 
-bool was_interrupted(const RunEvidence& evidence) {
+/// An interruption explains nothing if the application's reports were wrong in the baseline too.
+bool is_explained_by_interruption(const RunEvidence& evidence) {
+  if (evidence.shape && evidence.shape->has_unexplained_reports) return false;
   const auto rebalanced = [](const auto& group) { return group.second->joins_after_fetch > 0; };
   return evidence.process.killed || evidence.process.crashed || std::ranges::any_of(Subject{}.groups(evidence.world), rebalanced);
 }
@@ -85,23 +88,23 @@ bool was_interrupted(const RunEvidence& evidence) {
 void check_skipped(const RunEvidence& evidence, const std::optional<std::vector<std::int64_t>>& handled, bool by_output,
                    RunResult& result) {
   const World& world = evidence.world;
-  FedRecords unfetched;
+  FedRecords passed_over;
   FedRecords unhandled;
   std::int64_t pending = 0;
   for (std::size_t i = 0; i < evidence.fed.size(); ++i) {
     const StoredRecord& record = evidence.fed[i];
     if (record.offset.v < 0 || (handled && (*handled)[i] > 0)) continue;
-    if (is_unfetched(world, record)) {
-      unfetched.add(record);
+    if (is_passed_over(world, record, handled.has_value())) {
+      passed_over.add(record);
     } else if (handled && record.offset < committed_offset(world, record.tp)) {
       unhandled.add(record);
     } else if (handled) {
       ++pending;
     }
   }
-  if (unfetched.count > 0) {
+  if (passed_over.count > 0) {
     result.findings.push_back(consumer_finding(
-        world, {Check::skipped, Cause::offset_reset, unfetched.count, unfetched.evidence(world, "never fetched"),
+        world, {Check::skipped, Cause::offset_reset, passed_over.count, passed_over.evidence(world, "skipped"),
                 "The consumer resumed after them, as it does at the latest offset when its group has no committed one."}));
   }
   if (pending > 0 && !evidence.process.stall)
@@ -114,8 +117,9 @@ void check_skipped(const RunEvidence& evidence, const std::optional<std::vector<
   if (unhandled.count <= (by_output ? explained : 0)) return;
   Finding finding{Check::skipped, Cause::unknown, unhandled.count,
                   unhandled.evidence(world, by_output ? "committed without output" : "committed but never processed"),
-                  "The consumer was not interrupted, so the cause is unknown. It may filter records, or not report all of them."};
-  if (was_interrupted(evidence)) {
+                  "The cause is unknown, because it happens without an interruption. The consumer may filter records, or print "
+                  "something else than their ids."};
+  if (is_explained_by_interruption(evidence)) {
     finding.cause = Cause::commit_before_processing;
     finding.explanation = "The consumer committed their offsets first, and was interrupted before it had processed them.";
   }
@@ -130,10 +134,10 @@ void check_repeated(const RunEvidence& evidence, const std::vector<std::int64_t>
   }
   if (repeated.count == 0) return;
   Finding finding{Check::processed_twice, Cause::unknown, repeated.count, repeated.evidence(world, "processed twice"),
-                  "The consumer was not interrupted, so the cause is unknown."};
+                  "The cause is unknown, because it happens without an interruption."};
   if (const std::optional<MemberDeparture> overrun = poll_overrun(world)) {
     explain_overrun(*overrun, finding);
-  } else if (was_interrupted(evidence)) {
+  } else if (is_explained_by_interruption(evidence)) {
     finding.cause = Subject{}.producers(world).empty() ? Cause::uncommitted_offsets : Cause::no_transactions;
     finding.explanation = "The consumer was interrupted after it had processed them and before it had committed their offsets.";
   }
@@ -157,10 +161,14 @@ void check_consumer(const RunEvidence& evidence, const OutputCounts& outputs, Ru
     return;
   }
   result.counts->fed = std::ranges::count_if(evidence.fed, [](const StoredRecord& record) { return record.offset.v >= 0; });
-  const std::optional<std::vector<std::int64_t>> processed = processed_counts(evidence);
+  const bool lost_output = evidence.process.lost_output;
+  const std::optional<std::vector<std::int64_t>> processed = lost_output ? std::nullopt : processed_counts(evidence);
   if (processed) result.counts->processed = std::ranges::count_if(*processed, [](std::int64_t count) { return count > 0; });
   const bool reports = evidence.process.reports.processed_total > 0;
-  if (!processed && (reports || Subject{}.producers(evidence.world).empty() || (evidence.shape && !outputs))) {
+  if (lost_output) {
+    result.not_checked.insert(
+        "The `processed` lines of a killed process were not used, because the application buffers its output. Flush each line.");
+  } else if (!processed && (reports || Subject{}.producers(evidence.world).empty() || (evidence.shape && !outputs))) {
     result.not_checked.insert(
         fmt::format("Records that were fetched and then skipped or processed twice were not checked. {}",
                     reports ? "The processed ids were not found in the fed records." : "Print `processed ID` after each record."));

@@ -38,6 +38,9 @@ class OutputCheck {
     if (traffic_.records.sent > 0 || !confirmed().empty()) check_producer();
     const bool every_input_has_output = evidence_.shape && evidence_.shape->outputs_per_input > 0;
     check_consumer(evidence_, every_input_has_output ? outputs_ : std::nullopt, result_);
+    shape_.has_unexplained_reports = std::ranges::any_of(result_.findings, [](const Finding& finding) {
+      return finding.cause == Cause::unknown && (finding.check == Check::skipped || finding.check == Check::processed_twice);
+    });
     check_progress(evidence_, result_);
     return shape_;
   }
@@ -55,11 +58,10 @@ class OutputCheck {
     const bool has_ids = stored && !confirmed().empty() && compare_with_confirmed();
     if (!stored)
       result_.not_checked.insert(fmt::format("The topics were not compared with any ids, because {}.", stored.error().text));
-    if (confirmed().empty()) {
+    if (confirmed().empty() && !outputs_) {
       result_.not_checked.insert(
-          "Records that never reached a broker were not checked. Print `confirmed ID` for each record that the application takes "
-          "as "
-          "written.");
+          "Records that never reached a broker were not checked. "
+          "Print `confirmed ID` for each record that the application takes as written.");
     }
     if (!has_ids) check_rejected();
     if (extra_.count > 0) report_extra_copies();
@@ -68,9 +70,8 @@ class OutputCheck {
     };
     if (!has_ids && std::ranges::any_of(Subject{}.producers(world_), uncertain)) {
       result_.not_checked.insert(
-          "Some retries could not be told from new records with equal content, so duplicates may be missed. Give each record a "
-          "unique "
-          "id.");
+          "Some retries could not be told from new records with equal content, so duplicates may be missed. "
+          "Give each record a unique id.");
     }
   }
 

@@ -199,6 +199,7 @@ std::string report_junit(const Report& report) {
     verdicts.push_back(
         {run.fault, kKinds.at(static_cast<std::size_t>(run.verdict)),
          fmt::format("{}\n{}", headline_of(run, report.guarantee), fmt::join(details_of(run, report.guarantee), "\n"))});
+    if (run.verdict == RunVerdict::passed && !run.findings.empty()) verdicts.back().output = verdicts.back().text;
   }
   return scenario::junit_xml("highwater.verify", verdicts);
 }

@@ -70,11 +70,14 @@ class Run {
 
   std::string why_no_traffic(bool ever_connected, const std::string& fetched_topic) const {
     const std::string what = has_ended() ? "the command " + how_it_ended() : "the command ran for " + shown(plan_.timeout);
-    if (!ever_connected) return what + " and never connected. It must read the brokers' addresses from KAFKA_BROKERS";
+    if (!ever_connected)
+      return what + " and never connected" + (has_crashed() ? "" : ". It must read the brokers' addresses from KAFKA_BROKERS");
     if (has_feed()) return fmt::format("{} and never fetched from {}, the topic of --feed", what, plan_.feed_topic);
     if (!fetched_topic.empty())
       return fmt::format("{} and found no records in {}. Add --feed {}", what, fetched_topic, fetched_topic);
-    return what + " and connected, but wrote no record. If it needs a topic that exists, add --topic NAME";
+    return what +
+           " and connected, but wrote no record. For a consumer, add --feed TOPIC. If it needs a topic that exists, add --topic "
+           "NAME";
   }
 
   bool await_traffic() {
@@ -162,6 +165,8 @@ class Run {
   void stop_application() {
     const LedgerSums& records = status_.traffic.records;
     process_.dropped_before_stop = records.failed - records.kept_unacked;
+    const bool was_silent = bed_.application().reports().processed_total == 0;
+    const bool stops_within_line = !has_ended() && bed_.application().has_partial_line();
     bed_.application().ask_to_stop();
     bed_.wait_until([this] { return has_ended(); }, kStopGrace);
     bed_.application().kill();
@@ -169,6 +174,9 @@ class Run {
     bed_.wait_until([this] { return !status_.traffic.connected; }, kWarmUpTime);
     bed_.wait_until([] { return false; }, millis(100));
     process_.reports = bed_.application().reports();
+    process_.buffers_output = process_.reports.processed_total > 0 && (was_silent || stops_within_line);
+    const bool buffers = process_.buffers_output || (baseline_ != nullptr && baseline_->buffers_output);
+    process_.lost_output = buffers && (process_.killed || process_.crashed || bed_.application().exit_status() != 0);
   }
 
   void choose_verdict() {
@@ -198,6 +206,7 @@ class Run {
     RunResult& result = outcome_.result;
     behaviour.shape =
         judge({world, process_, bed_.fed_records(), baseline_ == nullptr ? std::nullopt : std::optional(baseline_->shape)}, result);
+    behaviour.buffers_output = process_.buffers_output;
     behaviour.traffic = observe(world, {});
     behaviour.warnings = traffic_warnings(world, {});
     for (const Producer* producer : Subject{}.producers(world)) behaviour.producers.push_back(producer->name);

@@ -29,6 +29,7 @@ struct RunPlan {
 struct Baseline {
   Traffic traffic;
   RecordShape shape;
+  bool buffers_output = false;
   std::vector<std::string> producers;
   std::vector<std::string> warnings;
   /// All its writes came in one short burst.

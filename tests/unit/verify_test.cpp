@@ -19,7 +19,7 @@ std::string error_of(std::string_view text) {
 }
 
 TEST(VerifyFaults, EveryBuiltInFaultHasADescriptionAndWaitsForTraffic) {
-  ASSERT_EQ(built_in_faults().size(), 12U);
+  ASSERT_EQ(built_in_faults().size(), 13U);
   EXPECT_EQ(built_in_faults().front().name, kBaseline);
   for (const FaultScript& fault : built_in_faults()) {
     EXPECT_FALSE(fault.description.empty()) << fault.name;

@@ -15,6 +15,8 @@ PROGRAM = os.path.abspath(os.environ["HIGHWATER_PROGRAM"])
 PRODUCE = 'kcat -P -b "$KAFKA_BROKERS" -t orders -p 0'
 CONSUME = "kcat -b \"$KAFKA_BROKERS\" -G readers -u -q -X auto.commit.interval.ms=100 -f 'processed %s\\n' orders"
 
+CONSUME_KEYS = CONSUME.replace("%s", "%k")
+
 
 def has_ended(pid):
     try:
@@ -75,7 +77,8 @@ class Command(unittest.TestCase):
         self.assertIn("uses acks=1", self.verify("--only leader-killed-lagging --expect at-most-once", weak, status=0))
 
     def test_an_idempotent_command_passes_and_leaves_no_old_session(self):
-        self.verify("--only lost-response", f"echo a | {PRODUCE}", status=0)
+        self.verify("--only lost-response --junit j.xml", f"echo a | {PRODUCE}", status=0)
+        self.assertIn("stored twice", ET.parse(self.folder / "j.xml").findtext(".//system-out"))
         self.assertTrue((self.folder / "verify-out/lost-response.hwsession").exists())
         script = f"echo a | {PRODUCE} -X enable.idempotence=true && echo confirmed a"
         runs = self.runs("--only lost-response,leader-killed --expect exactly-once", script, status=0)
@@ -100,6 +103,22 @@ class Command(unittest.TestCase):
         (self.folder / "lines").write_bytes(b"\xef\xbb\xbffirst order\r\n\r\nsecond order\r\nsecond order\r\nthird")
         baseline = self.runs("--only baseline --expect exactly-once --feed orders=lines", CONSUME, status=0)["baseline"]
         self.assertEqual((baseline["counts"]["fed"], baseline["counts"]["processed"], baseline["findings"]), (4, 4, []))
+
+    def test_a_reset_to_the_latest_offset_is_the_only_cause_of_what_it_skips(self):
+        run = self.runs("--only app-killed-before-commit --feed orders", CONSUME_KEYS, status=1)["app-killed-before-commit"]
+        self.assertEqual([(each["check"], each["cause"]) for each in run["findings"]], [("skipped", "offset-reset")])
+        self.assertEqual(run["findings"][0]["count"], 200 - run["counts"]["processed"])
+
+    def test_buffered_output_is_not_called_skipped(self):
+        script = "exec " + CONSUME_KEYS.replace(" -u ", " -X auto.offset.reset=earliest ")
+        run = self.runs("--only app-killed-after-commit --feed orders", script, status=0)["app-killed-after-commit"]
+        self.assertEqual((run["findings"], run["counts"]["processed"]), ([], None))
+        self.assertIn("Flush each line", run["not_checked"][0])
+
+    def test_a_fault_does_not_explain_what_the_baseline_had_too(self):
+        script = CONSUME.replace("%s", "%o").replace(" -u ", " -u -X auto.offset.reset=earliest ")
+        runs = self.runs("--only app-killed-after-commit --feed orders", script, status=1)
+        self.assertEqual({each["cause"] for run in runs.values() for each in run["findings"]}, {"unknown"})
 
     def test_ids_that_match_no_record_are_not_called_lost(self):
         baseline = self.runs("--only baseline", f"echo a | {PRODUCE}; echo confirmed z", status=0)["baseline"]
@@ -126,6 +145,7 @@ class Command(unittest.TestCase):
         (self.folder / "typo.hw").write_text("@await traffic\nkill broker $laeder\n")
         for words, message in (
             ("", "no command was given"),
+            ("python3 app.py", "write `--` before it"),
             ("-- ./missing", "the command './missing' was not found"),
             ("--only everything -- true", "there is no fault named 'everything'"),
             ("--fault typo.hw -- true", "typo.hw:2: unknown variable $laeder"),

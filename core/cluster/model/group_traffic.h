@@ -37,6 +37,9 @@ struct PartitionTraffic {
   PartitionProgress fetched;
   /// The highest offset that the coordinator has accepted.
   Offset committed{-1};
+  /// The furthest position that a member chose by auto.offset.reset, and whether its next fetch shows such a position.
+  Offset reset_to{-1};
+  bool awaits_reset = false;
 
   /// The offsets that the group moved past without fetching them.
   std::vector<OffsetRange> unfetched() const { return fetched.visited.holes({fetched.start, fetched.frontier}); }

@@ -1,6 +1,7 @@
 #include "core/cluster/world/real_groups.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/printable.h"
 #include "core/base/sole.h"
@@ -32,7 +33,9 @@ GroupTraffic* edit_or_add_traffic(World& world, const std::string& group) {
 }
 
 void add_fetched(GroupTraffic& traffic, Offset position, const msg::FetchedPart& part) {
-  PartitionProgress& fetched = traffic.partitions[part.tp].fetched;
+  PartitionTraffic& partition = traffic.partitions[part.tp];
+  if (std::exchange(partition.awaits_reset, false)) partition.reset_to = std::max(partition.reset_to, position);
+  PartitionProgress& fetched = partition.fetched;
   fetched.reach(position);
   for (const LogEntry& entry : part.entries) {
     const bool has_records = !entry.batch->control && !entry.batch->hollow;
@@ -99,8 +102,11 @@ void note_disconnected(World& world, const std::string& client) {
 }
 
 void note_offset_fetch(World& world, const std::string& group, TopicPartition tp) {
-  const GroupTraffic* traffic = find(world, group);
-  if (traffic != nullptr && !traffic->partitions.contains(tp)) edit_traffic(world, group)->partitions[tp] = {};
+  GroupTraffic* traffic = edit_traffic(world, group);
+  if (traffic == nullptr) return;
+  PartitionTraffic& partition = traffic->partitions[tp];
+  // An application may also ask for its offsets while it consumes, which resets nothing.
+  partition.awaits_reset = partition.committed.v < 0 && !traffic->fetched_since_rebalance;
 }
 
 void note_fetch(World& world, const std::string& client, Offset position, const msg::FetchedPart& part) {

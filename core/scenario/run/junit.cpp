@@ -35,6 +35,7 @@ std::string junit_xml(const std::string& suite, const std::vector<Verdict>& verd
       out += fmt::format("<skipped message=\"{}\"/>", xml_text(v.text.substr(0, v.text.find('\n'))));
     else if (v.kind != Verdict::Kind::passed)
       out += fmt::format("<{0} message=\"{1}\">{2}</{0}>", v.kind == Verdict::Kind::failed ? "failure" : "error", xml_text(v.text.substr(0, v.text.find('\n'))), xml_text(v.text));
+    if (!v.output.empty()) out += fmt::format("<system-out>{}</system-out>", xml_text(v.output));
     out += "</testcase>\n";
   }
   return out + "  </testsuite>\n</testsuites>\n";

@@ -12,6 +12,8 @@ struct Verdict {
   std::string name;
   Kind kind = Kind::passed;
   std::string text;  // why not; its first line is the message
+  /// What a passed case has to report, such as warnings.
+  std::string output = {};
 };
 
 /// Without times: the same run gives the same file.
