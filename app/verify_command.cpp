@@ -23,7 +23,7 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   repeatable("--skip", options.skip, "Leaves out these faults, as NAME[,NAME]. Repeatable")->delimiter(',');
   repeatable("--fault", options.fault_files, "Adds a fault from a file (.hw). Repeatable");
   command.add_flag("--list", options.list, "Lists the faults and exits");
-  command.add_option("--jobs", options.jobs, "Number of runs at a time (default: twice the number of cores, and at least 4)")
+  command.add_option("--jobs", options.jobs, "Number of runs at a time (default: twice the number of cores, and at least 6)")
       ->check(CLI::Range(1, 64));
   command.add_option("--timeout", options.timeout_s, "Seconds that the application may take to start, and to make progress")
       ->check(CLI::Range(1, 3600))

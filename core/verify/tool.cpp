@@ -124,7 +124,7 @@ class Verification {
   void run_side_by_side() {
     // Most of a run is waiting.
     const std::size_t jobs =
-        options_.jobs > 0 ? static_cast<std::size_t>(options_.jobs) : std::max(4U, 2 * std::thread::hardware_concurrency());
+        options_.jobs > 0 ? static_cast<std::size_t>(options_.jobs) : std::max(6U, 2 * std::thread::hardware_concurrency());
     std::atomic<std::size_t> next = 1;
     std::vector<std::thread> workers;
     for (std::size_t i = 0; i < std::min(jobs, faults_.size() - 1); ++i) {
