@@ -24,6 +24,7 @@
 namespace {
 
 using hw::app::fail;
+using hw::scenario::OutputKind;
 using hw::scenario::Session;
 
 struct WindowArguments {
@@ -140,7 +141,8 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   if (!size) return fail(fmt::format("--size {}: expected WIDTHxHEIGHT from 320x240 to 7680x4320", arguments.size));
   if (!arguments.out.ends_with(".png") && !arguments.out.ends_with(".svg"))
     return fail(fmt::format("--out {}: the name must end in .png or .svg", arguments.out));
-  if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", arguments.out}}, {arguments.file}); !allowed) return fail(allowed.error().text);
+  const OutputKind kind = arguments.out.ends_with(".png") ? OutputKind::png : OutputKind::svg;
+  if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", arguments.out, kind}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
   const hw::Result<std::unique_ptr<hw::api::Host>> made = host_for_shot(arguments.file, at.value());
@@ -171,7 +173,7 @@ std::string report_path(const ReportArguments& arguments) {
 
 int run_report(const ReportArguments& arguments, int& argc, char** argv) {
   if (hw::replay::is_incident_path(arguments.file)) return hw::app::report_incident(arguments.file, arguments.out, arguments.title);
-  if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", report_path(arguments)}}, {arguments.file}); !allowed) return fail(allowed.error().text);
+  if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", report_path(arguments), OutputKind::html}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
   const bool is_session = arguments.file.ends_with(".hwsession") || hw::scenario::is_session_file(arguments.file);

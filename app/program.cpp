@@ -102,7 +102,7 @@ void add_compare_options(CLI::App& compare, CompareArguments& arguments, const W
 }
 
 int run_compare(const CompareArguments& arguments, Window* window) {
-  if (const Status allowed = scenario::check_outputs({{"--html", arguments.html}}, {arguments.file}); !allowed) return fail(allowed.error().text);
+  if (const Status allowed = scenario::check_outputs({{"--html", arguments.html, scenario::OutputKind::html}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const Result<scenario::Scenario> scenario = scenario::load_scenario(arguments.file);
   if (!scenario) return fail(scenario.error().text);
   std::vector<scenario::Vary> settings;
@@ -194,7 +194,7 @@ struct Junit {
 
   void add_to(CLI::App& command) { command.add_option("--junit", path, "Writes the results as JUnit XML, for CI"); }
   std::vector<scenario::Verdict>* wanted() { return path.empty() ? nullptr : &verdicts; }
-  Status check(const std::vector<std::string>& inputs) const { return scenario::check_outputs({{"--junit", path}}, inputs); }
+  Status check(const std::vector<std::string>& inputs) const { return scenario::check_outputs({{"--junit", path, scenario::OutputKind::junit}}, inputs); }
   int end(const std::string& suite, int code) const {
     // A report without tests would replace the last real one, and would look like a success.
     if (code != 0 && verdicts.empty()) return code;

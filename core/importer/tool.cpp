@@ -72,8 +72,8 @@ class Tool {
   }
 
   bool may_write(const std::vector<std::string>& plan_files) {
-    std::vector<scenario::OutputPath> outputs = {{"--out", options_.out, true}};
-    for (const std::string& path : plan_files) outputs.push_back({"--plan-out", path});
+    std::vector<scenario::OutputPath> outputs = {{"--out", options_.out, scenario::OutputKind::scenario}};
+    for (const std::string& path : plan_files) outputs.push_back({"--plan-out", path, scenario::OutputKind::reassignment_plan});
     std::vector<std::string> inputs = options_.files;
     inputs.insert(inputs.end(), {options_.plan, options_.config});
     if (!succeeded(scenario::check_outputs(outputs, inputs))) return false;

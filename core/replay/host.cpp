@@ -147,7 +147,9 @@ class ReplayHost final : public api::Host {
 
   api::CommandId save(const std::string& path, bool is_scenario, const std::function<Status(Player&)>& write) {
     return ask("save " + path, [this, path, is_scenario, write](Player& player) {
-      const Status allowed = scenario::check_outputs({{"save", path, is_scenario}}, input_files(input_.paths));
+      const Status allowed =
+          scenario::check_outputs({{"save", path, is_scenario ? scenario::OutputKind::scenario : scenario::OutputKind::confirmed}},
+                                  input_files(input_.paths));
       return answer_of(allowed ? write(player) : allowed);
     });
   }

@@ -103,8 +103,10 @@ int run_tool(const ToolOptions& options, std::ostream& out, std::ostream& errors
   };
   const Result<ReplayInput> input = input_of(options);
   if (!input) return fail(input.error().text);
-  const Status allowed = scenario::check_outputs(
-      {{"--report", options.report}, {"--save", options.save}, {"--simulate", options.simulate, true}}, input_files(options.paths));
+  const Status allowed = scenario::check_outputs({{"--report", options.report, scenario::OutputKind::html},
+                                                  {"--save", options.save, scenario::OutputKind::saved_replay},
+                                                  {"--simulate", options.simulate, scenario::OutputKind::scenario}},
+                                                 input_files(options.paths));
   if (!allowed) return fail(allowed.error().text);
 
   const Replay replay(read_with_progress(input.value(), errors));

@@ -7,12 +7,10 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <fmt/format.h>
-#include <re2/re2.h>
 
 #include "core/base/json.h"
 #include "core/remote/address.h"
 #include "core/scenario/run/output_paths.h"
-#include "core/scenario/run/play.h"
 #include "core/server/address.h"
 #include "core/server/control_port.h"
 #include "core/server/core_thread.h"
@@ -68,12 +66,15 @@ class Serving {
 
   Status check_outputs() {
     const SecureOptions& files = options_.secure;
-    const std::vector<scenario::OutputPath> outputs = {{"--tls-ca-out", files.ca_out}, {"--tls-client-out", files.client_out},
-                                                       {"--client-properties", files.properties_out}, {"--ready-file", options_.ready_file}};
+    using enum scenario::OutputKind;
+    const std::vector<scenario::OutputPath> outputs = {{"--tls-ca-out", files.ca_out, certificate},
+                                                       {"--tls-client-out", files.client_out, key_and_certificate},
+                                                       {"--client-properties", files.properties_out, client_properties},
+                                                       {"--ready-file", options_.ready_file, ready_file}};
     if (Status allowed = scenario::check_outputs(outputs, {files.certificate, files.key, files.client_ca, "-"}); !allowed) return allowed;
     std::error_code ignored;
     // It is renamed into its place, and taken away at the end.
-    if (const auto there = std::filesystem::symlink_status(options_.ready_file, ignored); exists(there) && (!is_regular_file(there) || !may_be_replaced()))
+    if (const auto there = std::filesystem::symlink_status(options_.ready_file, ignored); exists(there) && !is_regular_file(there))
       return Error{ErrorCode::INVALID_REQUEST, english("console.serve.error.ready_file_exists"_msg, options_.ready_file)};
     return Done{};
   }
@@ -127,12 +128,6 @@ class Serving {
     const Json all{{"bootstrap_servers", bootstrap_}, {"brokers", brokers},        {"control", or_null(control_at_)}, {"metrics", or_null(metrics_at_)},
                    {"pid", os::own_process()},        {"preset", options_.preset}, {"seed", options_.seed}};
     return json_text(all) + '\n';
-  }
-
-  bool may_be_replaced() const {
-    const Result<std::string> text = scenario::read_text_file(options_.ready_file);
-    static const RE2 ours(R"(|\{"bootstrap_servers":.*\n|bootstrap\.servers=.*\n((metrics|control)=.*\n)*)");
-    return text && RE2::FullMatch(text.value(), ours);
   }
 
   Status tell() {

@@ -159,7 +159,8 @@ Result<int> verify_command(const ToolOptions& options, std::vector<FaultScript> 
   inputs.insert(inputs.end(), options.command.begin(), options.command.end());
   if (const std::size_t equals = options.feed.find('='); equals != std::string::npos)
     inputs.push_back(options.feed.substr(equals + 1));
-  if (const Status allowed = scenario::check_outputs({{"--junit", options.junit}}, inputs); !allowed) return allowed.error();
+  if (const Status allowed = scenario::check_outputs({{"--junit", options.junit, scenario::OutputKind::junit}}, inputs); !allowed)
+    return allowed.error();
   const Result<int> lock = claim_folder(options.folder);
   if (!lock) return lock.error();
   os::catch_interrupts();

@@ -20,7 +20,28 @@ TIMEOUT_S = 120
 
 SCENARIO = "cluster brokers=3\ntopic create t partitions=1 replication=3\nproducer start p topic=t rate=1/s\nadvance 1s\n"
 SESSION = '{"cluster":"cluster brokers=3","current":0,"format":"hwsession","program":"0.1.0","version":1}\n'
-OLD = "the result of an earlier run\n"
+OLD = "cluster brokers=1\n# An earlier run\n"
+LOG = "[2026-01-01 10:00:00,000] INFO [BrokerServer id=1] shutting down (kafka.server.BrokerServer)\n"
+CERTIFICATE = b"-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
+KEY = b"-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"
+# For each end of a file name, outputs that begin as those of releases 0.1.0 and 0.2.0 do.
+EARLIER = {
+    ".hw": [OLD.encode(), b"# Incomplete\ncluster ids=1,2 racks=a,b,c\n", b"topic create t\n"],
+    ".hwreplay": [b'{"format":"highwater-replay","version":1}\n'],
+    ".json": [
+        b'{"version":1,"partitions":[]}\n',
+        b'{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[1],"log_dirs":["any"]}]}\n',
+    ],
+    ".xml": [b'<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n</testsuites>\n'],
+    "ca.pem": [CERTIFICATE],
+    "client.pem": [KEY + CERTIFICATE],
+    ".properties": [b"bootstrap.servers=127.0.0.1:9092\nsecurity.protocol=PLAINTEXT\n"],
+    ".html": [b'<!DOCTYPE html>\n<html lang="en"></html>', b"<!doctype html>\n<html lang=en>\n</html>\n"],
+    ".png": [b"\x89PNG\r\n\x1a\n"],
+    ".svg": [b'<?xml version="1.0" encoding="UTF-8" standalone="no"?>\n<svg width="1mm"/>\n'],
+    "ready": [b"bootstrap.servers=127.0.0.1:9092\ncontrol=127.0.0.1:9089\n", b'{"bootstrap_servers":"127.0.0.1:9092"}\n'],
+}
+INCIDENT = pathlib.Path(__file__).resolve().parents[1] / "released/0.2.0/inputs/logs"
 IMPORT = "import describe.txt"
 PLAN = f"{IMPORT} --goal rf=3"
 SERVE = "serve --port 0 --exec true"
@@ -37,13 +58,21 @@ WRITERS = [
     (f"{SERVE} --tls --tls-ca-out ca.pem", "ca.pem", 20),
     (f"{SERVE} --tls --tls-client-out client.pem", "client.pem", 20),
     (f"{SERVE} --client-properties client.properties", "client.properties", 20),
+    ("replay --example --report replay.html", "replay.html", 20),
+    ("replay --example --save out.hwreplay", "out.hwreplay", 20),
+    ("replay --example --simulate simulated.hw", "simulated.hw", 20),
 ]
 if HAS_WINDOW:
     WRITERS += [
         (f"{COMPARE} --html compare.html", "compare.html", 2000),
         ("shot a.hw --size 320x240 --out shot.png", "shot.png", 2000),
+        ("shot a.hw --size 320x240 --out shot.svg", "shot.svg", 2000),
         ("report a.hw --out report.html", "report.html", 8000),
     ]
+
+
+def earlier_outputs(name):
+    return next(contents for end, contents in EARLIER.items() if name.endswith(end))
 
 
 def describe(*topics):
@@ -89,6 +118,10 @@ class InAFolder(unittest.TestCase):
 
     def write(self, name, text):
         (self.folder / name).write_text(text)
+        return self.folder / name
+
+    def write_earlier(self, name):
+        (self.folder / name).write_bytes(earlier_outputs(name)[0])
         return self.folder / name
 
     def read(self, name):
@@ -144,13 +177,13 @@ class FailedWrites(InAFolder):
     def test_a_full_disk_keeps_the_old_file(self):
         for line, name, size in WRITERS:
             with self.subTest(line):
-                self.write(name, OLD)
+                self.write_earlier(name)
                 self.fails(line, f"{name}: cannot write the file: File too large", preexec_fn=file_size_limit(size))
 
     def test_a_kill_in_mid_write_keeps_the_old_file_and_leaves_no_other(self):
         for line, name, size in WRITERS:
             with self.subTest(line):
-                self.write(name, OLD)
+                self.write_earlier(name)
                 self.assert_kill_keeps_files(line, size)
 
     def test_a_full_device_is_reported(self):
@@ -176,7 +209,7 @@ class FailedWrites(InAFolder):
         line = f"{PLAN} --plan-out plan.json --batch 1"
         self.succeeds(line)
         size = len(self.read("plan-1.json"))
-        self.write("plan-1.json", OLD)
+        self.write_earlier("plan-1.json")
         self.fails(line, "plan-3.json: cannot write the file", preexec_fn=file_size_limit(size))
 
     def test_there_can_be_more_batches_than_descriptors(self):
@@ -188,14 +221,14 @@ class FailedWrites(InAFolder):
 
     def test_a_failed_command_keeps_the_old_result(self):
         for name in ("out.hw", "plan.json", "check.xml"):
-            self.write(name, OLD)
+            self.write_earlier(name)
         self.fails(f"{IMPORT} missing.txt --out out.hw", "out.hw was not replaced")
         self.fails("import missing.txt --out out.hw", "missing.txt")
         self.assertEqual(self.call("check --runs 1 --on kafka:missing --junit check.xml").returncode, 2)
-        self.assertEqual(self.read("check.xml"), OLD)
+        self.assertEqual(self.files()["check.xml"], EARLIER[".xml"][0])
         self.write("describe.txt", describe("a"))
         self.assertIn("plan.json was not replaced", self.call(f"{IMPORT} --goal drain=1 --plan-out plan.json").stderr)
-        self.assertEqual(self.read("plan.json"), OLD)
+        self.assertEqual(self.files()["plan.json"], EARLIER[".json"][0])
 
     def test_a_server_that_cannot_start_keeps_the_certificates_of_one_that_runs(self):
         port = self.serve("--tls --tls-ca-out ca.pem")["control"].split(":")[1]
@@ -233,10 +266,10 @@ class Destinations(InAFolder):
 
     def test_an_old_file_keeps_its_mode_and_a_new_one_follows_the_umask(self):
         self.write("old", OLD).chmod(0o664)
-        self.write("secret", OLD).chmod(0o664)
+        self.write_earlier("a.properties").chmod(0o664)
         self.succeeds(f"{PLAN} --out old --plan-out new", umask=0o027)
-        self.succeeds(f"{SERVE} --client-properties secret")
-        modes = [stat.S_IMODE((self.folder / name).stat().st_mode) for name in ("old", "new", "secret")]
+        self.succeeds(f"{SERVE} --client-properties a.properties")
+        modes = [stat.S_IMODE((self.folder / name).stat().st_mode) for name in ("old", "new", "a.properties")]
         self.assertEqual(modes, [0o664, 0o640, 0o600])
 
     @unittest.skipUnless(IS_ROOT, "only root can give a file away")
@@ -333,24 +366,65 @@ class Overwriting(InAFolder):
         self.refuses(f"{SERVE} --client-properties x --ready-file x", "writes the same file")
         self.succeeds(f"{PLAN} --out /dev/null --plan-out /dev/null")
 
-    def test_a_wildcard_after_an_option_destroys_nothing(self):
-        self.write("b.hw", "a scenario with a mistake\n")
-        self.write("scenario.txt", f"# A comment\n\n{SCENARIO}a mistake\n")
-        self.write("run.hwsession", OLD)
-        self.write("run.txt", SESSION)
-        self.write("more.txt", describe("d"))
-        for name in ("b.hw", "scenario.txt"):
-            self.refuses(f"play --junit {name} a.hw", f"--junit {name}: this would overwrite a scenario")
-        self.refuses("check --runs 1 --junit a.hw", "overwrite a scenario")
-        for name in ("run.hwsession", "run.txt"):
-            self.refuses(f"{IMPORT} --out {name}", "overwrite a session")
-        for option in ("--out", "--plan-out"):
-            self.refuses(f"import {option} more.txt describe.txt", "overwrite the description of a cluster")
+    def test_a_wildcard_after_a_replay_option_keeps_the_first_log(self):
+        shutil.copytree(INCIDENT, self.folder / "logs")
+        logs = {path.relative_to(self.folder): path.read_bytes() for path in sorted(self.folder.rglob("*.log*"))}
+        self.assertGreater(len(logs), 1)
+        for option in ("--report", "--save", "--simulate"):
+            self.refuses(["replay", option, *map(str, logs)], f"{option} {next(iter(logs))}: .*Choose another output file")
+        self.assertEqual({path: (self.folder / path).read_bytes() for path in logs}, logs)
 
-    def test_a_command_replaces_its_own_earlier_output(self):
-        for line in (f"{PLAN} --out scenario --plan-out plan", f"{IMPORT} --out out.hw", "play a.hw --junit play.xml"):
-            self.succeeds(line)
-            self.succeeds(line)
+    def test_no_command_replaces_a_log_whatever_its_name(self):
+        others = [(f"{SERVE} --ready-file ready", "ready", 0), ("verify --junit verify.xml -- true", "verify.xml", 0)]
+        if HAS_WINDOW:
+            others += [("report a.hw", "a.html", 0), (f"report {INCIDENT} --out incident.html", "incident.html", 0)]
+        for line, name, _ in WRITERS + others:
+            with self.subTest(line):
+                self.write(name, LOG)
+                self.fails(line, f"{name}: this would overwrite a file that is not ")
+
+    def test_no_command_replaces_an_output_of_another_kind(self):
+        for line, name, _ in [*WRITERS, (f"{SERVE} --ready-file ready", "ready", 0)]:
+            for end, contents in EARLIER.items():
+                if not name.endswith(end):
+                    with self.subTest(line=line, over=end):
+                        (self.folder / name).write_bytes(contents[0])
+                        self.fails(line, f"{name}: this would overwrite a file that is not ")
+
+    def test_a_file_that_only_resembles_the_output_is_kept(self):
+        for line, content in (
+            (f"{IMPORT} --out", SESSION),
+            (f"{IMPORT} --out", describe("d")),
+            (f"{IMPORT} --out", "$ kafka-topics.sh --bootstrap-server localhost:9092 --describe\n" + describe("d")),
+            (f"{IMPORT} --out", "# Only a note\n"),
+            (f"{IMPORT} --out", "\0" * 100_000 + LOG),
+            (f"{PLAN} --plan-out", '{"version":1,"brokers":[]}\n'),
+            (f"{PLAN} --plan-out", '{"partitions":[{"topic":"a","partition":0,"offset":5}],"version":1}\n'),
+            ("replay --example --save", json.dumps({"log": LOG, "stream": "stdout"})),
+            ("replay --example --report", LOG + "<html>\n"),
+            ("play a.hw --junit", '<?xml version="1.0"?>\n<project/>\n'),
+            (f"{SERVE} --tls --tls-ca-out", CERTIFICATE.decode() * 2),
+            (f"{SERVE} --tls --tls-client-out", KEY.decode()),
+            (f"{SERVE} --client-properties", "node.id=1\nlog.dirs=/data\n"),
+        ):
+            self.write("mine", content)
+            self.refuses(f"{line} mine", "mine: this would overwrite a file that is not ")
+
+    def test_a_command_replaces_an_empty_file_and_its_own_earlier_output(self):
+        for line, name, _ in WRITERS:
+            with self.subTest(line):
+                self.write(name, "")
+                self.succeeds(line)
+                self.assertTrue(self.files()[name])
+                self.succeeds(line)
+
+    def test_a_command_replaces_the_output_of_an_earlier_release(self):
+        for line, name, _ in [*WRITERS, (f"{SERVE} --ready-file ready", "ready", 0)]:
+            for content in earlier_outputs(name):
+                with self.subTest(line=line, content=content):
+                    (self.folder / name).write_bytes(content)
+                    self.succeeds(line)
+                    self.assertNotEqual(self.files().get(name), content)
 
 
 class StandardOutput(InAFolder):

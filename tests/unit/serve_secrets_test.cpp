@@ -49,7 +49,7 @@ class ServeWithLogin : public testing::Test {
     options_.secure.tls = true;
     options_.secure.users = {"alice:MARKER"};
     options_.secure.properties_out = top_ + "/client.properties";
-    std::ofstream(options_.secure.properties_out) << "old";
+    std::ofstream(options_.secure.properties_out) << "bootstrap.servers=old:9092\nsecurity.protocol=SSL\n";
     fs::permissions(options_.secure.properties_out, fs::perms::group_read | fs::perms::others_read, fs::perm_options::add);
     thread_ = std::thread([this] { serve(options_, printed_, printed_); });
     EXPECT_THAT(control("brokers"), HasSubstr("running"));

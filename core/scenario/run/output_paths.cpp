@@ -1,8 +1,11 @@
 #include "core/scenario/run/output_paths.h"
 
+#include <re2/re2.h>
+
 #include <filesystem>
 #include <fstream>
 #include <map>
+#include <optional>
 #include <sstream>
 #include <system_error>
 
@@ -13,16 +16,14 @@
 namespace hw::scenario {
 namespace {
 
-/// Room for the comments before the first command.
-constexpr std::size_t kInspectedScenarioBytes = std::size_t{64} * 1024;
-/// A session file names its format in its first line.
-constexpr std::size_t kInspectedSessionBytes = 4096;
+/// Room for the comments before the first command of a scenario.
+constexpr std::size_t kInspectedOutputBytes = std::size_t{64} * 1024;
 
-std::string beginning_of_output(const std::string& path, std::size_t count) {
+std::string beginning_of_output(const std::string& path) {
   if (!has_content(path)) return {};
   std::ifstream file(path, std::ios::binary);
-  std::string bytes(count, '\0');
-  file.read(bytes.data(), static_cast<std::streamsize>(count));
+  std::string bytes(kInspectedOutputBytes, '\0');
+  file.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
   bytes.resize(static_cast<std::size_t>(file.gcount()));
   return bytes;
 }
@@ -33,9 +34,62 @@ bool exists_with_extension(const std::string& path, const char* extension) {
          (path.ends_with(extension) || os::follow_symbolic_links(path).extension() == extension);
 }
 
-bool is_existing_session(const std::string& path) {
-  return exists_with_extension(path, ".hwsession") ||
-         beginning_of_output(path, kInspectedSessionBytes).find(R"("format":"hwsession")") != std::string::npos;
+std::string first_command_in(std::string_view bytes) {
+  const Result<std::string> text = decode_text(bytes);
+  std::istringstream lines(text ? text.value() : "");
+  for (std::string line; std::getline(lines >> std::ws, line);)
+    if (!line.starts_with('#') && !line.starts_with('@')) return line;
+  return {};
+}
+
+bool parses_as_scenario(const std::string& text) {
+  const Result<Scenario> scenario = parse_scenario("", text);
+  return scenario.ok() && !scenario.value().steps.empty();
+}
+
+/// One valid command is too little evidence: a saved terminal session begins with `kafka-topics --describe`, which is one.
+bool begins_a_scenario(const std::string& bytes) {
+  const std::string first = first_command_in(bytes);
+  return first.starts_with("cluster brokers=") || first.starts_with("cluster ids=") || parses_as_scenario(bytes);
+}
+
+/// Returns the name of the kind if the file does not begin as that kind does. Each pattern must match the output of every release.
+std::optional<TextId> missing_kind(OutputKind kind, const std::string& bytes) {
+  const auto unless_begins = [&bytes](const std::string& pattern, TextId name) {
+    return RE2::PartialMatch(bytes, RE2("^(?:" + pattern + ")", RE2::Latin1)) ? std::nullopt : std::optional(name);
+  };
+  const std::string prolog = R"((?:\xEF\xBB\xBF|\s|<\?[^>]*>|<!DOCTYPE[^>]*>|<!--[^>]*-->)*)";
+  const std::string certificate = R"(-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\s*$)";
+  switch (kind) {
+    case OutputKind::scenario:
+      return begins_a_scenario(bytes) ? std::nullopt : std::optional("console.output.kind.scenario"_msg);
+    case OutputKind::saved_replay:
+      return unless_begins(R"(\{.*"format": ?"highwater-replay")", "console.output.kind.saved_replay"_msg);
+    case OutputKind::html:
+      return unless_begins(prolog + R"((?i:<!doctype html|<html)\b)", "console.output.kind.html"_msg);
+    case OutputKind::png:
+      return unless_begins(R"(\x89PNG\r\n)", "console.output.kind.png"_msg);
+    case OutputKind::svg:
+      return unless_begins(prolog + R"(<svg\b)", "console.output.kind.svg"_msg);
+    case OutputKind::junit:
+      return unless_begins(prolog + R"(<testsuites?\b)", "console.output.kind.junit"_msg);
+    case OutputKind::reassignment_plan:
+      return unless_begins(R"(\{\s*(?:"version"\s*:\s*1\s*,\s*)?"partitions"\s*:\s*\[\s*(?:\]|\{[^}]*"replicas"))",
+                           "console.output.kind.reassignment_plan"_msg);
+    case OutputKind::certificate:
+      return unless_begins(certificate, "console.output.kind.certificate"_msg);
+    case OutputKind::key_and_certificate:
+      return unless_begins(R"(-----BEGIN PRIVATE KEY-----[^-]*-----END PRIVATE KEY-----\s*)" + certificate,
+                           "console.output.kind.key_and_certificate"_msg);
+    case OutputKind::client_properties:
+      return unless_begins(R"(bootstrap\.servers=.*\nsecurity\.protocol=)", "console.output.kind.client_properties"_msg);
+    case OutputKind::ready_file:
+      return unless_begins(R"(\{"bootstrap_servers":.*\n$|bootstrap\.servers=.*\n(?:(?:metrics|control)=.*\n)*$)",
+                           "console.output.kind.ready_file"_msg);
+    case OutputKind::confirmed:
+      break;
+  }
+  return std::nullopt;
 }
 
 template <class... Args>
@@ -51,8 +105,9 @@ Status check_replaced_file(const OutputPath& output, const std::vector<std::stri
     if (std::filesystem::equivalent(output.path, file, ignored))
       return output_refusal("console.output.error.is_input"_msg, output, file);
   }
-  if (is_existing_session(output.path)) return output_refusal("console.output.error.is_session"_msg, output);
-  if (!output.is_scenario && is_scenario_file(output.path)) return output_refusal("console.output.error.is_scenario"_msg, output);
+  if (!has_content(output.path)) return Done{};
+  if (const std::optional<TextId> name = missing_kind(output.kind, beginning_of_output(output.path)))
+    return output_refusal("console.output.error.other_kind"_msg, output, Text(*name));
   return Done{};
 }
 
@@ -82,17 +137,8 @@ bool has_content(const std::string& path) {
 }
 
 bool is_scenario_file(const std::string& path) {
-  if (exists_with_extension(path, ".hw")) return true;
-  const Result<std::string> text = decode_text(beginning_of_output(path, kInspectedScenarioBytes));
-  if (!text) return false;
-  // Only the first command counts, because a scenario with a mistake is worth keeping too.
-  std::istringstream lines(text.value());
-  for (std::string line; std::getline(lines >> std::ws, line);) {
-    if (line.starts_with('#') || line.starts_with('@')) continue;
-    const Result<Scenario> scenario = parse_scenario(path, line);
-    return scenario.ok() && !scenario.value().steps.empty();
-  }
-  return false;
+  // Only the first command counts, because a scenario with a mistake is still a scenario.
+  return exists_with_extension(path, ".hw") || parses_as_scenario(first_command_in(beginning_of_output(path)));
 }
 
 Status check_outputs(const std::vector<OutputPath>& outputs, const std::vector<std::string>& inputs) {
