@@ -1,5 +1,7 @@
 """docs/limits.md is current, and past each limit the program refuses quickly, in little memory, and names the limit."""
 
+import base64
+import gzip
 import json
 import os
 import re
@@ -93,9 +95,16 @@ class Simulation(InAFolder):
             (f"{start}produce t count={records + 1}", records),
             (f"{start}advance {constant('core/scenario/words/reader.h', 'kLongestWait') + 1}s", "24h"),
             (f"{start}lag broker 1 {constant('core/cluster/top/execute.cpp', 'kFaultMax') + 1}s", "(1 ?h|one hour)"),
+            (f"{start}delay app->1 {constant('core/cluster/top/execute.cpp', 'kFaultMax') + 1}s", "1 hour"),
+            (f"{start}inject Produce delay={constant('core/scenario/words/reader.h', 'kLongestWait') + 1}s", "24h"),
         ):
             with self.subTest(text[-50:]):
                 self.refuses(naming, "play", self.write(text + "\n"))
+
+    def test_an_injection_rule_takes_the_longest_duration(self):
+        seconds = constant("core/scenario/words/reader.h", "kLongestWait")
+        status, output = self.run_capped("play", self.write(f"cluster brokers=3\ninject Produce delay={seconds}s\n"))
+        self.assertEqual(status, 0, output)
 
     def test_options(self):
         file = self.write("cluster brokers=3\ntopic create t partitions=1 replication=3\nproduce t\n")
@@ -123,6 +132,11 @@ class Files(InAFolder):
     def test_link(self):
         text = "cluster brokers=3\n" + "".join(f"# {os.urandom(30).hex()}\n" for _ in range(400))
         self.refuses(constant("core/api/link.h", "kLinkLengthMax"), "link", self.write(text))
+
+    def test_a_link_that_decompresses_to_too_much_is_not_called_damaged(self):
+        size = constant("core/api/link.h", "kLinkedBytesMax")
+        packed = gzip.compress(b"cluster brokers=3\n".ljust(size + 1, b"\n"))
+        self.refuses(f"limit of {size // MIB} MiB", "play", "highwater:1/" + base64.urlsafe_b64encode(packed).decode().rstrip("="))
 
 
 class Import(InAFolder):

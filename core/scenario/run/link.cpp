@@ -53,7 +53,9 @@ Result<std::string> read_link(std::string_view link) {
   const Result<std::string> packed = remote::from_base64(text);
   if (!packed || packed.value().empty()) return damaged;
   const Result<std::string> unpacked = protocol::decompress(protocol::Codec::gzip, packed.value(), kLinkedBytesMax);
-  return unpacked ? unpacked : damaged;
+  if (unpacked) return unpacked;
+  if (unpacked.error().code != ErrorCode::MESSAGE_TOO_LARGE) return damaged;
+  return bad_link(Text::of("link.uri.too_large"_msg, kLinkedBytesMax >> 20));
 }
 
 }  // namespace hw::api
