@@ -63,6 +63,8 @@ void fetch(World& world, Consumer& c) {
     part.offset = p.position;
     if (const auto* known = client::part(c.net, p.tp)) part.current_epoch = known->leader_epoch;
     requests[from].parts.push_back(part);
+    // A follower rejects the fetch without this flag.
+    if (from == p.preferred_replica) requests[from].any_replica = true;
   }
   for (auto& [from, request] : requests) {
     if (!client::ready(world, c.net, from)) continue;
