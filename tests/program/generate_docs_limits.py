@@ -29,7 +29,8 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Replicas", "{core/cluster/controller/controller_admin.cpp kReplicasMax count}"),
         ("Records in one `produce`", "{core/scenario/words/parse_clients.cpp kMostRecords count}"),
         ("Duration in a command, such as `advance`", "{core/scenario/words/reader.h kLongestWait hours}"),
-        ("Injected lag, delay or jitter", "{core/cluster/top/execute.cpp kFaultMax hours}"),
+        ("`lag`, `delay` or `jitter`", "{core/cluster/top/execute.cpp kFaultMax hours}"),
+        ("`delay=` of an `inject` rule", "{core/scenario/words/reader.h kLongestWait hours}"),
         ("Injection rules", "{core/cluster/apis/gate/injection.cpp kInjectionRulesMax count}"),
         (
             "Event log",
@@ -135,6 +136,11 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
             "Levels of nesting",
             "{core/importer/yaml_nodes.cpp kDepthMax count} in YAML, {core/importer/read_json.cpp kDeepest count} in JSON",
         ),
+        (
+            "File for `verify --feed`",
+            "{core/verify/plan.cpp kFeedLinesMax count} lines of {core/verify/plan.cpp kFeedLineBytesMax bytes}",
+        ),
+        ("File for `verify --fault`", "{core/verify/fault_script.cpp kFaultLinesMax count} lines"),
         ("Exported animation", "{ui/export/animation.h kFramesMax count} frames"),
         (
             "HTML report",
