@@ -66,11 +66,7 @@ std::string oauth_error_of(const TokenEndpoint& endpoint, const std::string& bod
 /// One HTTP exchange. It uses only Beast's parser, because Beast's stream algorithms take long to compile.
 class TokenRequest {
  public:
-  explicit TokenRequest(const TokenEndpoint& endpoint) : endpoint_(endpoint) {
-    parser_.eager(true);
-    parser_.header_limit(kMaxTokenResponseBytes);
-    parser_.body_limit(kMaxTokenResponseBytes);
-  }
+  explicit TokenRequest(const TokenEndpoint& endpoint) : endpoint_(endpoint) { begin_response(); }
 
   Result<BearerToken> run(const std::atomic<bool>& cancelled) {
     const auto deadline = std::chrono::steady_clock::now() + endpoint_.timeout;
@@ -85,25 +81,38 @@ class TokenRequest {
       return token_error(Text::of("attach.error.timeout"_msg, endpoint_.timeout.count()));
     }
     if (!status_->ok()) return status_->error();
-    const unsigned code = parser_.get().result_int();
+    const unsigned code = parser_->get().result_int();
     if (code != 200 && code != 201) {
-      const std::string cause = oauth_error_of(endpoint_, parser_.get().body());
+      const std::string cause = oauth_error_of(endpoint_, parser_->get().body());
       const Text status = Text::of("sasl.token.http_status"_msg, code);
       return token_error(cause.empty() ? status : Text::of("{0}: {1}"_msg, status, cause));
     }
-    const std::optional<BearerToken> token = parse_token_response(parser_.get().body());
+    const std::optional<BearerToken> token = parse_token_response(parser_->get().body());
     if (!token) return token_error("sasl.token.response_without_token"_msg);
     return *token;
   }
 
  private:
+  using Parser = boost::beast::http::response_parser<boost::beast::http::string_body>;
   static constexpr auto kAsTuple = boost::asio::as_tuple(boost::asio::use_awaitable);
+
+  void begin_response() {
+    parser_ = std::make_unique<Parser>();
+    parser_->eager(true);
+    parser_->header_limit(kMaxTokenResponseBytes);
+    parser_->body_limit(kMaxTokenResponseBytes);
+  }
+
+  /// Any number of 1xx responses may precede the final one (RFC 9110, section 15.2). After 101, the rest is not HTTP.
+  bool has_interim_response() const {
+    return parser_->is_done() && parser_->get().result_int() / 100 == 1 && parser_->get().result_int() != 101;
+  }
 
   boost::asio::awaitable<void> exchange() {
     Status status = co_await connect();
     if (status.ok() && endpoint_.tls) status = co_await handshake();
     if (status.ok()) status = co_await send();
-    while (status.ok() && !parser_.is_done()) status = co_await receive();
+    while (status.ok() && !parser_->is_done()) status = co_await receive();
     status_ = status;
   }
 
@@ -158,10 +167,12 @@ class TokenRequest {
   Status parse(std::size_t count, bool closed) {
     boost::system::error_code error;
     unparsed_.append(block_.data(), count);
-    if (closed && !parser_.got_some()) return token_error("attach.error.closed_without_response"_msg);
-    if (closed) parser_.put_eof(error);
-    while (!error && !unparsed_.empty() && !parser_.is_done())
-      unparsed_.erase(0, parser_.put(boost::asio::buffer(unparsed_), error));
+    if (closed && !parser_->got_some()) return token_error("attach.error.closed_without_response"_msg);
+    if (closed) parser_->put_eof(error);
+    while (!error && !unparsed_.empty() && !parser_->is_done()) {
+      unparsed_.erase(0, parser_->put(boost::asio::buffer(unparsed_), error));
+      if (!error && has_interim_response()) begin_response();
+    }
     const bool incomplete = error == boost::beast::http::error::need_more && unparsed_.size() <= kMaxTokenResponseBytes;
     if (error && !incomplete) return token_error(Text::of("sasl.token.invalid_http"_msg, error.message()));
     return Done{};
@@ -174,7 +185,7 @@ class TokenRequest {
   std::optional<boost::asio::ssl::stream<boost::asio::ip::tcp::socket&>> tls_;
   std::array<char, 4096> block_{};
   std::string unparsed_;
-  boost::beast::http::response_parser<boost::beast::http::string_body> parser_;
+  std::unique_ptr<Parser> parser_;
   /// It is set when the exchange has ended.
   std::optional<Status> status_;
   bool abandoned_ = false;

@@ -146,6 +146,12 @@ TEST(RemoteToken, AnHttpsEndpointMustBeTrusted) {
 TEST(RemoteToken, ResponsesOfAnEndpointAreReadOrExplained) {
   const std::vector<std::pair<std::string, std::string>> cases = {
       {"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n10\r\n{\"access_token\":\r\n8\r\n\"chunk\"}\r\n0\r\n\r\n", "chunk"},
+      {"HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n" +
+           http_response(200, R"({"access_token":"final"})"),
+       "final"},
+      {"HTTP/1.1 100 Continue\r\n\r\n" + http_response(401, "{}"), "HTTP status 401"},
+      {"HTTP/1.1 100 Continue\r\n\r\n", "closed without a response"},
+      {"HTTP/1.1 101 Switching Protocols\r\n\r\n", "HTTP status 101"},
       {"HTTP/1.0 200 OK\r\n\r\n{\"access_token\":\"until-close\"}", "until-close"},
       {http_response(200, R"({"access_token":"large","id_token":")" + std::string(20000, 'x') + "\"}"), "large"},
       {http_response(401, R"({"error":"invalid_client","error_description":"MARKER is wrong"})"),
