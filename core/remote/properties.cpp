@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <re2/re2.h>
+
 #include "core/base/decode.h"
 #include "core/base/java_properties.h"
 #include "core/base/strings.h"
@@ -70,11 +72,31 @@ Result<ClientProperties> read_client_properties(const std::map<std::string, std:
   return ClientProperties{bootstrap, std::move(security)};
 }
 
+/// librdkafka's tools know no escapes, so a backslash in one of their settings is doubled before Java's rules apply. PEM values keep
+/// Java's rules, because they need its line breaks.
+std::string with_literal_backslashes(const std::string& text) {
+  static const RE2 kLibrdkafkaOnly(
+      R"((?im)^[ \t]*(?:sasl\.(?:username|password|mechanisms|oauthbearer\.(?:client\.id|client\.secret|method|config))|)"
+      R"((?:ssl|https)\.ca\.location|ssl\.(?:key|certificate)\.location|metadata\.broker\.list|enable\.ssl\.[a-z.]+)[ \t]*=)");
+  static const RE2 kJavaOnly(R"((?im)^[ \t]*(?:sasl\.jaas\.config|ssl\.truststore\.|ssl\.keystore\.(?:type|key|certificate)))");
+  static const RE2 kInBoth(R"((?i)^[ \t]*ssl\.(?:key\.password|keystore\.password|keystore\.location)[ \t]*=)");
+  const bool is_librdkafka_file = RE2::PartialMatch(text, kLibrdkafkaOnly) && !RE2::PartialMatch(text, kJavaOnly);
+  std::string out;
+  for (std::size_t at = 0; at < text.size();) {
+    std::string line = text.substr(at, std::min(text.find('\n', at), text.size() - 1) + 1 - at);
+    at += line.size();
+    if (RE2::PartialMatch(line, kLibrdkafkaOnly) || (is_librdkafka_file && RE2::PartialMatch(line, kInBoth)))
+      RE2::GlobalReplace(&line, R"(\\)", R"(\\\\)");
+    out += line;
+  }
+  return out;
+}
+
 }  // namespace
 
 std::map<std::string, std::string> read_properties(const std::string& text) {
   std::map<std::string, std::string> out;
-  for (JavaProperty& property : parse_java_properties(text)) out[property.key] = std::move(property.value);
+  for (JavaProperty& property : parse_java_properties(with_literal_backslashes(text))) out[property.key] = std::move(property.value);
   return out;
 }
 

@@ -13,7 +13,8 @@ namespace hw::remote {
 
 class TokenSource;
 
-/// The result of parse_java_properties() as a map. The last value of a repeated key wins.
+/// The result of parse_java_properties() as a map, except that a backslash is literal in librdkafka's settings. The last value of a
+/// repeated key wins.
 std::map<std::string, std::string> read_properties(const std::string& text);
 
 struct Tls {

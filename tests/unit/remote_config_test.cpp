@@ -57,6 +57,18 @@ TEST(RemoteConfig, EveryFormOfOneLoginGivesTheSameCredentials) {
   EXPECT_EQ(load("metadata.broker.list=a:1,b:2").value().bootstrap, "a:1,b:2");
 }
 
+TEST(RemoteConfig, ABackslashIsLiteralInTheSettingsOfLibrdkafka) {
+  for (const char* password : {R"(ab\cd)", R"(a\\b\n\u0041)", R"(ends\)"}) {
+    const Security security = security_of(kPlain + "sasl.password=" + password + "\nsasl.username=CORP\\tom\n");
+    EXPECT_EQ(security.login->password, password);
+    EXPECT_EQ(security.login->user, R"(CORP\tom)");
+  }
+  const std::string shared = "ssl.key.password=a\\\\b\n";
+  EXPECT_EQ(read_properties(shared + "ssl.key.location=k.pem").at("ssl.key.password"), R"(a\\b)");
+  EXPECT_EQ(read_properties(shared + "ssl.keystore.location=k.p12").at("ssl.key.password"), R"(a\b)");
+  EXPECT_EQ(read_properties("sasl.mechanisms=PLAIN\nssl.ca.pem=a\\nb").at("ssl.ca.pem"), "a\nb");
+}
+
 TEST(RemoteConfig, JaasHasBothQuotesEscapesAndComments) {
   const Result<JaasEntry> entry =
       parse_jaas_config(R"(a.Module /* note="x" */ REQUIRED a='it\'s "x";' b="\t\101\\\q" c="password='no'" d="" ; // end)");
