@@ -55,9 +55,10 @@ bool is_secret_key(std::string_view key) {
   std::string name = to_lower(key);
   std::replace_if(
       name.begin(), name.end(), [](char c) { return c == '_' || c == '-'; }, '.');
-  static constexpr std::array<std::string_view, 15> kEndings = {
-      "password", "passwords",   "passwd",     "passphrase", "secret",    "secret.key", "jaas.config", "keystore.key",
-      "key.pem",  "private.key", "access.key", "api.key",    "user.info", "token",      "master.key"};
+  static constexpr std::array<std::string_view, 24> kEndings = {
+      "password",     "passwords",  "passwd",      "passphrase",  "secret",      "secret.key",     "secretkey",   "jaas.config",
+      "keystore.key", "key.pem",    "private.key", "access.key",  "account.key", "encryption.key", "api.key",     "user.info",
+      "token",        "master.key", "license",     "license.key", "licensekey",  "licence",        "licence.key", "licencekey"};
   return std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) { return name.ends_with(ending); });
 }
 

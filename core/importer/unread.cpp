@@ -31,7 +31,7 @@ bool describes_cluster(const std::string& line) {
       R"re(\b(?:Partition|PartitionCount|ReplicationFactor|Leader|Replicas|Isr|ISR|isrs|replicas):\s*(?:-?\d|none|$))re"
       R"re(|^\W*Topic:\s*[\w.-]*\s*(?:$|Topic|Part)|Elr:|Configs:|^partition \d+,|"(?:replicas|isrs|partitions?)"\s*:|CurrentVoters)re"
       R"re(|(?i:^\W*(?:topic\W+)?partition\W+(?:leader|replicas)\W))re"
-      R"re(|sensitive=|synonyms=|kind:\s*Kafka|KAFKA_(?:CFG_)?(?:NODE_ID|BROKER_ID|BROKER_RACK|PROCESS_ROLES|MIN_INSYNC|UNCLEAN))re"
+      R"re(|\(id:\s*\d+\s+rack:|sensitive=|synonyms=|kind:\s*Kafka|KAFKA_(?:CFG_)?(?:NODE_ID|BROKER_ID|BROKER_RACK|PROCESS_ROLES|MIN_INSYNC|UNCLEAN))re"
       R"re(|(?:min\.insync\.replicas|unclean\.leader\.election\.enable|broker\.rack|process\.roles|quorum\.voters)"?\s*[=:])re");
   static const RE2 kCommand(R"((?:^|\s)--[a-z]|^#)");
   return RE2::PartialMatch(line, kMarks) && !RE2::PartialMatch(line, kCommand) && !is_log_line(line);
@@ -41,7 +41,8 @@ bool describes_cluster(const std::string& line) {
 class SecretFilter {
  public:
   std::string shown_line(const std::string& line) {
-    static const RE2 kNamesSecret(R"((?i)passw|secret|jaas|token|private key|keystore\.key|key\.pem)");
+    static const RE2 kNamesSecret(
+        R"((?i)passw|secret|jaas|token|private key|keystore\.key|key\.pem|licen[sc]e(?:[._-]?key)?"?\s*(?:[=:]|$))");
     static const RE2 kNewEntry(R"(^\s*(?:- )?[A-Za-z][\w.-]*(?:\s*=|:\s|:$))");
     const std::string_view text = trimmed(line);
     const std::size_t indent = line.find_first_not_of(" \t");

@@ -14,10 +14,12 @@ using testing::Not;
 TEST(Secrets, KeysAreRecognizedInEverySpelling) {
   for (const char* key : {"ssl.keystore.password", "listener.name.internal.ssl.key.password", "KAFKA_SSL_KEY_PASSWORD",
                           "listener.name.a.plain.sasl.jaas.config", "ssl.keystore.key", "password.encoder.old.secret",
-                          "delegation.token.master.key", "delegation.token.secret.key", "basic.auth.user.info"}) {
+                          "delegation.token.master.key", "delegation.token.secret.key", "basic.auth.user.info",
+                          "KAFKA_CONFLUENT_LICENSE", "confluent.license", "licenseKey", "LICENCE_KEY", "azblob.account.key"}) {
     EXPECT_TRUE(is_secret_key(key)) << key;
   }
-  for (const char* key : {"", "key", "retention.ms", "ssl.keystore.location", "sasl.oauthbearer.token.endpoint.url"}) {
+  for (const char* key :
+       {"", "key", "retention.ms", "ssl.keystore.location", "sasl.oauthbearer.token.endpoint.url", "confluent.license.topic"}) {
     EXPECT_FALSE(is_secret_key(key)) << key;
   }
 }
