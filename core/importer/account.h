@@ -62,6 +62,7 @@ struct PartitionAccount {
   std::optional<std::vector<BrokerId>> isr;
   std::vector<BrokerId> elr, last_known_elr, adding, removing;
   Line line;
+  bool order_known = true;  // False if the tool sorts the replicas, so that the first need not be the preferred leader.
 };
 
 struct TopicAccount {
@@ -86,7 +87,7 @@ struct BrokerAccount {
   Line line;
 };
 
-/// A KafkaNodePool of Strimzi.
+/// A KafkaNodePool of Strimzi, or a StatefulSet of Bitnami's chart.
 struct NodePool {
   std::string name;
   std::int64_t replicas = 0;

@@ -21,6 +21,7 @@ struct TopicEvidence {
   std::vector<Place> offline;
   std::vector<Place> reassigning;
   std::vector<Place> without_isr;
+  std::vector<Place> without_order;
   std::vector<Place> without_header;
   std::vector<Place> marked_for_deletion;
   /// Topics that only a definition describes.

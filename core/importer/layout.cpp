@@ -1,6 +1,7 @@
 #include "core/importer/layout.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include <fmt/format.h>
@@ -35,8 +36,12 @@ std::vector<BrokerId> sorted(std::vector<BrokerId> ids) {
   return ids;
 }
 
+bool have_same_replicas(const PartitionAccount& a, const PartitionAccount& b) {
+  return a.order_known && b.order_known ? a.replicas == b.replicas : sorted(a.replicas) == sorted(b.replicas);
+}
+
 bool differ(const PartitionAccount& a, const PartitionAccount& b) {
-  return a.replicas != b.replicas || (a.leader && b.leader && *a.leader != *b.leader) || (a.isr && b.isr && sorted(*a.isr) != sorted(*b.isr));
+  return !have_same_replicas(a, b) || (a.leader && b.leader && *a.leader != *b.leader) || (a.isr && b.isr && sorted(*a.isr) != sorted(*b.isr));
 }
 
 class Joining {
@@ -107,7 +112,8 @@ class Joining {
     for (const PartitionAccount& p : t.partitions) {
       PartitionAccount row = p;
       // What only the other account speaks of stays.
-      if (const auto old = topic.rows.find(p.number); old != topic.rows.end() && old->second.replicas == p.replicas) {
+      if (const auto old = topic.rows.find(p.number); old != topic.rows.end() && have_same_replicas(old->second, p)) {
+        if (!row.order_known && old->second.order_known) row.replicas = old->second.replicas, row.order_known = true;
         if (!row.leader) row.leader = old->second.leader;
         if (!row.isr) row.isr = old->second.isr;
         // Only kafka-topics shows the ELR and a reassignment in progress.
@@ -143,7 +149,7 @@ class Joining {
         remark(Remark::Kind::missing, row.line, hw::Text::of("import.partition_missing"_msg, name, out.partitions.size()), place_of(name));
         break;
       }
-      out.partitions.push_back({row.replicas, row.leader, row.isr, row.elr, row.last_known_elr, row.adding, row.removing, bytes_of(name, number)});
+      out.partitions.push_back({row.replicas, row.leader, row.isr, row.elr, row.last_known_elr, row.adding, row.removing, bytes_of(name, number), row.order_known});
     }
     if (std::ssize(topic.rows) < topic.announced)
       remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.partition_count_mismatch"_msg, name, topic.rows.size(), topic.announced), place_of(name));
@@ -230,17 +236,18 @@ const LayoutPartition* Partitions::find(const cmd::PartitionName& name) const {
 
 std::vector<Difference> differences(const Found& found) {
   std::vector<Difference> out;
-  std::map<std::pair<std::string, std::int32_t>, std::pair<std::size_t, const PartitionAccount*>> newest;
+  // A row without an order must not hide a conflict between two rows that have one, so the newest of each kind is kept.
+  std::map<std::pair<std::string, std::int32_t>, std::array<std::pair<std::size_t, const PartitionAccount*>, 2>> newest;
   std::map<std::pair<std::size_t, std::size_t>, std::size_t> told;
   for (std::size_t i = 0; i < found.accounts.size(); ++i) {
     if (found.accounts[i].is_plan) continue;
     for (const TopicAccount& t : found.accounts[i].topics)
       for (const PartitionAccount& p : t.partitions) {
-        const auto [it, fresh] = newest.try_emplace({t.name, p.number}, i, &p);
-        if (fresh) continue;
-        const auto [account, other] = std::exchange(it->second, std::pair(i, &p));
-        if (account != i && differ(*other, p) && told[{account, i}]++ < kDifferencesShown)
-          out.push_back({place_of(t.name, p.number), said(*other), said(p), {account, i}});
+        auto& earlier = newest[{t.name, p.number}];
+        for (const auto& [account, other] : earlier)
+          if (other != nullptr && account != i && differ(*other, p) && told[{account, i}]++ < kDifferencesShown)
+            out.push_back({place_of(t.name, p.number), said(*other), said(p), {account, i}});
+        earlier[p.order_known ? 1 : 0] = {i, &p};
       }
   }
   return out;

@@ -18,6 +18,7 @@ struct LayoutPartition {
   std::optional<std::vector<BrokerId>> isr;  // so too
   std::vector<BrokerId> elr, last_known_elr, adding, removing;
   std::optional<std::int64_t> bytes;         // where an account says it
+  bool order_known = true;                   // If not, the leader is first, and the other replicas are sorted.
   bool operator==(const LayoutPartition&) const = default;
 
   /// The replicas once a reassignment in progress is complete.

@@ -34,6 +34,7 @@ void add_partition_evidence(const TopicAccount& topic, const PartitionAccount& r
   if (online && row.isr) out.alive.insert(row.isr->begin(), row.isr->end());
   if (!row.adding.empty() || !row.removing.empty()) out.reassigning.push_back(place);
   if (!row.isr) out.without_isr.push_back(place);
+  if (!row.order_known) out.without_order.push_back(place);
   // The controller takes the leaders of a topic away before it deletes the topic.
   if (topic.marked_for_deletion) return;
   if (row.leader && !online) out.offline.push_back(place);
@@ -75,6 +76,7 @@ void report_problems(const TopicEvidence& evidence, Layout& layout) {
   remark_on(under_min_isr(layout), Kind::problem, "import.problem.under_min_isr"_msg, layout);
   remark_on(evidence.marked_for_deletion, Kind::problem, "import.problem.marked_for_deletion"_msg, layout);
   remark_on(evidence.reassigning, Kind::warning, "import.reassignment_in_progress"_msg, layout);
+  remark_on(evidence.without_order, Kind::warning, "import.replica_order_unknown"_msg, layout);
   remark_on(evidence.without_header, Kind::assumption, "import.assumption.no_header"_msg, layout);
   remark_on(evidence.without_isr, Kind::assumption, "import.assumption.isr"_msg, layout);
   remark_on(evidence.not_running, Kind::assumption, "import.assumption.placement"_msg, layout);

@@ -111,6 +111,9 @@ class RpkReader {
     if (whole.lines == 0) return end_table(i);
     PartitionAccount row = *read_row(whole.text);
     row.line = text_.at(i);
+    // rpk sorts the replicas. The leader goes first, so that a plan does not move the leadership to the lowest ID.
+    row.order_known = row.replicas.size() == 1;
+    std::stable_partition(row.replicas.begin(), row.replicas.end(), [&](BrokerId id) { return id == row.leader; });
     topic(name_, i).partitions.push_back(std::move(row));
     return whole.lines;
   }

@@ -136,7 +136,8 @@ std::string told_plan(const Layout& layout) {
     out += fmt::format("  {}-{}: {} -> {}", one.partition.topic, one.partition.partition, before.empty() ? "?" : hw::join(before), hw::join(one.replicas));
     if (!come.empty()) out += fmt::format("  added to {}", hw::join(come));
     if (!go.empty()) out += fmt::format("  removed from {}", hw::join(go));
-    if (!before.empty() && !one.replicas.empty() && before.front() != one.replicas.front()) out += fmt::format("  preferred leader {} -> {}", before.front().v, one.replicas.front().v);
+    if (now != nullptr && !now->order_known && !one.replicas.empty()) out += fmt::format("  preferred leader ? -> {}", one.replicas.front().v);
+    else if (!before.empty() && !one.replicas.empty() && before.front() != one.replicas.front()) out += fmt::format("  preferred leader {} -> {}", before.front().v, one.replicas.front().v);
     out += '\n';
   }
   return layout.plan.empty() ? "" : fmt::format("The plan adds {} and removes {}:\n{}", counted(copies, "replica"), counted(removed, "replica"), printable_lines(out));
