@@ -85,6 +85,7 @@ struct BrokerAccount {
   std::string rack_meant;  // where the literal value is probably a slip
   cmd::Settings settings;  // of server.properties
   Line line;
+  std::vector<std::string> dynamic_keys{};  // The settings that were set on this broker at run time.
 };
 
 /// A KafkaNodePool of Strimzi, or a StatefulSet of Bitnami's chart.

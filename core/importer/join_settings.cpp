@@ -84,6 +84,27 @@ bool merge_broker_settings(const Account& account, NodeSettings& nodes, Layout& 
   return has_min_isr;
 }
 
+/// Kafka's precedence is a broker's dynamic setting, then the dynamic cluster default, then the broker's file.
+void apply_cluster_defaults(const cmd::Settings& defaults, const std::vector<const Account*>& accounts, NodeSettings& nodes,
+                            const Layout& layout) {
+  std::set<std::pair<BrokerId, std::string>> overridden;
+  for (const Account* account : accounts) {
+    for (const BrokerAccount& broker : account->brokers) {
+      for (const std::string& key : broker.dynamic_keys) overridden.emplace(broker.id, key);
+    }
+  }
+  for (const auto& [key, value] : defaults) {
+    for (const LayoutBroker& broker : layout.brokers) nodes[broker.id];
+    for (auto& [id, settings] : nodes) {
+      if (!overridden.contains({id, key})) settings[key] = value;
+    }
+  }
+  // The active controller decides on unclean elections, and no broker's own setting applies to a dedicated one.
+  const auto unclean = defaults.find(setting::kUncleanElection);
+  if (unclean != defaults.end() && (layout.voters.empty() || !layout.dedicated_controllers.empty()))
+    nodes[kNoBroker].insert(*unclean);
+}
+
 }  // namespace
 
 void join_broker_settings(const std::vector<const Account*>& accounts, const TopicEvidence& evidence, Layout& layout) {
@@ -102,7 +123,11 @@ void join_broker_settings(const std::vector<const Account*>& accounts, const Top
     merge_settings(account->defaults, account->line, dynamic_defaults, layout);
     min_isr_reported = merge_broker_settings(*account, nodes, layout) || min_isr_reported;
   }
+  apply_cluster_defaults(dynamic_defaults, accounts, nodes, layout);
   for (LayoutBroker& broker : layout.brokers) {
+    for (const char* key : {setting::kMinIsr, setting::kUncleanElection}) {
+      if (shared.contains(key)) nodes[broker.id].emplace(key, shared.at(key));
+    }
     if (nodes.contains(broker.id)) broker.settings = nodes.at(broker.id);
   }
   for (const auto& [key, value] : shared) {
@@ -112,9 +137,6 @@ void join_broker_settings(const std::vector<const Account*>& accounts, const Top
   take_riskiest(setting::kMinIsr, nodes, layout);
   take_riskiest(setting::kUncleanElection, nodes, layout);
   if (!min_isr_reported && !dynamic_defaults.contains(setting::kMinIsr)) check_min_isr_in_force(nodes, evidence, layout);
-  for (const auto& [key, value] : dynamic_defaults) {
-    if (is_simulated_setting(key, value)) layout.settings[key] = value;
-  }
 }
 
 }  // namespace hw::importer

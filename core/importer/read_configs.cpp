@@ -42,6 +42,7 @@ class ConfigsReader {
     Account& account = account_for(found_, Format::kafka_configs, text_.at(i));
     BrokerId id;
     entity_ = Entity::other;
+    lists_dynamic_ = scope == "Dynamic";
     if (type == "topic") {
       entity_ = Entity::topic;
       TopicAccount& topic = account.topics.emplace_back();
@@ -86,8 +87,19 @@ class ConfigsReader {
     // With --all the tool lists hundreds of defaults, most of which the simulation does not know.
     if (!decides_verdict(key) && !synonyms.starts_with("DYNAMIC") && !synonyms.starts_with("STATIC")) return;
     if (entity_ == Entity::topic) account.topics.back().settings[key] = value;
-    if (entity_ == Entity::broker) set_broker_setting(account.brokers.back(), key, value);
+    if (entity_ == Entity::broker) store_for_broker(key, value, synonyms, account);
     if (entity_ == Entity::cluster && decides_verdict(key)) account.defaults[key] = value;
+  }
+
+  /// The synonyms list every source of the setting, starting with the one that is in force.
+  void store_for_broker(const std::string& key, const std::string& value, const std::string& synonyms, Account& account) const {
+    static const RE2 kClusterDefault(R"(DYNAMIC_DEFAULT_BROKER_CONFIG:[\w.]+=([^,]*))");
+    set_broker_setting(account.brokers.back(), key, value);
+    if (synonyms.empty() ? lists_dynamic_ : synonyms.starts_with("DYNAMIC_BROKER_CONFIG"))
+      account.brokers.back().dynamic_keys.push_back(key);
+    std::string cluster_default;
+    if (decides_verdict(key) && RE2::PartialMatch(synonyms, kClusterDefault, &cluster_default))
+      account.defaults[key] = cluster_default;
   }
 
   std::size_t damaged(std::size_t i) {
@@ -98,6 +110,7 @@ class ConfigsReader {
   Text& text_;
   Found& found_;
   Entity entity_ = Entity::none;
+  bool lists_dynamic_ = false;
 };
 
 }  // namespace
