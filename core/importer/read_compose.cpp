@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/strings.h"
+#include "core/cluster/settings/config.h"
 #include "core/importer/pieces.h"
 #include "core/importer/yaml_nodes.h"
 
@@ -24,15 +25,61 @@ cmd::Settings environment_of(const YAML::Node& service) {
   return out;
 }
 
-cmd::Settings broker_settings_of(const YAML::Node& service) {
+std::string setting_name_of(std::string variable) {
+  RE2::Replace(&variable, "^KAFKA_(?:CFG_)?", "");
+  std::replace(variable.begin(), variable.end(), '_', '.');
+  return to_lower(variable);
+}
+
+/// Bitnami's image copies these over their KAFKA_CFG_ forms (kafka_create_alias_environment_variables in its libkafka.sh).
+bool is_bitnami_alias(const std::string& variable) {
+  static const RE2 kAlias(
+      "KAFKA_(?:(?:ADVERTISED_)?LISTENERS|BROKER_ID|NODE_ID|CONTROLLER_QUORUM_VOTERS|PROCESS_ROLES|DEFAULT_REPLICATION_FACTOR|"
+      "(?:DELETE_TOPIC|AUTO_CREATE_TOPICS)_ENABLE|INTER_BROKER_LISTENER_NAME|LISTENER_SECURITY_PROTOCOL_MAP|MESSAGE_MAX_BYTES|"
+      "LOG_(?:DIRS|FLUSH_INTERVAL_(?:MESSAGES|MS)|MESSAGE_FORMAT_VERSION|RETENTION_(?:BYTES|HOURS)|SEGMENT_BYTES)|"
+      "NUM_(?:IO_THREADS|NETWORK_THREADS|PARTITIONS|RECOVERY_THREADS_PER_DATA_DIR)|OFFSETS_TOPIC_REPLICATION_FACTOR|"
+      "SOCKET_(?:RECEIVE_BUFFER|REQUEST_MAX|SEND_BUFFER)_BYTES|SSL_ENDPOINT_IDENTIFICATION_ALGORITHM|"
+      "TRANSACTION_STATE_LOG_(?:MIN_ISR|REPLICATION_FACTOR)|ZOOKEEPER_CONNECT(?:ION_TIMEOUT_MS)?)");
+  return RE2::FullMatch(variable, kAlias);
+}
+
+/// Returns the settings that the service's image takes from `variables`, and reports those that it ignores.
+cmd::Settings broker_settings_of(const std::string& service, const std::string& image, const cmd::Settings& variables,
+                                 const Line& line, Found& found) {
+  const auto has_cfg = [](const auto& entry) { return entry.first.starts_with("KAFKA_CFG_"); };
+  const bool is_known = RE2::PartialMatch(image, "bitnami|(?:^|/)(?:apache|confluentinc|wurstmeister)/");
+  // Nobody writes KAFKA_CFG_ for an image that is not derived from Bitnami's.
+  const bool is_bitnami = is_known ? has_substring(image, "bitnami") : std::any_of(variables.begin(), variables.end(), has_cfg);
   cmd::Settings out;
-  for (const auto& [variable, value] : environment_of(service)) {
-    std::string key;
-    if (!RE2::FullMatch(variable, "KAFKA_(?:CFG_)?(.+)", &key)) continue;
-    std::replace(key.begin(), key.end(), '_', '.');
-    out[to_lower(key)] = value;
+  std::string ignored;
+  bool ignores_decisive = false;
+  for (const auto& entry : variables) {
+    const std::string key = setting_name_of(entry.first);
+    if (is_bitnami && is_bitnami_alias(entry.first)) {
+      out[key] = entry.second;
+    } else if (has_cfg(entry) == is_bitnami) {
+      out.emplace(key, entry.second);
+    } else if (decides_verdict(key) || is_known_broker_config(key)) {
+      ignored += (ignored.empty() ? "" : ", ") + entry.first;
+      ignores_decisive = ignores_decisive || decides_verdict(key);
+    }
+  }
+  if (!is_known && ignores_decisive) {
+    add_damage(found, line, hw::Text::of("import.compose.mixed_prefixes"_msg, service, ignored));
+  } else if (is_known && !ignored.empty()) {
+    const std::string prefix = is_bitnami ? "KAFKA_CFG_" : "KAFKA_";
+    found.remarks.push_back(
+        {Remark::Kind::warning, line, hw::Text::of("import.compose.ignored_variables"_msg, service, image, ignored, prefix)});
   }
   return out;
+}
+
+bool is_kafka_service(const YAML::Node& service, const std::string& image, const cmd::Settings& variables) {
+  static const RE2 kOfBroker("KAFKA_(?:CFG_)?(?:NODE_ID|BROKER_ID|PROCESS_ROLES|ADVERTISED_LISTENERS)");
+  // The Kafka image also serves for containers that run a command, such as creating topics.
+  if (variables.empty() && (!child_of(service, {"command"}).IsNull() || !child_of(service, {"entrypoint"}).IsNull())) return false;
+  return std::any_of(variables.begin(), variables.end(), [](const auto& v) { return RE2::FullMatch(v.first, kOfBroker); }) ||
+         RE2::PartialMatch(image, R"((?:^|/)(?:cp-)?kafka(?:-native)?(?::|$))");
 }
 
 /// Compose fills in ${NAME} from the shell or an .env file, which the input does not include.
@@ -61,14 +108,12 @@ bool read_compose(const YAML::Node& document, const Line& line, Found& found) {
   for (const auto& entry : services) {
     const std::string name = text_of(entry.first);
     const Line place{line.file, line.number + entry.first.Mark().line};
-    cmd::Settings settings = broker_settings_of(entry.second);
+    const std::string image = text_of(child_of(entry.second, {"image"}));
+    cmd::Settings variables = environment_of(entry.second);
+    std::erase_if(variables, [](const auto& variable) { return !variable.first.starts_with("KAFKA_"); });
+    if (!is_kafka_service(entry.second, image, variables)) continue;
+    cmd::Settings settings = broker_settings_of(name, image, variables, place, found);
     const bool has_id = settings.contains("node.id") || settings.contains("broker.id");
-    const bool is_kafka =
-        has_id || settings.contains("process.roles") || settings.contains("advertised.listeners") ||
-        RE2::PartialMatch(text_of(child_of(entry.second, {"image"})), R"((?:^|/)(?:cp-)?kafka(?:-native)?(?::|$))");
-    // The Kafka image also serves for containers that run a command, such as creating topics.
-    const bool runs_command = !child_of(entry.second, {"command"}).IsNull() || !child_of(entry.second, {"entrypoint"}).IsNull();
-    if (!is_kafka || (settings.empty() && runs_command)) continue;
     if (!child_of(entry.second, {"env_file"}).IsNull() || !child_of(entry.second, {"extends"}).IsNull()) {
       add_damage(found, place, hw::Text::of("import.compose.other_file"_msg, name));
     }
