@@ -85,6 +85,7 @@ class NodeJoin {
         std::any_of(layout_.voters.begin(), layout_.voters.end(), [](const LayoutVoter& v) { return v.down; });
     if (voter_lags_at_ && !lag_explained) damage(*voter_lags_at_, "import.quorum.unnamed_voter_lags"_msg);
     check_racks();
+    check_rack_spellings();
   }
 
  private:
@@ -220,6 +221,22 @@ class NodeJoin {
     if (without_rack == 0 || without_rack == std::ssize(layout_.brokers)) return;
     layout_.remarks.push_back(
         {Remark::Kind::warning, {}, hw::Text::of("import.brokers_without_rack"_msg, without_rack, layout_.brokers.size())});
+  }
+
+  /// Kafka compares racks exactly, so a slip in a name makes one zone look like two.
+  void check_rack_spellings() {
+    std::map<std::string, std::string> first_spelling;
+    std::set<std::string> seen;
+    for (const auto& [id, one] : nodes_) {
+      const std::string& rack = one.broker.rack;
+      if (rack.empty() || !seen.insert(rack).second) continue;
+      std::string plain = to_lower(rack);
+      std::erase_if(plain, [](char c) { return has_substring(" \t-_.'\"", {&c, 1}); });
+      const auto [first, is_new] = first_spelling.try_emplace(plain, rack);
+      if (is_new) continue;
+      layout_.remarks.push_back(
+          {Remark::Kind::warning, {}, hw::Text::of("import.racks_look_alike"_msg, first->second, rack), place_of(id)});
+    }
   }
 
   const TopicEvidence& evidence_;
