@@ -50,6 +50,7 @@ struct Remark {
 enum class Format : std::uint8_t {
   describe, kcat, kcat_json, assignment, proposed_assignment, log_dirs, server_properties, compose, kafka_configs, metadata_quorum,
   consumer_groups, zookeeper_ids, rpk, broker_table, kafka_topic, strimzi_cluster, topicctl, running_cluster,
+  api_versions, helm_values,
 };
 /// The name that users know, such as "kafka-topics --describe". It is for display only.
 std::string_view name_of(Format format);

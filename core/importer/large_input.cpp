@@ -53,7 +53,7 @@ bool needs_no_decoding(std::string_view block) {
 bool has_format_mark(std::string_view line) {
   static const RE2 kMarks(
       R"re(Topic:|Isr:|kafka-topics|/brokers/ids|partition re(?:assignment|plica assignment)|larger than available brokers|sensitive=)re"
-      R"re(|[Cc]onfigs? for |Metadata for |partition \d+, leader|broker \d+ at |"(?:replicas|isrs|partitions?|brokers)"\s*:)re"
+      R"re(|[Cc]onfigs? for |Metadata for |partition \d+, leader|broker \d+ at |\(id: \d+ rack: .*\) -> [(E]|"(?:replicas|isrs|partitions?|brokers)"\s*:)re"
       R"re(|CurrentVoters|ClusterId:|NodeId\s|PARTITION\s|kind:\s*Kafka|^\s*(?:services|spec):|^\s*(?:broker|node)\.id\s*[=:])re");
   return RE2::PartialMatch(re2::StringPiece(line.data(), line.size()), kMarks);
 }

@@ -146,7 +146,7 @@ Result<std::vector<BrokerId>> read_victims(const World& world, const std::string
         if (!c.rack.empty() && c.rack == rack) out.emplace_back(c.id);
         if (!c.rack.empty()) racks.insert(c.rack);
       }
-      if (out.size() == before) return refuse(fmt::format("no broker is in rack '{}' (known racks: {})", rack, racks.empty() ? "none" : fmt::format("{}", fmt::join(racks, ", "))));
+      if (out.size() == before) return refuse(fmt::format("no broker is in rack '{}' (known racks: {})", rack, racks.empty() ? "none; add the output of kafka-broker-api-versions, or a table of brokers and racks" : fmt::format("{}", fmt::join(racks, ", "))));
       continue;
     }
     if (word.starts_with("broker=") || word.starts_with("controller=")) word = word.substr(word.find('=') + 1);

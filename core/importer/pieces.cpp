@@ -50,6 +50,10 @@ std::string_view name_of(Format format) {
       return "topicctl";
     case Format::running_cluster:
       return "running cluster";
+    case Format::api_versions:
+      return "kafka-broker-api-versions";
+    case Format::helm_values:
+      return "Helm values of Bitnami's Kafka chart";
   }
   return {};
 }

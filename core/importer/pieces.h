@@ -54,7 +54,8 @@ void set_broker_setting(BrokerAccount& broker, const std::string& key, const std
 /// Whether a what-if result depends on this broker or topic setting.
 bool decides_verdict(std::string_view key);
 bool is_log_line(std::string_view line);
-/// Reads a YAML or JSON document that holds Strimzi or topicctl resources, or a Compose file. Returns false for any other document.
+/// Reads a YAML or JSON document that holds Strimzi or topicctl resources, a Compose file or Helm values. Any other
+/// document is damage. Returns false if it cannot be parsed, or is JSON but no Kubernetes resource.
 bool read_resources(const std::string& document, const Line& line, Found& found);
 
 // Each takes its lines; all others are left for the next one.
@@ -66,6 +67,7 @@ void read_kcat(Text& text, Found& found);
 void read_quorum_and_groups(Text& text, Found& found);
 void read_quorum_replication(Text& text, Found& found);
 void read_kafka_configs(Text& text, Found& found);
+void read_api_versions(Text& text, Found& found);
 void read_rpk(Text& text, Found& found);
 void read_broker_tables(Text& text, Found& found);
 /// Reports the lines that no reader took. `recognized` says whether any reader found something in the text.

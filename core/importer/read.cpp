@@ -128,8 +128,8 @@ namespace {
 void run_readers(Text& text, Found& found) {
   const std::size_t known = found.accounts.size() + found.remarks.size();
   // The formats with the strictest shape come first, because nearly any line is valid YAML or a valid property.
-  for (const auto reader : {read_quorum_and_groups, read_json_documents, read_kafka_configs, read_kcat, read_describe, read_quorum_replication, read_rpk,
-                            read_broker_tables, read_yaml, read_properties})
+  for (const auto reader : {read_quorum_and_groups, read_json_documents, read_kafka_configs, read_api_versions, read_kcat, read_describe,
+                            read_quorum_replication, read_rpk, read_broker_tables, read_yaml, read_properties})
     reader(text, found);
   report_unread(text, found.accounts.size() + found.remarks.size() > known, found);
 }

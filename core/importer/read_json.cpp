@@ -188,7 +188,8 @@ void read_json_documents(Text& text, Found& found) {
       is_plan = line.find("roposed") != std::string_view::npos;
       text.taken[i] = true;
     }
-    if (read_before || (!line.starts_with('{') && !line.starts_with("[{"))) continue;
+    // Two braces begin a template in Helm values, and never JSON.
+    if (read_before || line.starts_with("{{") || (!line.starts_with('{') && !line.starts_with("[{"))) continue;
     std::size_t from = whole.find_first_of("{[", starts[i]), end = end_of(whole, from);
     if (end == kTooDeep) {
       found.remarks.push_back({Remark::Kind::error, text.at(i), hw::Text::of("import.json.too_deep"_msg, kDeepest)});

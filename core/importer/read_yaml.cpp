@@ -4,6 +4,7 @@
 #include <re2/re2.h>
 #include <yaml-cpp/yaml.h>
 
+#include "core/base/strings.h"
 #include "core/base/words.h"
 #include "core/importer/pieces.h"
 #include "core/importer/yaml_nodes.h"
@@ -24,25 +25,30 @@ void take_placement(const YAML::Node& placement, TopicAccount& topic) {
     for (const YAML::Node& rack : racks) topic.racks_wanted.push_back(text_of(rack));
 }
 
-/// `inner`: it stands in a list. An alias may name what holds it, so no list is looked for there.
+/// Returns false if the document is not understood. `inner`: it stands in a list. An alias may name what holds it, so no list is looked for there.
 bool take(const YAML::Node& doc, const Line& line, Found& found, bool inner = false) {
   if (!doc.IsMap()) return false;
   if (!inner && doc["items"] && doc["items"].IsSequence()) {
-    bool any = false;
-    for (const YAML::Node& item : doc["items"]) any = take(item, line, found, true) || any;
-    return any;
+    bool all = true;
+    for (const YAML::Node& item : doc["items"]) all = take(item, line, found, true) && all;
+    return all;
   }
-  if (doc["services"]) return read_compose(doc, line, found);
-  const std::string kind = text_of(doc["kind"]);
+  if (doc["services"] && read_compose(doc, line, found)) return true;
+  const std::string kind = text_of(doc["kind"]), api = text_of(doc["apiVersion"]);
+  const bool describes_kafka = kind == "Kafka" || kind == "KafkaNodePool" || kind == "KafkaTopic";
+  // Other operators use the same kinds with other fields.
+  if (describes_kafka && !api.empty() && !has_substring(api, "strimzi")) return false;
   if (kind == "Kafka" || kind == "KafkaNodePool") return read_strimzi_cluster(doc, line, found);
   const YAML::Node spec = child_of(doc, {"spec"});
   const bool strimzi = kind == "KafkaTopic", topicctl = doc["meta"] && spec.IsMap() && spec["placement"];
-  if (!strimzi && !topicctl && !kind.empty() && doc["apiVersion"]) {
+  if (!strimzi && !topicctl && !kind.empty() && !api.empty()) {
+    if (kind == "KafkaCluster" || kind == "KRaftController" || names_decisive_setting(doc)) return false;
     // Another Kubernetes resource. Its lines are not shown, because it may be a Secret.
     found.remarks.push_back({Remark::Kind::ignored, line, "kind: " + kind});
     return true;
   }
-  if ((!strimzi && !topicctl) || !spec.IsMap()) return false;
+  if (!strimzi && !topicctl) return read_helm_values(doc, line, found);
+  if (!spec.IsMap()) return false;
   TopicAccount topic;
   topic.line = line;
   topic.partition_count = number_of(spec["partitions"]);
@@ -66,9 +72,28 @@ bool take(const YAML::Node& doc, const Line& line, Found& found, bool inner = fa
   return true;
 }
 
-bool is_beginning(std::string_view line) {
-  static constexpr std::string_view kKeys[] = {"apiVersion:", "kind:", "meta:", "metadata:", "items:", "spec:", "services:", "version:", "x-", "networks:", "volumes:"};
-  return std::any_of(std::begin(kKeys), std::end(kKeys), [&](std::string_view key) { return trimmed(line).starts_with(key); });
+/// Whether the line is a key whose value is a map, a list or a block of text. A properties file has no such line.
+bool opens_nested_value(const Text& text, std::size_t i) {
+  static const RE2 kKey(R"(\s*[a-z][\w-]*:(?:\s+&\S+)?(?:\s+([|>][-+\d]*|\{.*))?\s*(?:#.*)?)");
+  static const RE2 kChild(R"(^\s*(?:(- )|["']?[\w./<-]+["']?:(?:\s|$)))");
+  std::string value, dash;
+  if (text.taken[i] || !RE2::FullMatch(text.lines[i], kKey, &value)) return false;
+  if (!value.empty()) return true;
+  std::size_t next = i + 1;
+  while (next < text.lines.size() && (trimmed(text.lines[next]).empty() || trimmed(text.lines[next]).starts_with('#'))) ++next;
+  if (next == text.lines.size() || text.taken[next] || !RE2::PartialMatch(text.lines[next], kChild, &dash)) return false;
+  return text.lines[next].find_first_not_of(" \t") + dash.size() > text.lines[i].find_first_not_of(" \t");
+}
+
+bool shows_yaml(const Text& text, std::size_t i) {
+  const std::string_view line = trimmed(text.lines[i]);
+  return line.starts_with("spec:") || line.starts_with("items:") || line == "services:" || opens_nested_value(text, i);
+}
+
+bool is_beginning(const Text& text, std::size_t i) {
+  // A key with a dot is a broker setting, and one with a capital is a tool's output.
+  static const RE2 kEntry(R"(^\s*[a-z][\w-]*:\s+\S+\s*(?:#.*)?$|^\s*[a-z][\w-]*:\s+["'\[])");
+  return !text.taken[i] && (RE2::PartialMatch(text.lines[i], kEntry) || shows_yaml(text, i));
 }
 
 bool ends_document(std::string_view line, std::size_t indent, std::string_view blanks) {
@@ -82,11 +107,16 @@ bool ends_document(std::string_view line, std::size_t indent, std::string_view b
 bool read_resources_within(const std::string& document, const Line& line, Found& found, std::int64_t& alias_allowance) {
   try {
     const YAML::Node doc = YAML::Load(document);
-    if (const Status sound = check_document(doc, document.size(), alias_allowance); !sound.ok()) {
+    if (const Status sound = check_document(doc, document, alias_allowance); !sound.ok()) {
       found.remarks.push_back({Remark::Kind::error, line, hw::Text::of("import.yaml.invalid"_msg, sound.error().text)});
       return true;
     }
-    return take(doc, line, found);
+    if (take(doc, line, found)) return true;
+    // A log line in JSON may have a `kind` too.
+    if (document.starts_with('{') && !doc["apiVersion"]) return false;
+    // Its lines count as read, so that no other reader takes a part of it, and none of its secrets is shown.
+    add_damage(found, line, "import.yaml.not_understood"_msg);
+    return true;
   } catch (const YAML::Exception& fault) {
     // Its lines are left for other readers.
     found.remarks.push_back({Remark::Kind::error, {line.file, line.number + std::max(0, fault.mark.line)}, hw::Text::of("import.yaml.invalid"_msg, fault.msg)});
@@ -102,12 +132,10 @@ bool read_resources(const std::string& document, const Line& line, Found& found)
 }
 
 void read_yaml(Text& text, Found& found) {
-  const bool likely = std::any_of(text.lines.begin(), text.lines.end(), [](const std::string& l) { return trimmed(l).starts_with("spec:") || trimmed(l).starts_with("items:") || trimmed(l) == "services:"; });
-  if (!likely) return;
   std::int64_t alias_allowance = kAliasedNodesMax;
   for (std::size_t first = 0; first < text.lines.size(); ++first) {
     // Other texts may stand before it.
-    if (text.taken[first] || !is_beginning(text.lines[first])) continue;
+    if (!is_beginning(text, first)) continue;
     // YAML itself never indents with tabs, but an editor may have indented the whole document with one.
     const std::string_view blanks = text.lines[first].starts_with('\t') ? " \t" : " ";
     const std::size_t indent = text.lines[first].find_first_not_of(blanks);
@@ -115,8 +143,10 @@ void read_yaml(Text& text, Found& found) {
     std::size_t end = first;
     for (; end < text.lines.size() && !ends_document(text.lines[end], indent, blanks); ++end)
       (document += text.taken[end] || text.lines[end].find_first_not_of(blanks) < indent ? "" : text.lines[end].substr(std::min(indent, text.lines[end].size()))) += '\n';
-    if (read_resources_within(document, text.at(first), found, alias_allowance)) text.take(first, end - first);
-    first = std::max(first, end - 1);
+    bool is_yaml = false;
+    for (std::size_t i = first; i < end && !is_yaml; ++i) is_yaml = shows_yaml(text, i);
+    if (is_yaml && read_resources_within(document, text.at(first), found, alias_allowance)) text.take(first, end - first);
+    first = std::max(first + 1, end) - 1;
   }
 }
 

@@ -1,5 +1,7 @@
 #include "core/importer/yaml_nodes.h"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <vector>
 
@@ -44,6 +46,11 @@ bool fits_budget(const YAML::Node& node, int depth, std::int64_t& budget) {
   return true;
 }
 
+bool has_colon_after(const YAML::Node& key, std::string_view text) {
+  const std::size_t end = text.find_first_of(":\n", static_cast<std::size_t>(key.Mark().pos));
+  return end != std::string_view::npos && text[end] == ':' && (end + 1 == text.size() || text[end + 1] <= ' ' || text[0] == '{');
+}
+
 }  // namespace
 
 std::string text_of(const YAML::Node& node) {
@@ -72,9 +79,17 @@ cmd::Settings entries_of(const YAML::Node& node) {
   return out;
 }
 
-Status check_document(const YAML::Node& document, std::size_t bytes, std::int64_t& allowance) {
+bool names_decisive_setting(const YAML::Node& node) {
+  static const RE2 kName(R"((?i)min.?insync.?replicas|unclean.?leader.?election|broker[._]rack|process[._]roles|quorum[._]voters)");
+  if (node.IsScalar()) return RE2::PartialMatch(node.Scalar(), kName);
+  return std::any_of(node.begin(), node.end(), [&](const auto& item) {
+    return node.IsMap() ? names_decisive_setting(item.first) || names_decisive_setting(item.second) : names_decisive_setting(item);
+  });
+}
+
+Status check_document(const YAML::Node& document, std::string_view text, std::int64_t& allowance) {
   // A document without aliases has fewer nodes than bytes.
-  std::int64_t budget = static_cast<std::int64_t>(bytes) + allowance;
+  std::int64_t budget = std::ssize(text) + allowance;
   const bool fits = fits_budget(document, 0, budget);
   allowance = std::clamp<std::int64_t>(budget, 0, allowance);
   if (!fits && budget >= 0) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("import.yaml.too_deep"_msg, kDepthMax)};
@@ -82,9 +97,8 @@ Status check_document(const YAML::Node& document, std::size_t bytes, std::int64_
   if (!document.IsMap()) return Done{};
   for (const auto& entry : document) {
     // yaml-cpp reads a last line without a colon as a key that has no value.
-    const std::string key = text_of(entry.first);
-    const bool may_be_empty = key == "networks" || key == "volumes" || key == "spec" || key == "status";
-    if (entry.second.IsNull() && !may_be_empty) return Error{ErrorCode::INVALID_REQUEST, "import.yaml.stray_line"_msg};
+    if (entry.second.IsNull() && !has_colon_after(entry.first, text))
+      return Error{ErrorCode::INVALID_REQUEST, "import.yaml.stray_line"_msg};
   }
   return Done{};
 }

@@ -7,6 +7,7 @@
 #include <initializer_list>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "core/base/result.h"
 #include "core/importer/account.h"
@@ -21,14 +22,19 @@ YAML::Node child_of(const YAML::Node& node, std::initializer_list<const char*> k
 /// The scalar entries of a map, including merged ones.
 cmd::Settings entries_of(const YAML::Node& node);
 
+/// Whether a key or a value anywhere in the node names a setting that a what-if result depends on.
+bool names_decisive_setting(const YAML::Node& node);
+
 /// How many values the aliases of all documents in one input may add.
 inline constexpr std::int64_t kAliasedNodesMax = 100000;
 
-/// Refuses a document whose aliases expand to more than `allowance` beyond its `bytes`, or that contains the rest of a wrapped
+/// Refuses a document whose aliases expand to more than `allowance` beyond its `text`, or that contains the rest of a wrapped
 /// line. Reduces `allowance` by what the document used.
-Status check_document(const YAML::Node& document, std::size_t bytes, std::int64_t& allowance);
+Status check_document(const YAML::Node& document, std::string_view text, std::int64_t& allowance);
 
 bool read_compose(const YAML::Node& document, const Line& line, Found& found);
+/// Reads the values of Bitnami's Kafka chart, also as a subchart named `kafka`. Returns false for any other document.
+bool read_helm_values(const YAML::Node& document, const Line& line, Found& found);
 /// Reads a Kafka or KafkaNodePool resource.
 bool read_strimzi_cluster(const YAML::Node& resource, const Line& line, Found& found);
 
