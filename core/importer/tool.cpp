@@ -1,7 +1,6 @@
 #include "core/importer/tool.h"
 
 #include <algorithm>
-#include <fstream>
 #include <iostream>
 #include <iterator>
 #include <utility>
@@ -28,15 +27,6 @@ namespace {
 constexpr int kNotGood = 1, kFaulty = 2;
 constexpr std::size_t kWorstLossesListed = 20;
 constexpr std::size_t kProgressFromCombinations = 100;
-
-/// In `import --out *.txt`, the shell makes the first input the value of the option. An earlier output is a scenario or a plan.
-bool is_forgotten_input(const scenario::OutputPath& output) {
-  if (!scenario::has_content(output.path)) return false;
-  if (output.is_scenario ? scenario::is_scenario_file(output.path) : std::ifstream(output.path).peek() == '{') return false;
-  Found found;
-  read_file(output.path, found);
-  return std::any_of(found.accounts.begin(), found.accounts.end(), [&](const Account& a) { return !a.topics.empty() && (output.is_scenario || !a.is_plan); });
-}
 
 class Tool {
  public:
@@ -76,10 +66,7 @@ class Tool {
     for (const std::string& path : plan_files) outputs.push_back({"--plan-out", path, scenario::OutputKind::reassignment_plan});
     std::vector<std::string> inputs = options_.files;
     inputs.insert(inputs.end(), {options_.plan, options_.config});
-    if (!succeeded(scenario::check_outputs(outputs, inputs))) return false;
-    const auto input = std::find_if(outputs.begin(), outputs.end(), is_forgotten_input);
-    if (input != outputs.end()) fail(english("console.output.error.is_cluster_description"_msg, input->option, input->path));
-    return input == outputs.end();
+    return succeeded(scenario::check_outputs(outputs, inputs));
   }
 
   bool succeeded(const Status& status) {

@@ -29,7 +29,6 @@ struct OutputPath {
   std::string option;  // For the error, such as "--out".
   std::string path;    // Empty if the option was not given.
   OutputKind kind;
-  bool is_scenario = kind == OutputKind::scenario;
 };
 
 /// Refuses an output that is one of the inputs or another output. It compares files, so links and other spellings count. The input
