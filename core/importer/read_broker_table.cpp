@@ -3,9 +3,9 @@
 #include <re2/re2.h>
 
 #include <algorithm>
-#include <boost/tokenizer.hpp>
 #include <set>
 
+#include "core/base/csv.h"
 #include "core/base/strings.h"
 #include "core/importer/pieces.h"
 
@@ -47,9 +47,9 @@ std::vector<std::string> table_cells(std::string line, char separator) {
   if (separator != '\t') line = std::string(trimmed(line));
   if (separator == '|' && line.starts_with('|')) line.erase(0, 1);
   if (separator == '|' && line.ends_with('|')) line.pop_back();
-  const boost::escaped_list_separator<char> rules("", separator == ' ' ? " \t" : std::string(1, separator), "\"");
+  if (separator == ' ') std::replace(line.begin(), line.end(), '\t', ' ');
   std::vector<std::string> cells;
-  for (const std::string& cell : boost::tokenizer(line, rules)) {
+  for (const std::string& cell : csv_fields(line, separator).value_or(std::vector{line})) {
     if (separator != ' ' || !cell.empty()) cells.emplace_back(trimmed(cell));
   }
   return cells;

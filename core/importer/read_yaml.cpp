@@ -132,6 +132,9 @@ bool read_resources(const std::string& document, const Line& line, Found& found)
 }
 
 void read_yaml(Text& text, Found& found) {
+  const bool has_resource = std::any_of(text.lines.begin(), text.lines.end(), [](const std::string& l) {
+    return trimmed(l).starts_with("spec:") || trimmed(l).starts_with("items:") || trimmed(l) == "services:";
+  });
   std::int64_t alias_allowance = kAliasedNodesMax;
   for (std::size_t first = 0; first < text.lines.size(); ++first) {
     // Other texts may stand before it.
@@ -145,7 +148,11 @@ void read_yaml(Text& text, Found& found) {
       (document += text.taken[end] || text.lines[end].find_first_not_of(blanks) < indent ? "" : text.lines[end].substr(std::min(indent, text.lines[end].size()))) += '\n';
     bool is_yaml = false;
     for (std::size_t i = first; i < end && !is_yaml; ++i) is_yaml = shows_yaml(text, i);
+    const std::size_t remarks = found.remarks.size();
     if (is_yaml && read_resources_within(document, text.at(first), found, alias_allowance)) text.take(first, end - first);
+    // A ConfigMap is skipped beside other resources, but a file with nothing else was given by mistake.
+    if (!has_resource && found.remarks.size() == remarks + 1 && found.remarks.back().text.english().starts_with("kind: "))
+      add_damage(found, text.at(first), "import.yaml.not_understood"_msg);
     first = std::max(first + 1, end) - 1;
   }
 }

@@ -111,8 +111,7 @@ def fault(name, quoted, target):
     if top == "core":
         if QT.match(target) or target.startswith(("ui/", "app/", "tests/")):
             return f"core/ must not know {target}"
-        # The tokenizer only splits text.
-        if rest[0] not in ("server", "remote", "attach", "lab") and target.startswith("boost/") and target != "boost/tokenizer.hpp":
+        if rest[0] not in ("server", "remote", "attach", "lab") and target.startswith("boost/"):
             return f"only what talks to the world (core/server, remote, attach, lab) may include <{target}>"
         if rest[0] not in ("system", "engine", "server", "remote", "attach", "lab", "replay", "verify") and target in THREADS:
             return f"only core/engine and what talks to the world (server, remote, attach, lab, replay, verify) may include <{target}>"
