@@ -159,7 +159,8 @@ api::SavedBranch outcome_of(const history::Timeline::Branch& branch, const Clust
   for (const Partition& partition : world.meta.partitions()) {
     if (!partition.deleted) out.partitions.push_back(saved_partition(world, partition));
   }
-  for (const Producer& producer : world.producers) out.deliveries.push_back(saved_delivery(producer, world.ledger.sums(producer.index)));
+  for (const Producer& producer : world.producers)
+    out.deliveries.push_back(saved_delivery(producer, world.ledger.sums(producer.index)));
   out.digest = add_to_digest(add_to_digest(0, out.events), out.partitions);
   return out;
 }
@@ -167,7 +168,8 @@ api::SavedBranch outcome_of(const history::Timeline::Branch& branch, const Clust
 void correct_deliveries(api::SavedBranch& saved, const World& replayed) {
   for (std::size_t i = 0; i < std::min(saved.deliveries.size(), replayed.producers.size()); ++i) {
     const Producer& producer = replayed.producers[i];
-    if (compared_text(saved.deliveries[i]) == compared_text(saved_delivery(producer, replayed.ledger.sums_by_attempt(producer.index))))
+    if (compared_text(saved.deliveries[i]) ==
+        compared_text(saved_delivery(producer, replayed.ledger.sums_by_attempt(producer.index))))
       saved.deliveries[i] = saved_delivery(producer, replayed.ledger.sums(producer.index));
   }
 }

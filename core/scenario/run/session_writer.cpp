@@ -29,13 +29,13 @@ class SessionWriter {
   Status run() {
     const BranchId current = contents_.timeline.current();
     json header = {{"format", "hwsession"},
-                         {"version", 2},
-                         {"program", HIGHWATER_VERSION},
-                         {"compression", "zstd"},
-                         {"preset", contents_.made_by.preset},
-                         {"seed", contents_.made_by.seed},
-                         {"cluster", format_with_preset(contents_.made_by)},
-                         {"current", current.v}};
+                   {"version", 2},
+                   {"program", HIGHWATER_VERSION},
+                   {"compression", "zstd"},
+                   {"preset", contents_.made_by.preset},
+                   {"seed", contents_.made_by.seed},
+                   {"cluster", format_with_preset(contents_.made_by)},
+                   {"current", current.v}};
     if (contents_.open_at) header["open_at"] = contents_.open_at->us;
     if (Status written = file_.write(session_line(header)); !written) return written;
     // The outcomes come first and in frames of their own, so that a truncated file still has them.
