@@ -30,6 +30,7 @@ libsnappy-dev                  Snappy
 zlib1g-dev                     zlib
 libre2-dev                     RE2
 libyaml-cpp-dev                yaml-cpp
+libarchive-dev                 libarchive
 libssl-dev                     OpenSSL 3
 libgif-dev                     giflib
 fonts-dejavu-core              DejaVu fonts, or any other

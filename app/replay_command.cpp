@@ -9,7 +9,7 @@ namespace hw::app {
 
 void add_replay_options(CLI::App& command, replay::ToolOptions& options) {
   CLI::Option* paths = command.add_option("PATH", options.paths,
-                                          "Files or folders of one cluster: __cluster_metadata-0 or its dump, server.log, "
+                                          "Files, folders or bundles of one cluster: __cluster_metadata-0 or its dump, server.log, "
                                           "state-change.log, controller.log, the output of "
                                           "kafka-topics --describe, or one saved replay. Use - for standard input");
   command.add_flag("--example", options.example, "Replays the example incident")->excludes(paths);
@@ -24,6 +24,9 @@ void add_replay_options(CLI::App& command, replay::ToolOptions& options) {
       .add_option("--at", options.at,
                   "Moment at which that scenario starts, such as 14:03:07 (UTC) or 12s (default: just before the first failure)")
       ->needs(simulate);
+  command
+      .add_option("--incident", options.incident, "Limits the summary, the text and the report to the incident with this number")
+      ->check(CLI::Range(1, 1000000));
   command.footer("Exits with status 2 if part of the input is damaged. The readable part is still shown.");
 }
 
@@ -31,6 +34,8 @@ int run_replay(const replay::ToolOptions& options, Window* window) {
   if (!options.opens_window()) return replay::run_tool(options, std::cout, std::cerr);
   Result<replay::ReplayInput> input = replay::input_of(options);
   if (!input) return fail(input.error().text);
+  if (options.incident > 0)
+    return fail("--incident needs an output, such as --text. In the window, choose the incident above the summary");
   if (window == nullptr) return fail("this program has no window. Use --text to print the summary and the events instead");
   if (!window->has_display()) return fail("no display is available. Use --text to print the summary and the events instead");
   return window->show(*replay::make_replay_host(std::move(input.value())));

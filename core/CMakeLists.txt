@@ -10,14 +10,14 @@ add_custom_command(OUTPUT embedded_messages.cpp
           ${CMAKE_SOURCE_DIR}/resources/incidents/example.hwreplay ${HW_FAULTS} VERBATIM)
 add_library(highwater_core STATIC ${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp)
 set_target_properties(highwater_core PROPERTIES UNITY_BUILD OFF)
-# What core/protocol needs: CRC32C, and Kafka's codecs; core/base/pattern: RE2; core/importer: yaml-cpp; core/remote and core/server: OpenSSL.
+# What core/protocol needs: CRC32C, and Kafka's codecs; core/base/pattern: RE2; core/importer: yaml-cpp; core/replay: libarchive; core/remote and core/server: OpenSSL.
 find_package(ZLIB REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
-foreach(library isal lz4 zstd snappy re2 yaml-cpp)
+foreach(library isal lz4 zstd snappy re2 yaml-cpp archive)
   find_library(HW_LIB_${library} ${library} REQUIRED)
 endforeach()
 # Where they are not the system's own: Homebrew, vcpkg.
-foreach(header isa-l/crc.h lz4frame.h zstd.h snappy.h re2/re2.h yaml-cpp/yaml.h fast_float/fast_float.h)
+foreach(header isa-l/crc.h lz4frame.h zstd.h snappy.h re2/re2.h yaml-cpp/yaml.h archive.h fast_float/fast_float.h)
   string(MAKE_C_IDENTIFIER HW_INCLUDE_${header} where)
   find_path(${where} ${header} REQUIRED)
   include_directories(SYSTEM ${${where}})
@@ -28,7 +28,7 @@ target_include_directories(highwater_core_settings INTERFACE ${CMAKE_SOURCE_DIR}
 target_compile_definitions(highwater_core_settings INTERFACE BOOST_ASIO_SEPARATE_COMPILATION HIGHWATER_VERSION="${PROJECT_VERSION}")
 target_link_libraries(highwater_core_settings INTERFACE fmt::fmt Threads::Threads nlohmann_json::nlohmann_json Boost::headers OpenSSL::SSL ZLIB::ZLIB)
 target_link_libraries(highwater_core PUBLIC highwater_core_settings
-                      PRIVATE ${HW_LIB_isal} ${HW_LIB_lz4} ${HW_LIB_zstd} ${HW_LIB_snappy} ${HW_LIB_re2} ${HW_LIB_yaml-cpp})
+                      PRIVATE ${HW_LIB_isal} ${HW_LIB_lz4} ${HW_LIB_zstd} ${HW_LIB_snappy} ${HW_LIB_re2} ${HW_LIB_yaml-cpp} ${HW_LIB_archive})
 
 # A source belongs to the first unit that matches its path, so a new file needs no change here. docs/building.md has the rules.
 set(from OF highwater_core FROM HW_CORE_SOURCES)
@@ -46,7 +46,8 @@ hw_part(core_cold ${from} COLD UNITS
   "attach"
   "verify"
   "system|scenario/(describe|words/(command_text|format|kafka_tools|offset|parse|tool_line|topic))|history/(why|stuck)|api/(.*_text|answers|output|saved_run|child_process)"
-  "importer/(advice|commands|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)|scenario/run/([^sw]|scenario_file|session_link|session_outcome)|replay/(events|host|outputs|player|questions|report_page|simulation|summary|tool)")
+  "importer/(advice|commands|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)|scenario/run/([^sw]|scenario_file|session_link|session_outcome)"
+  "replay/(bundle|clock_steps|events|host|moments|narrative|other_clusters|outputs|player|questions|read_describe|replay_file|report_page|simulation|statements|summary|tool)")
 hw_part(core_hot ${from} UNITS
   "cluster/(model|settings|world)"
   "cluster/(apis|clients)"
@@ -55,4 +56,5 @@ hw_part(core_hot ${from} UNITS
   "history|scenario"
   "engine|picture"
   "api|server"
+  "replay"
   ".")

@@ -22,7 +22,17 @@ struct Evidence {
 };
 
 /// The questions of a summary, in the order in which they are shown.
-enum class SummarySection : std::uint8_t { damage, first_failure, availability, unclean_elections, truncations, brokers, inputs };
+enum class SummarySection : std::uint8_t {
+  damage,
+  story,
+  incidents,
+  first_failure,
+  availability,
+  unclean_elections,
+  truncations,
+  brokers,
+  inputs
+};
 
 struct Statement {
   SummarySection section = SummarySection::inputs;
@@ -33,12 +43,20 @@ struct Statement {
   BrokerId broker{-1};
   TopicPartition partition;
   std::vector<Evidence> evidence;
+  /// The date and time of `at`, if the replay spans days.
+  std::string date;
+  /// What the inputs do not cover, if that weakens the statement. The text names the first of them.
+  Texts limits;
 };
 
 inline TextId heading_of(SummarySection section) {
   switch (section) {
     case SummarySection::damage:
       return "replay.section.damage"_msg;
+    case SummarySection::story:
+      return "replay.section.story"_msg;
+    case SummarySection::incidents:
+      return "replay.section.incidents"_msg;
     case SummarySection::first_failure:
       return "replay.section.first_failure"_msg;
     case SummarySection::availability:
@@ -55,6 +73,13 @@ inline TextId heading_of(SummarySection section) {
   return "replay.section.inputs"_msg;
 }
 
+/// One of several incidents in the same logs.
+struct IncidentChoice {
+  std::size_t number = 0;
+  std::string date;
+  std::vector<Statement> summary;
+};
+
 struct ReplayView {
   /// From 0 to 1. It is set only while the files are being read.
   std::optional<double> progress;
@@ -62,6 +87,8 @@ struct ReplayView {
   bool has_history = false;
   /// Ordered by section.
   std::vector<Statement> summary;
+  /// It is empty if the logs have only one.
+  std::vector<IncidentChoice> incidents;
 };
 
 }  // namespace hw::api

@@ -1,5 +1,6 @@
-// Joins what log lines say about brokers and settings with what the metadata log says.
+// Joins what log lines say about brokers with what the metadata log says.
 #include <algorithm>
+#include <tuple>
 
 #include "core/base/sort.h"
 #include "core/replay/joining.h"
@@ -11,6 +12,8 @@ namespace {
 constexpr std::int64_t kSameChangeMs = 3000;
 // A broker takes at most this long from its unclean start to its registration.
 constexpr std::int64_t kRecoveryMs = std::int64_t{6} * 3600 * 1000;
+// The other parts of a process can take this long to end after its broker has.
+constexpr std::int64_t kShutdownMs = std::int64_t{6} * 60 * 1000;
 
 /// Returns the status that follows, or nothing if the line repeats what is known or comes too late to matter.
 std::optional<BrokerStatus> next_status(BrokerStatus now, const BrokerChange& line) {
@@ -27,107 +30,200 @@ std::optional<BrokerStatus> next_status(BrokerStatus now, const BrokerChange& li
 void add_cause(std::vector<BrokerChange*>& recorded, const BrokerChange& line) {
   const auto from = std::partition_point(recorded.begin(), recorded.end(),
                                          [&](const BrokerChange* change) { return change->ms < line.ms - kSameChangeMs; });
-  const auto same = std::find_if(from, recorded.end(), [&](const BrokerChange* change) { return change->status == line.status; });
-  const std::int64_t within = line.happening == BrokerHappening::unclean_restart ? kRecoveryMs : kSameChangeMs;
+  // The controller notices a halt when the session ends.
+  const bool is_halt = line.happening == BrokerHappening::halted;
+  const BrokerStatus status = is_halt ? BrokerStatus::fenced : line.status;
+  const auto same = std::find_if(from, recorded.end(), [status](const BrokerChange* change) { return change->status == status; });
+  const std::int64_t within = line.happening == BrokerHappening::unclean_restart ? kRecoveryMs
+                              : is_halt                                          ? kShutdownMs
+                                                                                 : kSameChangeMs;
   if (same == recorded.end() || (*same)->ms > line.ms + within || (*same)->happening != BrokerHappening::status_change) return;
   (*same)->happening = line.happening;
   (*same)->source = line.source;
 }
 
-/// Each broker whose log has a line about a partition was running then.
-void add_first_signs(Collected& collected) {
-  std::map<std::int32_t, const Observation*> first;
+/// A broker's own lines about its replicas show that it is one. A dedicated controller logs its start too.
+void add_brokers(Collected& collected) {
+  std::map<std::int32_t, std::string>& brokers = collected.incident.brokers;
   for (const auto& lines : collected.observations)
     for (const Observation& line : lines) {
       const bool of_controller = line.kind == Observation::Kind::registration || line.kind == Observation::Kind::unclean_election;
-      if (line.writer < 0 || of_controller) continue;
-      const Observation*& earliest = first.try_emplace(line.writer, &line).first->second;
-      if (line.state.ms < earliest->state.ms) earliest = &line;
+      if (line.writer >= 0 && !of_controller) brokers.try_emplace(line.writer);
     }
-  for (const auto& [broker, line] : first) {
-    collected.incident.brokers.try_emplace(broker);
-    collected.broker_observations.push_back(
-        {{line->state.ms, line->state.source, broker, BrokerHappening::initial, BrokerStatus::running}, broker});
+  for (const BrokerObservation& line : collected.broker_observations) {
+    const BrokerChange& change = line.change;
+    const bool has_status = change.status != BrokerStatus::unknown && change.status != BrokerStatus::starting;
+    const bool may_be_controller = line.is_sign_of_life || change.happening == BrokerHappening::failed_start;
+    if (change.node >= 0 && ((has_status && !may_be_controller) || change.happening == BrokerHappening::log_dir_failure))
+      brokers.try_emplace(change.node);
   }
+  for (const CoveredPeriod& covered : collected.incident.coverage)
+    if (covered.log == LogKind::state_change_log) brokers.try_emplace(covered.node);
 }
 
+/// Goes through the records and the lines in order of time. Lines set a status only where the metadata log says nothing.
 class BrokerJoiner {
  public:
-  BrokerJoiner(Incident& incident, const MetadataCoverage& metadata) : incident_(incident), metadata_(metadata) {
-    for (BrokerChange& change : incident.broker_changes)
+  BrokerJoiner(Collected& collected, const MetadataCoverage& metadata)
+      : incident_(collected.incident), metadata_(metadata), coverage_(incident_), records_(std::move(incident_.broker_changes)) {
+    incident_.broker_changes.clear();
+    for (BrokerChange& change : records_)
       if (change.sets_status()) recorded_[change.node].push_back(&change);
+    for (const LogMark& mark : collected.marks)
+      if (mark.kind == LogMark::Kind::empty_log_dir) empty_log_dirs_.emplace(mark.ms, mark.writer);
   }
 
-  void take(BrokerChange line) {
-    const bool is_recorded = metadata_.covers(line.ms);
-    if (line.happening == BrokerHappening::became_controller) {
-      if (!is_recorded) added_.push_back(line);
+  void take(const BrokerObservation& line) {
+    take_records_until(line.change.ms);
+    BrokerChange change = line.change;
+    if (line.all_except != kUnknownList) return take_absences(line);
+    if (change.happening == BrokerHappening::unclean_restart && change.node < 0) change.node = only_starting_broker();
+    if (line.only_for_clocks || change.node < 0) return;
+    if (change.happening == BrokerHappening::became_controller) {
+      if (!metadata_.covers(change.ms)) add(change);
       return;
     }
-    // A dedicated controller logs its start too.
-    if (!incident_.brokers.contains(line.node)) return;
-    if (!line.sets_status()) return added_.push_back(line);
-    // The first start of a broker finds no clean shutdown file either.
-    const bool ran_before = has_run_.contains(line.node) || first_run_in_metadata(line.node) < line.ms;
-    if (line.status != BrokerStatus::starting) has_run_.insert(line.node);
-    if (line.happening == BrokerHappening::unclean_restart && !ran_before) return;
-    if (!is_recorded) return change_status(line);
-    if (line.happening > BrokerHappening::status_change) add_cause(recorded_[line.node], line);
-  }
-
-  /// Only a broker that was seen before can be missed.
-  void take_absences(const BrokerObservation& line) {
-    for (const std::int32_t broker : std::set(has_run_)) {
-      if (incident_.lists.has(line.all_except, broker)) continue;
-      BrokerChange change = line.change;
-      change.node = broker;
-      take(change);
-    }
+    if (!incident_.brokers.contains(change.node)) return;
+    if (line.is_sign_of_life) return take_sign_of_life(change);
+    if (change.happening == BrokerHappening::unclean_restart && is_first_start(change, line.has_logs)) return;
+    take_line(change);
   }
 
   void finish() {
-    std::vector<BrokerChange>& all = incident_.broker_changes;
-    all.insert(all.end(), added_.begin(), added_.end());
-    stable_sort(all, [](const auto& a, const auto& b) { return a.ms < b.ms; });
+    take_records_until(INT64_MAX);
+    stable_sort(incident_.broker_changes, [](const auto& a, const auto& b) { return a.ms < b.ms; });
   }
 
  private:
-  UnixMs first_run_in_metadata(std::int32_t broker) {
-    const std::vector<BrokerChange*>& changes = recorded_[broker];
-    const auto run =
-        std::find_if(changes.begin(), changes.end(), [](const auto* c) { return c->status != BrokerStatus::starting; });
-    return run == changes.end() ? kLatestTime : (*run)->ms;
+  struct Track {
+    /// The last change of status, as an index into Incident::broker_changes.
+    std::optional<std::size_t> last;
+    bool is_from_line = false;
+    bool has_run = false;
+    UnixMs log_dir_failed_ms = -kLatestTime;
+  };
+
+  BrokerChange* last_change(std::int32_t broker) {
+    const std::optional<std::size_t> last = tracks_[broker].last;
+    return last ? &incident_.broker_changes[*last] : nullptr;
+  }
+
+  BrokerStatus status_of(std::int32_t broker) {
+    const BrokerChange* last = last_change(broker);
+    return last == nullptr ? BrokerStatus::unknown : last->status;
+  }
+
+  /// Only recent lines without a status show that it runs. A broker also writes such lines before it registers.
+  bool may_be_starting(std::int32_t broker, UnixMs ms) {
+    const BrokerChange* last = last_change(broker);
+    return last != nullptr && last->happening == BrokerHappening::initial && last->status == BrokerStatus::running &&
+           last->source.file < 0 && ms - last->ms < kShutdownMs;
+  }
+
+  void add(const BrokerChange& change, bool is_from_line = true) {
+    if (change.status == BrokerStatus::starting && may_be_starting(change.node, change.ms))
+      last_change(change.node)->status = BrokerStatus::unknown;
+    Track& track = tracks_[change.node];
+    // Two lines and a record can tell of the same log directory.
+    if (change.happening == BrokerHappening::log_dir_failure &&
+        change.ms - std::exchange(track.log_dir_failed_ms, change.ms) < kSameChangeMs)
+      return;
+    if (change.sets_status()) {
+      track.last = incident_.broker_changes.size();
+      track.is_from_line = is_from_line;
+      track.has_run = track.has_run || change.status == BrokerStatus::running || change.status == BrokerStatus::shutting_down;
+    }
+    incident_.broker_changes.push_back(change);
+  }
+
+  void take_records_until(UnixMs ms) {
+    for (; next_record_ < records_.size() && records_[next_record_].ms <= ms; ++next_record_) {
+      const BrokerChange& record = records_[next_record_];
+      // A controller that starts fences the brokers that were running when it ended, which their own logs have shown already.
+      const bool is_late = record.sets_status() && tracks_[record.node].is_from_line &&
+                           (record.status == BrokerStatus::fenced || record.status == BrokerStatus::starting);
+      is_late ? change_status(record) : add(record, false);
+    }
+  }
+
+  void take_line(const BrokerChange& line) {
+    if (!line.sets_status()) return add(line);
+    // If the controller ended with the broker, no record tells of it.
+    if (!metadata_.covers(line.ms, line.status == BrokerStatus::unknown ? kSilenceMs : 0)) return change_status(line);
+    if (line.happening == BrokerHappening::unclean_restart && status_of(line.node) == BrokerStatus::starting)
+      return change_status(line);
+    if (line.happening <= BrokerHappening::status_change) return;
+    BrokerChange* last = last_change(line.node);
+    if (last == nullptr || last->status != line.status || line.ms - last->ms > kSameChangeMs)
+      return add_cause(recorded_[line.node], line);
+    last->happening = line.happening;
+    last->source = line.source;
   }
 
   void change_status(BrokerChange line) {
-    const std::vector<BrokerChange*>& recorded = recorded_[line.node];
-    const bool after_metadata = !recorded.empty() && recorded.back()->ms < line.ms;
-    const auto latest = latest_.find(line.node);
-    BrokerChange* previous = latest == latest_.end() ? nullptr : &added_[latest->second];
-    const bool metadata_is_newer = after_metadata && (previous == nullptr || previous->ms < recorded.back()->ms);
-    if (metadata_is_newer) previous = nullptr;
-    const BrokerStatus now = metadata_is_newer     ? recorded.back()->status
-                             : previous != nullptr ? previous->status
-                                                   : BrokerStatus::unknown;
-    if (line.happening == BrokerHappening::unclean_restart && previous != nullptr && now == BrokerStatus::starting) {
+    BrokerChange* previous = last_change(line.node);
+    const BrokerStatus now = status_of(line.node);
+    if (line.happening == BrokerHappening::unclean_restart && now == BrokerStatus::starting) {
       previous->happening = line.happening;
       previous->source = line.source;
     }
+    // A process that fails at its start can be a second one beside the running broker.
+    if (line.happening == BrokerHappening::failed_start && now != BrokerStatus::starting && now != BrokerStatus::unknown) return;
     const std::optional<BrokerStatus> next = next_status(now, line);
     if (!next) return;
     if (*next != line.status) line.happening = BrokerHappening::status_change;
     line.status = *next;
-    latest_[line.node] = added_.size();
-    added_.push_back(line);
+    add(line);
+  }
+
+  /// If a broker writes long after its stop, the inputs lack its start.
+  void take_sign_of_life(const BrokerChange& sign) {
+    const BrokerChange* last = last_change(sign.node);
+    if (last == nullptr && !metadata_.covers(sign.ms)) return add(sign);
+    if (last == nullptr || last->status != BrokerStatus::stopped || sign.ms - last->ms < kShutdownMs ||
+        coverage_.is_watched_throughout({last->ms, sign.ms}))
+      return;
+    add({last->ms + 1, {}, sign.node, BrokerHappening::initial, BrokerStatus::unknown});
+    add(sign);
+  }
+
+  /// Only a broker that was seen before can be missed.
+  void take_absences(const BrokerObservation& line) {
+    for (const auto& [broker, rack] : incident_.brokers) {
+      if (!tracks_[broker].has_run || may_be_starting(broker, line.change.ms) || incident_.lists.has(line.all_except, broker))
+        continue;
+      // The clocks are not exact enough to say that it had started before the list was made.
+      if (const BrokerChange* last = last_change(broker); last != nullptr && line.change.ms - last->ms < kCoverageSlackMs) continue;
+      BrokerChange change = line.change;
+      change.node = broker;
+      take_line(change);
+    }
+  }
+
+  std::int32_t only_starting_broker() {
+    std::vector<std::int32_t> starting;
+    for (const auto& [broker, rack] : incident_.brokers)
+      if (status_of(broker) == BrokerStatus::starting) starting.push_back(broker);
+    return starting.size() == 1 ? starting.front() : -1;
+  }
+
+  /// A broker without logs finds no clean shutdown file either.
+  bool is_first_start(const BrokerChange& line, bool has_logs) {
+    if (has_logs) return false;
+    const auto end = empty_log_dirs_.upper_bound(line.ms + kSameChangeMs);
+    for (auto it = empty_log_dirs_.lower_bound(line.ms - kSameChangeMs); it != end; ++it)
+      if (it->second == line.node || it->second < 0) return true;
+    return !tracks_[line.node].has_run;
   }
 
   Incident& incident_;
   const MetadataCoverage& metadata_;
+  const Coverage coverage_;
+  std::vector<BrokerChange> records_;
+  std::size_t next_record_ = 0;
   std::map<std::int32_t, std::vector<BrokerChange*>> recorded_;
-  std::vector<BrokerChange> added_;
-  /// Each broker's last status change in `added_`.
-  std::map<std::int32_t, std::size_t> latest_;
-  std::set<std::int32_t> has_run_;
+  std::map<std::int32_t, Track> tracks_;
+  std::multimap<UnixMs, std::int32_t> empty_log_dirs_;
 };
 
 /// The end of a log says little if a controller saw the broker later, or fenced it.
@@ -153,78 +249,24 @@ void drop_repeats(std::vector<BrokerChange>& changes) {
   });
 }
 
-/// Brokers decide with some settings and controllers with others. A setting on which those nodes disagree stays unknown.
-void join_static_settings(Collected& collected) {
-  Incident& incident = collected.incident;
-  std::map<std::pair<Setting, std::int32_t>, std::int32_t> by_node;
-  for (const SettingObservation& line : collected.setting_observations)
-    if (line.scope == SettingObservation::Scope::node && line.writer >= 0)
-      by_node[{line.change.setting, line.writer}] = line.change.value;
-  std::map<std::pair<Setting, bool>, std::set<std::int32_t>> values;
-  for (const auto& [key, value] : by_node) values[{key.first, incident.brokers.contains(key.second)}].insert(value);
-  for (const auto& [key, set] : values) {
-    const auto [setting, of_brokers] = key;
-    const bool controller_decides = setting == Setting::session_timeout_ms || setting == Setting::unclean_election;
-    const bool applies = of_brokers ? !controller_decides || !values.contains({setting, false}) : controller_decides;
-    if (applies && set.size() == 1 && *set.begin() >= 0) incident.static_settings[setting] = *set.begin();
-  }
-}
-
-void add_setting(std::vector<SettingChange>& changes, const SettingChange& change) {
-  const auto last = std::find_if(changes.rbegin(), changes.rend(), [&](const auto& c) { return c.setting == change.setting; });
-  if (last == changes.rend() ? change.value >= 0 : last->value != change.value) changes.push_back(change);
-}
-
 }  // namespace
 
 void join_broker_lines(Collected& collected, const MetadataCoverage& metadata) {
-  add_first_signs(collected);
+  add_brokers(collected);
   std::vector<BrokerObservation>& lines = collected.broker_observations;
-  stable_sort(lines, [](const auto& a, const auto& b) { return a.change.ms < b.change.ms; });
-  for (const BrokerObservation& line : lines) {
-    const BrokerStatus status = line.change.status;
-    if (line.change.node >= 0 && status != BrokerStatus::unknown && status != BrokerStatus::starting)
-      collected.incident.brokers.try_emplace(line.change.node);
-  }
-  std::set<std::int32_t> with_logs;
-  for (const FileFacts& file : collected.files)
-    if (!file.rejected) with_logs.insert(file.server_log_nodes.begin(), file.server_log_nodes.end());
-  collected.incident.brokers_with_logs.assign(with_logs.begin(), with_logs.end());
-
-  BrokerJoiner joiner(collected.incident, metadata);
-  for (const BrokerObservation& line : lines) {
-    if (line.all_except != kUnknownList) {
-      joiner.take_absences(line);
-    } else if (!line.only_for_clocks && line.change.node >= 0) {
-      joiner.take(line.change);
-    }
-  }
+  // Within a millisecond, a sign of life comes first, the end of a log last, and a failure before the shutdown that it causes.
+  const auto order = [](const BrokerObservation& line) {
+    const BrokerChange& change = line.change;
+    const bool ends_log = change.sets_status() && change.status == BrokerStatus::unknown;
+    return std::tuple(change.ms, !line.is_sign_of_life, ends_log, change.happening <= BrokerHappening::unclean_restart,
+                      change.status);
+  };
+  stable_sort(lines, [&order](const auto& a, const auto& b) { return order(a) < order(b); });
+  BrokerJoiner joiner(collected, metadata);
+  for (const BrokerObservation& line : lines) joiner.take(line);
   joiner.finish();
   drop_explained_silences(collected.incident.broker_changes);
   drop_repeats(collected.incident.broker_changes);
-}
-
-void join_setting_lines(Collected& collected) {
-  Incident& incident = collected.incident;
-  std::vector<SettingObservation>& lines = collected.setting_observations;
-  stable_sort(lines, [](const auto& a, const auto& b) { return a.change.ms < b.change.ms; });
-  join_static_settings(collected);
-  // The metadata log has exact times, so lines count only where it has nothing.
-  const bool has_cluster_settings = !incident.cluster_settings.empty();
-  std::map<std::string, TopicHistory*> without_settings;
-  for (TopicHistory& topic : incident.topics)
-    if (!topic.settings_known_from) without_settings[topic.name] = &topic;
-  for (SettingObservation& line : lines) {
-    if (line.scope == SettingObservation::Scope::cluster && !has_cluster_settings)
-      add_setting(incident.cluster_settings, line.change);
-    const auto found = line.scope == SettingObservation::Scope::topic ? without_settings.find(collected.names[line.topic])
-                                                                      : without_settings.end();
-    if (found == without_settings.end()) continue;
-    TopicHistory& topic = *found->second;
-    if (topic.created && line.change.ms - *topic.created < kSameChangeMs) line.change.ms = *topic.created;
-    if (!topic.settings_known_from) topic.settings_known_from = line.change.ms;
-    add_setting(topic.settings, line.change);
-  }
 }
 
 }  // namespace hw::replay

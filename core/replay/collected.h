@@ -74,10 +74,16 @@ struct MetadataRecord {
   bool in_snapshot = false;
 };
 
+/// An active controller writes a record every 500 ms, even if nothing changes. A longer pause than this is no mere delay.
+inline constexpr std::int64_t kSilenceMs = 15000;
+/// Before a new controller's first record, a pause of this length can hide a restart.
+inline constexpr std::int64_t kElectionSilenceMs = 4000;
+
 /// Consecutive offsets that a file has in full. A snapshot has `first` equal to `end`.
 struct OffsetRange {
   std::int64_t first = 0;
   std::int64_t end = 0;
+  UnixMs first_ms = 0;
   UnixMs last_ms = 0;
 };
 
@@ -88,7 +94,8 @@ struct EpochStart {
   UnixMs ms = 0;
 };
 
-/// A node id, or -1 if it is unknown. Values below -1 stand for a log whose node is not known yet; see Collected::node_of.
+/// A node id, or -1 if it is unknown. Values below -1 stand for a part of a log whose node is not known yet. resolve_writers()
+/// replaces them.
 using Writer = std::int32_t;
 
 /// A log line about a partition.
@@ -107,18 +114,35 @@ struct Observation {
     isr_shrink_proposal,
     recovering,
     truncation,
-    high_watermark,
+    /// The fetcher's line before a truncation, which names the broker.
+    fetcher_truncation,
+    below_high_watermark,
+    high_watermark_drop,
     log_deleted,
+    rejected_write,
+    replica_offline,
+    fetcher_failed,
   };
 
   PartitionState state;
-  /// The writer's log end offset and high watermark, or -1. For a truncation, `log_end` is the new end.
+  /// The writer's log end offset and high watermark, or -1. For the kinds from `truncation` to `high_watermark_drop`, `log_end` is
+  /// the new offset, and for `rejected_write` it is the min ISR.
   std::int64_t log_end = -1;
   std::int64_t high_watermark = -1;
   Writer writer = -1;
-  Kind kind = Kind::leader_start;
+  Kind kind : 8 = Kind::leader_start;
+  /// In Collected::names, or -1. It shares a word with the kind, because there can be millions of lines.
+  std::int32_t topic_id : 24 = -1;
 
   bool is_state() const { return kind < Kind::assignment; }
+  bool is_creation() const {
+    return kind == Kind::assignment || (is_state() && state.leader_epoch == 0 && state.partition_epoch <= 0 && log_end <= 0);
+  }
+  /// Whether the line was written when the state began. A follower outside the ISR may have been down or paused until then.
+  bool is_prompt(const BrokerLists& lists) const {
+    if (kind == Kind::follower_start) return is_creation();
+    return kind != Kind::registration || state.partition_epoch == 0 || lists.has(state.isr, writer);
+  }
 };
 
 /// A log line about a broker or controller. `change.node` is a Writer too.
@@ -129,6 +153,10 @@ struct BrokerObservation {
   std::int64_t broker_epoch = -1;
   /// The line only helps to compare clocks, because a controller repeats it whenever it loads the metadata log.
   bool only_for_clocks = false;
+  /// For an unclean restart: the line counts the logs to recover, so this is not the broker's first start.
+  bool has_logs = false;
+  /// Any line of the node, which shows only that its process ran.
+  bool is_sign_of_life = false;
   /// If it is known, the line lists the live brokers, and `change` applies to all others.
   ListId all_except = kUnknownList;
 };
@@ -137,11 +165,67 @@ struct SettingObservation {
   enum class Scope : std::uint8_t { topic, cluster, node };
 
   SettingChange change;
-  std::int32_t file = -1;
+  Source source;
   Writer writer = -1;
   Scope scope = Scope::topic;
   /// In Collected::names.
   std::int32_t topic = -1;
+};
+
+/// A log line that helps to interpret the others.
+struct LogMark {
+  enum class Kind : std::uint8_t {
+    // A process logs these three in this order, as far as it has them.
+    process_start,
+    server_start,
+    broker_start,
+    /// It found no logs at its start, so it had nothing to recover.
+    empty_log_dir,
+    became_active,
+    resigned,
+    cluster_id,
+    topic_deleted,
+  };
+
+  UnixMs ms = 0;
+  Source source;
+  Writer writer = -1;
+  Kind kind = Kind::process_start;
+  /// A topic's name, and a topic's or cluster's id. Each is in Collected::names, or -1.
+  std::int32_t name = -1;
+  std::int32_t id = -1;
+
+  bool is_start() const { return kind <= Kind::broker_start; }
+};
+
+/// Lines of one node and kind that follow each other closely.
+struct LineSpan {
+  Period period;
+  /// The newest line.
+  Source source;
+  Writer writer = -1;
+  LogKind log = LogKind::any_level;
+};
+
+/// Two consecutive lines of a file whose times go back.
+struct ClockStep {
+  std::int32_t file = -1;
+  /// The first line of the file that belongs to the second of them.
+  std::int64_t line = 0;
+  /// In the order in which they were written.
+  UnixMs before = 0;
+  UnixMs after = 0;
+  bool is_newest_first = false;
+  Writer writer = -1;
+};
+
+/// A part of a log that one process wrote, unless the log is shared.
+struct LogPart {
+  std::int32_t node = -1;
+  /// The lines of several nodes alternate in the log, so a line without a node id can be from any of them.
+  bool is_shared = false;
+  /// It is one of several logs in its file, which a prefix tells apart.
+  bool has_prefix = false;
 };
 
 /// What shows which cluster a file belongs to, and which part of the metadata log it has.
@@ -152,10 +236,17 @@ struct FileFacts {
   std::set<std::pair<std::int32_t, std::int32_t>> topic_ids;
   std::vector<EpochStart> epoch_starts;
   std::vector<OffsetRange> ranges;
-  /// The nodes whose server.log it has. No other log shows truncations.
-  std::set<std::int32_t> server_log_nodes;
+  /// The times in which a metadata log has no batch for a while, and how many of its batches came at the pace of an idle
+  /// controller.
+  std::vector<Period> silences;
+  std::int64_t idle_batches = 0;
+  /// The nodes that its lines name as their writer.
+  std::set<std::int32_t> nodes;
+  bool is_shared = false;
+  bool has_log_lines = false;
   std::string kafka_version;
   bool has_zookeeper = false;
+  bool is_before_1_0 = false;
   /// The number of relevant lines or records.
   std::int64_t facts = 0;
   std::int64_t problems = 0;
@@ -179,8 +270,34 @@ struct Collected {
   std::deque<std::deque<Observation>> observations;
   std::vector<BrokerObservation> broker_observations;
   std::vector<SettingObservation> setting_observations;
-  /// The node of each log within a file, or -1. Docker Compose and kubectl interleave several logs.
-  std::vector<std::int32_t> log_nodes;
+  std::vector<LogMark> marks;
+  std::vector<LineSpan> spans;
+  std::vector<ClockStep> clock_steps;
+  std::vector<LogPart> log_parts;
+
+  /// Calls `visit(Writer&, const Source&, UnixMs&)` for each time that was taken from a log line.
+  template <class Visit>
+  void for_each_time(const Visit& visit) {
+    for (auto& lines : observations)
+      for (Observation& line : lines) visit(line.writer, line.state.source, line.state.ms);
+    for (BrokerObservation& line : broker_observations) visit(line.writer, line.change.source, line.change.ms);
+    for (SettingObservation& line : setting_observations) visit(line.writer, line.source, line.change.ms);
+    for (LogMark& mark : marks) visit(mark.writer, mark.source, mark.ms);
+    for (LineSpan& span : spans) {
+      visit(span.writer, span.source, span.period.from);
+      visit(span.writer, span.source, span.period.to);
+    }
+  }
+  /// Drops what was taken from the log lines for which `is_dropped(file, ms)` is true.
+  template <class Predicate>
+  void drop_lines(const Predicate& is_dropped) {
+    for (auto& lines : observations)
+      std::erase_if(lines, [&](const auto& line) { return is_dropped(line.state.source.file, line.state.ms); });
+    std::erase_if(broker_observations, [&](const auto& line) { return is_dropped(line.change.source.file, line.change.ms); });
+    std::erase_if(setting_observations, [&](const auto& line) { return is_dropped(line.source.file, line.change.ms); });
+    std::erase_if(marks, [&](const auto& mark) { return is_dropped(mark.source.file, mark.ms); });
+    std::erase_if(spans, [&](const auto& span) { return is_dropped(span.source.file, span.period.from); });
+  }
 
   std::int32_t add_file(std::string name, InputKind kind) {
     incident.files.push_back({std::move(name), kind});
@@ -190,9 +307,9 @@ struct Collected {
   FileFacts& file(std::int32_t index) { return files[static_cast<std::size_t>(index)]; }
   const std::string& file_name(std::int32_t index) const { return incident.files[static_cast<std::size_t>(index)].name; }
   bool is_rejected(std::int32_t index) const { return files[static_cast<std::size_t>(index)].rejected; }
-  std::int32_t node_of(Writer writer) const { return writer >= -1 ? writer : log_nodes[static_cast<std::size_t>(-2 - writer)]; }
 
   void add_note(Text text) { incident.notes.push_back({false, std::move(text)}); }
+  void add_clock_doubt(Text text) { incident.notes.push_back({false, std::move(text), true}); }
   void add_damage(Text text) { incident.notes.push_back({true, std::move(text)}); }
   /// Reports the first problems of a file in full, and then says that there are more.
   void add_damage(std::int32_t index, Text text) {

@@ -8,22 +8,23 @@ namespace {
 
 using Condition = Episode::Condition;
 
-std::optional<Condition> condition_of(const PartitionState& state, std::int32_t min_isr, const BrokerLists& lists) {
+std::optional<Condition> condition_of(const PartitionState& state, std::int32_t min_isr, bool caps_min_isr,
+                                      const BrokerLists& lists) {
   if (state.leader == kNoLeader) return Condition::offline;
   if (state.leader == kUnknownLeader || state.isr == kUnknownList) return Condition::unknown;
   const auto in_sync = static_cast<std::int32_t>(lists[state.isr].size());
   const auto replicas = static_cast<std::int32_t>(std::ssize(lists[state.replicas]) - std::ssize(lists[state.adding]));
-  // Kafka caps min ISR at the replication factor. Of a partial assignment, that factor is unknown.
-  if (in_sync < (state.partial_replicas ? min_isr : std::min(min_isr, replicas))) return Condition::under_min_isr;
+  // Of a partial assignment, the replication factor is unknown.
+  if (in_sync < (state.partial_replicas || !caps_min_isr ? min_isr : std::min(min_isr, replicas))) return Condition::under_min_isr;
   return in_sync < replicas ? std::optional(Condition::under_replicated) : std::nullopt;
 }
 
 /// A partition also falls under min ISR when the setting rises.
 std::vector<UnixMs> min_isr_changes(const Incident& incident, const TopicHistory& topic) {
   std::vector<UnixMs> times{topic.settings_known_from.value_or(0)};
-  for (const auto* changes : {&topic.settings, &incident.cluster_settings})
+  for (const auto* changes : {&topic.settings, &incident.cluster_settings, &incident.static_settings})
     for (const SettingChange& change : *changes)
-      if (change.setting == Setting::min_isr) times.push_back(change.ms);
+      if (change.setting == Setting::min_isr || change.setting == Setting::caps_min_isr) times.push_back(change.ms);
   std::sort(times.begin(), times.end());
   return times;
 }
@@ -35,15 +36,26 @@ class EpisodeFinder {
   void add_partition(std::int32_t topic_index, std::int32_t partition, const std::vector<UnixMs>& setting_times) {
     const TopicHistory& topic = timeline_.topic(topic_index);
     const std::vector<PartitionState>& states = topic.partitions[static_cast<std::size_t>(partition)];
-    const UnixMs last_ms = topic.deleted.value_or(timeline_.end());
+    const UnixMs last_ms = topic.deleted.value_or(timeline_.covered().to);
     open_.reset();
+    bool was_known = true;
+    bool had_min_isr = true;
     const auto look_at = [&](const PartitionState& state, UnixMs ms) {
+      const std::int32_t min_isr = incident_.setting_at(topic, Setting::min_isr, ms);
       const std::optional<Condition> condition =
-          condition_of(state, incident_.setting_at(topic, Setting::min_isr, ms), incident_.lists);
+          condition_of(state, min_isr, incident_.static_setting_at(Setting::caps_min_isr, ms) != 0, incident_.lists);
+      const bool is_new_state = ms == state.ms;
+      const bool has_exact_time =
+          !is_new_state || (!state.seen_late && !state.after_gap && (&state != &states.front() || state.initial));
+      const bool is_known = condition != Condition::unknown;
       ms = std::clamp(ms, timeline_.begin(), timeline_.end());
-      if (open_ && open_->condition != condition) close(ms, state.source, condition == Condition::unknown);
-      if (!open_ && condition)
-        open_ = Episode{.condition = *condition, .topic = topic_index, .partition = partition, .from = ms, .begin = state.source};
+      if (open_ && open_->condition != condition)
+        close(ms, state.source,
+              !is_known || (open_->condition == Condition::under_min_isr && min_isr < 0 && condition != Condition::offline));
+      const bool begins_earlier = !has_exact_time || !was_known || (condition == Condition::under_min_isr && !had_min_isr);
+      if (!open_ && condition) open_ = Episode{*condition, topic_index, partition, ms, ms, false, begins_earlier, state.source};
+      was_known = is_known;
+      had_min_isr = min_isr >= 0;
     };
     for (std::size_t i = 0; i < states.size() && states[i].ms <= last_ms; ++i) {
       look_at(states[i], states[i].ms);

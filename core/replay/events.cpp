@@ -17,6 +17,10 @@ BrokerWording broker_wording(const BrokerChange& change) {
     return {EventKind::controller, EventTone::notice, "attach.controller.changed"_msg};
   if (change.happening == BrokerHappening::log_dir_failure)
     return {EventKind::log_dir, EventTone::trouble, "replay.broker.log_dir_failed"_msg};
+  if (change.happening == BrokerHappening::halted)
+    return {EventKind::broker_fenced, EventTone::loss, "replay.broker.halted"_msg, "replay.cause.halted"_msg};
+  if (change.happening == BrokerHappening::failed_start)
+    return {EventKind::broker_state, EventTone::trouble, "replay.broker.failed_start"_msg, "replay.cause.restarted"_msg};
   switch (change.status) {
     case BrokerStatus::starting:
       return {EventKind::broker_registered, EventTone::notice, "replay.broker.starting"_msg, "replay.cause.restarted"_msg};
@@ -52,8 +56,10 @@ void word_broker(Event& event, const BrokerChange& change) {
   if (change.happening != BrokerHappening::became_controller) event.broker = BrokerId{change.node};
   if (change.happening == BrokerHappening::session_timeout) event.because = "replay.cause.session_timeout"_msg;
   if (change.happening == BrokerHappening::unclean_restart) event.because = "replay.cause.unclean_restart"_msg;
+  if (change.happening == BrokerHappening::halted) event.because = "replay.cause.log_dir"_msg;
   // The caption tells what happened since the last event from outside. A broker's failure or return is one.
-  event.outside = change.sets_status() && change.status != BrokerStatus::stopped && change.status != BrokerStatus::unknown;
+  const bool ends_shutdown = change.status == BrokerStatus::stopped && change.happening == BrokerHappening::status_change;
+  event.outside = change.sets_status() && !ends_shutdown && change.status != BrokerStatus::unknown;
 }
 
 void word_election(Event& event, const PartitionState& before, const PartitionState& state, const BrokerLists& lists) {
@@ -94,6 +100,16 @@ void word_truncation(Event& event, const Truncation& truncation, bool as_loss) {
   event.facts = fact::Cut{Offset{truncation.end}, Offset{truncation.first}};
 }
 
+void word_symptom(Event& event, const Symptom& symptom) {
+  // In the order of Symptom::Kind.
+  constexpr std::array kTitles{"replay.symptom.rejected_write"_msg, "replay.symptom.replica_offline"_msg,
+                               "replay.symptom.fetcher_failed"_msg, "replay.symptom.high_watermark_drop"_msg};
+  event.title = kTitles.at(static_cast<std::size_t>(symptom.kind));
+  event.broker = BrokerId{symptom.broker};
+  event.args.insert(event.args.end(), {number_or_unknown(symptom.broker), number_or_unknown(symptom.value),
+                                       number_or_unknown(symptom.earlier_value)});
+}
+
 }  // namespace
 
 std::pair<EventKind, EventTone> Timeline::kind_of(const Step& step) const {
@@ -121,6 +137,9 @@ std::pair<EventKind, EventTone> Timeline::kind_of(const Step& step) const {
       return {EventKind::reassignment, EventTone::notice};
     case Step::Kind::truncation:
       return {EventKind::truncated, EventTone::trouble};
+    case Step::Kind::symptom:
+      // The other two also happen in a healthy cluster, when a leader changes.
+      return {EventKind::warning, symptom(step).kind <= Symptom::Kind::replica_offline ? EventTone::trouble : EventTone::notice};
     case Step::Kind::loss:
       break;
   }
@@ -164,6 +183,9 @@ Event Timeline::event(std::size_t index) const {
                         ? "replay.partition.reassignment_ended"_msg
                         : "attach.reassignment.started"_msg;
       event.args.push_back(brokers_text(incident_.lists, state_of(step).replicas));
+      break;
+    case Step::Kind::symptom:
+      word_symptom(event, symptom(step));
       break;
     case Step::Kind::truncation:
     case Step::Kind::loss:

@@ -85,13 +85,13 @@ class ReplayHost final : public api::Host {
   void cancel_reading() override { progress_.cancelled = true; }
 
   api::CommandId save_session(std::string path) override {
-    return save(path, false, [path](Player& player) { return save_replay_file(player.replay().timeline.incident(), path); });
+    return save(path, [path](Player& player) { return save_replay_file(player.replay().timeline.incident(), path); });
   }
   api::CommandId save_incident_report(const std::string& path) override {
-    return save(path, false, [path](Player& player) { return os::replace_file(path, report_page(player.replay(), {})); });
+    return save(path, [path](Player& player) { return os::replace_file(path, report_page(player.replay(), {})); });
   }
   api::CommandId save_scenario(std::string path) override {
-    return save(path, true, [path](Player& player) {
+    return save(path, [path](Player& player) {
       const Result<std::string> scenario = scenario_from(player.replay().timeline, player.now());
       return scenario ? os::replace_file(path, scenario.value()) : Status(scenario.error());
     });
@@ -145,11 +145,9 @@ class ReplayHost final : public api::Host {
     return ask(what, [](Player&) { return answer_of(Error{ErrorCode::INVALID_REQUEST, "replay.error.read_only"_msg}); });
   }
 
-  api::CommandId save(const std::string& path, bool is_scenario, const std::function<Status(Player&)>& write) {
-    return ask("save " + path, [this, path, is_scenario, write](Player& player) {
-      const Status allowed =
-          scenario::check_outputs({{"save", path, is_scenario ? scenario::OutputKind::scenario : scenario::OutputKind::confirmed}},
-                                  input_files(input_.paths));
+  api::CommandId save(const std::string& path, const std::function<Status(Player&)>& write) {
+    return ask("save " + path, [this, path, write](Player& player) {
+      const Status allowed = scenario::check_outputs({{"save", path, scenario::OutputKind::confirmed}}, input_files(input_.paths));
       return answer_of(allowed ? write(player) : allowed);
     });
   }

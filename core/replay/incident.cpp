@@ -8,6 +8,7 @@
 #include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
+#include "core/cluster/settings/rules.h"
 #include "core/cluster/world/world.h"
 #include "core/replay/text_scan.h"
 
@@ -18,13 +19,13 @@ constexpr std::size_t kQuoteLengthMax = 600;
 constexpr std::size_t kCommonQuoteBytesMax = std::size_t{8} << 20;
 constexpr std::size_t kRareQuoteBytesMax = std::size_t{32} << 20;
 
+}  // namespace
+
 std::int32_t latest_value(const std::vector<SettingChange>& changes, Setting setting, UnixMs ms) {
   const auto latest = std::find_if(changes.rbegin(), changes.rend(),
                                    [&](const SettingChange& change) { return change.setting == setting && change.ms <= ms; });
   return latest == changes.rend() ? -1 : latest->value;
 }
-
-}  // namespace
 
 ListId BrokerLists::add(const BrokerList& brokers) {
   const auto [place, is_new] =
@@ -42,8 +43,8 @@ bool BrokerLists::same_members(ListId a, ListId b) const {
 }
 
 std::optional<Setting> setting_named(std::string_view name) {
-  const auto* found = std::find(kSettingNames.begin(), kSettingNames.end(), name);
-  return found == kSettingNames.end() ? std::nullopt : std::optional(static_cast<Setting>(found - kSettingNames.begin()));
+  const auto* found = std::find(kSettingNames.begin(), kSettingNames.end() - 1, name);
+  return found == kSettingNames.end() - 1 ? std::nullopt : std::optional(static_cast<Setting>(found - kSettingNames.begin()));
 }
 
 std::int32_t setting_value(std::string_view text) {
@@ -57,13 +58,21 @@ bool Incident::is_damaged() const {
   return std::any_of(notes.begin(), notes.end(), [](const Note& note) { return note.is_damage; });
 }
 
-std::int32_t Incident::setting_at(const TopicHistory& topic, Setting setting, UnixMs ms) const {
-  if (!topic.settings_known_from || ms < *topic.settings_known_from) return -1;
-  if (const std::int32_t own = latest_value(topic.settings, setting, ms); own >= 0) return own;
-  if (const std::int32_t shared = latest_value(cluster_settings, setting, ms); shared >= 0) return shared;
-  const auto fixed = static_settings.find(setting);
-  return fixed == static_settings.end() ? -1 : fixed->second;
+bool Incident::is_kraft() const {
+  const std::optional<Preset> rules = find_preset(preset);
+  return !rules || rules->has(Rule::kraft);
 }
+
+bool Incident::has_uncertain_times() const { return std::ranges::any_of(notes, &Note::is_about_clocks); }
+
+std::int32_t Incident::setting_at(const TopicHistory& topic, Setting setting, UnixMs ms) const {
+  if (const std::int32_t own = latest_value(topic.settings, setting, ms); own >= 0) return own;
+  if (!topic.settings_known_from || ms < *topic.settings_known_from) return -1;
+  if (const std::int32_t shared = latest_value(cluster_settings, setting, ms); shared >= 0) return shared;
+  return static_setting_at(setting, ms);
+}
+
+std::int32_t Incident::static_setting_at(Setting setting, UnixMs ms) const { return latest_value(static_settings, setting, ms); }
 
 bool Incident::has_room_for_quote(bool rare) const { return quoted_bytes < (rare ? kRareQuoteBytesMax : kCommonQuoteBytesMax); }
 

@@ -20,6 +20,16 @@ using UnixMs = std::int64_t;
 /// The year 2200. The limit keeps times in microseconds from overflowing.
 inline constexpr UnixMs kLatestTime = 7258118400000;
 
+/// Both ends are included.
+struct Period {
+  UnixMs from = 0;
+  UnixMs to = 0;
+
+  bool has(UnixMs ms) const { return from <= ms && ms <= to; }
+  bool overlaps(const Period& other) const { return from <= other.to && other.from <= to; }
+  std::int64_t length() const { return to - from; }
+};
+
 inline constexpr std::int32_t kNoLeader = -1;
 inline constexpr std::int32_t kUnknownLeader = -2;
 
@@ -89,12 +99,18 @@ struct PartitionState {
   bool after_gap = false;
   /// The state is only where the inputs begin, or where the partition does. It is no change.
   bool initial = false;
+  /// Only a broker that may have been down has logged the state, so it may have begun earlier.
+  bool seen_late = false;
+  /// No input has this state. It follows from the brokers' status, or from the limits of the inputs.
+  bool inferred = false;
 };
 
 /// Only these settings are kept, all as numbers, so no secret can enter an incident through a config record or a config line.
-enum class Setting : std::uint8_t { min_isr, unclean_election, session_timeout_ms, lag_time_max_ms };
-inline constexpr std::array<std::string_view, 4> kSettingNames = {"min.insync.replicas", "unclean.leader.election.enable",
-                                                                  "broker.session.timeout.ms", "replica.lag.time.max.ms"};
+enum class Setting : std::uint8_t { min_isr, unclean_election, session_timeout_ms, lag_time_max_ms, caps_min_isr };
+/// The last one stands for the Kafka version: from 3.7 on, a min ISR above the replication factor counts as that factor.
+inline constexpr std::array<std::string_view, 5> kSettingNames = {"min.insync.replicas", "unclean.leader.election.enable",
+                                                                  "broker.session.timeout.ms", "replica.lag.time.max.ms",
+                                                                  "caps_min_isr"};
 std::optional<Setting> setting_named(std::string_view name);
 /// Reads "true", "false" or a positive number. Anything else is -1.
 std::int32_t setting_value(std::string_view text);
@@ -102,7 +118,7 @@ std::int32_t setting_value(std::string_view text);
 struct SettingChange {
   UnixMs ms = 0;
   Setting setting = Setting::min_isr;
-  /// -1 removes the override.
+  /// -1 removes an override, or makes a static setting unknown.
   std::int32_t value = -1;
 };
 
@@ -136,6 +152,9 @@ enum class BrokerHappening : std::uint8_t {
   session_timeout,
   /// It starts without a clean shutdown file.
   unclean_restart,
+  /// It ended itself, because all its log directories had failed.
+  halted,
+  failed_start,
   log_dir_failure,
   became_controller,
 };
@@ -160,6 +179,8 @@ enum class CommitEvidence : std::uint8_t {
   sole_isr_member,
   /// None was committed, because every election since the broker was last in sync was clean.
   clean_elections,
+  /// They may have been committed, because a leader since then had restarted without a clean shutdown.
+  leader_restarted,
 };
 
 /// A replica removed the offsets from `first` to just before `end`.
@@ -179,11 +200,49 @@ struct Truncation {
   CommitEvidence evidence = CommitEvidence::high_watermark;
 };
 
+/// A broker's complaint about one partition.
+struct Symptom {
+  enum class Kind : std::uint8_t { rejected_write, replica_offline, fetcher_failed, high_watermark_drop };
+
+  UnixMs ms = 0;
+  Source source;
+  std::int32_t topic = 0;
+  std::int32_t partition = 0;
+  /// -1 if it is unknown.
+  std::int32_t broker = -1;
+  Kind kind = Kind::rejected_write;
+  /// The min ISR of a rejected write, or the new high watermark.
+  std::int64_t value = -1;
+  std::int64_t earlier_value = -1;
+};
+
+/// What the inputs can show in a period.
+enum class LogKind : std::uint8_t {
+  /// Every change of the cluster. The node is -1.
+  metadata_log,
+  /// The log of the active controller shows brokers that fail.
+  active_controller,
+  /// Lines of any level show that the node's process was alive.
+  any_level,
+  /// At level INFO, these show a broker's starts, stops, ISR changes and truncations,
+  server_log,
+  /// and the leader epochs of its replicas.
+  state_change_log,
+};
+
+struct CoveredPeriod {
+  LogKind log = LogKind::metadata_log;
+  std::int32_t node = -1;
+  Period period;
+};
+
 /// Something that the reader should know about the inputs.
 struct Note {
   /// Part of the input was unreadable or rejected, so nothing in the summary is an all-clear.
   bool is_damage = false;
   Text text;
+  /// Times from different logs may not fit together, so durations may be wrong.
+  bool is_about_clocks = false;
 };
 
 struct Incident {
@@ -195,22 +254,27 @@ struct Incident {
   std::string preset;
   /// The rack of every broker, which is empty if it is unknown.
   std::map<std::int32_t, std::string> brokers;
-  /// Brokers whose own log is among the inputs. Only they can show a truncation.
-  std::vector<std::int32_t> brokers_with_logs;
+  /// By kind of log, node and time.
+  std::vector<CoveredPeriod> coverage;
   /// Oldest first.
   std::vector<BrokerChange> broker_changes;
   std::vector<TopicHistory> topics;
   /// Cluster-wide dynamic defaults, oldest first.
   std::vector<SettingChange> cluster_settings;
-  /// From server.properties, as the nodes logged it.
-  std::map<Setting, std::int32_t> static_settings;
+  /// From server.properties, as the nodes logged it. Oldest first.
+  std::vector<SettingChange> static_settings;
   std::vector<Truncation> truncations;
+  std::vector<Symptom> symptoms;
   std::vector<Note> notes;
 
   bool is_empty() const { return broker_changes.empty() && topics.empty(); }
   bool is_damaged() const;
+  /// It is true if nothing shows ZooKeeper.
+  bool is_kraft() const;
+  bool has_uncertain_times() const;
   /// The value that applies to the topic at that time, or -1 if it is unknown.
   std::int32_t setting_at(const TopicHistory& topic, Setting setting, UnixMs ms) const;
+  std::int32_t static_setting_at(Setting setting, UnixMs ms) const;
   /// Keeps the text of a line or record and returns its index, or -1 when too many are kept. `rare` ones have more room.
   std::int32_t add_quote(std::string_view text, bool rare);
   bool has_room_for_quote(bool rare) const;
@@ -222,6 +286,8 @@ struct Incident {
   std::size_t quoted_bytes = 0;
 };
 
+/// The value of the last change at or before `ms`, or -1.
+std::int32_t latest_value(const std::vector<SettingChange>& changes, Setting setting, UnixMs ms);
 /// The last state at or before `ms`, or null.
 const PartitionState* state_at(const std::vector<PartitionState>& states, UnixMs ms);
 /// For a state whose assignment is unknown: adds its leader, its ISR and `broker`, if it is not -1, to the replicas that were seen.

@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <memory>
 #include <utility>
 
 #include "core/base/decode.h"
 #include "core/base/strings.h"
+#include "core/replay/text_scan.h"
 
 namespace hw::replay {
 namespace {
@@ -24,35 +26,56 @@ double ReadProgress::fraction() const {
   return bytes <= 0 ? 0 : std::min(1.0, static_cast<double>(bytes_read) / static_cast<double>(bytes));
 }
 
-void InputStream::Closer::operator()(gzFile_s* file) const { gzclose(file); }
+std::string_view plain_text(std::string_view line, std::string& scratch) {
+  constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
+  // Syslog writes control characters in octal.
+  const auto has = [line](char c) { return line.find(c) != std::string_view::npos; };
+  if (!has('\x1b') && !has('\0') && !has_substring(line, kNoBreakSpace) && !has_substring(line, "#0")) return line;
+  scratch.clear();
+  while (!line.empty()) {
+    if (skip_prefix(line, "\x1b[") || skip_prefix(line, "#033[")) {
+      line.remove_prefix(std::min(line.find_first_not_of("0123456789;"), line.size()));
+      if (!line.empty()) line.remove_prefix(1);
+    } else if (skip_prefix(line, kNoBreakSpace) || skip_prefix(line, "#011")) {
+      scratch += ' ';
+    } else {
+      if (line.front() != '\0') scratch += line.front();
+      line.remove_prefix(1);
+    }
+  }
+  return scratch;
+}
 
 Result<InputStream> InputStream::open(const std::string& path, ReadProgress& progress) {
-  InputStream stream;
   // zlib passes data through that is not gzip.
-  stream.file_.reset(path == "-" ? gzdopen(0, "rb") : gzopen(path.c_str(), "rb"));
-  if (!stream.file_) return Error{ErrorCode::INVALID_REQUEST, std::strerror(errno)};
-  gzbuffer(stream.file_.get(), kPieceBytes / 4);
-  stream.progress_ = &progress;
-  return stream;
+  gzFile opened = path == "-" ? gzdopen(0, "rb") : gzopen(path.c_str(), "rb");
+  if (opened == nullptr) return Error{ErrorCode::INVALID_REQUEST, std::strerror(errno)};
+  gzbuffer(opened, kPieceBytes / 4);
+  return InputStream([file = std::shared_ptr<gzFile_s>(opened, gzclose), &progress, reported = std::int64_t{0}](
+                         char* buffer, std::size_t size, std::string& failure) mutable -> std::size_t {
+    if (progress.cancelled) return 0;
+    const int count = gzread(file.get(), buffer, static_cast<unsigned>(size));
+    const std::int64_t on_disk = std::max<std::int64_t>(gzoffset(file.get()), reported);
+    progress.bytes_read += on_disk - std::exchange(reported, on_disk);
+    if (count > 0) return static_cast<std::size_t>(count);
+    int code = Z_OK;
+    const std::string_view message = gzerror(file.get(), &code);
+    // zlib puts the path before its message.
+    if (code != Z_OK) failure = trim(message.substr(message.rfind(':') + 1));
+    return 0;
+  });
 }
 
 bool InputStream::read_more() {
-  if (!file_ || progress_->cancelled) return false;
+  if (!reader_) return false;
   buffer_.erase(0, consumed_);
   consumed_ = 0;
   const std::size_t before = buffer_.size();
   buffer_.resize(before + kPieceBytes);
-  const int count = gzread(file_.get(), buffer_.data() + before, kPieceBytes);
-  buffer_.resize(before + static_cast<std::size_t>(std::max(count, 0)));
-  const std::int64_t on_disk = std::max<std::int64_t>(gzoffset(file_.get()), reported_bytes_);
-  progress_->bytes_read += on_disk - std::exchange(reported_bytes_, on_disk);
-  if (count > 0) return true;
-  int code = Z_OK;
-  const std::string_view message = gzerror(file_.get(), &code);
-  // zlib puts the path before its message.
-  if (code != Z_OK) failure_ = trim(message.substr(message.rfind(':') + 1));
-  file_.reset();
-  return false;
+  const std::size_t count = reader_(buffer_.data() + before, kPieceBytes, failure_);
+  buffer_.resize(before + count);
+  if (count == 0) reader_ = nullptr;
+  return count > 0;
 }
 
 std::string_view InputStream::peek(std::size_t count) {
@@ -74,12 +97,12 @@ void InputStream::detect_text_encoding() {
     return;
   }
   const std::string_view all = peek(kUtf16BytesMax);
-  if (file_ && !progress_->cancelled) failure_ = "UTF-16 is read only up to 128 MiB";
+  if (reader_) failure_ = "UTF-16 is read only up to 128 MiB";
   const Result<std::string> decoded = decode_text(all.substr(0, all.size() / 2 * 2));
   if (!decoded) failure_ = decoded.error().text;
   buffer_ = decoded ? decoded.value() : std::string();
   consumed_ = 0;
-  file_.reset();
+  reader_ = nullptr;
 }
 
 std::optional<std::string_view> InputStream::next_line() {
@@ -96,14 +119,8 @@ std::optional<std::string_view> InputStream::next_line() {
 }
 
 std::optional<std::string_view> InputStream::next_log_line() {
-  constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
-  const std::optional<std::string_view> read = next_line();
-  if (!read || !has_substring(*read, kNoBreakSpace)) return read;
-  std::string_view line = *read;
-  plain_line_.clear();
-  for (std::size_t at = 0; (at = line.find(kNoBreakSpace)) != std::string_view::npos; line.remove_prefix(at + kNoBreakSpace.size()))
-    plain_line_.append(line.substr(0, at)).push_back(' ');
-  return plain_line_.append(line);
+  const std::optional<std::string_view> line = next_line();
+  return line ? std::optional(plain_text(*line, plain_line_)) : line;
 }
 
 }  // namespace hw::replay

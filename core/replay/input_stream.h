@@ -3,14 +3,12 @@
 
 #include <atomic>
 #include <cstdint>
-#include <memory>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "core/base/result.h"
-
-struct gzFile_s;
 
 namespace hw::replay {
 
@@ -25,10 +23,17 @@ struct ReadProgress {
   double fraction() const;
 };
 
+/// Removes what terminals, web pages and crashes put into a line: colour codes, no-break spaces and zero bytes. The result points
+/// into `line` or `scratch`.
+std::string_view plain_text(std::string_view line, std::string& scratch);
+
 class InputStream {
  public:
   /// "-" is standard input. The stream ends early once `progress` is cancelled.
   static Result<InputStream> open(const std::string& path, ReadProgress& progress);
+  /// Fills a buffer of that size, and returns the number of bytes. It returns 0 at the end, and sets `failure` if that is early.
+  using ByteReader = std::function<std::size_t(char* buffer, std::size_t size, std::string& failure)>;
+  explicit InputStream(ByteReader reader) : reader_(std::move(reader)) {}
   explicit InputStream(std::string bytes) : buffer_(std::move(bytes)) {}
 
   /// The next `count` bytes, or fewer at the end. The view is valid until the next call.
@@ -42,7 +47,7 @@ class InputStream {
   void detect_text_encoding();
   /// The next line without its end. A line of more than a megabyte comes in pieces, which share a line number.
   std::optional<std::string_view> next_line();
-  /// The same with plain spaces, because a log that was copied from a web page or a ticket has no-break spaces.
+  /// The same as plain text.
   std::optional<std::string_view> next_log_line();
   std::int64_t line_number() const { return line_number_; }
   /// Whether the last line had no line end, so it may be incomplete.
@@ -52,15 +57,9 @@ class InputStream {
   const std::string& failure() const { return failure_; }
 
  private:
-  struct Closer {
-    void operator()(gzFile_s* file) const;
-  };
-  InputStream() = default;
   bool read_more();
 
-  std::unique_ptr<gzFile_s, Closer> file_;
-  ReadProgress* progress_ = nullptr;
-  std::int64_t reported_bytes_ = 0;
+  ByteReader reader_;
   std::string buffer_;
   std::string plain_line_;
   std::size_t consumed_ = 0;

@@ -1,58 +1,106 @@
 // The steps that turn what was collected into one history. read_incident.cpp calls them in this order. One thread.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <vector>
 
 #include "core/replay/collected.h"
+#include "core/replay/coverage.h"
 
 namespace hw::replay {
 
-/// Marks the files that belong to another cluster than the first one.
+/// Gives each line its node, or -1 if that is not certain, and drops the lines that are there twice.
+void resolve_writers(Collected& collected);
+void sort_by_time(std::deque<Observation>& lines);
+
+/// Where the clusters of one folder follow each other, keeps the lines of one.
+void choose_among_successive_clusters(Collected& collected);
+
+/// Drops the files that belong to another cluster than the first one.
 void reject_other_clusters(Collected& collected);
 
 /// What the metadata log covers.
 struct MetadataCoverage {
-  /// The times of its first and last record. Both are absent without a metadata log.
-  std::optional<UnixMs> first_ms;
-  std::optional<UnixMs> last_ms;
+  /// In order of time. It is empty without a metadata log.
+  std::vector<Period> periods;
   /// When each broker registered, by broker and broker epoch.
   std::map<std::pair<std::int32_t, std::int64_t>, UnixMs> registrations;
+  std::optional<UnixMs> caps_min_isr_from;
 
-  bool covers(UnixMs ms) const { return first_ms && ms >= *first_ms && ms <= *last_ms; }
+  bool covers(UnixMs ms, std::int64_t length = 0) const {
+    return std::ranges::any_of(periods, [=](const Period& period) { return period.has(ms) && period.has(ms + length); });
+  }
 };
 
 /// Applies the records in the order of their offsets.
 MetadataCoverage apply_metadata(Collected& collected);
 
-/// A partition that log lines mention, in the history.
-struct LoggedPartition {
-  /// Indexes into Incident::topics, oldest first. A topic that was deleted and created again has several.
-  std::vector<std::int32_t> topics;
-  std::int32_t number = 0;
-};
-
-/// Resolves the writer of each line, drops the lines of rejected files, and adds the topics that only logs mention. The result is
-/// in the order of Collected::observations.
-std::vector<LoggedPartition> place_log_lines(Collected& collected);
+/// Takes out the hour that daylight saving time adds to the times of log lines, as far as the lines alone show it.
+void remove_clock_steps(Collected& collected);
+/// The start of an hour within the period that clocks skip somewhere in spring.
+std::optional<UnixMs> skipped_hour_in(Period period);
 
 /// Moves the times of each node's lines to one clock, and reports the offsets.
-void align_clocks(Collected& collected, const MetadataCoverage& metadata, const std::vector<LoggedPartition>& partitions);
+void align_clocks(Collected& collected, const MetadataCoverage& metadata);
+
+/// Adds the periods that each log covers. It also adds the starts of processes, and the ends that no line announces, to the lines
+/// about brokers.
+void add_coverage(Collected& collected, const MetadataCoverage& metadata);
 
 /// Adds what the logs say about brokers.
 void join_broker_lines(Collected& collected, const MetadataCoverage& metadata);
 
-/// Adds what the logs say about partitions and settings, and frees the lines. It uses the three functions below.
-void join_partition_lines(Collected& collected, const std::vector<LoggedPartition>& partitions);
+/// Adds what the logs say about topics, partitions and settings, and frees the lines. It uses the declarations below.
+void join_partition_lines(Collected& collected, const MetadataCoverage& metadata);
 
-void join_setting_lines(Collected& collected);
+/// Finds the topic that a line is about. A name that was deleted and created again stands for several.
+class LoggedTopics {
+ public:
+  /// Adds the topics that only logs mention, and their deletions.
+  explicit LoggedTopics(Collected& collected);
+  /// The indexes into Incident::topics that have the name of the partition with this key, oldest first.
+  const std::vector<std::int32_t>& topics_of(std::size_t key) const { return by_name_.at(names_[key]); }
+  std::int32_t topic_of(std::size_t key, const Observation& line) const;
 
-/// The states of one partition, from its lines, which are ordered by time.
-std::vector<PartitionState> states_from_lines(const std::vector<Observation>& lines, Incident& incident);
+ private:
+  void add_topics(const std::string& name, const std::vector<std::size_t>& keys, const std::vector<LogMark>& deletions);
+
+  Collected& collected_;
+  /// The topic's name for each key of Collected::observations.
+  std::vector<std::string> names_;
+  std::map<std::string, std::vector<std::int32_t>> by_name_;
+};
+
+void join_setting_lines(Collected& collected, const MetadataCoverage& metadata);
+
+/// A state, and how long it is seen to last.
+struct LoggedState {
+  PartitionState state;
+  /// The time of the last line that has it.
+  UnixMs last_ms = 0;
+  /// The lines with which its leader began to lead. A leader that restarts can continue in the same epoch.
+  std::vector<std::pair<UnixMs, Source>> leader_starts;
+  /// The metadata log has it.
+  bool is_recorded = false;
+};
+
+/// The states of one partition, from its lines, which are ordered by time. `is_contradicted` is set if the times contradict the
+/// order of the epochs.
+std::vector<LoggedState> states_from_lines(const std::vector<Observation>& lines, const Coverage& coverage, Incident& incident,
+                                           bool& is_contradicted);
+
+/// Adds the states that no input has: offline while no leader can have run, and unknown where the inputs could miss a change.
+std::vector<PartitionState> with_inferred_states(std::vector<LoggedState> states, UnixMs end, const Coverage& coverage,
+                                                 const Incident& incident);
 
 /// Adds the truncations among the lines of one partition, whose states are complete by now.
-void add_truncations(const std::vector<Observation>& lines, std::int32_t topic, std::int32_t partition, Incident& incident);
+void add_truncations(const std::vector<Observation>& lines, std::int32_t topic, std::int32_t partition, const Coverage& coverage,
+                     Incident& incident);
+
+/// Adds the symptoms among those lines, and what rejected writes say about the partition.
+void add_symptoms(const std::vector<Observation>& lines, std::int32_t topic, std::int32_t partition, Incident& incident);
 
 }  // namespace hw::replay

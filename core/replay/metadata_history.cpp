@@ -3,6 +3,7 @@
 #include <tuple>
 
 #include "core/base/sort.h"
+#include "core/replay/coverage.h"
 #include "core/replay/joining.h"
 #include "core/replay/wall_time.h"
 
@@ -11,11 +12,13 @@ namespace {
 
 using MetadataKind = MetadataRecord::Kind;
 
-// The levels of metadata.version with which Kafka 4.0 and 4.4 begin.
+// The levels of metadata.version with which Kafka 3.7, 4.0 and 4.4 begin.
+constexpr std::int32_t kMetadataVersion37 = 15;
 constexpr std::int32_t kMetadataVersion40 = 22;
 constexpr std::int32_t kMetadataVersion44 = 31;
 // A new controller's clock can be behind the old one's. Less than this is not worth a note.
 constexpr std::int64_t kClockStepMs = 1000;
+constexpr std::int64_t kIdleBatchesMin = 10;
 
 /// Where each controller epoch ends: at the start of a later one. Its records from there on were never committed.
 std::map<std::int32_t, std::int64_t> epoch_ends(const Collected& collected) {
@@ -34,11 +37,22 @@ std::map<std::int32_t, std::int64_t> epoch_ends(const Collected& collected) {
   return ends;
 }
 
-/// Adds a gap record for each run of offsets that no file has, and returns the time of the last batch.
-std::optional<UnixMs> add_gaps(Collected& collected) {
+/// Adds a gap record for each run of offsets that no file has, and returns the time of the last batch. `silences` gets the times
+/// without batches.
+std::optional<UnixMs> add_gaps(Collected& collected, std::vector<Period>& silences) {
   std::vector<OffsetRange> ranges;
-  for (const FileFacts& file : collected.files)
-    if (!file.rejected) ranges.insert(ranges.end(), file.ranges.begin(), file.ranges.end());
+  // Before Kafka 3.3, or with metadata.max.idle.interval.ms=0, an idle controller writes nothing.
+  const bool shows_idle_controller = std::ranges::any_of(
+      collected.files, [](const FileFacts& file) { return !file.rejected && file.idle_batches >= kIdleBatchesMin; });
+  for (const FileFacts& file : collected.files) {
+    if (file.rejected) continue;
+    ranges.insert(ranges.end(), file.ranges.begin(), file.ranges.end());
+    for (const Period& silence : file.silences) {
+      // The old controller ended at some time before the new one's first record.
+      const bool ends_with_election = std::ranges::count(file.epoch_starts, silence.to, &EpochStart::ms) > 0;
+      if ((shows_idle_controller && silence.length() > kSilenceMs) || ends_with_election) silences.push_back(silence);
+    }
+  }
   if (ranges.empty()) return std::nullopt;
   stable_sort(ranges, [](const auto& a, const auto& b) { return std::tie(a.first, a.end) < std::tie(b.first, b.end); });
   if (ranges.front().first > 0 && ranges.front().first != ranges.front().end)
@@ -50,6 +64,10 @@ std::optional<UnixMs> add_gaps(Collected& collected) {
       if (++gaps <= 10) collected.add_damage(Text::of("replay.input.metadata_gap"_msg, covered.end, range.first - 1));
       collected.records.push_back({.offset = covered.end, .state = {.ms = covered.last_ms + 1}});
     }
+    const Period pause{covered.last_ms, range.first_ms};
+    const bool is_silent =
+        range.first == covered.end && range.first < range.end && shows_idle_controller && pause.length() > kSilenceMs;
+    if (is_silent || (range.first > covered.end && pause.length() > 0)) silences.push_back(pause);
     if (range.end > covered.end) covered = range;
   }
   return covered.last_ms;
@@ -110,6 +128,7 @@ class MetadataHistory {
   }
 
   MetadataCoverage coverage;
+  std::optional<UnixMs> first_ms;
 
  private:
   using Records = std::vector<const MetadataRecord*>;
@@ -120,7 +139,7 @@ class MetadataHistory {
 
   void move_clock(const MetadataRecord& record) {
     const UnixMs ms = record.state.ms;
-    if (!coverage.first_ms) coverage.first_ms = now_ = ms;
+    if (!first_ms) first_ms = now_ = ms;
     if (now_ - ms > kClockStepMs && !record.in_snapshot && !std::exchange(has_stepped_back_, true))
       collected_.add_note(
           Text::of("replay.input.clock_steps_back"_msg, span_text(now_ - ms), incident_.place_of(record.state.source)));
@@ -139,6 +158,7 @@ class MetadataHistory {
         return add_happening(record, BrokerHappening::became_controller);
       case MetadataKind::metadata_version:
         incident_.preset = record.number >= kMetadataVersion44 ? "4.4" : record.number >= kMetadataVersion40 ? "4.1" : "3.9";
+        if (record.number >= kMetadataVersion37 && !coverage.caps_min_isr_from) coverage.caps_min_isr_from = now_;
         return;
       case MetadataKind::topic:
         return add_topic(record);
@@ -225,6 +245,14 @@ class MetadataHistory {
     states.push_back(state);
   }
 
+  /// A record has only the fields that change, so it has no flag for an unclean election while the partition is still RECOVERING.
+  bool elects_outsider(const PartitionState& before, const PartitionState& next) const {
+    const BrokerLists& lists = incident_.lists;
+    const bool ends_reassignment = before.leader != kNoLeader && before.removing != kEmptyList;
+    if (next.leader < 0 || before.isr == kUnknownList || before.partition_epoch < 0 || ends_reassignment) return false;
+    return lists[next.isr].size() == 1 && !lists.has(before.isr, next.leader) && !lists.has(before.elr, next.leader);
+  }
+
   /// Change records have no epochs. Each adds 1 to the partition epoch, and each that names a leader adds 1 to the leader epoch.
   PartitionState changed(const std::vector<PartitionState>& states, const PartitionState& change) {
     PartitionState next = states.empty() ? PartitionState() : states.back();
@@ -239,6 +267,7 @@ class MetadataHistory {
                             &PartitionState::adding, &PartitionState::removing})
       if (change.*list != kUnknownList) next.*list = change.*list;
     if (change.replicas != kUnknownList) next.partial_replicas = false;
+    next.unclean = next.unclean || (!states.empty() && elects_outsider(states.back(), next));
     if (next.replicas == kUnknownList || next.partial_replicas) add_seen_replicas(next, incident_.lists);
     return next;
   }
@@ -282,14 +311,17 @@ class MetadataHistory {
 }  // namespace
 
 MetadataCoverage apply_metadata(Collected& collected) {
-  const std::optional<UnixMs> last_batch_ms = add_gaps(collected);
+  std::vector<Period> silences;
+  const std::optional<UnixMs> last_batch_ms = add_gaps(collected, silences);
   MetadataHistory history(collected);
   for (const MetadataRecord* record : records_in_order(collected)) history.take(*record);
   history.drop_open_transaction();
   collected.records.clear();
   for (const auto& [type, count] : collected.unknown_record_types)
     collected.add_note(Text::of("replay.input.unknown_records"_msg, count, type));
-  if (history.coverage.first_ms) history.coverage.last_ms = std::max(*history.coverage.first_ms, last_batch_ms.value_or(0));
+  if (history.first_ms)
+    history.coverage.periods =
+        uncovered({*history.first_ms, std::max(*history.first_ms, last_batch_ms.value_or(0))}, merged(silences));
   return history.coverage;
 }
 

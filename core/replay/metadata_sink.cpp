@@ -45,8 +45,11 @@ bool MetadataSink::end_batch(std::int64_t first_offset, std::int64_t last_offset
   if (snapshot_end_ && *snapshot_end_ <= 0) return true;
   collected_.records.insert(collected_.records.end(), batch_.begin(), batch_.end());
   ms = std::clamp<UnixMs>(snapshot_ms_ > 0 ? snapshot_ms_ : ms, 0, kLatestTime);
-  const OffsetRange range{snapshot_end_.value_or(first_offset), snapshot_end_.value_or(last_offset + 1), ms};
+  const OffsetRange range{snapshot_end_.value_or(first_offset), snapshot_end_.value_or(last_offset + 1), ms, ms};
   if (file.ranges.empty() || file.ranges.back().end != range.first) file.ranges.push_back(range);
+  const Period pause{file.ranges.back().last_ms, ms};
+  if (pause.length() > kElectionSilenceMs) file.silences.push_back(pause);
+  if (batch_.empty() && pause.length() > 0 && pause.length() < kSilenceMs / 3) ++file.idle_batches;
   file.ranges.back().end = range.end;
   file.ranges.back().last_ms = ms;
   if (current_.raft_epoch >= 0 && (file.epoch_starts.empty() || file.epoch_starts.back().epoch != current_.raft_epoch))

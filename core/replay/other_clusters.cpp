@@ -18,6 +18,8 @@ class ClusterIdentity {
                       [](const Observation& line) { return line.kind == Observation::Kind::log_deleted; }))
         deleted_topics_.insert(name.substr(0, name.rfind('-')));
     }
+    for (const LogMark& mark : collected.marks)
+      if (mark.kind == LogMark::Kind::topic_deleted) deleted_topics_.insert(collected.names[mark.name]);
   }
 
   /// How the file contradicts the others, or an empty text.
@@ -81,7 +83,8 @@ std::vector<Text> find_conflicts(const Collected& collected, const std::vector<s
     const bool has_no_own_cluster = file.cluster_id.empty() && file.ranges.empty();
     const bool in_other_folder = (rejected_folders.contains(file.folder) && !accepted_folders.contains(file.folder)) ||
                                  (foreign_folders.contains(file.folder) && has_no_own_cluster);
-    if (conflicts[index].empty() && file.facts > 0 && in_other_folder) conflicts[index] = "replay.input.same_folder"_msg;
+    if (conflicts[index].empty() && in_other_folder && (file.facts > 0 || file.has_log_lines))
+      conflicts[index] = "replay.input.same_folder"_msg;
   }
   return conflicts;
 }
@@ -137,6 +140,8 @@ void reject_other_clusters(Collected& collected) {
       collected.add_damage(Text::of("replay.input.other_cluster"_msg, collected.incident.files[index].name, conflicts[index]));
   }
   collected.incident.cluster_id = first_id();
+  if (std::ranges::any_of(collected.files, &FileFacts::rejected))
+    collected.drop_lines([&collected](std::int32_t file, UnixMs) { return collected.is_rejected(file); });
 }
 
 }  // namespace hw::replay

@@ -29,6 +29,14 @@ class JsonWriter {
     put_list("summary", [this] {
       for (const api::Statement& statement : replay_.summary) put_statement(statement);
     });
+    put_list("incidents", [this] {
+      for (std::size_t i = 0; i < replay_.incidents.size(); ++i)
+        put({{"number", i + 1}, {"from_ms", replay_.incidents[i].period.from}, {"to_ms", replay_.incidents[i].period.to}});
+    });
+    put_list("coverage", [this] {
+      for (const auto& [log, node, period] : incident_.coverage)
+        put({{"log", name_in(kLogKindNames, log)}, {"node", known_or_null(node)}, {"from_ms", period.from}, {"to_ms", period.to}});
+    });
     put_list("episodes", [this] {
       for (const Episode& episode : replay_.episodes) put_episode(episode);
     });
@@ -69,9 +77,12 @@ class JsonWriter {
     json sources = json::array();
     for (const api::Evidence& evidence : statement.evidence)
       sources.push_back({{"place", evidence.place}, {"quote", evidence.quote}});
+    json limits = json::array();
+    for (const Text& limit : statement.limits) limits.push_back(limit.english());
     put({{"section", name_in(kSectionNames, statement.section)},
          {"text", statement.text.english()},
          {"ms", statement.at ? json(timeline_.ms_of(*statement.at)) : json()},
+         {"limits", limits},
          {"sources", sources}});
   }
 
@@ -81,6 +92,7 @@ class JsonWriter {
          {"from_ms", episode.from},
          {"to_ms", episode.to},
          {"open", episode.is_open},
+         {"begins_earlier", episode.begins_earlier},
          {"source", place(episode.begin)}});
   }
 
@@ -120,6 +132,7 @@ class JsonWriter {
              {"isr", brokers(state.isr)},
              {"replicas", brokers(state.partial_replicas ? kUnknownList : state.replicas)},
              {"unclean", state.unclean},
+             {"inferred", state.inferred},
              {"source", place(state.source)}});
   }
 
@@ -137,12 +150,18 @@ void write_text(const Replay& replay, std::ostream& out) {
   std::optional<api::SummarySection> section;
   for (const api::Statement& statement : replay.summary) {
     if (std::exchange(section, statement.section) != statement.section) out << render(api::heading_of(statement.section)) << '\n';
-    out << "  " << (statement.at ? time_of_day_text(timeline.ms_of(*statement.at)) + "  " : "") << statement.text << '\n';
+    out << "  " << (statement.at ? timeline.clock_text(timeline.ms_of(*statement.at)) + "  " : "") << statement.text << '\n';
+    // The sections below cite the same lines.
+    if (section == api::SummarySection::story || section == api::SummarySection::incidents) continue;
     for (const api::Evidence& evidence : statement.evidence) out << "                see " << evidence.place << '\n';
   }
   if (timeline.steps().empty()) return;
   out << "\nEvents, in seconds since " << wall_time_text(timeline.begin()) << " UTC\n";
-  for (std::size_t i = 0; i < timeline.steps().size(); ++i) out << attach::event_line(timeline.event(i)) << '\n';
+  UnixMs day = timeline.begin() / kDayMs;
+  for (const Step& step : timeline.steps_in(replay.period_of(replay.chosen))) {
+    if (std::exchange(day, step.ms / kDayMs) != step.ms / kDayMs) out << "The next event is at " << wall_time_text(step.ms) << '\n';
+    out << attach::event_line(timeline.event(timeline.index_of(step))) << '\n';
+  }
 }
 
 void write_json(const Replay& replay, std::ostream& out) { JsonWriter(replay, out).write(); }

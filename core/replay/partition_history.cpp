@@ -8,47 +8,20 @@
 namespace hw::replay {
 namespace {
 
-// Brokers log an election within this time after the controller fenced the old leader.
-constexpr std::int64_t kElectionMs = 3000;
-// The controller accepts or rejects a leader's proposal to shrink the ISR within this time.
+// A leader logs its proposal to shrink the ISR at most this long after the change.
+constexpr std::int64_t kProposalLateMs = 3000;
+// The controller accepts or rejects that proposal within this time.
 constexpr std::int64_t kProposalMs = 30000;
+// A ZooKeeper controller takes a partition offline at most this long before its brokers delete their logs.
+constexpr std::int64_t kLogDeletionMs = 5000;
 
-using StatusChanges = std::map<std::int32_t, std::vector<const BrokerChange*>>;
-
-/// A rotated file can consist of lines without a node id. It then belongs to the only node of its folder.
-void resolve_writers(Collected& collected) {
-  std::map<std::string, std::set<std::int32_t>> nodes_of_folder;
-  for (const FileFacts& file : collected.files)
-    nodes_of_folder[file.folder].insert(file.server_log_nodes.begin(), file.server_log_nodes.end());
-  const auto resolve = [&](Writer& writer, std::int32_t file) {
-    writer = collected.node_of(writer);
-    if (writer >= 0) return;
-    const std::set<std::int32_t>& nodes = nodes_of_folder[collected.file(file).folder];
-    if (nodes.size() == 1) writer = *nodes.begin();
-  };
-  for (auto& lines : collected.observations) {
-    std::erase_if(lines, [&](const Observation& line) { return collected.is_rejected(line.state.source.file); });
-    for (Observation& line : lines) resolve(line.writer, line.state.source.file);
-  }
-  std::erase_if(collected.broker_observations, [&](const auto& line) { return collected.is_rejected(line.change.source.file); });
-  for (BrokerObservation& line : collected.broker_observations) {
-    resolve(line.writer, line.change.source.file);
-    resolve(line.change.node, line.change.source.file);
-  }
-  std::erase_if(collected.setting_observations, [&](const auto& line) { return collected.is_rejected(line.file); });
-  for (SettingObservation& line : collected.setting_observations) resolve(line.writer, line.file);
-}
-
-bool is_creation(const Observation& line) {
-  return line.is_state() && line.state.leader_epoch == 0 && line.state.partition_epoch <= 0 && line.log_end <= 0;
-}
-
-/// Splits the lines, which are ordered by time, where a deleted partition is created again and its epochs begin again.
-std::vector<std::vector<Observation>> split_incarnations(const std::deque<Observation>& lines) {
+/// Splits the lines, which are ordered by time, where a partition is created again without a line about its topic's deletion.
+std::vector<std::vector<Observation>> split_incarnations(const std::vector<Observation>& lines) {
   std::vector<std::vector<Observation>> parts(1);
   bool was_deleted = false;
   for (const Observation& line : lines) {
-    if (was_deleted && (is_creation(line) || line.kind == Observation::Kind::assignment)) {
+    // A line with a topic id is in the right topic already, and a controller that starts repeats it.
+    if (was_deleted && line.is_creation() && line.topic_id < 0 && line.kind != Observation::Kind::follower_start) {
       parts.emplace_back();
       was_deleted = false;
     }
@@ -58,197 +31,167 @@ std::vector<std::vector<Observation>> split_incarnations(const std::deque<Observ
   return parts;
 }
 
-/// The topic of that name that existed at the time.
-std::int32_t topic_at(const Incident& incident, const LoggedPartition& partition, UnixMs ms) {
-  const auto alive = std::find_if(partition.topics.begin(), partition.topics.end(), [&](std::int32_t index) {
-    return incident.topics[static_cast<std::size_t>(index)].deleted.value_or(kLatestTime) >= ms;
-  });
-  return alive == partition.topics.end() ? partition.topics.back() : *alive;
-}
-
-BrokerStatus status_at(const StatusChanges& statuses, std::int32_t broker, UnixMs ms) {
-  const auto found = statuses.find(broker);
-  if (found == statuses.end()) return BrokerStatus::unknown;
-  const auto after = std::partition_point(found->second.begin(), found->second.end(), [ms](const auto* c) { return c->ms <= ms; });
-  return after == found->second.begin() ? BrokerStatus::unknown : (*std::prev(after))->status;
-}
-
-/// When the leader of `state` next went down, if it did before `until`.
-const BrokerChange* fall_of_leader(const StatusChanges& statuses, const PartitionState& state, UnixMs until) {
-  const auto found = statuses.find(state.leader);
-  if (found == statuses.end()) return nullptr;
-  auto change = std::partition_point(found->second.begin(), found->second.end(), [&](const auto* c) { return c->ms <= state.ms; });
-  for (; change != found->second.end() && (*change)->ms < until; ++change)
-    if ((*change)->status == BrokerStatus::fenced || (*change)->status == BrokerStatus::stopped) return *change;
-  return nullptr;
-}
-
-/// KRaft's controller does not log elections, so nobody logs that a partition went offline if all its replicas are down. The state
-/// after the leader's fall is offline if a later line or the rules prove it, and unknown otherwise.
-void add_states_after_falls(std::vector<PartitionState>& states, const StatusChanges& statuses, const BrokerLists& lists) {
-  std::vector<PartitionState> all;
-  for (std::size_t i = 0; i < states.size(); ++i) {
-    const PartitionState state = all.emplace_back(states[i]);
-    PartitionState* next = i + 1 < states.size() ? &states[i + 1] : nullptr;
-    const BrokerChange* fall = fall_of_leader(statuses, state, next == nullptr ? kLatestTime : next->ms);
-    if (fall == nullptr) continue;
-    if (next != nullptr && next->leader == kNoLeader && !next->after_gap) {
-      next->ms = fall->ms;
-      continue;
-    }
-    if (next != nullptr && next->ms - fall->ms < kElectionMs && !next->after_gap) continue;
-    const BrokerList& replicas = lists[state.replicas];
-    const bool all_down = !state.partial_replicas && std::all_of(replicas.begin(), replicas.end(), [&](BrokerId id) {
-      return is_down(status_at(statuses, id.v, fall->ms));
-    });
-    all.push_back({.ms = fall->ms,
-                   .source = fall->source,
-                   .leader = all_down ? kNoLeader : kUnknownLeader,
-                   .replicas = state.replicas,
-                   .partial_replicas = state.partial_replicas});
-  }
-  states = std::move(all);
-}
-
 /// Lines add offsets to the states of the metadata log, and the states from before and after it.
-void extend_recorded(std::vector<PartitionState>& recorded, const std::vector<PartitionState>& logged) {
-  std::map<std::int32_t, std::int64_t> start_offsets;
-  for (const PartitionState& state : logged)
-    if (state.start_offset >= 0) start_offsets.emplace(state.partition_epoch, state.start_offset);
-  std::set<std::int32_t> recorded_epochs;
-  for (PartitionState& state : recorded) {
-    recorded_epochs.insert(state.partition_epoch);
-    const auto start = start_offsets.find(state.partition_epoch);
-    if (start != start_offsets.end() && state.partition_epoch >= 0) state.start_offset = start->second;
+std::vector<LoggedState> extend_recorded(const std::vector<PartitionState>& recorded, std::vector<LoggedState> logged) {
+  std::map<std::int32_t, const LoggedState*> by_epoch;
+  for (const LoggedState& each : logged)
+    if (each.state.partition_epoch >= 0) by_epoch.emplace(each.state.partition_epoch, &each);
+  std::vector<LoggedState> all;
+  all.reserve(recorded.size());
+  std::int32_t last = -1;
+  for (const PartitionState& state : recorded) {
+    LoggedState& each = all.emplace_back(LoggedState{.state = state, .last_ms = state.ms, .is_recorded = true});
+    last = std::max(last, state.partition_epoch);
+    const auto same = by_epoch.find(state.partition_epoch);
+    if (same == by_epoch.end()) continue;
+    each.state.start_offset = same->second->state.start_offset;
+    each.last_ms = std::max(each.last_ms, same->second->last_ms);
   }
-  const std::int32_t first = recorded.front().partition_epoch;
-  const std::int32_t last = *recorded_epochs.rbegin();
-  std::vector<PartitionState> before;
+  std::vector<LoggedState> before;
   // After a gap in the metadata log, its changes have no epochs, and lines cannot be placed among them.
   const bool can_append = recorded.back().partition_epoch >= 0 || recorded.back().after_gap;
-  for (PartitionState state : logged) {
-    if (state.partition_epoch >= 0 && state.partition_epoch < first) {
+  for (LoggedState& each : logged) {
+    PartitionState& state = each.state;
+    if (state.partition_epoch >= 0 && state.partition_epoch < recorded.front().partition_epoch) {
       state.ms = std::min(state.ms, recorded.front().ms);
-      before.push_back(state);
+      before.push_back(std::move(each));
     } else if (can_append && last >= 0 && state.partition_epoch > last) {
-      state.ms = std::max(state.ms, recorded.back().ms);
-      recorded.push_back(state);
+      state.ms = std::max(state.ms, all.back().state.ms);
+      state.after_gap = state.partition_epoch > all.back().state.partition_epoch + 1;
+      all.push_back(std::move(each));
     }
   }
-  recorded.insert(recorded.begin(), before.begin(), before.end());
+  if (!before.empty()) all.front().state.after_gap = before.back().state.partition_epoch < recorded.front().partition_epoch;
+  all.insert(all.begin(), before.begin(), before.end());
+  return all;
 }
 
-void mark_lagging(std::vector<PartitionState>& states, const Observation& proposal, const BrokerLists& lists) {
+void mark_lagging(std::vector<LoggedState>& states, const Observation& proposal, const BrokerLists& lists) {
   const UnixMs ms = proposal.state.ms;
-  auto state = std::partition_point(states.begin(), states.end(), [&](const auto& s) { return s.ms < ms - kElectionMs; });
-  for (; state != states.end() && state->ms < ms + kProposalMs; ++state) {
-    if (state->leader != proposal.writer || !lists.same_members(state->isr, proposal.state.isr)) continue;
-    state->lagging = true;
+  auto each = std::ranges::partition_point(states, [&](const LoggedState& s) { return s.state.ms < ms - kProposalLateMs; });
+  for (; each != states.end() && each->state.ms < ms + kProposalMs; ++each) {
+    if (each->state.leader != proposal.writer || !lists.same_members(each->state.isr, proposal.state.isr)) continue;
+    each->state.lagging = true;
     return;
   }
 }
 
+/// If the last thing known of a partition is that its leader deleted its log, it may have been deleted or moved.
+void end_at_deleted_log(std::vector<LoggedState>& states, const std::vector<Observation>& lines) {
+  const auto deletion =
+      std::find_if(lines.rbegin(), lines.rend(), [](const auto& line) { return line.kind == Observation::Kind::log_deleted; });
+  if (deletion == lines.rend() || states.empty() || states.back().state.ms > deletion->state.ms + kLogDeletionMs) return;
+  const PartitionState last = states.back().state;
+  if (states.back().is_recorded || (last.leader >= 0 && last.leader != deletion->writer && deletion->writer >= 0)) return;
+  UnixMs ms = std::max(deletion->state.ms, last.ms);
+  while (states.size() > 1 && states.back().state.leader == kNoLeader &&
+         states.back().state.ms > deletion->state.ms - kLogDeletionMs) {
+    ms = states.back().state.ms;
+    states.pop_back();
+  }
+  states.push_back(
+      {{.ms = ms, .source = deletion->state.source, .replicas = last.replicas, .partial_replicas = last.partial_replicas}, ms});
+}
+
 class PartitionJoiner {
  public:
-  explicit PartitionJoiner(Incident& incident) : incident_(incident) {
-    for (const BrokerChange& change : incident.broker_changes)
-      if (change.sets_status()) statuses_[change.node].push_back(&change);
-  }
+  explicit PartitionJoiner(Collected& collected)
+      : collected_(collected),
+        incident_(collected.incident),
+        coverage_(incident_),
+        recorded_topics_(std::ssize(incident_.topics)) {}
 
-  void join(const LoggedPartition& partition, const std::vector<std::vector<Observation>>& incarnations) {
-    std::set<std::int32_t> recorded_topics;
-    for (const std::int32_t index : partition.topics)
-      if (!states_of(index, partition.number).empty()) recorded_topics.insert(index);
-    for (const std::vector<Observation>& lines : incarnations) {
-      if (lines.empty()) continue;
-      const std::int32_t index = topic_at(incident_, partition, lines.front().state.ms);
-      std::vector<PartitionState>& states = states_of(index, partition.number);
-      std::vector<PartitionState> logged = states_from_lines(lines, incident_);
-      if (recorded_topics.contains(index)) {
-        extend_recorded(states, logged);
-      } else {
-        add_states_after_falls(logged, statuses_, incident_.lists);
-        for (PartitionState& state : logged) state.ms = std::max(state.ms, states.empty() ? 0 : states.back().ms);
-        states.insert(states.end(), logged.begin(), logged.end());
+  void join(std::int32_t index, std::int32_t number, const std::vector<Observation>& all_lines) {
+    TopicHistory& topic = topic_at(index);
+    if (!collected_.reserve_partition(topic, number)) return;
+    std::vector<PartitionState>& history = topic.partitions[static_cast<std::size_t>(number)];
+    const bool is_recorded = !history.empty();
+    std::vector<LoggedState> states;
+    for (const std::vector<Observation>& lines : is_recorded ? std::vector(1, all_lines) : split_incarnations(all_lines)) {
+      std::vector<LoggedState> part = states_from_lines(lines, coverage_, incident_, has_contradiction_);
+      if (is_recorded) part = extend_recorded(history, std::move(part));
+      if (!topic.deleted) end_at_deleted_log(part, lines);
+      for (LoggedState& each : part) {
+        each.state.ms = std::max(each.state.ms, states.empty() ? 0 : states.back().state.ms);
+        // A ZooKeeper controller takes the partitions of a topic offline to delete them.
+        if (each.is_recorded || each.state.ms < topic.deleted.value_or(INT64_MAX)) states.push_back(std::move(each));
       }
-      for (const Observation& line : lines)
-        if (line.kind == Observation::Kind::isr_shrink_proposal) mark_lagging(states, line, incident_.lists);
-      truncations_.emplace_back(index, partition.number);
-      std::copy_if(lines.begin(), lines.end(), std::back_inserter(truncations_.back().lines), is_about_offsets);
-      if (std::none_of(lines.begin(), lines.end(), [](const auto& line) { return line.kind == Observation::Kind::truncation; }))
-        truncations_.pop_back();
     }
+    std::vector<Observation> about_replicas;
+    for (const Observation& line : all_lines) {
+      if (line.kind == Observation::Kind::isr_shrink_proposal) mark_lagging(states, line, incident_.lists);
+      if (line.log_end >= 0 || line.kind > Observation::Kind::log_deleted) about_replicas.push_back(line);
+    }
+    history = with_inferred_states(std::move(states), topic.deleted.value_or(coverage_.end()), coverage_, incident_);
+    joined_.emplace(index, number);
+    const auto is_trouble = [](const Observation& line) {
+      return line.kind >= Observation::Kind::truncation && line.kind != Observation::Kind::fetcher_truncation;
+    };
+    if (std::ranges::any_of(about_replicas, is_trouble)) troubled_.push_back({index, number, std::move(about_replicas)});
   }
 
   /// Whether records had been committed depends on settings, which depend on when each topic was created.
-  void finish(Collected& collected) {
-    for (TopicHistory& topic : incident_.topics) {
-      if (topic.created || !topic.id.empty() || topic.partitions.empty() || topic.partitions.front().empty()) continue;
-      if (!topic.partitions.front().front().initial) continue;
-      topic.created = kLatestTime;
-      for (const std::vector<PartitionState>& states : topic.partitions)
-        if (!states.empty()) topic.created = std::min(*topic.created, states.front().ms);
+  void finish(const MetadataCoverage& metadata) {
+    for (std::int32_t index = 0; index < std::ssize(incident_.topics); ++index)
+      index < recorded_topics_ ? infer_recorded_states(index) : set_creation(topic_at(index));
+    join_setting_lines(collected_, metadata);
+    for (const Troubled& partition : troubled_) {
+      add_truncations(partition.lines, partition.topic, partition.number, coverage_, incident_);
+      add_symptoms(partition.lines, partition.topic, partition.number, incident_);
     }
-    join_setting_lines(collected);
-    for (const Truncated& partition : truncations_) add_truncations(partition.lines, partition.topic, partition.number, incident_);
     stable_sort(incident_.truncations, [](const auto& a, const auto& b) { return a.ms < b.ms; });
+    stable_sort(incident_.symptoms, [](const auto& a, const auto& b) { return a.ms < b.ms; });
+    if (has_contradiction_) collected_.add_clock_doubt("replay.clock.contradicts_epochs"_msg);
   }
 
  private:
-  struct Truncated {
-    Truncated(std::int32_t topic_index, std::int32_t partition) : topic(topic_index), number(partition) {}
+  struct Troubled {
     std::int32_t topic;
     std::int32_t number;
     std::vector<Observation> lines;
   };
 
-  static bool is_about_offsets(const Observation& line) { return line.log_end >= 0 || line.high_watermark >= 0; }
+  TopicHistory& topic_at(std::int32_t index) { return incident_.topics[static_cast<std::size_t>(index)]; }
 
-  std::vector<PartitionState>& states_of(std::int32_t topic, std::int32_t number) {
-    return incident_.topics[static_cast<std::size_t>(topic)].partitions[static_cast<std::size_t>(number)];
+  void infer_recorded_states(std::int32_t index) {
+    TopicHistory& topic = topic_at(index);
+    for (std::int32_t number = 0; std::vector<PartitionState> & history : topic.partitions) {
+      if (joined_.contains({index, number++}) || history.empty()) continue;
+      history = with_inferred_states(extend_recorded(history, {}), topic.deleted.value_or(coverage_.end()), coverage_, incident_);
+    }
   }
 
+  static void set_creation(TopicHistory& topic) {
+    if (topic.partitions.empty() || topic.partitions.front().empty() || !topic.partitions.front().front().initial) return;
+    topic.created = kLatestTime;
+    for (const std::vector<PartitionState>& states : topic.partitions)
+      if (!states.empty()) topic.created = std::min(*topic.created, states.front().ms);
+  }
+
+  Collected& collected_;
   Incident& incident_;
-  StatusChanges statuses_;
-  std::vector<Truncated> truncations_;
+  const Coverage coverage_;
+  /// The topics of the metadata log come first.
+  std::int64_t recorded_topics_;
+  std::set<std::pair<std::int32_t, std::int32_t>> joined_;
+  std::vector<Troubled> troubled_;
+  bool has_contradiction_ = false;
 };
 
 }  // namespace
 
-std::vector<LoggedPartition> place_log_lines(Collected& collected) {
-  resolve_writers(collected);
-  std::vector<TopicHistory>& topics = collected.incident.topics;
-  std::map<std::string, std::vector<std::int32_t>> by_name;
-  for (std::size_t i = 0; i < topics.size(); ++i) by_name[topics[i].name].push_back(static_cast<std::int32_t>(i));
-
-  std::vector<LoggedPartition> partitions(collected.observations.size());
-  for (std::size_t key = 0; key < partitions.size(); ++key) {
-    const std::deque<Observation>& lines = collected.observations[key];
-    if (lines.empty()) continue;
+void join_partition_lines(Collected& collected, const MetadataCoverage& metadata) {
+  PartitionJoiner joiner(collected);
+  for (std::deque<Observation>& lines : collected.observations) sort_by_time(lines);
+  const LoggedTopics topics(collected);
+  for (std::size_t key = 0; key < collected.observations.size(); ++key) {
+    std::map<std::int32_t, std::vector<Observation>> by_topic;
+    for (const Observation& line : std::exchange(collected.observations[key], {}))
+      by_topic[topics.topic_of(key, line)].push_back(line);
     const std::string_view name = collected.partition_names[static_cast<std::int32_t>(key)];
-    const std::size_t dash = name.rfind('-');
-    std::vector<std::int32_t>& indexes = by_name[std::string(name.substr(0, dash))];
-    if (indexes.empty()) {
-      indexes.push_back(static_cast<std::int32_t>(topics.size()));
-      topics.push_back({.name = std::string(name.substr(0, dash)), .source = lines.front().state.source});
-    }
-    partitions[key].number = leading_int(name.substr(dash + 1)).value_or(-1);
-    for (const std::int32_t index : indexes)
-      if (collected.reserve_partition(topics[static_cast<std::size_t>(index)], partitions[key].number))
-        partitions[key].topics.push_back(index);
+    for (const auto& [topic, own] : by_topic) joiner.join(topic, leading_int(name.substr(name.rfind('-') + 1)).value_or(-1), own);
   }
-  return partitions;
-}
-
-void join_partition_lines(Collected& collected, const std::vector<LoggedPartition>& partitions) {
-  PartitionJoiner joiner(collected.incident);
-  for (std::size_t key = 0; key < partitions.size(); ++key) {
-    std::deque<Observation> lines = std::move(collected.observations[key]);
-    if (partitions[key].topics.empty()) continue;
-    std::stable_sort(lines.begin(), lines.end(), [](const auto& a, const auto& b) { return a.state.ms < b.state.ms; });
-    joiner.join(partitions[key], split_incarnations(lines));
-  }
-  joiner.finish(collected);
+  joiner.finish(metadata);
 }
 
 }  // namespace hw::replay

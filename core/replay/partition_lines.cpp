@@ -119,8 +119,11 @@ PartitionLine read_unclean_change(std::string_view rest, BrokerLists& lists) {
   LineFields fields(rest, rest, LineKind::unclean_election, lists);
   PartitionState& state = fields.line.observation.state;
   fields.read_topic_id(" with topic ID ");
-  state.unclean = true;
   state.leader = fields.changed_number(" leader: ");
+  // The controller also says UNCLEAN if the new leader joins the ISR as its reassignment ends (KAFKA-19212), or comes from the ELR.
+  const bool was_eligible = fields.has(" elr: ") && lists.has(fields.list(" elr: "), state.leader);
+  state.unclean = fields.has("-> RECOVERING") || (!fields.has(" replicas: ") && !was_eligible);
+  state.replicas = fields.changed_list(" replicas: ", kUnknownList);
   state.leader_epoch = fields.changed_number(" leaderEpoch: ");
   state.partition_epoch = fields.changed_number(" partitionEpoch: ");
   state.isr = fields.changed_list(" isr: ", kUnknownList);
@@ -157,8 +160,10 @@ std::optional<PartitionLine> read_broker_line(std::string_view rest, BrokerLists
     if (skip_prefix(rest, "Follower ")) return read_epoch_start(rest, LineKind::follower_start, lists);
   }
   if (skip_prefix(rest, "Skipped the become-leader state change for ") ||
-      skip_prefix(rest, "Skipped the become-follower state change for "))
+      skip_prefix(rest, "Skipped the become-follower state change for ")) {
+    if (has_substring(rest, " due to a storage error")) return LineFields(rest, rest, LineKind::replica_offline, lists).line;
     return read_registration(rest, lists);
+  }
   if (skip_prefix(rest, "The topic partition ") && has_substring(rest, " was marked as RECOVERING"))
     return LineFields(rest, rest, LineKind::recovering, lists).line;
   return std::nullopt;
@@ -181,6 +186,14 @@ std::optional<PartitionLine> read_controller_line(std::string_view rest, BrokerL
 }
 
 std::optional<PartitionLine> read_isr_line(const LogLine& line, BrokerLists& lists) {
+  // Before Kafka 2.6, the leader logs its start to server.log, without the ISR.
+  if (const std::size_t at = line.message.find(" starts at "); at != std::string_view::npos) {
+    LineFields fields(line.message.substr(at), line.message, LineKind::leader_start, lists);
+    Observation& seen = fields.line.observation;
+    seen.state.leader_epoch = fields.number(fields.has("at Leader Epoch ") ? "at Leader Epoch " : "at leader epoch ");
+    seen.log_end = seen.state.start_offset = fields.offset(" from offset ");
+    return fields.line;
+  }
   const bool is_update = line.message.starts_with("ISR updated ");
   if (!is_update && !line.message.starts_with("Shrinking ISR from ")) return std::nullopt;
   LineFields fields(line.message, text_after(line.tag, " "), is_update ? LineKind::isr_update : LineKind::isr_shrink_proposal,
@@ -196,20 +209,41 @@ std::optional<PartitionLine> read_truncation_line(const LogLine& line, BrokerLis
   std::string_view rest = line.message;
   const std::string_view of_log = text_after(line.tag, "partition=");
   if (rest.starts_with("Non-monotonic update of high watermark from ")) {
-    LineFields fields(rest, of_log, LineKind::high_watermark, lists);
+    LineFields fields(rest, of_log, LineKind::high_watermark_drop, lists);
     fields.line.observation.high_watermark = fields.offset("offset=");
+    fields.go_to(" to ");
+    fields.line.observation.log_end = fields.offset("offset=");
     return fields.line;
   }
+  if (skip_prefix(rest, "Partition ") && has_substring(rest, " marked as failed"))
+    return LineFields(rest, rest, LineKind::fetcher_failed, lists).line;
   if (!skip_prefix(rest, "Truncating ")) return std::nullopt;
+  if (has_substring(rest, " with TruncationState(") && skip_prefix(rest, "partition ")) {
+    LineFields fields(rest, rest, LineKind::fetcher_truncation, lists);
+    fields.line.observation.log_end = fields.offset("(offset=");
+    return fields.line;
+  }
   if (rest.starts_with("to offset ")) {
     LineFields fields(rest, of_log, LineKind::truncation, lists);
     fields.line.observation.log_end = fields.offset("to offset ");
     return fields.line;
   }
   if (!has_substring(rest, " below high watermark ") || rest.starts_with("future ")) return std::nullopt;
-  LineFields fields(rest, rest, LineKind::high_watermark, lists);
+  LineFields fields(rest, rest, LineKind::below_high_watermark, lists);
+  fields.line.observation.log_end = fields.offset(" to offset ");
   fields.line.observation.high_watermark = fields.offset(" below high watermark ");
   return fields.line;
+}
+
+std::optional<PartitionLine> read_partition_line(std::string_view component, const LogLine& line, BrokerLists& lists) {
+  if (component == "Broker") return read_broker_line(line.message, lists);
+  if (component == "Partition") return read_isr_line(line, lists);
+  if (component == "Controller" || component == "QuorumController") return read_controller_line(line.message, lists);
+  if (component.ends_with("Log") || component == "ReplicaFetcher") return read_truncation_line(line, lists);
+  std::string_view rest = line.message;
+  if (component.empty() && skip_prefix(rest, "Log for partition ") && has_substring(rest, "scheduled for deletion"))
+    return LineFields(rest, rest, LineKind::log_deleted, lists).line;
+  return std::nullopt;
 }
 
 }  // namespace
@@ -229,15 +263,23 @@ std::optional<BrokerList> leading_brokers(std::string_view text) {
   return ids;
 }
 
-std::optional<PartitionLine> read_partition_line(std::string_view component, const LogLine& line, BrokerLists& lists) {
-  if (component == "Broker") return read_broker_line(line.message, lists);
-  if (component == "Partition") return read_isr_line(line, lists);
-  if (component == "Controller" || component == "QuorumController") return read_controller_line(line.message, lists);
-  if (component.ends_with("Log") || component == "ReplicaFetcher") return read_truncation_line(line, lists);
-  std::string_view rest = line.message;
-  if (component.empty() && skip_prefix(rest, "Log for partition ") && has_substring(rest, "scheduled for deletion"))
-    return LineFields(rest, rest, LineKind::log_deleted, lists).line;
-  return std::nullopt;
+void read_partition_lines(std::string_view component, const LogLine& line, BrokerLists& lists, std::vector<PartitionLine>& found) {
+  if (const std::optional<PartitionLine> one = read_partition_line(component, line, lists)) found.push_back(*one);
+  if (component != "ReplicaManager" || !has_substring(line.message, " in the failed log directory ")) return;
+  std::string_view names = text_after(line.message, "stopped fetcher for partitions ");
+  for (names = names.substr(0, names.find(' ')); !names.empty(); names = text_after(names, ","))
+    found.push_back(LineFields(names, names, LineKind::replica_offline, lists).line);
+}
+
+std::optional<PartitionLine> read_rejection(std::string_view text, BrokerLists& lists) {
+  const bool is_old = has_substring(text, "Number of insync replicas for partition ");
+  if (!is_old && !has_substring(text, " is insufficient to satisfy the min.isr ")) return std::nullopt;
+  LineFields fields(text, text_after(text, " for partition "), LineKind::rejected_write, lists);
+  fields.line.observation.log_end = fields.number(is_old ? "required minimum [" : "requirement of ");
+  // Newer versions print the size of the ISR first, and its members at the end.
+  const std::string_view marker = fields.has("broker.id are : ") ? "broker.id are : " : "current ISR ";
+  if (!is_old && !text_after(text, marker).starts_with(':')) fields.line.observation.state.isr = fields.list(marker);
+  return fields.line;
 }
 
 }  // namespace hw::replay

@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string_view>
+#include <vector>
 
 #include "core/replay/collected.h"
 #include "core/replay/log_line.h"
@@ -20,8 +21,11 @@ struct PartitionLine {
   bool is_whole = true;
 };
 
-/// `component` is the first word of the line's tag. Returns nothing for any other line.
-std::optional<PartitionLine> read_partition_line(std::string_view component, const LogLine& line, BrokerLists& lists);
+/// `component` is the first word of the line's tag. Adds one entry to `found` for each partition that a known line is about.
+void read_partition_lines(std::string_view component, const LogLine& line, BrokerLists& lists, std::vector<PartitionLine>& found);
+
+/// Reads the message of a NotEnoughReplicasException. Returns nothing for any other text.
+std::optional<PartitionLine> read_rejection(std::string_view text, BrokerLists& lists);
 
 /// Reads "1,2", "[1, 2]", "List(1, 2)" or "Set(1, 2)" from the front of `text`. Fails if a bracket is not closed.
 std::optional<BrokerList> leading_brokers(std::string_view text);

@@ -63,7 +63,8 @@ void merge_into(PartitionState& state, const Observation& line) {
   if (more.leader != kUnknownLeader) state.leader = more.leader;
   state.leader_epoch = std::max(state.leader_epoch, more.leader_epoch);
   state.partition_epoch = std::max(state.partition_epoch, more.partition_epoch);
-  state.start_offset = std::max(state.start_offset, more.start_offset);
+  // A leader that restarts in the same epoch logs its new log end.
+  if (state.start_offset < 0) state.start_offset = more.start_offset;
   // Brokers print the ISR as a set, and controllers in its real order.
   const bool has_order = line.kind == SeenKind::registration || line.kind == SeenKind::zookeeper_state;
   if (more.isr != kUnknownList && (state.isr == kUnknownList || has_order)) state.isr = more.isr;
@@ -127,20 +128,42 @@ void fill_replicas(std::vector<PartitionState>& states, const std::vector<Observ
   }
 }
 
+/// A broker deletes its log when a reassignment takes the replica away. Few other lines have the new assignment.
+void remove_replica(std::vector<PartitionState>& states, const Observation& deletion, BrokerLists& lists) {
+  constexpr std::int64_t kDeletionMs = 5000;
+  for (PartitionState& state : states) {
+    if (state.ms < deletion.state.ms - kDeletionMs || state.leader < 0 || state.isr == kUnknownList) continue;
+    const bool is_replica = lists.has(state.isr, deletion.writer) || lists.has(state.adding, deletion.writer);
+    if (is_replica && state.ms > deletion.state.ms) return;
+    BrokerList replicas = lists[state.replicas];
+    if (!is_replica && std::erase(replicas, BrokerId{deletion.writer}) > 0) state.replicas = lists.add(replicas);
+  }
+}
+
 }  // namespace
 
-std::vector<PartitionState> states_from_lines(const std::vector<Observation>& lines, Incident& incident) {
+std::vector<LoggedState> states_from_lines(const std::vector<Observation>& lines, const Coverage& coverage, Incident& incident,
+                                           bool& is_contradicted) {
+  std::vector<LoggedState> logged;
   std::vector<PartitionState> states;
   std::vector<std::int32_t> order_epochs;
   std::vector<bool> from_zookeeper;
   for (const auto& [leader_epoch, line] : lines_in_order(lines)) {
     if (states.empty() || leader_epoch != order_epochs.back() || !is_same_state(states.back(), *line, incident.lists)) {
       states.push_back(state_of(*line));
+      states.back().seen_late = true;
+      logged.emplace_back();
       order_epochs.push_back(leader_epoch);
       from_zookeeper.push_back(false);
     }
     merge_into(states.back(), *line);
+    if (line->is_prompt(incident.lists)) states.back().seen_late = false;
     if (line->kind == SeenKind::zookeeper_state) from_zookeeper.back() = true;
+    if (line->kind == SeenKind::leader_start) logged.back().leader_starts.emplace_back(line->state.ms, line->state.source);
+    // A controller that starts repeats the first state of each partition, and a leader epoch can have several ISRs.
+    const bool is_replayed = line->kind == SeenKind::registration && line->is_creation();
+    if (!is_replayed && (line->state.partition_epoch >= 0 || states.back().leader == kNoLeader))
+      logged.back().last_ms = std::max(logged.back().last_ms, line->state.ms);
   }
   for (std::size_t i = 1; i < states.size(); ++i) {
     const bool named_unclean = states[i].unclean;
@@ -148,12 +171,27 @@ std::vector<PartitionState> states_from_lines(const std::vector<Observation>& li
     // With KRaft, an eligible leader replica also comes from outside the ISR.
     if (!from_zookeeper[i]) states[i].unclean = named_unclean;
   }
-  for (std::size_t i = states.size(); i > 1; --i) states[i - 2].ms = std::min(states[i - 2].ms, states[i - 1].ms);
+  for (std::size_t i = states.size(); i > 1; --i) {
+    PartitionState& earlier = states[i - 2];
+    // A node that starts goes through old states.
+    const bool is_replayed = logged[i - 2].last_ms == 0 || coverage.status_at(earlier.leader, earlier.ms) != BrokerStatus::running;
+    is_contradicted = is_contradicted || (!earlier.seen_late && !is_replayed && earlier.ms > states[i - 1].ms + kCoverageSlackMs);
+    earlier.seen_late = earlier.seen_late || earlier.ms > states[i - 1].ms + kCoverageSlackMs;
+    earlier.ms = std::min(earlier.ms, states[i - 1].ms);
+  }
   for (const Observation& line : lines)
     if (line.kind == SeenKind::recovering) mark_recovering(states, line);
-  if (!states.empty()) states.front().initial = states.front().leader_epoch == 0 && states.front().partition_epoch <= 0;
+  if (!states.empty())
+    states.front().initial =
+        states.front().leader_epoch == 0 && states.front().partition_epoch <= 0 && states.front().start_offset <= 0;
   fill_replicas(states, lines, incident.lists);
-  return states;
+  for (const Observation& line : lines)
+    if (line.kind == SeenKind::log_deleted) remove_replica(states, line, incident.lists);
+  for (std::size_t i = 0; i < states.size(); ++i) {
+    logged[i].state = states[i];
+    logged[i].last_ms = std::max(logged[i].last_ms, states[i].ms);
+  }
+  return logged;
 }
 
 }  // namespace hw::replay

@@ -4,6 +4,7 @@
 
 #include "core/replay/simulation.h"
 #include "core/replay/story.h"
+#include "core/replay/wall_time.h"
 
 namespace hw::replay {
 namespace {
@@ -31,6 +32,7 @@ std::vector<UnixMs> change_times(const Timeline& timeline) {
   add_all(timeline.steps());
   add_all(incident.broker_changes);
   add_all(incident.cluster_settings);
+  add_all(incident.static_settings);
   for (const TopicHistory& topic : incident.topics) {
     times.push_back(topic.settings_known_from.value_or(0));
     add_all(topic.settings);
@@ -58,9 +60,11 @@ Player::Player(Incident incident, const std::string& name, engine::Mailbox& mail
   source_.cluster_id = timeline.incident().cluster_id;
   source_.began_unix_ms = timeline.begin();
   if (timeline.incident().is_damaged()) source_.trouble = "replay.input.incomplete"_msg;
-  source_.replay =
-      std::make_shared<const api::ReplayView>(api::ReplayView{std::nullopt, !timeline.incident().is_empty(), replay_.summary});
-  now_ = timeline.time_of(before_first_failure(timeline));
+  api::ReplayView view{std::nullopt, !timeline.incident().is_empty(), replay_.summary};
+  for (const std::size_t number : replay_.listed_incidents())
+    view.incidents.push_back({number, wall_time_text(replay_.period_of(number).from).substr(0, 16), replay_.summary_of(number)});
+  source_.replay = std::make_shared<const api::ReplayView>(std::move(view));
+  now_ = timeline.time_of(before_first_failure(replay_));
 }
 
 void Player::seek(Time when) {

@@ -6,6 +6,7 @@
 #include "core/base/printable.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/rules.h"
+#include "core/replay/bundle.h"
 #include "core/replay/joining.h"
 #include "core/replay/log_line.h"
 #include "core/replay/readers.h"
@@ -25,16 +26,18 @@ namespace fs = std::filesystem;
 constexpr std::size_t kHeadBytes = std::size_t{64} << 10;
 constexpr std::size_t kDescribeBytesMax = std::size_t{128} << 20;
 constexpr std::size_t kFilesMax = 20000;
+// A bundle of all nodes can hold one of each node, with compressed files in it.
+constexpr int kBundleDepthMax = 3;
 
 /// A log directory also holds data partitions, indexes and small files of Kafka's own.
-bool may_be_input(const fs::path& path) {
+bool may_be_input(const fs::path& path, bool is_on_disk) {
   const std::string name = path.filename().string();
   const std::string folder = path.parent_path().filename().string();
   const bool is_segment = name.size() > 20 && std::all_of(name.begin(), name.begin() + 20, is_digit);
   const bool in_partition = folder.find('-') != std::string::npos &&
                             (is_digit(folder.back()) || folder.ends_with("-delete") || folder.ends_with("-future"));
   std::error_code ignored;
-  const bool is_beside_data = fs::exists(path.parent_path() / "leader-epoch-checkpoint", ignored);
+  const bool is_beside_data = !is_on_disk || fs::exists(path.parent_path() / "leader-epoch-checkpoint", ignored);
   if (is_segment && in_partition && is_beside_data && folder != "__cluster_metadata-0") return false;
   for (const std::string_view ending : {"index", ".snapshot", "-checkpoint", "bootstrap.checkpoint", "partition.metadata",
                                         "quorum-state", ".properties", ".part", ".hwreplay", ".html", ".hw", ".md"})
@@ -47,11 +50,22 @@ std::vector<std::string> files_below(const std::string& folder) {
   std::error_code error;
   for (fs::recursive_directory_iterator it(folder, error), end; !error && it != end && files.size() <= kFilesMax;
        it.increment(error))
-    if (std::error_code ignored; it->is_regular_file(ignored) && may_be_input(it->path())) files.push_back(it->path().string());
+    if (std::error_code ignored; it->is_regular_file(ignored) && may_be_input(it->path(), true))
+      files.push_back(it->path().string());
   std::sort(files.begin(), files.end());
   // Opening the folder as a file reports that it was not listed in full.
   if (error || files.size() > kFilesMax) files.push_back(folder);
   return files;
+}
+
+std::string cluster_id_in(InputStream& properties) {
+  return std::string(leading_name(text_after(properties.peek(kHeadBytes), "cluster.id=")).substr(0, 22));
+}
+
+/// logrotate's copytruncate leaves zero bytes before the text.
+void skip_leading_zeros(InputStream& in) {
+  for (std::string_view head; (head = in.peek(kHeadBytes)).starts_with('\0');)
+    in.skip(std::min(head.find_first_not_of('\0'), head.size()));
 }
 
 /// meta.properties lies in the log directory, beside the folder of the metadata log.
@@ -59,7 +73,7 @@ std::string cluster_id_near(const fs::path& segment, ReadProgress& progress) {
   for (const fs::path& folder : {segment.parent_path(), segment.parent_path().parent_path()}) {
     if (std::error_code ignored; !fs::is_regular_file(folder / "meta.properties", ignored)) continue;
     Result<InputStream> in = InputStream::open((folder / "meta.properties").string(), progress);
-    if (in) return std::string(leading_name(text_after(in.value().peek(kHeadBytes), "cluster.id=")).substr(0, 22));
+    if (in) return cluster_id_in(in.value());
   }
   return {};
 }
@@ -81,8 +95,9 @@ std::string preset_for_log(const FileFacts& file) {
 
 class IncidentReader {
  public:
-  /// Reads one file, and returns its index. A file that the user did not name may be anything.
-  std::int32_t read(InputStream& in, const std::string& name, const std::string& folder, bool was_named) {
+  /// Reads one file or bundle. A file that the user did not name may be anything.
+  void read(InputStream& in, const std::string& name, const std::string& folder, bool was_named, int depth = 0) {
+    if (depth < kBundleDepthMax && is_packed(in.peek(kHeadBytes))) return read_bundle(in, name, folder, was_named, depth);
     const std::int32_t file = collected_.add_file(printable(name), InputKind::metadata_log);
     collected_.file(file).folder = folder;
     const bool is_known = read_by_content(in, file);
@@ -93,7 +108,6 @@ class IncidentReader {
       was_named ? collected_.add_damage(text) : skipped_.push_back(file);
       ++collected_.file(file).problems;
     }
-    return file;
   }
 
   Collected& collected() { return collected_; }
@@ -101,12 +115,17 @@ class IncidentReader {
   Incident finish() {
     if (saved_ && collected_.files.size() == 1 && !collected_.incident.is_damaged()) return std::move(*saved_);
     if (saved_) collected_.add_damage("replay.input.saved_with_others"_msg);
+    add_bundled_cluster_ids();
+    resolve_writers(collected_);
+    choose_among_successive_clusters(collected_);
     reject_other_clusters(collected_);
+    set_preset();
     const MetadataCoverage metadata = apply_metadata(collected_);
-    const std::vector<LoggedPartition> partitions = place_log_lines(collected_);
-    align_clocks(collected_, metadata, partitions);
+    remove_clock_steps(collected_);
+    align_clocks(collected_, metadata);
+    add_coverage(collected_, metadata);
     join_broker_lines(collected_, metadata);
-    join_partition_lines(collected_, partitions);
+    join_partition_lines(collected_, metadata);
     for (const auto& [file, text] : described_) read_describe(text, file, collected_);
     complete_brokers();
     report_files();
@@ -114,16 +133,46 @@ class IncidentReader {
   }
 
  private:
+  void read_bundle(InputStream& in, const std::string& name, const std::string& folder, bool was_named, int depth) {
+    const std::string failure = unpack(in, [&](const std::string& entry_name, InputStream& entry) {
+      if (entry_name.empty()) return read(entry, name, folder, was_named, depth + 1);
+      const fs::path path = (fs::path(name) / fs::path(entry_name).relative_path()).lexically_normal();
+      const std::string entry_folder = (fs::path(folder) / path.parent_path()).string();
+      if (path.filename() == "meta.properties") bundled_cluster_ids_[entry_folder] = cluster_id_in(entry);
+      if (may_be_input(path, false) && collected_.files.size() <= kFilesMax)
+        read(entry, path.generic_string(), entry_folder, false, depth + 1);
+    });
+    const Text cause = !in.failure().empty()                 ? Text(in.failure())
+                       : collected_.files.size() > kFilesMax ? Text("replay.input.folder_not_listed"_msg)
+                                                             : Text(failure);
+    if (!cause.empty()) collected_.add_damage(Text::of("replay.input.ends_early"_msg, printable(name), in.position(), cause));
+  }
+
+  void add_bundled_cluster_ids() {
+    for (FileFacts& file : collected_.files)
+      for (const std::string& folder : {file.folder, fs::path(file.folder).parent_path().string()})
+        if (!file.ranges.empty() && bundled_cluster_ids_.contains(folder)) file.cluster_id = bundled_cluster_ids_[folder];
+  }
+
+  /// A metadata log replaces it.
+  void set_preset() {
+    for (const FileFacts& file : collected_.files) {
+      const std::string preset = file.rejected ? std::string() : preset_for_log(file);
+      if (!preset.empty() && (collected_.incident.preset.empty() || file.has_zookeeper)) collected_.incident.preset = preset;
+    }
+  }
+
   bool read_by_content(InputStream& in, std::int32_t file) {
     const auto set_kind = [&](InputKind kind) { collected_.incident.files[static_cast<std::size_t>(file)].kind = kind; };
     if (looks_like_segment(in.peek(kHeadBytes))) {
       read_metadata_log(in, file, collected_);
       return true;
     }
+    skip_leading_zeros(in);
     in.detect_text_encoding();
     const std::string_view head = in.peek(kHeadBytes);
     // A segment that was just rolled, and a log that was just rotated, are empty.
-    if (head.empty()) return true;
+    if (head.empty()) return in.position() == 0;
     if (is_replay_file(head)) {
       saved_ = read_replay_file(in, collected_.file_name(file));
       return true;
@@ -138,10 +187,9 @@ class IncidentReader {
       described_.emplace_back(file, in.peek(kDescribeBytesMax));
       return true;
     }
-    // An archive has the text of its files in it, but also their headers and binary files.
-    if (head.substr(0, 512).find('\0') != std::string_view::npos) return false;
+    if (head.substr(0, 512).find('\0') != std::string_view::npos && !has_log_line(head.substr(0, 512))) return false;
     set_kind(InputKind::broker_log);
-    return read_broker_log(in, file, collected_) > 0;
+    return read_broker_log(in, file, collected_);
   }
 
   /// A broker can appear only in an ISR or an assignment.
@@ -160,9 +208,8 @@ class IncidentReader {
     for (std::int32_t index = 0; index < std::ssize(collected_.files); ++index) {
       const FileFacts& file = collected_.file(index);
       if (file.facts == 0 && file.problems == 0) irrelevant.push_back(index);
-      const std::string preset = file.rejected ? std::string() : preset_for_log(file);
-      if (!preset.empty() && (collected_.incident.preset.empty() || file.has_zookeeper)) collected_.incident.preset = preset;
     }
+    if (std::ranges::any_of(collected_.files, &FileFacts::is_before_1_0)) collected_.add_damage("replay.input.before_1_0"_msg);
     if (!irrelevant.empty()) collected_.add_note(Text::of("replay.input.nothing_relevant"_msg, some_names(irrelevant)));
     if (!skipped_.empty()) collected_.add_note(Text::of("replay.input.skipped"_msg, some_names(skipped_)));
     if (collected_.incident.is_empty()) collected_.add_damage("replay.input.nothing_to_replay"_msg);
@@ -180,6 +227,8 @@ class IncidentReader {
   std::optional<Incident> saved_;
   std::vector<std::pair<std::int32_t, std::string>> described_;
   std::vector<std::int32_t> skipped_;
+  /// By folder.
+  std::map<std::string, std::string> bundled_cluster_ids_;
 };
 
 bool is_folder(const std::string& path) {
@@ -227,10 +276,13 @@ Incident read_incident(const std::vector<std::string>& paths, ReadProgress& prog
       continue;
     }
     const bool was_named = std::find(paths.begin(), paths.end(), file) != paths.end();
-    const std::int32_t index = reader.read(in.value(), file.substr(common), fs::path(file).parent_path().string(), was_named);
-    FileFacts& facts = reader.collected().file(index);
-    if (reader.collected().incident.files.back().kind == InputKind::metadata_log)
-      facts.cluster_id = cluster_id_near(file, progress);
+    const std::string folder = fs::path(file).parent_path().string();
+    std::vector<FileFacts>& facts = reader.collected().files;
+    const std::size_t count = facts.size();
+    reader.read(in.value(), file.substr(common), folder, was_named);
+    if (facts.size() == count + 1 && facts.back().folder == folder &&
+        reader.collected().incident.files.back().kind == InputKind::metadata_log)
+      facts.back().cluster_id = cluster_id_near(file, progress);
     if (progress.cancelled) break;
   }
   if (!progress.cancelled) return reader.finish();

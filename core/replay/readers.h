@@ -17,8 +17,8 @@ void read_metadata_log(InputStream& in, std::int32_t file, Collected& collected)
 /// The output of kafka-dump-log --cluster-metadata-decoder.
 void read_metadata_dump(InputStream& in, std::int32_t file, Collected& collected);
 
-/// server.log, state-change.log or controller.log. Returns the number of lines that have a time and a level.
-std::int64_t read_broker_log(InputStream& in, std::int32_t file, Collected& collected);
+/// server.log, state-change.log or controller.log. Returns whether it is such a log.
+bool read_broker_log(InputStream& in, std::int32_t file, Collected& collected);
 
 /// The output of kafka-topics --describe. It only fills in what the logs lack, so it is read after they were joined.
 void read_describe(std::string_view text, std::int32_t file, Collected& collected);

@@ -32,7 +32,9 @@ constexpr auto kStoredFlags =
                                                                    {"lagging", &PartitionState::lagging},
                                                                    {"partial_replicas", &PartitionState::partial_replicas},
                                                                    {"after_gap", &PartitionState::after_gap},
-                                                                   {"initial", &PartitionState::initial}});
+                                                                   {"initial", &PartitionState::initial},
+                                                                   {"seen_late", &PartitionState::seen_late},
+                                                                   {"inferred", &PartitionState::inferred}});
 
 class ReplayFileWriter {
  public:
@@ -40,15 +42,15 @@ class ReplayFileWriter {
 
   void write() {
     put({{"format", kFormatName}, {"version", kReplayFileVersion}});
-    put({{"type", "cluster"},
-         {"id", incident_.cluster_id},
-         {"preset", incident_.preset},
-         {"server_logs", incident_.brokers_with_logs}});
+    put({{"type", "cluster"}, {"id", incident_.cluster_id}, {"preset", incident_.preset}});
     for (const InputFile& file : incident_.files)
       put({{"type", "file"}, {"name", file.name}, {"kind", name_in(kInputKindNames, file.kind)}});
-    for (const Note& note : incident_.notes) put({{"type", "note"}, {"damage", note.is_damage}, {"text", note.text.english()}});
+    for (const Note& note : incident_.notes)
+      put({{"type", "note"}, {"damage", note.is_damage}, {"clocks", note.is_about_clocks}, {"text", note.text.english()}});
     for (const auto& [id, rack] : incident_.brokers) put({{"type", "broker"}, {"id", id}, {"rack", rack}});
-    for (const auto& [setting, value] : incident_.static_settings) put_setting("static", {0, setting, value});
+    for (const auto& [log, node, period] : incident_.coverage)
+      put({{"type", "coverage"}, {"log", name_in(kLogKindNames, log)}, {"node", node}, {"from", period.from}, {"to", period.to}});
+    for (const SettingChange& change : incident_.static_settings) put_setting("static", change);
     for (const SettingChange& change : incident_.cluster_settings) put_setting("cluster", change);
     for (const BrokerChange& change : incident_.broker_changes)
       put({{"type", "broker_change"},
@@ -59,6 +61,7 @@ class ReplayFileWriter {
            {"source", source(change.source)}});
     for (const TopicHistory& topic : incident_.topics) put_topic(topic);
     for (const Truncation& truncation : incident_.truncations) put_truncation(truncation);
+    for (const Symptom& symptom : incident_.symptoms) put_symptom(symptom);
     put({{"type", "end"}});
   }
 
@@ -124,6 +127,18 @@ class ReplayFileWriter {
          {"evidence_source", source(truncation.evidence_source)}});
   }
 
+  void put_symptom(const Symptom& symptom) {
+    put({{"type", "symptom"},
+         {"ms", symptom.ms},
+         {"topic", symptom.topic},
+         {"partition", symptom.partition},
+         {"broker", symptom.broker},
+         {"kind", name_in(kSymptomNames, symptom.kind)},
+         {"value", symptom.value},
+         {"earlier_value", symptom.earlier_value},
+         {"source", source(symptom.source)}});
+  }
+
   const Incident& incident_;
   os::OutputFile& file_;
 };
@@ -137,13 +152,35 @@ class ReplayFileReader {
     if (type == "state") take_state(line);
     if (type == "cluster") take_cluster(line);
     if (type == "file") incident.files.push_back({text(line, "name"), named<InputKind>(kInputKindNames, line, "kind")});
-    if (type == "note") incident.notes.push_back({line.at("damage"), text(line, "text")});
+    if (type == "note") incident.notes.push_back({line.at("damage"), text(line, "text"), line.value("clocks", false)});
     if (type == "broker") incident.brokers.emplace(small(line.at("id"), 0), text(line, "rack"));
     if (type == "setting") take_setting(line);
     if (type == "broker_change") take_broker_change(line);
     if (type == "topic") take_topic(line);
     if (type == "truncation") take_truncation(line);
+    if (type == "symptom") take_symptom(line);
+    if (type == "coverage") take_coverage(line);
     return type == "end";
+  }
+
+  /// Version 1 has no periods, but took each of its logs to cover the whole history.
+  void migrate_from_version_1() {
+    Period whole{kLatestTime, 0};
+    const auto include = [&whole](UnixMs ms) { whole = {ms > 0 ? std::min(whole.from, ms) : whole.from, std::max(whole.to, ms)}; };
+    for (const BrokerChange& change : incident.broker_changes) include(change.ms);
+    for (const Truncation& truncation : incident.truncations) include(truncation.ms);
+    for (const TopicHistory& topic : incident.topics) {
+      include(topic.deleted.value_or(0));
+      for (const std::vector<PartitionState>& states : topic.partitions)
+        for (std::size_t i = 0; i < states.size(); ++i)
+          if (i == 0 || states[i].leader != states[i - 1].leader || !incident.lists.same_members(states[i].isr, states[i - 1].isr))
+            include(states[i].ms);
+    }
+    if (whole.length() < 0) return;
+    if (std::ranges::any_of(incident.files, [](const InputFile& file) { return file.kind <= InputKind::metadata_dump; }))
+      incident.coverage.push_back({LogKind::metadata_log, -1, whole});
+    for (const LogKind log : {LogKind::any_level, LogKind::server_log, LogKind::state_change_log})
+      for (const std::int32_t broker : server_logs_) incident.coverage.push_back({log, broker, whole});
   }
 
   Incident incident;
@@ -197,13 +234,27 @@ class ReplayFileReader {
   void take_cluster(const json& line) {
     incident.cluster_id = text(line, "id");
     incident.preset = text(line, "preset");
-    for (const json& id : line.at("server_logs")) incident.brokers_with_logs.push_back(small(id, 0));
+    for (const json& id : line.value("server_logs", json::array())) server_logs_.push_back(small(id, 0));
+  }
+
+  void take_coverage(const json& line) {
+    const Period period{time(line.at("from")), time(line.at("to"))};
+    require(period.length() >= 0);
+    incident.coverage.push_back({named<LogKind>(kLogKindNames, line, "log"), small(line.at("node"), -1), period});
+  }
+
+  void take_symptom(const json& line) {
+    const std::int32_t topic = index(line.at("topic"), incident.topics.size());
+    incident.symptoms.push_back({time(line.at("ms")), source(line.at("source")), topic,
+                                 index(line.at("partition"), incident.topics[static_cast<std::size_t>(topic)].partitions.size()),
+                                 small(line.at("broker"), -1), named<Symptom::Kind>(kSymptomNames, line, "kind"),
+                                 number(line.at("value"), -1, INT64_MAX), number(line.at("earlier_value"), -1, INT64_MAX)});
   }
 
   void take_setting(const json& line) {
     const SettingChange change{time(line.at("ms")), named<Setting>(kSettingNames, line, "name"), small(line.at("value"), -1)};
     const std::string scope = line.at("scope");
-    if (scope == "static") incident.static_settings[change.setting] = change.value;
+    if (scope == "static") incident.static_settings.push_back(change);
     if (scope == "cluster") incident.cluster_settings.push_back(change);
     if (scope == "topic") last_topic().settings.push_back(change);
   }
@@ -263,6 +314,7 @@ class ReplayFileReader {
   }
 
   std::int64_t partitions_ = 0;
+  std::vector<std::int32_t> server_logs_;
 };
 
 }  // namespace
@@ -274,18 +326,21 @@ bool is_replay_file(std::string_view head) {
 Incident read_replay_file(InputStream& in, const std::string& name) {
   ReplayFileReader reader;
   Text problem;
+  json version;
   try {
-    const json version = parse_json_or_throw(in.next_line().value_or("")).at("version");
-    if (version != kReplayFileVersion) problem = Text::of("replay.file.other_version"_msg, name, printable(json_text(version)));
+    version = parse_json_or_throw(in.next_line().value_or("")).at("version");
+    if (version != 1 && version != kReplayFileVersion)
+      problem = Text::of("replay.file.other_version"_msg, name, printable(json_text(version)));
     while (problem.empty()) {
       const std::optional<std::string_view> line = in.next_line();
       if (!line) problem = Text::of("replay.file.cut_off"_msg, name, in.line_number());
-      if (line && !trim(*line).empty() && reader.take(parse_json_or_throw(*line))) return std::move(reader.incident);
+      if (line && !trim(*line).empty() && reader.take(parse_json_or_throw(*line))) break;
     }
   } catch (const std::exception&) {
     problem = Text::of("replay.file.damaged"_msg, name, in.line_number());
   }
-  reader.incident.notes.push_back({true, problem});
+  if (version == 1) reader.migrate_from_version_1();
+  if (!problem.empty()) reader.incident.notes.push_back({true, problem});
   return std::move(reader.incident);
 }
 

@@ -5,6 +5,7 @@
 
 #include "core/base/html_text.h"
 #include "core/base/sort.h"
+#include "core/cluster/model/internal_topics.h"
 #include "core/replay/names.h"
 #include "core/replay/outputs.h"
 #include "core/replay/wall_time.h"
@@ -13,6 +14,8 @@ namespace hw::replay {
 namespace {
 
 constexpr std::size_t kLanesMax = 40;
+constexpr std::size_t kInternalLanesMax = 3;
+constexpr std::int64_t kChartMarginMs = 10000;
 constexpr std::size_t kBarsPerLaneMax = 300;
 constexpr std::size_t kEventRowsMax = 2000;
 constexpr int kLabelWidth = 190;
@@ -25,7 +28,7 @@ body { font: 15px/1.5 system-ui, sans-serif; max-width: 980px; margin: 2em auto;
 h2 { font-size: 1.15em; margin: 1.4em 0 .3em } p { margin: .4em 0 } .loss { color: var(--loss) }
 time, summary, .dim { color: var(--dim) } details { font-size: .85em; margin-left: 1.5em } code { overflow-wrap: anywhere }
 table { border-collapse: collapse; font-size: .9em } td, th { padding: 2px 12px 2px 0; text-align: left; vertical-align: top }
-svg { width: 100% } svg text { font-size: 12px; fill: currentColor }
+td:first-child { white-space: nowrap } svg { width: 100% } svg text { font-size: 12px; fill: currentColor }
 .lane { fill: #8882 } .running { fill: #3c9a5f } .starting, .shutting_down, .under_replicated { fill: #e0b341 }
 .stopped, .removed { fill: #777 } .under_min_isr { fill: #e87d2a } .fenced, .offline { fill: #d1342c } .unknown { fill: #9ab8 }
 )css";
@@ -42,9 +45,12 @@ std::string summary_html(const Replay& replay) {
   for (const api::Statement& statement : replay.summary) {
     if (std::exchange(section, statement.section) != statement.section)
       html += fmt::format("<h2>{}</h2>\n", render(api::heading_of(statement.section)));
-    html += fmt::format("<p{}>{}{}</p>\n", statement.tone == EventTone::loss ? " class=loss" : "",
-                        statement.at ? fmt::format("<time>{}</time> ", time_of_day_text(replay.timeline.ms_of(*statement.at))) : "",
-                        html_text(statement.text.english()));
+    html += fmt::format(
+        "<p{}>{}{}</p>\n", statement.tone == EventTone::loss ? " class=loss" : "",
+        statement.at ? fmt::format("<time>{}</time> ", replay.timeline.clock_text(replay.timeline.ms_of(*statement.at))) : "",
+        html_text(statement.text.english()));
+    // The sections below cite the same lines.
+    if (section == api::SummarySection::story || section == api::SummarySection::incidents) continue;
     for (const api::Evidence& evidence : statement.evidence)
       html += fmt::format("<details><summary>{}</summary><code>{}</code></details>\n", html_text(evidence.place),
                           evidence.quote.empty() ? "See that place in the input." : html_text(evidence.quote));
@@ -55,14 +61,21 @@ std::string summary_html(const Replay& replay) {
 /// One lane for each broker that had trouble or, in a small cluster, each broker, and one for each of the worst partitions.
 class LaneChart {
  public:
-  explicit LaneChart(const Replay& replay) : replay_(replay), timeline_(replay.timeline) {}
+  explicit LaneChart(const Replay& replay)
+      : replay_(replay), timeline_(replay.timeline), period_{timeline_.begin(), timeline_.end()} {
+    // On an axis of weeks, an incident of minutes would be invisible.
+    if (replay.incidents.empty()) return;
+    const Period told = replay.period_of(replay.told_incident(replay.chosen));
+    const std::int64_t margin = std::max(told.length() / 10, kChartMarginMs);
+    period_ = {std::max(period_.from, told.from - margin), std::min(period_.to, told.to + margin)};
+  }
 
   std::string html() {
     add_brokers();
     add_partitions();
     const int bottom = kLaneHeight * lanes_ + 14;
     for (int tick = 0; tick <= 4; ++tick) {
-      const UnixMs ms = timeline_.begin() + (timeline_.end() - timeline_.begin()) * tick / 4;
+      const UnixMs ms = period_.from + period_.length() * tick / 4;
       svg_ += fmt::format(R"(<text x="{:.0f}" y="{}" text-anchor="{}">{}</text>)", x_of(ms), bottom, tick == 4 ? "end" : "middle",
                           wall_time_text(ms).substr(5, 14));
     }
@@ -74,14 +87,16 @@ class LaneChart {
       x += 120;
     }
     return fmt::format(
-        "<h2>Timeline</h2>\n<svg viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"Brokers and partitions over time\">{}</svg>\n{}",
+        "<h2>Timeline{}</h2>\n<svg viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"Brokers and partitions over time\">{}</svg>\n{}",
+        replay_.incidents.size() > 1 ? fmt::format(" of incident {}", replay_.told_incident(replay_.chosen)) : "",
         kLabelWidth + kPlotWidth, bottom + 32, svg_,
         is_cut_ ? "<p class=dim>The chart shows only the most affected brokers and partitions.</p>\n" : "");
   }
 
  private:
   double x_of(UnixMs ms) const {
-    return kLabelWidth + kPlotWidth * timeline_.time_of(ms).seconds() / timeline_.time_of(timeline_.end()).seconds();
+    return kLabelWidth + kPlotWidth * static_cast<double>(std::clamp(ms, period_.from, period_.to) - period_.from) /
+                             static_cast<double>(period_.length());
   }
 
   void begin_lane(const std::string& label) {
@@ -89,15 +104,16 @@ class LaneChart {
     svg_ += fmt::format("\n<text x=\"0\" y=\"{}\">{}</text>", kLaneHeight * lanes_ + 13, html_text(shown));
     ++lanes_;
     bars_ = 0;
-    add_bar("lane", timeline_.begin(), timeline_.end());
+    add_bar("lane", period_.from, period_.to);
   }
 
   void add_bar(std::string_view name, UnixMs from, UnixMs to) {
+    if (!period_.overlaps({from, to})) return;
     is_cut_ = is_cut_ || ++bars_ > kBarsPerLaneMax;
     if (bars_ > kBarsPerLaneMax) return;
-    const std::string tip =
-        name == "lane" ? ""
-                       : fmt::format("<title>{}: {} for {}</title>", time_of_day_text(from), spaced(name), span_text(to - from));
+    const std::string tip = name == "lane" ? ""
+                                           : fmt::format("<title>{}: {} for {}</title>", timeline_.clock_text(from), spaced(name),
+                                                         span_text(to - from));
     svg_ += fmt::format(R"(<rect class="{}" x="{:.1f}" y="{}" width="{:.1f}" height="16">{}</rect>)", name, x_of(from),
                         kLaneHeight * (lanes_ - 1), std::max(1.0, x_of(to) - x_of(from)), tip);
   }
@@ -112,7 +128,7 @@ class LaneChart {
       begin_lane(fmt::format("Broker {}", broker));
       for (std::size_t i = 0; i < changes.size(); ++i)
         add_bar(name_in(kStatusNames, changes[i]->status), changes[i]->ms,
-                i + 1 < changes.size() ? changes[i + 1]->ms : timeline_.end());
+                i + 1 < changes.size() ? changes[i + 1]->ms : timeline_.covered().to);
     }
   }
 
@@ -124,13 +140,26 @@ class LaneChart {
     };
     std::vector<Lane> lanes;
     for (const Episode& episode : replay_.episodes) {
+      if (!period_.overlaps(episode.period())) continue;
       const Episode* last = lanes.empty() ? nullptr : lanes.back().episodes.back();
       if (last == nullptr || last->topic != episode.topic || last->partition != episode.partition) lanes.emplace_back();
       lanes.back().episodes.push_back(&episode);
       if (episode.condition == Episode::Condition::offline) lanes.back().harm.first += episode.to - episode.from;
       if (episode.condition == Episode::Condition::under_min_isr) lanes.back().harm.second += episode.to - episode.from;
     }
-    keep_first(lanes, [](const Lane& a, const Lane& b) { return a.harm > b.harm; });
+    const auto is_internal = [this](const Lane& lane) {
+      return is_internal_topic(timeline_.topic(lane.episodes.front()->topic).name);
+    };
+    stable_sort(lanes, [&](const Lane& a, const Lane& b) { return !is_internal(a) && is_internal(b); });
+    // A few lanes stand for the 50 partitions of __consumer_offsets.
+    const auto shown = static_cast<std::size_t>(std::ranges::find_if(lanes, is_internal) - lanes.begin()) + kInternalLanesMax;
+    if (lanes.size() > shown) {
+      lanes.resize(shown);
+      is_cut_ = true;
+    }
+    keep_first(lanes, [&](const Lane& a, const Lane& b) {
+      return std::pair(!is_internal(a), a.harm) > std::pair(!is_internal(b), b.harm);
+    });
     for (const Lane& lane : lanes) {
       begin_lane(partition_name(timeline_.topic(lane.episodes.front()->topic), lane.episodes.front()->partition));
       for (const Episode* episode : lane.episodes)
@@ -148,27 +177,34 @@ class LaneChart {
 
   const Replay& replay_;
   const Timeline& timeline_;
+  Period period_;
   std::string svg_;
   int lanes_ = 0;
   std::size_t bars_ = 0;
   bool is_cut_ = false;
 };
 
-std::string events_html(const Timeline& timeline) {
-  const std::size_t count = timeline.steps().size();
-  const std::size_t first = count <= kEventRowsMax ? 0 : std::min(first_failure(timeline).value_or(0), count - kEventRowsMax);
+std::string events_html(const Replay& replay) {
+  const Timeline& timeline = replay.timeline;
+  std::span<const Step> steps = timeline.steps_in(replay.period_of(replay.chosen));
+  const std::size_t count = steps.size();
+  if (count > kEventRowsMax) {
+    const std::size_t earlier =
+        timeline.steps_until(replay.period_of(replay.told_incident(replay.chosen)).from - 1) - timeline.index_of(steps.front());
+    steps = steps.subspan(std::min(earlier, count - kEventRowsMax), kEventRowsMax);
+  }
   std::string html = "<h2>Events</h2>\n";
   if (count > kEventRowsMax)
     html += fmt::format(
-        "<p class=dim>{} of {} events, from the first failure on. <code>highwater replay --text</code> prints all.</p>\n",
+        "<p class=dim>{} of {} events, from the start of the incident on. <code>highwater replay --text</code> prints all.</p>\n",
         kEventRowsMax, count);
-  html += "<table><tr><th>Time (UTC)<th>Event<th>Cause<th>Source\n";
-  for (std::size_t i = first; i < std::min(count, first + kEventRowsMax); ++i) {
-    const Event event = timeline.event(i);
+  html += "<table><tr><th>Time<th>Event<th>Cause<th>Source\n";
+  for (const Step& step : steps) {
+    const Event event = timeline.event(timeline.index_of(step));
     html += fmt::format("<tr{}><td>{}<td>{}<td>{}<td class=dim>{}\n", event.tone == EventTone::loss ? " class=loss" : "",
-                        time_of_day_text(timeline.steps()[i].ms), html_text(render(event.title, event.args)),
+                        timeline.clock_text(step.ms), html_text(render(event.title, event.args)),
                         html_text(render(event.because, event.args)),
-                        html_text(timeline.incident().place_of(timeline.source_of(timeline.steps()[i]))));
+                        html_text(timeline.incident().place_of(timeline.source_of(step))));
   }
   return html + "</table>\n";
 }
@@ -177,14 +213,15 @@ std::string events_html(const Timeline& timeline) {
 
 std::string report_page(const Replay& replay, const std::string& title) {
   const std::string heading =
-      html_text(title.empty() ? "Kafka incident of " + wall_time_text(replay.timeline.begin()).substr(0, 10) : title);
+      html_text(title.empty() ? "Kafka incident of " +
+                                    wall_time_text(replay.period_of(replay.told_incident(replay.chosen)).from).substr(0, 10)
+                              : title);
   return fmt::format(
       "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n<meta name=viewport "
       "content=\"width=device-width\">\n<title>{0}</title>\n"
-      "<style>{1}</style>\n<h1>{0}</h1>\n<p class=dim>Read from the cluster's logs by Highwater. Nothing here is simulated. Times "
-      "are in "
-      "UTC.</p>\n{2}{3}{4}</html>\n",
-      heading, kPageStyle, summary_html(replay), LaneChart(replay).html(), events_html(replay.timeline));
+      "<style>{1}</style>\n<h1>{0}</h1>\n<p class=dim>Read from the cluster's logs by Highwater. Nothing here is simulated. "
+      "Times are in UTC, or as the logs have them if there is no metadata log.</p>\n{2}{3}{4}</html>\n",
+      heading, kPageStyle, summary_html(replay), LaneChart(replay).html(), events_html(replay));
 }
 
 }  // namespace hw::replay

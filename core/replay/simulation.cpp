@@ -37,9 +37,9 @@ struct TimedCommand {
 class ScenarioWriter {
  public:
   ScenarioWriter(const Timeline& timeline, UnixMs fork) : timeline_(timeline), incident_(timeline.incident()), fork_(fork) {
-    const auto logged = incident_.static_settings.find(Setting::session_timeout_ms);
-    const std::int64_t usual = is_kraft() ? kDefaultSessionTimeoutMs : kDefaultZookeeperTimeoutMs;
-    session_timeout_ms_ = logged == incident_.static_settings.end() ? usual : logged->second;
+    const std::int32_t logged = incident_.static_setting_at(Setting::session_timeout_ms, fork);
+    const std::int64_t usual = incident_.is_kraft() ? kDefaultSessionTimeoutMs : kDefaultZookeeperTimeoutMs;
+    session_timeout_ms_ = logged < 0 ? usual : logged;
     start_ = fork - session_timeout_ms_ - kWarmUpMs;
   }
 
@@ -77,8 +77,8 @@ class ScenarioWriter {
       if (status == BrokerStatus::shutting_down) fail(id, cmd::BrokerVerb::stop, fork_);
     }
     layout_.settings["broker.session.timeout.ms"] = std::to_string(session_timeout_ms_);
-    if (const auto lag = incident_.static_settings.find(Setting::lag_time_max_ms); lag != incident_.static_settings.end())
-      layout_.settings["replica.lag.time.max.ms"] = std::to_string(lag->second);
+    if (const std::int32_t lag = incident_.static_setting_at(Setting::lag_time_max_ms, fork_); lag >= 0)
+      layout_.settings["replica.lag.time.max.ms"] = std::to_string(lag);
   }
 
   void add_topic(const TopicHistory& history) {
@@ -157,14 +157,9 @@ class ScenarioWriter {
     if (topic == layout_.topics.end() || topic->settings.contains(kUncleanSetting)) return;
     assumptions_.insert(
         fmt::format("An unclean election that was requested by hand is repeated by setting {} for a second.", kUncleanSetting));
-    if (is_kraft()) layout_.settings["unclean.leader.election.interval.ms"] = "500";
+    if (incident_.is_kraft()) layout_.settings["unclean.leader.election.interval.ms"] = "500";
     actions_.push_back({step.ms, cmd::SetTopic{name, kUncleanSetting, "true"}});
     actions_.push_back({step.ms + 1000, cmd::SetTopic{name, kUncleanSetting, std::nullopt}});
-  }
-
-  bool is_kraft() const {
-    const std::optional<Preset> preset = find_preset(incident_.preset);
-    return !preset || preset->has(Rule::kraft);
   }
 
   std::string setup_text() {
@@ -218,9 +213,9 @@ class ScenarioWriter {
 
 }  // namespace
 
-UnixMs before_first_failure(const Timeline& timeline) {
-  const std::optional<std::size_t> failure = first_failure(timeline);
-  return failure ? std::max(timeline.begin(), timeline.steps()[*failure].ms - 1) : timeline.end();
+UnixMs before_first_failure(const Replay& replay) {
+  const Step* failure = first_failure(replay.timeline, replay.period_of(replay.told_incident(replay.chosen)));
+  return failure != nullptr ? std::max(replay.timeline.begin(), failure->ms - 1) : replay.timeline.end();
 }
 
 Result<std::string> scenario_from(const Timeline& timeline, UnixMs ms) { return ScenarioWriter(timeline, ms).write(); }

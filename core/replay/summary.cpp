@@ -1,9 +1,11 @@
 #include "core/replay/summary.h"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 
 #include "core/base/sort.h"
+#include "core/replay/statements.h"
 #include "core/replay/wall_time.h"
 
 namespace hw::replay {
@@ -13,279 +15,335 @@ using api::Statement;
 using Section = api::SummarySection;
 
 constexpr std::size_t kEpisodesListed = 10;
+constexpr std::size_t kIncidentsListed = 50;
 constexpr std::size_t kEntriesListed = 100;
-
-bool is_failure(const Timeline& timeline, const Step& step) {
-  const auto [kind, tone] = timeline.kind_of(step);
-  if (step.kind == Step::Kind::broker && timeline.broker_change(step).happening == BrokerHappening::unclean_restart) return true;
-  if (kind != EventKind::isr_shrunk) return tone >= EventTone::trouble && kind != EventKind::truncated;
-  // A reassignment ends by removing replicas from the ISR.
-  return timeline.state_before(step).removing == kEmptyList;
-}
 
 class SummaryWriter {
  public:
-  SummaryWriter(const Timeline& timeline, const std::vector<Episode>& episodes)
-      : timeline_(timeline), incident_(timeline.incident()), episodes_(episodes) {}
+  SummaryWriter(const Replay& replay, std::size_t number)
+      : replay_(replay),
+        timeline_(replay.timeline),
+        incident_(timeline_.incident()),
+        number_(number),
+        period_(replay.period_of(number)),
+        limits_(timeline_, replay.episodes),
+        out_(replay, limits_) {}
 
   std::vector<Statement> write() {
     for (const Note& note : incident_.notes)
-      if (note.is_damage) add(Section::damage, EventTone::loss, note.text);
+      if (note.is_damage) out_.add(Section::damage, EventTone::loss, note.text);
     if (!incident_.is_empty()) {
-      find_unknowns();
+      add_story();
+      if (number_ == 0) add_incidents();
       add_first_failure();
       add_episodes(Episode::Condition::offline);
       add_episodes(Episode::Condition::under_min_isr);
-      add_detection_delay();
+      add_remarks_on_durations();
       add_unclean_elections();
       add_truncations();
       add_most_involved();
       add_coverage();
     }
     for (const Note& note : incident_.notes)
-      if (!note.is_damage) add(Section::inputs, EventTone::notice, note.text);
-    return std::move(statements_);
+      if (!note.is_damage) out_.add(Section::inputs, EventTone::notice, note.text);
+    return std::move(out_.list);
   }
 
  private:
-  Statement& add(Section section, EventTone tone, Text text) {
-    return statements_.emplace_back(Statement{.section = section, .tone = tone, .text = std::move(text)});
+  Texts limits_of(Knowledge knowledge) {
+    const auto [place, is_new] = known_limits_.try_emplace(knowledge);
+    if (is_new) place->second = limits_.of(knowledge, period_);
+    return place->second;
   }
 
-  void cite(Statement& statement, const Source& source) const {
-    if (source.file < 0) return;
-    api::Evidence evidence{incident_.place_of(source), incident_.quote_of(source)};
-    if (statement.evidence.empty() || statement.evidence.back().place != evidence.place)
-      statement.evidence.push_back(std::move(evidence));
+  /// Finding nothing is an all-clear only for the period of the inputs, and only if they cover all of it.
+  void add_none(Section section, TextId finding, Knowledge knowledge) {
+    const Texts limits = limits_of(knowledge);
+    const Text text = limits.empty() ? Text::of("replay.summary.none"_msg, finding, timeline_.clock_text(period_.from),
+                                                timeline_.clock_text(period_.to))
+                                     : Text::of("replay.summary.none_found"_msg, finding, limits.front());
+    out_.add(section, limits.empty() ? EventTone::good : EventTone::notice, text).limits = limits;
   }
 
-  Statement& add_about(Section section, EventTone tone, Text text, const Step& step) {
-    Statement& statement = add(section, tone, std::move(text));
-    statement.at = timeline_.time_of(step.ms);
-    if (step.kind == Step::Kind::broker) statement.broker = BrokerId{timeline_.broker_change(step).node};
-    if (step.partition >= 0) statement.partition = {TopicIndex{step.topic}, PartitionIndex{step.partition}};
-    cite(statement, timeline_.source_of(step));
-    return statement;
-  }
-
-  /// Finding nothing is an all-clear only if nothing is missing.
-  void add_none(Section section, TextId finding, bool is_certain) {
-    add(section, is_certain ? EventTone::good : EventTone::notice,
-        is_certain ? Text::of("replay.summary.sentence"_msg, finding) : Text::of("replay.summary.none_found"_msg, finding));
+  void add_more_possible(Section section, TextId wording, const Texts& limits) {
+    if (!limits.empty()) out_.add(section, EventTone::notice, Text::of(wording, limits.front())).limits = limits;
   }
 
   void add_omitted(Section section, std::size_t count, std::size_t listed) {
-    if (count > listed) add(section, EventTone::quiet, Text::of("replay.summary.omitted"_msg, count - listed));
+    if (count > listed) out_.add(section, EventTone::quiet, Text::of("replay.summary.omitted"_msg, count - listed));
   }
 
   std::string name_of(std::int32_t topic, std::int32_t partition) const {
     return partition_name(timeline_.topic(topic), partition);
   }
 
-  void find_unknowns() {
-    for (const TopicHistory& topic : incident_.topics) {
-      const bool lacks_min_isr = incident_.setting_at(topic, Setting::min_isr, topic.deleted.value_or(timeline_.end())) < 0;
-      if (lacks_min_isr) ++topics_without_min_isr_;
-      for (const std::vector<PartitionState>& states : topic.partitions) {
-        ++partitions_;
-        const bool has_gap = std::any_of(states.begin(), states.end(), [](const PartitionState& state) {
-          return state.after_gap || state.leader == kUnknownLeader || (state.leader >= 0 && state.isr == kUnknownList);
-        });
-        if (has_gap || states.empty()) ++partitions_with_gaps_;
-        if (!states.empty() && !states.front().initial) ++partitions_begun_late_;
-      }
+  void add_story() {
+    const std::size_t told = replay_.told_incident(number_);
+    if (told == 0 && incident_.symptoms.empty()) return;
+    if (replay_.incidents.size() > 1)
+      out_.add(
+          Section::story, EventTone::quiet,
+          Text::of(number_ == 0 ? "replay.story.most_serious"_msg : "replay.story.chosen"_msg, told, replay_.incidents.size()));
+    add_narrative(out_, replay_.period_of(told));
+  }
+
+  Text event_text(const Step& step) const {
+    const Event event = timeline_.event(timeline_.index_of(step));
+    const Text title(event.title, event.args);
+    return event.because.empty() ? Text::of("replay.summary.sentence"_msg, title)
+                                 : Text::of("replay.summary.sentence_with_cause"_msg, title, Text(event.because, event.args));
+  }
+
+  void add_incidents() {
+    const std::vector<std::size_t> listed = replay_.listed_incidents();
+    for (const std::size_t number : listed) {
+      const IncidentPeriod& incident = replay_.incidents[number - 1];
+      const Step* failure = first_failure(timeline_, incident.period);
+      const Text effect = incident.has_loss                 ? Text("replay.incident.loss"_msg)
+                          : incident.has_unclean_election   ? Text("replay.incident.unclean"_msg)
+                          : incident.offline_partitions > 0 ? Text::of("replay.incident.offline"_msg, incident.offline_partitions)
+                                                            : Text();
+      const Text text = Text::of("replay.incident.entry"_msg, number, timeline_.clock_text(incident.period.to),
+                                 failure != nullptr ? event_text(*failure) : Text("replay.incident.no_failure"_msg), effect);
+      Statement& statement = out_.add(Section::incidents, incident.has_loss ? EventTone::loss : EventTone::notice, text);
+      out_.set_time(statement, incident.period.from);
+      if (failure != nullptr) out_.cite(statement, timeline_.source_of(*failure));
     }
-    for (const auto& [broker, rack] : incident_.brokers)
-      if (!std::binary_search(incident_.brokers_with_logs.begin(), incident_.brokers_with_logs.end(), broker))
-        brokers_without_logs_.emplace_back(broker);
-    // Broker logs say nothing of a partition whose brokers' logs are all missing.
-    const bool has_metadata = std::any_of(incident_.files.begin(), incident_.files.end(),
-                                          [](const InputFile& file) { return file.kind <= InputKind::metadata_dump; });
-    is_complete_ = !incident_.is_damaged() && partitions_ > 0 && partitions_with_gaps_ == 0 && partitions_begun_late_ == 0 &&
-                   (has_metadata || brokers_without_logs_.empty());
+    if (!listed.empty()) add_omitted(Section::incidents, replay_.incidents.size(), listed.size());
   }
 
   void add_first_failure() {
-    const std::optional<std::size_t> index = first_failure(timeline_);
-    if (!index) return add_none(Section::first_failure, "replay.summary.no_failure"_msg, is_complete_);
-    const Event event = timeline_.event(*index);
-    const Text title(event.title, event.args);
-    add_about(Section::first_failure, EventTone::trouble,
-              event.because.empty() ? Text::of("replay.summary.sentence"_msg, title)
-                                    : Text::of("replay.summary.sentence_with_cause"_msg, title, Text(event.because, event.args)),
-              timeline_.steps()[*index]);
-    if (!is_complete_) add(Section::first_failure, EventTone::notice, "replay.summary.earlier_failure_possible"_msg);
-  }
-
-  /// The periods begin when a controller notices a failure, but clients notice it at once.
-  void add_detection_delay() {
-    const auto& changes = incident_.broker_changes;
-    if (std::any_of(changes.begin(), changes.end(),
-                    [](const BrokerChange& change) { return change.status == BrokerStatus::fenced; }))
-      add(Section::availability, EventTone::quiet, "replay.summary.detection_delay"_msg);
+    const Step* failure = first_failure(timeline_, period_);
+    if (failure == nullptr) return add_none(Section::first_failure, "replay.summary.no_failure"_msg, Knowledge::states);
+    out_.add_about(Section::first_failure, EventTone::trouble, event_text(*failure), *failure);
+    add_more_possible(Section::first_failure, "replay.summary.earlier_failure_possible"_msg,
+                      limits_.of(Knowledge::order, {period_.from, failure->ms}));
+    if (failure->kind != Step::Kind::broker) return;
+    // Only the last line before a crash has a time.
+    const BrokerChange& change = timeline_.broker_change(*failure);
+    const BrokerChange* start =
+        change.sets_status() && change.status == BrokerStatus::unknown ? timeline_.next_change(change) : nullptr;
+    const auto is_other_failure = [&](const Step& step) {
+      return step.kind == Step::Kind::broker && timeline_.broker_change(step).node != change.node && timeline_.is_failure(step);
+    };
+    if (start != nullptr && std::ranges::any_of(timeline_.steps_in({change.ms, start->ms}), is_other_failure))
+      add_more_possible(Section::first_failure, "replay.summary.other_failure_first"_msg,
+                        {Text::of("replay.limit.crash_time"_msg, change.node, timeline_.clock_text(start->ms))});
   }
 
   void add_episodes(Episode::Condition condition) {
     const bool offline = condition == Episode::Condition::offline;
-    std::vector<const Episode*> found;
-    std::set<std::pair<std::int32_t, std::int32_t>> partitions;
-    for (const Episode& episode : episodes_)
-      if (episode.condition == condition) {
-        found.push_back(&episode);
-        partitions.emplace(episode.topic, episode.partition);
-      }
-    const std::size_t count = found.size();
-    if (count == 0 && (offline || topics_without_min_isr_ == 0))
-      add_none(Section::availability, offline ? "replay.summary.none_offline"_msg : "replay.summary.none_under_min_isr"_msg,
-               is_complete_);
-    const EventTone tone = offline ? EventTone::loss : EventTone::trouble;
-    if (count > kEpisodesListed) {
-      add(Section::availability, tone,
-          Text::of(offline ? "replay.summary.offline_count"_msg : "replay.summary.under_min_isr_count"_msg, partitions.size(),
-                   kEpisodesListed));
-      stable_sort(found, [](const auto* a, const auto* b) { return a->to - a->from > b->to - b->from; });
-      found.resize(kEpisodesListed);
+    const Knowledge knowledge = offline ? Knowledge::states : Knowledge::min_isr;
+    std::vector<EpisodeGroup> groups = out_.groups_of(condition, period_, false);
+    if (groups.empty())
+      return add_none(Section::availability, offline ? "replay.summary.none_offline"_msg : "replay.summary.none_under_min_isr"_msg,
+                      knowledge);
+    if (groups.size() > kEpisodesListed) groups = out_.groups_of(condition, period_, true);
+    const std::size_t count = groups.size();
+    out_.sort_by_harm(groups);
+    groups.resize(std::min(count, kEpisodesListed));
+    const auto order = [this](const EpisodeGroup& group) {
+      return std::pair(out_.is_internal(group.episodes.front()->topic), group.from);
+    };
+    stable_sort(groups, [&order](const EpisodeGroup& a, const EpisodeGroup& b) { return order(a) < order(b); });
+    for (const EpisodeGroup& group : groups) {
+      out_.add_group(Section::availability, group);
+      const Episode& first = *group.episodes.front();
+      has_durations_ = true;
+      lacks_controller_ = lacks_controller_ ||
+                          (first.begins_earlier && incident_.brokers.size() > 1 && !timeline_.coverage().is_watched(first.from));
     }
-    stable_sort(found, [](const auto* a, const auto* b) { return a->from < b->from; });
-    for (const Episode* episode : found)
-      add_episode(*episode, tone, offline ? "replay.summary.offline"_msg : "replay.summary.under_min_isr"_msg);
     add_omitted(Section::availability, count, kEpisodesListed);
-    if (!offline && topics_without_min_isr_ > 0)
-      add(Section::availability, EventTone::notice, Text::of("replay.summary.min_isr_unknown"_msg, topics_without_min_isr_));
+    add_more_possible(Section::availability,
+                      offline ? "replay.summary.more_offline_possible"_msg : "replay.summary.more_under_min_isr_possible"_msg,
+                      limits_of(knowledge));
   }
 
-  void add_episode(const Episode& episode, EventTone tone, TextId wording) {
-    const std::string span = span_text(episode.to - episode.from);
-    Statement& statement = add(Section::availability, tone,
-                               Text::of(wording, name_of(episode.topic, episode.partition),
-                                        episode.is_open ? Text::of("replay.summary.open_span"_msg, span) : Text(span)));
-    statement.at = timeline_.time_of(episode.from);
-    statement.partition = {TopicIndex{episode.topic}, PartitionIndex{episode.partition}};
-    cite(statement, episode.begin);
-    cite(statement, episode.end);
+  void add_remarks_on_durations() {
+    if (lacks_controller_) out_.add(Section::availability, EventTone::notice, "replay.summary.add_controller_log"_msg);
+    if (has_durations_ && incident_.has_uncertain_times())
+      out_.add(Section::availability, EventTone::notice, "replay.summary.durations_uncertain"_msg).limits = {
+          "replay.limit.clocks"_msg};
+    // The periods begin when a controller notices a failure, but clients notice it at once.
+    const auto is_fencing = [this](const BrokerChange& change) {
+      return change.status == BrokerStatus::fenced && period_.has(change.ms);
+    };
+    if (std::ranges::any_of(incident_.broker_changes, is_fencing))
+      out_.add(Section::availability, EventTone::quiet, "replay.summary.detection_delay"_msg);
+  }
+
+  /// The steps of that kind within the period, with those of user topics first.
+  template <class Predicate>
+  std::vector<const Step*> steps_of(Step::Kind kind, const Predicate& is_wanted) const {
+    std::vector<const Step*> steps;
+    for (const Step& step : timeline_.steps_in(period_))
+      if (step.kind == kind && is_wanted(step)) steps.push_back(&step);
+    std::stable_partition(steps.begin(), steps.end(), [this](const Step* step) { return !out_.is_internal(step->topic); });
+    return steps;
   }
 
   void add_unclean_elections() {
-    std::size_t count = 0;
-    for (const Step& step : timeline_.steps()) {
-      if (step.kind != Step::Kind::leader || !timeline_.state_of(step).unclean || ++count > kEntriesListed) continue;
-      const PartitionState& state = timeline_.state_of(step);
+    const std::vector<const Step*> steps =
+        steps_of(Step::Kind::leader, [this](const Step& step) { return timeline_.state_of(step).unclean; });
+    unclean_elections_ = steps.size();
+    if (steps.empty()) return add_none(Section::unclean_elections, "replay.summary.no_unclean_election"_msg, Knowledge::states);
+    for (const Step* step : std::span(steps).first(std::min(steps.size(), kEntriesListed))) {
+      const PartitionState& state = timeline_.state_of(*step);
       const TextId wording =
           state.start_offset < 0 ? "replay.summary.unclean_election"_msg : "replay.summary.unclean_election_at"_msg;
-      add_about(Section::unclean_elections, EventTone::loss,
-                Text::of(wording, name_of(step.topic, step.partition), state.leader, state.start_offset), step);
+      out_.add_about(Section::unclean_elections, EventTone::loss,
+                     Text::of(wording, name_of(step->topic, step->partition), state.leader, state.start_offset), *step);
     }
-    unclean_elections_ = count;
-    if (count == 0) add_none(Section::unclean_elections, "replay.summary.no_unclean_election"_msg, is_complete_);
-    add_omitted(Section::unclean_elections, count, kEntriesListed);
+    add_omitted(Section::unclean_elections, steps.size(), kEntriesListed);
+    add_more_possible(Section::unclean_elections, "replay.summary.more_unclean_possible"_msg, limits_of(Knowledge::states));
   }
 
   static Text verdict_of(const Truncation& truncation) {
     if (truncation.evidence == CommitEvidence::sole_isr_member) return "replay.verdict.sole_isr_member"_msg;
     if (truncation.evidence == CommitEvidence::clean_elections) return "replay.verdict.clean_elections"_msg;
+    if (truncation.evidence == CommitEvidence::leader_restarted) return "replay.verdict.leader_restarted"_msg;
     if (truncation.committed_end == truncation.end) return "replay.verdict.below_high_watermark"_msg;
     if (truncation.committed_end == truncation.first) return "replay.verdict.unknown"_msg;
     return Text::of("replay.verdict.partly"_msg, offset_range_text(truncation.first, truncation.committed_end));
   }
 
   void add_truncations() {
-    std::vector<const Truncation*> all;
-    all.reserve(incident_.truncations.size());
-    for (const Truncation& truncation : incident_.truncations) all.push_back(&truncation);
-    std::stable_partition(all.begin(), all.end(), [](const Truncation* t) { return t->committed_end > t->first; });
-    for (std::size_t i = 0; i < std::min(all.size(), kEntriesListed); ++i) {
-      const Truncation& truncation = *all[i];
+    const auto truncation_of = [this](const Step* step) -> const Truncation& {
+      return incident_.truncations[static_cast<std::size_t>(step->index)];
+    };
+    const auto loses = [&](const Step* step) { return truncation_of(step).committed_end > truncation_of(step).first; };
+    std::vector<const Step*> steps = steps_of(Step::Kind::truncation, [](const Step&) { return true; });
+    std::stable_partition(steps.begin(), steps.end(), loses);
+    for (const Step* step : std::span(steps).first(std::min(steps.size(), kEntriesListed))) {
+      const Truncation& truncation = truncation_of(step);
       const Text offsets = truncation.end < 0 ? Text::of("replay.offsets.from"_msg, truncation.first)
                                               : offset_range_text(truncation.first, truncation.end);
-      const Text broker = truncation.broker < 0 ? Text("replay.unknown"_msg) : Text(std::to_string(truncation.broker));
-      Statement& statement =
-          add(Section::truncations, truncation.committed_end > truncation.first ? EventTone::loss : EventTone::notice,
-              Text::of("replay.summary.truncation"_msg, name_of(truncation.topic, truncation.partition), broker, offsets,
-                       verdict_of(truncation)));
-      statement.at = timeline_.time_of(truncation.ms);
-      statement.partition = {TopicIndex{truncation.topic}, PartitionIndex{truncation.partition}};
-      cite(statement, truncation.source);
-      cite(statement, truncation.evidence_source);
+      const Text text =
+          Text::of(truncation.broker < 0 ? "replay.summary.truncation_by_unknown"_msg : "replay.summary.truncation"_msg,
+                   name_of(step->topic, step->partition), truncation.broker, offsets, verdict_of(truncation));
+      out_.cite(out_.add_about(Section::truncations, loses(step) ? EventTone::loss : EventTone::notice, text, *step),
+                truncation.evidence_source);
     }
-    add_omitted(Section::truncations, all.size(), kEntriesListed);
-    if (!brokers_without_logs_.empty()) {
-      add(Section::truncations, EventTone::notice,
-          Text::of("replay.summary.truncations_unknown"_msg, list_text(brokers_without_logs_)));
-    } else if (all.empty() && unclean_elections_ == 0) {
-      add_none(Section::truncations, "replay.summary.no_truncation"_msg, is_complete_);
-    }
-    if (all.empty() && unclean_elections_ > 0) add(Section::truncations, EventTone::trouble, "replay.summary.loss_possible"_msg);
+    add_omitted(Section::truncations, steps.size(), kEntriesListed);
+    if (!steps.empty())
+      return add_more_possible(Section::truncations, "replay.summary.more_truncations_possible"_msg,
+                               limits_of(Knowledge::truncations));
+    if (unclean_elections_ == 0) return add_none(Section::truncations, "replay.summary.no_truncation"_msg, Knowledge::truncations);
+    add_more_possible(Section::truncations, "replay.summary.truncations_unknown"_msg, limits_of(Knowledge::truncations));
+    out_.add(Section::truncations, EventTone::trouble, "replay.summary.loss_possible"_msg);
   }
 
-  void add_most_involved() {
-    struct Involvement {
-      std::int64_t isr_exits = 0;
-      std::int64_t times_down = 0;
-      const Step* first = nullptr;
-    };
+  struct Involvement {
+    std::int64_t isr_exits = 0;
+    std::int64_t times_down = 0;
+    const Step* first = nullptr;
+  };
+
+  std::map<std::int32_t, Involvement> involvements() const {
     std::map<std::int32_t, Involvement> brokers;
     const auto involve = [&brokers](std::int32_t broker, const Step& step) -> Involvement& {
       Involvement& involvement = brokers[broker];
       if (involvement.first == nullptr) involvement.first = &step;
       return involvement;
     };
-    for (const Step& step : timeline_.steps()) {
-      if (step.kind == Step::Kind::broker && timeline_.kind_of(step).first == EventKind::broker_fenced)
-        ++involve(timeline_.broker_change(step).node, step).times_down;
+    for (const Step& step : timeline_.steps_in(period_)) {
+      if (step.kind == Step::Kind::broker) {
+        const BrokerChange& change = timeline_.broker_change(step);
+        const bool crashed = change.status == BrokerStatus::unknown && change.sets_status() && timeline_.is_failure(step);
+        if (crashed || timeline_.kind_of(step).first == EventKind::broker_fenced) ++involve(change.node, step).times_down;
+      }
       if (step.kind != Step::Kind::isr) continue;
       const PartitionState& state = timeline_.state_of(step);
       for (const BrokerId broker : incident_.lists[timeline_.state_before(step).isr])
-        if (!incident_.lists.has(state.isr, broker.v) && incident_.lists.has(state.replicas, broker.v))
+        if (!incident_.lists.has(state.isr, broker.v) && incident_.lists.has(state.replicas, broker.v) &&
+            (state.unclean || timeline_.is_failure(step) || step.cause >= 0))
           ++involve(broker.v, step).isr_exits;
     }
+    return brokers;
+  }
+
+  void add_most_involved() {
+    if (incident_.brokers.size() < 2) return;
+    const std::map<std::int32_t, Involvement> brokers = involvements();
     std::pair<std::int64_t, std::int64_t> most;
     for (const auto& [broker, involvement] : brokers) most = std::max(most, {involvement.isr_exits, involvement.times_down});
+    const Texts limits = limits_of(Knowledge::states);
     std::size_t tied = 0;
     for (const auto& [broker, involvement] : brokers) {
       if (most != std::pair(involvement.isr_exits, involvement.times_down) || ++tied > kEpisodesListed) continue;
-      // Logs that show no failure of the broker do not prove that it stayed up.
-      Text text = most.second == 0 ? Text::of("replay.summary.most_isr_exits"_msg, broker, most.first)
-                                   : Text::of("replay.summary.most_involved"_msg, broker, most.first, most.second);
-      Statement& statement = add_about(Section::brokers, EventTone::notice, std::move(text), *involvement.first);
+      // A count of 0 would claim more than the logs show.
+      const Text text = Text::of(most.second == 0  ? "replay.summary.most_isr_exits"_msg
+                                 : most.first == 0 ? "replay.summary.most_down"_msg
+                                                   : "replay.summary.most_involved"_msg,
+                                 broker, most.first, most.second);
+      Statement& statement = out_.add_about(
+          Section::brokers, EventTone::notice,
+          Text::of(limits.empty() ? "replay.summary.sentence"_msg : "replay.summary.in_known_part"_msg, text), *involvement.first);
       statement.broker = BrokerId{broker};
       statement.partition = {};
+      statement.limits = limits;
     }
     add_omitted(Section::brokers, tied, kEpisodesListed);
   }
 
   void add_coverage() {
-    add(Section::inputs, EventTone::quiet,
-        Text::of("replay.summary.coverage"_msg, incident_.brokers.size(), partitions_, wall_time_text(timeline_.begin()),
-                 span_text(timeline_.end() - timeline_.begin())));
-    if (partitions_with_gaps_ > 0)
-      add(Section::inputs, EventTone::notice, Text::of("replay.summary.gaps"_msg, partitions_with_gaps_));
-    if (partitions_begun_late_ > 0)
-      add(Section::inputs, EventTone::notice, Text::of("replay.summary.begun_late"_msg, partitions_begun_late_));
+    std::size_t partitions = 0;
+    for (const TopicHistory& topic : incident_.topics)
+      partitions +=
+          static_cast<std::size_t>(std::ranges::count_if(topic.partitions, [](const auto& states) { return !states.empty(); }));
+    out_.add(Section::inputs, EventTone::quiet,
+             Text::of("replay.summary.coverage"_msg, incident_.brokers.size(), partitions, wall_time_text(timeline_.begin()),
+                      span_text(timeline_.covered().length())));
+    std::set<std::string> said;
+    for (const Knowledge knowledge : {Knowledge::states, Knowledge::min_isr, Knowledge::truncations})
+      for (const Text& limit : limits_of(knowledge))
+        if (said.insert(limit.english()).second)
+          out_.add(Section::inputs, EventTone::notice, Text::of("replay.summary.limit"_msg, limit));
   }
 
+  const Replay& replay_;
   const Timeline& timeline_;
   const Incident& incident_;
-  const std::vector<Episode>& episodes_;
-  std::vector<Statement> statements_;
-  std::size_t partitions_ = 0;
-  std::size_t partitions_with_gaps_ = 0;
-  std::size_t partitions_begun_late_ = 0;
-  std::size_t topics_without_min_isr_ = 0;
+  std::size_t number_;
+  Period period_;
+  InputLimits limits_;
+  Statements out_;
+  std::map<Knowledge, Texts> known_limits_;
   std::size_t unclean_elections_ = 0;
-  BrokerList brokers_without_logs_;
-  bool is_complete_ = false;
+  bool has_durations_ = false;
+  bool lacks_controller_ = false;
 };
 
 }  // namespace
 
-std::optional<std::size_t> first_failure(const Timeline& timeline) {
-  const std::vector<Step>& steps = timeline.steps();
-  const auto first = std::find_if(steps.begin(), steps.end(), [&](const Step& step) { return is_failure(timeline, step); });
-  return first == steps.end() ? std::nullopt : std::optional(static_cast<std::size_t>(first - steps.begin()));
+Replay::Replay(Incident incident)
+    : timeline(std::move(incident)),
+      episodes(episodes_of(timeline)),
+      incidents(incident_periods_of(timeline, episodes)),
+      summary(summary_of(0)) {}
+
+std::vector<Statement> Replay::summary_of(std::size_t number) const { return SummaryWriter(*this, number).write(); }
+
+std::vector<std::size_t> Replay::listed_incidents() const {
+  std::vector<std::size_t> numbers(incidents.size() > 1 ? incidents.size() : 0);
+  std::iota(numbers.begin(), numbers.end(), 1);
+  stable_sort(numbers,
+              [this](std::size_t a, std::size_t b) { return incidents[a - 1].seriousness() > incidents[b - 1].seriousness(); });
+  numbers.resize(std::min(numbers.size(), kIncidentsListed));
+  stable_sort(numbers, [](std::size_t a, std::size_t b) { return a < b; });
+  return numbers;
 }
 
-std::vector<Statement> summary_of(const Timeline& timeline, const std::vector<Episode>& episodes) {
-  return SummaryWriter(timeline, episodes).write();
+std::size_t Replay::told_incident(std::size_t number) const {
+  if (number > 0 || incidents.empty()) return number;
+  return static_cast<std::size_t>(std::ranges::max_element(incidents, {}, &IncidentPeriod::seriousness) - incidents.begin()) + 1;
+}
+
+Period Replay::period_of(std::size_t number) const { return number == 0 ? timeline.covered() : incidents.at(number - 1).period; }
+
+void Replay::choose(std::size_t number) {
+  chosen = number;
+  summary = summary_of(number);
 }
 
 }  // namespace hw::replay

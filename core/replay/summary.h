@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <tuple>
 #include <vector>
 
 #include "core/api/replay.h"
@@ -22,26 +23,57 @@ struct Episode {
   UnixMs to = 0;
   /// It had not ended when the inputs did, or when the state became unknown.
   bool is_open = false;
+  /// The inputs do not show when it began, so that may have been before `from`.
+  bool begins_earlier = false;
   Source begin;
   Source end;
+
+  Period period() const { return {from, to}; }
 };
 
 /// By topic, partition and time.
 std::vector<Episode> episodes_of(const Timeline& timeline);
 
-/// The step of the first failure, if there is one.
-std::optional<std::size_t> first_failure(const Timeline& timeline);
+/// The first failure within the period, or null.
+const Step* first_failure(const Timeline& timeline, Period period);
 
-/// Each list in it is cut to its most important entries, and says how many it leaves out.
-std::vector<api::Statement> summary_of(const Timeline& timeline, const std::vector<Episode>& episodes);
+/// Logs of days or weeks hold several incidents. This is one of them, from its first failure to its recovery.
+struct IncidentPeriod {
+  Period period;
+  bool has_loss = false;
+  bool has_unclean_election = false;
+  /// A broker went down without being asked to.
+  bool has_crash = false;
+  std::int64_t longest_offline_ms = 0;
+  std::size_t offline_partitions = 0;
+
+  auto seriousness() const {
+    return std::tuple(has_loss, has_unclean_election, has_crash, offline_partitions > 0, longest_offline_ms);
+  }
+};
+
+/// Oldest first.
+std::vector<IncidentPeriod> incident_periods_of(const Timeline& timeline, const std::vector<Episode>& episodes);
 
 /// An incident with everything that is derived from it.
 struct Replay {
-  explicit Replay(Incident incident)
-      : timeline(std::move(incident)), episodes(episodes_of(timeline)), summary(summary_of(timeline, episodes)) {}
+  explicit Replay(Incident incident);
+
+  /// The summary of all inputs, or of the incident with that number, which begins at 1. Each list in it is cut to its most
+  /// important entries, and says how many it leaves out.
+  std::vector<api::Statement> summary_of(std::size_t number) const;
+  /// The numbers of the incidents that the summary lists.
+  std::vector<std::size_t> listed_incidents() const;
+  /// The number of the chosen incident, or else of the most serious one. It is 0 if there is none.
+  std::size_t told_incident(std::size_t number) const;
+  Period period_of(std::size_t number) const;
+  /// Limits the summary, the report and the text to one incident.
+  void choose(std::size_t number);
 
   Timeline timeline;
   std::vector<Episode> episodes;
+  std::vector<IncidentPeriod> incidents;
+  std::size_t chosen = 0;
   std::vector<api::Statement> summary;
 };
 

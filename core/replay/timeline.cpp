@@ -2,6 +2,8 @@
 
 #include <tuple>
 
+#include "core/replay/wall_time.h"
+
 namespace hw::replay {
 namespace {
 
@@ -80,7 +82,7 @@ class CauseLinker {
 
 }  // namespace
 
-Timeline::Timeline(Incident incident) : incident_(std::move(incident)), begin_(kLatestTime) {
+Timeline::Timeline(Incident incident) : incident_(std::move(incident)), coverage_(incident_), begin_(kLatestTime) {
   const auto include = [this](UnixMs ms) {
     // The states from kafka-topics --describe have no time.
     if (ms > 0) begin_ = std::min(begin_, ms);
@@ -106,10 +108,13 @@ Timeline::Timeline(Incident incident) : incident_(std::move(incident)), begin_(k
       steps_.push_back({truncation.ms, i, truncation.topic, truncation.partition, -1, Step::Kind::loss});
     ++i;
   }
+  for (std::int32_t i = 0; const Symptom& symptom : incident_.symptoms)
+    steps_.push_back({symptom.ms, i++, symptom.topic, symptom.partition, -1, Step::Kind::symptom});
   // A record about a broker comes last in its batch, but is the cause of the others, so it is added first and stays there.
   std::stable_sort(steps_.begin(), steps_.end(), [](const Step& a, const Step& b) { return a.ms < b.ms; });
   if (!steps_.empty()) include(steps_.front().ms);
   if (!steps_.empty()) include(steps_.back().ms);
+  if (!incident_.is_empty()) end_ = std::max(end_, coverage_.end());
   begin_ = std::min(begin_, end_);
   end_ += kMarginMs;
   link_causes();
@@ -141,6 +146,45 @@ std::size_t Timeline::steps_until(UnixMs ms) const {
                                   steps_.begin());
 }
 
+std::span<const Step> Timeline::steps_in(Period period) const {
+  const std::size_t first = steps_until(period.from - 1);
+  return std::span(steps_).subspan(first, std::max(steps_until(period.to), first) - first);
+}
+
+Period Timeline::covered() const { return {begin_, end_ - kMarginMs}; }
+
+bool Timeline::spans_days() const { return begin_ / kDayMs != covered().to / kDayMs; }
+
+std::string Timeline::clock_text(UnixMs ms) const { return spans_days() ? wall_time_text(ms) : time_of_day_text(ms); }
+
+const BrokerChange* Timeline::next_change(const BrokerChange& change) const {
+  const std::span<const BrokerChange> later = coverage_.changes(change.node, {change.ms, INT64_MAX});
+  return later.empty() ? nullptr : &later.front();
+}
+
+bool Timeline::is_failure(const Step& step) const {
+  const auto [kind, tone] = kind_of(step);
+  if (step.kind == Step::Kind::broker) {
+    const BrokerChange& change = broker_change(step);
+    const BrokerChange* start = change.sets_status() && change.status == BrokerStatus::unknown ? next_change(change) : &change;
+    if (start != nullptr && start->happening == BrokerHappening::unclean_restart) return true;
+    if (change.status == BrokerStatus::starting && coverage_.status_at(change.node, change.ms - 1) == BrokerStatus::running)
+      return true;
+  }
+  if (kind != EventKind::isr_shrunk) return tone >= EventTone::trouble && kind != EventKind::truncated;
+  // A reassignment removes replicas from the ISR. It also begins a leader epoch, which a follower that lags does not.
+  const PartitionState& before = state_before(step);
+  const PartitionState& state = state_of(step);
+  const auto was_reassigned = [&](BrokerId broker) {
+    if (incident_.lists.has(state.isr, broker.v) || !incident_.lists.has(state.replicas, broker.v)) return true;
+    return state.leader_epoch > before.leader_epoch && !state.lagging && !state.after_gap &&
+           coverage_.covers(LogKind::server_log, broker.v, step.ms) &&
+           coverage_.status_at(broker.v, step.ms) == BrokerStatus::running &&
+           coverage_.changes(broker.v, {step.ms, step.ms + kCoverageSlackMs}).empty();
+  };
+  return before.removing == kEmptyList && !std::ranges::all_of(incident_.lists[before.isr], was_reassigned);
+}
+
 const PartitionState& Timeline::state_of(const Step& step) const {
   return topic(step.topic).partitions[static_cast<std::size_t>(step.partition)][static_cast<std::size_t>(step.index)];
 }
@@ -161,6 +205,8 @@ Source Timeline::source_of(const Step& step) const {
       return topic(step.topic).deletion_source;
     case Step::Kind::truncation:
       return incident_.truncations[static_cast<std::size_t>(step.index)].source;
+    case Step::Kind::symptom:
+      return symptom(step).source;
     case Step::Kind::loss:
       return incident_.truncations[static_cast<std::size_t>(step.index)].evidence_source;
     default:

@@ -3,20 +3,22 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <span>
 #include <utility>
 #include <vector>
 
 #include "core/api/event.h"
+#include "core/replay/coverage.h"
 #include "core/replay/incident.h"
 
 namespace hw::replay {
 
 /// One event, as a reference into the incident.
 struct Step {
-  enum class Kind : std::uint8_t { broker, topic_created, topic_deleted, leader, isr, reassignment, truncation, loss };
+  enum class Kind : std::uint8_t { broker, topic_created, topic_deleted, leader, isr, reassignment, truncation, loss, symptom };
 
   UnixMs ms = 0;
-  /// An index into the broker changes, the truncations or the states of the partition.
+  /// An index into the broker changes, the truncations, the symptoms or the states of the partition.
   std::int32_t index = 0;
   std::int32_t topic = -1;
   std::int32_t partition = -1;
@@ -36,9 +38,17 @@ class Timeline {
   /// Time{0} is at `begin()`.
   UnixMs begin() const { return begin_; }
   UnixMs end() const { return end_; }
+  /// From the first change to the last line or record. The timeline shows a little more.
+  Period covered() const;
+  const Coverage& coverage() const { return coverage_; }
+  bool spans_days() const;
+  /// The time of day, with the date if the timeline spans days.
+  std::string clock_text(UnixMs ms) const;
   Time time_of(UnixMs ms) const { return Time{(std::clamp(ms, begin_, end_) - begin_) * 1000}; }
   UnixMs ms_of(Time time) const { return std::clamp(begin_ + time.us / 1000, begin_, end_); }
   std::size_t steps_until(UnixMs ms) const;
+  std::span<const Step> steps_in(Period period) const;
+  std::size_t index_of(const Step& step) const { return static_cast<std::size_t>(&step - steps_.data()); }
 
   const TopicHistory& topic(std::int32_t index) const { return incident_.topics[static_cast<std::size_t>(index)]; }
   /// These apply to the steps of a partition. Nothing is known of the state before the first.
@@ -48,7 +58,12 @@ class Timeline {
     return incident_.broker_changes[static_cast<std::size_t>(step.index)];
   }
 
+  const Symptom& symptom(const Step& step) const { return incident_.symptoms[static_cast<std::size_t>(step.index)]; }
+  /// The same broker's next change of status, or null.
+  const BrokerChange* next_change(const BrokerChange& change) const;
+
   Source source_of(const Step& step) const;
+  bool is_failure(const Step& step) const;
   /// Cheaper than the whole event.
   std::pair<EventKind, EventTone> kind_of(const Step& step) const;
   Event event(std::size_t index) const;
@@ -58,6 +73,7 @@ class Timeline {
   void link_causes();
 
   Incident incident_;
+  Coverage coverage_;
   std::vector<Step> steps_;
   UnixMs begin_ = 0;
   UnixMs end_ = 0;

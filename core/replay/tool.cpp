@@ -39,8 +39,9 @@ Incident read_with_progress(const ReplayInput& input, std::ostream& errors) {
 }
 
 /// "12s" since the start, "14:03:07" on the first day that has it, or "2026-12-26 14:03:07".
-Result<UnixMs> moment_named(const Timeline& timeline, const std::string& text) {
-  if (text.empty()) return before_first_failure(timeline);
+Result<UnixMs> moment_named(const Replay& replay, const std::string& text) {
+  if (text.empty()) return before_first_failure(replay);
+  const Timeline& timeline = replay.timeline;
   std::optional<UnixMs> ms;
   for (const std::string& date :
        {std::string(), wall_time_text(timeline.begin()).substr(0, 11), wall_time_text(timeline.end()).substr(0, 11)}) {
@@ -58,7 +59,7 @@ Result<UnixMs> moment_named(const Timeline& timeline, const std::string& text) {
 Status write_files(const Replay& replay, const ToolOptions& options, std::ostream& out) {
   std::vector<os::FileContent> files;
   if (!options.simulate.empty()) {
-    const Result<UnixMs> moment = moment_named(replay.timeline, options.at);
+    const Result<UnixMs> moment = moment_named(replay, options.at);
     const Result<std::string> scenario = moment ? scenario_from(replay.timeline, moment.value()) : moment.error();
     if (!scenario) return scenario.error();
     files.push_back({options.simulate, scenario.value()});
@@ -109,8 +110,11 @@ int run_tool(const ToolOptions& options, std::ostream& out, std::ostream& errors
                                                  input_files(options.paths));
   if (!allowed) return fail(allowed.error().text);
 
-  const Replay replay(read_with_progress(input.value(), errors));
+  Replay replay(read_with_progress(input.value(), errors));
   const Incident& incident = replay.timeline.incident();
+  if (options.incident > replay.incidents.size() && !incident.is_empty())
+    return fail(english("console.replay.no_such_incident"_msg, options.incident, replay.incidents.size()));
+  if (options.incident > 0 && !incident.is_empty()) replay.choose(options.incident);
   if (options.json) write_json(replay, out);
   if (options.text && !incident.is_empty()) write_text(replay, out);
   const Status written = incident.is_empty() ? Status(Done{}) : write_files(replay, options, out);

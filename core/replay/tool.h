@@ -22,6 +22,8 @@ struct ToolOptions {
   std::string title;
   /// The moment from which `simulate` continues. If it is empty, that is just before the first failure.
   std::string at;
+  /// The number of the incident to show, or 0 for all.
+  std::size_t incident = 0;
 
   bool opens_window() const { return !text && !json && report.empty() && save.empty() && simulate.empty(); }
 };

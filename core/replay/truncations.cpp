@@ -7,76 +7,141 @@
 namespace hw::replay {
 namespace {
 
+using OffsetLineKind = Observation::Kind;
+
 // The lines of one truncation are written together.
 constexpr std::int64_t kOneTruncationMs = 2000;
 
 /// What a broker last logged about its own log.
 struct ReplicaOffsets {
+  UnixMs ms = 0;
   std::int32_t leader_epoch = -1;
   std::int64_t log_end = -1;
   std::int64_t high_watermark = -1;
   Source source;
 };
 
-/// "Truncating below high watermark" comes just before the truncation, and "Non-monotonic update" just after it.
-void take_nearby_high_watermark(const std::vector<Observation>& lines, std::size_t at, ReplicaOffsets& offsets) {
-  const Observation& truncation = lines[at];
-  const auto from = std::partition_point(lines.begin(), lines.end(),
-                                         [&](const auto& line) { return line.state.ms < truncation.state.ms - kOneTruncationMs; });
-  for (auto line = from; line != lines.end() && line->state.ms <= truncation.state.ms + kOneTruncationMs; ++line) {
-    if (line->kind != Observation::Kind::high_watermark || line->writer != truncation.writer) continue;
-    if (line->high_watermark < offsets.high_watermark) continue;
-    offsets.high_watermark = line->high_watermark;
-    offsets.source = line->state.source;
-  }
+/// The lines that were written with the one at `at`, by the same broker.
+std::vector<const Observation*> lines_around(const std::vector<Observation>& lines, const Observation& at) {
+  std::vector<const Observation*> near;
+  auto line = std::ranges::partition_point(lines, [&](const auto& each) { return each.state.ms < at.state.ms - kOneTruncationMs; });
+  for (; line != lines.end() && line->state.ms <= at.state.ms + kOneTruncationMs; ++line)
+    if (line->writer == at.writer || line->writer < 0) near.push_back(&*line);
+  return near;
 }
 
-/// A killed broker has only an old checkpoint of its high watermark, so the history has to decide about the other offsets.
-void judge_by_history(Truncation& truncation, std::int32_t leader_epoch, const Incident& incident) {
-  const TopicHistory& topic = incident.topics[static_cast<std::size_t>(truncation.topic)];
-  const std::vector<PartitionState>& states = topic.partitions[static_cast<std::size_t>(truncation.partition)];
-  auto state = std::find_if(states.rbegin(), states.rend(), [&](const PartitionState& s) {
-    return s.leader_epoch >= 0 && s.leader_epoch <= leader_epoch && s.ms <= truncation.ms + kOneTruncationMs;
-  });
-  bool all_clean = true;
-  for (; state != states.rend(); ++state) {
-    const bool was_in_sync =
-        state->leader_epoch < leader_epoch && state->leader >= 0 && incident.lists.has(state->isr, truncation.broker);
-    if (was_in_sync) break;
-    all_clean = all_clean && !state->unclean && !state->after_gap && state->leader != kUnknownLeader && state->isr != kUnknownList;
-  }
-  if (state == states.rend()) return;
-  const bool was_alone = incident.lists[state->isr].size() == 1 && incident.setting_at(topic, Setting::min_isr, state->ms) == 1;
-  if (was_alone) {
-    truncation.evidence = CommitEvidence::sole_isr_member;
-    truncation.evidence_source = state->source;
-    truncation.committed_end = truncation.end;
-  } else if (all_clean && truncation.committed_end == truncation.first) {
-    truncation.evidence = CommitEvidence::clean_elections;
-    truncation.evidence_source = state->source;
-  }
+/// The warning about the high watermark is the only line of a truncation in a log without INFO lines.
+bool is_truncation(const std::vector<Observation>& lines, const Observation& line) {
+  if (line.kind != OffsetLineKind::below_high_watermark) return line.kind == OffsetLineKind::truncation && line.log_end >= 0;
+  return line.log_end >= 0 && std::ranges::none_of(lines_around(lines, line), [&line](const Observation* near) {
+           return near->kind == OffsetLineKind::truncation && near->log_end == line.log_end;
+         });
 }
+
+class TruncationJudge {
+ public:
+  TruncationJudge(std::int32_t topic, std::int32_t partition, const Coverage& coverage, const Incident& incident)
+      : topic_(incident.topics[static_cast<std::size_t>(topic)]), coverage_(coverage), incident_(incident) {
+    for (const PartitionState& state : topic_.partitions[static_cast<std::size_t>(partition)])
+      if (!state.inferred) states_.push_back(&state);
+  }
+
+  /// Whether the broker may have logged a newer log end in a line that the inputs lack.
+  bool is_outdated(const ReplicaOffsets& offsets, const Truncation& truncation) const {
+    const auto is_newer = [&](const PartitionState* state) {
+      return state->leader_epoch > offsets.leader_epoch && state->ms < truncation.ms - kOneTruncationMs;
+    };
+    const auto is_start = [](const BrokerChange& change) { return change.status == BrokerStatus::starting; };
+    return std::ranges::any_of(states_, is_newer) ||
+           std::ranges::any_of(coverage_.changes(truncation.broker, {offsets.ms + kOneTruncationMs, truncation.ms}), is_start);
+  }
+
+  /// A killed broker has only an old checkpoint of its high watermark, so the history has to decide about the other offsets.
+  void judge(Truncation& truncation, std::int32_t leader_epoch) const {
+    const auto last = std::find_if(states_.rbegin(), states_.rend(), [&](const PartitionState* s) {
+      return s->leader_epoch >= 0 && s->leader_epoch <= leader_epoch && s->ms <= truncation.ms + kOneTruncationMs;
+    });
+    const auto in_sync = std::find_if(last, states_.rend(), [&](const PartitionState* s) {
+      return s->leader_epoch < leader_epoch && s->leader >= 0 && incident_.lists.has(s->isr, truncation.broker);
+    });
+    if (in_sync == states_.rend()) return;
+    const PartitionState& then = **in_sync;
+    const bool is_whole = std::all_of(last, in_sync, [](const PartitionState* s) {
+      return !s->after_gap && s->leader != kUnknownLeader && (s->isr != kUnknownList || s->leader == kNoLeader);
+    });
+    const bool has_gap = std::any_of(last, in_sync, [](const PartitionState* s) { return s->after_gap; });
+    if (!has_gap && incident_.lists[then.isr].size() == 1 && incident_.setting_at(topic_, Setting::min_isr, then.ms) == 1) {
+      truncation.evidence = CommitEvidence::sole_isr_member;
+      truncation.evidence_source = then.source;
+      truncation.committed_end = truncation.end;
+    } else if (is_whole && truncation.committed_end == truncation.first &&
+               std::none_of(last, in_sync, [](const PartitionState* s) { return s->unclean; })) {
+      judge_clean_elections(truncation, {in_sync.base() - 1, last.base()});
+    }
+  }
+
+ private:
+  /// The last member of an ISR is elected cleanly even if a crash has cost it the end of its log (KIP-966).
+  void judge_clean_elections(Truncation& truncation, std::span<const PartitionState* const> states) const {
+    for (std::size_t i = 1; i < states.size(); ++i) {
+      const PartitionState& state = *states[i];
+      if (state.leader < 0) continue;
+      bool stopped_cleanly = false;
+      const Period since{states.front()->ms, i + 1 < states.size() ? states[i + 1]->ms : truncation.ms};
+      for (const BrokerChange& change : coverage_.changes(state.leader, since)) {
+        const bool may_have_lost = change.happening == BrokerHappening::unclean_restart || !stopped_cleanly;
+        if (change.status == BrokerStatus::starting && may_have_lost) {
+          truncation.evidence = CommitEvidence::leader_restarted;
+          truncation.evidence_source = change.source;
+          return;
+        }
+        if (is_down(change.status) && change.status != BrokerStatus::starting)
+          stopped_cleanly = change.status == BrokerStatus::stopped && change.happening == BrokerHappening::status_change;
+      }
+      // It may have restarted unseen while the partition was offline.
+      const bool is_seen = stopped_cleanly || (coverage_.is_watched(states[i - 1]->ms) && coverage_.is_watched(state.ms));
+      if (states[i - 1]->leader == kNoLeader && !is_seen) return;
+    }
+    truncation.evidence = CommitEvidence::clean_elections;
+    truncation.evidence_source = states.front()->source;
+  }
+
+  const TopicHistory& topic_;
+  const Coverage& coverage_;
+  const Incident& incident_;
+  /// Only those that an input has.
+  std::vector<const PartitionState*> states_;
+};
 
 }  // namespace
 
-void add_truncations(const std::vector<Observation>& lines, std::int32_t topic, std::int32_t partition, Incident& incident) {
+void add_truncations(const std::vector<Observation>& lines, std::int32_t topic, std::int32_t partition, const Coverage& coverage,
+                     Incident& incident) {
+  const TruncationJudge judge(topic, partition, coverage, incident);
   std::map<std::int32_t, ReplicaOffsets> replicas;
-  for (std::size_t i = 0; i < lines.size(); ++i) {
-    const Observation& line = lines[i];
+  for (const Observation& line : lines) {
     ReplicaOffsets& offsets = replicas[line.writer];
     // "Truncating to offset" does not say how much goes. The follower logged its log end when it began to follow.
-    if (line.kind == Observation::Kind::follower_start)
-      offsets = {line.state.leader_epoch, line.log_end, line.high_watermark, line.state.source};
-    if (line.kind == Observation::Kind::leader_start) offsets = {};
-    if (line.kind != Observation::Kind::truncation || line.log_end < 0) continue;
+    if (line.kind == OffsetLineKind::follower_start)
+      offsets = {line.state.ms, line.state.leader_epoch, line.log_end, line.high_watermark, line.state.source};
+    if (line.kind == OffsetLineKind::leader_start) offsets = {};
+    if (!is_truncation(lines, line)) continue;
 
-    take_nearby_high_watermark(lines, i, offsets);
-    Truncation truncation{line.state.ms, line.state.source, offsets.source, topic, partition, line.writer, line.log_end};
-    if (offsets.log_end > truncation.first) truncation.end = offsets.log_end;
+    Truncation truncation{line.state.ms, line.state.source, {}, topic, partition, line.writer, line.log_end};
+    if (offsets.log_end > truncation.first && !judge.is_outdated(offsets, truncation)) truncation.end = offsets.log_end;
+    // "Truncating below high watermark" comes just before the truncation, and "Non-monotonic update" just after it.
+    for (const Observation* near : lines_around(lines, line)) {
+      const bool has_high_watermark =
+          near->kind == OffsetLineKind::below_high_watermark || near->kind == OffsetLineKind::high_watermark_drop;
+      if (!has_high_watermark || near->high_watermark < offsets.high_watermark || near->log_end != line.log_end) continue;
+      offsets.high_watermark = near->high_watermark;
+      offsets.source = near->state.source;
+    }
+    truncation.evidence_source = offsets.source;
     const std::int64_t high_watermark =
         truncation.end < 0 ? offsets.high_watermark : std::min(offsets.high_watermark, truncation.end);
     truncation.committed_end = std::max(truncation.first, high_watermark);
-    if (truncation.committed_end < truncation.end) judge_by_history(truncation, offsets.leader_epoch, incident);
+    if (truncation.committed_end < truncation.end) judge.judge(truncation, offsets.leader_epoch);
     incident.truncations.push_back(truncation);
     offsets.log_end = line.log_end;
     offsets.high_watermark = std::min(offsets.high_watermark, line.log_end);

@@ -10,10 +10,6 @@
 namespace hw::replay {
 namespace {
 
-constexpr std::int64_t kMinuteMs = 60000;
-constexpr std::int64_t kHourMs = 60 * kMinuteMs;
-constexpr std::int64_t kDayMs = 24 * kHourMs;
-
 /// The value of `count` digits at `at`, or -1.
 int digits_at(std::string_view text, std::size_t at, std::size_t count) {
   if (at + count > text.size()) return -1;
@@ -51,8 +47,12 @@ std::int64_t take_zone_ms(std::string_view& text) {
 
 std::optional<UnixMs> take_wall_time(std::string_view& text) {
   constexpr std::size_t kLength = 19;
-  if (text.size() < kLength || text[4] != '-' || text[7] != '-' || text[13] != ':' || text[16] != ':') return std::nullopt;
-  const int year = digits_at(text, 0, 4);
+  if (text.size() < kLength || text[7] != text[4] || text[13] != ':' || text[16] != ':') return std::nullopt;
+  if (text[4] != '-' && text[4] != '/') return std::nullopt;
+  // A JVM with a Thai locale writes the year of the Buddhist era.
+  constexpr int kBuddhistEra = 543;
+  int year = digits_at(text, 0, 4);
+  if (year >= 2000 + kBuddhistEra) year -= kBuddhistEra;
   const int month = digits_at(text, 5, 2);
   const int day = digits_at(text, 8, 2);
   const int hour = digits_at(text, 11, 2);
@@ -81,8 +81,9 @@ std::string time_of_day_text(UnixMs ms) {
 std::string span_text(std::int64_t ms) {
   if (ms < 1000) return fmt::format("{} ms", ms);
   if (ms < 2 * kMinuteMs) return fmt::format("{:.1f} s", static_cast<double>(ms) / 1000);
-  if (ms < 2 * kHourMs) return fmt::format("{} min", ms / kMinuteMs);
-  return fmt::format("{:.1f} h", static_cast<double>(ms) / kHourMs);
+  if (ms < 2 * kHourMs) return fmt::format("{} min", (ms + 500) / kMinuteMs);
+  if (ms < 3 * kDayMs) return fmt::format("{:.1f} h", static_cast<double>(ms) / kHourMs);
+  return fmt::format("{:.1f} d", static_cast<double>(ms) / kDayMs);
 }
 
 }  // namespace hw::replay

@@ -9,15 +9,19 @@
 
 namespace hw::replay {
 
-/// Reads "2026-12-26 14:03:07,123" from the front of `text` and removes it. It also accepts a T, a full stop, no fraction, and a
-/// zone such as Z or +02:00.
+inline constexpr std::int64_t kMinuteMs = 60000;
+inline constexpr std::int64_t kHourMs = 60 * kMinuteMs;
+inline constexpr std::int64_t kDayMs = 24 * kHourMs;
+
+/// Reads "2026-12-26 14:03:07,123" from the front of `text` and removes it. It also accepts slashes, a T, a full stop, no fraction,
+/// and a zone such as Z or +02:00.
 std::optional<UnixMs> take_wall_time(std::string_view& text);
 
 /// "2026-12-26 14:03:07.123".
 std::string wall_time_text(UnixMs ms);
 /// "14:03:07.123".
 std::string time_of_day_text(UnixMs ms);
-/// "350 ms", "18.4 s", "12 min" or "2.5 h".
+/// "350 ms", "18.4 s", "12 min", "2.5 h" or "4.2 d".
 std::string span_text(std::int64_t ms);
 
 }  // namespace hw::replay

@@ -8771,12 +8771,24 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::IncidentPanel</name>
     <message>
+        <source>All incidents</source>
+        <translation>所有事故</translation>
+    </message>
+    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
     <message>
         <source>Export report…</source>
         <translation>匯出報告…</translation>
+    </message>
+    <message>
+        <source>Incident</source>
+        <translation>事故</translation>
+    </message>
+    <message>
+        <source>Incident %1: %2</source>
+        <translation>事故 %1：%2</translation>
     </message>
     <message>
         <source>Reading the logs…</source>

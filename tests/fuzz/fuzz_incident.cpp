@@ -53,7 +53,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   out << report_page(replay, {});
   (void)branch_of(replay);
   SnapshotPainter painter;
-  for (const UnixMs ms : {timeline.begin(), before_first_failure(timeline), timeline.end()}) {
+  for (const UnixMs ms : {timeline.begin(), before_first_failure(replay), timeline.end()}) {
     (void)painter.paint(timeline, ms);
     (void)scenario_from(timeline, ms);
   }

@@ -320,11 +320,11 @@ class BrokerLogs(ReplayCase):
             [
                 text
                 for text in texts(replay, "availability") + texts(replay, "unclean_elections")
-                if re.match(r"No .*(offline|unclean)\.$", text)
+                if re.match(r"No .*(offline|unclean) from", text)
             ],
             [],
         )
-        self.assertRegex(" ".join(texts(replay, "availability")), "does not have min.insync.replicas")
+        self.assertRegex(" ".join(texts(replay, "availability")), "min.insync.replicas is not known")
 
     def test_describe_adds_only_partitions_that_no_log_mentions(self):
         described = self.write(
@@ -388,7 +388,7 @@ class BrokerLogs(ReplayCase):
         self.assertRegex(texts(replay, "damage")[0], f"^cut.log:{text.count(chr(10))}: the line is incomplete")
 
     def test_partial_input_says_what_may_be_missing(self):
-        self.assertIn("an earlier failure may be missing", texts(self.replay(ZOOKEEPER / "node-2"), "first_failure")[-1])
+        self.assertIn("An earlier failure is possible", texts(self.replay(ZOOKEEPER / "node-2"), "first_failure")[-1])
         self.assertIn("Records may have been lost", texts(self.replay(DUMP), "truncations")[-1])
 
     def test_a_zookeeper_election_cites_the_controller(self):
@@ -466,8 +466,21 @@ class Outputs(ReplayCase):
         self.assertRegex(
             texts(self.replay(self.write("cut.hwreplay", "".join(lines[:-1])), status=2), "damage")[0], "incomplete after line"
         )
-        newer = self.write("new.hwreplay", "".join(lines).replace('"version":1', '"version":2'))
-        self.assertRegex(texts(self.replay(newer, status=2), "damage")[0], "has format version 2")
+        newer = self.write("new.hwreplay", "".join(lines).replace('"version":1', '"version":3'))
+        self.assertRegex(texts(self.replay(newer, status=2), "damage")[0], "has format version 3")
+
+    def test_the_frozen_file_of_version_2_opens(self):
+        frozen = TESTS / "data" / "replays" / "version-2.hwreplay"
+        replay, expected = self.replay(frozen), json.loads(frozen.with_suffix(".json").read_text())
+        for name, entries in expected.items():
+            self.assertEqual([{key: entry[key] for key in entries[0]} for entry in replay[name]], entries, name)
+
+    def test_the_example_tells_its_story(self):
+        self.assertRegex(
+            " ".join(texts(self.replay("--example"), "story")),
+            r"^Broker 3 was shut down\. Broker 2 crashed while broker 3 was down\. clicks-1 was offline for 7\.0 s\. .* is false, "
+            r"so an admin client requested it.* Committed records were lost in clicks-1, at offsets 9 to 11\.$",
+        )
 
     def test_the_report_is_self_contained_and_escapes_names(self):
         if "shot" not in run("--help")[1]:

@@ -1,6 +1,7 @@
 #include "ui/docks/incident_panel.h"
 
 #include <QAbstractTextDocumentLayout>
+#include <QComboBox>
 #include <QHBoxLayout>
 #include <QProgressBar>
 #include <QPushButton>
@@ -34,9 +35,13 @@ QString shortPlace(const QString& place) {
 QString statementHtml(const api::Statement& statement, int index, bool with_quotes) {
   const Tone tone = statement.tone == EventTone::loss ? Tone::loss : Tone::text;
   QString html = QStringLiteral("<p style=\"margin-top:0; margin-bottom:7px; color:%1\">").arg(incidentColour(tone));
-  if (statement.at) html += statementLink(index, text::clock(*statement.at), Tone::accent) + QLatin1Char(' ');
+  if (statement.at)
+    html += statementLink(index, statement.date.empty() ? text::clock(*statement.at) : text::qs(statement.date), Tone::accent) +
+            QLatin1Char(' ');
   html += coreSaid(statement.text).toHtmlEscaped();
   for (const api::Evidence& evidence : statement.evidence) {
+    // The sections below cite the same lines.
+    if (!with_quotes && statement.section <= api::SummarySection::incidents) break;
     const QString place = text::qs(evidence.place);
     html += with_quotes ? QStringLiteral("<br>") : QStringLiteral(" ");
     html += QStringLiteral("<small>%1</small>").arg(statementLink(index, with_quotes ? place : shortPlace(place), Tone::text_dim));
@@ -55,6 +60,7 @@ IncidentPanel::IncidentPanel(QWidget* parent)
       cancel_(new QPushButton(this)),
       save_(new QPushButton(this)),
       report_(new QPushButton(this)),
+      incidents_(new QComboBox(this)),
       summary_(new QTextBrowser(this)) {
   setObjectName(QStringLiteral("IncidentPanel"));
   cancel_->setObjectName(QStringLiteral("cancel"));
@@ -65,10 +71,13 @@ IncidentPanel::IncidentPanel(QWidget* parent)
   for (QWidget* widget : std::initializer_list<QWidget*>{progress_, cancel_, save_, report_}) buttons->addWidget(widget);
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(scaled(6), scaled(4), scaled(6), scaled(6));
+  incidents_->hide();
+  column->addWidget(incidents_);
   column->addWidget(summary_, 1);
   column->addLayout(buttons);
 
   connect(summary_, &QTextBrowser::anchorClicked, this, [this](const QUrl& url) { pick(url.fragment().toInt()); });
+  connect(incidents_, &QComboBox::activated, this, &IncidentPanel::showChosenIncident);
   connect(cancel_, &QPushButton::clicked, this, &IncidentPanel::cancelRequested);
   connect(save_, &QPushButton::clicked, this, &IncidentPanel::saveRequested);
   connect(report_, &QPushButton::clicked, this, &IncidentPanel::reportRequested);
@@ -79,6 +88,8 @@ IncidentPanel::IncidentPanel(QWidget* parent)
     report_->setText(tr("Export report…"));
     progress_->setAccessibleName(tr("Reading the logs…"));
     summary_->setAccessibleName(tr("Summary of the incident"));
+    incidents_->setAccessibleName(tr("Incident"));
+    listIncidents();
     showSummary();
   });
 }
@@ -90,7 +101,32 @@ void IncidentPanel::apply(const std::shared_ptr<const api::ReplayView>& replay) 
   cancel_->setVisible(replay->progress.has_value());
   save_->setVisible(replay->has_history);
   report_->setVisible(replay->has_history);
+  listIncidents();
   showSummary();
+}
+
+void IncidentPanel::listIncidents() {
+  if (!replay_) return;
+  const int chosen = std::max(incidents_->currentIndex(), 0);
+  incidents_->clear();
+  incidents_->addItem(tr("All incidents"));
+  for (const api::IncidentChoice& incident : replay_->incidents)
+    incidents_->addItem(tr("Incident %1: %2").arg(incident.number).arg(text::qs(incident.date)));
+  incidents_->setCurrentIndex(chosen < incidents_->count() ? chosen : 0);
+  incidents_->setVisible(!replay_->incidents.empty());
+}
+
+const std::vector<api::Statement>& IncidentPanel::statements() const {
+  const int chosen = incidents_->currentIndex();
+  return chosen > 0 ? replay_->incidents[static_cast<std::size_t>(chosen) - 1].summary : replay_->summary;
+}
+
+void IncidentPanel::showChosenIncident() {
+  picked_ = -1;
+  showSummary();
+  summary_->verticalScrollBar()->setValue(0);
+  const auto first = std::ranges::find_if(statements(), [](const api::Statement& statement) { return statement.at.has_value(); });
+  if (first != statements().end()) emit statementPicked(*first);
 }
 
 void IncidentPanel::showSummary() {
@@ -98,7 +134,7 @@ void IncidentPanel::showSummary() {
   QString html = replay_->progress ? tr("Reading the logs…") : QString();
   std::optional<api::SummarySection> section;
   int index = 0;
-  for (const api::Statement& statement : replay_->summary) {
+  for (const api::Statement& statement : statements()) {
     if (std::exchange(section, statement.section) != statement.section)
       html += QStringLiteral("<p style=\"margin-top:10px; margin-bottom:3px\"><b>%1</b></p>")
                   .arg(coreSaid(api::heading_of(statement.section)).toHtmlEscaped());
@@ -124,11 +160,11 @@ void IncidentPanel::scrollToPicked() {
 }
 
 void IncidentPanel::pick(int index) {
-  if (index < 0 || index >= std::ssize(replay_->summary)) return;
+  if (index < 0 || index >= std::ssize(statements())) return;
   picked_ = index;
   showSummary();
   scrollToPicked();
-  emit statementPicked(replay_->summary[static_cast<std::size_t>(index)]);
+  emit statementPicked(statements()[static_cast<std::size_t>(index)]);
 }
 
 }  // namespace hw::ui

@@ -6,6 +6,7 @@
 
 #include "core/api/replay.h"
 
+class QComboBox;
 class QProgressBar;
 class QPushButton;
 class QTextBrowser;
@@ -25,6 +26,10 @@ class IncidentPanel : public QWidget {
   void reportRequested();
 
  private:
+  /// Those of the chosen incident, or of all.
+  const std::vector<api::Statement>& statements() const;
+  void listIncidents();
+  void showChosenIncident();
   void showSummary();
   void scrollToPicked();
   void pick(int index);
@@ -33,6 +38,7 @@ class IncidentPanel : public QWidget {
   QPushButton* cancel_;
   QPushButton* save_;
   QPushButton* report_;
+  QComboBox* incidents_;
   QTextBrowser* summary_;
   std::shared_ptr<const api::ReplayView> replay_;
   /// The statement whose source lines are shown, or -1.

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <QAction>
+#include <QComboBox>
 #include <QDropEvent>
 #include <QMimeData>
 #include <QPushButton>
@@ -99,6 +100,23 @@ class TestReplay : public QObject {
     window_->bridge().setPaused(false);
     QTRY_VERIFY_WITH_TIMEOUT(now().paused && now().now == now().time.end, tests::kPatienceMs);
     QCOMPARE(partition("clicks-0").isr.size(), 2U);
+  }
+
+  void oneOfSeveralIncidentsCanBeChosen() {
+    std::string log;
+    for (const char* line :
+         {"04 09:00:00,000] INFO [KafkaServer id=0] started", "04 10:00:00,000] INFO [KafkaServer id=0] shutting down",
+          "04 10:05:00,000] INFO [KafkaServer id=0] started", "06 18:00:00,000] INFO [KafkaServer id=0] shutting down"})
+      log += std::string("[2024-03-") + line + '\n';
+    show(replay::make_replay_host({"days", {}, [log](auto&) { return replay::read_incident({{"server.log", log}}); }}));
+    QTRY_VERIFY_WITH_TIMEOUT(now().source->replay->has_history && summary()->toPlainText().contains("Incident 2"),
+                             tests::kPatienceMs);
+    auto* incidents = window_->findChild<IncidentPanel*>()->findChild<QComboBox*>();
+    QVERIFY(incidents->isVisible());
+    QCOMPARE(incidents->itemText(2), QStringLiteral("Incident 2: 2024-03-06 18:00"));
+    QTest::keyClick(incidents, Qt::Key_End);
+    QVERIFY(summary()->toPlainText().contains("This is incident 2 of 2."));
+    QTRY_VERIFY_WITH_TIMEOUT(now().now == Time{} + secs(std::int64_t{57} * 3600), tests::kPatienceMs);
   }
 
   void whatTheLogsLackIsUnknown() {

@@ -1,0 +1,184 @@
+#include "core/replay/log_export.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+#include "core/base/csv.h"
+#include "core/base/json.h"
+#include "core/base/strings.h"
+#include "core/replay/log_line.h"
+#include "core/replay/text_scan.h"
+#include "core/replay/wall_time.h"
+
+namespace hw::replay {
+namespace {
+
+using FieldNames = std::span<const std::string_view>;
+
+// The names that Logstash, ECS, log4j's JsonLayout, Docker, journald, Fluent Bit and the cloud providers use.
+constexpr auto kMessageFields =
+    std::to_array<std::string_view>({"message", "@message", "log", "msg", "textpayload", "line", "_raw"});
+constexpr auto kTimeFields = std::to_array<std::string_view>({"@timestamp", "timestamp", "timemillis", "time", "ts", "date"});
+constexpr auto kLevelFields = std::to_array<std::string_view>({"level", "log.level", "severity", "loglevel"});
+constexpr auto kLoggerFields = std::to_array<std::string_view>({"logger_name", "loggername", "logger", "log.logger"});
+constexpr auto kErrorFields = std::to_array<std::string_view>(
+    {"exception.exception_message", "thrown.message", "error.message", "stack_trace", "exception", "throwable"});
+constexpr auto kStreamFields =
+    std::to_array<std::string_view>({"logstreamname", "@logstream", "logstream", "kubernetes.pod_name", "pod", "container_name",
+                                     "source_host", "hostname", "_hostname", "host.name", "host"});
+
+// Docker's json-file can hold a JSON layout, and an export can hold both.
+constexpr int kWrappersMax = 3;
+constexpr int kJsonDepthMax = 4;
+constexpr std::size_t kCsvRowBytesMax = std::size_t{1} << 20;
+constexpr std::size_t kJsonPrefixMax = 200;
+
+std::string_view first_field(const LogExport::Fields& fields, FieldNames names) {
+  for (const std::string_view name : names)
+    if (const auto found = fields.find(name); found != fields.end()) return found->second;
+  return {};
+}
+
+bool has_message(const LogExport::Fields& fields) {
+  return std::ranges::any_of(kMessageFields, [&fields](std::string_view name) { return fields.contains(name); });
+}
+
+/// Objects in lists, such as the events of `aws logs filter-log-events`, go to `listed`.
+void flatten(const nlohmann::json& value, const std::string& name, int depth, LogExport::Fields& fields,
+             std::vector<LogExport::Fields>& listed) {
+  if (value.is_string()) fields[name] = value.get<std::string>();
+  if (value.is_number_integer()) fields[name] = std::to_string(value.get<std::int64_t>());
+  if (depth >= kJsonDepthMax || !value.is_structured()) return;
+  for (const auto& [key, member] : value.items()) {
+    if (value.is_object()) {
+      flatten(member, name.empty() ? to_lower(key) : name + '.' + to_lower(key), depth + 1, fields, listed);
+    } else if (member.is_object() && depth <= 1) {
+      LogExport::Fields event;
+      flatten(member, {}, depth + 1, event, listed);
+      listed.push_back(std::move(event));
+    }
+  }
+}
+
+std::optional<UnixMs> event_time(const LogExport::Fields& fields) {
+  std::string_view text = first_field(fields, kTimeFields);
+  if (const std::optional<UnixMs> ms = take_wall_time(text)) return ms;
+  // Seconds since 1970 have 10 digits, and milliseconds have 13.
+  constexpr std::int64_t kSecondsMax = kLatestTime / 1000;
+  const std::int64_t number = leading_number<std::int64_t>(text).value_or(-1);
+  if (number > kSecondsMax && number < kLatestTime) return number;
+  const std::int64_t seconds =
+      leading_number<std::int64_t>(first_field(fields, std::to_array<std::string_view>({"instant.epochsecond"}))).value_or(number);
+  const int nanos = leading_int(first_field(fields, std::to_array<std::string_view>({"instant.nanoofsecond"}))).value_or(0);
+  return seconds > kSecondsMax / 10 && seconds <= kSecondsMax ? std::optional(seconds * 1000 + nanos / 1000000) : std::nullopt;
+}
+
+}  // namespace
+
+void LogExport::add_event(const Fields& fields, std::string_view outer_stream, std::int64_t number, int depth) {
+  const std::string_view own_stream = first_field(fields, kStreamFields);
+  const std::string stream(outer_stream.empty() ? own_stream : outer_stream);
+  std::string text(plain_text(first_field(fields, kMessageFields), scratch_));
+  if (depth < kWrappersMax && text.starts_with("{\"") && take_json(text, stream, depth + 1)) return;
+  const std::string_view level = first_field(fields, kLevelFields);
+  const std::optional<UnixMs> ms = level.empty() ? std::nullopt : event_time(fields);
+  if (ms && !read_log_line(text.substr(0, text.find('\n')))) {
+    const std::string_view logger = first_field(fields, kLoggerFields);
+    text = fmt::format("[{}] {} {}{}{}\n{}", wall_time_text(*ms), level, logger, logger.empty() ? "" : " - ", text,
+                       first_field(fields, kErrorFields));
+  }
+  for (std::string_view rest = text; !rest.empty(); rest = text_after(rest, "\n"))
+    pending_.push_back({std::string(rest.substr(0, rest.find_first_of("\r\n"))), stream, number});
+}
+
+bool LogExport::take_json(std::string_view line, std::string_view prefix, int depth) {
+  line = trim(line);
+  if (line.ends_with(',')) line.remove_suffix(1);
+  const nlohmann::json value = parse_json(line);
+  if (value.is_discarded()) return false;
+  Fields fields;
+  std::vector<Fields> listed;
+  flatten(value, {}, 0, fields, listed);
+  if (has_message(fields)) listed = {fields};
+  std::erase_if(listed, [](const Fields& event) { return !has_message(event); });
+  for (const Fields& event : listed) add_event(event, prefix, in_.line_number(), depth);
+  return !listed.empty();
+}
+
+bool LogExport::take_indented_json(std::string_view line) {
+  line = trim(line);
+  if (line.ends_with(',')) line.remove_suffix(1);
+  // An event ends where the next one begins, because it can have objects of its own.
+  if (line == "{" || line == "]") {
+    if (has_message(open_event_)) add_event(open_event_, {}, message_line_, 1);
+    open_event_.clear();
+  }
+  if (!line.starts_with('"')) return !line.starts_with("{\"");
+  const bool had_message = has_message(open_event_);
+  std::vector<Fields> none;
+  const nlohmann::json member = parse_json(fmt::format("{{{}}}", line));
+  flatten(member, {}, 0, open_event_, none);
+  if (!had_message) message_line_ = in_.line_number();
+  if (member.is_discarded() && !line.ends_with('{') && !line.ends_with('[') && has_substring(line, "\":"))
+    report_damage_(in_.line_number());
+  return true;
+}
+
+bool LogExport::take_csv(std::string_view line) {
+  const std::int64_t number = in_.line_number();
+  std::string row(line);
+  bool is_open = std::ranges::count(row, '"') % 2 != 0;
+  for (std::optional<std::string_view> more; is_open && row.size() < kCsvRowBytesMax && (more = in_.next_log_line());) {
+    row.append("\n").append(*more);
+    is_open = std::ranges::count(*more, '"') % 2 == 0;
+  }
+  const std::optional<std::vector<std::string>> values = csv_fields(row, separator_);
+  if (!values || values->size() != columns_.size()) {
+    if (!trim(row).empty()) report_damage_(number);
+    return true;
+  }
+  Fields fields;
+  for (std::size_t i = 0; i < columns_.size(); ++i) fields[columns_[i]] = (*values)[i];
+  add_event(fields, {}, number, 0);
+  return true;
+}
+
+std::optional<ExportedLine> LogExport::next() {
+  while (pending_.empty()) {
+    std::optional<std::string_view> line = in_.next_log_line();
+    if (!line && has_message(open_event_)) add_event(std::exchange(open_event_, {}), {}, message_line_, 1);
+    if (!line && pending_.empty()) return std::nullopt;
+    if (!line) break;
+    if (!has_begun_ && !trim(*line).empty() && read_first_line(*line)) continue;
+    if ((!columns_.empty() && take_csv(*line)) || (is_indented_ && take_indented_json(*line))) continue;
+    // Docker Compose and kubectl put their prefix before a JSON line too.
+    const std::size_t brace = line->starts_with("[{\"") ? 0 : line->substr(0, kJsonPrefixMax).find("{\"");
+    if (brace == std::string_view::npos || read_log_line(line->substr(0, brace))) return ExportedLine{*line, {}, in_.line_number()};
+    if (take_json(line->substr(brace), container_of(line->substr(0, brace)), 0)) continue;
+    if (brace > 0 || trim(*line).ends_with('}')) return ExportedLine{*line, {}, in_.line_number()};
+    report_damage_(in_.line_number());
+  }
+  current_ = std::move(pending_.front());
+  pending_.pop_front();
+  return ExportedLine{current_.text, current_.stream, current_.number, true};
+}
+
+bool LogExport::read_first_line(std::string_view& line) {
+  has_begun_ = true;
+  skip_prefix(line, "\xEF\xBB\xBF");
+  is_indented_ = trim(line) == "{" || trim(line) == "[";
+  if (is_indented_ || line.find('{') != std::string_view::npos || read_log_line(line)) return false;
+  for (const char separator : {',', ';', '\t'}) {
+    std::vector<std::string> names = csv_fields(to_lower(line), separator).value_or(std::vector<std::string>());
+    if (names.size() < 2 || std::ranges::find_first_of(names, kMessageFields) == names.end()) continue;
+    columns_ = std::move(names);
+    separator_ = separator;
+    return true;
+  }
+  return false;
+}
+
+}  // namespace hw::replay

@@ -1,0 +1,66 @@
+// Takes the lines of a Kafka log out of what a log service or a JSON layout has put around them. One thread.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/replay/input_stream.h"
+
+namespace hw::replay {
+
+/// The views are valid until the next line is read.
+struct ExportedLine {
+  std::string_view text;
+  /// The host, pod or log stream that the export names. It is empty if there is none.
+  std::string_view stream;
+  /// The line of the file.
+  std::int64_t number = 0;
+  bool was_wrapped = false;
+};
+
+/// Reads JSON with one event per line, indented JSON, and CSV with a header. Any other line passes unchanged.
+class LogExport {
+ public:
+  /// `report_damage` gets the number of each line that begins an event but is incomplete.
+  LogExport(InputStream& in, std::function<void(std::int64_t)> report_damage) : in_(in), report_damage_(std::move(report_damage)) {}
+
+  std::optional<ExportedLine> next();
+
+  /// The fields of one event. Nested JSON keys are joined with a full stop, and all are in lower case.
+  using Fields = std::map<std::string, std::string, std::less<>>;
+
+ private:
+  struct Pending {
+    std::string text;
+    std::string stream;
+    std::int64_t number = 0;
+  };
+
+  /// Finds the format. Returns whether the line is the header of a CSV file.
+  bool read_first_line(std::string_view& line);
+  /// Each returns whether the line was of its format.
+  bool take_json(std::string_view line, std::string_view prefix, int depth);
+  bool take_indented_json(std::string_view line);
+  bool take_csv(std::string_view line);
+  void add_event(const Fields& fields, std::string_view outer_stream, std::int64_t number, int depth);
+
+  InputStream& in_;
+  std::function<void(std::int64_t)> report_damage_;
+  std::deque<Pending> pending_;
+  Pending current_;
+  std::string scratch_;
+  bool has_begun_ = false;
+  std::vector<std::string> columns_;
+  char separator_ = ',';
+  bool is_indented_ = false;
+  Fields open_event_;
+  std::int64_t message_line_ = 0;
+};
+
+}  // namespace hw::replay

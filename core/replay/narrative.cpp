@@ -1,0 +1,379 @@
+// Tells one incident in a few sentences. Each rests on the same steps and episodes as the sections after it.
+#include <algorithm>
+#include <set>
+
+#include "core/base/sort.h"
+#include "core/replay/statements.h"
+#include "core/replay/wall_time.h"
+
+namespace hw::replay {
+namespace {
+
+constexpr api::SummarySection kStory = api::SummarySection::story;
+constexpr std::size_t kFailuresTold = 8;
+constexpr std::size_t kGroupsTold = 3;
+// Changes that are closer than this share a sentence and its time.
+constexpr std::int64_t kOneMomentMs = 1000;
+// A broker halts right after its last log directory has failed.
+constexpr std::int64_t kHaltMs = 30000;
+// This is the longer of the two default session timeouts.
+constexpr std::int64_t kLongestSessionMs = 18000;
+
+TopicPartition partition_of(const Step& step) { return {TopicIndex{step.topic}, PartitionIndex{step.partition}}; }
+
+class Narrator {
+ public:
+  Narrator(Statements& out, Period period)
+      : out_(out), timeline_(out.timeline), incident_(timeline_.incident()), coverage_(timeline_.coverage()), period_(period) {}
+
+  void tell() {
+    const auto first = std::ssize(out_.list);
+    tell_failures();
+    tell_symptoms();
+    tell_episodes(Episode::Condition::offline);
+    tell_episodes(Episode::Condition::under_min_isr);
+    tell_unclean_elections();
+    tell_shorter_leader();
+    tell_recovery();
+    // A broker's return comes before the election that it causes in the same millisecond.
+    const auto order = [](const api::Statement& each) {
+      return std::pair(each.at.value_or(kNever), each.tone != EventTone::good || !each.at);
+    };
+    std::stable_sort(out_.list.begin() + first, out_.list.end(),
+                     [&order](const api::Statement& a, const api::Statement& b) { return order(a) < order(b); });
+    tell_loss();
+  }
+
+ private:
+  static Text sentence(const Text& text) { return Text::of("replay.summary.sentence"_msg, text); }
+
+  bool restarts_uncleanly(const BrokerChange& change) const {
+    const BrokerChange* next = timeline_.next_change(change);
+    return next != nullptr && next->happening == BrokerHappening::unclean_restart;
+  }
+
+  /// The other brokers that were down throughout the period.
+  BrokerList down_during(Period period, std::int32_t except) const {
+    BrokerList down;
+    for (const auto& [broker, rack] : incident_.brokers) {
+      const auto is_up = [](const BrokerChange& change) { return !is_down(change.status); };
+      if (broker != except && coverage_.is_known_down(broker, period.from) && coverage_.is_known_down(broker, period.to) &&
+          coverage_.status_at(broker, period.to) != BrokerStatus::removed &&
+          std::ranges::none_of(coverage_.changes(broker, period), is_up))
+        down.emplace_back(broker);
+    }
+    return down;
+  }
+
+  Text while_others_down(const Text& text, Period period, std::int32_t broker) const {
+    const BrokerList down = down_during(period, broker);
+    return down.empty() || incident_.has_uncertain_times()
+               ? text
+               : Text::of("replay.story.while_down"_msg, text, list_text(down), down.size());
+  }
+
+  /// A broker crashed at most a session timeout before it was fenced.
+  Text fencing_text(const BrokerChange& change) const {
+    const Period now{change.ms - 1, change.ms};
+    if (!restarts_uncleanly(change)) return while_others_down(Text::of("replay.story.fenced"_msg, change.node), now, change.node);
+    const std::int32_t timeout = incident_.static_setting_at(Setting::session_timeout_ms, change.ms);
+    const Period crash{change.ms - (timeout < 0 ? kLongestSessionMs : timeout), change.ms};
+    const bool is_plain = incident_.has_uncertain_times() || down_during(crash, change.node) == down_during(now, change.node);
+    return while_others_down(Text::of(is_plain ? "replay.story.crashed"_msg : "replay.story.crashed_and_fenced"_msg, change.node),
+                             now, change.node);
+  }
+
+  /// It is empty for a change that is no failure, or that another sentence tells.
+  Text failure_text(const BrokerChange& change) const {
+    const BrokerChange* before = coverage_.change_at(change.node, change.ms - 1);
+    const BrokerChange* next = timeline_.next_change(change);
+    const auto alone = [&](TextId id) {
+      return while_others_down(Text::of(id, change.node), {change.ms - 1, change.ms}, change.node);
+    };
+    switch (change.happening) {
+      case BrokerHappening::log_dir_failure:
+        return next != nullptr && next->happening == BrokerHappening::halted && next->ms - change.ms < kHaltMs
+                   ? Text()
+                   : alone("replay.story.log_dir_failed"_msg);
+      case BrokerHappening::halted:
+        return alone("replay.story.halted"_msg);
+      case BrokerHappening::failed_start:
+        return Text::of("replay.story.failed_start"_msg, change.node);
+      case BrokerHappening::unclean_restart:
+        return before != nullptr && before->status != BrokerStatus::running && before->happening != BrokerHappening::initial
+                   ? Text()
+                   : Text::of("replay.story.unclean_start"_msg, change.node);
+      case BrokerHappening::became_controller:
+        return {};
+      default:
+        break;
+    }
+    if (change.status == BrokerStatus::fenced) return fencing_text(change);
+    if (change.status == BrokerStatus::starting && before != nullptr && before->status == BrokerStatus::running)
+      return Text::of("replay.story.restarted"_msg, change.node);
+    const bool began_earlier = before != nullptr && before->status == BrokerStatus::shutting_down;
+    if (change.status == BrokerStatus::shutting_down && (next == nullptr || next->status != BrokerStatus::stopped))
+      return alone("replay.story.began_shutdown"_msg);
+    if (change.status == BrokerStatus::shutting_down || (change.status == BrokerStatus::stopped && !began_earlier))
+      return alone("replay.story.shut_down"_msg);
+    if (change.status != BrokerStatus::unknown || next == nullptr) return {};
+    return Text::of(restarts_uncleanly(change) ? "replay.story.crashed_between"_msg : "replay.story.log_ends"_msg, change.node,
+                    timeline_.clock_text(next->ms));
+  }
+
+  void tell_failures() {
+    std::size_t count = 0;
+    std::vector<const Step*> shrinks;
+    for (const Step& step : timeline_.steps_in(period_)) {
+      if (step.kind == Step::Kind::isr && step.cause < 0 && !timeline_.state_of(step).unclean && timeline_.is_failure(step))
+        shrinks.push_back(&step);
+      const Text text = step.kind == Step::Kind::broker ? failure_text(timeline_.broker_change(step)) : Text();
+      if (text.empty()) continue;
+      failed_.insert(timeline_.broker_change(step).node);
+      if (++count <= kFailuresTold) out_.add_about(kStory, EventTone::trouble, sentence(text), step);
+      if (count == kFailuresTold + 1) more_ = &step;
+    }
+    if (more_ != nullptr)
+      out_.add_about(kStory, EventTone::trouble, Text::of("replay.story.more_failures"_msg, count - kFailuresTold), *more_);
+    auto first = shrinks.begin();
+    for (std::size_t told = 0; first != shrinks.end() && told < kGroupsTold; ++told) {
+      const auto last =
+          std::find_if(first, shrinks.end(), [&first](const Step* step) { return step->ms - (*first)->ms >= kOneMomentMs; });
+      tell_shrinks({std::exchange(first, last), last});
+    }
+    if (failed_.size() > 1 && incident_.has_uncertain_times())
+      out_.add(kStory, EventTone::notice, Text::of("replay.summary.other_failure_first"_msg, "replay.limit.clocks"_msg)).limits = {
+          "replay.limit.clocks"_msg};
+  }
+
+  /// Those that no broker's failure explains.
+  void tell_shrinks(const std::vector<const Step*>& shrinks) {
+    std::vector<TopicPartition> partitions;
+    std::set<BrokerId> brokers;
+    for (const Step* step : shrinks) {
+      partitions.push_back(partition_of(*step));
+      for (const BrokerId broker : incident_.lists[timeline_.state_before(*step).isr])
+        if (!incident_.lists.has(timeline_.state_of(*step).isr, broker.v)) brokers.insert(broker);
+    }
+    const bool lagged = std::ranges::all_of(shrinks, [this](const Step* step) { return timeline_.state_of(*step).lagging; });
+    out_.add_about(kStory, EventTone::trouble,
+                   Text::of(lagged ? "replay.story.fell_behind"_msg : "replay.story.left_isr"_msg,
+                            list_text({brokers.begin(), brokers.end()}), out_.names_of(partitions)),
+                   *shrinks.front());
+  }
+
+  void tell_symptoms() {
+    std::map<std::pair<Symptom::Kind, std::int32_t>, std::vector<const Step*>> groups;
+    for (const Step& step : timeline_.steps_in(period_))
+      if (step.kind == Step::Kind::symptom) groups[{timeline_.symptom(step).kind, timeline_.symptom(step).broker}].push_back(&step);
+    // In the order of Symptom::Kind.
+    constexpr std::array kWordings{"replay.story.rejected_write"_msg, "replay.story.replica_offline"_msg,
+                                   "replay.story.fetcher_failed"_msg, "replay.story.high_watermark_drop"_msg};
+    std::size_t told = 0;
+    for (const auto& [key, steps] : groups) {
+      // Fetchers and high watermarks do this whenever a leader fails.
+      if ((key.first > Symptom::Kind::replica_offline && !failed_.empty()) || ++told > kFailuresTold) continue;
+      std::vector<TopicPartition> partitions;
+      for (const Step* step : steps) partitions.push_back(partition_of(*step));
+      const Symptom& first = timeline_.symptom(*steps.front());
+      const Text broker = key.second < 0 ? Text("replay.story.some_broker"_msg) : Text::of("replay.story.broker"_msg, key.second);
+      const std::string name = partition_name(timeline_.topic(first.topic), first.partition);
+      const bool is_drop = key.first == Symptom::Kind::high_watermark_drop;
+      const PartitionState* state =
+          state_at(timeline_.topic(first.topic).partitions[static_cast<std::size_t>(first.partition)], first.ms);
+      const bool has_too_few_replicas = key.first == Symptom::Kind::rejected_write && steps.size() == 1 && state != nullptr &&
+                                        !state->partial_replicas && std::ssize(incident_.lists[state->replicas]) < first.value;
+      out_.add_about(
+          kStory, timeline_.kind_of(*steps.front()).second,
+          Text::of(has_too_few_replicas ? "replay.story.too_few_replicas"_msg : kWordings.at(static_cast<std::size_t>(key.first)),
+                   broker, is_drop ? Text(name) : out_.names_of(partitions), first.value, first.earlier_value),
+          *steps.front());
+    }
+  }
+
+  void tell_episodes(Episode::Condition condition) {
+    std::vector<EpisodeGroup> groups = out_.groups_of(condition, period_, true);
+    out_.sort_by_harm(groups);
+    for (std::size_t i = 0; i < std::min(groups.size(), kGroupsTold); ++i) out_.add_group(kStory, groups[i]);
+    std::vector<TopicPartition> others;
+    for (std::size_t i = kGroupsTold; i < groups.size(); ++i)
+      for (const Episode* episode : groups[i].episodes)
+        others.push_back({TopicIndex{episode->topic}, PartitionIndex{episode->partition}});
+    const bool is_offline = condition == Episode::Condition::offline;
+    if (!others.empty())
+      out_.add(
+          kStory, EventTone::notice,
+          Text::of(is_offline ? "replay.story.more_offline"_msg : "replay.story.more_under_min_isr"_msg, out_.names_of(others)));
+  }
+
+  /// Whether the value that the controller used is known, and is off.
+  bool forbids_unclean_election(const TopicHistory& topic, UnixMs ms) const {
+    if (incident_.setting_at(topic, Setting::unclean_election, ms) != 0) return false;
+    const bool is_dynamic = latest_value(topic.settings, Setting::unclean_election, ms) == 0 ||
+                            latest_value(incident_.cluster_settings, Setting::unclean_election, ms) == 0;
+    return is_dynamic || std::ranges::any_of(incident_.coverage, [&](const CoveredPeriod& covered) {
+             return covered.log == LogKind::active_controller && covered.period.from <= ms &&
+                    !coverage_.periods(LogKind::server_log, covered.node).empty();
+           });
+  }
+
+  Text why_unclean(const Step& step) const {
+    const TopicHistory& topic = timeline_.topic(step.topic);
+    const std::int32_t leader = timeline_.state_of(step).leader;
+    if (incident_.setting_at(topic, Setting::unclean_election, step.ms) == 1) return "replay.story.unclean.enabled"_msg;
+    const std::vector<PartitionState>& states = topic.partitions[static_cast<std::size_t>(step.partition)];
+    const auto led =
+        std::find_if(states.rend() - step.index, states.rend(), [](const PartitionState& state) { return state.leader >= 0; });
+    // With eligible leader replicas, Kafka falls back to the last leader by itself.
+    if (led == states.rend() || led->leader == leader) {
+      const bool is_last_known = incident_.lists.has(timeline_.state_before(step).last_known_elr, leader);
+      return is_last_known ? "replay.story.unclean.last_known"_msg : "replay.story.unclean.unknown"_msg;
+    }
+    return forbids_unclean_election(topic, step.ms) ? "replay.story.unclean.requested"_msg : "replay.story.unclean.unknown"_msg;
+  }
+
+  void tell_unclean_elections() {
+    std::vector<std::pair<std::pair<std::int32_t, Text>, std::vector<const Step*>>> groups;
+    for (const Step& step : timeline_.steps_in(period_)) {
+      if (step.kind != Step::Kind::leader || !timeline_.state_of(step).unclean) continue;
+      at_risk_.push_back(partition_of(step));
+      const std::pair key(timeline_.state_of(step).leader, why_unclean(step));
+      auto group = std::ranges::find_if(groups, [&key](const auto& each) { return each.first == key; });
+      if (group == groups.end() && groups.size() >= kGroupsTold) continue;
+      (group == groups.end() ? groups.emplace_back(key, std::vector<const Step*>()) : *group).second.push_back(&step);
+    }
+    for (const auto& [key, steps] : groups) {
+      std::vector<TopicPartition> partitions;
+      for (const Step* step : steps) partitions.push_back(partition_of(*step));
+      out_.add_about(kStory, EventTone::loss,
+                     Text::of("replay.story.unclean"_msg, key.first, out_.names_of(partitions), key.second), *steps.front());
+    }
+  }
+
+  /// Brokers that come back together, with nothing told between them, share a sentence.
+  void tell_returns() {
+    std::set<Time> told;
+    for (const api::Statement& statement : out_.list)
+      if (statement.section == kStory && statement.at) told.insert(*statement.at);
+    std::vector<const BrokerChange*> returns;
+    for (const std::int32_t broker : failed_) {
+      const std::span<const BrokerChange> changes = coverage_.changes(broker, period_);
+      for (const BrokerChange& change : changes) {
+        const bool is_among_untold = more_ != nullptr && change.ms > more_->ms && &change != &changes.back();
+        if (change.status == BrokerStatus::running && !is_among_untold && change.happening != BrokerHappening::initial)
+          returns.push_back(&change);
+      }
+    }
+    stable_sort(returns, [](const BrokerChange* a, const BrokerChange* b) { return a->ms < b->ms; });
+    const auto next_told = [&](const BrokerChange* change) { return told.lower_bound(timeline_.time_of(change->ms)); };
+    std::size_t count = 0;
+    for (auto first = returns.begin(); first != returns.end() && count < kFailuresTold; ++count) {
+      std::set<BrokerId> back;
+      auto last = first;
+      for (; last != returns.end() && (*last)->ms - (*first)->ms < kOneMomentMs && next_told(*last) == next_told(*first); ++last)
+        back.emplace((*last)->node);
+      api::Statement& statement =
+          out_.add(kStory, EventTone::good, Text::of("replay.story.back"_msg, list_text({back.begin(), back.end()}), back.size()));
+      out_.set_time(statement, (*(last - 1))->ms);
+      out_.cite(statement, (*(last - 1))->source);
+      first = last;
+    }
+  }
+
+  void tell_recovery() {
+    tell_returns();
+    BrokerList away;
+    for (const std::int32_t broker : failed_) {
+      // A broker whose log directory failed may have run all along.
+      const BrokerChange* change = coverage_.change_at(broker, period_.to);
+      if (change != nullptr && change->ms >= period_.from && change->status != BrokerStatus::running) away.emplace_back(broker);
+    }
+    if (!tell_replicas_in_sync() && !away.empty())
+      out_.add(kStory, EventTone::notice, Text::of("replay.story.not_back"_msg, list_text(away)));
+  }
+
+  /// A leader that has lost the end of its log in a crash makes its followers truncate, although its election was clean.
+  void tell_shorter_leader() {
+    for (const Truncation& truncation : incident_.truncations) {
+      const TopicHistory& topic = timeline_.topic(truncation.topic);
+      const std::vector<PartitionState>& states = topic.partitions[static_cast<std::size_t>(truncation.partition)];
+      const bool matters = truncation.committed_end > truncation.first || truncation.evidence == CommitEvidence::leader_restarted;
+      if (!matters || !period_.has(truncation.ms)) continue;
+      const auto elected = std::ranges::find_if(states, [&](const PartitionState& state) {
+        return state.start_offset == truncation.first && Period{period_.from, truncation.ms}.has(state.ms);
+      });
+      const auto is_unclean = [](const BrokerChange& change) { return change.happening == BrokerHappening::unclean_restart; };
+      if (elected == states.end() || elected == states.begin() || elected->unclean || elected->after_gap ||
+          (elected - 1)->leader != kNoLeader || !incident_.lists.has((elected - 1)->isr, elected->leader) ||
+          std::ranges::none_of(coverage_.changes(elected->leader, {period_.from - 1, elected->ms}), is_unclean))
+        continue;
+      api::Statement& statement = out_.add(kStory, EventTone::loss,
+                                           Text::of("replay.story.shorter_leader"_msg, elected->leader,
+                                                    partition_name(topic, truncation.partition), truncation.first));
+      out_.set_time(statement, elected->ms);
+      return out_.cite(statement, elected->source);
+    }
+  }
+
+  bool tell_replicas_in_sync() {
+    const Episode* latest = nullptr;
+    for (const Episode& episode : out_.replay.episodes)
+      if (period_.overlaps(episode.period()) &&
+          (latest == nullptr || std::pair(episode.to, episode.is_open) > std::pair(latest->to, latest->is_open)))
+        latest = &episode;
+    const bool ends_in_sync = latest != nullptr && latest->condition == Episode::Condition::under_replicated && !latest->is_open &&
+                              latest->to <= period_.to;
+    if (!ends_in_sync || latest->end.file < 0 || !out_.limits.of(Knowledge::states, {latest->to, latest->to}).empty()) return false;
+    api::Statement& statement = out_.add(kStory, EventTone::good, "replay.story.in_sync"_msg);
+    out_.set_time(statement, latest->to);
+    out_.cite(statement, latest->end);
+    return true;
+  }
+
+  void tell_loss() {
+    std::vector<TopicPartition> lost;
+    std::map<std::int64_t, std::int64_t> offsets;
+    bool is_whole = true;
+    for (const Truncation& truncation : incident_.truncations) {
+      if (!period_.has(truncation.ms) || truncation.evidence == CommitEvidence::clean_elections) continue;
+      const bool is_lost = truncation.committed_end > truncation.first;
+      (is_lost ? lost : at_risk_).push_back({TopicIndex{truncation.topic}, PartitionIndex{truncation.partition}});
+      if (is_lost) offsets[truncation.first] = std::max(offsets[truncation.first], truncation.committed_end);
+      is_whole = is_whole && (!is_lost || truncation.committed_end == truncation.end);
+    }
+    std::erase_if(at_risk_, [known = std::set(lost.begin(), lost.end())](const TopicPartition& tp) { return known.contains(tp); });
+    const Texts limits = out_.limits.of(Knowledge::truncations, period_);
+    if (!lost.empty()) {
+      const bool is_one_range = is_whole && offsets.size() == 1 && std::ranges::count(lost, lost.front()) == std::ssize(lost);
+      out_.add(kStory, EventTone::loss,
+               Text::of(is_one_range ? "replay.story.lost_range"_msg : "replay.story.lost"_msg, out_.names_of(lost),
+                        offset_range_text(offsets.begin()->first, offsets.begin()->second)));
+    }
+    if (!at_risk_.empty()) out_.add(kStory, EventTone::trouble, Text::of("replay.story.may_be_lost"_msg, out_.names_of(at_risk_)));
+    if (!lost.empty() || !at_risk_.empty()) return;
+    const bool has_crash = std::ranges::any_of(incident_.broker_changes, [this](const BrokerChange& change) {
+      return period_.has(change.ms) && change.happening == BrokerHappening::unclean_restart;
+    });
+    if (limits.empty())
+      out_.add(kStory, has_crash ? EventTone::notice : EventTone::good,
+               has_crash ? "replay.story.unflushed"_msg : "replay.story.nothing_truncated"_msg);
+    else
+      out_.add(kStory, EventTone::notice, Text::of("replay.story.loss_unknown"_msg, limits.front())).limits = limits;
+  }
+
+  Statements& out_;
+  const Timeline& timeline_;
+  const Incident& incident_;
+  const Coverage& coverage_;
+  Period period_;
+  std::set<std::int32_t> failed_;
+  const Step* more_ = nullptr;
+  /// The partitions with an unclean election, or with a truncation of records that may have been committed.
+  std::vector<TopicPartition> at_risk_;
+};
+
+}  // namespace
+
+void add_narrative(Statements& out, Period period) { Narrator(out, period).tell(); }
+
+}  // namespace hw::replay

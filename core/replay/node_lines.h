@@ -1,0 +1,35 @@
+// The log lines that say something about a broker, a controller, a setting or the cluster. One thread.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "core/replay/collected.h"
+#include "core/replay/log_line.h"
+
+namespace hw::replay {
+
+/// A line with a time, and where it is from.
+struct PlacedLine : LogLine {
+  /// The first word of the tag.
+  std::string_view component;
+  std::int32_t file = -1;
+  std::int64_t number = 0;
+  Writer writer = -1;
+  /// The time at which its process started, if that was shortly before. Otherwise its own time.
+  UnixMs start_ms = 0;
+
+  /// Keeps the text of the line.
+  Source quote(Collected& collected, bool rare) const {
+    ++collected.file(file).facts;
+    return {file, collected.incident.add_quote(text, rare), number};
+  }
+};
+
+/// Whether it is one of the first lines of a process.
+std::optional<LogMark::Kind> start_in(const PlacedLine& line);
+
+void read_node_line(const PlacedLine& line, Collected& collected);
+
+}  // namespace hw::replay
