@@ -20,12 +20,12 @@ bool is_clock_change(const ClockStep& step) {
   return size >= kHourMs - kMinuteMs || (size >= kHourMs - 11 * kMinuteMs && step.before % kDayMs < kLatestChangeMs);
 }
 
-/// Moves every line that was written after the clocks went back.
-void unfold_repeated_hour(Collected& collected, const ClockStep& change) {
+/// By file and node. The node -1 has the first step of the file.
+using OwnSteps = std::map<std::pair<std::int32_t, std::int32_t>, ClockStep>;
+
+Period moment_around(const Collected& collected, const ClockStep& change, OwnSteps& own_steps) {
   // A step in any log lies around the moment of the change.
   Period moment{change.before, change.after + kHourMs};
-  // By file and node. The node -1 has the first step of the file.
-  std::map<std::pair<std::int32_t, std::int32_t>, ClockStep> own_steps;
   for (const ClockStep& step : collected.clock_steps) {
     if (!moment.overlaps({step.before, step.after + kHourMs + kCoverageSlackMs})) continue;
     for (const std::int32_t node : {step.writer, -1}) {
@@ -35,6 +35,13 @@ void unfold_repeated_hour(Collected& collected, const ClockStep& change) {
     moment.from = std::max(moment.from, step.before);
     moment.to = std::max(moment.from, std::min(moment.to, step.after + kHourMs));
   }
+  return moment;
+}
+
+/// Moves every line that was written after the clocks went back.
+void unfold_repeated_hour(Collected& collected, const ClockStep& change) {
+  OwnSteps own_steps;
+  const Period moment = moment_around(collected, change, own_steps);
   const Period repeated{moment.from - kHourMs, moment.to};
   // A file without a step has the hour only once. Its lines are taken to be near the change.
   std::map<std::int32_t, Period> lines_in_hour;

@@ -32,6 +32,24 @@ void add_step(IncidentPeriod& incident, const Timeline& timeline, const Step& st
                        change.happening == BrokerHappening::unclean_restart || change.happening == BrokerHappening::halted;
 }
 
+void add_episodes(std::vector<IncidentPeriod>& incidents, const std::vector<Episode>& episodes) {
+  std::vector<std::set<std::pair<std::int32_t, std::int32_t>>> offline(incidents.size());
+  for (const Episode& episode : episodes) {
+    const auto found =
+        std::ranges::partition_point(incidents, [&](const IncidentPeriod& each) { return each.period.to < episode.from; });
+    if (found == incidents.end() || !found->period.has(episode.from)) continue;
+    const bool catches_up =
+        episode.condition == Episode::Condition::under_replicated && !episode.is_open && episode.to - found->period.to < kCatchUpMs;
+    if (catches_up && (found + 1 == incidents.end() || episode.to < (found + 1)->period.from))
+      found->period.to = std::max(found->period.to, episode.to);
+    if (episode.condition != Episode::Condition::offline) continue;
+    found->longest_offline_ms = std::max(found->longest_offline_ms, episode.period().length());
+    auto& partitions = offline[static_cast<std::size_t>(found - incidents.begin())];
+    partitions.emplace(episode.topic, episode.partition);
+    found->offline_partitions = partitions.size();
+  }
+}
+
 }  // namespace
 
 const Step* first_failure(const Timeline& timeline, Period period) {
@@ -56,21 +74,7 @@ std::vector<IncidentPeriod> incident_periods_of(const Timeline& timeline, const 
   std::vector<IncidentPeriod> incidents;
   for (const Period& period : merged(std::move(periods), kQuietMs)) incidents.push_back({period});
 
-  std::vector<std::set<std::pair<std::int32_t, std::int32_t>>> offline(incidents.size());
-  for (const Episode& episode : episodes) {
-    const auto found =
-        std::ranges::partition_point(incidents, [&](const IncidentPeriod& each) { return each.period.to < episode.from; });
-    if (found == incidents.end() || !found->period.has(episode.from)) continue;
-    const bool catches_up =
-        episode.condition == Episode::Condition::under_replicated && !episode.is_open && episode.to - found->period.to < kCatchUpMs;
-    if (catches_up && (found + 1 == incidents.end() || episode.to < (found + 1)->period.from))
-      found->period.to = std::max(found->period.to, episode.to);
-    if (episode.condition != Episode::Condition::offline) continue;
-    found->longest_offline_ms = std::max(found->longest_offline_ms, episode.period().length());
-    auto& partitions = offline[static_cast<std::size_t>(found - incidents.begin())];
-    partitions.emplace(episode.topic, episode.partition);
-    found->offline_partitions = partitions.size();
-  }
+  add_episodes(incidents, episodes);
   for (IncidentPeriod& incident : incidents)
     for (const Step& step : timeline.steps_in(incident.period)) add_step(incident, timeline, step);
   return incidents;

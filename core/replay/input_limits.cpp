@@ -6,6 +6,34 @@
 #include "core/replay/wall_time.h"
 
 namespace hw::replay {
+namespace {
+
+struct PartitionCounts {
+  std::size_t with_states = 0;
+  std::size_t begun_late = 0;
+  std::size_t with_gaps = 0;
+};
+
+PartitionCounts count_partitions(const Incident& incident, Period period) {
+  std::size_t partitions = 0;
+  std::size_t begun_late = 0;
+  std::size_t with_gaps = 0;
+  for (const TopicHistory& topic : incident.topics) {
+    if (topic.deleted.value_or(kLatestTime) < period.from || topic.created.value_or(0) > period.to) continue;
+    for (const std::vector<PartitionState>& states : topic.partitions) {
+      partitions += states.empty() ? 0 : 1;
+      const bool is_new = !states.empty() && states.front().initial &&
+                          (states.front().partition_epoch <= 0 || states.front().ms <= period.from + kCoverageSlackMs);
+      begun_late += !is_new && (states.empty() || states.front().ms >= period.from) ? 1 : 0;
+      const auto first = std::ranges::partition_point(states, [&](const PartitionState& state) { return state.ms < period.from; });
+      const auto last = std::ranges::partition_point(states, [&](const PartitionState& state) { return state.ms <= period.to; });
+      with_gaps += std::any_of(first, last, [](const PartitionState& state) { return state.after_gap; }) ? 1 : 0;
+    }
+  }
+  return {partitions, begun_late, with_gaps};
+}
+
+}  // namespace
 
 InputLimits::InputLimits(const Timeline& timeline, const std::vector<Episode>& episodes)
     : timeline_(timeline), incident_(timeline.incident()), coverage_(timeline.coverage()), episodes_(episodes) {
@@ -93,21 +121,7 @@ void InputLimits::add_partitions(Period period, Texts& limits) const {
     unknown.emplace(episode.topic, episode.partition);
     if (longest == nullptr || episode.period().length() > longest->period().length()) longest = &episode;
   }
-  std::size_t partitions = 0;
-  std::size_t begun_late = 0;
-  std::size_t with_gaps = 0;
-  for (const TopicHistory& topic : incident_.topics) {
-    if (topic.deleted.value_or(kLatestTime) < period.from || topic.created.value_or(0) > period.to) continue;
-    for (const std::vector<PartitionState>& states : topic.partitions) {
-      partitions += states.empty() ? 0 : 1;
-      const bool is_new = !states.empty() && states.front().initial &&
-                          (states.front().partition_epoch <= 0 || states.front().ms <= period.from + kCoverageSlackMs);
-      begun_late += !is_new && (states.empty() || states.front().ms >= period.from) ? 1 : 0;
-      const auto first = std::ranges::partition_point(states, [&](const PartitionState& state) { return state.ms < period.from; });
-      const auto last = std::ranges::partition_point(states, [&](const PartitionState& state) { return state.ms <= period.to; });
-      with_gaps += std::any_of(first, last, [](const PartitionState& state) { return state.after_gap; }) ? 1 : 0;
-    }
-  }
+  const auto [partitions, begun_late, with_gaps] = count_partitions(incident_, period);
   if (longest != nullptr) {
     limits.push_back(Text::of("replay.limit.unknown_states"_msg, unknown.size(), span_text(longest->period().length()),
                               timeline_.clock_text(longest->from)));

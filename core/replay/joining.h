@@ -67,6 +67,8 @@ class LoggedTopics {
 
  private:
   void add_topics(const std::string& name, const std::vector<std::size_t>& keys, const std::vector<LogMark>& deletions);
+  /// `newest` is the last topic of that name so far, or null. The new one replaces it at `ms`.
+  void add_topic(TopicHistory topic, UnixMs ms, bool only_recorded, TopicHistory* newest);
 
   Collected& collected_;
   /// The topic's name for each key of Collected::observations.

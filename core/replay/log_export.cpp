@@ -149,8 +149,6 @@ bool LogExport::take_csv(std::string_view line) {
 std::optional<ExportedLine> LogExport::next() {
   while (pending_.empty()) {
     std::optional<std::string_view> line = in_.next_log_line();
-    if (!line && has_message(open_event_)) add_event(std::exchange(open_event_, {}), {}, message_line_, 1);
-    if (!line && pending_.empty()) return std::nullopt;
     if (!line) break;
     if (!has_begun_ && !trim(*line).empty() && read_first_line(*line)) continue;
     if ((!columns_.empty() && take_csv(*line)) || (is_indented_ && take_indented_json(*line))) continue;
@@ -161,6 +159,8 @@ std::optional<ExportedLine> LogExport::next() {
     if (brace > 0 || trim(*line).ends_with('}')) return ExportedLine{*line, {}, in_.line_number()};
     report_damage_(in_.line_number());
   }
+  if (pending_.empty() && has_message(open_event_)) add_event(std::exchange(open_event_, {}), {}, message_line_, 1);
+  if (pending_.empty()) return std::nullopt;
   current_ = std::move(pending_.front());
   pending_.pop_front();
   return ExportedLine{current_.text, current_.stream, current_.number, true};

@@ -72,13 +72,19 @@ void LoggedTopics::add_topics(const std::string& name, const std::vector<std::si
       if (topic->id.empty()) topic->id = sign.id;
       continue;
     }
-    // An unknown id beside the topics of the metadata log can be older than they are.
-    const bool is_older = indexes.size() == recorded && topic != nullptr && sign.ms < topic->created.value_or(0);
-    const std::optional<UnixMs> next_created = is_older ? topic_at(indexes.front()).created : std::nullopt;
-    if (topic != nullptr && !is_older && !topic->deleted) topic->deleted = sign.ms;
-    indexes.insert(is_older ? indexes.begin() : indexes.end(), static_cast<std::int32_t>(topics.size()));
-    topics.push_back({.name = name, .id = sign.id, .deleted = next_created, .source = sign.source});
+    add_topic({.name = name, .id = sign.id, .source = sign.source}, sign.ms, indexes.size() == recorded, topic);
   }
+}
+
+void LoggedTopics::add_topic(TopicHistory topic, UnixMs ms, bool only_recorded, TopicHistory* newest) {
+  std::vector<TopicHistory>& topics = collected_.incident.topics;
+  std::vector<std::int32_t>& indexes = by_name_[topic.name];
+  // An unknown id beside the topics of the metadata log can be older than they are.
+  const bool is_older = only_recorded && newest != nullptr && ms < newest->created.value_or(0);
+  if (is_older) topic.deleted = topics[static_cast<std::size_t>(indexes.front())].created;
+  if (newest != nullptr && !is_older && !newest->deleted) newest->deleted = ms;
+  indexes.insert(is_older ? indexes.begin() : indexes.end(), static_cast<std::int32_t>(topics.size()));
+  topics.push_back(std::move(topic));
 }
 
 std::int32_t LoggedTopics::topic_of(std::size_t key, const Observation& line) const {

@@ -37,6 +37,14 @@ std::map<std::int32_t, std::int64_t> epoch_ends(const Collected& collected) {
   return ends;
 }
 
+void add_silences(const FileFacts& file, bool shows_idle_controller, std::vector<Period>& silences) {
+  for (const Period& silence : file.silences) {
+    // The old controller ended at some time before the new one's first record.
+    const bool ends_with_election = std::ranges::count(file.epoch_starts, silence.to, &EpochStart::ms) > 0;
+    if ((shows_idle_controller && silence.length() > kSilenceMs) || ends_with_election) silences.push_back(silence);
+  }
+}
+
 /// Adds a gap record for each run of offsets that no file has, and returns the time of the last batch. `silences` gets the times
 /// without batches.
 std::optional<UnixMs> add_gaps(Collected& collected, std::vector<Period>& silences) {
@@ -47,11 +55,7 @@ std::optional<UnixMs> add_gaps(Collected& collected, std::vector<Period>& silenc
   for (const FileFacts& file : collected.files) {
     if (file.rejected) continue;
     ranges.insert(ranges.end(), file.ranges.begin(), file.ranges.end());
-    for (const Period& silence : file.silences) {
-      // The old controller ended at some time before the new one's first record.
-      const bool ends_with_election = std::ranges::count(file.epoch_starts, silence.to, &EpochStart::ms) > 0;
-      if ((shows_idle_controller && silence.length() > kSilenceMs) || ends_with_election) silences.push_back(silence);
-    }
+    add_silences(file, shows_idle_controller, silences);
   }
   if (ranges.empty()) return std::nullopt;
   stable_sort(ranges, [](const auto& a, const auto& b) { return std::tie(a.first, a.end) < std::tie(b.first, b.end); });

@@ -140,6 +140,28 @@ void remove_replica(std::vector<PartitionState>& states, const Observation& dele
   }
 }
 
+void note_time(LoggedState& logged, const PartitionState& state, const Observation& line) {
+  if (line.kind == SeenKind::leader_start) logged.leader_starts.emplace_back(line.state.ms, line.state.source);
+  // A controller that starts repeats the first state of each partition, and a leader epoch can have several ISRs.
+  const bool is_replayed = line.kind == SeenKind::registration && line.is_creation();
+  if (!is_replayed && (line.state.partition_epoch >= 0 || state.leader == kNoLeader))
+    logged.last_ms = std::max(logged.last_ms, line.state.ms);
+}
+
+/// No state is later than the one after it. Returns whether a clock must have been wrong for that.
+bool order_times(std::vector<PartitionState>& states, const std::vector<LoggedState>& logged, const Coverage& coverage) {
+  bool is_contradicted = false;
+  for (std::size_t i = states.size(); i > 1; --i) {
+    PartitionState& earlier = states[i - 2];
+    // A node that starts goes through old states.
+    const bool is_replayed = logged[i - 2].last_ms == 0 || coverage.status_at(earlier.leader, earlier.ms) != BrokerStatus::running;
+    is_contradicted = is_contradicted || (!earlier.seen_late && !is_replayed && earlier.ms > states[i - 1].ms + kCoverageSlackMs);
+    earlier.seen_late = earlier.seen_late || earlier.ms > states[i - 1].ms + kCoverageSlackMs;
+    earlier.ms = std::min(earlier.ms, states[i - 1].ms);
+  }
+  return is_contradicted;
+}
+
 }  // namespace
 
 std::vector<LoggedState> states_from_lines(const std::vector<Observation>& lines, const Coverage& coverage, Incident& incident,
@@ -159,11 +181,7 @@ std::vector<LoggedState> states_from_lines(const std::vector<Observation>& lines
     merge_into(states.back(), *line);
     if (line->is_prompt(incident.lists)) states.back().seen_late = false;
     if (line->kind == SeenKind::zookeeper_state) from_zookeeper.back() = true;
-    if (line->kind == SeenKind::leader_start) logged.back().leader_starts.emplace_back(line->state.ms, line->state.source);
-    // A controller that starts repeats the first state of each partition, and a leader epoch can have several ISRs.
-    const bool is_replayed = line->kind == SeenKind::registration && line->is_creation();
-    if (!is_replayed && (line->state.partition_epoch >= 0 || states.back().leader == kNoLeader))
-      logged.back().last_ms = std::max(logged.back().last_ms, line->state.ms);
+    note_time(logged.back(), states.back(), *line);
   }
   for (std::size_t i = 1; i < states.size(); ++i) {
     const bool named_unclean = states[i].unclean;
@@ -171,14 +189,7 @@ std::vector<LoggedState> states_from_lines(const std::vector<Observation>& lines
     // With KRaft, an eligible leader replica also comes from outside the ISR.
     if (!from_zookeeper[i]) states[i].unclean = named_unclean;
   }
-  for (std::size_t i = states.size(); i > 1; --i) {
-    PartitionState& earlier = states[i - 2];
-    // A node that starts goes through old states.
-    const bool is_replayed = logged[i - 2].last_ms == 0 || coverage.status_at(earlier.leader, earlier.ms) != BrokerStatus::running;
-    is_contradicted = is_contradicted || (!earlier.seen_late && !is_replayed && earlier.ms > states[i - 1].ms + kCoverageSlackMs);
-    earlier.seen_late = earlier.seen_late || earlier.ms > states[i - 1].ms + kCoverageSlackMs;
-    earlier.ms = std::min(earlier.ms, states[i - 1].ms);
-  }
+  if (order_times(states, logged, coverage)) is_contradicted = true;
   for (const Observation& line : lines)
     if (line.kind == SeenKind::recovering) mark_recovering(states, line);
   if (!states.empty())

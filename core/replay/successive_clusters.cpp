@@ -16,6 +16,20 @@ using Succession = std::map<UnixMs, std::int32_t>;
 
 std::int32_t cluster_at(const Succession& succession, UnixMs ms) { return std::prev(succession.upper_bound(ms))->second; }
 
+/// Whether a file goes on after another cluster has begun, without naming that cluster.
+bool is_concurrent(const Succession& succession, const std::vector<const LogMark*>& marks, const Collected& collected) {
+  std::map<std::int32_t, std::set<std::int32_t>> ids_of_file;
+  for (const LogMark* mark : marks)
+    if (mark->kind == LogMark::Kind::cluster_id) ids_of_file[mark->source.file].insert(mark->id);
+  const auto outlasts_its_cluster = [&](const LineSpan& span) {
+    const auto ids = ids_of_file.find(span.source.file);
+    if (ids == ids_of_file.end() || span.log == LogKind::any_level) return false;
+    const auto next = succession.upper_bound(span.period.from);
+    return next != succession.end() && span.period.to > next->first + kUntilClusterIdMs && !ids->second.contains(next->second);
+  };
+  return std::ranges::any_of(collected.spans, outlasts_its_cluster);
+}
+
 /// Returns nothing if the folder has one cluster, or several at the same time. The marks are ordered by time.
 std::optional<Succession> succession_in(const std::vector<const LogMark*>& marks, const Collected& collected) {
   Succession succession;
@@ -36,16 +50,7 @@ std::optional<Succession> succession_in(const std::vector<const LogMark*>& marks
     last_id = mark;
   }
   if (succession.size() < 2) return std::nullopt;
-  std::map<std::int32_t, std::set<std::int32_t>> ids_of_file;
-  for (const LogMark* mark : marks)
-    if (mark->kind == LogMark::Kind::cluster_id) ids_of_file[mark->source.file].insert(mark->id);
-  const auto outlasts_its_cluster = [&](const LineSpan& span) {
-    const auto ids = ids_of_file.find(span.source.file);
-    if (ids == ids_of_file.end() || span.log == LogKind::any_level) return false;
-    const auto next = succession.upper_bound(span.period.from);
-    return next != succession.end() && span.period.to > next->first + kUntilClusterIdMs && !ids->second.contains(next->second);
-  };
-  return std::ranges::any_of(collected.spans, outlasts_its_cluster) ? std::nullopt : std::optional(succession);
+  return is_concurrent(succession, marks, collected) ? std::nullopt : std::optional(succession);
 }
 
 class ClusterChooser {

@@ -58,25 +58,25 @@ class TruncationJudge {
 
   /// A killed broker has only an old checkpoint of its high watermark, so the history has to decide about the other offsets.
   void judge(Truncation& truncation, std::int32_t leader_epoch) const {
-    const auto last = std::find_if(states_.rbegin(), states_.rend(), [&](const PartitionState* s) {
+    const auto newest = std::find_if(states_.rbegin(), states_.rend(), [&](const PartitionState* s) {
       return s->leader_epoch >= 0 && s->leader_epoch <= leader_epoch && s->ms <= truncation.ms + kOneTruncationMs;
     });
-    const auto in_sync = std::find_if(last, states_.rend(), [&](const PartitionState* s) {
+    const auto in_sync = std::find_if(newest, states_.rend(), [&](const PartitionState* s) {
       return s->leader_epoch < leader_epoch && s->leader >= 0 && incident_.lists.has(s->isr, truncation.broker);
     });
     if (in_sync == states_.rend()) return;
     const PartitionState& then = **in_sync;
-    const bool is_whole = std::all_of(last, in_sync, [](const PartitionState* s) {
+    const bool is_whole = std::all_of(newest, in_sync, [](const PartitionState* s) {
       return !s->after_gap && s->leader != kUnknownLeader && (s->isr != kUnknownList || s->leader == kNoLeader);
     });
-    const bool has_gap = std::any_of(last, in_sync, [](const PartitionState* s) { return s->after_gap; });
+    const bool has_gap = std::any_of(newest, in_sync, [](const PartitionState* s) { return s->after_gap; });
     if (!has_gap && incident_.lists[then.isr].size() == 1 && incident_.setting_at(topic_, Setting::min_isr, then.ms) == 1) {
       truncation.evidence = CommitEvidence::sole_isr_member;
       truncation.evidence_source = then.source;
       truncation.committed_end = truncation.end;
     } else if (is_whole && truncation.committed_end == truncation.first &&
-               std::none_of(last, in_sync, [](const PartitionState* s) { return s->unclean; })) {
-      judge_clean_elections(truncation, {in_sync.base() - 1, last.base()});
+               std::none_of(newest, in_sync, [](const PartitionState* s) { return s->unclean; })) {
+      judge_clean_elections(truncation, {in_sync.base() - 1, newest.base()});
     }
   }
 
