@@ -29,6 +29,9 @@ std::vector<UnixMs> min_isr_changes(const Incident& incident, const TopicHistory
   return times;
 }
 
+/// Above the default session timeouts of KRaft (9 s) and ZooKeeper (18 s).
+constexpr std::int64_t kLongestSessionMs = 30'000;
+
 class EpisodeFinder {
  public:
   explicit EpisodeFinder(const Timeline& timeline) : timeline_(timeline), incident_(timeline.incident()) {}
@@ -39,6 +42,7 @@ class EpisodeFinder {
     const UnixMs last_ms = topic.deleted.value_or(timeline_.covered().to);
     open_.reset();
     bool was_known = true;
+    std::optional<UnixMs> known_since;
     bool had_min_isr = true;
     const auto look_at = [&](const PartitionState& state, UnixMs ms) {
       const std::int32_t min_isr = incident_.setting_at(topic, Setting::min_isr, ms);
@@ -52,7 +56,11 @@ class EpisodeFinder {
       if (open_ && open_->condition != condition)
         close(ms, state.source,
               !is_known || (open_->condition == Condition::under_min_isr && min_isr < 0 && condition != Condition::offline));
-      const bool begins_earlier = !has_exact_time || !was_known || (condition == Condition::under_min_isr && !had_min_isr);
+      if (!was_known) known_since = ms;
+      // A controller that returns notices a dead leader only when the session that it restarted ends.
+      const bool follows_unknown =
+          !was_known || (condition == Condition::offline && known_since && ms - *known_since < kLongestSessionMs);
+      const bool begins_earlier = !has_exact_time || follows_unknown || (condition == Condition::under_min_isr && !had_min_isr);
       if (!open_ && condition) open_ = Episode{*condition, topic_index, partition, ms, ms, false, begins_earlier, state.source};
       was_known = is_known;
       had_min_isr = min_isr >= 0;

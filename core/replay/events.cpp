@@ -167,6 +167,8 @@ Event Timeline::event(std::size_t index) const {
   switch (step.kind) {
     case Step::Kind::broker:
       word_broker(event, broker_change(step));
+      if (event.because.empty() && broker_change(step).status == BrokerStatus::starting && is_failure(step))
+        event.because = "broker.stopped.no_controlled_shutdown"_msg;
       break;
     case Step::Kind::topic_created:
     case Step::Kind::topic_deleted:

@@ -156,6 +156,19 @@ class AllClears(LogCase):
         elected = [each.replace("partitionLeaderEpoch: 1", "partitionLeaderEpoch: 2") for each in records[-4:]]
         self.assertEqual(periods(self.of("".join(records[:-4] + elected)), "unknown"), [(4, 12)])
 
+    def test_an_outage_noticed_just_after_a_silence_may_have_begun_in_it(self):
+        def idle(first, last):
+            return [(tick / 2, "NO_OP", {}) for tick in range(first * 2, last * 2)]
+
+        def outage_at(second):
+            down = [registration(second, 1, epoch=2), change(second, leader=-1)]
+            up = [fencing(second + 4, 1, -1), change(second + 4, leader=1)]
+            return self.of(dump(*cluster([1]), *idle(2, 22), *idle(600, second), *down, *idle(second + 1, second + 4), *up))
+
+        self.assertIn("offline for at least 4", said(outage_at(609), "availability"))
+        self.assertIn("offline for 4", said(outage_at(660), "availability"))
+        self.assertIn("without a controlled shutdown", said(outage_at(660), "first_failure"))
+
     def test_warnings_alone_show_no_truncation(self):
         warnings = ["".join(re.findall(r"^.{26}WARN .*\n", text, re.MULTILINE)) for name, text in logs_of(KRAFT).items()]
         replay = self.replay(
