@@ -89,6 +89,8 @@ struct ReplayView {
   std::vector<Statement> summary;
   /// It is empty if the logs have only one.
   std::vector<IncidentChoice> incidents;
+  /// Otherwise the times are as the broker logs have them, in an unknown time zone.
+  bool has_utc_times = false;
 };
 
 }  // namespace hw::api

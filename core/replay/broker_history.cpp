@@ -12,8 +12,8 @@ namespace {
 constexpr std::int64_t kSameChangeMs = 3000;
 // A broker takes at most this long from its unclean start to its registration.
 constexpr std::int64_t kRecoveryMs = std::int64_t{6} * 3600 * 1000;
-// The other parts of a process can take this long to end after its broker has.
-constexpr std::int64_t kShutdownMs = std::int64_t{6} * 60 * 1000;
+// A broker that shuts down leaves ZooKeeper within this time after its controller has resigned.
+constexpr std::int64_t kLeavingMs = 10000;
 
 /// Returns the status that follows, or nothing if the line repeats what is known or comes too late to matter.
 std::optional<BrokerStatus> next_status(BrokerStatus now, const BrokerChange& line) {
@@ -40,6 +40,7 @@ void add_cause(std::vector<BrokerChange*>& recorded, const BrokerChange& line) {
   if (same == recorded.end() || (*same)->ms > line.ms + within || (*same)->happening != BrokerHappening::status_change) return;
   (*same)->happening = line.happening;
   (*same)->source = line.source;
+  (*same)->cause = line.cause;
 }
 
 /// A broker's own lines about its replicas show that it is one. A dedicated controller logs its start too.
@@ -53,7 +54,8 @@ void add_brokers(Collected& collected) {
   for (const BrokerObservation& line : collected.broker_observations) {
     const BrokerChange& change = line.change;
     const bool has_status = change.status != BrokerStatus::unknown && change.status != BrokerStatus::starting;
-    const bool may_be_controller = line.is_sign_of_life || change.happening == BrokerHappening::failed_start;
+    const bool may_be_controller =
+        line.is_sign_of_life || change.happening == BrokerHappening::failed_start || change.cause == ExitCause::fatal_fault;
     if (change.node >= 0 && ((has_status && !may_be_controller) || change.happening == BrokerHappening::log_dir_failure))
       brokers.try_emplace(change.node);
   }
@@ -69,8 +71,10 @@ class BrokerJoiner {
     incident_.broker_changes.clear();
     for (BrokerChange& change : records_)
       if (change.sets_status()) recorded_[change.node].push_back(&change);
-    for (const LogMark& mark : collected.marks)
+    for (const LogMark& mark : collected.marks) {
       if (mark.kind == LogMark::Kind::empty_log_dir) empty_log_dirs_.emplace(mark.ms, mark.writer);
+      if (mark.kind == LogMark::Kind::resigned) resignations_.emplace(std::pair(mark.writer, mark.ms), mark.source);
+    }
   }
 
   void take(const BrokerObservation& line) {
@@ -86,6 +90,10 @@ class BrokerJoiner {
     if (!incident_.brokers.contains(change.node)) return;
     if (line.is_sign_of_life) return take_sign_of_life(change);
     if (change.happening == BrokerHappening::unclean_restart && is_first_start(change, line.has_logs)) return;
+    if (change.happening == BrokerHappening::failed_start) return take_failed_start(change);
+    if (line.start_fails && may_still_run(change.node)) return;
+    if (change.happening == BrokerHappening::initial) return take_live_broker(change, line.writer);
+    if (change.happening == BrokerHappening::session_timeout && line.writer == change.node && was_just_fenced(change)) return;
     take_line(change);
   }
 
@@ -101,6 +109,7 @@ class BrokerJoiner {
     bool is_from_line = false;
     bool has_run = false;
     UnixMs log_dir_failed_ms = -kLatestTime;
+    UnixMs fenced_ms = -kLatestTime;
   };
 
   BrokerChange* last_change(std::int32_t broker) {
@@ -131,6 +140,7 @@ class BrokerJoiner {
     if (change.sets_status()) {
       track.last = incident_.broker_changes.size();
       track.is_from_line = is_from_line;
+      if (change.status == BrokerStatus::fenced) track.fenced_ms = change.ms;
       track.has_run = track.has_run || change.status == BrokerStatus::running || change.status == BrokerStatus::shutting_down;
     }
     incident_.broker_changes.push_back(change);
@@ -158,6 +168,7 @@ class BrokerJoiner {
       return add_cause(recorded_[line.node], line);
     last->happening = line.happening;
     last->source = line.source;
+    last->cause = line.cause;
   }
 
   void change_status(BrokerChange line) {
@@ -167,8 +178,6 @@ class BrokerJoiner {
       previous->happening = line.happening;
       previous->source = line.source;
     }
-    // A process that fails at its start can be a second one beside the running broker.
-    if (line.happening == BrokerHappening::failed_start && now != BrokerStatus::starting && now != BrokerStatus::unknown) return;
     const std::optional<BrokerStatus> next = next_status(now, line);
     if (!next) return;
     if (*next != line.status) line.happening = BrokerHappening::status_change;
@@ -176,15 +185,54 @@ class BrokerJoiner {
     add(line);
   }
 
-  /// If a broker writes long after its stop, the inputs lack its start.
-  void take_sign_of_life(const BrokerChange& sign) {
+  bool may_still_run(std::int32_t broker) { return tracks_[broker].has_run && !is_down(status_of(broker)); }
+
+  void take_failed_start(BrokerChange line) {
+    if (may_still_run(line.node)) {
+      // The controller will fence the broker if it has ended.
+      if (metadata_.covers(line.ms, kSilenceMs)) return;
+      line.status = BrokerStatus::unknown;
+    }
+    add(line);
+  }
+
+  /// A broker notices the end of its ZooKeeper session later than the controller, whose clock can also be ahead.
+  bool was_just_fenced(const BrokerChange& line) {
+    const BrokerChange* last = last_change(line.node);
+    return last != nullptr && last->ms > tracks_[line.node].fenced_ms && tracks_[line.node].fenced_ms > 0 &&
+           line.ms - last->ms < kCoverageSlackMs;
+  }
+
+  /// A controller's list of live brokers can be the only sign that one has come back.
+  void take_live_broker(BrokerChange listed, Writer controller) {
+    const BrokerChange* last = last_change(listed.node);
+    if (last == nullptr || metadata_.covers(listed.ms) || (incident_.has_uncertain_times() && controller != listed.node))
+      return take_line(listed);
+    const UnixMs latest_end = listed.ms - kLeavingMs;
+    const auto end = resignations_.lower_bound({listed.node, last->ms});
+    if (last->status == BrokerStatus::shutting_down && end != resignations_.end() &&
+        end->first < std::pair(listed.node, latest_end))
+      add({end->first.second, end->second, listed.node, BrokerHappening::status_change, BrokerStatus::stopped});
+    last = last_change(listed.node);
+    if ((last->status == BrokerStatus::stopped || last->status == BrokerStatus::fenced) && last->ms < latest_end) {
+      add_missing_start(listed);
+      listed.happening = BrokerHappening::status_change;
+    }
+    take_line(listed);
+  }
+
+  /// If a broker runs long after its stop, and no controller watched it meanwhile, the inputs lack its start.
+  bool add_missing_start(const BrokerChange& sign) {
     const BrokerChange* last = last_change(sign.node);
-    if (last == nullptr && !metadata_.covers(sign.ms)) return add(sign);
     if (last == nullptr || last->status != BrokerStatus::stopped || sign.ms - last->ms < kShutdownMs ||
         coverage_.is_watched_throughout({last->ms, sign.ms}))
-      return;
+      return false;
     add({last->ms + 1, {}, sign.node, BrokerHappening::initial, BrokerStatus::unknown});
-    add(sign);
+    return true;
+  }
+
+  void take_sign_of_life(const BrokerChange& sign) {
+    if (last_change(sign.node) == nullptr ? !metadata_.covers(sign.ms) : add_missing_start(sign)) add(sign);
   }
 
   /// Only a broker that was seen before can be missed.
@@ -224,16 +272,20 @@ class BrokerJoiner {
   std::map<std::int32_t, std::vector<BrokerChange*>> recorded_;
   std::map<std::int32_t, Track> tracks_;
   std::multimap<UnixMs, std::int32_t> empty_log_dirs_;
+  std::map<std::pair<std::int32_t, UnixMs>, Source> resignations_;
 };
 
-/// The end of a log says little if a controller saw the broker later, or fenced it.
-void drop_explained_silences(std::vector<BrokerChange>& changes) {
+/// The end of a log says little if the broker was seen later, or was fenced as soon as a controller could.
+void drop_explained_silences(std::vector<BrokerChange>& changes, const Coverage& coverage) {
   std::map<std::int32_t, BrokerChange*> silent;
   for (BrokerChange& change : changes) {
     if (!change.sets_status()) continue;
     BrokerChange* earlier = std::exchange(silent[change.node], nullptr);
-    const bool still_ran = change.happening == BrokerHappening::initial;
-    if (earlier != nullptr && (change.status == BrokerStatus::fenced || still_ran)) earlier->node = -1;
+    const bool still_ran = change.happening == BrokerHappening::initial || change.happening == BrokerHappening::halted ||
+                           change.status == BrokerStatus::shutting_down;
+    const bool was_noticed = earlier != nullptr && change.status == BrokerStatus::fenced &&
+                             (change.ms - earlier->ms < kShutdownMs || coverage.is_watched(change.ms - kShutdownMs));
+    if (earlier != nullptr && (was_noticed || still_ran)) earlier->node = -1;
     if (change.status == BrokerStatus::unknown && change.happening == BrokerHappening::status_change) silent[change.node] = &change;
   }
   std::erase_if(changes, [](const BrokerChange& change) { return change.node < 0; });
@@ -265,7 +317,7 @@ void join_broker_lines(Collected& collected, const MetadataCoverage& metadata) {
   BrokerJoiner joiner(collected, metadata);
   for (const BrokerObservation& line : lines) joiner.take(line);
   joiner.finish();
-  drop_explained_silences(collected.incident.broker_changes);
+  drop_explained_silences(collected.incident.broker_changes, Coverage(collected.incident));
   drop_repeats(collected.incident.broker_changes);
 }
 

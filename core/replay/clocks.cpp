@@ -151,7 +151,7 @@ void compare_registrations(Clocks& clocks, const Collected& collected, const Met
   std::map<std::pair<std::int32_t, std::int64_t>, Witnesses> events;
   for (const auto& [key, ms] : metadata.registrations) witness(events[key], kMetadataClock, ms);
   for (const BrokerObservation& line : collected.broker_observations) {
-    if (line.change.happening != BrokerHappening::failed_start) clocks.add_writer(line.writer);
+    clocks.add_writer(line.writer);
     if (line.broker_epoch >= 0) witness(events[{line.change.node, line.broker_epoch}], line.writer, line.change.ms);
   }
   for (const auto& [key, witnesses] : events) clocks.add_event(witnesses);

@@ -159,6 +159,8 @@ struct BrokerObservation {
   bool is_sign_of_life = false;
   /// If it is known, the line lists the live brokers, and `change` applies to all others.
   ListId all_except = kUnknownList;
+  /// The process that starts will fail, so it does not show that an earlier one has ended.
+  bool start_fails = false;
 };
 
 struct SettingObservation {
@@ -179,6 +181,13 @@ struct LogMark {
     process_start,
     server_start,
     broker_start,
+    started,
+    // A broker gives up its start, a process exits because of that, and a KRaft node ends itself at any time.
+    start_error,
+    exit_error,
+    fatal_fault,
+    /// It belongs to one of those three, and has a known cause.
+    exception,
     /// It found no logs at its start, so it had nothing to recover.
     empty_log_dir,
     became_active,
@@ -194,8 +203,11 @@ struct LogMark {
   /// A topic's name, and a topic's or cluster's id. Each is in Collected::names, or -1.
   std::int32_t name = -1;
   std::int32_t id = -1;
+  ExitCause cause = ExitCause::unknown;
+  bool start_fails = false;
 
   bool is_start() const { return kind <= Kind::broker_start; }
+  bool is_error() const { return kind >= Kind::start_error && kind <= Kind::fatal_fault; }
 };
 
 /// Lines of one node and kind that follow each other closely.
@@ -205,6 +217,8 @@ struct LineSpan {
   Source source;
   Writer writer = -1;
   LogKind log = LogKind::any_level;
+  /// Other lines can be from another program that shares the file.
+  bool has_node_id = false;
 };
 
 /// Two consecutive lines of a file whose times go back.

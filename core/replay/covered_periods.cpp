@@ -82,6 +82,7 @@ class CoverageBuilder {
       if (const LineSpan* last = last_span_before(lines, earliest_time_of(*start)))
         out.push_back({{last->period.to, last->source, node}, node});
       out.push_back({{start->ms, start->source, node, BrokerHappening::status_change, BrokerStatus::starting}, node});
+      out.back().start_fails = start->start_fails;
     }
   }
 

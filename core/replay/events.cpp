@@ -57,6 +57,7 @@ void word_broker(Event& event, const BrokerChange& change) {
   if (change.happening == BrokerHappening::session_timeout) event.because = "replay.cause.session_timeout"_msg;
   if (change.happening == BrokerHappening::unclean_restart) event.because = "replay.cause.unclean_restart"_msg;
   if (change.happening == BrokerHappening::halted) event.because = "replay.cause.log_dir"_msg;
+  if (change.cause != ExitCause::unknown) event.because = exit_cause_text(change.cause);
   // The caption tells what happened since the last event from outside. A broker's failure or return is one.
   const bool ends_shutdown = change.status == BrokerStatus::stopped && change.happening == BrokerHappening::status_change;
   event.outside = change.sets_status() && !ends_shutdown && change.status != BrokerStatus::unknown;
@@ -151,7 +152,8 @@ Event Timeline::event(std::size_t index) const {
   Event event;
   event.seq = EventSeq{static_cast<std::int64_t>(index) + 1};
   event.time = time_of(step.ms);
-  std::tie(event.kind, event.tone) = kind_of(step);
+  event.kind = step.event_kind;
+  event.tone = step.tone;
   event.cause = EventSeq{std::int64_t{step.cause} + 1};
   // The first three arguments belong to the cause.
   event.args = {"", "", ""};
@@ -195,6 +197,22 @@ Event Timeline::event(std::size_t index) const {
       break;
   }
   return event;
+}
+
+TextId exit_cause_text(ExitCause cause) {
+  // In the order of ExitCause.
+  constexpr std::array kTexts{"replay.unknown"_msg,
+                              "replay.exit.fatal_fault"_msg,
+                              "replay.exit.log_dir_locked"_msg,
+                              "replay.exit.log_dir_unformatted"_msg,
+                              "replay.exit.other_cluster_id"_msg,
+                              "replay.exit.other_broker_id"_msg,
+                              "replay.exit.cannot_bind"_msg,
+                              "replay.exit.id_in_zookeeper"_msg,
+                              "replay.exit.no_zookeeper"_msg,
+                              "replay.exit.no_controller"_msg,
+                              "replay.exit.invalid_config"_msg};
+  return kTexts.at(static_cast<std::size_t>(cause));
 }
 
 Text offset_range_text(std::int64_t first, std::int64_t end) {

@@ -63,6 +63,8 @@ bool Incident::is_kraft() const {
   return !rules || rules->has(Rule::kraft);
 }
 
+bool Incident::has_utc_times() const { return std::ranges::count(coverage, LogKind::metadata_log, &CoveredPeriod::log) > 0; }
+
 bool Incident::has_uncertain_times() const { return std::ranges::any_of(notes, &Note::is_about_clocks); }
 
 std::int32_t Incident::setting_at(const TopicHistory& topic, Setting setting, UnixMs ms) const {

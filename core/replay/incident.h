@@ -152,11 +152,27 @@ enum class BrokerHappening : std::uint8_t {
   session_timeout,
   /// It starts without a clean shutdown file.
   unclean_restart,
-  /// It ended itself, because all its log directories had failed.
+  /// It ended itself, because all its log directories had failed, unless it has an ExitCause.
   halted,
+  /// The status is unknown if an earlier process of the broker may still have run.
   failed_start,
   log_dir_failure,
   became_controller,
+};
+
+/// Why a process ended itself. Exceptions are recognized and not quoted, because their messages can hold secrets.
+enum class ExitCause : std::uint8_t {
+  unknown,
+  fatal_fault,
+  log_dir_locked,
+  log_dir_unformatted,
+  other_cluster_id,
+  other_broker_id,
+  cannot_bind,
+  id_in_zookeeper,
+  no_zookeeper,
+  no_controller,
+  invalid_config,
 };
 
 struct BrokerChange {
@@ -167,6 +183,7 @@ struct BrokerChange {
   BrokerHappening happening = BrokerHappening::status_change;
   /// It does not apply to `log_dir_failure` and `became_controller`.
   BrokerStatus status = BrokerStatus::unknown;
+  ExitCause cause = ExitCause::unknown;
 
   bool sets_status() const { return happening < BrokerHappening::log_dir_failure; }
 };
@@ -272,6 +289,8 @@ struct Incident {
   /// It is true if nothing shows ZooKeeper.
   bool is_kraft() const;
   bool has_uncertain_times() const;
+  /// Only the metadata log has a time zone, which is UTC.
+  bool has_utc_times() const;
   /// The value that applies to the topic at that time, or -1 if it is unknown.
   std::int32_t setting_at(const TopicHistory& topic, Setting setting, UnixMs ms) const;
   std::int32_t static_setting_at(Setting setting, UnixMs ms) const;

@@ -66,6 +66,13 @@ std::vector<Period> InputLimits::without_server_log(std::int32_t broker, Period 
     return coverage_.is_known_down(broker, inner.from) && coverage_.is_known_down(broker, inner.to) &&
            std::ranges::none_of(coverage_.changes(broker, inner), is_up);
   });
+  // If a broker stops and later runs without a start, the lines between are missing.
+  const std::span<const BrokerChange> changes = coverage_.changes(broker, {-1, kLatestTime});
+  for (std::size_t i = 1; i + 1 < changes.size(); ++i) {
+    const Period hole{changes[i - 1].ms, changes[i + 1].ms};
+    if (changes[i].happening == BrokerHappening::initial && changes[i].ms == hole.from + 1 && hole.overlaps(period))
+      holes.push_back(hole);
+  }
   return holes;
 }
 

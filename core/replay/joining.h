@@ -46,6 +46,12 @@ std::optional<UnixMs> skipped_hour_in(Period period);
 /// Moves the times of each node's lines to one clock, and reports the offsets.
 void align_clocks(Collected& collected, const MetadataCoverage& metadata);
 
+/// The other parts of a process can take this long to end after its broker has.
+inline constexpr std::int64_t kShutdownMs = std::int64_t{6} * 60 * 1000;
+
+/// Replaces the lines of each process that failed at its start with one change. It also finds each broker's starts in a shared log.
+void separate_failed_starts(Collected& collected);
+
 /// Adds the periods that each log covers. It also adds the starts of processes, and the ends that no line announces, to the lines
 /// about brokers.
 void add_coverage(Collected& collected, const MetadataCoverage& metadata);

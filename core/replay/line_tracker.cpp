@@ -49,7 +49,7 @@ void LineTracker::extend_span(Log& log, Writer writer, const TrackedLine& line) 
   };
   if (is_new || !is_near(collected_.spans[open->second].period)) {
     open->second = collected_.spans.size();
-    collected_.spans.push_back({{line.ms, line.ms}, {file_, -1, line.number}, writer, line.log});
+    collected_.spans.push_back({{line.ms, line.ms}, {file_, -1, line.number}, writer, line.log, line.node >= 0});
   }
   LineSpan& span = collected_.spans[open->second];
   span.period = {std::min(span.period.from, line.ms), std::max(span.period.to, line.ms)};

@@ -89,10 +89,10 @@ std::vector<api::Mark> marks_of(const Timeline& timeline) {
   const std::size_t stride = steps.size() / kTimelineMarksMax + 1;
   // Of many steps, each run of `stride` is marked by its most serious one.
   for (std::size_t i = 0; i < steps.size(); ++i) {
-    const auto [kind, tone] = timeline.kind_of(steps[i]);
-    const api::Mark mark{timeline.time_of(steps[i].ms), EventSeq{static_cast<std::int64_t>(i) + 1}, kind, tone};
+    const Step& step = steps[i];
+    const api::Mark mark{timeline.time_of(step.ms), EventSeq{static_cast<std::int64_t>(i) + 1}, step.event_kind, step.tone};
     if (i % stride == 0) marks.push_back(mark);
-    if (tone > marks.back().tone) marks.back() = mark;
+    if (step.tone > marks.back().tone) marks.back() = mark;
   }
   return marks;
 }
@@ -118,7 +118,7 @@ std::vector<api::Sample> curves_of(const Replay& replay) {
   }
   samples.pop_back();
   for (const Step& step : timeline.steps()) {
-    const EventKind kind = timeline.kind_of(step).first;
+    const EventKind kind = step.event_kind;
     samples[point_of(step.ms)][Metric::elections] += row_of(kind).election ? 1 : 0;
     samples[point_of(step.ms)][Metric::isr_shrinks] += kind == EventKind::isr_shrunk ? 1 : 0;
   }

@@ -13,6 +13,9 @@ inline constexpr auto kStatusNames =
 inline constexpr auto kHappeningNames =
     std::to_array<std::string_view>({"initial", "status_change", "session_timeout", "unclean_restart", "halted", "failed_start",
                                      "log_dir_failure", "became_controller"});
+inline constexpr auto kExitCauseNames = std::to_array<std::string_view>(
+    {"unknown", "fatal_fault", "log_dir_locked", "log_dir_unformatted", "other_cluster_id", "other_broker_id", "cannot_bind",
+     "id_in_zookeeper", "no_zookeeper", "no_controller", "invalid_config"});
 inline constexpr auto kEvidenceNames =
     std::to_array<std::string_view>({"high_watermark", "sole_isr_member", "clean_elections", "leader_restarted"});
 inline constexpr auto kSymptomNames =

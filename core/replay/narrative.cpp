@@ -48,7 +48,7 @@ class Narrator {
   static Text sentence(const Text& text) { return Text::of("replay.summary.sentence"_msg, text); }
 
   bool restarts_uncleanly(const BrokerChange& change) const {
-    const BrokerChange* next = timeline_.next_change(change);
+    const BrokerChange* next = timeline_.next_start(change);
     return next != nullptr && next->happening == BrokerHappening::unclean_restart;
   }
 
@@ -83,6 +83,12 @@ class Narrator {
                              now, change.node);
   }
 
+  /// Whether the sentence about this change, which may be null, has told that the broker's process ended.
+  static bool tells_of_end(const BrokerChange* change) {
+    if (change == nullptr || change->status == BrokerStatus::running || change->happening == BrokerHappening::initial) return false;
+    return change->happening != BrokerHappening::failed_start || change->status != BrokerStatus::unknown;
+  }
+
   /// It is empty for a change that is no failure, or that another sentence tells.
   Text failure_text(const BrokerChange& change) const {
     const BrokerChange* before = coverage_.change_at(change.node, change.ms - 1);
@@ -96,19 +102,20 @@ class Narrator {
                    ? Text()
                    : alone("replay.story.log_dir_failed"_msg);
       case BrokerHappening::halted:
-        return alone("replay.story.halted"_msg);
+        return alone(change.cause == ExitCause::fatal_fault ? "replay.story.fatal_fault"_msg : "replay.story.halted"_msg);
       case BrokerHappening::failed_start:
-        return Text::of("replay.story.failed_start"_msg, change.node);
+        return change.cause == ExitCause::unknown
+                   ? Text::of("replay.story.failed_start"_msg, change.node)
+                   : Text::of("replay.story.failed_start_because"_msg, change.node, exit_cause_text(change.cause));
       case BrokerHappening::unclean_restart:
-        return before != nullptr && before->status != BrokerStatus::running && before->happening != BrokerHappening::initial
-                   ? Text()
-                   : Text::of("replay.story.unclean_start"_msg, change.node);
+        return tells_of_end(before) ? Text() : Text::of("replay.story.unclean_start"_msg, change.node);
       case BrokerHappening::became_controller:
         return {};
       default:
         break;
     }
-    if (change.status == BrokerStatus::fenced) return fencing_text(change);
+    const bool ended_earlier = before != nullptr && before->status == BrokerStatus::unknown && tells_of_end(before);
+    if (change.status == BrokerStatus::fenced) return ended_earlier ? Text() : fencing_text(change);
     if (change.status == BrokerStatus::starting && before != nullptr && before->status == BrokerStatus::running)
       return Text::of("replay.story.restarted"_msg, change.node);
     const bool began_earlier = before != nullptr && before->status == BrokerStatus::shutting_down;
@@ -116,9 +123,10 @@ class Narrator {
       return alone("replay.story.began_shutdown"_msg);
     if (change.status == BrokerStatus::shutting_down || (change.status == BrokerStatus::stopped && !began_earlier))
       return alone("replay.story.shut_down"_msg);
-    if (change.status != BrokerStatus::unknown || next == nullptr) return {};
+    const BrokerChange* start = timeline_.next_start(change);
+    if (change.status != BrokerStatus::unknown || start == nullptr) return {};
     return Text::of(restarts_uncleanly(change) ? "replay.story.crashed_between"_msg : "replay.story.log_ends"_msg, change.node,
-                    timeline_.clock_text(next->ms));
+                    timeline_.clock_text(start->ms));
   }
 
   void tell_failures() {
@@ -129,7 +137,7 @@ class Narrator {
         shrinks.push_back(&step);
       const Text text = step.kind == Step::Kind::broker ? failure_text(timeline_.broker_change(step)) : Text();
       if (text.empty()) continue;
-      failed_.insert(timeline_.broker_change(step).node);
+      failed_.emplace(timeline_.broker_change(step).node, step.ms);
       if (++count <= kFailuresTold) out_.add_about(kStory, EventTone::trouble, sentence(text), step);
       if (count == kFailuresTold + 1) more_ = &step;
     }
@@ -150,16 +158,23 @@ class Narrator {
   void tell_shrinks(const std::vector<const Step*>& shrinks) {
     std::vector<TopicPartition> partitions;
     std::set<BrokerId> brokers;
+    std::set<std::pair<TopicPartition, BrokerId>> exits;
     for (const Step* step : shrinks) {
       partitions.push_back(partition_of(*step));
-      for (const BrokerId broker : incident_.lists[timeline_.state_before(*step).isr])
-        if (!incident_.lists.has(timeline_.state_of(*step).isr, broker.v)) brokers.insert(broker);
+      for (const BrokerId broker : incident_.lists[timeline_.state_before(*step).isr]) {
+        if (incident_.lists.has(timeline_.state_of(*step).isr, broker.v)) continue;
+        brokers.insert(broker);
+        exits.emplace(partitions.back(), broker);
+      }
     }
+    const bool all_left_all = exits.size() == brokers.size() * std::set(partitions.begin(), partitions.end()).size();
+    const Text names = out_.names_of(partitions);
     const bool lagged = std::ranges::all_of(shrinks, [this](const Step* step) { return timeline_.state_of(*step).lagging; });
-    out_.add_about(kStory, EventTone::trouble,
-                   Text::of(lagged ? "replay.story.fell_behind"_msg : "replay.story.left_isr"_msg,
-                            list_text({brokers.begin(), brokers.end()}), out_.names_of(partitions)),
-                   *shrinks.front());
+    out_.add_about(
+        kStory, EventTone::trouble,
+        Text::of(lagged ? "replay.story.fell_behind"_msg : "replay.story.left_isr"_msg, list_text({brokers.begin(), brokers.end()}),
+                 all_left_all ? names : Text::of("replay.names.some_of"_msg, names)),
+        *shrinks.front());
   }
 
   void tell_symptoms() {
@@ -184,7 +199,7 @@ class Narrator {
       const bool has_too_few_replicas = key.first == Symptom::Kind::rejected_write && steps.size() == 1 && state != nullptr &&
                                         !state->partial_replicas && std::ssize(incident_.lists[state->replicas]) < first.value;
       out_.add_about(
-          kStory, timeline_.kind_of(*steps.front()).second,
+          kStory, steps.front()->tone,
           Text::of(has_too_few_replicas ? "replay.story.too_few_replicas"_msg : kWordings.at(static_cast<std::size_t>(key.first)),
                    broker, is_drop ? Text(name) : out_.names_of(partitions), first.value, first.earlier_value),
           *steps.front());
@@ -256,8 +271,8 @@ class Narrator {
     for (const api::Statement& statement : out_.list)
       if (statement.section == kStory && statement.at) told.insert(*statement.at);
     std::vector<const BrokerChange*> returns;
-    for (const std::int32_t broker : failed_) {
-      const std::span<const BrokerChange> changes = coverage_.changes(broker, period_);
+    for (const auto& [broker, since] : failed_) {
+      const std::span<const BrokerChange> changes = coverage_.changes(broker, {since - 1, period_.to});
       for (const BrokerChange& change : changes) {
         const bool is_among_untold = more_ != nullptr && change.ms > more_->ms && &change != &changes.back();
         if (change.status == BrokerStatus::running && !is_among_untold && change.happening != BrokerHappening::initial)
@@ -283,7 +298,7 @@ class Narrator {
   void tell_recovery() {
     tell_returns();
     BrokerList away;
-    for (const std::int32_t broker : failed_) {
+    for (const auto& [broker, since] : failed_) {
       // A broker whose log directory failed may have run all along.
       const BrokerChange* change = coverage_.change_at(broker, period_.to);
       if (change != nullptr && change->ms >= period_.from && change->status != BrokerStatus::running) away.emplace_back(broker);
@@ -366,7 +381,8 @@ class Narrator {
   const Incident& incident_;
   const Coverage& coverage_;
   Period period_;
-  std::set<std::int32_t> failed_;
+  /// The time of each broker's first failure.
+  std::map<std::int32_t, UnixMs> failed_;
   const Step* more_ = nullptr;
   /// The partitions with an unclean election, or with a truncation of records that may have been committed.
   std::vector<TopicPartition> at_risk_;

@@ -42,7 +42,11 @@ class NodeLineReader {
   void read() {
     const std::string_view component = line_.component;
     if (const std::optional<LogMark::Kind> start = start_in(line_)) add_mark(*start).source = line_.quote(collected_, true);
+    if (const std::optional<LogMark::Kind> error = fatal_error_in(line_)) add_mark(*error).source = line_.quote(collected_, true);
+    if (message_.starts_with("Kafka Server started")) add_mark(LogMark::Kind::started);
     if (component.empty()) return read_untagged();
+    if ((line_.tag == "ZooKeeperClient" || line_.tag == "ZooKeeperClient Kafka server") && message_.starts_with("Session expired"))
+      add_change(line_.writer, BrokerStatus::fenced, BrokerHappening::session_timeout);
     if (component == "Broker" && message_.starts_with("Handling LeaderAndIsr request"))
       collected_.file(line_.file).has_zookeeper = true;
     if (component == "Controller" || component == "QuorumController") return read_controller();
@@ -159,11 +163,13 @@ class NodeLineReader {
     FileFacts& file = collected_.file(line_.file);
     if (line_.tag.starts_with("Kafka")) file.has_zookeeper = true;
     if (line_.tag.starts_with("Kafka Server ")) file.is_before_1_0 = true;
-    if (message_.starts_with("started") || message_.starts_with("The broker has been unfenced"))
+    // "Transition from STARTING to STARTED" does not count, because a broker also logs it when its start fails.
+    if (message_.starts_with("started") || message_.starts_with("The broker has been unfenced")) {
       add_change(line_.writer, BrokerStatus::running);
+      add_mark(LogMark::Kind::started);
+    }
     if (message_.starts_with("shutting down")) add_change(line_.writer, BrokerStatus::shutting_down);
     if (message_.starts_with("shut down completed")) add_change(line_.writer, BrokerStatus::stopped);
-    if (message_.starts_with("Fatal error during ")) add_change(line_.writer, BrokerStatus::stopped, BrokerHappening::failed_start);
     if (message_.starts_with("Successfully registered broker "))
       add_registration(line_.writer, long_after(message_, " with broker epoch "));
   }
@@ -178,6 +184,8 @@ class NodeLineReader {
       return add_settings(SettingObservation::Scope::topic, leading_name(rest));
     if (rest.starts_with("Processing override for entityPath: brokers/<default>"))
       return add_settings(SettingObservation::Scope::cluster, {});
+    if (skip_prefix(rest, "Registered broker ") && has_substring(rest, " at path /brokers/ids/") && leading_int(rest) >= 0)
+      return void(add_change(*leading_int(rest), BrokerStatus::running));
     if (skip_prefix(rest, "Cluster ID = ")) return add_cluster_id(rest);
     if (skip_prefix(rest, "Kafka version: ") || skip_prefix(rest, "Kafka version : ")) {
       collected_.file(line_.file).kafka_version = leading_name(rest);
@@ -196,8 +204,6 @@ class NodeLineReader {
         (message_.starts_with("Log directory ") && has_substring(message_, " not found, creating")))
       add_mark(LogMark::Kind::empty_log_dir);
     if (message_.starts_with("Shutdown broker because ")) add_change(line_.writer, BrokerStatus::stopped, BrokerHappening::halted);
-    if (message_.starts_with("Fatal error during KafkaServer") || message_.starts_with("Exiting Kafka due to fatal exception"))
-      add_change(line_.writer, BrokerStatus::stopped, BrokerHappening::failed_start);
   }
 
   /// Such a line has all overrides, so a setting that it lacks is not overridden.
@@ -226,6 +232,37 @@ std::optional<LogMark::Kind> start_in(const PlacedLine& line) {
   if (line.component == "BrokerServer" && message.starts_with("Transition from SHUTDOWN to STARTING"))
     return LogMark::Kind::broker_start;
   return std::nullopt;
+}
+
+std::optional<LogMark::Kind> fatal_error_in(const PlacedLine& line) {
+  const std::string_view message = line.message;
+  if (message.starts_with("Fatal error during ") && has_substring(message, " startup")) {
+    const bool of_broker =
+        line.component == "KafkaServer" || line.component == "BrokerServer" || has_substring(message, "KafkaServer ");
+    return of_broker ? LogMark::Kind::start_error : LogMark::Kind::exit_error;
+  }
+  if (message.starts_with("Exiting Kafka due to fatal exception")) return LogMark::Kind::exit_error;
+  if (message.starts_with("Encountered fatal fault")) return LogMark::Kind::fatal_fault;
+  return std::nullopt;
+}
+
+ExitCause exit_cause_in(std::string_view exception) {
+  using enum ExitCause;
+  constexpr auto kSigns = std::to_array<std::pair<std::string_view, ExitCause>>(
+      {{"Failed to acquire lock on file", log_dir_locked},
+       {"No `meta.properties` found", log_dir_unformatted},
+       {"No readable meta.properties files found", log_dir_unformatted},
+       {"InconsistentClusterIdException", other_cluster_id},
+       {"Invalid cluster.id in", other_cluster_id},
+       {"InconsistentBrokerIdException", other_broker_id},
+       {"Socket server failed to bind to", cannot_bind},
+       {"NodeExistsException", id_in_zookeeper},
+       {"ZooKeeperClientTimeoutException", no_zookeeper},
+       {"waiting for the controller to acknowledge that we are caught up", no_controller},
+       {"config.ConfigException", invalid_config}});
+  const auto* const found =
+      std::ranges::find_if(kSigns, [exception](const auto& sign) { return has_substring(exception, sign.first); });
+  return found == kSigns.end() ? unknown : found->second;
 }
 
 void read_node_line(const PlacedLine& line, Collected& collected) { NodeLineReader(line, collected).read(); }

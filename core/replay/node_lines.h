@@ -30,6 +30,11 @@ struct PlacedLine : LogLine {
 /// Whether it is one of the first lines of a process.
 std::optional<LogMark::Kind> start_in(const PlacedLine& line);
 
+/// Whether it is one of the errors with which a process ends itself.
+std::optional<LogMark::Kind> fatal_error_in(const PlacedLine& line);
+/// What the first line of an exception says, if it follows such an error.
+ExitCause exit_cause_in(std::string_view exception);
+
 void read_node_line(const PlacedLine& line, Collected& collected);
 
 }  // namespace hw::replay

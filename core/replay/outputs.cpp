@@ -156,7 +156,7 @@ void write_text(const Replay& replay, std::ostream& out) {
     for (const api::Evidence& evidence : statement.evidence) out << "                see " << evidence.place << '\n';
   }
   if (timeline.steps().empty()) return;
-  out << "\nEvents, in seconds since " << wall_time_text(timeline.begin()) << " UTC\n";
+  out << "\nEvents, in seconds since " << timeline.zoned_text(timeline.begin()) << "\n";
   UnixMs day = timeline.begin() / kDayMs;
   for (const Step& step : timeline.steps_in(replay.period_of(replay.chosen))) {
     if (std::exchange(day, step.ms / kDayMs) != step.ms / kDayMs) out << "The next event is at " << wall_time_text(step.ms) << '\n';

@@ -12,9 +12,11 @@ using SeenKind = Observation::Kind;
 struct OrderedLine {
   /// The line's leader epoch, or else that of the line before it.
   std::int32_t leader_epoch = -1;
+  /// The line's partition epoch, or else that of its writer's last ISR update in this leader epoch, or -1.
+  std::int32_t partition_epoch = -1;
   const Observation* line = nullptr;
 
-  auto key() const { return std::tuple(leader_epoch, line->state.partition_epoch, line->state.ms); }
+  auto key() const { return std::tuple(leader_epoch, partition_epoch, line->state.ms); }
 };
 
 /// "ISR updated" has only a partition epoch, and with ZooKeeper, "Leader starts" has only a leader epoch.
@@ -25,6 +27,7 @@ std::vector<OrderedLine> lines_in_order(const std::vector<Observation>& lines) {
       leader_epoch_from.emplace(line.state.partition_epoch, line.state.leader_epoch);
   std::vector<OrderedLine> order;
   std::map<std::int32_t, std::int32_t> epoch_of_writer;
+  std::map<std::int32_t, OrderedLine> last_update;
   std::int32_t latest_epoch = -1;
   for (const Observation& line : lines) {
     if (!line.is_state()) continue;
@@ -40,7 +43,12 @@ std::vector<OrderedLine> lines_in_order(const std::vector<Observation>& lines) {
       if (after != leader_epoch_from.begin()) epoch = std::max(epoch, std::prev(after)->second);
       if (after != leader_epoch_from.end()) epoch = std::min(epoch, after->second);
     }
-    order.push_back({epoch, &line});
+    order.push_back({epoch, line.state.partition_epoch, &line});
+    if (line.kind == SeenKind::isr_update) last_update[line.writer] = order.back();
+    if (line.kind != SeenKind::leader_start || line.state.partition_epoch >= 0) continue;
+    // A leader that restarts in the same epoch logs the ISR that it has by then.
+    if (const OrderedLine& update = last_update[line.writer]; update.leader_epoch == epoch)
+      order.back().partition_epoch = update.partition_epoch;
   }
   std::stable_sort(order.begin(), order.end(), [](const OrderedLine& a, const OrderedLine& b) { return a.key() < b.key(); });
   return order;
@@ -64,7 +72,7 @@ void merge_into(PartitionState& state, const Observation& line) {
   state.leader_epoch = std::max(state.leader_epoch, more.leader_epoch);
   state.partition_epoch = std::max(state.partition_epoch, more.partition_epoch);
   // A leader that restarts in the same epoch logs its new log end.
-  if (state.start_offset < 0) state.start_offset = more.start_offset;
+  if (state.start_offset < 0 && more.partition_epoch == state.partition_epoch) state.start_offset = more.start_offset;
   // Brokers print the ISR as a set, and controllers in its real order.
   const bool has_order = line.kind == SeenKind::registration || line.kind == SeenKind::zookeeper_state;
   if (more.isr != kUnknownList && (state.isr == kUnknownList || has_order)) state.isr = more.isr;
@@ -75,8 +83,8 @@ void merge_into(PartitionState& state, const Observation& line) {
 }
 
 bool is_same_state(const PartitionState& state, const Observation& line, const BrokerLists& lists) {
-  if (state.partition_epoch >= 0) return state.partition_epoch == line.state.partition_epoch;
-  // So far only lines without a partition epoch described the start of this leader epoch.
+  if (state.partition_epoch >= 0 && line.state.partition_epoch >= 0) return state.partition_epoch == line.state.partition_epoch;
+  // The line or the state has only a leader epoch.
   if (line.kind == SeenKind::isr_update) return false;
   return state.isr == kUnknownList || line.state.isr == kUnknownList || lists.same_members(state.isr, line.state.isr);
 }
@@ -170,7 +178,7 @@ std::vector<LoggedState> states_from_lines(const std::vector<Observation>& lines
   std::vector<PartitionState> states;
   std::vector<std::int32_t> order_epochs;
   std::vector<bool> from_zookeeper;
-  for (const auto& [leader_epoch, line] : lines_in_order(lines)) {
+  for (const auto& [leader_epoch, partition_epoch, line] : lines_in_order(lines)) {
     if (states.empty() || leader_epoch != order_epochs.back() || !is_same_state(states.back(), *line, incident.lists)) {
       states.push_back(state_of(*line));
       states.back().seen_late = true;

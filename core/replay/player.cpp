@@ -61,6 +61,7 @@ Player::Player(Incident incident, const std::string& name, engine::Mailbox& mail
   source_.began_unix_ms = timeline.begin();
   if (timeline.incident().is_damaged()) source_.trouble = "replay.input.incomplete"_msg;
   api::ReplayView view{std::nullopt, !timeline.incident().is_empty(), replay_.summary};
+  view.has_utc_times = timeline.incident().has_utc_times();
   for (const std::size_t number : replay_.listed_incidents())
     view.incidents.push_back({number, wall_time_text(replay_.period_of(number).from).substr(0, 16), replay_.summary_of(number)});
   source_.replay = std::make_shared<const api::ReplayView>(std::move(view));

@@ -21,7 +21,7 @@ scenario::Answer list_events(const Timeline& timeline, UnixMs ms, const cmd::Eve
   std::size_t lines = 0;
   for (std::size_t i = wanted.since ? timeline.steps_until(timeline.ms_of(*wanted.since) - 1) : 0; i < timeline.steps_until(ms);
        ++i) {
-    const std::string_view kind = row_of(timeline.kind_of(timeline.steps()[i]).first).name;
+    const std::string_view kind = row_of(timeline.steps()[i].event_kind).name;
     if (!wanted.kinds.empty() && std::find(wanted.kinds.begin(), wanted.kinds.end(), kind) == wanted.kinds.end()) continue;
     if (++lines > kEventLinesMax) return rejection(Text::of("replay.error.too_many_events"_msg, kEventLinesMax));
     answer.output += fmt::format("{}{}", lines == 1 ? "" : "\n", attach::event_line(timeline.event(i)));

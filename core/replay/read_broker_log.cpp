@@ -70,7 +70,7 @@ class BrokerLogReader {
  private:
   /// What is left of a line with a time, for the lines without one that belong to it.
   struct Header {
-    enum class Kind : std::uint8_t { other, settings, append_error };
+    enum class Kind : std::uint8_t { other, settings, append_error, fatal_error };
     UnixMs ms = -1;
     Writer writer = -1;
     Kind kind = Kind::other;
@@ -78,6 +78,8 @@ class BrokerLogReader {
   struct HeldLine {
     std::string text;
     std::int64_t number = 0;
+    /// The text is empty if this is known.
+    ExitCause cause = ExitCause::unknown;
   };
   struct Log {
     Header previous;
@@ -122,10 +124,12 @@ class BrokerLogReader {
     Header header{line.ms, line.writer};
     if (line.message.starts_with("KafkaConfig values:")) header.kind = Header::Kind::settings;
     if (line.message.starts_with("Error processing append operation")) header.kind = Header::Kind::append_error;
+    if (line.is_warning && fatal_error_in(line)) header.kind = Header::Kind::fatal_error;
     if (!log.held.empty()) release_held(log, header);
     log.previous = header;
     // Some patterns put the exception on the line of its message.
     if (header.kind == Header::Kind::append_error) add_rejection(line.message, line.number, header);
+    if (header.kind == Header::Kind::fatal_error) add_exception(exit_cause_in(line.message), line.number, header);
 
     std::vector<PartitionLine>& found = scratch_;
     found.clear();
@@ -137,6 +141,10 @@ class BrokerLogReader {
   void read_untimed(const ExportedLine& line) {
     const std::string_view text = line.text;
     if (has_kafka_tag(text)) return count_unread(line.number);
+    if (const std::size_t name = text.find("Exception: "); name != std::string_view::npos) {
+      if (const ExitCause cause = exit_cause_in(text); cause != ExitCause::unknown)
+        return hold(line, std::min(text.find("Caused by: "), text.find_last_of(" \t", name) + 1), {"", line.number, cause});
+    }
     std::size_t begin = std::min(text.find("The size of the current ISR "), text.find("Number of insync replicas for partition "));
     std::size_t prefix_end = std::min(begin, text.find("org.apache.kafka."));
     if (const std::size_t equals = text.find(" = "); begin == std::string_view::npos && equals != std::string_view::npos) {
@@ -145,9 +153,21 @@ class BrokerLogReader {
       if (!setting_named(name) && name != "broker.id" && name != "node.id" && !name.starts_with("zookeeper.")) return;
       if (name.starts_with("zookeeper.") && name != "zookeeper.connect" && name != "zookeeper.session.timeout.ms") return;
     }
-    if (begin == std::string_view::npos) return;
-    Log& log = select(line.stream, container_of(text.substr(0, prefix_end)));
-    if (log.held.size() < kHeldLinesMax) log.held.push_back({std::string(text.substr(begin)), line.number});
+    if (begin != std::string_view::npos) hold(line, prefix_end, {std::string(text.substr(begin)), line.number});
+  }
+
+  void hold(const ExportedLine& line, std::size_t prefix_end, HeldLine held) {
+    Log& log = select(line.stream, container_of(line.text.substr(0, prefix_end)));
+    if (log.held.size() < kHeldLinesMax) log.held.push_back(std::move(held));
+  }
+
+  void add_exception(ExitCause cause, std::int64_t number, const Header& header) {
+    if (cause != ExitCause::unknown && header.kind == Header::Kind::fatal_error)
+      collected_.marks.push_back({.ms = header.ms,
+                                  .source = {file_, -1, number},
+                                  .writer = header.writer,
+                                  .kind = LogMark::Kind::exception,
+                                  .cause = cause});
   }
 
   void release_held(Log& log, const Header& next) {
@@ -155,7 +175,9 @@ class BrokerLogReader {
     std::vector<HeldLine> settings;
     for (HeldLine& line : log.held) {
       const Header header = header_of(Header::Kind::append_error);
-      if (has_substring(line.text, " = "))
+      if (line.cause != ExitCause::unknown)
+        add_exception(line.cause, line.number, header_of(Header::Kind::fatal_error));
+      else if (has_substring(line.text, " = "))
         settings.push_back(std::move(line));
       else if (header.ms >= 0)
         add_rejection(line.text, line.number, header);

@@ -123,6 +123,7 @@ class IncidentReader {
     const MetadataCoverage metadata = apply_metadata(collected_);
     remove_clock_steps(collected_);
     align_clocks(collected_, metadata);
+    separate_failed_starts(collected_);
     add_coverage(collected_, metadata);
     join_broker_lines(collected_, metadata);
     join_partition_lines(collected_, metadata);

@@ -52,13 +52,7 @@ class ReplayFileWriter {
       put({{"type", "coverage"}, {"log", name_in(kLogKindNames, log)}, {"node", node}, {"from", period.from}, {"to", period.to}});
     for (const SettingChange& change : incident_.static_settings) put_setting("static", change);
     for (const SettingChange& change : incident_.cluster_settings) put_setting("cluster", change);
-    for (const BrokerChange& change : incident_.broker_changes)
-      put({{"type", "broker_change"},
-           {"ms", change.ms},
-           {"node", change.node},
-           {"happening", name_in(kHappeningNames, change.happening)},
-           {"status", name_in(kStatusNames, change.status)},
-           {"source", source(change.source)}});
+    for (const BrokerChange& change : incident_.broker_changes) put_broker_change(change);
     for (const TopicHistory& topic : incident_.topics) put_topic(topic);
     for (const Truncation& truncation : incident_.truncations) put_truncation(truncation);
     for (const Symptom& symptom : incident_.symptoms) put_symptom(symptom);
@@ -79,6 +73,17 @@ class ReplayFileWriter {
          {"ms", change.ms},
          {"name", name_in(kSettingNames, change.setting)},
          {"value", change.value}});
+  }
+
+  void put_broker_change(const BrokerChange& change) {
+    json line{{"type", "broker_change"},
+              {"ms", change.ms},
+              {"node", change.node},
+              {"happening", name_in(kHappeningNames, change.happening)},
+              {"status", name_in(kStatusNames, change.status)},
+              {"source", source(change.source)}};
+    if (change.cause != ExitCause::unknown) line["cause"] = name_in(kExitCauseNames, change.cause);
+    put(line);
   }
 
   void put_topic(const TopicHistory& topic) {
@@ -260,9 +265,12 @@ class ReplayFileReader {
   }
 
   void take_broker_change(const json& line) {
-    const BrokerChange change{time(line.at("ms")), source(line.at("source")), small(line.at("node"), 0),
+    const BrokerChange change{time(line.at("ms")),
+                              source(line.at("source")),
+                              small(line.at("node"), 0),
                               named<BrokerHappening>(kHappeningNames, line, "happening"),
-                              named<BrokerStatus>(kStatusNames, line, "status")};
+                              named<BrokerStatus>(kStatusNames, line, "status"),
+                              line.contains("cause") ? named<ExitCause>(kExitCauseNames, line, "cause") : ExitCause::unknown};
     require(incident.broker_changes.empty() || incident.broker_changes.back().ms <= change.ms);
     incident.broker_changes.push_back(change);
   }

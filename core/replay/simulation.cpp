@@ -48,7 +48,7 @@ class ScenarioWriter {
     for (const TopicHistory& topic : incident_.topics)
       if (exists_at(topic, fork_) && !topic.name.starts_with("__")) add_topic(topic);
     if (layout_.topics.empty())
-      return Error{ErrorCode::INVALID_REQUEST, Text::of("replay.error.nothing_to_simulate"_msg, wall_time_text(fork_))};
+      return Error{ErrorCode::INVALID_REQUEST, Text::of("replay.error.nothing_to_simulate"_msg, timeline_.zoned_text(fork_))};
     for (std::size_t i = timeline_.steps_until(fork_); i < timeline_.steps().size() && actions_.size() < kActionsMax; ++i)
       add_action(i);
     if (actions_.size() >= kActionsMax)
@@ -56,9 +56,8 @@ class ScenarioWriter {
     stable_sort(actions_, [](const auto& a, const auto& b) { return a.ms < b.ms; });
 
     const std::string commands = setup_text() + actions_text();
-    std::string text =
-        fmt::format("{}\n# The cluster is as it was at {} UTC. The broker failures after that moment are repeated.\n",
-                    api::kSimulatedIncidentMark, wall_time_text(fork_));
+    std::string text = fmt::format("{}\n# The cluster is as it was at {}. The broker failures after that moment are repeated.\n",
+                                   api::kSimulatedIncidentMark, timeline_.zoned_text(fork_));
     text +=
         "# The producers are made up, because logs do not show clients. To try another setting:\n"
         "#   highwater compare THIS_FILE --vary min.insync.replicas=1,2\n";

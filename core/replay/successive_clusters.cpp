@@ -85,7 +85,9 @@ class ClusterChooser {
     }
     for (const LogMark& mark : collected_.marks)
       if (mark.kind == LogMark::Kind::cluster_id) collected_.file(mark.source.file).cluster_id = collected_.names[mark.id];
-    for (const auto& [id, cluster] : clusters_) {
+    std::vector<std::pair<std::int32_t, Cluster>> in_order(clusters_.begin(), clusters_.end());
+    stable_sort(in_order, [](const auto& a, const auto& b) { return a.second.period.from < b.second.period.from; });
+    for (const auto& [id, cluster] : in_order) {
       if (id == chosen) continue;
       collected_.add_damage(Text::of("replay.input.successive_cluster"_msg, collected_.names[id],
                                      wall_time_text(cluster.period.from), wall_time_text(cluster.period.to),

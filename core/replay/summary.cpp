@@ -88,6 +88,8 @@ class SummaryWriter {
   }
 
   Text event_text(const Step& step) const {
+    if (step.event_kind == EventKind::leader_none && timeline_.state_before(step).leader == kUnknownLeader)
+      return Text::of("replay.summary.found_offline"_msg, name_of(step.topic, step.partition));
     const Event event = timeline_.event(timeline_.index_of(step));
     const Text title(event.title, event.args);
     return event.because.empty() ? Text::of("replay.summary.sentence"_msg, title)
@@ -122,7 +124,7 @@ class SummaryWriter {
     // Only the last line before a crash has a time.
     const BrokerChange& change = timeline_.broker_change(*failure);
     const BrokerChange* start =
-        change.sets_status() && change.status == BrokerStatus::unknown ? timeline_.next_change(change) : nullptr;
+        change.sets_status() && change.status == BrokerStatus::unknown ? timeline_.next_start(change) : nullptr;
     const auto is_other_failure = [&](const Step& step) {
       return step.kind == Step::Kind::broker && timeline_.broker_change(step).node != change.node && timeline_.is_failure(step);
     };
@@ -250,7 +252,7 @@ class SummaryWriter {
       if (step.kind == Step::Kind::broker) {
         const BrokerChange& change = timeline_.broker_change(step);
         const bool crashed = change.status == BrokerStatus::unknown && change.sets_status() && timeline_.is_failure(step);
-        if (crashed || timeline_.kind_of(step).first == EventKind::broker_fenced) ++involve(change.node, step).times_down;
+        if (crashed || step.event_kind == EventKind::broker_fenced) ++involve(change.node, step).times_down;
       }
       if (step.kind != Step::Kind::isr) continue;
       const PartitionState& state = timeline_.state_of(step);
@@ -292,7 +294,7 @@ class SummaryWriter {
       partitions +=
           static_cast<std::size_t>(std::ranges::count_if(topic.partitions, [](const auto& states) { return !states.empty(); }));
     out_.add(Section::inputs, EventTone::quiet,
-             Text::of("replay.summary.coverage"_msg, incident_.brokers.size(), partitions, wall_time_text(timeline_.begin()),
+             Text::of("replay.summary.coverage"_msg, incident_.brokers.size(), partitions, timeline_.zoned_text(timeline_.begin()),
                       span_text(timeline_.covered().length())));
     std::set<std::string> said;
     for (const Knowledge knowledge : {Knowledge::states, Knowledge::min_isr, Knowledge::truncations})

@@ -110,6 +110,7 @@ Timeline::Timeline(Incident incident) : incident_(std::move(incident)), coverage
   }
   for (std::int32_t i = 0; const Symptom& symptom : incident_.symptoms)
     steps_.push_back({symptom.ms, i++, symptom.topic, symptom.partition, -1, Step::Kind::symptom});
+  for (Step& step : steps_) std::tie(step.event_kind, step.tone) = kind_of(step);
   // A record about a broker comes last in its batch, but is the cause of the others, so it is added first and stays there.
   std::stable_sort(steps_.begin(), steps_.end(), [](const Step& a, const Step& b) { return a.ms < b.ms; });
   if (!steps_.empty()) include(steps_.front().ms);
@@ -157,21 +158,27 @@ bool Timeline::spans_days() const { return begin_ / kDayMs != covered().to / kDa
 
 std::string Timeline::clock_text(UnixMs ms) const { return spans_days() ? wall_time_text(ms) : time_of_day_text(ms); }
 
+std::string Timeline::zoned_text(UnixMs ms) const { return wall_time_text(ms) + (incident_.has_utc_times() ? " UTC" : ""); }
+
 const BrokerChange* Timeline::next_change(const BrokerChange& change) const {
   const std::span<const BrokerChange> later = coverage_.changes(change.node, {change.ms, INT64_MAX});
   return later.empty() ? nullptr : &later.front();
 }
 
+const BrokerChange* Timeline::next_start(const BrokerChange& change) const {
+  const BrokerChange* next = next_change(change);
+  return next != nullptr && next->status == BrokerStatus::fenced ? next_change(*next) : next;
+}
+
 bool Timeline::is_failure(const Step& step) const {
-  const auto [kind, tone] = kind_of(step);
   if (step.kind == Step::Kind::broker) {
     const BrokerChange& change = broker_change(step);
-    const BrokerChange* start = change.sets_status() && change.status == BrokerStatus::unknown ? next_change(change) : &change;
+    const BrokerChange* start = change.sets_status() && change.status == BrokerStatus::unknown ? next_start(change) : &change;
     if (start != nullptr && start->happening == BrokerHappening::unclean_restart) return true;
     if (change.status == BrokerStatus::starting && coverage_.status_at(change.node, change.ms - 1) == BrokerStatus::running)
       return true;
   }
-  if (kind != EventKind::isr_shrunk) return tone >= EventTone::trouble && kind != EventKind::truncated;
+  if (step.event_kind != EventKind::isr_shrunk) return step.tone >= EventTone::trouble && step.event_kind != EventKind::truncated;
   // A reassignment removes replicas from the ISR. It also begins a leader epoch, which a follower that lags does not.
   const PartitionState& before = state_before(step);
   const PartitionState& state = state_of(step);

@@ -25,6 +25,9 @@ struct Step {
   /// The index of the step that led to it, or -1.
   std::int32_t cause = -1;
   Kind kind = Kind::broker;
+  /// Those of its event. They are kept here, because each pass over the steps would otherwise read all states.
+  EventKind event_kind = EventKind::warning;
+  EventTone tone = EventTone::quiet;
 };
 
 /// It does not change, so any thread can read it.
@@ -44,6 +47,8 @@ class Timeline {
   bool spans_days() const;
   /// The time of day, with the date if the timeline spans days.
   std::string clock_text(UnixMs ms) const;
+  /// The date and time, with "UTC" if the time zone is known.
+  std::string zoned_text(UnixMs ms) const;
   Time time_of(UnixMs ms) const { return Time{(std::clamp(ms, begin_, end_) - begin_) * 1000}; }
   UnixMs ms_of(Time time) const { return std::clamp(begin_ + time.us / 1000, begin_, end_); }
   std::size_t steps_until(UnixMs ms) const;
@@ -61,16 +66,17 @@ class Timeline {
   const Symptom& symptom(const Step& step) const { return incident_.symptoms[static_cast<std::size_t>(step.index)]; }
   /// The same broker's next change of status, or null.
   const BrokerChange* next_change(const BrokerChange& change) const;
+  /// As next_change(), but without a fencing, which a controller that was down itself can add long after a crash.
+  const BrokerChange* next_start(const BrokerChange& change) const;
 
   Source source_of(const Step& step) const;
   bool is_failure(const Step& step) const;
-  /// Cheaper than the whole event.
-  std::pair<EventKind, EventTone> kind_of(const Step& step) const;
   Event event(std::size_t index) const;
 
  private:
   void add_partition_steps(std::int32_t topic, std::int32_t partition);
   void link_causes();
+  std::pair<EventKind, EventTone> kind_of(const Step& step) const;
 
   Incident incident_;
   Coverage coverage_;
@@ -79,6 +85,7 @@ class Timeline {
   UnixMs end_ = 0;
 };
 
+TextId exit_cause_text(ExitCause cause);
 /// "10 to 16", or "10" for a single offset.
 Text offset_range_text(std::int64_t first, std::int64_t end);
 

@@ -81,6 +81,7 @@ std::string time_of_day_text(UnixMs ms) {
 std::string span_text(std::int64_t ms) {
   if (ms < 1000) return fmt::format("{} ms", ms);
   if (ms < 2 * kMinuteMs) return fmt::format("{:.1f} s", static_cast<double>(ms) / 1000);
+  if (ms < 10 * kMinuteMs) return fmt::format("{:.1f} min", static_cast<double>(ms) / kMinuteMs);
   if (ms < 2 * kHourMs) return fmt::format("{} min", (ms + 500) / kMinuteMs);
   if (ms < 3 * kDayMs) return fmt::format("{:.1f} h", static_cast<double>(ms) / kHourMs);
   return fmt::format("{:.1f} d", static_cast<double>(ms) / kDayMs);

@@ -454,12 +454,12 @@ class Clocks(LogCase):
 
     def test_daylight_saving_time_ends(self):
         replay = self.outage_with_times("2024-10-27 02:5", "2024-10-27 02:0")
-        self.assertIn("offline for 3 min", said(replay, "availability"))
+        self.assertIn("offline for 3.0 min", said(replay, "availability"))
         self.assertIn("The log times go back by an hour", said(replay, "inputs"))
 
     def test_daylight_saving_time_begins(self):
         replay = self.outage_with_times("2024-03-31 01:5", "2024-03-31 03:0")
-        self.assertRegex(said(replay, "availability"), "offline for 3 min.* These durations may be wrong")
+        self.assertRegex(said(replay, "availability"), "offline for 3.0 min.* These durations may be wrong")
         self.assertIn("offline for 63 min", said(self.outage_with_times("2024-03-30 01:5", "2024-03-30 03:0"), "availability"))
 
 

@@ -83,7 +83,8 @@ void SourceBar::sayReplay(const api::Snapshot& s) {
   name_->setText(tr("Replay of %1").arg(text::qs(source.name)));
   QStringList words;
   const QDateTime at = QDateTime::fromMSecsSinceEpoch(source.began_unix_ms + s.now.us / 1000).toUTC();
-  if (source.replay->has_history) words << at.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss 'UTC'"));
+  const QString zone = source.replay->has_utc_times ? QStringLiteral(" UTC") : QString();
+  if (source.replay->has_history) words << at.toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")) + zone;
   if (source.controller >= 0) words << tr("active controller: node %1").arg(source.controller);
   if (!source.trouble.empty()) words << coreSaid(source.trouble);
   state_->setText(words.join(QStringLiteral("  ·  ")));
