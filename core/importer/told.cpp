@@ -86,6 +86,15 @@ std::string told(const LossSearch& search) {
                      search.simulated < search.checked ? fmt::format(" The worst {} follow.", search.simulated) : "");
 }
 
+static std::string told_without_effects(const Loss& loss, bool complete) {
+  std::int64_t replicas = 0;
+  for (const auto& [id, counts] : loss.brokers)
+    if (std::ranges::count(loss.lost, id) > 0) replicas += counts.first.replicas;
+  if (replicas == 0) return complete ? "No partitions are affected.\n" : "None of the partitions that were read is affected.\n";
+  return fmt::format("{} unavailable, but no partition{} goes offline, falls to min ISR or changes its leader.\n",
+                     replicas == 1 ? "1 replica is" : fmt::format("{} replicas are", replicas), complete ? "" : " that was read");
+}
+
 std::string told(const Loss& loss, bool complete) {
   std::string out = fmt::format("Without {}:\n", loss.heading.empty() ? loss.what : loss.heading);
   if (loss.quorum_lost())
@@ -109,7 +118,7 @@ std::string told(const Loss& loss, bool complete) {
   }
   add_effect("Leader moves between other brokers", other_moves);
   if (effects.size() > 1) out += scenario::table(effects) + '\n';
-  else if (!loss.quorum_lost()) out += complete ? "No partitions are affected.\n" : "None of the partitions that were read is affected.\n";
+  else if (!loss.quorum_lost()) out += told_without_effects(loss, complete);
   std::vector<std::vector<std::string>> leaders{{"BROKER", "LEADERS BEFORE", "LEADERS AFTER"}};
   std::size_t more = 0;
   for (const auto& [id, counts] : loss.brokers) {

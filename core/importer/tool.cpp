@@ -171,7 +171,8 @@ class Tool {
       return true;
     }
     if (!succeeded(os::replace_files(files))) return false;
-    if (!is_quiet()) out_ << (layout_.plan.empty() ? "No replica needs to move, so there is nothing to apply.\n" : "The cluster has not been changed. To apply the plan, run:\n" + commands);
+    const char* no_moves = goal_missed_ ? "The goal is not reached: no replica can move, so the plan is empty.\n" : "No replica needs to move, so there is nothing to apply.\n";
+    if (!is_quiet()) out_ << (layout_.plan.empty() ? no_moves : "The cluster has not been changed. To apply the plan, run:\n" + commands);
     return true;
   }
 

@@ -263,5 +263,20 @@ class Racks(Case):
                     self.report(2, self.TOPIC, "".join(part))
 
 
+class Reassurance(Case):
+    def test_an_impossible_drain_is_not_called_unnecessary(self):
+        done = run([describe((1, 2, 3))], "--goal drain=3 --plan-out plan.json")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("The goal is not reached: no replica can move", done.stdout)
+
+    def test_a_lost_follower_affects_its_partition(self):
+        done = run([describe((1, 2, 3, 4)), describe((5,), topic="u")], "--lose broker=4")
+        self.assertIn("1 replica is unavailable, but no partition goes offline", done.stdout)
+
+    def test_a_partition_with_offline_replicas_is_not_called_offline(self):
+        text = describe((1, 2)).replace("Isr: 1,2", "Isr: 1\tOffline: 2")
+        self.assertIn("t-0 has offline replicas on broker 2", run([text], "").stdout)
+
+
 if __name__ == "__main__":
     unittest.main()
