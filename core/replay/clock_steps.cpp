@@ -14,10 +14,18 @@ constexpr std::int64_t kNearChangeMs = 5 * kMinuteMs;
 // Every country changes its clocks before this hour.
 constexpr std::int64_t kLatestChangeMs = 4 * kHourMs;
 
+bool is_typical_day_of_change(UnixMs ms) {
+  using namespace std::chrono;
+  const sys_days day{days(ms / kDayMs)};
+  const month in = year_month_day(day).month();
+  return weekday(day) == Sunday && (in == March || in == April || (in >= September && in <= November));
+}
+
 /// Two files that were concatenated go back in time too, but rarely by an hour.
 bool is_clock_change(const ClockStep& step) {
   const std::int64_t size = step.before - step.after;
-  return size >= kHourMs - kMinuteMs || (size >= kHourMs - 11 * kMinuteMs && step.before % kDayMs < kLatestChangeMs);
+  return size >= kHourMs - kMinuteMs ||
+         (size >= kHourMs - 11 * kMinuteMs && step.before % kDayMs < kLatestChangeMs && is_typical_day_of_change(step.before));
 }
 
 /// By file and node. The node -1 has the first step of the file.

@@ -157,6 +157,20 @@ void compare_registrations(Clocks& clocks, const Collected& collected, const Met
   for (const auto& [key, witnesses] : events) clocks.add_event(witnesses);
 }
 
+// Time zones are at most 14 hours from UTC, which the metadata log uses, and 26 hours from each other.
+constexpr std::int64_t kZoneMaxMs = 15 * kHourMs;
+constexpr std::int64_t kZonesApartMaxMs = 27 * kHourMs;
+
+/// Such logs are probably from another cluster with the same topics, and moving them would make up dates.
+void leave_out_logs(Collected& collected, const BrokerList& nodes) {
+  std::set<std::int32_t> files;
+  collected.for_each_time([&](Writer& writer, const Source& source, UnixMs&) {
+    if (std::ranges::count(nodes, BrokerId{writer}) > 0) files.insert(source.file);
+  });
+  collected.drop_lines([&files](std::int32_t file, UnixMs) { return files.contains(file); });
+  collected.add_damage(Text::of("replay.clock.left_out"_msg, list_text(nodes)));
+}
+
 void report_offsets(Collected& collected, const Clocks& clocks, std::int32_t reference,
                     const std::map<std::int32_t, std::int64_t>& offsets) {
   const Text other =
@@ -168,12 +182,15 @@ void report_offsets(Collected& collected, const Clocks& clocks, std::int32_t ref
     (offset == offsets.end() ? uncompared : by_offset[offset->second]).emplace_back(node);
   }
   by_offset.erase(0);
-  // Time zones are at most 14 hours from UTC, which the metadata log uses, and 26 hours from each other.
-  const std::int64_t plausible_ms = std::int64_t{reference == kMetadataClock ? 15 : 27} * 3600 * 1000;
   for (const auto& [offset, nodes] : by_offset) {
+    if (reference == kMetadataClock && std::abs(offset) > kZoneMaxMs) {
+      leave_out_logs(collected, nodes);
+      continue;
+    }
     collected.add_note(Text::of(offset > 0 ? "replay.clock.ahead"_msg : "replay.clock.behind"_msg, list_text(nodes),
                                 span_text(std::abs(offset)), other));
-    if (std::abs(offset) > plausible_ms) collected.add_damage(Text::of("replay.clock.implausible"_msg, list_text(nodes), other));
+    if (std::abs(offset) > kZonesApartMaxMs)
+      collected.add_damage(Text::of("replay.clock.implausible"_msg, list_text(nodes), other));
   }
   if (!uncompared.empty()) collected.add_clock_doubt(Text::of("replay.clock.not_compared"_msg, list_text(uncompared), other));
 }

@@ -161,6 +161,8 @@ struct BrokerObservation {
   ListId all_except = kUnknownList;
   /// The process that starts will fail, so it does not show that an earlier one has ended.
   bool start_fails = false;
+  /// The broker has registered itself in ZooKeeper.
+  bool is_own_registration = false;
 };
 
 struct SettingObservation {

@@ -12,7 +12,7 @@ using MarkKind = LogMark::Kind;
 
 // Each line of a failure comes within this time of the one before it, except for the end of its shutdown.
 constexpr std::int64_t kNextLineMs = 2000;
-// After its last error, a process still stops its controller.
+// After its last error, a process still stops its controller, unless a fatal fault halts it.
 constexpr std::int64_t kShutdownHookMs = kMinuteMs;
 
 struct FailedStart {
@@ -153,7 +153,8 @@ class FailedStarts {
   static UnixMs first_sign_of_life(const ProcessLines& lines, const FailedStart& failure) {
     const auto shutdown = std::ranges::partition_point(
         lines.shutdowns, [&](const auto* each) { return each->ms <= failure.period.to + kNextLineMs; });
-    return std::min(first_after(lines.span_ends, failure.period.to + kShutdownHookMs),
+    const std::int64_t last_lines_ms = failure.error->kind == MarkKind::fatal_fault ? kNextLineMs : kShutdownHookMs;
+    return std::min(first_after(lines.span_ends, failure.period.to + last_lines_ms),
                     shutdown == lines.shutdowns.end() ? kLatestTime : (*shutdown)->ms);
   }
 

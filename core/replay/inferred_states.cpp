@@ -239,6 +239,17 @@ void move_after_cause(const PartitionState& before, LoggedState& logged, const C
   }
 }
 
+/// A ZooKeeper controller that has missed the end of a leader still names it when it changes the ISR.
+void drop_stopped_leader(const PartitionState& before, LoggedState& logged, const Coverage& coverage, const Incident& incident) {
+  PartitionState& state = logged.state;
+  const bool is_stale = !logged.is_recorded && state.leader >= 0 && state.leader == before.leader && !state.seen_late &&
+                        logged.leader_starts.empty() && !incident.has_uncertain_times();
+  const BrokerChange* change = is_stale ? coverage.change_at(state.leader, state.ms) : nullptr;
+  if (change == nullptr || change->status != BrokerStatus::stopped || state.ms - change->ms < kSessionMs) return;
+  state.leader = coverage.is_known_down(state.leader, state.ms) ? kNoLeader : kUnknownLeader;
+  state.inferred = true;
+}
+
 }  // namespace
 
 std::vector<PartitionState> with_inferred_states(std::vector<LoggedState> states, UnixMs end, const Coverage& coverage,
@@ -246,10 +257,11 @@ std::vector<PartitionState> with_inferred_states(std::vector<LoggedState> states
   std::vector<PartitionState> all;
   all.reserve(states.size());
   for (std::size_t i = 1; i < states.size(); ++i) move_after_cause(states[i - 1].state, states[i], coverage, incident.lists);
+  for (std::size_t i = states.size(); i > 1; --i) drop_stopped_leader(states[i - 2].state, states[i - 1], coverage, incident);
   for (std::size_t i = 0; i < states.size(); ++i) {
     PartitionState* next = i + 1 < states.size() ? &states[i + 1].state : nullptr;
     // KRaft's controller does not log that a partition goes offline. Its brokers do so later, but the cause has a time.
-    if (next != nullptr && next->leader == kNoLeader && !next->after_gap && !states[i + 1].is_recorded &&
+    if (next != nullptr && next->leader == kNoLeader && !next->after_gap && !next->inferred && !states[i + 1].is_recorded &&
         states[i].state.leader >= 0) {
       const BrokerChange* fall = StateInference(states[i], next, end, coverage, incident).last_fall();
       if (fall != nullptr) next->ms = fall->ms;

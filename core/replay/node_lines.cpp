@@ -184,8 +184,13 @@ class NodeLineReader {
       return add_settings(SettingObservation::Scope::topic, leading_name(rest));
     if (rest.starts_with("Processing override for entityPath: brokers/<default>"))
       return add_settings(SettingObservation::Scope::cluster, {});
-    if (skip_prefix(rest, "Registered broker ") && has_substring(rest, " at path /brokers/ids/") && leading_int(rest) >= 0)
-      return void(add_change(*leading_int(rest), BrokerStatus::running));
+    if (skip_prefix(rest, "Registered broker ") && has_substring(rest, " at path /brokers/ids/") && leading_int(rest) >= 0) {
+      add_change(*leading_int(rest), BrokerStatus::running).is_own_registration = true;
+      return;
+    }
+    // A broker whose disk is full may not be able to log what follows.
+    if (line_.is_warning && line_.logger.ends_with("LogDirFailureChannel"))
+      add_change(line_.writer, BrokerStatus::unknown, BrokerHappening::log_dir_failure);
     if (skip_prefix(rest, "Cluster ID = ")) return add_cluster_id(rest);
     if (skip_prefix(rest, "Kafka version: ") || skip_prefix(rest, "Kafka version : ")) {
       collected_.file(line_.file).kafka_version = leading_name(rest);

@@ -65,7 +65,7 @@ void merge_into(PartitionState& state, const Observation& line) {
   const PartitionState more = state_of(line);
   // A ZooKeeper controller's line is the decision itself, and the brokers' lines repeat it.
   const bool says_more = line.kind == SeenKind::zookeeper_state || (state.isr == kUnknownList && more.isr != kUnknownList);
-  if (more.unclean || (!state.unclean && says_more)) state.source = more.source;
+  if (!state.unclean && (more.unclean || says_more)) state.source = more.source;
   state.ms = std::min(state.ms, more.ms);
   state.unclean = state.unclean || more.unclean;
   if (more.leader != kUnknownLeader) state.leader = more.leader;
@@ -103,12 +103,23 @@ void continue_from(const PartitionState& before, PartitionState& state, bool sam
   if (is_new_leader && has_versions && !state.after_gap && before.isr != kUnknownList && !was_eligible) state.unclean = true;
 }
 
-/// Marks the unclean election that a new leader's "marked as RECOVERING" line is about.
-void mark_recovering(std::vector<PartitionState>& states, const Observation& line) {
+/// Whether the leader led before too, and has not crashed since.
+bool leads_again(const std::vector<PartitionState>& states, std::size_t index, const Coverage& coverage) {
+  const PartitionState& state = states[index];
+  while (index > 0 && states[index - 1].leader < 0) --index;
+  const auto is_crash = [](const BrokerChange& change) { return change.happening == BrokerHappening::unclean_restart; };
+  return index > 0 && states[index - 1].leader == state.leader &&
+         std::ranges::none_of(coverage.changes(state.leader, {states[index - 1].ms, state.ms}), is_crash);
+}
+
+/// Marks the unclean election that a new leader's "marked as RECOVERING" line is about. A partition with one replica stays
+/// RECOVERING after it, so its leader repeats the line in every later epoch.
+void mark_recovering(std::vector<PartitionState>& states, const Observation& line, const Coverage& coverage) {
   constexpr std::int64_t kLateMs = 2000;
-  for (auto state = states.rbegin(); state != states.rend(); ++state) {
-    if (state->ms > line.state.ms + kLateMs || state->start_offset < 0 || state->leader != line.writer) continue;
-    if (!std::exchange(state->unclean, true)) state->source = line.state.source;
+  for (std::size_t i = states.size(); i-- > 0;) {
+    PartitionState& state = states[i];
+    if (state.ms > line.state.ms + kLateMs || state.start_offset < 0 || state.leader != line.writer) continue;
+    if (!leads_again(states, i, coverage) && !std::exchange(state.unclean, true)) state.source = line.state.source;
     return;
   }
 }
@@ -199,7 +210,7 @@ std::vector<LoggedState> states_from_lines(const std::vector<Observation>& lines
   }
   if (order_times(states, logged, coverage)) is_contradicted = true;
   for (const Observation& line : lines)
-    if (line.kind == SeenKind::recovering) mark_recovering(states, line);
+    if (line.kind == SeenKind::recovering) mark_recovering(states, line, coverage);
   if (!states.empty())
     states.front().initial =
         states.front().leader_epoch == 0 && states.front().partition_epoch <= 0 && states.front().start_offset <= 0;

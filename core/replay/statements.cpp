@@ -25,8 +25,9 @@ Text duration_of(const EpisodeGroup& group) {
   const std::string least = span_text(shortest->period().length());
   const std::string most = span_text(longest->period().length());
   if (is_bounded(*shortest)) return least == most ? Text(least) : Text::of("replay.summary.span_range"_msg, least, most);
-  return shortest->period().length() < kTellingMs ? Text("replay.summary.unknown_span"_msg)
-                                                  : Text::of("replay.summary.open_span"_msg, least);
+  return shortest->period().length() < kTellingMs
+             ? Text("replay.summary.unknown_span"_msg)
+             : Text::of("replay.summary.open_span"_msg, least_span_text(shortest->period().length()));
 }
 
 }  // namespace

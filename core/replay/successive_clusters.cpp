@@ -115,12 +115,27 @@ class ClusterChooser {
     });
   }
 
-  /// The cluster of the metadata log, or else the one with the most lines.
+  /// How far the cluster's lines are from the time of a metadata log, or 0 without one.
+  std::int64_t distance_from_metadata(const Cluster& cluster) const {
+    std::optional<std::int64_t> least;
+    for (const FileFacts& file : collected_.files)
+      for (const OffsetRange& range : file.ranges) {
+        const std::int64_t distance =
+            std::max({range.first_ms - cluster.period.to, cluster.period.from - range.last_ms, UnixMs{0}});
+        least = std::min(least.value_or(distance), distance);
+      }
+    return least.value_or(0);
+  }
+
+  /// The cluster of the metadata log, by its id or its time, or else the one with the most lines.
   std::int32_t chosen_cluster() {
     for (const FileFacts& file : collected_.files)
       if (!file.ranges.empty() && clusters_.contains(collected_.names.add(file.cluster_id)))
         return collected_.names.add(file.cluster_id);
-    return std::ranges::max_element(clusters_, {}, [](const auto& entry) { return entry.second.lines; })->first;
+    return std::ranges::max_element(
+               clusters_, {},
+               [this](const auto& entry) { return std::pair(-distance_from_metadata(entry.second), entry.second.lines); })
+        ->first;
   }
 
   Collected& collected_;

@@ -87,4 +87,13 @@ std::string span_text(std::int64_t ms) {
   return fmt::format("{:.1f} d", static_cast<double>(ms) / kDayMs);
 }
 
+std::string least_span_text(std::int64_t ms) {
+  const std::int64_t last_digit = ms < 2 * kMinuteMs    ? 100
+                                  : ms < 10 * kMinuteMs ? kMinuteMs / 10
+                                  : ms < 2 * kHourMs    ? kMinuteMs
+                                  : ms < 3 * kDayMs     ? kHourMs / 10
+                                                        : kDayMs / 10;
+  return span_text(ms - ms % last_digit);
+}
+
 }  // namespace hw::replay

@@ -23,5 +23,7 @@ std::string wall_time_text(UnixMs ms);
 std::string time_of_day_text(UnixMs ms);
 /// "350 ms", "18.4 s", "12 min", "2.5 h" or "4.2 d".
 std::string span_text(std::int64_t ms);
+/// The same, but rounded down, for a lower bound.
+std::string least_span_text(std::int64_t ms);
 
 }  // namespace hw::replay

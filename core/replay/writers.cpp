@@ -11,6 +11,8 @@ namespace {
 
 // The lines of one truncation, or of one failure of a log directory, are written together.
 constexpr std::int64_t kTogetherMs = 2000;
+// A broker has opened a new ZooKeeper session by then.
+constexpr std::int64_t kNewSessionMs = 10000;
 // A new follower has compared its log with the leader's by then.
 constexpr std::int64_t kFirstFetchMs = 10000;
 
@@ -116,7 +118,8 @@ void attribute_truncations(std::deque<Observation>& lines) {
 void attribute_halts(std::vector<BrokerObservation>& lines) {
   std::multimap<UnixMs, std::int32_t> failures;
   for (const BrokerObservation& line : lines)
-    if (line.change.happening == BrokerHappening::log_dir_failure) failures.emplace(line.change.ms, line.change.node);
+    if (line.change.happening == BrokerHappening::log_dir_failure && line.change.node >= 0)
+      failures.emplace(line.change.ms, line.change.node);
   for (BrokerObservation& line : lines) {
     if (line.change.happening != BrokerHappening::halted || line.writer >= 0) continue;
     std::set<std::int32_t> brokers;
@@ -124,6 +127,41 @@ void attribute_halts(std::vector<BrokerObservation>& lines) {
       brokers.insert(it->second);
     if (brokers.size() == 1) line.writer = line.change.node = *brokers.begin();
   }
+}
+
+/// A broker registers again just after it has noticed that its ZooKeeper session expired.
+void attribute_expired_sessions(std::vector<BrokerObservation>& lines) {
+  std::set<std::pair<UnixMs, std::int32_t>> registrations;
+  for (const BrokerObservation& line : lines)
+    if (line.is_own_registration) registrations.emplace(line.change.ms, line.change.node);
+  for (BrokerObservation& line : lines) {
+    if (line.change.happening != BrokerHappening::session_timeout || line.change.node >= 0) continue;
+    const auto next = registrations.lower_bound({line.change.ms, 0});
+    if (next == registrations.end() || next->first - line.change.ms > kNewSessionMs) continue;
+    line.writer = line.change.node = next->second;
+    registrations.erase(next);
+  }
+}
+
+/// A fatal error is from the only node that had begun its start shortly before and never finished it.
+void attribute_fatal_errors(std::vector<LogMark>& marks) {
+  stable_sort(marks, [](const LogMark& a, const LogMark& b) { return std::pair(a.ms, a.kind) < std::pair(b.ms, b.kind); });
+  std::map<std::int32_t, UnixMs> starting;
+  std::map<std::int32_t, std::vector<LogMark*>> suspected;
+  const auto settle = [&suspected](std::int32_t node, bool has_failed) {
+    for (LogMark* error : std::exchange(suspected[node], {})) error->writer = has_failed ? node : -1;
+  };
+  for (LogMark& mark : marks) {
+    if (mark.writer >= 0 && (mark.is_start() || mark.kind == LogMark::Kind::started || mark.kind == LogMark::Kind::start_error)) {
+      settle(mark.writer, mark.kind <= LogMark::Kind::server_start);
+      starting.erase(mark.writer);
+      if (mark.is_start()) starting[mark.writer] = mark.ms;
+    }
+    if (mark.writer >= 0 || (mark.kind != LogMark::Kind::fatal_fault && mark.kind != LogMark::Kind::exception)) continue;
+    std::erase_if(starting, [&mark](const auto& start) { return mark.ms - start.second > kShutdownMs; });
+    if (starting.size() == 1) suspected[starting.begin()->first].push_back(&mark);
+  }
+  for (const auto& [node, errors] : suspected) settle(node, true);
 }
 
 }  // namespace
@@ -136,6 +174,8 @@ void resolve_writers(Collected& collected) {
     line.change.node = resolver.node_of(line.change.node, line.change.source.file);
   for (ClockStep& step : collected.clock_steps) step.writer = resolver.node_of(step.writer, step.file);
   attribute_halts(collected.broker_observations);
+  attribute_expired_sessions(collected.broker_observations);
+  attribute_fatal_errors(collected.marks);
   for (std::deque<Observation>& lines : collected.observations) {
     sort_by_time(lines);
     drop_repeated_lines(lines, false);

@@ -2,7 +2,7 @@
 
 import unittest
 
-from replay_coverage_test import LogCase, cluster, created, dump, fencing, leads, line, periods, said, start, stop
+from replay_coverage_test import LogCase, cluster, created, dump, fencing, follows, leads, line, periods, said, start, stop
 from replay_test import run, texts
 
 FIRST_LINE = "Registered kafka:type=kafka.Log4jController MBean"
@@ -119,6 +119,11 @@ class FailedStarts(LogCase):
             ],
         )
 
+    def test_a_fatal_fault_in_a_shared_log_is_from_the_node_that_was_starting(self):
+        other = line(5, "[BrokerLifecycleManager id=2] The broker has been unfenced.")
+        replay = self.of(kraft_started(0) + other + kraft_launch(200) + fatal_fault(202) + line(230, "[RaftManager id=1] Idle"))
+        self.assertIn("Not counted as a failure of broker 1: 1 failed start", said(replay, "inputs"))
+
     def test_the_cause_is_saved_and_the_exception_is_not(self):
         exception = "org.apache.kafka.common.config.ConfigException: Invalid value opensesame for configuration ssl.key.password"
         log = self.write("a.log", failed(0, exception))
@@ -151,6 +156,12 @@ class Returns(LogCase):
         self.assertEqual(texts(replay, "first_failure")[0], "Broker 0 fenced (its session timed out).")
         self.assertIn("Broker 0 was up again.", texts(replay, "story"))
 
+    def test_an_expired_session_in_a_shared_log_is_from_the_broker_that_registers(self):
+        expiry = line(100, "[ZooKeeperClient Kafka server] Session expired.")
+        back = line(101, "Registered broker 1 at path /brokers/ids/1 with addresses: PLAINTEXT://host:9093")
+        replay = self.of(started(0, 0) + started(5, 1) + expiry + back)
+        self.assertEqual(texts(replay, "first_failure")[0], "Broker 1 fenced (its session timed out).")
+
     def test_a_crash_is_not_dated_by_a_controller_that_starts_days_later(self):
         listed = line(200004, "[Controller id=0] Currently active brokers in the cluster: Set(0)")
         recovery = line(200101.5, "Attempting recovery for all logs in /d since no clean shutdown file was found")
@@ -180,10 +191,47 @@ class Returns(LogCase):
         self.assertEqual(changes, ["parcels-0: ISR 0 → 0,1"])
 
 
+class Evidence(LogCase):
+    def test_a_full_disk_is_a_failure_without_the_lines_that_follow_it(self):
+        error = line(100, "Error while writing to checkpoint file /d/x", "ERROR", "kafka.server.LogDirFailureChannel")
+        self.assertEqual(texts(self.of(start(0) + created(10) + error), "first_failure")[0], "A log directory of broker 0 failed.")
+
+    def test_an_isr_change_that_names_a_stopped_leader_ends_no_outage(self):
+        def state(second, leader, epoch):
+            values = f"Leader:{leader},ISR:0,LeaderEpoch:{epoch},ZkVersion:{epoch}"
+            return line(second, f"[Controller id=1 epoch=1] Partition parcels-0 state changed to ({values})")
+
+        before = start(0) + leads(10, isr="0,1") + follows(10, 0, 1, 0) + stop(100)
+        replay = self.of(before + state(220, 0, 1) + state(5000, -1, 2) + start(5100) + leads(5103, 3))
+        self.assertEqual(periods(replay, "offline"), [(101, 5103)])
+
+    def test_a_leader_that_repeats_recovering_was_not_elected_uncleanly_again(self):
+        def recovers(second, epoch):
+            return line(second, "[Broker id=0] The topic partition parcels-0 was marked as RECOVERING.") + leads(second, epoch)
+
+        crash = start(0) + created(10) + start(100, clean=False) + follows(101, 1, 0, -1) + recovers(103, 2)
+        replay = self.of(crash + follows(200, 3, 0, -1) + recovers(201, 4))
+        self.assertEqual(said(replay, "unclean_elections").count("became the leader"), 1)
+
+    def test_the_time_of_a_metadata_log_chooses_its_cluster(self):
+        older = start(-400000, cluster="a" * 22) + created(-399990) + stop(-399000) + start(-398000, cluster="a" * 22)
+        replay = self.of(dump(*cluster([0])), older + start(0, cluster="b" * 22), status=2)
+        self.assertIn(f"Cluster {'b' * 22} is shown", said(replay, "damage"))
+
+    def test_brokers_that_overwrite_one_file_are_no_daylight_saving_time(self):
+        night = -8 * 3600
+        replay = self.of(started(night, 0) + started(night - 3000, 1))
+        self.assertNotIn("daylight", said(replay, "inputs"))
+
+
 class Wording(LogCase):
     def test_only_a_metadata_log_has_a_time_zone(self):
         self.assertNotIn("UTC", said(self.of(start(0) + created(10)), "inputs"))
         self.assertIn("UTC", said(self.of(dump(*cluster([1]))), "inputs"))
+
+    def test_a_lower_bound_is_not_rounded_up(self):
+        replay = self.of(start(0) + created(10) + start(600, clean=False) + leads(602.99))
+        self.assertIn("offline for at least 2.9 s", said(replay, "availability"))
 
     def test_a_few_minutes_keep_their_fraction(self):
         replay = self.of(start(0) + created(10) + stop(100) + start(307) + leads(310))

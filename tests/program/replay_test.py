@@ -398,7 +398,8 @@ class BrokerLogs(ReplayCase):
     def test_an_offset_that_no_time_zone_explains_is_a_problem(self):
         late = {name: text.replace("[2026-12-26 ", "[2026-12-28 ") for name, text in logs_of(KRAFT).items()}
         replay = self.replay(METADATA, *self.write_logs(late), status=2)
-        self.assertIn("No time zone explains", texts(replay, "damage")[0])
+        self.assertRegex(texts(replay, "damage")[0], "No time zone explains .* so those logs were left out")
+        self.assertEqual(replay["truncations"], [])
 
 
 class BadInput(ReplayCase):
