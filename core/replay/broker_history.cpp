@@ -208,7 +208,7 @@ class BrokerJoiner {
     const BrokerChange* last = last_change(listed.node);
     if (last == nullptr || metadata_.covers(listed.ms) || (incident_.has_uncertain_times() && controller != listed.node))
       return take_line(listed);
-    const UnixMs latest_end = listed.ms - kLeavingMs;
+    const UnixMs latest_end = listed.ms - (controller == listed.node ? 0 : kLeavingMs);
     const auto end = resignations_.lower_bound({listed.node, last->ms});
     if (last->status == BrokerStatus::shutting_down && end != resignations_.end() &&
         end->first < std::pair(listed.node, latest_end))

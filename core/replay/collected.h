@@ -112,6 +112,8 @@ struct Observation {
     // The kinds below are no state of the partition.
     assignment,
     isr_shrink_proposal,
+    /// A broker that starts has found a high watermark in its checkpoint.
+    log_loaded,
     recovering,
     truncation,
     /// The fetcher's line before a truncation, which names the broker.

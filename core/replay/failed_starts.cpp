@@ -71,7 +71,7 @@ class FailedStarts {
       stable_sort(lines.shutdowns, [](const BrokerChange* a, const BrokerChange* b) { return a->ms < b->ms; });
       std::sort(lines.settings.begin(), lines.settings.end());
       std::sort(lines.span_ends.begin(), lines.span_ends.end());
-      find_failures(node, lines);
+      find_failures(lines);
       find_second_processes(node, lines);
       for (const FailedStart& failure : lines.failures)
         if (!failure.is_second) add_change(*failure.error, BrokerHappening::failed_start, cause_of(lines, failure));
@@ -113,7 +113,24 @@ class FailedStarts {
     return error.ms - last.period.to < (error.kind == MarkKind::start_error ? kNextLineMs : kShutdownMs);
   }
 
-  void find_failures(std::int32_t node, ProcessLines& lines) {
+  /// `from` is the first line of the process, if no other outcome lies between.
+  void take_error(ProcessLines& lines, const LogMark& error, std::optional<UnixMs> from) {
+    const bool ends_process = error.kind != MarkKind::start_error;
+    // A dedicated controller can write the other two errors.
+    if (!ends_process) collected_.incident.brokers.try_emplace(error.writer);
+    if (!from && continues(lines, error)) {
+      FailedStart& last = lines.failures.back();
+      last.period.to = std::max(last.period.to, error.ms);
+      last.has_ended = last.has_ended || ends_process;
+    } else if (!from && error.kind == MarkKind::fatal_fault) {
+      add_change(error, BrokerHappening::halted, ExitCause::fatal_fault);
+    } else {
+      lines.failures.push_back({{from.value_or(error.ms), error.ms}, &error, ends_process});
+      extend_by_shutdown(lines, lines.failures.back());
+    }
+  }
+
+  void find_failures(ProcessLines& lines) {
     // The first start line of a process that has neither started nor failed yet, and its latest one.
     const LogMark* first = nullptr;
     const LogMark* latest = nullptr;
@@ -126,22 +143,9 @@ class FailedStarts {
         latest = mark;
       }
       if (!mark->is_error() && mark->kind != MarkKind::started) continue;
-      const bool is_repeat = mark->is_error() && first == nullptr && continues(lines, *mark);
       const std::optional<UnixMs> from = first != nullptr ? first->ms : adopt_start(lines, settled_ms, *mark);
-      if (mark->kind == MarkKind::started) {
-        // Without its first line, a process may have begun right after the one before it.
-        lines.starts.push_back(from.value_or(settled_ms + 1));
-      } else if (is_repeat && !from) {
-        lines.failures.back().period.to = std::max(lines.failures.back().period.to, mark->ms);
-        lines.failures.back().has_ended = lines.failures.back().has_ended || mark->kind != MarkKind::start_error;
-      } else if (mark->kind == MarkKind::fatal_fault && !from) {
-        add_change(*mark, BrokerHappening::halted, ExitCause::fatal_fault);
-      } else {
-        lines.failures.push_back({{from.value_or(mark->ms), mark->ms}, mark, mark->kind != MarkKind::start_error});
-        extend_by_shutdown(lines, lines.failures.back());
-      }
-      // A dedicated controller can write the other two errors.
-      if (mark->kind == MarkKind::start_error) collected_.incident.brokers.try_emplace(node);
+      // Without its first line, a process may have begun right after the one before it.
+      mark->is_error() ? take_error(lines, *mark, from) : lines.starts.push_back(from.value_or(settled_ms + 1));
       settled_ms = mark->ms;
       first = nullptr;
     }
@@ -158,7 +162,17 @@ class FailedStarts {
                     shutdown == lines.shutdowns.end() ? kLatestTime : (*shutdown)->ms);
   }
 
-  /// Lines with the node's id before any other start are from an earlier process. `next` is the next failure, or null.
+  /// Whether a process had started by then, and had not begun to shut down.
+  static bool was_running(const ProcessLines& lines, UnixMs ms) {
+    const auto after = std::upper_bound(lines.starts.begin(), lines.starts.end(), ms);
+    const auto ends_it = [&](const BrokerChange* line) {
+      return Period{*(after - 1), ms}.has(line->ms) && lines.failure_at(line->ms) == nullptr;
+    };
+    return after != lines.starts.begin() && std::ranges::none_of(lines.shutdowns, ends_it);
+  }
+
+  /// Lines with the node's id before any other start are from an earlier process, and so is the lock of its log directory. `next`
+  /// is the next failure, or null.
   bool runs_on_after(const ProcessLines& lines, const FailedStart& failure, const FailedStart* next) const {
     const UnixMs next_start =
         std::min(first_after(lines.starts, failure.period.from), first_after(anonymous_starts_, failure.error->ms));
@@ -166,6 +180,7 @@ class FailedStarts {
     // These causes would stop the earlier process too, so it is more likely that the logs lack a later start.
     const ExitCause cause = cause_of(lines, failure);
     const bool is_cut_off = cause == ExitCause::no_controller || cause == ExitCause::no_zookeeper;
+    if (cause == ExitCause::log_dir_locked && was_running(lines, failure.period.from)) return true;
     if (!failure.has_ended || is_cut_off || alive_ms >= next_start) return false;
     return next == nullptr || alive_ms < next->period.from || next->is_second;
   }

@@ -26,6 +26,9 @@ Period downtime_from(const Timeline& timeline, const Step& step) {
 void add_step(IncidentPeriod& incident, const Timeline& timeline, const Step& step) {
   incident.has_loss = incident.has_loss || step.kind == Step::Kind::loss;
   if (step.kind == Step::Kind::leader && timeline.state_of(step).unclean) incident.has_unclean_election = true;
+  if (step.kind == Step::Kind::truncation &&
+      timeline.incident().truncations[static_cast<std::size_t>(step.index)].evidence != CommitEvidence::clean_elections)
+    incident.may_have_loss = true;
   if (step.kind != Step::Kind::broker) return;
   const BrokerChange& change = timeline.broker_change(step);
   incident.has_crash = incident.has_crash || change.status == BrokerStatus::fenced ||

@@ -27,8 +27,15 @@ class StateInference {
         coverage_(coverage),
         incident_(incident) {}
 
-  /// The first time that the leader went down without leading again, or null.
-  const BrokerChange* last_fall() const { return fall_before(period_.to); }
+  /// The first time that the leader went down without coming back well before the end of the state, or null.
+  const BrokerChange* last_fall() const {
+    const BrokerChange* fall = nullptr;
+    for (const BrokerChange& change : coverage_.changes(state_.leader, {led_since(period_.to), period_.to})) {
+      if (fall == nullptr && is_down(change.status)) fall = &change;
+      if (change.status == BrokerStatus::running && period_.to - change.ms > kSessionMs) fall = nullptr;
+    }
+    return fall;
+  }
 
   void add_states(std::vector<PartitionState>& out) const {
     if (state_.leader == kUnknownLeader || period_.length() <= 1) return;
@@ -78,7 +85,7 @@ class StateInference {
       for (const LogKind log : {LogKind::any_level, LogKind::server_log, LogKind::state_change_log})
         add_edges(coverage_.periods(log, broker.v), kCoverageSlackMs);
     }
-    for (const auto& [ms, source] : logged_.leader_starts) times.push_back(ms);
+    for (const auto& [ms, source] : logged_.leader_starts) times.insert(times.end(), {ms, ms + 1});
     std::erase_if(times,
                   [this](UnixMs ms) { return ms <= period_.from || ms > period_.to || (ms == period_.to && next_ != nullptr); });
     std::sort(times.begin(), times.end());

@@ -89,20 +89,22 @@ class Narrator {
     return change->happening != BrokerHappening::failed_start || change->status != BrokerStatus::unknown;
   }
 
+  Text text_about(const BrokerChange& change, TextId wording) const {
+    return while_others_down(Text::of(wording, change.node), {change.ms - 1, change.ms}, change.node);
+  }
+
   /// It is empty for a change that is no failure, or that another sentence tells.
   Text failure_text(const BrokerChange& change) const {
     const BrokerChange* before = coverage_.change_at(change.node, change.ms - 1);
     const BrokerChange* next = timeline_.next_change(change);
-    const auto alone = [&](TextId id) {
-      return while_others_down(Text::of(id, change.node), {change.ms - 1, change.ms}, change.node);
-    };
     switch (change.happening) {
       case BrokerHappening::log_dir_failure:
         return next != nullptr && next->happening == BrokerHappening::halted && next->ms - change.ms < kHaltMs
                    ? Text()
-                   : alone("replay.story.log_dir_failed"_msg);
+                   : text_about(change, "replay.story.log_dir_failed"_msg);
       case BrokerHappening::halted:
-        return alone(change.cause == ExitCause::fatal_fault ? "replay.story.fatal_fault"_msg : "replay.story.halted"_msg);
+        return text_about(change,
+                          change.cause == ExitCause::fatal_fault ? "replay.story.fatal_fault"_msg : "replay.story.halted"_msg);
       case BrokerHappening::failed_start:
         return change.cause == ExitCause::unknown
                    ? Text::of("replay.story.failed_start"_msg, change.node)
@@ -112,17 +114,20 @@ class Narrator {
       case BrokerHappening::became_controller:
         return {};
       default:
-        break;
+        return status_text(change, before, next);
     }
+  }
+
+  Text status_text(const BrokerChange& change, const BrokerChange* before, const BrokerChange* next) const {
     const bool ended_earlier = before != nullptr && before->status == BrokerStatus::unknown && tells_of_end(before);
     if (change.status == BrokerStatus::fenced) return ended_earlier ? Text() : fencing_text(change);
     if (change.status == BrokerStatus::starting && before != nullptr && before->status == BrokerStatus::running)
       return Text::of("replay.story.restarted"_msg, change.node);
     const bool began_earlier = before != nullptr && before->status == BrokerStatus::shutting_down;
     if (change.status == BrokerStatus::shutting_down && (next == nullptr || next->status != BrokerStatus::stopped))
-      return alone("replay.story.began_shutdown"_msg);
+      return text_about(change, "replay.story.began_shutdown"_msg);
     if (change.status == BrokerStatus::shutting_down || (change.status == BrokerStatus::stopped && !began_earlier))
-      return alone("replay.story.shut_down"_msg);
+      return text_about(change, "replay.story.shut_down"_msg);
     const BrokerChange* start = timeline_.next_start(change);
     if (change.status != BrokerStatus::unknown || start == nullptr) return {};
     return Text::of(restarts_uncleanly(change) ? "replay.story.crashed_between"_msg : "replay.story.log_ends"_msg, change.node,

@@ -1,8 +1,10 @@
 // Finds files that come from different clusters. Mixing them would draw a history that never happened.
 #include <algorithm>
+#include <cstdlib>
 #include <numeric>
 
 #include "core/replay/joining.h"
+#include "core/replay/wall_time.h"
 
 namespace hw::replay {
 namespace {
@@ -24,11 +26,17 @@ class ClusterIdentity {
 
   /// How the file contradicts the others, or an empty text.
   Text conflict_with(const FileFacts& file) const {
-    if (!cluster_id_.empty() && !file.cluster_id.empty())
-      return cluster_id_ == file.cluster_id ? Text() : Text::of("replay.input.other_cluster_id"_msg, file.cluster_id, cluster_id_);
+    const bool has_ids = !cluster_id_.empty() && !file.cluster_id.empty();
+    if (has_ids && cluster_id_ != file.cluster_id)
+      return Text::of("replay.input.other_cluster_id"_msg, file.cluster_id, cluster_id_);
+    // Compose files often format every new cluster with the same id.
     for (const EpochStart& start : file.epoch_starts)
       if (const auto same = batches_.find({start.epoch, start.offset}); same != batches_.end() && same->second != start.ms)
         return Text::of("replay.input.other_record"_msg, start.offset);
+    // The first batch is replaced only if the first controller fails at once.
+    if (const std::optional<UnixMs> ms = first_batch_ms(file); ms && first_batch_ms_ && std::abs(*ms - *first_batch_ms_) > kHourMs)
+      return Text::of("replay.input.other_record"_msg, 0);
+    if (has_ids) return {};
     Text differing;
     for (const auto& [name, id] : file.topic_ids) {
       if (topic_ids_.contains({name, id})) return {};
@@ -41,13 +49,20 @@ class ClusterIdentity {
 
   void accept(const FileFacts& file) {
     if (cluster_id_.empty()) cluster_id_ = file.cluster_id;
+    if (!first_batch_ms_) first_batch_ms_ = first_batch_ms(file);
     topic_ids_.insert(file.topic_ids.begin(), file.topic_ids.end());
     for (const EpochStart& start : file.epoch_starts) batches_.emplace(std::pair(start.epoch, start.offset), start.ms);
   }
 
  private:
+  static std::optional<UnixMs> first_batch_ms(const FileFacts& file) {
+    const bool has_it = !file.epoch_starts.empty() && file.epoch_starts.front().offset == 0;
+    return has_it ? std::optional(file.epoch_starts.front().ms) : std::nullopt;
+  }
+
   const Collected& collected_;
   std::string cluster_id_;
+  std::optional<UnixMs> first_batch_ms_;
   std::set<std::string> deleted_topics_;
   std::set<std::pair<std::int32_t, std::int32_t>> topic_ids_;
   std::map<std::pair<std::int32_t, std::int64_t>, UnixMs> batches_;
@@ -81,8 +96,10 @@ std::vector<Text> find_conflicts(const Collected& collected, const std::vector<s
   for (const std::size_t index : order) {
     const FileFacts& file = collected.files[index];
     const bool has_no_own_cluster = file.cluster_id.empty() && file.ranges.empty();
-    const bool in_other_folder = (rejected_folders.contains(file.folder) && !accepted_folders.contains(file.folder)) ||
-                                 (foreign_folders.contains(file.folder) && has_no_own_cluster);
+    const bool is_one_log = file.folder.ends_with("__cluster_metadata-0");
+    const bool in_other_folder =
+        (rejected_folders.contains(file.folder) && (is_one_log || !accepted_folders.contains(file.folder))) ||
+        (foreign_folders.contains(file.folder) && has_no_own_cluster);
     if (conflicts[index].empty() && in_other_folder && (file.facts > 0 || file.has_log_lines))
       conflicts[index] = "replay.input.same_folder"_msg;
   }

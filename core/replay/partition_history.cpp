@@ -120,7 +120,8 @@ class PartitionJoiner {
     std::vector<Observation> about_replicas;
     for (const Observation& line : all_lines) {
       if (line.kind == Observation::Kind::isr_shrink_proposal) mark_lagging(states, line, incident_.lists);
-      if (line.log_end >= 0 || line.kind > Observation::Kind::log_deleted) about_replicas.push_back(line);
+      if (line.log_end >= 0 || line.kind == Observation::Kind::log_loaded || line.kind > Observation::Kind::log_deleted)
+        about_replicas.push_back(line);
     }
     history = with_inferred_states(std::move(states), topic.deleted.value_or(coverage_.end()), coverage_, incident_);
     joined_.emplace(index, number);

@@ -194,6 +194,11 @@ std::optional<PartitionLine> read_isr_line(const LogLine& line, BrokerLists& lis
     seen.log_end = seen.state.start_offset = fields.offset(" from offset ");
     return fields.line;
   }
+  if (line.message.starts_with("Log loaded for partition ")) {
+    LineFields fields(line.message, text_after(line.tag, " "), LineKind::log_loaded, lists);
+    fields.line.observation.high_watermark = long_after(line.message, " initial high watermark ").value_or(0);
+    return fields.line.observation.high_watermark > 0 ? std::optional(fields.line) : std::nullopt;
+  }
   const bool is_update = line.message.starts_with("ISR updated ");
   if (!is_update && !line.message.starts_with("Shrinking ISR from ")) return std::nullopt;
   LineFields fields(line.message, text_after(line.tag, " "), is_update ? LineKind::isr_update : LineKind::isr_shrink_proposal,

@@ -19,6 +19,17 @@ struct OrderedLine {
   auto key() const { return std::tuple(leader_epoch, partition_epoch, line->state.ms); }
 };
 
+/// A leader that restarts in the same epoch logs the ISR that it has by then. The lines are ordered by time.
+void place_restarted_leaders(std::vector<OrderedLine>& order) {
+  std::map<std::int32_t, OrderedLine> last_update;
+  for (OrderedLine& each : order) {
+    if (each.line->kind == SeenKind::isr_update) last_update[each.line->writer] = each;
+    if (each.line->kind != SeenKind::leader_start || each.partition_epoch >= 0) continue;
+    if (const OrderedLine& update = last_update[each.line->writer]; update.leader_epoch == each.leader_epoch)
+      each.partition_epoch = update.partition_epoch;
+  }
+}
+
 /// "ISR updated" has only a partition epoch, and with ZooKeeper, "Leader starts" has only a leader epoch.
 std::vector<OrderedLine> lines_in_order(const std::vector<Observation>& lines) {
   std::map<std::int32_t, std::int32_t> leader_epoch_from;
@@ -27,7 +38,6 @@ std::vector<OrderedLine> lines_in_order(const std::vector<Observation>& lines) {
       leader_epoch_from.emplace(line.state.partition_epoch, line.state.leader_epoch);
   std::vector<OrderedLine> order;
   std::map<std::int32_t, std::int32_t> epoch_of_writer;
-  std::map<std::int32_t, OrderedLine> last_update;
   std::int32_t latest_epoch = -1;
   for (const Observation& line : lines) {
     if (!line.is_state()) continue;
@@ -44,12 +54,8 @@ std::vector<OrderedLine> lines_in_order(const std::vector<Observation>& lines) {
       if (after != leader_epoch_from.end()) epoch = std::min(epoch, after->second);
     }
     order.push_back({epoch, line.state.partition_epoch, &line});
-    if (line.kind == SeenKind::isr_update) last_update[line.writer] = order.back();
-    if (line.kind != SeenKind::leader_start || line.state.partition_epoch >= 0) continue;
-    // A leader that restarts in the same epoch logs the ISR that it has by then.
-    if (const OrderedLine& update = last_update[line.writer]; update.leader_epoch == epoch)
-      order.back().partition_epoch = update.partition_epoch;
   }
+  place_restarted_leaders(order);
   std::stable_sort(order.begin(), order.end(), [](const OrderedLine& a, const OrderedLine& b) { return a.key() < b.key(); });
   return order;
 }

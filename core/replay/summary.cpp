@@ -103,6 +103,7 @@ class SummaryWriter {
       const Step* failure = first_failure(timeline_, incident.period);
       const Text effect = incident.has_loss                 ? Text("replay.incident.loss"_msg)
                           : incident.has_unclean_election   ? Text("replay.incident.unclean"_msg)
+                          : incident.may_have_loss          ? Text("replay.incident.possible_loss"_msg)
                           : incident.offline_partitions > 0 ? Text::of("replay.incident.offline"_msg, incident.offline_partitions)
                                                             : Text();
       const Text text = Text::of("replay.incident.entry"_msg, number, timeline_.clock_text(incident.period.to),
@@ -252,7 +253,8 @@ class SummaryWriter {
       if (step.kind == Step::Kind::broker) {
         const BrokerChange& change = timeline_.broker_change(step);
         const bool crashed = change.status == BrokerStatus::unknown && change.sets_status() && timeline_.is_failure(step);
-        if (crashed || step.event_kind == EventKind::broker_fenced) ++involve(change.node, step).times_down;
+        const bool was_down = is_down(timeline_.coverage().status_at(change.node, change.ms - 1));
+        if (crashed || (step.event_kind == EventKind::broker_fenced && !was_down)) ++involve(change.node, step).times_down;
       }
       if (step.kind != Step::Kind::isr) continue;
       const PartitionState& state = timeline_.state_of(step);

@@ -42,13 +42,15 @@ struct IncidentPeriod {
   Period period;
   bool has_loss = false;
   bool has_unclean_election = false;
+  /// A replica truncated records that may have been committed.
+  bool may_have_loss = false;
   /// A broker went down without being asked to.
   bool has_crash = false;
   std::int64_t longest_offline_ms = 0;
   std::size_t offline_partitions = 0;
 
   auto seriousness() const {
-    return std::tuple(has_loss, has_unclean_election, has_crash, offline_partitions > 0, longest_offline_ms);
+    return std::tuple(has_loss, has_unclean_election, may_have_loss, has_crash, offline_partitions > 0, longest_offline_ms);
   }
 };
 

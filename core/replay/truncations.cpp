@@ -122,7 +122,9 @@ void add_truncations(const std::vector<Observation>& lines, std::int32_t topic, 
   for (const Observation& line : lines) {
     ReplicaOffsets& offsets = replicas[line.writer];
     // "Truncating to offset" does not say how much goes. The follower logged its log end when it began to follow.
-    if (line.kind == OffsetLineKind::follower_start)
+    // Older versions log only the high watermark with which a broker starts.
+    const bool has_only_checkpoint = line.kind == OffsetLineKind::log_loaded && line.state.ms - offsets.ms > kOneTruncationMs;
+    if (line.kind == OffsetLineKind::follower_start || has_only_checkpoint)
       offsets = {line.state.ms, line.state.leader_epoch, line.log_end, line.high_watermark, line.state.source};
     if (line.kind == OffsetLineKind::leader_start) offsets = {};
     if (!is_truncation(lines, line)) continue;

@@ -84,7 +84,8 @@ std::int32_t only_longer_follower(const std::deque<Observation>& lines, const Ob
   auto line =
       std::ranges::partition_point(lines, [&](const auto& each) { return each.state.ms < truncation.state.ms - kFirstFetchMs; });
   for (; line != lines.end() && line->state.ms <= truncation.state.ms; ++line) {
-    if (line->kind == Observation::Kind::follower_start && line->log_end > truncation.log_end) brokers.insert(line->writer);
+    const bool shows_own_log = line->kind == Observation::Kind::follower_start || line->kind == Observation::Kind::log_loaded;
+    if (shows_own_log && std::max(line->log_end, line->high_watermark) > truncation.log_end) brokers.insert(line->writer);
     if (line->kind == Observation::Kind::truncation && line->log_end <= truncation.log_end && line->state.ms < truncation.state.ms)
       brokers.erase(line->writer);
   }

@@ -19,7 +19,8 @@ from mutations import MUTATIONS, mutated  # noqa: E402
 PROGRAM = os.environ["HIGHWATER_PROGRAM"]
 RECORDINGS = sorted(path.parent / "logs" for path in (TESTS / "data" / "incidents").glob("*/expected.json"))
 CHOICE = os.environ.get("HIGHWATER_SEEDS", "")
-SEEDS = [int(CHOICE)] if CHOICE.isdigit() else range(4000 if CHOICE == "all" else 160)
+# With seed 2063, a leader's own start line is the only sign of its state, which must not outlast that line.
+SEEDS = [int(CHOICE)] if CHOICE.isdigit() else range(4000) if CHOICE == "all" else [*range(160), 2063]
 # A replay leaves clocks as they are if they differ by less than 2 s, and a broker logs a change after its controller.
 SLACK_MS = 3000
 

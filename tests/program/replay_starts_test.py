@@ -1,5 +1,6 @@
 """`highwater replay` on processes that start, fail and return: beside a running broker, in shared logs, and with lines missing."""
 
+import re
 import unittest
 
 from replay_coverage_test import LogCase, cluster, created, dump, fencing, follows, leads, line, periods, said, start, stop
@@ -70,9 +71,14 @@ class FailedStarts(LogCase):
         self.assertIn("Not counted as a failure of broker 0: 2 failed starts", said(replay, "inputs"))
 
     def test_a_failed_start_does_not_prove_that_the_earlier_process_ended(self):
-        replay = self.of(start(0) + created(10) + failed(400, LOCKED) + start(900, clean=False) + leads(903))
+        replay = self.of(start(0) + created(10) + failed(400, ID_TAKEN) + start(900, clean=False) + leads(903))
         self.assertEqual((periods(replay, "unknown"), periods(replay, "offline")), ([(10, 900)], [(900, 903)]))
-        self.assertIn("Broker 0 failed to start, because another process had locked its log directory.", texts(replay, "story"))
+        self.assertIn("Broker 0 failed to start, because its id was still registered in ZooKeeper.", texts(replay, "story"))
+
+    def test_a_locked_log_directory_shows_that_the_broker_ran_unless_it_was_shutting_down(self):
+        self.assertRegex(said(self.of(start(0) + created(10) + failed(400, LOCKED)), "first_failure"), "^No broker failed")
+        hung = self.of(start(0) + line(390, "[KafkaServer id=0] shutting down") + failed(400, LOCKED))
+        self.assertIn("Broker 0 failed to start, because another process had locked its log directory.", texts(hung, "story"))
 
     def test_failed_starts_after_a_shutdown_are_part_of_the_outage(self):
         replay = self.of(
@@ -143,7 +149,7 @@ class Returns(LogCase):
         def leaves(second):
             return line(second, "[Controller id=2] Shutting down broker 2") + line(second + 15, "[Controller id=2] Resigned")
 
-        replay = self.of(elected(0) + leaves(100) + elected(200) + leaves(400))
+        replay = self.of(elected(0) + leaves(100) + elected(120) + leaves(400))
         self.assertEqual(
             texts(replay, "story")[:3],
             ["Broker 2 was shut down.", "Broker 2 was up again.", "Broker 2 began a controlled shutdown."],
@@ -180,10 +186,8 @@ class Returns(LogCase):
 
     def test_a_leader_that_restarts_in_its_epoch_changes_no_earlier_isr(self):
         def leader(second, isr):
-            return line(
-                second,
-                f"[Broker id=0] Leader parcels-0 starts at leader epoch 2 from offset 0 with high watermark 0 ISR [{isr}]. Previous leader epoch was -1.",
-            )
+            text = "[Broker id=0] Leader parcels-0 starts at leader epoch 2 from offset 0 with high watermark 0"
+            return line(second, f"{text} ISR [{isr}]. Previous leader epoch was -1.")
 
         update = line(18, "[Partition parcels-0 broker=0] ISR updated to 0,1 and version updated to [3]")
         replay = self.of(start(0) + leader(10, "0") + update + stop(100) + start(200) + leader(203, "0,1"))
@@ -212,6 +216,28 @@ class Evidence(LogCase):
         crash = start(0) + created(10) + start(100, clean=False) + follows(101, 1, 0, -1) + recovers(103, 2)
         replay = self.of(crash + follows(200, 3, 0, -1) + recovers(201, 4))
         self.assertEqual(said(replay, "unclean_elections").count("became the leader"), 1)
+
+    def test_an_outage_is_not_dated_by_a_session_expiry_hours_before_it(self):
+        def expiry(second):
+            back = "Registered broker 0 at path /brokers/ids/0 with addresses: PLAINTEXT://host:9092"
+            return line(second, "[ZooKeeperClient Kafka server] Session expired.") + line(second + 1, back)
+
+        replay = self.of(start(0) + created(10) + expiry(100) + expiry(9000) + follows(9000.5, 1, 0, -1) + leads(9002, 2))
+        self.assertLess(max(end - begin for begin, end in periods(replay, "offline")), 3)
+
+    def test_a_checkpointed_high_watermark_shows_a_loss_and_makes_its_incident_the_most_serious(self):
+        loaded = line(9001, "[Partition parcels-0 broker=0] Log loaded for partition parcels-0 with initial high watermark 3")
+        cut = line(9003, "[Log partition=parcels-0, dir=/d] Truncating to offset 0")
+        crash = start(0) + created(10) + start(100, clean=False) + leads(103)
+        self.assertIn(
+            "Committed records were lost in parcels-0", said(self.of(crash + stop(8990) + start(9000) + loaded + cut), "story")
+        )
+        self.assertIn("may have been lost in parcels-0", said(self.of(crash + stop(8990) + start(9000) + cut), "story"))
+
+    def test_a_metadata_log_that_began_days_earlier_is_from_another_cluster(self):
+        older = dump(*[(second - 400000, kind, data) for second, kind, data in cluster([0])])
+        older = re.sub(r"partitionLeaderEpoch: \d+", "partitionLeaderEpoch: 0", older)
+        self.assertIn("it has a different batch at offset 0", said(self.of(dump(*cluster([0])), older, status=2), "damage"))
 
     def test_the_time_of_a_metadata_log_chooses_its_cluster(self):
         older = start(-400000, cluster="a" * 22) + created(-399990) + stop(-399000) + start(-398000, cluster="a" * 22)

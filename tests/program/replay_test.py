@@ -403,6 +403,14 @@ class BrokerLogs(ReplayCase):
 
 
 class BadInput(ReplayCase):
+    def test_two_metadata_logs_with_one_cluster_id_can_be_from_two_clusters(self):
+        paths = []
+        for name in ("kraft-4.1.2", "kraft-4.4.0"):
+            segment = next((KRAFT.parent.parent / name).glob("logs/node-100/__cluster_metadata-0/*.log"))
+            self.write(f"{name}/meta.properties", "cluster.id=q8Zr0mTkQ1uW5cHdLx3aBg\n")
+            paths.append(self.write(f"{name}/__cluster_metadata-0/{segment.name}", segment.read_bytes()))
+        self.assertIn("it has a different batch", texts(self.replay(*paths, status=2), "damage")[0])
+
     def test_files_of_another_cluster_are_left_out(self):
         other = INCIDENTS / "kraft-4.4.0" / "logs"
         for ours, theirs in (
