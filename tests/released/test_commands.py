@@ -2,9 +2,11 @@
 
 import json
 import re
+import shutil
 import socket
 import time
 import unittest
+from xml.etree import ElementTree
 
 from released import TIMEOUT_S, ReleasedTest, for_each_release, json_of, lines_of, releases_with, shape
 
@@ -27,6 +29,25 @@ def options_in(manual):
 
 def all_lines_of(name):
     return [line for release in releases_with(name) for line in lines_of(release / name)]
+
+
+def verdicts_in(report):
+    """One line for each result, count and finding of `verify --json`. The other keys hold wording, which may change."""
+    yield f"{report['expect']}: {report['result']}"
+    for run in report["runs"]:
+        yield f"{run['fault']}: {run['result']}"
+        yield from (f"{run['fault']}: {name}={count}" for name, count in (run["counts"] or {}).items())
+        for finding in run["findings"]:
+            yield from (f"{run['fault']}: {finding['check']} {key}={finding[key]}" for key in ("severity", "count", "cause"))
+        if run["session"]:
+            yield f"{run['fault']}: session={run['session']}"
+
+
+def cases_in(junit):
+    """One line for each test case of a JUnit report, with its outcome."""
+    for case in ElementTree.parse(junit).iter("testcase"):
+        outcome = next((child.tag for child in case if child.tag in ("failure", "error", "skipped")), "passed")
+        yield f"{case.get('classname')} {case.get('name')}: {outcome}"
 
 
 class Commands(ReleasedTest):
@@ -68,6 +89,23 @@ class Commands(ReleasedTest):
         for line, frozen in json_of(release / "json.json").items():
             with self.subTest(line):
                 self.assert_still_offered(frozen, self.json_shape(line))
+
+    @unittest.skipUnless(shutil.which("kcat"), "kcat is not installed")
+    @for_each_release("verify.json")
+    def test_verify_judges_a_real_client(self, release):
+        for name, case in json_of(release / "verify.json").items():
+            with self.subTest(name):
+                self.enter_folder(release)
+                done = self.shell(case["line"])
+                self.assertEqual(done.returncode, case["status"], done.stdout + done.stderr)
+                report = json.loads(done.stdout)
+                self.assert_still_offered(case["results"], verdicts_in(report))
+                if "keys" in case:
+                    self.assert_still_offered(case["keys"], shape(report))
+                if "junit" in case:
+                    self.assert_still_offered(case["junit"], cases_in(self.folder / "verify.xml"))
+                for file in [report["report"], *(run["session"] for run in report["runs"] if run["session"])]:
+                    self.assertTrue((self.folder / file).is_file(), file)
 
     @for_each_release("window.txt")
     def test_the_window_starts_with_its_options(self, release):

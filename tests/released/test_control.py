@@ -35,6 +35,10 @@ class Control(ReleasedTest):
             self.assertIs(response["ok"], exchange["ok"], exchange)
             self.assertRegex(response["output"], exchange["output"])
             self.assertRegex(response["error"], exchange["error"])
+            if "records" in exchange:
+                self.assertEqual(len(response.get("records", [])), len(exchange["records"]), response)
+                for record, frozen in zip(response.get("records", []), exchange["records"], strict=True):
+                    self.assertEqual({key: record[key] for key in frozen}, frozen)
 
     def test_the_ready_file_as_properties(self):
         process = self.start("highwater", "serve", "--port", "0", "--metrics", "0", "--ready-file", "ready")

@@ -21,6 +21,12 @@ REPLAY_RESULTS = {
     "events": ("partition", "ms", "kind", "broker"),
     "summary": ("section", "ms"),
 }
+# These keys came with format version 2. They have lines of their own, so that the earlier lines stay the same.
+REPLAY_RESULTS_OF_VERSION_2 = {
+    "incidents": ("number", "from_ms", "to_ms"),
+    "coverage": ("log", "node", "from_ms", "to_ms"),
+    "episodes": ("partition", "condition", "from_ms", "begins_earlier"),
+}
 
 
 def results_in(replay):
@@ -28,6 +34,8 @@ def results_in(replay):
     yield "incident " + json.dumps([replay[key] for key in ("complete", "cluster_id", "begin_ms", "end_ms")])
     for name, keys in REPLAY_RESULTS.items():
         yield from (f"{name} {json.dumps([entry[key] for key in keys])}" for entry in replay[name])
+    for name, keys in REPLAY_RESULTS_OF_VERSION_2.items():
+        yield from (f"{name} {json.dumps({key: entry[key] for key in keys})}" for entry in replay[name])
 
 
 class Data(ReleasedTest):
@@ -82,6 +90,22 @@ class Data(ReleasedTest):
             with self.subTest(file.name):
                 replay = json.loads(self.output("highwater", "replay", file.name, "--json"))
                 self.assert_still_offered(lines_of(self.folder / f"{file.name}.expected"), results_in(replay))
+
+    @for_each_release("data/faults/*.hw")
+    def test_fault_files_are_read(self, release):
+        """test_commands.py runs some of these files against kcat."""
+        for file in sorted(release.glob("data/faults/*.hw")):
+            with self.subTest(file.name):
+                # A user's copy of a built-in fault needs another name.
+                shutil.copy(file, self.folder / "copy.hw")
+                description = file.read_text(encoding="utf-8").splitlines()[0].removeprefix("# ")
+                listed = self.output("highwater", "verify", "--list", "--fault", "copy.hw")
+                self.assertRegex(listed, rf"(?m)^copy +{re.escape(description)}$")
+
+    @for_each_release("data/faults/[0-9]*.hw")
+    def test_built_in_faults_keep_their_names(self, release):
+        names = [file.stem.split("-", 1)[1] for file in release.glob("data/faults/[0-9]*.hw")]
+        self.assert_still_offered(names, re.findall(r"^\S+", self.output("highwater", "verify", "--list"), re.MULTILINE))
 
     @for_each_release("data/shop.jsonl")
     def test_attach_shows_the_stored_history(self, _release):

@@ -1,0 +1,5 @@
+controller:
+  replicaCount: 3
+  minId: 1
+broker:
+  replicaCount: 0
