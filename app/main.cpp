@@ -251,7 +251,7 @@ void add_report_options(CLI::App& report, ReportArguments& arguments) {
   report.add_option("-o,--out", arguments.out, "Output HTML file (default: FILE with the extension .html)");
   report.add_option("--at", arguments.at, "Virtual time of the report, such as 12s (default: the end of the run)");
   report.add_option("--title", arguments.title, "Title of the report");
-  report.add_flag("--rerun", arguments.rerun, "Reports the replay of a session even if it differs from the saved run");
+  report.add_flag("--rerun", arguments.rerun, "Reports the replay of a session under today's rules, even if it differs from the saved run");
   report.add_flag("--every-event", arguments.every_event, "Includes minor events");
   report.add_option("--language", arguments.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
 }

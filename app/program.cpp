@@ -19,6 +19,7 @@
 #include "core/lab/tool.h"
 #include "core/replay/tool.h"
 #include "core/scenario/run/check.h"
+#include "core/scenario/run/older_rules.h"
 #include "core/scenario/run/output_paths.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session_file.h"
@@ -214,6 +215,8 @@ struct PlayArguments {
 void add_play_options(CLI::App& play, PlayArguments& arguments) {
   play.add_option("FILE", arguments.files, "Scenario files (.hw) or highwater: links")->required();
   play.add_option("--seed", arguments.options.seed, "Random seed for every cluster. Overrides the seed in the file");
+  play.add_option("--rules", arguments.options.rules, "Release of Highwater whose rules every cluster follows, including those that were corrected since")
+      ->check(CLI::IsMember(scenario::release_names()));
   play.add_flag("--json", arguments.options.json, "Prints one JSON object per command");
   play.add_flag("--record", arguments.options.record, "Records the output in the files instead of comparing it");
   arguments.junit.add_to(play);

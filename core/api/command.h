@@ -30,7 +30,7 @@ inline std::vector<BrokerId> three_brokers() {
 }
 struct CreateCluster {
   static constexpr Sort sort = Sort::session;
-  static constexpr Row rows[] = {{"cluster brokers=3 | ids=1,2,3 [preset=4.4|4.1|3.9|2.8|0.11|0.8] [seed=N] [racks=a,b,c] [down=3] [controllers=3 | combined=3 | voters=1,2,3] [controller-racks=a,b,c] [key=value ...]",
+  static constexpr Row rows[] = {{"cluster brokers=3 | ids=1,2,3 [preset=4.4|4.1|3.9|2.8|0.11|0.8] [seed=N] [racks=a,b,c] [down=3] [controllers=3 | combined=3 | voters=1,2,3] [controller-racks=a,b,c] [rules=0.3] [key=value ...]",
                                   "help.cluster"_msg}};
   std::vector<BrokerId> ids = three_brokers();
   std::vector<std::string> racks;  // of the brokers, in turn; none for none
@@ -42,6 +42,8 @@ struct CreateCluster {
   bool combined = false;           // they are the first brokers
   std::vector<BrokerId> voters;    // Node ids of the controllers, in place of `controllers`. One that is also in `ids` is combined.
   std::vector<std::string> controller_racks;  // The racks of the dedicated controllers, in turn.
+  std::string rules;               // The release of Highwater whose rules apply, such as "0.3". Empty for this release.
+  std::uint64_t corrected = 0;     // Former rules of that release that do not apply, a bit each. It finds the rule that a run depends on.
 };
 
 // --- topics ---------------------------------------------------------------------------------------------------------

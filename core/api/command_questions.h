@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -14,10 +15,10 @@ namespace hw::cmd {
 enum class DescribeFilter : std::uint8_t { all, under_replicated, under_min_isr, at_min_isr, unavailable };
 struct Describe {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"describe [TOPIC] [under-replicated|under-min-isr|at-min-isr|unavailable]",
+  static constexpr Row rows[] = {{"describe [TOPIC] [under-replicated|under-min-isr|at-min-isr|unavailable ...]",
                                   "help.describe"_msg}};
   std::optional<std::string> topic;
-  DescribeFilter filter = DescribeFilter::all;
+  std::set<DescribeFilter> filters;  // A partition is shown if it passes any of them. None shows all.
 };
 struct Topics {
   static constexpr Sort sort = Sort::question;

@@ -163,7 +163,7 @@ class Host {
   /// Takes the place of what is there. If the replay is not the outcome that the file stores, the command fails with that outcome in
   /// CommandResult::session_warning, and nothing changes. Commands that are submitted meanwhile wait for it.
   virtual CommandId open_session(std::string path) = 0;
-  /// The same, but a replay that differs takes the place too.
+  /// The same under today's rules. A replay that differs takes the place too.
   virtual CommandId rerun_session(std::string path) { return open_session(std::move(path)); }
   /// How far one of these three commands has come, from 0 to 1. Nothing once its work is done.
   virtual std::optional<double> session_progress(CommandId /*id*/) { return std::nullopt; }

@@ -78,6 +78,7 @@ struct BrokerView : BrokerFaults {
   Time state_since;
   Time last_heartbeat;      // as the controller saw it
   Duration session_timeout;
+  std::optional<Time> previous_session_ends;  // A starting broker cannot register before then.
   std::int32_t leads = 0, preferred = 0, replicas = 0, out_of_sync = 0;  // of topics that are not internal
   std::int64_t failed_produce = 0;  // writes that its logs did not take, so far
   std::int64_t metadata_offset = 0; // up to there it has heard of the controllers' decisions,
@@ -454,6 +455,7 @@ struct Snapshot {
   bool stops = false;                 // time stands still before what matters (Host::set_stops)
   std::shared_ptr<const Caption> caption;  // why it does now, or the step of a record's way; null: neither
   std::string preset;                 // "4.1"
+  std::string rules;                  // The earlier release of Highwater whose rules apply, such as "0.2", or empty.
   std::uint64_t seed = 0;
   bool elr = true;                    // eligible leader replicas in force
   Duration lag_time_max;              // replica.lag.time.max.ms

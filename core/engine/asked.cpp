@@ -215,7 +215,7 @@ void Engine::import(api::CommandId id, importer::Looked looked, bool open) {
 }
 
 void Engine::open_session(api::CommandId id, const std::string& path, bool rerun) {
-  if (begin_opening(id)) end_opening(id, scenario::open_session(path, {.stop = ends_}), rerun);
+  if (begin_opening(id)) end_opening(id, scenario::open_session(path, {.stop = ends_}, {.todays = rerun}), rerun);
 }
 
 bool Engine::begin_opening(api::CommandId id) {

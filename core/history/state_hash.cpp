@@ -3,17 +3,14 @@
 #include "core/base/overloaded.h"
 #include "core/cluster/model/streams_state.h"
 #include "core/cluster/replica/idle.h"
-#include "core/history/state_hash_brokers.h"
-#include "core/history/state_hash_consumers.h"
+#include "core/history/value_hash.h"
 
 namespace hw::history {
 namespace {
 
 // Every struct is taken apart by a structured binding: a new field that is not named here is an error of the compiler.
-class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
+class Hash : public ValueHash<Hash> {
   friend ValueHash;
-  using BrokerHash::struct_;
-  using ConsumerHash::struct_;
 
   // --- classes with private parts, and those of which not all counts ------------------------------------------------------
   /// Messages and timers as they will run: neither where they lie nor how they are numbered counts.
@@ -24,7 +21,7 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
     (void)messages, (void)free_places, (void)produce_names, (void)bandwidth_limited;
     all(preset, seed, config, static_settings, min_isr_default, unclean_default, links, random, inputs, next_corr, next_batch, next_producer_id,
         meta, controller, quorum, zookeeper, brokers, producers, consumers, external, cause, outside, link_events, heal_event, clients_still, disk_losses);
-    if (!injections.unused()) add(injections);
+    add(injections);
     const auto add_message = [&](MessagePlace place) { add(s.messages[static_cast<std::size_t>(place.v)]); };
     add(timers.now());
     number(timers.size());
@@ -38,6 +35,9 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
     for (const Broker& b : brokers)
       for (const TransferQueue* queue : {&b.sending, &b.receiving})
         for (const TransferQueue::Transfer& transfer : queue->waiting) add_message(transfer.message);
+    for (const Producer& p : producers)
+      for (const ClientConnection& c : p.net.connections)
+        for (const MessagePlace place : c.requests.waiting) add_message(place);
     for (const ControllerNode& c : quorum.controllers)
       for (const MessagePlace place : c.inbox) add_message(place);
     for (const MessagePlace place : zookeeper.inbox) add_message(place);
@@ -49,14 +49,16 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
     (void)id;  // for people
     all(from, to, sent, arrives, corr, is_answer, held, disk_waited, body);
   }
-  void struct_(const Preset& preset) { add(preset.name), add(preset.rules); }
+  void struct_(const Preset& preset) { add(preset.name), add(preset.rules), add(preset.former); }
+  template <class Request>
+  void struct_(const RequestQueue<Request>& queue) { all(queue.corr, queue.waiting); }
   void struct_(const sim::Links& links) { add(links.base()), add(links.faults()); }
   void struct_(Random random) { number(random.next()); }
   void struct_(const Metadata& meta) {
     number(static_cast<std::uint64_t>(meta.offset().v));
     add(meta.topics()), add(meta.partitions()), add(meta.brokers);
     add(meta.dynamic_defaults), add(meta.dynamic_brokers), add(meta.dynamic_groups);
-    if (!meta.client_metrics.empty()) add(meta.client_metrics);
+    add(meta.client_metrics);
   }
   void struct_(const ProducerStates& states) {
     add(states.all()), add(states.transactional()), add(states.first_unstable());
@@ -99,10 +101,20 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
     if (!events.empty()) add(*events.back());
   }
   void struct_(const fact::Nothing&) {}
-  void struct_(const BrokerFaults& faults) {
-    const auto& [lag, disk_delay, disk_size, bandwidth, failed_disks] = faults;
-    all(lag, disk_delay);
-    all_unless_default(disk_size, bandwidth, failed_disks);
+  void struct_(const LogDir& dir) {
+    const auto& [path, replicas, used_at_most, offline, full, event] = dir;
+    (void)used_at_most;  // It only saves work.
+    all(path, replicas, offline, full, event);
+  }
+  void struct_(const Consumer& x) {
+    const auto& [index, name, group, topics, running, real, software, connections, given, settings, net, phase, coordinator, member, generation, leader,
+                 assignor, rejoin, leave_after_commit, counted, assigned, join_not_before, find_not_before, offsets_not_before, find_failures,
+                 next_heartbeat, heartbeat_answered, next_commit, committing, closing_until, records_read, last_error, last_error_text, last_error_at,
+                 event, wake, reading, loop, kept_progress, progress_keeper] = x;
+    (void)kept_progress, (void)progress_keeper;  // They only observe.
+    all(index, name, group, topics, running, real, software, connections, given, settings, net, phase, coordinator, member, generation, leader,
+        assignor, rejoin, leave_after_commit, counted, assigned, join_not_before, find_not_before, offsets_not_before, find_failures, next_heartbeat,
+        heartbeat_answered, next_commit, committing, closing_until, records_read, last_error, last_error_text, last_error_at, event, wake, reading, loop);
   }
   void struct_(const TopicPartition& x) { all(x.topic, x.partition); }
   void struct_(const ClientIndex& x) { all(x.producer, x.consumer); }
@@ -136,7 +148,7 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
   HW_FIELDS(EpochEnd, epoch, end)
   HW_FIELDS(EpochEntry, epoch, start)
   HW_FIELDS(Event, seq, time, kind, tone, cause, outside, broker, partition, client, count, title, because, args, facts)
-  HW_FIELDS(ExternalConnection, broker, peer, client_id, software, producer, consumer, corr, event, queue)
+  HW_FIELDS(ExternalConnection, broker, peer, client_id, software, producer, consumer, event, requests)
   HW_FIELDS(FetchSession, id, epoch, by_topic_id, last_used, parts)
   HW_FIELDS(FetchSessionPart, part, name, topic_id, partition, high_watermark, log_start, error)
   HW_FIELDS(FetchSessions, by_id, next_id)
@@ -170,23 +182,12 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
             tried_epoch, tried, last_error, last_text)
   HW_FIELDS(ProducerPartition, waiting, flying, producer_id, producer_epoch, next_sequence, last_acked, unresolved, reported,
             reported_failure, reported_at)
-  void struct_(const ProducerSettings& settings) {
-    const auto& [acks, batch_size, buffer_memory, max_request_size, linger, retries, retry_backoff, retry_backoff_max, request_timeout,
-                 delivery_timeout, max_block, metadata_max_age, idempotence, max_in_flight, round_robin, transactional_id,
-                 transaction_timeout, rate, partition, key_mode, tombstones, serializer, record_size, count, commit_every, recipe,
-                 value_text] = settings;
-    all(acks, batch_size, buffer_memory, max_request_size, linger, retries, retry_backoff, retry_backoff_max, request_timeout,
-        delivery_timeout, max_block, metadata_max_age, idempotence, max_in_flight, round_robin, transactional_id, transaction_timeout,
-        rate, partition, key_mode, tombstones, serializer, record_size, count, commit_every, recipe);
-    all_unless_default(value_text);
-  }
+  HW_FIELDS(ProducerSettings, acks, batch_size, buffer_memory, max_request_size, linger, retries, retry_backoff, retry_backoff_max, request_timeout,
+            delivery_timeout, max_block, metadata_max_age, idempotence, max_in_flight, round_robin, transactional_id, transaction_timeout, rate,
+            partition, key_mode, tombstones, serializer, record_size, count, commit_every, recipe, value_text)
   HW_FIELDS(ProducerState, epoch, recent, transaction_start, last_marker, coordinator_epoch, last, last_record)
   HW_FIELDS(ProducerState::Sent, first_seq, last_seq, base)
-  void struct_(const RecordRecipe& recipe) {
-    const auto& [key, serializer, key_count, key_text, seed, tombstones, value_text] = recipe;
-    all(key, serializer, key_count, key_text, seed, tombstones);
-    all_unless_default(value_text);
-  }
+  HW_FIELDS(RecordRecipe, key, serializer, key_count, key_text, seed, tombstones, value_text)
   HW_FIELDS(RemoteReplica, broker, end, caught_up, last_fetch, leader_end_at_last_fetch, log_start, end_changed)
   HW_FIELDS(Topic, index, name, id, internal, deleted, created, removed, config, slots, event, config_event)
   HW_FIELDS(TopicConfig, overrides, min_isr, unclean, max_message_bytes, unpacked_record_max_bytes, log_append, compact, deletes, before_max_ms,
@@ -218,7 +219,7 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
   HW_FIELDS(msg::FetchPart, tp, offset, log_start, current_epoch, last_epoch, max_bytes, known_hw)
   HW_FIELDS(msg::FetchedPart, tp, error, high_watermark, log_start, last_stable, aborted, diverging, log_end,
             preferred_read_replica, current_epoch, entries)
-  HW_FIELDS(msg::HeartbeatAnswer, error, fenced, should_shutdown, metadata)
+  HW_FIELDS(msg::HeartbeatAnswer, error, fenced, should_shutdown, led_nothing, metadata)
   HW_FIELDS(msg::InitProducerIdAnswer, error, producer_id, producer_epoch)
   HW_FIELDS(msg::ListOffsets, parts, replica)
   HW_FIELDS(msg::ListOffsetsAnswer, parts)
@@ -257,7 +258,7 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
   HW_FIELDS(msg::Decided, what, upto, controller, epoch, partitions)
   HW_FIELDS(msg::DecidedAnswer, error)
   HW_FIELDS(msg::ControlledShutdown, epoch)
-  HW_FIELDS(msg::ControlledShutdownAnswer, error, remaining)
+  HW_FIELDS(msg::ControlledShutdownAnswer, error, remaining, led_nothing)
   HW_FIELDS(ToldBroker, to, session, told, telling, corr, step)
   HW_FIELDS(HostedController, epoch, session, ready, rebalance, tell_isr, retry, wake, upto, brokers)
   HW_FIELDS(ZookeeperSession, broker, alive, incarnation, epoch, ended, event, hosted)
@@ -345,7 +346,7 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
   void struct_(const txn::LookForSilence&) {}
   void struct_(const txn::LookForTimeouts&) {}
   void struct_(const txn::Nothing&) {}
-  HW_FIELDS(ClientConnection, broker, state, failures, not_before, generation)
+  HW_FIELDS(ClientConnection, broker, state, failures, not_before, generation, requests)
   HW_FIELDS(ClientNetwork, self, next_corr, request_timeout, retry_backoff, retry_backoff_max, metadata_max_age, auto_create, connections,
             pending, given_up, turn, topics, known, refresh, metadata_corr, refreshed, refresh_not_before, fruitless)
   HW_FIELDS(ClientRequest, corr, to, what, sent, deadline, batches)
@@ -407,6 +408,30 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
   HW_FIELDS(Disks, dirs, capacity_event, unreported_since, replaced)
   HW_FIELDS(ReplicationQuota::Sample, start, last, bytes)
   HW_FIELDS(TransferQueue, waiting, bytes, free_since)
+  HW_FIELDS(TransferQueue::Transfer, message, bytes, ready, extra)
+  HW_FIELDS(ReplicationQuota, samples, rate)
+  HW_FIELDS(ReplicationQuotas, leader, follower, second, windows, window)
+  HW_FIELDS(BrokerFaults, lag, disk_delay, disk_size, bandwidth, failed_disks)
+  HW_FIELDS(Broker, id, rack, state, paused_from, state_since, generation, clean_shutdown, start_again, lose_on_start, state_event, fault_event,
+            power_loss, registered, fenced, epoch, applied, next_corr, next_wait, controller, controller_epoch, controllers_tried, asked_controller,
+            heartbeat_corr, heartbeat_sent, config, faults, disk_free, replicas, replica_of_slot, fetchers, waiting_fetches, purgatory,
+            purgatory_watched, inbox, blocked_produces, deferred, topics_asked, groups, transactions, shares, sessions, deletes, logger_levels,
+            forwards, disks, quotas, sending, receiving, compaction)
+  HW_FIELDS(Replica, tp, slot, log, hw_checkpoint, hosted, dir, role, leader, epoch, partition_epoch, epoch_start, isr, remotes, pending_isr, waiting,
+            readers, recovering, must_query_epoch, reached_leader_hw, throttle_reported, not_before, frozen, slow, fault_event, cut_event)
+  HW_FIELDS(BrokerRegistration, id, rack, registered, fenced, shutting_down, epoch, incarnation, shutdown_offset, last_contact, has_session, reported,
+            alive_versions, offline_replicas)
+  HW_FIELDS(msg::Heartbeat, epoch, metadata, want_shutdown, offline_replicas)
+  HW_FIELDS(ConsumedPartition, tp, position, committed, high_watermark, epoch, checked, asked_committed, not_before, preferred_replica, preferred_until,
+            fetched, blocked_by)
+  HW_FIELDS(ConsumerSettings, offset_reset, assignors, session_timeout, heartbeat_interval, max_poll_interval, auto_commit, commit_interval,
+            fetch_max_wait, fetch_min_bytes, partition_fetch_bytes, rack, read_committed, allow_auto_create, retry_backoff, retry_backoff_max,
+            request_timeout, metadata_max_age, max_poll_records, record_limit, share, work, answer, consumer_protocol, instance, commit,
+            poison_partition, poison_offset, skip_poison)
+  HW_FIELDS(msg::GroupHeartbeat, group, member, generation, instance)
+  HW_FIELDS(msg::JoinGroup, group, member, client, session_timeout, rebalance_timeout, assignors, subscription, instance)
+  HW_FIELDS(msg::OffsetCommit, group, member, generation, offsets, instance)
+  HW_FIELDS(msg::SyncGroup, group, member, generation, assignments, instance)
 #undef HW_FIELDS
 };
 
@@ -414,13 +439,6 @@ class Hash : public ConsumerHash<BrokerHash<ValueHash<Hash>>> {
 
 std::uint64_t state_hash(const World& world) {
   Hash hash;
-  hash.add(world);
-  return hash.value();
-}
-
-std::uint64_t state_hash_without_texts(const World& world) {
-  Hash hash;
-  hash.with_texts = false;
   hash.add(world);
   return hash.value();
 }

@@ -11,7 +11,5 @@ namespace hw::history {
 /// Left out is what only serves pictures (World::touched, World::trace), what waits for a socket (External::outbox), and what tells how the
 /// state came about but decides nothing: events run, numbers of messages, where things lie in their tables.
 std::uint64_t state_hash(const World& world);
-/// The same without texts for people. A session file keeps only the English of a text that came in, so it needs this one.
-std::uint64_t state_hash_without_texts(const World& world);
 
 }  // namespace hw::history

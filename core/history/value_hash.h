@@ -5,6 +5,7 @@
 #include <bit>
 #include <cstdint>
 #include <deque>
+#include <list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -23,8 +24,6 @@ namespace hw::history {
 template <class Self>
 class ValueHash {
  public:
-  bool with_texts = true;
-
   std::uint64_t value() const { return h_; }
 
   void number(std::uint64_t n) {
@@ -62,13 +61,9 @@ class ValueHash {
     else
       static_cast<Self*>(this)->struct_(x);
   }
-  /// Messages count in their first released wording, because saved sessions hold hashes, and those must outlast a rewording.
-  void add(TextId id) {
-    if (with_texts) bytes(former_wording_of(id));
-  }
-  void add(const Text& text) {
-    if (with_texts) bytes(text.in(Catalog::former()));
-  }
+  /// A session file keeps only the English of a text that came in.
+  void add(const Text& text) { bytes(text.english()); }
+  void add(TextId id) { bytes(wording_of(id)); }
   template <class T>
   void add(const std::vector<T>& list) {
     number(list.size());
@@ -76,6 +71,11 @@ class ValueHash {
   }
   template <class T>
   void add(const std::deque<T>& list) {
+    number(list.size());
+    for (const T& x : list) add(x);
+  }
+  template <class T>
+  void add(const std::list<T>& list) {
     number(list.size());
     for (const T& x : list) add(x);
   }
@@ -115,15 +115,10 @@ class ValueHash {
     visit([this](const auto& x) { this->add(x); }, v);
   }
   /// Where messages lie in their table comes of what else was sent; struct_(State) adds the messages themselves.
-  void add(const std::vector<MessagePlace>& places) { number(places.size()); }
+  void add(MessagePlace /*place*/) {}
   template <class... T>
   void all(const T&... x) {
     (add(x), ...);
-  }
-  /// For fields that release 0.1.0 did not have. Its sessions hold hashes, which must still match if a run never uses these fields.
-  template <class... T>
-  void all_unless_default(const T&... x) {
-    if (!((x == T{}) && ...)) all(x...);
   }
 
  private:

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <deque>
 #include <mutex>
+#include <random>
 #include <set>
 #include <string>
 #include <thread>
@@ -66,7 +67,7 @@ struct Proxies::Impl {
   struct Stream {
     Stream(const asio::any_io_executor& on, Way which) : way(which), news(on), room(on) {}
     Way way;
-    BrokerId fetcher = kNoBroker;  // whose fetches go this way
+    BrokerId fetcher = kNoBroker;  // whose fetch responses go this way
     std::deque<Piece> pieces;
     std::size_t held_bytes = 0;
     asio::steady_timer news, room;
@@ -131,7 +132,8 @@ struct Proxies::Impl {
     error_code ignored;
     for (tcp::socket* s : {&near, &far}) s->set_option(tcp::no_delay(true), ignored);
     const auto link = std::make_shared<Link>(std::move(near), std::move(far), Way{*from, to});
-    if (caller.fetches) link->there.fetcher = caller.broker;
+    // As in the simulation, a lag delays the responses. With delayed requests, a waiting fetch would still get the next record at once.
+    if (caller.fetches) link->back.fetcher = caller.broker;
     links.insert(link);
     if (!first.empty()) add(link->there, std::move(first));
     spawn(read(link, link->near, link->there));

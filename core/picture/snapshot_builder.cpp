@@ -308,6 +308,7 @@ void SnapshotBuilder::refresh_brokers(const World& world) {
     view.state_since = b.state_since;
     if (const BrokerRegistration* r = world.meta.broker(b.id)) view.last_heartbeat = r->last_contact;
     view.session_timeout = world.config.session_timeout;
+    view.previous_session_ends = controller::previous_session_end(world, b);
     view.metadata_offset = b.applied.v;
     view.metadata_behind = b.working() ? world.meta.offset().v - b.applied.v : 0;
     for (const ZookeeperSession& s : world.zookeeper.sessions)
@@ -379,6 +380,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->listeners = pace.listeners;
   out->what_if = pace.what_if;
   out->preset = world.preset.name;
+  out->rules = world.preset.release;
   out->seed = world.seed;
   out->elr = world.preset.has(Rule::elr);
   out->lag_time_max = world.config.lag_time_max;

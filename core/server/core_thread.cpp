@@ -110,7 +110,7 @@ struct CoreThread::Impl {
     return ask_files([this, path = std::move(path), rerun](api::CommandId id) {
       opening = engine.begin_opening(id);
       if (!opening) return session_files.forget(id);
-      session_files.start_opening(id, path, [this, id, rerun](Result<scenario::OpenedSession> opened) {
+      session_files.start_opening(id, path, {.todays = rerun}, [this, id, rerun](Result<scenario::OpenedSession> opened) {
         asio::post(io, [this, id, rerun, opened = std::make_shared<Result<scenario::OpenedSession>>(std::move(opened))] {
           opening = false;
           asio::post(io, [this] { run_waiting(); });

@@ -26,7 +26,8 @@ class SessionFiles {
   /// For a command that was announced, but is refused.
   void forget(api::CommandId id);
   void start_saving(api::CommandId id, std::string path, scenario::SessionContents contents, std::function<void(Status)> done);
-  void start_opening(api::CommandId id, std::string path, std::function<void(Result<scenario::OpenedSession>)> done);
+  void start_opening(api::CommandId id, std::string path, scenario::SessionRules rules,
+                     std::function<void(Result<scenario::OpenedSession>)> done);
 
   /// From 0 to 1, or nothing if the command is not pending.
   std::optional<double> progress(api::CommandId id);

@@ -38,6 +38,13 @@ class Scheduler {
   }
   void after(Duration span, Item item) { at(now_ + span, item); }
 
+  /// Moves each entry to the time that `when` gives for it, which must not be in the past.
+  template <class When>
+  void reschedule(When when) {
+    for (Entry& entry : heap_) entry.at = when(std::as_const(entry));
+    std::make_heap(heap_.begin(), heap_.end(), Later{});
+  }
+
   /// Takes the next entry and moves the clock to it.
   Item pop() {
     std::pop_heap(heap_.begin(), heap_.end(), Later{});

@@ -52,7 +52,7 @@ Offset committed_offset(const World& world, TopicPartition tp) {
 void OwnConnection::send(engine::Engine& engine, BrokerId broker, wire::Request request) {
   const World& world = engine.live_cluster()->world();
   const auto open = world.external.connections.find(id_);
-  if (open == world.external.connections.end() || open->second.broker != broker || open->second.corr != 0) {
+  if (open == world.external.connections.end() || open->second.broker != broker || open->second.requests.corr != 0) {
     if (id_ != 0) engine.outside(external::Closed{id_, {}});
     id_ = kFirstOwnConnection + static_cast<std::int32_t>(world.inputs);
     engine.outside(external::Opened{id_, broker, "127.0.0.1:0"});

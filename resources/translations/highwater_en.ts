@@ -97,10 +97,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The new leader lacked %n record(s). The %1 with acks=all were not acknowledged yet, so their producer sent them again.</source>
+        <source>The new leader lacked %n record(s), %1 of them with acks=all. That producer had no acknowledgement yet, so it sent its records again.</source>
         <translation>
-            <numerusform>The new leader lacked %n record. The %1 with acks=all were not acknowledged yet, so their producer sent them again.</numerusform>
-            <numerusform>The new leader lacked %n records. The %1 with acks=all were not acknowledged yet, so their producer sent them again.</numerusform>
+            <numerusform>The new leader lacked %n record, %1 of them with acks=all. That producer had no acknowledgement yet, so it sent its records again.</numerusform>
+            <numerusform>The new leader lacked %n records, %1 of them with acks=all. That producer had no acknowledgement yet, so it sent its records again.</numerusform>
         </translation>
     </message>
 </context>

@@ -1080,9 +1080,9 @@
         <translation>Leader 被强制终止。</translation>
     </message>
     <message numerus="yes">
-        <source>The new leader lacked %n record(s). The %1 with acks=all were not acknowledged yet, so their producer sent them again.</source>
+        <source>The new leader lacked %n record(s), %1 of them with acks=all. That producer had no acknowledgement yet, so it sent its records again.</source>
         <translation>
-            <numerusform>新 Leader 缺少 %n 条消息。其中 acks=all 的 %1 条尚未确认，所以生产者重新发送了它们。</numerusform>
+            <numerusform>新 Leader 缺少 %n 条消息，其中 %1 条是 acks=all 的。该生产者尚未收到确认，所以重新发送了它的消息。</numerusform>
         </translation>
     </message>
     <message>
@@ -6702,6 +6702,10 @@ Type its name to continue: %1</source>
         <translation>须经 Unclean 选举才能担任 Leader</translation>
     </message>
     <message>
+        <source>cannot register until its old session ends in %1</source>
+        <translation>旧会话在 %1 后结束，之后才能注册</translation>
+    </message>
+    <message>
         <source>clears in %1</source>
         <translation>%1 后追上</translation>
     </message>
@@ -7180,6 +7184,10 @@ Type its name to continue: %1</source>
         <translation>位移 %1</translation>
     </message>
     <message>
+        <source>old session ends in %1</source>
+        <translation>旧会话 %1 后结束</translation>
+    </message>
+    <message>
         <source>on one broker only</source>
         <translation>只在一个 broker 上</translation>
     </message>
@@ -7418,6 +7426,10 @@ Type its name to continue: %1</source>
     <message>
         <source>waiting for partitions</source>
         <translation>等待分配分区</translation>
+    </message>
+    <message>
+        <source>waits %1</source>
+        <translation>等待 %1</translation>
     </message>
     <message>
         <source>was leader</source>
@@ -8445,6 +8457,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Sessions (*.hwsession);;All files (*)</source>
         <translation>会话文件 (*.hwsession);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>The run is the same with today&apos;s rules.</source>
+        <translation>按当前规则运行，结果相同。</translation>
     </message>
     <message>
         <source>The session remains available for a while under File &gt; Recent runs.</source>
@@ -9911,6 +9927,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>Highwater</translation>
     </message>
     <message>
+        <source>Highwater %1</source>
+        <translation>Highwater %1</translation>
+    </message>
+    <message>
         <source>Incidents and causes</source>
         <translation>问题与原因</translation>
     </message>
@@ -9953,6 +9973,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Replicas</source>
         <translation>副本</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
     </message>
     <message numerus="yes">
         <source>Run with %n broker(s), up to %1</source>
@@ -10882,6 +10906,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>Kafka %1</translation>
     </message>
     <message>
+        <source>Kafka %1, rules of Highwater %2</source>
+        <translation>Kafka %1，Highwater %2 的规则</translation>
+    </message>
+    <message>
         <source>Lessons</source>
         <translation>课程</translation>
     </message>
@@ -10918,6 +10946,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>版本预设</translation>
     </message>
     <message>
+        <source>Rerun with today&apos;s rules</source>
+        <translation>按当前规则重新运行</translation>
+    </message>
+    <message>
         <source>Show or hide the lessons (F2)</source>
         <translation>显示或隐藏课程（F2）</translation>
     </message>
@@ -10936,6 +10968,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Step to the next notable event and pause (Right)</source>
         <translation>单步到下一个重要事件并暂停（右方向键）</translation>
+    </message>
+    <message>
+        <source>This run keeps the rules of the release that saved it. Later releases corrected some of them. The file stays as it is.</source>
+        <translation>这次运行沿用保存它的版本的规则，其中有些已在之后的版本修正。文件不会改变。</translation>
     </message>
     <message>
         <source>Time</source>

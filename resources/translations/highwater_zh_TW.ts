@@ -1080,9 +1080,9 @@
         <translation>Leader 被強制終止。</translation>
     </message>
     <message numerus="yes">
-        <source>The new leader lacked %n record(s). The %1 with acks=all were not acknowledged yet, so their producer sent them again.</source>
+        <source>The new leader lacked %n record(s), %1 of them with acks=all. That producer had no acknowledgement yet, so it sent its records again.</source>
         <translation>
-            <numerusform>新 Leader 少了 %n 則訊息。其中 acks=all 的 %1 則尚未確認，所以生產者重新送出了它們。</numerusform>
+            <numerusform>新 Leader 少了 %n 則訊息，其中 %1 則是 acks=all 的。該生產者尚未收到確認，所以重新送出了它的訊息。</numerusform>
         </translation>
     </message>
     <message>
@@ -6702,6 +6702,10 @@ Type its name to continue: %1</source>
         <translation>須經 Unclean 選舉才能擔任 Leader</translation>
     </message>
     <message>
+        <source>cannot register until its old session ends in %1</source>
+        <translation>舊的工作階段在 %1 後結束，之後才能註冊</translation>
+    </message>
+    <message>
         <source>clears in %1</source>
         <translation>%1 後追上</translation>
     </message>
@@ -7180,6 +7184,10 @@ Type its name to continue: %1</source>
         <translation>位移 %1</translation>
     </message>
     <message>
+        <source>old session ends in %1</source>
+        <translation>舊工作階段 %1 後結束</translation>
+    </message>
+    <message>
         <source>on one broker only</source>
         <translation>只在一個 broker 上</translation>
     </message>
@@ -7418,6 +7426,10 @@ Type its name to continue: %1</source>
     <message>
         <source>waiting for partitions</source>
         <translation>等待分派分割區</translation>
+    </message>
+    <message>
+        <source>waits %1</source>
+        <translation>等待 %1</translation>
     </message>
     <message>
         <source>was leader</source>
@@ -8445,6 +8457,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Sessions (*.hwsession);;All files (*)</source>
         <translation>工作紀錄檔 (*.hwsession);;所有檔案 (*)</translation>
+    </message>
+    <message>
+        <source>The run is the same with today&apos;s rules.</source>
+        <translation>依目前的規則執行，結果相同。</translation>
     </message>
     <message>
         <source>The session remains available for a while under File &gt; Recent runs.</source>
@@ -9911,6 +9927,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>Highwater</translation>
     </message>
     <message>
+        <source>Highwater %1</source>
+        <translation>Highwater %1</translation>
+    </message>
+    <message>
         <source>Incidents and causes</source>
         <translation>問題與原因</translation>
     </message>
@@ -9953,6 +9973,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Replicas</source>
         <translation>副本</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>規則</translation>
     </message>
     <message numerus="yes">
         <source>Run with %n broker(s), up to %1</source>
@@ -10882,6 +10906,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>Kafka %1</translation>
     </message>
     <message>
+        <source>Kafka %1, rules of Highwater %2</source>
+        <translation>Kafka %1，Highwater %2 的規則</translation>
+    </message>
+    <message>
         <source>Lessons</source>
         <translation>課程</translation>
     </message>
@@ -10918,6 +10946,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>版本預設組</translation>
     </message>
     <message>
+        <source>Rerun with today&apos;s rules</source>
+        <translation>以目前的規則重新執行</translation>
+    </message>
+    <message>
         <source>Show or hide the lessons (F2)</source>
         <translation>顯示或隱藏課程（F2）</translation>
     </message>
@@ -10936,6 +10968,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Step to the next notable event and pause (Right)</source>
         <translation>單步到下一個重要事件並暫停（右方向鍵）</translation>
+    </message>
+    <message>
+        <source>This run keeps the rules of the release that saved it. Later releases corrected some of them. The file stays as it is.</source>
+        <translation>這次執行沿用儲存它的版本的規則，其中有些已在之後的版本修正。檔案不會改變。</translation>
     </message>
     <message>
         <source>Time</source>

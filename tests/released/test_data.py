@@ -52,8 +52,7 @@ class Data(ReleasedTest):
             with self.subTest(name):
                 done = self.call("print_session", name, *session["questions"])
                 self.assertEqual((done.returncode, done.stdout), (0, self.expected(name)), done.stderr)
-                if session["replays exactly"]:
-                    self.assertEqual(done.stderr, "", "the replay differs from the saved run")
+                self.assertEqual(done.stderr, "", "the session opens with a warning")
 
     @for_each_release("sessions.json")
     def test_the_program_reports_each_session(self, release):
@@ -61,8 +60,7 @@ class Data(ReleasedTest):
             with self.subTest(name):
                 done = self.call("highwater", "report", name, "--out", "report.html")
                 self.assertEqual(done.returncode, 0, done.stderr)
-                if session["replays exactly"]:
-                    self.assertEqual(done.stderr, "", "the replay differs from the saved run")
+                self.assertEqual(done.stderr, "", "the session opens with a warning")
                 text = re.sub(r"<[^>]*>", " ", (self.folder / "report.html").read_text(encoding="utf-8"))
                 for pattern in session["report shows"]:
                     self.assertIsNotNone(re.search(pattern, text), pattern)

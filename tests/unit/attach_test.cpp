@@ -198,11 +198,11 @@ TEST(Attach, QuestionsAreAnsweredInTheWordsOfKafkasTools) {
   Course course(0);
   course.look(Time{0}, {}, without_1());
   const auto ask = [&](const Command& question) { return answer(question, course.seen(), course, {}); };
-  const scenario::Answer described = ask(cmd::Describe{"orders", cmd::DescribeFilter::all});
+  const scenario::Answer described = ask(cmd::Describe{"orders"});
   ASSERT_TRUE(described.ok) << described.error.text;
   EXPECT_THAT(described.output, HasSubstr("Topic: orders\tTopicId: a\tPartitionCount: 2\tReplicationFactor: 3\tConfigs: min.insync.replicas=2"));
   EXPECT_THAT(described.output, HasSubstr("Leader: 2\tReplicas: 1,2,3\tIsr: 2,3"));
-  EXPECT_FALSE(ask(cmd::Describe{"nobody", cmd::DescribeFilter::all}).ok);
+  EXPECT_FALSE(ask(cmd::Describe{"nobody"}).ok);
   EXPECT_FALSE(ask(cmd::Ledger{}).ok) << "a real cluster has no ledger";
   const scenario::Answer lost = ask(cmd::WhatIf{BrokerId{2}, std::nullopt});
   ASSERT_TRUE(lost.ok) << lost.error.text;

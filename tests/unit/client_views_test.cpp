@@ -91,7 +91,7 @@ TEST_F(ClientViews, ALaggingFollowerBlocksAcksAllAndStallsTheConsumer) {
         "advance 22s"});
   EXPECT_EQ(pending(0).awaited, Awaited::brokers);
   EXPECT_THAT(pending(0).awaited_brokers, ElementsAre(BrokerId{2}));
-  EXPECT_EQ(pending(0).in_log, 5) << "max.in.flight.requests.per.connection";
+  EXPECT_EQ(pending(0).in_log, 1) << "the broker has not read the other four requests";
   EXPECT_EQ(pending(0).acked_at_risk, 0);
   EXPECT_EQ(snapshot()->producers.at(0).unanswered, lab_.producer("all").made - lab_.ledger("all").acked);
   const PartitionLog& log = lab_.leader_log("t", 0);

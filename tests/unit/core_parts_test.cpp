@@ -78,7 +78,7 @@ TEST(Placement, LeadersAreNeverPlacedOnFencedBrokers) {
 TEST(Placement, TheShiftedPlacementOfOldAgesIsBalanced) {
   for (std::uint64_t seed = 0; seed < 50; ++seed) {
     Random random{seed};
-    auto placed = place_shifted({BrokerId{0}, BrokerId{1}, BrokerId{2}}, 6, 3, random);
+    auto placed = place_shifted({{BrokerId{0}}, {BrokerId{1}}, {BrokerId{2}}}, 6, 3, random);
     ASSERT_TRUE(placed.ok());
     std::map<BrokerId, int> leads;
     for (const auto& replicas : placed.value()) ++leads[replicas.front()];

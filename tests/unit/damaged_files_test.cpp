@@ -128,10 +128,10 @@ std::string warning_of(const std::string& text) {
   return opened && opened.value().warning ? opened.value().warning->text.english() : "";
 }
 
-TEST(SessionFile, Version1IsComparedByItsHashOrSaysThatItCannotBe) {
+TEST(SessionFile, Version1IsComparedByItsEventCounts) {
   const std::string text = session_file();
-  EXPECT_THAT(warning_of(std::regex_replace(text, std::regex("\"end_state\":\"...."), "\"end_state\":\"0000")), HasSubstr("differs from the saved run in 2 places"));
-  EXPECT_THAT(warning_of(std::regex_replace(text, std::regex("end_state"), "state")), HasSubstr("opens under the rules of Kafka 4.1"));
+  EXPECT_EQ(warning_of(text), "");
+  EXPECT_THAT(warning_of(std::regex_replace(text, std::regex(R"(("end":\[\d+,\d+),)"), "$010,")), HasSubstr("differs from the saved run in 2 places"));
   const std::string only_second = std::regex_replace(text, std::regex("end_state\":\"bf"), "state\":\"bf");
   EXPECT_EQ(read_session("a.hwsession", only_second).value().session.made_by().preset, "4.1") << "the key can be missing on the first branch";
 }

@@ -342,7 +342,7 @@ TEST(HostBuilder, UncleanHeir) {
   EXPECT_EQ(partition_of(*s, 0).would_lose, 0) << "nobody would be elected";
   scene.run(cmd::ReplicaFreeze{{"test_repli", 0}, BrokerId{1}, true});
   scene.act(cmd::BrokerVerb::start, 1);
-  scene.advance(secs(5));
+  scene.advance(secs(12));
   s = scene.build_if();
   EXPECT_TRUE(topic_of(*s).unclean_enabled);
   EXPECT_EQ(partition_of(*s, 0).heir.v, 1);

@@ -80,6 +80,24 @@ std::string offsets_topic(const Preset& p) {
   return lab->world().meta.find(coordinator::kOffsetsTopic) == nullptr ? "not made" : "made";
 }
 
+std::string partitions_in_one_rack(const Preset& p) {
+  Preset with_zookeeper = find_preset("2.8").value();
+  with_zookeeper.set(Rule::places_by_rack, p.has(Rule::places_by_rack));
+  auto lab = lab_of(with_zookeeper, "cluster ids=0,1,2 racks=a,a,b preset=2.8 seed=1");
+  lab->say("topic create t partitions=6 replication=2");
+  const auto lacks_rack_b = [](const Partition& partition) { return !contains(partition.now().replicas, BrokerId{2}); };
+  return std::ranges::any_of(lab->world().meta.partitions(), lacks_rack_b) ? "some" : "none";
+}
+
+std::string restart_after_a_clean_stop(const Preset& p) {
+  auto lab = lab_of(p);
+  lab->say("stop broker 1");
+  lab->wait(secs(1));
+  lab->say("start broker 1");
+  lab->wait(secs(3));
+  return state_word(lab->world().brokers[1].state);
+}
+
 std::string partitions_of_few_records(const Preset& p) {
   auto lab = lab_of(p, "cluster ids=0 seed=1");
   lab->say("topic create t partitions=6 replication=1");
@@ -345,6 +363,8 @@ const std::map<Rule, Sides>& sides() {
       {Rule::isr_through_controller, {isr_without_a_controller, "Isr 2", "Isr 2,3"}},
       {Rule::reelected_knows_followers, {elected_again, "Isr 3", "Isr 3,2"}},
       {Rule::truncates_by_epoch, {returning_follower, "1 cut", "0 cut"}},
+      {Rule::places_by_rack, {partitions_in_one_rack, "some", "none"}},
+      {Rule::session_outlasts_shutdown, {restart_after_a_clean_stop, "running", "starting"}},
       {Rule::strict_offsets_replication, {offsets_topic, "made", "not made"}},
       {Rule::idempotent_producer,
        {[](const Preset& p) { return settings(p, {{"enable.idempotence", "true"}}, [](const ProducerSettings&) { return std::string("known"); }); },

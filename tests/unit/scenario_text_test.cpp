@@ -65,10 +65,11 @@ bool same(const T& a, const T& b) {
       const auto& [b1, b2, b3, b4, b5, b6, b7] = b;
       return same(a1, b1) && same(a2, b2) && same(a3, b3) && same(a4, b4) && same(a5, b5) && same(a6, b6) && same(a7, b7);
     } else {
-      static_assert(n == 10);
-      const auto& [a1, a2, a3, a4, a5, a6, a7, a8, a9, a10] = a;
-      const auto& [b1, b2, b3, b4, b5, b6, b7, b8, b9, b10] = b;
-      return same(a1, b1) && same(a2, b2) && same(a3, b3) && same(a4, b4) && same(a5, b5) && same(a6, b6) && same(a7, b7) && same(a8, b8) && same(a9, b9) && same(a10, b10);
+      static_assert(n == 12);
+      const auto& [a1, a2, a3, a4, a5, a6, a7, a8, a9, a10, a11, a12] = a;
+      const auto& [b1, b2, b3, b4, b5, b6, b7, b8, b9, b10, b11, b12] = b;
+      return same(a1, b1) && same(a2, b2) && same(a3, b3) && same(a4, b4) && same(a5, b5) && same(a6, b6) && same(a7, b7) && same(a8, b8) && same(a9, b9) && same(a10, b10) &&
+             same(a11, b11) && same(a12, b12);
     }
   }
 }
@@ -279,7 +280,8 @@ class Draw {
   void draw(cmd::Step& c) { c.count = number(1000) + 1; }
   void draw(cmd::Describe& c) {
     if (coin()) c.topic = name();
-    c.filter = static_cast<cmd::DescribeFilter>(number(4));
+    for (int i = 1; i <= 4; ++i)
+      if (number(2) == 0) c.filters.insert(static_cast<cmd::DescribeFilter>(i));
   }
   void draw(cmd::Groups& c) {
     if (coin()) c.group = name();
@@ -398,7 +400,7 @@ TEST(CommandText, FormsOfTheIssue) {
   EXPECT_DOUBLE_EQ(parsed_as<cmd::LinkLoss>("loss 1->2 12.5%").fraction, 0.125);
   EXPECT_EQ(parsed_as<cmd::Events>("events since=12s kind=isr_shrunk").since, Time{12000000});
   EXPECT_EQ(parsed_as<cmd::ConsumerStart>("consumer start c group=g topic=a,b").topics, (std::vector<std::string>{"a", "b"}));
-  EXPECT_EQ(parsed_as<cmd::Describe>("  describe\tt  under-min-isr # why").filter, cmd::DescribeFilter::under_min_isr);
+  EXPECT_EQ(parsed_as<cmd::Describe>("  describe\tt  under-min-isr # why").filters, std::set{cmd::DescribeFilter::under_min_isr});
 }
 
 TEST(CommandText, OneLineMayBeSeveralCommands) {

@@ -91,7 +91,7 @@ TEST_F(SessionThread, AReplayThatDiffersReplacesTheClusterOnlyOnRequest) {
   EXPECT_EQ(topics(), "mine");
   const api::CommandResult rerun = answer(core_.rerun_session(path));
   EXPECT_TRUE(rerun.ok);
-  EXPECT_THAT(rerun.output, HasSubstr("The replay differs from the saved run"));
+  EXPECT_THAT(rerun.output, HasSubstr("It differs from the run under the rules of Highwater 0.2"));
   EXPECT_EQ(topics(), "t");
 }
 

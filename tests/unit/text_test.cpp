@@ -51,10 +51,13 @@ TEST(MessageText, TheFormerWordingLastsForItsScope) {
 }
 
 TEST(MessageText, TheFormerOutputOfAScenarioMatchesOnlyTheSameFacts) {
-  const Result<scenario::Scenario> file = scenario::parse_scenario("a.hw", "cluster brokers=3\nadvance 1s\nstart broker 2\n");
-  ASSERT_TRUE(file.ok());
-  EXPECT_TRUE(scenario::FormerOutput(file.value()).printed(2, "broker 2 is running already"));
-  EXPECT_FALSE(scenario::FormerOutput(file.value()).printed(2, "broker 1 is running already"));
+  const auto matches = [](const std::string& expected) {
+    const Result<scenario::Scenario> file =
+        scenario::parse_scenario("a.hw", "cluster brokers=3\nadvance 1s\nstart broker 2\n----\n" + expected);
+    return scenario::FormerOutput(file.value()).matches(2, "broker 2 is already running");
+  };
+  EXPECT_TRUE(matches("broker 2 is running already"));
+  EXPECT_FALSE(matches("broker 1 is running already"));
 }
 
 }  // namespace

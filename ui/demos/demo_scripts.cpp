@@ -211,15 +211,16 @@ class DemoScripts {
            const std::int64_t leader = lostWith(run.now, api::Acks::leader);
            const std::int64_t all = lostWith(run.now, api::Acks::all);
            const std::int64_t lost = none + leader + all;
+           const auto lacked = recordsBehind(run.at_pause, BrokerId{1});
            return demoCaption(
                tr("Result: %n record(s) lost: %1 with acks=0, %2 with acks=1, %3 with acks=all.", nullptr, text::plural(lost))
                    .arg(none)
                    .arg(leader)
                    .arg(all),
-               lost > 0 ? tr("The new leader lacked %n record(s). The %1 with acks=all were not acknowledged yet, so their "
-                             "producer sent them again.",
-                             nullptr, recordsBehind(run.at_pause, BrokerId{1}))
-                              .arg(producerWith(run.at_pause, api::Acks::all).ledger.in_flight)
+               lost > 0 ? tr("The new leader lacked %n record(s), %1 of them with acks=all. That producer had no acknowledgement "
+                             "yet, so it sent its records again.",
+                             nullptr, lacked)
+                              .arg(lacked - lost)
                         : tr("acks=0 and acks=1 lose nothing only if the followers happen to be caught up."),
                lost > 0);
          }});

@@ -148,6 +148,7 @@ Html Report::howMade() const {
   };
   if (const QString version = QCoreApplication::applicationVersion(); !version.isEmpty()) row(tr("Highwater"), version);
   row(tr("Kafka version"), qs(s_->preset));
+  if (!s_->rules.empty()) row(tr("Rules"), tr("Highwater %1").arg(qs(s_->rules)));
   row(tr("Seed"), QString::number(s_->seed));
   QStringList ids;
   for (const auto& b : s_->brokers) ids << (b->rack.empty() ? QString::number(b->id.v) : QStringLiteral("%1 (%2)").arg(QString::number(b->id.v), qs(b->rack)));

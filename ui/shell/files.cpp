@@ -165,10 +165,23 @@ void Files::openRun(const QString& path) {
   work_.leave([this, path] { loadSession(path, Loading::copy); });
 }
 
-void Files::loadSession(const QString& path, Loading how) {
-  const api::CommandId id = bridge_.openSession(path, how == Loading::rerun, this, [this, path, how](const api::CommandResult& r) {
+void Files::rerunWithTodaysRules() {
+  work_.leave([this] {
+    const auto folder = std::make_shared<QTemporaryDir>();
+    if (!folder->isValid()) return showFileError(window_, folder->errorString());
+    const QString path = folder->filePath(QStringLiteral("rerun.hwsession"));
+    bridge_.saveSession(path, this, [this, folder, path](const api::CommandResult& r) {
+      if (r.ok) loadSession(path, Loading::rerun, folder);
+      else showFileError(window_, coreSaid(r.error));
+    });
+  });
+}
+
+void Files::loadSession(const QString& path, Loading how, std::shared_ptr<QTemporaryDir> folder) {
+  const api::CommandId id = bridge_.openSession(path, how == Loading::rerun, this, [this, path, how, folder](const api::CommandResult& r) {
     const auto& warning = r.session_warning;
-    emit messageRequested(!r.ok ? coreSaid(r.error) : warning ? coreSaid(warning->text) : how == Loading::own_file ? tr("Opened %1").arg(path) : tr("Run restored"));
+    const QString opened = how == Loading::own_file ? tr("Opened %1").arg(path) : how == Loading::copy ? tr("Run restored") : tr("The run is the same with today's rules.");
+    emit messageRequested(!r.ok ? coreSaid(r.error) : warning ? coreSaid(warning->text) : opened);
     // A replay that differs does not adopt the file, because Save would then replace the run as it was saved.
     if (r.ok && !warning && how == Loading::own_file) work_.opened(path, r.moment.cluster);
     if (!r.ok && !warning && !isCancelled(r)) return showFileError(window_, coreSaid(r.error));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QObject>
+#include <QTemporaryDir>
 #include <QString>
 #include <QStringList>
 #include <functional>
@@ -40,6 +41,8 @@ class Files : public QObject {
   void openSession(const QString& path);
   /// One of SessionKeeper::runs().
   void openRun(const QString& path);
+  /// Replaces a run that follows the rules of an earlier release.
+  void rerunWithTodaysRules();
   /// Asks whether to open what a program that crashed left behind.
   void offerSession(const QString& path, SessionKeeper& keeper);
   /// The core has failed: what that was, and where the session is.
@@ -81,7 +84,8 @@ class Files : public QObject {
   /// Once the cluster of that number is shown.
   void select(const api::Imported::Place& place, std::uint64_t cluster);
   enum class Loading : std::uint8_t { own_file, copy, rerun };
-  void loadSession(const QString& path, Loading how);
+  /// `folder` holds a temporary file until it has been read.
+  void loadSession(const QString& path, Loading how, std::shared_ptr<QTemporaryDir> folder = nullptr);
   void openExport(ExportDialog* dialog);
 
   HostBridge& bridge_;

@@ -195,6 +195,7 @@ void MainWindow::connectAll() {
   connect(canvas_, &ClusterCanvas::recordsWanted, track, [track](const api::RecordsWanted& wanted) { track->setRecordsPartition(wanted.partition); });
   connect(track, &TimeTrack::expandedChanged, actions_, &Actions::update);
 
+  connect(top_->rerunButton(), &QToolButton::clicked, files_, &Files::rerunWithTodaysRules);
   connect(top_, &TopBar::speedChosen, &bridge_, &HostBridge::setSpeed);
 
   connect(selected_, &Selected::changed, actions_, &Actions::update);

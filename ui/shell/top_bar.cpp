@@ -105,6 +105,10 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
   first->addWidget(listeners_);
   preset_ = roleLabel({}, "dim", this);
   first->addWidget(preset_);
+  rerun_ = new QToolButton(this);
+  rerun_->setObjectName(QStringLiteral("rerun_with_todays_rules"));
+  rerun_->hide();
+  first->addWidget(rerun_);
 
   connect(speed_, &QSlider::valueChanged, this, [this](int tick) {
     touched_.restart();
@@ -134,6 +138,8 @@ void TopBar::retranslate() {
   name(present_, tr("Present"), tr("Presentation mode: full screen with large text (F5)"));
   name(copy_, tr("Copy the bootstrap servers"), tr("Copy the bootstrap servers"));
   preset_->setAccessibleName(tr("Preset"));
+  rerun_->setText(tr("Rerun with today's rules"));
+  name(rerun_, rerun_->text(), tr("This run keeps the rules of the release that saved it. Later releases corrected some of them. The file stays as it is."));
   if (auto* overflow = menu_bar_->findChild<QToolButton*>()) overflow->setAccessibleName(tr("Menu"));
   fitTexts();
 }
@@ -219,7 +225,9 @@ void TopBar::apply(const api::Snapshot& s) {
     if (tickToSpeed(speed_->value()) != std::abs(s.speed)) speed_->setValue(speedToTick(std::abs(s.speed)));
     showSpeed(s.speed);
   }
-  preset_->setText(tr("Kafka %1").arg(text::qs(s.preset)));
+  preset_->setText(s.rules.empty() ? tr("Kafka %1").arg(text::qs(s.preset))
+                                   : tr("Kafka %1, rules of Highwater %2").arg(text::qs(s.preset), text::qs(s.rules)));
+  rerun_->setVisible(!s.rules.empty());
   preset_->setToolTip(tr("Simulates Kafka %1 with seed %2.").arg(text::qs(s.preset)).arg(s.seed));
   const bool had = listeners_->isHidden();
   listeners_->setVisible(!s.listeners.empty());

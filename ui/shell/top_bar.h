@@ -39,6 +39,8 @@ class TopBar : public QWidget {
   QPushButton* lessonsButton() const { return lessons_; }
   QPushButton* presentButton() const { return present_; }
   MinIsrControl& minIsr() const { return *min_isr_; }
+  /// Shown while the run follows the rules of an earlier release.
+  QToolButton* rerunButton() const { return rerun_; }
   QLabel* clockLabel() const { return clock_; }
   QWidget* listeners() const { return listeners_; }
 
@@ -64,7 +66,7 @@ class TopBar : public QWidget {
   QWidget* menu_row_;
   QMenuBar* menu_bar_;
   MinIsrControl* min_isr_;
-  QToolButton *play_, *step_, *copy_;
+  QToolButton *play_, *step_, *copy_, *rerun_;
   QSlider* speed_;
   QLabel *speed_text_, *clock_, *preset_, *demos_label_, *listen_text_;
   QWidget* listeners_;

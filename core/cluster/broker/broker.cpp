@@ -21,6 +21,7 @@
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/replica/replica.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/shares/shares.h"
 #include "core/cluster/txn/transactions.h"
 #include "core/cluster/world/bandwidth.h"
@@ -28,6 +29,7 @@
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/ports.h"
+#include "core/cluster/world/producer_requests.h"
 
 namespace hw {
 
@@ -77,8 +79,18 @@ void apply_all(World& world, Broker& b) {
   for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) replica::apply_state(world, b, Slot{static_cast<std::int32_t>(i)});
 }
 
+bool follows_before_registration(const World& world) {
+  return world.preset.has(Rule::kraft) && !world.preset.has(FormerRule::no_fetch_before_registration);
+}
+
 void on_registered(World& world, Broker& b, const msg::RegisterAnswer& a) {
   b.heartbeat_corr = 0;
+  // A process reads the metadata log and follows its leaders before it has registered. While its previous session is unfenced, it
+  // can even rejoin an ISR (recorded-sequences/*/restart-after-kill.1.jsonl).
+  if (a.error == ErrorCode::DUPLICATE_BROKER_REGISTRATION && !b.registered && follows_before_registration(world)) {
+    b.applied = std::max(b.applied, a.metadata);
+    apply_all(world, b);
+  }
   if (a.error != ErrorCode::NONE) return;  // the heartbeat timer tries again
   idle::wake_all(world, b);                // its fetches tell of the new epoch
   const bool first = !b.registered;
@@ -106,6 +118,8 @@ void is_up(World& world, Broker& b, TextId because) {
   fetcher::kick_all(world, b);
 }
 
+TextId stop_reason(bool led_nothing) { return led_nothing ? "broker.stopped.led_nothing"_msg : "broker.stopped.leadership_moved"_msg; }
+
 void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a) {
   b.heartbeat_corr = 0;
   if (a.error == ErrorCode::STALE_BROKER_EPOCH) {
@@ -118,7 +132,7 @@ void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a)
   b.fenced = a.fenced;
   apply_metadata(world, b, a.metadata);
   if (b.state == ProcessState::shutting_down && a.should_shutdown) {
-    finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, "broker.stopped.leadership_moved"_msg);
+    finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, stop_reason(a.led_nothing));
     return;
   }
   if (!a.fenced && b.state == ProcessState::starting) is_up(world, b, "broker.up.unfenced"_msg);
@@ -126,7 +140,7 @@ void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a)
 
 void on_controlled_shutdown_answer(World& world, Broker& b, const msg::ControlledShutdownAnswer& a) {
   if (b.state == ProcessState::shutting_down && a.error == ErrorCode::NONE && a.remaining == 0)
-    finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, "broker.stopped.leadership_moved"_msg);
+    finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, stop_reason(a.led_nothing));
 }
 
 /// The controller, a broker itself, tells what it has decided.
@@ -135,7 +149,8 @@ void on_decided(World& world, Broker& b, const msg::Message& m, const msg::Decid
   if ((b.state == ProcessState::starting && m.sent < b.state_since) || world.meta.broker(b.id)->epoch != b.epoch) return answer(world, m, msg::Disconnected{});
   // The same, for a request that a lossy link delayed until the broker had a new session: it predates that registration.
   const auto& registrations = world.meta.broker(b.id)->alive_versions;
-  if (b.state == ProcessState::starting && !registrations.empty() && registrations.back().second && d.upto < registrations.back().first)
+  if (b.state == ProcessState::starting && !registrations.empty() && registrations.back().second && d.upto < registrations.back().first &&
+      !world.preset.has(FormerRule::request_of_old_session))
     return answer(world, m, msg::Disconnected{});
   if (d.epoch < b.controller_epoch) {
     Event e;
@@ -218,6 +233,7 @@ void finish_stop(World& world, Broker& b, ProcessState state, bool clean, TextId
     if (!m.is_answer) refuse(world, m);
   }
   b.inbox.clear();
+  for (const msg::Message& m : std::exchange(b.blocked_produces, {})) bookkeeping::dropped(world, m);
   b.deferred.clear();
   if (clean && b.registered && world.zookeeper.exists) send(world, node(b.id), kZookeeperNode, 0, false, msg::EndSession{b.epoch});
   // The mark of a clean shutdown names the broker epoch (KIP-966): who never got one cannot wipe out the kill before.
@@ -251,10 +267,13 @@ Status stop(World& world, Broker& b) {
     finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, "broker.stopped.no_controlled_shutdown"_msg);
     return Done{};
   }
-  set_state(world, b, ProcessState::shutting_down, EventTone::notice, "broker.shutting_down"_msg, "broker.shutting_down.controlled"_msg);
+  const bool has_leaders = controller::leads_something(world, b.id) || world.preset.has(FormerRule::shutdown_without_leaders);
+  set_state(world, b, ProcessState::shutting_down, EventTone::notice, "broker.shutting_down"_msg,
+            has_leaders ? "broker.shutting_down.controlled"_msg : "broker.shutting_down.no_leaders"_msg);
   heartbeat_now(world, b);
   // A broker whose controller cannot be reached does not wait for ever.
-  plan(world, b, secs(30), timer::Task::shutdown_limit);
+  const bool waits_long = world.preset.has(Rule::kraft) && !world.preset.has(FormerRule::short_shutdown_limit);
+  plan(world, b, waits_long ? secs(300) : secs(30), timer::Task::shutdown_limit);
   return Done{};
 }
 
@@ -307,9 +326,12 @@ void start(World& world, Broker& b) {
   b.disk_free = world.now();
   const bool replaced = std::exchange(b.disks.replaced, false);
   CauseScope scope(world, replaced ? causes::log_dirs(b) : world.cause);
+  b.state = ProcessState::starting;
+  const bool waits = world.meta.broker(b.id)->fenced && controller::previous_session_end(world, b).value_or(Time{}) > world.now() + b.config.startup;
   set_state(world, b, ProcessState::starting, EventTone::notice, "broker.starting"_msg,
             replaced ? "broker.starting.empty_disk"_msg : b.has_offline_dir() ? "broker.starting.offline_log_dir"_msg :
-            b.generation == 1 ? "broker.starting.new"_msg : b.clean_shutdown ? "broker.starting.log_intact"_msg : "broker.starting.unclean_shutdown"_msg);
+            b.generation == 1 ? "broker.starting.new"_msg : !b.clean_shutdown ? "broker.starting.unclean_shutdown"_msg :
+            waits && !world.zookeeper.exists ? "broker.starting.previous_session"_msg : "broker.starting.log_intact"_msg);
   plan(world, b, b.config.startup, timer::Task::start);
 }
 
@@ -421,12 +443,14 @@ bool on_message(World& world, Broker& b, msg::Message& m, MessagePlace at) {
   }
   const bool from_controller = m.from.kind == NodeKind::controller || m.from == kZookeeperNode;
   const bool decided = holds_alternative<msg::Decided>(m.body);
-  if (!b.process_alive() || (!b.registered && (!from_controller || decided))) {
+  const bool fetched = m.is_answer && m.corr < 0 && follows_before_registration(world);
+  if (!b.process_alive() || (!b.registered && !fetched && (!from_controller || decided))) {
     // Connection refused. Answers to a process that is gone vanish.
     if (!m.is_answer && (!from_controller || decided)) refuse(world, m);
     return true;
   }
   if (m.is_answer && m.from.kind == NodeKind::controller && controllers::may_change(world) && controllers::asks_another(world, b, m)) return true;
+  if (producer_requests::must_wait(world, m, at)) return false;
   if (waits_for_disk(world, b, m)) {
     deliver_at(world, m, at, b.disk_free);
     return false;
@@ -436,6 +460,7 @@ bool on_message(World& world, Broker& b, msg::Message& m, MessagePlace at) {
   const EventSeq asked = causes::request(world, m);
   CauseScope scope(world, asked.v > 0 || b.state == ProcessState::running ? asked : b.state_event);
   dispatch(world, b, m);
+  if (!b.blocked_produces.empty()) replica::retry_blocked_produces(world, b);
   return true;
 }
 

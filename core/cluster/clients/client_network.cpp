@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/cluster/world/producer_requests.h"
 #include "core/cluster/world/world.h"
 
 namespace hw {
@@ -56,6 +57,7 @@ bool same_leaders(const msg::TopicMetadata& a, const msg::TopicMetadata& b) {
 
 void open(World& world, ClientNetwork& net, NodeId self) {
   net.self = self;
+  for (ClientConnection& c : net.connections) producer_requests::on_closed(world, c);
   net.connections.clear();
   for (const Broker& b : world.brokers) {
     ClientConnection c;
@@ -154,6 +156,7 @@ void connected_now(const World& world, ClientNetwork& net, BrokerId broker) {
 std::vector<ClientRequest> disconnect(World& world, ClientNetwork& net, BrokerId broker) {
   if (ClientConnection* c = connection(net, broker)) {
     c->state = State::down;
+    producer_requests::on_closed(world, *c);
     ++c->failures;
     c->not_before = world.now() + client_backoff(kReconnect, kReconnectMax, c->failures);
   }

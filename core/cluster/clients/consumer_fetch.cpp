@@ -10,6 +10,7 @@
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
 #include "core/cluster/clients/consumer_progress.h"
+#include "core/cluster/settings/former_rules.h"
 
 namespace hw::consumer {
 namespace {
@@ -64,7 +65,7 @@ void fetch(World& world, Consumer& c) {
     if (const auto* known = client::part(c.net, p.tp)) part.current_epoch = known->leader_epoch;
     requests[from].parts.push_back(part);
     // A follower rejects the fetch without this flag.
-    if (from == p.preferred_replica) requests[from].any_replica = true;
+    if (from == p.preferred_replica && !world.preset.has(FormerRule::follower_rejects_consumer)) requests[from].any_replica = true;
   }
   for (auto& [from, request] : requests) {
     if (!client::ready(world, c.net, from)) continue;

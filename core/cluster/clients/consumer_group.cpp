@@ -8,6 +8,7 @@
 #include "core/cluster/clients/consumer_parts.h"
 #include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/model/assignor.h"
+#include "core/cluster/settings/former_rules.h"
 
 namespace hw::consumer {
 namespace {
@@ -196,6 +197,7 @@ namespace {
 void complete_rebalance(World& world, Consumer& c, const std::vector<TopicPartition>& assignment) {
   // Kafka does not commit the partitions that it revokes here, so their new owner reads again what this member read during the
   // rebalance (recorded-rules/cooperative-revocation.txt). They are free only now, so the group must rebalance once more.
+  if (world.preset.has(FormerRule::commit_on_revocation) && revokes_any(c, assignment)) commit(world, c);
   if (take_share(c, assignment)) c.rejoin = true;
   metadata_changed(c);
   report_share(world, c);

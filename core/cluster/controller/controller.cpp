@@ -8,6 +8,7 @@
 
 #include "core/base/words.h"
 #include "core/cluster/controller/controller_parts.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/ports.h"
@@ -72,9 +73,10 @@ void unclean_return(World& world, BrokerId id, EventSeq cause) {
 void on_register(World& world, const msg::Message& m, const msg::RegisterBroker& r) {
   BrokerRegistration& b = *world.meta.broker(BrokerId{m.from.id});
   msg::RegisterAnswer reply;
-  if (b.registered && !b.fenced && b.incarnation != r.incarnation) {
+  if (b.incarnation != r.incarnation && session_end(world, b)) {
     // The old session must end first; the broker tries again (ClusterControlManager.registerBroker).
     reply.error = ErrorCode::DUPLICATE_BROKER_REGISTRATION;
+    reply.metadata = world.meta.offset();
     answer(world, m, reply);
     return;
   }
@@ -90,12 +92,16 @@ void on_register(World& world, const msg::Message& m, const msg::RegisterBroker&
                             r.clean_start ? "broker.registered.started"_msg : "broker.registered.unclean_restart"_msg, {std::to_string(b.id.v)},
                             causes::return_of(world, *world.broker(b.id)));
   if (!r.clean_start) unclean_return(world, b.id, seq);
+  // A cancelled reassignment can have put the stopped broker into an ISR (recorded-sequences/*/cancel-to-a-stopped-replica.1.jsonl).
+  else if (world.preset.has(Rule::elr) && !world.preset.has(FormerRule::cancellation_by_isr))
+    move_away(world, b.id, "election.cause.restart"_msg, {std::to_string(b.id.v)}, seq);
   b.registered = true;
   b.fenced = true;
   b.shutting_down = false;
   b.incarnation = r.incarnation;
   b.epoch = BrokerEpoch{world.meta.offset().v};
   b.last_contact = world.now();
+  b.has_session = false;
   alive_changed(world, b);
   reply.epoch = b.epoch;
   reply.metadata = world.meta.offset();
@@ -121,6 +127,7 @@ void on_heartbeat(World& world, const msg::Message& m, const msg::Heartbeat& h) 
     return;
   }
   b.last_contact = world.now();
+  b.has_session = true;
   b.reported = h.metadata;
   set_offline_replicas(world, b, h.offline_replicas);
   if (b.fenced) {
@@ -130,6 +137,8 @@ void on_heartbeat(World& world, const msg::Message& m, const msg::Heartbeat& h) 
       unfence(world, b);
   } else if (h.want_shutdown) {
     if (!b.shutting_down) {
+      // Only leaders have to wait until the other brokers know of their successors (recorded-sequences/*/stop-without-leaders.1.jsonl).
+      reply.should_shutdown = reply.led_nothing = !leads_something(world, b.id) && !world.preset.has(FormerRule::shutdown_without_leaders);
       begin_shutdown(world, b);
     } else {
       MetadataOffset lowest = world.meta.offset();
@@ -352,8 +361,10 @@ void end_sessions(World& world) {
 }
 
 void take_over(World& world) {
-  for (BrokerRegistration& b : world.meta.brokers)
-    if (b.registered && !b.fenced) b.last_contact = world.now();
+  for (BrokerRegistration& b : world.meta.brokers) {
+    b.has_session = b.registered && !b.fenced;
+    if (b.has_session) b.last_contact = world.now();
+  }
   world.controller.next_fence_check = kNever;
   schedule_fence_check(world);
 }

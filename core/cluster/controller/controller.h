@@ -109,4 +109,8 @@ void elect_leaderless(World& world, EventSeq cause);
 /// One change of one partition: stores it and reports what changed. False if nothing did.
 bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts args, EventSeq cause);
 
+bool leads_something(const World& world, BrokerId broker);
+/// If a starting broker cannot register because the session of its previous process still lasts, when that session ends.
+std::optional<Time> previous_session_end(const World& world, const Broker& broker);
+
 }  // namespace hw::controller

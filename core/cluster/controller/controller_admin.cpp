@@ -9,6 +9,7 @@
 #include "core/cluster/controller/controller_parts.h"
 #include "core/cluster/model/placement.h"
 #include "core/cluster/replica/replica.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/members.h"
 #include "core/cluster/world/views.h"
 
@@ -39,9 +40,10 @@ Status check_written_assignment(const Assignment& assignment) {
 
 Result<Assignment> place(World& world, std::int32_t partitions, std::int32_t replication) {
   if (!world.preset.has(Rule::kraft)) {
-    std::vector<BrokerId> live;
+    const bool by_rack = world.preset.has(Rule::places_by_rack) && !world.preset.has(FormerRule::placement_without_racks);
+    std::vector<UsableBroker> live;
     for (const BrokerRegistration& b : world.meta.brokers)
-      if (b.active()) live.push_back(b.id);
+      if (b.active()) live.push_back({b.id, by_rack ? b.rack : std::string()});
     if (live.empty())
       return Error{ErrorCode::INVALID_REPLICATION_FACTOR, fmt::format("Replication factor: {} larger than available brokers: 0.", replication)};
     return place_shifted(live, partitions, replication, world.random);

@@ -17,7 +17,6 @@ std::vector<BrokerId> may_lead(const World& world, BrokerId gone = kNoBroker);
 // --- controller_sessions.cpp
 /// It is fenced or not any more, or stops: brokers hear of it.
 void alive_changed(World& world, BrokerRegistration& broker);
-bool leads_something(const World& world, BrokerId broker);
 void begin_shutdown(World& world, BrokerRegistration& broker);
 /// Takes `gone` out of every ISR and leadership (generateLeaderAndIsrUpdates); `led_only`: only of partitions that it leads.
 void move_away(World& world, BrokerId gone, TextId because, const Texts& args, EventSeq cause, bool led_only = false);
@@ -32,5 +31,8 @@ EventSeq tell(World& world, EventKind kind, EventTone tone, const About& about, 
               Texts args, EventSeq cause);
 /// A line in the event log about a topic.
 EventSeq tell_topic(World& world, EventKind kind, const Topic& topic, TextId title, Texts args);
+
+/// When the broker's session ends without another heartbeat, or nothing if it has none. Until then, no other process can register with its id.
+std::optional<Time> session_end(const World& world, const BrokerRegistration& b);
 
 }  // namespace hw::controller

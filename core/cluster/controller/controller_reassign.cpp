@@ -7,6 +7,7 @@
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
+#include "core/cluster/settings/former_rules.h"
 
 namespace hw::controller {
 
@@ -96,6 +97,14 @@ Status reassign(World& world, const cmd::Reassign& how) {
     for (BrokerId b : s.replicas)
       if (!contains(s.adding, b)) back.push_back(b);
     std::optional<std::vector<BrokerId>> isr = isr_kept(s, back);
+    if (world.preset.has(Rule::kraft) && !world.preset.has(FormerRule::cancellation_by_isr)) {
+      const bool may_be_unclean = unclean_enabled(world, *topic);
+      if (may_be_unclean) change_to.election = Election::unclean;
+      // If no original replica is in the ISR, the first one becomes the ISR, whatever it lacks (PartitionReassignmentRevert;
+      // recorded-sequences/*/cancel-*.jsonl).
+      change_to.forced_isr = !isr || isr->empty();
+      if (change_to.forced_isr) isr = may_be_unclean ? std::optional(std::vector{back.front()}) : std::nullopt;
+    }
     if (!isr) return would_be_unclean(how.partition);
     change_to.replicas = back;
     change_to.isr = isr;

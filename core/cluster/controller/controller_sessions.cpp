@@ -2,6 +2,7 @@
 // that stops (KafkaController: onBrokerFailure, onBrokerStartup, doControlledShutdown).
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
+#include "core/cluster/settings/former_rules.h"
 
 namespace hw::controller {
 
@@ -28,6 +29,23 @@ void move_away(World& world, BrokerId gone, TextId because, const Texts& args, E
     how.acceptable = alive;
     change(world, Slot{static_cast<std::int32_t>(i)}, std::move(how), because, args, cause);
   }
+}
+
+std::optional<Time> session_end(const World& world, const BrokerRegistration& b) {
+  const Time end = b.last_contact + world.config.session_timeout;
+  for (const ZookeeperSession& session : world.zookeeper.sessions)
+    if (session.broker == b.id) return session.alive ? std::optional(end) : std::nullopt;
+  const bool outlasts_fencing = world.preset.has(Rule::session_outlasts_shutdown) && !world.preset.has(FormerRule::registration_within_session);
+  const bool lasts = !b.fenced || (outlasts_fencing && b.has_session && world.now() < end);
+  return b.registered && lasts ? std::optional(end) : std::nullopt;
+}
+
+std::optional<Time> previous_session_end(const World& world, const Broker& broker) {
+  const BrokerRegistration& b = *world.meta.broker(broker.id);
+  std::int64_t incarnation = b.incarnation;
+  for (const ZookeeperSession& session : world.zookeeper.sessions)
+    if (session.broker == b.id) incarnation = session.incarnation;
+  return broker.state == ProcessState::starting && incarnation != broker.generation ? session_end(world, b) : std::nullopt;
 }
 
 bool leads_something(const World& world, BrokerId id) {
@@ -79,6 +97,7 @@ void on_controlled_shutdown(World& world, const msg::Message& m) {
     reply.error = ErrorCode::BROKER_NOT_AVAILABLE;
     return answer(world, m, reply);
   }
+  reply.led_nothing = !b.shutting_down && !leads_something(world, b.id) && !world.preset.has(FormerRule::shutdown_without_leaders);
   if (b.shutting_down) move_away(world, b.id, "election.cause.controlled_shutdown"_msg, {std::to_string(b.id.v)}, world.broker(b.id)->state_event);
   else begin_shutdown(world, b);
   // A partition without another replica stays with it, and is not waited for.

@@ -7,6 +7,7 @@
 
 #include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/model/consumer_protocol.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/reply.h"
 #include "core/cluster/world/real_groups.h"
@@ -208,7 +209,7 @@ void set_state(const World& world, Group& group, GroupState state) {
 bool is_empty(const Group& group) { return state_of(group) == GroupState::empty; }
 
 // ClassicGroup.isSubscribedToTopic, ConsumerGroup.isSubscribedToTopic, StreamsGroup.isSubscribedToTopic
-bool subscribed_to(const Group& group, const std::string& topic) {
+bool subscribed_to(const World& world, const Group& group, const std::string& topic) {
   if (group.type == GroupType::streams)
     return !group.members.empty() && group.streams->topology && reader_of(*group.streams->topology, topic) != nullptr;
   if (group.type != GroupType::classic)
@@ -219,7 +220,7 @@ bool subscribed_to(const Group& group, const std::string& topic) {
       if (p.name != group.assignor) continue;
       const auto topics = consumer_protocol::subscribed_topics(p.metadata);
       // Whose subscription cannot be read may use any topic.
-      if (!topics) return true;
+      if (!topics || (world.preset.has(FormerRule::whole_subscription) && !consumer_protocol::decode_subscription(p.metadata))) return true;
       if (std::find(topics->begin(), topics->end(), topic) != topics->end()) return true;
     }
   return !group.members.empty() && group.assignor.empty();

@@ -247,7 +247,7 @@ void on_expire_timer(World& world, Broker& broker) {
     std::vector<TopicPartition> over;
     for (const auto& [tp, offset] : group->offsets) {
       const Topic& topic = world.meta.topic(tp.topic);
-      if (!subscribed_to(*group, topic.name) && expired(world, broker, *group, offset) && !is_undecided(broker, *group, tp))
+      if (!subscribed_to(world, *group, topic.name) && expired(world, broker, *group, offset) && !is_undecided(broker, *group, tp))
         over.push_back(tp);
     }
     const bool all = over.size() == group->offsets.size() && !has_undecided(s, *group) && is_empty(*group) && group->pending.empty();

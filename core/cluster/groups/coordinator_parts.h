@@ -78,7 +78,7 @@ void report_generation(World& world, const Broker& broker, Group& group);
 void set_state(const World& world, Group& group, GroupState state);
 bool is_empty(const Group& group);
 /// Whether a member may use topics of that name now: then their offsets are not to be deleted.
-bool subscribed_to(const Group& group, const std::string& topic);
+bool subscribed_to(const World& world, const Group& group, const std::string& topic);
 
 void say(World& world, const Broker& broker, const Asker& asker, const JoinResult& result);
 void say(World& world, const Broker& broker, const Asker& asker, const SyncResult& result);

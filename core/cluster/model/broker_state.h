@@ -191,6 +191,7 @@ struct Broker {
   std::map<std::int64_t, PendingProduce> purgatory;
   bool purgatory_watched = false;             // a timeout check is scheduled
   std::vector<MessagePlace> inbox;            // arrived while paused
+  std::vector<msg::Message> blocked_produces; // Each waits for its partition's ISR to be written to ZooKeeper.
   std::vector<Timer> deferred;                // came due while paused
   std::map<std::string, Time> topics_asked;   // auto-creations on their way
   coordinator::State groups;

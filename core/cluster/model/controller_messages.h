@@ -30,6 +30,7 @@ struct HeartbeatAnswer {
   ErrorCode error = ErrorCode::NONE;
   bool fenced = true;
   bool should_shutdown = false;
+  bool led_nothing = false;  // It may stop at once for this reason.
   MetadataOffset metadata;
 };
 /// The metadata log reaches up to here; brokers follow it (KRaft's metadata fetch, without its long poll).

@@ -50,6 +50,8 @@ struct ReplicationQuota {
 
 struct ReplicationQuotas {
   ReplicationQuota leader, follower;
+  /// Only for FormerRule::throttle_per_second.
+  ReplicationQuota::Sample second;
   /// replication.quota.window.num and replication.quota.window.size.seconds.
   std::int64_t windows = 0;
   Duration window;

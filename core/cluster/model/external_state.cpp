@@ -10,7 +10,7 @@ ExternalConnection* find(External& external, std::int32_t connection) {
 std::vector<std::pair<NodeId, std::int64_t>> outstanding(const External& external, BrokerId broker) {
   std::vector<std::pair<NodeId, std::int64_t>> out;
   for (const auto& [id, c] : external.connections)
-    if (c.broker == broker && c.corr > 0) out.emplace_back(node_of(id), c.corr);
+    if (c.broker == broker && c.requests.corr > 0) out.emplace_back(node_of(id), c.requests.corr);
   return out;
 }
 

@@ -16,6 +16,7 @@
 #include "core/base/types.h"
 #include "core/cluster/model/fetch_session.h"
 #include "core/cluster/model/messages.h"
+#include "core/cluster/model/request_queue.h"
 #include "core/cluster/model/wire_request.h"
 
 namespace hw {
@@ -27,7 +28,7 @@ struct Endpoint {
 };
 
 struct ExternalConnection {
-  /// As `corr`: the broker has ended it. What its client sent meanwhile is not worked on.
+  /// As `requests.corr`: the broker has ended it. What its client sent meanwhile is not worked on.
   static constexpr std::int64_t kEnded = -1;
 
   BrokerId broker{-1};
@@ -35,9 +36,8 @@ struct ExternalConnection {
   std::string client_id, software;        // of its requests; "librdkafka 2.0.2" from ApiVersions
   ProducerIndex producer{-1};              // the drawn clients it feeds
   ConsumerIndex consumer{-1};
-  std::int64_t corr = 0;                  // of the request that is being worked on; 0: none
   EventSeq event{0};                      // its connecting: cause of what it asks for
-  std::deque<std::shared_ptr<const wire::Request>> queue;  // Kafka works on one request of a connection at a time
+  RequestQueue<std::shared_ptr<const wire::Request>> requests;
 };
 
 /// What the answer to a Produce needs beside the cluster's own.

@@ -46,8 +46,6 @@ struct InjectionState {
   std::map<std::string, std::pair<Time, EventSeq>> last_failures;
   /// The client ids that link faults name. See injected::node_of_client.
   std::vector<std::string> linked_clients;
-
-  bool unused() const { return next_id == 1 && linked_clients.empty(); }
 };
 
 }  // namespace hw

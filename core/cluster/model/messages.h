@@ -364,6 +364,7 @@ struct ControlledShutdown {
 struct ControlledShutdownAnswer {
   ErrorCode error = ErrorCode::NONE;
   std::int32_t remaining = 0;               // partitions that it still leads
+  bool led_nothing = false;
 };
 
 /// A simulated producer and the coordinator of its transactions: FindCoordinator, InitProducerId, EndTxn (transaction.version 2).

@@ -80,6 +80,7 @@ struct BrokerRegistration {
   std::int64_t incarnation = 0;
   MetadataOffset shutdown_offset{-1};  // of the record that began its controlled shutdown
   Time last_contact;
+  bool has_session = false;  // The active controller has heard from it. Its session ends a timeout after `last_contact`.
   MetadataOffset reported;   // the metadata it has applied, by its last heartbeat
   std::vector<std::pair<MetadataOffset, bool>> alive_versions;  // newest last: unfenced or not
   std::map<Slot, MetadataOffset> offline_replicas;              // Those in offline log directories, with the record that says so.

@@ -9,6 +9,8 @@
 
 #include "core/base/types.h"
 #include "core/cluster/model/messages.h"
+#include "core/cluster/model/request_queue.h"
+#include "core/cluster/model/timer.h"
 
 namespace hw {
 
@@ -35,6 +37,7 @@ struct ClientConnection {
   std::int32_t failures = 0;
   Time not_before{INT64_MIN / 2};     // reconnect.backoff.ms
   std::int64_t generation = -1;       // of the process it is connected to
+  RequestQueue<MessagePlace> requests;  // Those that have reached the broker: core/cluster/world/producer_requests.h.
 };
 
 struct ClientNetwork {

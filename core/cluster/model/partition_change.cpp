@@ -60,7 +60,7 @@ class Builder {
     last_known_leader(next);
     if (next == old_) return std::nullopt;
     next.partition_epoch = PartitionEpoch{old_.partition_epoch.v + 1};
-    return ChangedPartition{std::move(next), unclean_, by_last_known_, done_};
+    return ChangedPartition{std::move(next), unclean_ || change_.forced_isr, by_last_known_, done_};
   }
 
  private:

@@ -17,6 +17,7 @@ struct PartitionChange {
   std::vector<BrokerId> unclean_shutdown;                                // lost what they had not flushed: no ELR for them
   std::optional<bool> recovering;
   bool asked_by_leader = false;  // the leader's own change of its ISR (AlterPartition; in the ZooKeeper age a write of the leader)
+  bool forced_isr = false;       // `isr` names a replica that was not in sync, so its election is unclean.
   Election election = Election::online;
   std::vector<BrokerId> acceptable;  // may lead: alive, not shutting down
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -105,6 +106,18 @@ class Stripes {
   std::int32_t round_ = 0, unfenced_ = 0;
 };
 
+/// Orders the brokers as the first of each rack, then the second of each, and so on. Returns the number of racks. Racks count only if
+/// every broker has one.
+std::size_t alternate_racks(std::vector<UsableBroker>& brokers) {
+  const bool all_have_one = std::ranges::none_of(brokers, [](const UsableBroker& b) { return b.rack.empty(); });
+  std::map<std::string, std::set<BrokerId>> racks;
+  for (const UsableBroker& b : brokers) racks[all_have_one ? b.rack : std::string()].insert(b.id);
+  for (std::size_t placed = 0; placed < brokers.size();)
+    for (auto& [rack, ids] : racks)
+      if (!ids.empty()) brokers[placed++] = {ids.extract(ids.begin()).value(), rack};
+  return racks.size();
+}
+
 }  // namespace
 
 Result<std::vector<std::vector<BrokerId>>> place_striped(std::vector<UsableBroker> brokers, std::int32_t partitions,
@@ -121,21 +134,25 @@ Result<std::vector<std::vector<BrokerId>>> place_striped(std::vector<UsableBroke
   return out;
 }
 
-Result<std::vector<std::vector<BrokerId>>> place_shifted(std::vector<BrokerId> brokers, std::int32_t partitions,
+Result<std::vector<std::vector<BrokerId>>> place_shifted(std::vector<UsableBroker> brokers, std::int32_t partitions,
                                                          std::int32_t replication, Random& random) {
-  std::sort(brokers.begin(), brokers.end());
   const std::size_t n = brokers.size();
   if (replication > static_cast<std::int32_t>(n))
     return Error{ErrorCode::INVALID_REPLICATION_FACTOR,
                  fmt::format("Replication factor: {} larger than available brokers: {}.", replication, n)};
+  const std::size_t racks = alternate_racks(brokers);
   std::size_t start = random.below(n), shift = random.below(n);
   std::vector<std::vector<BrokerId>> out;
   for (std::size_t p = 0; p < static_cast<std::size_t>(partitions); ++p) {
     if (p > 0 && p % n == 0) ++shift;
-    std::size_t first = (p + start) % n;
-    std::vector<BrokerId> replicas{brokers[first]};
-    for (std::size_t j = 0; j + 1 < static_cast<std::size_t>(replication); ++j)
-      replicas.push_back(brokers[(first + 1 + (shift + j) % (n - 1)) % n]);
+    const std::size_t first = (p + start) % n;
+    std::vector<BrokerId> replicas{brokers[first].id};
+    std::set<std::string_view> used{brokers[first].rack};
+    for (std::size_t j = 0; std::ssize(replicas) < replication; ++j) {
+      const UsableBroker& next = brokers[(first + 1 + (shift * racks + j) % (n - 1)) % n];
+      // A rack gets a second replica only when every rack has one.
+      if (std::ranges::count(replicas, next.id) == 0 && (used.size() == racks || used.insert(next.rack).second)) replicas.push_back(next.id);
+    }
     out.push_back(std::move(replicas));
   }
   return out;

@@ -23,8 +23,8 @@ Result<std::vector<std::vector<BrokerId>>> place_striped(std::vector<UsableBroke
                                                          std::int32_t replication, Random& random, bool cordons = false);
 
 /// The ZooKeeper age's placement: first replica round robin from a random start, the others shifted by a random, growing gap
-/// (AdminUtils.assignReplicasToBrokers; no racks).
-Result<std::vector<std::vector<BrokerId>>> place_shifted(std::vector<BrokerId> brokers, std::int32_t partitions,
+/// (AdminUtils.assignReplicasToBrokers). If all brokers have a rack, a partition is spread over as many racks as possible (KIP-36).
+Result<std::vector<std::vector<BrokerId>>> place_shifted(std::vector<UsableBroker> brokers, std::int32_t partitions,
                                                          std::int32_t replication, Random& random);
 
 }  // namespace hw

@@ -4,11 +4,13 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/base/overloaded.h"
 #include "core/cluster/replica/cleaner.h"
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/replica_leader.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/throttles.h"
 
 namespace hw::fetcher {
@@ -228,6 +230,20 @@ void on_disconnected(World& world, Broker& broker, const msg::Message& m) {
     r.not_before = std::max(r.not_before, world.now() + broker.config.fetch_backoff);
   }
   kick(world, broker, f->leader);
+}
+
+void on_lag_lowered(World& world, const Broker& broker, Duration by) {
+  if (world.preset.has(FormerRule::lag_outlasts_fault)) return;
+  world.timers.reschedule([&](const auto& entry) {
+    Time at = entry.at;
+    const auto hasten = [&](const timer::Delivery& delivery) {
+      msg::Message& m = world.message(delivery.message);
+      if (m.to != node(broker.id) || !holds_alternative<msg::FetchAnswer>(m.body) || m.arrives != at) return;
+      at = m.arrives = std::min(at, std::max(at - by, world.now() + world.links.base()));
+    };
+    visit(Overloaded{hasten, [](const timer::OfCluster&) {}, [](const timer::OfBroker&) {}}, entry.item);
+    return at;
+  });
 }
 
 void on_wake(World& world, Broker& broker, BrokerId leader) {

@@ -17,6 +17,8 @@ msg::Fetch request_of(const Broker& broker, const Fetcher& f);
 inline std::int64_t corr_of(const Broker& broker, const Fetcher& f) { return -(broker.generation << 32 | f.asked); }
 /// The number of a follower's long poll at its leader: it has one at most. Others count from 1.
 inline std::int64_t wait_of(BrokerId follower) { return std::int64_t{INT32_MIN} + follower.v; }
+/// The fetch responses that are on their way to the broker arrive that much sooner.
+void on_lag_lowered(World& world, const Broker& broker, Duration by);
 /// Whether the follower considers itself in sync, so that no throttle holds it back.
 inline bool is_in_sync(const Broker& broker, const Replica& r) { return r.reached_leader_hw || contains(r.isr, broker.id); }
 /// Sends the next fetch to that leader if none is on its way.

@@ -19,6 +19,8 @@ void stop_serving(World& world, Broker& broker, Replica& r);
 void process_ended(World& world, Broker& broker, bool clean);
 
 void on_produce(World& world, Broker& broker, const msg::Message& message, const msg::Produce& request);
+/// Handles those of Broker::blocked_produces whose ISR has been written.
+void retry_blocked_produces(World& world, Broker& broker);
 /// A produce whose transaction was asked about: goes on where on_produce stopped (core/cluster/txn/transactions_verify.cpp).
 void produce_verified(World& world, Broker& broker, NodeId from, std::int64_t corr, const msg::Produce& request,
                       const txn::Verdicts& verdicts);

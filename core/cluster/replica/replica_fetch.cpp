@@ -148,7 +148,10 @@ Read read_part(World& world, Broker& broker, const msg::Fetch& request, const ms
   }
   const bool throttled = follower && throttles::may_apply(world, broker, throttles::Side::leader) && part.offset < limit &&
                          !contains(r->isr, request.replica) && throttles::holds_back(world, broker, throttles::Side::leader, part.tp, request.replica);
-  if (!throttled) read_entries(*r, request, part, limit, left, read);
+  const auto per_second = follower && throttles::may_apply(world, broker, throttles::Side::leader)
+                              ? throttles::rate_per_second(world, broker, *r, request.replica) : std::nullopt;
+  if (!throttled && !(per_second && throttles::bytes_this_second(world, broker) >= *per_second)) read_entries(*r, request, part, limit, left, read);
+  if (per_second) throttles::bytes_this_second(world, broker) += read.bytes;
   if (!follower) tell_transactions(r->log, request, read.out);
   read.speaks = read.bytes > 0 || !follower || part.known_hw != read.out.high_watermark || part.log_start < read.out.log_start;
   if (follower && first_look) heard_from(world, broker, *r, request, part, r->log.end());

@@ -1,5 +1,6 @@
 // Produce at the leader: checks, append, and when it is answered (ReplicaManager.appendRecords, DelayedProduce).
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -9,6 +10,7 @@
 #include "core/cluster/replica/log_validator.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/replica_leader.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/bookkeeping.h"
 #include "core/cluster/world/injected.h"
 #include "core/cluster/world/ports.h"
@@ -183,6 +185,16 @@ void await(World& world, Broker& broker, PendingProduce pending) {
     if (Replica* r = broker.replica(world.meta.slot_of(tp)); r->role == Replica::Role::leader) leader::appended(world, broker, *r);
 }
 
+// A leader that writes the ISR to ZooKeeper itself holds the partition's lock until ZooKeeper responds (Partition.maybeShrinkIsr;
+// recorded-rules/isolated-leader.txt).
+bool waits_for_isr_write(const World& world, const Broker& broker, const msg::Produce& request) {
+  if (world.preset.has(Rule::isr_through_controller) || world.preset.has(FormerRule::writes_during_isr_update)) return false;
+  return std::ranges::any_of(request.parts, [&](const msg::ProducePart& part) {
+    const Replica* r = broker.replica(world.meta.slot_of(part.tp));
+    return r != nullptr && r->pending_isr && r->pending_isr->corr > 0;
+  });
+}
+
 }  // namespace
 
 namespace leader {
@@ -200,7 +212,16 @@ void finish_part(World& world, Broker& broker, const WaitingAck& which, ErrorCod
 }  // namespace leader
 
 void on_produce(World& world, Broker& broker, const msg::Message& m, const msg::Produce& request) {
+  if (waits_for_isr_write(world, broker, request)) {
+    broker.blocked_produces.push_back(m);
+    broker.blocked_produces.back().body = request;
+    return;
+  }
   if (!ports::hold_produce(world, broker, m.from, m.corr, request)) produce_verified(world, broker, m.from, m.corr, request, {});
+}
+
+void retry_blocked_produces(World& world, Broker& broker) {
+  for (const msg::Message& m : std::exchange(broker.blocked_produces, {})) on_produce(world, broker, m, get<msg::Produce>(m.body));
 }
 
 void produce_verified(World& world, Broker& broker, NodeId from, std::int64_t corr, const msg::Produce& request,

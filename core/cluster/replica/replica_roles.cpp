@@ -142,7 +142,9 @@ void apply_state(World& world, Broker& broker, Slot slot) {
   Replica& r = host(world, broker, slot);
   touch(world, r.tp);
   if (broker.is_offline(r)) return;
-  if (s->leader == broker.id) {
+  if (s->leader == broker.id && !broker.registered) {
+    give_up_role(world, broker, r);  // It serves no requests yet.
+  } else if (s->leader == broker.id) {
     if (r.role == Replica::Role::leader && r.epoch == s->leader_epoch)
       update_leader(world, broker, r, *s);
     else if (r.role != Replica::Role::leader || s->leader_epoch > r.epoch)

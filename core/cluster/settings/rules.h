@@ -25,6 +25,7 @@ enum class Rule : std::uint8_t {
   isr_checked_twice,
   isr_writes_are_heard,
   reelected_knows_followers,
+  places_by_rack,
   truncates_by_epoch,
   strict_offsets_replication,
   idempotent_producer,
@@ -50,6 +51,7 @@ enum class Rule : std::uint8_t {
   holds_hw_below_min_isr,
   voters_change,
   asks_before_it_stands,
+  session_outlasts_shutdown,
   knows_elr,
   transactions_by_writing,
   elr,
@@ -89,6 +91,8 @@ inline constexpr RuleRow kRules[] = {
      {{2, 7}}, "KAFKA-1367"},
     {Rule::reelected_knows_followers, "reelected-knows-followers", "A leader that is elected again goes on knowing how far its followers' logs go", {0, 9}, kStill,
      "Partition.makeLeader (isNewLeader); recorded-rules/leader-elected-again.txt"},
+    {Rule::places_by_rack, "places-by-rack", "The replicas of a partition are placed in as many racks as possible", {0, 10}, kStill,
+     "KIP-36, recorded-rules/racks-with-zookeeper.txt"},
     {Rule::truncates_by_epoch, "truncates-by-epoch",
      "A follower asks the leader where its last epoch ends and cuts there; before that it cut to its own high watermark", {0, 11}, kStill,
      "KIP-101"},
@@ -147,6 +151,9 @@ inline constexpr RuleRow kRules[] = {
     {Rule::asks_before_it_stands, "asks-before-it-stands",
      "A controller that misses the leader asks first whether it would be elected; before that it began an epoch each time, and so deposed who led", {4, 0}, kStill,
      "KIP-996"},
+    {Rule::session_outlasts_shutdown, "session-outlasts-shutdown",
+     "A broker's session lasts for broker.session.timeout.ms after its last heartbeat, even after a controlled shutdown", {4, 0}, kStill,
+     "BrokerHeartbeatTracker, recorded-sequences/*/quick-restart.1.jsonl"},
     {Rule::knows_elr, "knows-elr", "eligible.leader.replicas.version may be 1", {4, 0}, kStill, "KIP-966"},
     {Rule::transactions_by_writing, "transactions-by-writing",
      "A partition joins a producer's transaction by being written to, and each end of one raises the producer's epoch", {4, 0}, kStill, "KIP-890"},
@@ -177,12 +184,18 @@ static_assert([] {
 }(), "each rule has its row");
 static_assert(static_cast<unsigned>(Rule::count) <= 64, "Preset::rules has a bit for each");
 
+/// What an earlier release of Highwater did: former_rules.h.
+enum class FormerRule : std::uint8_t;
+
 /// An age of Kafka as a cluster follows it.
 struct Preset {
   std::string name;  // "0.8", "4.1"
   KafkaVersion version;
   std::uint64_t rules = 0;  // a bit each
+  std::string release;       // The earlier release of Highwater whose rules apply, or empty.
+  std::uint64_t former = 0;  // Its former rules, a bit each.
 
+  bool has(FormerRule rule) const { return (former >> static_cast<unsigned>(rule) & 1) != 0; }
   bool has(Rule rule) const { return (rules >> static_cast<unsigned>(rule) & 1) != 0; }
   /// A cluster may differ from its age in a rule that a setting switches (eligible.leader.replicas.version).
   void set(Rule rule, bool on);

@@ -3,6 +3,7 @@
 
 #include "core/cluster/model/share_record.h"
 #include "core/cluster/replica/replica.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/shares/parts.h"
 #include "core/cluster/world/coordinator_topics.h"
 #include "core/cluster/world/views.h"
@@ -102,14 +103,15 @@ void store(World& world, Broker& broker, std::int32_t partition, std::shared_ptr
 }
 
 /// What speaks against it; NONE: nothing (ShareCoordinatorShard.maybeGet...Error).
-Told check(const Ask& ask, const Kept* known) {
+Told check(const Preset& preset, const Ask& ask, const Kept* known) {
   using What = Ask::What;
   const auto refuse = [](ErrorCode error, std::string text = {}) {
     return Told{error, text.empty() ? std::string(error_text(error)) : std::move(text), {}};
   };
-  if ((ask.what == What::write || ask.what == What::read) && ask.kept.leader_epoch < 0)
+  const bool checks_epochs = !preset.has(FormerRule::negative_share_epochs);
+  if (checks_epochs && (ask.what == What::write || ask.what == What::read) && ask.kept.leader_epoch < 0)
     return refuse(ErrorCode::INVALID_REQUEST, "The leader epoch cannot be a negative number.");
-  if ((ask.what == What::write || ask.what == What::initialize) && ask.kept.state_epoch < 0)
+  if (checks_epochs && (ask.what == What::write || ask.what == What::initialize) && ask.kept.state_epoch < 0)
     return refuse(ErrorCode::INVALID_REQUEST, "The state epoch cannot be a negative number.");
   if (ask.what == What::initialize)
     return known != nullptr && known->state_epoch > ask.kept.state_epoch ? refuse(ErrorCode::FENCED_STATE_EPOCH) : Told{};
@@ -119,7 +121,7 @@ Told check(const Ask& ask, const Kept* known) {
            : ask.what == What::read ? refuse(ErrorCode::INVALID_REQUEST, "Read operation on uninitialized share partition not allowed.")
                                     : Told{};
   if (ask.what != What::summary && known->leader_epoch > ask.kept.leader_epoch) return refuse(ErrorCode::FENCED_LEADER_EPOCH);
-  if (ask.what == What::write && known->state_epoch > ask.kept.state_epoch) return refuse(ErrorCode::FENCED_STATE_EPOCH);
+  if (ask.what == What::write && ask.kept.state_epoch >= 0 && known->state_epoch > ask.kept.state_epoch) return refuse(ErrorCode::FENCED_STATE_EPOCH);
   // Kafka fails with an internal exception when it merges such a batch, and keeps the state that it had.
   if (std::ranges::any_of(ask.kept.batches, [](const StateBatch& b) { return b.last < b.first || b.last.v == INT64_MAX; }))
     return refuse(ErrorCode::UNKNOWN_SERVER_ERROR, "Unable to write share group state: a state batch has an invalid offset range.");
@@ -141,7 +143,7 @@ void serve(World& world, Broker& broker, const Ask& ask, NodeId from, std::int64
   }
   const auto found = home->second.kept.find(key);
   const Kept* known = found == home->second.kept.end() ? nullptr : &found->second;
-  if (Told bad = check(ask, known); bad.error != ErrorCode::NONE) return tell(world, broker, from, corr, std::move(bad));
+  if (Told bad = check(world.preset, ask, known); bad.error != ErrorCode::NONE) return tell(world, broker, from, corr, std::move(bad));
   Store waiting;
   waiting.from = from;
   waiting.corr = corr;
@@ -155,8 +157,10 @@ void serve(World& world, Broker& broker, const Ask& ask, NodeId from, std::int64
     const bool whole = home->second.updates[key] >= kUpdatesMax;
     // A write that was retried can arrive after a later one, and must not take the start offset back.
     Kept update = ask.kept;
-    if (update.start <= known->start) update.complete = update.start < known->start ? known->complete : std::max(update.complete, known->complete);
-    update.start = std::max(update.start, known->start);
+    if (update.start <= known->start && !world.preset.has(FormerRule::share_start_moves_back)) {
+      update.complete = update.start < known->start ? known->complete : std::max(update.complete, known->complete);
+      update.start = known->start;
+    }
     Kept next = whole ? *known : update;
     if (whole) combine(next, update);
     return write(whole ? Kind::whole : Kind::update, std::move(next));

@@ -19,6 +19,7 @@
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/replica.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/top/settled.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
@@ -70,6 +71,7 @@ void begin(World& world, const std::vector<BrokerId>& down) {
     r.rack = b.rack;
     r.registered = true;
     r.fenced = contains(down, b.id);
+    r.has_session = !r.fenced;
     r.incarnation = b.generation = 1;
     MetadataOffset at = world.meta.append({MetadataRecord::Kind::broker, b.id.v});
     r.epoch = BrokerEpoch{at.v};
@@ -95,7 +97,8 @@ void begin(World& world, const std::vector<BrokerId>& down) {
     plan(b.config.hw_checkpoint, timer::Task::hw_checkpoint);
     // No check precedes the initial delay. Unless the delay is set, a longer interval decides, as in the released sessions.
     const bool is_set = world.static_settings.contains("log.initial.task.delay.ms");
-    plan(is_set ? b.config.initial_task_delay : std::max(b.config.initial_task_delay, b.config.retention_check), timer::Task::retention);
+    const Duration first_check = is_set ? b.config.initial_task_delay : std::max(b.config.initial_task_delay, b.config.retention_check);
+    plan(world.preset.has(FormerRule::early_retention_check) ? b.config.retention_check : first_check, timer::Task::retention);
     plan(b.config.producer_expiration_check, timer::Task::producer_expiry);
   }
   world.controller.published = world.meta.offset();
@@ -128,6 +131,10 @@ Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
   if (!fine) return fine.error();
   std::optional<Preset> preset = find_preset(how.preset);
   if (!preset) return bad(Text::of("cluster.error.unknown_preset"_msg, how.preset, fmt::join(preset_names(), ", ")));
+  const std::optional<std::uint64_t> former = former_rules_of(how.rules.empty() ? kReleases.back() : how.rules);
+  if (!former) return bad(Text::of("cluster.error.unknown_rules"_msg, how.rules, fmt::join(kReleases, ", ")));
+  preset->former = *former & ~how.corrected;
+  if (*former != 0) preset->release = how.rules;
   const bool has_quorum = how.controllers > 0 || !how.voters.empty();
   if (has_quorum && !preset->has(Rule::kraft)) return bad(Text::of("cluster.error.controllers_need_kraft"_msg, preset->name));
   if (how.controllers < 0 || how.controllers + std::ssize(how.voters) > kControllersMax) return bad(Text::of("quorum.error.too_many_controllers"_msg, kControllersMax));

@@ -202,6 +202,7 @@ class Execute {
     for (Broker& b : world_.brokers) {
       if (!belongs(world_, b)) continue;
       if (b.faults.any()) b.fault_event = seq;
+      if (b.faults.lag.us > 0) fetcher::on_lag_lowered(world_, b, b.faults.lag);
       log_dirs::on_faults_changed(world_, b, std::exchange(b.faults, {}));
       for (Replica& r : b.replicas) {
         if (!r.frozen && r.slow.us == 0) continue;
@@ -237,6 +238,7 @@ class Execute {
     b.fault_event = tell_fault(world_, EventKind::network_fault, value != Value{} ? C::fault.set : C::fault.cleared, {std::to_string(id.v), shown(value)}, id);
     CauseScope scope(world_, b.fault_event);
     log_dirs::on_faults_changed(world_, b, before);
+    if (b.faults.lag < before.lag) fetcher::on_lag_lowered(world_, b, before.lag - b.faults.lag);
     return said("");
   }
   Ok operator()(const cmd::FailDisk& c) {

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/cluster/settings/config_catalog.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/causes.h"
 
 namespace hw::throttles {
@@ -28,7 +29,8 @@ std::optional<std::int64_t> configured_rate(const World& world, BrokerId broker,
   const char* key = rate_key(side);
   const auto own = world.meta.dynamic_brokers.find(broker);
   const bool has_own = own != world.meta.dynamic_brokers.end() && own->second.contains(key);
-  if (!has_own && !at_age(kDefaultRateApplies, world.preset)) return std::nullopt;
+  const bool default_applies = at_age(kDefaultRateApplies, world.preset) || world.preset.has(FormerRule::default_throttle_rate);
+  if (!has_own && !default_applies) return std::nullopt;
   const cmd::Settings& settings = has_own ? own->second : world.meta.dynamic_defaults;
   if (!settings.contains(key)) return std::nullopt;
   return config_number(broker_configs(), settings, key);
@@ -42,6 +44,13 @@ bool names_replica(std::string_view list, PartitionIndex partition, BrokerId bro
     if ((at == 0 || !is_digit_at(at - 1)) && !is_digit_at(at + wanted.size())) return true;
   }
   return list.find('*') != std::string_view::npos;
+}
+
+bool is_listed(const World& world, const Broker& broker, Side side, TopicPartition tp) {
+  const cmd::Settings& settings = world.meta.topic(tp.topic).config.overrides;
+  const auto list =
+      settings.find(side == Side::leader ? "leader.replication.throttled.replicas" : "follower.replication.throttled.replicas");
+  return list != settings.end() && names_replica(list->second, tp.partition, broker.id);
 }
 
 /// `reassign throttle=` acts as Kafka's tool does: the old replicas are throttled as leaders, and the new ones as followers.
@@ -82,6 +91,7 @@ bool is_exceeded(const World& world, const Broker& broker, Side side, std::int64
 /// per second. Only a follower that was away for longer than its own throttle can hold it back finds the quota free.
 bool is_exceeded_by_empty_responses(const World& world, const Broker& leader, TopicPartition tp, BrokerId follower,
                                     std::int64_t rate) {
+  if (world.preset.has(FormerRule::free_empty_responses)) return false;
   constexpr double kEmptyResponseBytes = 16;
   const BrokerConfig& config = leader.config;
   if (static_cast<double>(rate) * config.fetch_wait_max.seconds() >= kEmptyResponseBytes) return false;
@@ -132,14 +142,10 @@ void configure(World& world) {
 }
 
 std::optional<std::int64_t> rate_of(const World& world, const Broker& broker, Side side, TopicPartition tp) {
+  if (world.preset.has(FormerRule::throttle_per_second)) return std::nullopt;
   if (const auto rate = reassignment_rate(world, broker.id, side, tp)) return rate;
   const std::optional<std::int64_t>& rate = quota_of(broker, side).rate;
-  if (!rate) return std::nullopt;
-  const cmd::Settings& settings = world.meta.topic(tp.topic).config.overrides;
-  const auto list =
-      settings.find(side == Side::leader ? "leader.replication.throttled.replicas" : "follower.replication.throttled.replicas");
-  if (list == settings.end() || !names_replica(list->second, tp.partition, broker.id)) return std::nullopt;
-  return rate;
+  return rate && is_listed(world, broker, side, tp) ? rate : std::nullopt;
 }
 
 bool holds_back(World& world, const Broker& broker, Side side, TopicPartition tp, BrokerId follower) {
@@ -167,6 +173,22 @@ void record(const World& world, Broker& broker, Side side, const msg::FetchAnswe
   if (samples.empty() || now - samples.back().start >= quotas.window) samples.push_back({now, now, 0});
   samples.back().last = now;
   samples.back().bytes += bytes;
+}
+
+std::optional<std::int64_t> rate_per_second(const World& world, const Broker& leader, const Replica& replica, BrokerId follower) {
+  if (!world.preset.has(FormerRule::throttle_per_second)) return std::nullopt;
+  if (const auto found = world.controller.throttles.find(replica.tp); found != world.controller.throttles.end())
+    return contains(world.meta.state(replica.tp).adding, follower) ? std::optional(found->second) : std::nullopt;
+  const auto own = world.meta.dynamic_brokers.find(leader.id);
+  if (own == world.meta.dynamic_brokers.end() || !own->second.contains(rate_key(Side::leader))) return std::nullopt;
+  const bool is_throttled = !contains(replica.isr, follower) && is_listed(world, leader, Side::leader, replica.tp);
+  return is_throttled ? leader.quotas.leader.rate : std::nullopt;
+}
+
+std::int64_t& bytes_this_second(const World& world, Broker& leader) {
+  ReplicationQuota::Sample& second = leader.quotas.second;
+  if (world.now() - second.start >= secs(1)) second = {world.now(), world.now(), 0};
+  return second.bytes;
 }
 
 bool applies(const World& world, TopicPartition tp, BrokerId follower) {

@@ -28,6 +28,10 @@ bool holds_back(World& world, const Broker& broker, Side side, TopicPartition tp
 /// Counts the throttled partitions of a follower's fetch response toward the broker's quota.
 void record(const World& world, Broker& broker, Side side, const msg::FetchAnswer& response, std::int64_t fetch_bytes);
 
+/// Under FormerRule::throttle_per_second, these two replace the quota: the leader's limit for a follower, and what it has sent.
+std::optional<std::int64_t> rate_per_second(const World& world, const Broker& leader, const Replica& replica, BrokerId follower);
+std::int64_t& bytes_this_second(const World& world, Broker& leader);
+
 /// Whether a throttle on either side applies to a follower that is not in the ISR.
 bool applies(const World& world, TopicPartition tp, BrokerId follower);
 

@@ -7,6 +7,7 @@
 #include "core/cluster/world/bandwidth.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/injected.h"
+#include "core/cluster/world/producer_requests.h"
 
 namespace hw {
 
@@ -163,6 +164,7 @@ MessageId send(World& world, NodeId from, NodeId to, std::int64_t corr, bool is_
   const MessageId id = message.id;
   const MessagePlace place = take_place(world, std::move(message));
   if (!world.bandwidth_limited || !bandwidth::enqueue(world, place, extra)) put_on_link(world, place, extra);
+  if (is_answer && to.kind == NodeKind::producer) producer_requests::on_response(world, from, to, corr);
   return id;
 }
 

@@ -165,10 +165,11 @@ Result<std::string> describe_topics(const World& world, const cmd::Describe& wha
   }
   std::string out;
   for (const Topic* topic : topics) {
-    if (what.filter == cmd::DescribeFilter::all) append_header(world, *topic, real_topic_ids, out);
+    if (what.filters.empty()) append_header(world, *topic, real_topic_ids, out);
     for (std::size_t p = 0; p < topic->slots.size(); ++p) {
       const PartitionState& state = world.meta.partition(topic->slots[p]).now();
-      if (passes(world, *topic, state, what.filter)) append_row(world, *topic, p, state, out);
+      const auto selects = [&](cmd::DescribeFilter filter) { return passes(world, *topic, state, filter); };
+      if (what.filters.empty() || std::ranges::any_of(what.filters, selects)) append_row(world, *topic, p, state, out);
     }
   }
   drop_last_newline(out);

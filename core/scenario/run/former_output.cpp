@@ -6,11 +6,13 @@
 
 namespace hw::scenario {
 
-bool FormerOutput::printed(std::size_t index, const std::string& expected) {
+bool FormerOutput::matches(std::size_t index, const std::string& output) {
+  const std::string expected = scenario_.steps[index].expected.value_or("");
+  if (output_matches(expected, output) || output_matches(expected, without_later_additions(output))) return true;
   const FormerWording former;
-  std::string output;
-  for (; next_ <= index; ++next_) output = session_.execute(scenario_.steps[next_].commands).output;
-  return output_matches(expected, without_later_additions(output));
+  std::string former_output;
+  for (; next_ <= index; ++next_) former_output = session_.execute(scenario_.steps[next_].commands).output;
+  return output_matches(expected, without_later_additions(former_output));
 }
 
 std::string without_later_additions(const std::string& output) {

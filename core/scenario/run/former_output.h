@@ -15,8 +15,8 @@ class FormerOutput {
  public:
   explicit FormerOutput(const Scenario& scenario) : scenario_(scenario) {}
 
-  /// Whether step `index` prints `expected`. Ask for steps in ascending order.
-  bool printed(std::size_t index, const std::string& expected);
+  /// Whether `output`, which step `index` prints today, or its former output is the expected one. Ask for steps in ascending order.
+  bool matches(std::size_t index, const std::string& output);
 
  private:
   const Scenario& scenario_;

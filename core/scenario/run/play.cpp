@@ -17,6 +17,7 @@
 #include "core/base/secret_lines.h"
 #include "core/scenario/run/expected_output.h"
 #include "core/scenario/run/former_output.h"
+#include "core/scenario/run/older_rules.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::scenario {
@@ -115,11 +116,14 @@ class Player {
       : scenario_(std::move(scenario)), options_(options), out_(out), err_(err), executor_(executor_for(scenario_, options)) {}
 
   int run() {
+    bool names_rules = false;
+    for_each_cluster(scenario_, [&](cmd::CreateCluster& cluster) {
+      cluster.seed = options_.seed.value_or(cluster.seed);
+      if (!options_.rules.empty()) cluster.rules = options_.rules;
+      names_rules = names_rules || !cluster.rules.empty();
+    });
     FormerOutput former(scenario_);
     for (ScenarioStep& step : scenario_.steps) {
-      if (options_.seed)
-        for (Command& command : step.commands)
-          if (auto* create = get_if<cmd::CreateCluster>(&command)) create->seed = *options_.seed;
       Answer answer = executor_->execute(step);
       outputs_.push_back(answer.output);
       if (!answer.ok) hide_secrets(answer, secret_tail(step.text));
@@ -130,8 +134,7 @@ class Player {
         complain(fmt::format("{}:{}: {}\n", scenario_.name, step.line, answer.error.text));
         return kFaulty;
       }
-      const bool matches = !step.expected || options_.record || output_matches(*step.expected, outputs_.back()) ||
-                           output_matches(*step.expected, without_later_additions(outputs_.back())) || former.printed(outputs_.size() - 1, *step.expected);
+      const bool matches = !step.expected || options_.record || former.matches(outputs_.size() - 1, outputs_.back());
       if (options_.json) print_json(step, answer, matches);
       else if (!step.expected && !answer.output.empty()) out_ << printable_lines(answer.output) << '\n';
       if (!answer.ok && !known_form) refuse(step, answer);
@@ -144,7 +147,9 @@ class Player {
       }
     }
     executor_->finish();
-    return options_.record ? record() : code_;
+    if (options_.record) return record();
+    if (code_ != kAsExpected && !names_rules && !options_.always_live) complain(older_rules_hint(scenario_));
+    return code_;
   }
 
   /// All that was said on `err`.
@@ -247,6 +252,12 @@ int play(const std::vector<std::string>& paths, const PlayOptions& options, std:
     worst = std::max(worst, code);
   }
   return worst;
+}
+
+void for_each_cluster(Scenario& scenario, const std::function<void(cmd::CreateCluster&)>& change) {
+  for (ScenarioStep& step : scenario.steps)
+    for (Command& command : step.commands)
+      if (auto* cluster = get_if<cmd::CreateCluster>(&command)) change(*cluster);
 }
 
 Result<Session> run_scenario(const Scenario& scenario, std::optional<Time> until) {

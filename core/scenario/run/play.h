@@ -64,6 +64,9 @@ Result<std::string> read_file_or_link(const std::string& path);
 /// Reads a file or a link, and all its commands.
 Result<Scenario> load_scenario(const std::string& path);
 
+/// Changes each `cluster` command.
+void for_each_cluster(Scenario& scenario, const std::function<void(cmd::CreateCluster&)>& change);
+
 /// Runs a scenario up to a moment of virtual time (its last `advance` is cut short, or time runs on after its end), or to its end.
 /// Errors: a line that is refused and has no expected output.
 Result<Session> run_scenario(const Scenario& scenario, std::optional<Time> until = std::nullopt);
@@ -83,6 +86,7 @@ struct PlayOptions {
   bool record = false;                   // write the output back instead of comparing
   bool json = false;                     // one JSON object a command on `out`
   std::optional<std::uint64_t> seed;     // instead of the seed of each `cluster`
+  std::string rules;                     // The release whose rules each `cluster` follows. Empty keeps those of the file.
   /// Makes the executor for files with a `listen`, which need sockets and a clock. Without it `listen` is an error there.
   std::function<std::unique_ptr<Executor>()> live;
   bool always_live = false;              // for all other files too

@@ -14,7 +14,7 @@
 #include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/apis/gate/frames.h"
-#include "core/history/state_hash.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/history/user_action.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session_outcome.h"
@@ -77,8 +77,8 @@ struct SavedByFad878c {};
 
 class Opening {
  public:
-  Opening(std::string path, std::istream& in, std::string_view preset, const SessionMonitor& monitor)
-      : path_(std::move(path)), source_(in), preset_(preset), monitor_(monitor) {}
+  Opening(std::string path, std::istream& in, std::string_view preset, const SessionMonitor& monitor, SessionRules rules)
+      : path_(std::move(path)), source_(in), preset_(preset), monitor_(monitor), rules_(rules) {}
 
   Result<OpenedSession> run() {
     Status opened = Done{};
@@ -179,13 +179,18 @@ class Opening {
     return Done{};
   }
 
-  Result<cmd::CreateCluster> cluster_of(const json& head) const {
+  Result<cmd::CreateCluster> cluster_of(const json& head) {
     std::string text = head.at("cluster").get<std::string>();
     if (text.find(" preset=") == std::string::npos) text += fmt::format(" preset={}", preset_);
     Result<Command> command = parse_command(text);
     if (!command) return here(command.error().text);
-    const auto* made_by = get_if<cmd::CreateCluster>(&command.value());
+    auto* made_by = get_if<cmd::CreateCluster>(&command.value());
     if (made_by == nullptr) return here("session.file.invalid_cluster_command"_msg);
+    // A run that was itself opened from an earlier release names its rules.
+    const std::string release = saved_.program.substr(0, saved_.program.rfind('.'));
+    if (made_by->rules.empty() && former_rules_of(release).value_or(0) != 0) made_by->rules = release;
+    if (rules_.todays && !made_by->rules.empty()) replaced_rules_ = std::exchange(made_by->rules, {});
+    made_by->corrected = rules_.corrected;
     return *made_by;
   }
 
@@ -229,7 +234,6 @@ class Opening {
     inputs_missing_ = end_.inputs - fork_.inputs;
     branch_ = id;
     head_line_ = line_;
-    state_ = head.value("end_state", "");
     open_ = true;
     return Done{};
   }
@@ -242,9 +246,7 @@ class Opening {
     if (!what) return what.error();
     go(before);
     const history::Place at = history::place_of(cluster_.world());
-    // Commit fad878c counted events in another way.
-    const bool counts_events = version_ == 1 && preset_ != kPresetOfFad878c;
-    if ((counts_events && at.steps != before.steps) || at.at != before.at) may_differ(wording_of("console.session.file.mismatch.position"_msg));
+    if (!has_reached(before)) may_differ(wording_of("console.session.file.mismatch.position"_msg));
     if (const auto* command = get_if<Command>(&what.value())) {
       const Result<Outcome> outcome = cluster_.execute(*command);
       if (!outcome.ok()) {
@@ -343,6 +345,12 @@ class Opening {
     out_.timeline->moved(cluster_);
   }
 
+  /// Version 1 also says how many events had run. Commit fad878c counted them in another way.
+  bool has_reached(const history::Place& saved) const {
+    const bool counts_events = version_ == 1 && preset_ != kPresetOfFad878c;
+    return cluster_.now() == saved.at && (!counts_events || cluster_.world().steps == saved.steps);
+  }
+
   Status end_branch() {
     if (!open_) return Done{};
     if (end_.at < cluster_.now()) return here("session.file.branch_ends_early"_msg);
@@ -350,10 +358,8 @@ class Opening {
     const std::size_t now = std::exchange(line_, head_line_);
     go(end_);
     line_ = now;
-    const auto is_saved = [&](std::uint64_t hash) { return state_ == fmt::format("{:016x}", hash); };
-    // Release 0.1.0 saved the hash with texts.
-    if (!state_.empty() && !is_saved(history::state_hash_without_texts(cluster_.world())) && !is_saved(history::state_hash(cluster_.world())))
-      may_differ(wording_of("console.session.file.mismatch.end_state"_msg));
+    // The hash in "end_state" is not compared: it covers wording and causes, which are not history.
+    if (!has_reached(end_)) may_differ(wording_of("console.session.file.mismatch.end_state"_msg));
     const auto saved = std::find_if(saved_.branches.begin(), saved_.branches.end(), [&](const api::SavedBranch& b) { return b.id == branch_.v; });
     if (!departure_ && saved != saved_.branches.end()) {
       api::SavedBranch corrected = *saved;
@@ -374,16 +380,18 @@ class Opening {
     if (!ids_.contains(current_)) return here(Text::of("session.file.current_branch_missing"_msg, current_.v));
     out_.session.go_on_from(out_.timeline->switch_to(ids_[current_], cluster_));
     if (!damage_.empty()) warn(Text::of("session.warning.partly_read"_msg, here(damage_).text));
+    else if (!replaced_rules_.empty() && (departure_ || differs_ > 0))
+      warn(Text::of("session.warning.rerun_differs"_msg, replaced_rules_, departure_.value_or(Text())));
     else if (departure_) warn(Text::of("session.warning.replay_differs"_msg, saved_.program, *departure_));
     else if (differs_ > 0) warn(english("console.session.file.warning.replay_differs"_msg, saved_.program, differs_, first_difference_));
-    else if (preset_ == kPresetOfFad878c) warn(Text::of("session.warning.not_verified"_msg, out_.session.made_by().preset));
     return Done{};
   }
 
-  std::string path_, first_difference_, state_;
+  std::string path_, first_difference_, replaced_rules_;
   SessionSource source_;
   std::string_view preset_;  // of a `cluster` command that names none
   const SessionMonitor& monitor_;
+  SessionRules rules_;
   std::int32_t version_ = 1;
   api::SavedRun saved_;
   std::optional<Text> departure_;
@@ -406,13 +414,13 @@ class Opening {
   }
 };
 
-Result<OpenedSession> replay_session(const std::string& path, std::istream& in, const SessionMonitor& monitor) {
+Result<OpenedSession> replay_session(const std::string& path, std::istream& in, const SessionMonitor& monitor, SessionRules rules = {}) {
   try {
-    return Opening(path, in, kPresetOfRelease010, monitor).run();
+    return Opening(path, in, kPresetOfRelease010, monitor, rules).run();
   } catch (const SavedByFad878c&) {
     in.clear();
     in.seekg(0);
-    return Opening(path, in, kPresetOfFad878c, monitor).run();
+    return Opening(path, in, kPresetOfFad878c, monitor, rules).run();
   }
 }
 
@@ -441,45 +449,15 @@ Result<std::shared_ptr<std::istream>> open_session_stream(const std::string& pat
   return Stream(std::make_shared<std::istringstream>(std::move(text.value())));
 }
 
-Result<OpenedSession> open_session(const std::string& path, const SessionMonitor& monitor) {
+Result<OpenedSession> open_session(const std::string& path, const SessionMonitor& monitor, SessionRules rules) {
   const Result<std::shared_ptr<std::istream>> in = open_session_stream(path);
   if (!in) return in.error();
-  return replay_session(path, *in.value(), monitor);
+  return replay_session(path, *in.value(), monitor, rules);
 }
 
 Result<OpenedSession> read_session(const std::string& path, std::string_view bytes, const SessionMonitor& monitor) {
   std::istringstream in{std::string(bytes)};
   return replay_session(path, in, monitor);
-}
-
-std::string scenario_of(const history::Timeline& timeline, const cmd::CreateCluster& made_by, BranchId branch, history::Place upto) {
-  const cmd::CreateCluster* own = timeline.made_by(branch);
-  std::string out = format_with_preset(own != nullptr ? *own : made_by) + "\n";
-  Time clock;
-  bool clients = false;
-  const auto advance_to = [&](Time when) {
-    if (when > clock) out += fmt::format("advance {}\n", format_duration(when - clock));
-    clock = when;
-  };
-  timeline.for_each_input(branch, [&](const history::Entry& e) {
-    if (e.before >= upto) return;
-    const auto* command = get_if<Command>(&e.input);
-    if (command == nullptr) {
-      clients = true;
-      return;
-    }
-    advance_to(e.before.at);
-    // A scenario waits until the records of a produce are answered; here it went on meanwhile.
-    out += format_command(*command) + "\n";
-  });
-  advance_to(upto.at);
-  if (clients) out = wording_of("console.session.file.export.real_clients_omitted"_msg) + out;
-  return out;
-}
-
-Status save_scenario(const std::string& path, const history::Timeline& timeline, const cmd::CreateCluster& made_by, BranchId branch,
-                     history::Place upto) {
-  return write_text_file(path, scenario_of(timeline, made_by, branch, upto));
 }
 
 }  // namespace hw::scenario

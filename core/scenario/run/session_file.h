@@ -22,9 +22,14 @@ struct OpenedSession {
   std::shared_ptr<const api::SessionWarning> warning;  // Null if the replay is the saved run.
   std::optional<Time> open_at;  // The moment to show first, if it is not the end.
 };
+/// By default, a session replays under the rules of the release that saved it.
+struct SessionRules {
+  bool todays = false;
+  std::uint64_t corrected = 0;  // As in cmd::CreateCluster.
+};
 /// Runs through all of it, which may take long: a file may say any number of events. The monitor is asked every few thousand of them; once it
 /// says to stop that is an error. A truncated file opens as far as it goes, with a warning. Errors: `path:line: ...`.
-Result<OpenedSession> open_session(const std::string& path, const SessionMonitor& monitor = {});
+Result<OpenedSession> open_session(const std::string& path, const SessionMonitor& monitor = {}, SessionRules rules = {});
 /// The same for a file's bytes.
 Result<OpenedSession> read_session(const std::string& path, std::string_view bytes, const SessionMonitor& monitor = {});
 

@@ -31,6 +31,7 @@ std::string text(const cmd::CreateCluster& c) {
   if (c.controllers > 0) out += fmt::format(" {}={}", c.combined ? "combined" : "controllers", c.controllers);
   if (!c.voters.empty()) out += " voters=" + format_brokers(c.voters);
   if (!c.controller_racks.empty()) out += ' ' + quoted_list("controller-racks", c.controller_racks);
+  if (!c.rules.empty()) out += ' ' + quoted_setting("rules", c.rules);
   return out + quoted_settings(c.settings);
 }
 
@@ -62,7 +63,7 @@ std::string text(const cmd::ControllerAction& c) {
 std::string text(const cmd::Describe& c) {
   std::string out = "describe";
   if (c.topic) out += ' ' + in_quotes(*c.topic, filter_words());
-  if (c.filter != cmd::DescribeFilter::all) (out += ' ') += filter_words()[static_cast<std::size_t>(c.filter)];
+  for (const cmd::DescribeFilter filter : c.filters) (out += ' ') += filter_words()[static_cast<std::size_t>(filter)];
   return out;
 }
 

@@ -178,11 +178,8 @@ Commands topics(const std::vector<Word>& words, PastedOptions& call) {
                                                                    {"under-min-isr-partitions", cmd::DescribeFilter::under_min_isr},
                                                                    {"at-min-isr-partitions", cmd::DescribeFilter::at_min_isr},
                                                                    {"unavailable-partitions", cmd::DescribeFilter::unavailable}};
-    for (const auto& [name, filter] : filters) {
-      if (!options.has(name)) continue;
-      if (describe.filter != cmd::DescribeFilter::all) throw ParseFault{"use only one of the --...-partitions options at a time"};
-      describe.filter = filter;
-    }
+    for (const auto& [name, filter] : filters)
+      if (options.has(name)) describe.filters.insert(filter);
     return {std::move(describe)};
   }
   cmd::TopicCreate create;

@@ -132,6 +132,8 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::CreateCluster>) {
         throw ParseFault{fmt::format("ids: more than {} brokers", kMostBrokers)};
     } else if (key == "preset") {
       create.preset = value;
+    } else if (key == "rules") {
+      create.rules = value;
     } else if (key == "seed") {
       create.seed = read_seed(value);
     } else if (key == "racks") {

@@ -64,7 +64,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Describe>) {
     for (std::size_t i = 1; i < words.size(); ++i) {
       // The first word may be a topic, whose name keeps its case.
       if (describe.topic ? reader.take_in_any_case(words[i]) : reader.take(words[i])) {
-        describe.filter = static_cast<cmd::DescribeFilter>(i);
+        describe.filters.insert(static_cast<cmd::DescribeFilter>(i));
         return true;
       }
     }
@@ -72,11 +72,11 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Describe>) {
   };
   if (!filter() && !reader.at_end()) {
     describe.topic = reader.name("TOPIC, under-replicated, under-min-isr, at-min-isr, unavailable");
-    if (!filter() && !reader.at_end())
+  }
+  while (!reader.at_end())
+    if (!filter())
       reader.unexpected(*reader.peek(), "under-replicated, under-min-isr, at-min-isr, unavailable",
                         {"under-replicated", "under-min-isr", "at-min-isr", "unavailable"});
-  }
-  reader.finish();
   out.emplace_back(std::move(describe));
 }
 

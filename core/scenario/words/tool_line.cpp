@@ -186,8 +186,9 @@ std::string tool_text(const cmd::Describe& c) {
   constexpr std::string_view filters[] = {"", " --under-replicated-partitions", " --under-min-isr-partitions",
                                           " --at-min-isr-partitions",
                                           " --unavailable-partitions"};
-  return tool("topics") + " --describe" + (c.topic ? topic_option(*c.topic) : "") +
-         std::string(filters[static_cast<std::size_t>(c.filter)]);
+  std::string out = tool("topics") + " --describe" + (c.topic ? topic_option(*c.topic) : "");
+  for (const cmd::DescribeFilter filter : c.filters) out += filters[static_cast<std::size_t>(filter)];
+  return out;
 }
 
 std::string tool_text(const cmd::Groups& c) {

@@ -103,13 +103,13 @@ class TestCaptions : public QObject, private HandWindow {
 
   void aLaterStartIsNotBlamedForAnEarlierKill() {
     NarratedRun run(threePartitions());
-    run.run({"stop broker 2", "advance 4s", "kill broker 0", "advance 1s", "start broker 2", "advance 1200ms"});
+    run.run({"stop broker 2", "advance 14s", "kill broker 0", "advance 1s", "start broker 2", "advance 1200ms"});
     QCOMPARE(run.headline(), "Broker 2 running. Broker 2 joined the ISR of 1 partition. 2 leaders still unreachable.");
     QVERIFY2(
-        run.explanation().startsWith("Broker 0 killed at 00:07. No leader is elected until the session of broker 0 times out."),
+        run.explanation().startsWith("Broker 0 killed at 00:17. No leader is elected until the session of broker 0 times out."),
         qPrintable(run.explanation()));
     run.run({"advance 20s"});
-    QCOMPARE(run.headline(), "Broker 0 killed at 00:07. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.");
+    QCOMPARE(run.headline(), "Broker 0 killed at 00:17. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.");
     QCOMPARE(run.explanation(),
              "The session of broker 0 timed out after 9 s. Broker 1 was the first remaining in-sync replica in the list 2, 0, 1 of "
              "orders-0. 3 partitions under-replicated.");
@@ -179,7 +179,7 @@ class TestCaptions : public QObject, private HandWindow {
   void aLaggingFollowerHoldsUpTheHighWatermark() {
     NarratedRun run(onePartition(), true);
     run.run({"lag broker 2 60s", "advance 22s"});
-    QCOMPARE(run.headline(), "Broker 2 is 49 records behind, so orders-0 cannot commit them.");
+    QCOMPARE(run.headline(), "Broker 2 is 45 records behind, so orders-0 cannot commit them.");
     QCOMPARE(run.explanation(),
              "Broker 2's fetches are delayed by 60 s. The high watermark waits for every ISR member. acks=all is blocked. acks=1 "
              "continues. Consumers see nothing new.");

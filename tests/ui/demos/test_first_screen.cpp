@@ -238,6 +238,7 @@ class TestFirstScreen : public QObject, private HandWindow {
   void aLaggingFollowerShowsItsLagAndACountdown() {
     open();
     run("producer set orders acks=1");
+    run("advance 1s");  // A last request with acks=all would block its connection.
     run("lag broker 1 60s");
     run("advance 10s");
     QTRY_VERIFY((settle(), shown().future && !shown().future->coming.empty()));

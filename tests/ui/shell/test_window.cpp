@@ -184,6 +184,7 @@ class TestWindow : public QObject, private HandWindow {
     QCOMPARE(core_->all<cmd::BringBack>().size(), std::size_t{1});
     run("advance 10s");
     run("bring-back");  // what was still shutting down
+    run("advance 12s");  // Its previous session must end first.
     QVERIFY(becomes([](const api::Snapshot& s) {
       return std::ranges::all_of(s.topics[0]->partitions, [](const auto& partition) { return partition->isr.size() == 3; });
     }));

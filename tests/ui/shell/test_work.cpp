@@ -11,6 +11,7 @@
 #include <QSignalSpy>
 #include <QTabWidget>
 #include <QTableView>
+#include <QToolButton>
 #include <QTemporaryDir>
 
 #include "tests/ui/window_program.h"
@@ -92,6 +93,23 @@ class TestWork : public QObject, private HandWindow {
     dialog->accept();
     QVERIFY(until([&] { return shown().topics.front()->name == "t"; }));
     QVERIFY2(!window_->windowTitle().contains(QLatin1String("other-rules")), "Save must not replace the saved run");
+  }
+
+  void aSessionOfAnEarlierReleaseOpensWholeAndOffersTodaysRules() {
+    open();
+    auto* rerun = window_->findChild<QToolButton*>(QStringLiteral("rerun_with_todays_rules"));
+    QVERIFY(rerun->isHidden());
+    window_->files().openSession(QString::fromStdString(tests::folder() + "/released/0.2.0/rules/registration-within-session.hwsession"));
+    QVERIFY(until([&] { return shown().rules == "0.2" && !rerun->isHidden(); }));
+    QVERIFY(window_->findChild<QDialog*>(QStringLiteral("saved_run")) == nullptr);
+    const auto labels = rerun->parentWidget()->findChildren<QLabel*>();
+    QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) { return label->text() == QLatin1String("Kafka 4.4, rules of Highwater 0.2"); }));
+    QCOMPARE(shown().brokers.at(2)->state, api::BrokerState::running);
+    rerun->click();
+    QVERIFY(until([&] { return shown().rules.empty() && rerun->isHidden(); }));
+    QCOMPARE(shown().brokers.at(2)->state, api::BrokerState::starting);
+    QVERIFY(shown().brokers.at(2)->previous_session_ends > shown().now);
+    QVERIFY2(!window_->windowTitle().contains(QLatin1String("registration")), "Save must not replace the saved run");
   }
 
   void aTruncatedSessionSaysSo() {

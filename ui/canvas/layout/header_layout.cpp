@@ -13,12 +13,13 @@ namespace {
 constexpr double kLagMaxMs = 60000;
 constexpr double kKnob = 8;  // the knob's radius: the track ends that far inside
 
-/// "Killed · fenced in 7.3 s", as much of it as there is room for: until then it leads on, for the controller.
-QString stateText(const api::BrokerView& b, std::optional<Duration> fenced_in, const Fonts& f, double room) {
+/// "Killed · fenced in 7.3 s" or "Starting · old session ends in 7.3 s", as much of it as there is room for.
+QString stateText(const api::BrokerView& b, std::optional<Duration> session_left, const Fonts& f, double room) {
   const QString state = brokerStateWord(b);
-  if (!fenced_in) return state;
-  const QString soon = CanvasText::tr("fenced in %1").arg(coming::left(*fenced_in));
-  for (const QString& words : {state + QStringLiteral(" · ") + soon, soon})
+  if (!session_left) return state;
+  const QString left = coming::left(*session_left);
+  const QString soon = (b.previous_session_ends ? CanvasText::tr("old session ends in %1") : CanvasText::tr("fenced in %1")).arg(left);
+  for (const QString& words : {state + QStringLiteral(" · ") + soon, soon, b.previous_session_ends ? CanvasText::tr("waits %1").arg(left) : state})
     if (f.width(FontRole::small_bold, words) <= room) return words;
   return state;
 }
@@ -39,7 +40,7 @@ void crownAfterName(HeaderLayout& h, double end) {
   h.crown.moveTo(std::min(name.right() + 6, end - size), name.center().y() - size / 2);
 }
 
-void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> fenced_in) {
+void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left) {
   const double pad = 12, button = 24 * f.scale();
   const double left = h.rect.left() + pad, right = h.rect.right() - pad;
   double y = h.rect.top() + 6;
@@ -63,7 +64,7 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
   const QString leads = leadersText(b);
   const double x = h.state_glyph.right() + 5, beside = right - x - f.width(FontRole::small, leads) - 8;
   // A countdown has the line to itself where there is no room for both.
-  const QString state = stateText(b, fenced_in, f, fenced_in ? right - x : beside);
+  const QString state = stateText(b, session_left, f, session_left ? right - x : beside);
   const bool both = f.width(FontRole::small_bold, state) <= beside;
   if (both) h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, (right - left) / 2, line));
   h.texts.push_back(textAt(f, FontRole::small_bold, brokerStateTone(b), state, x, y, both ? beside : right - x, line));
@@ -78,7 +79,7 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
   h.lag = QRectF(x0, y, right - value_w - 4 - x0, slider);
 }
 
-void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> fenced_in) {
+void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left) {
   const double pad = 8, left = h.rect.left() + pad, right = h.rect.right() - pad, room = right - left;
   double y = h.rect.top() + 7;
   const double line = f.height(FontRole::body_bold), small = f.height(FontRole::small);
@@ -96,7 +97,7 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
   h.state_glyph = QRectF(left, y + 2, small - 4, small - 4);
   const double x = h.state_glyph.right() + 4;
   // Where there is no room for its word the sign says it.
-  const QString state = stateText(b, fenced_in, f, right - x);
+  const QString state = stateText(b, session_left, f, right - x);
   const FontRole role = f.width(FontRole::small_bold, state) <= right - x ? FontRole::small_bold : FontRole::small;
   if (f.width(role, state) <= right - x) h.texts.push_back(textAt(f, role, brokerStateTone(b), state, x, y, right - x, small));
   const QString leads = leadersText(b);
@@ -117,7 +118,7 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
 }  // namespace
 
 HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMode mode, const Fonts& f, Duration lag, int column,
-                          double column_step, std::optional<Duration> fenced_in, std::optional<Tone> crown) {
+                          double column_step, std::optional<Duration> session_left, std::optional<Tone> crown) {
   HeaderLayout h;
   if (crown && mode != HeaderMode::tiny) {
     h.crown = QRectF(0, 0, 14 * f.scale(), 14 * f.scale());
@@ -126,8 +127,8 @@ HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMo
   h.rect = rect;
   h.up = brokerIsUp(b);
   h.down = brokerIsDown(b);
-  if (mode == HeaderMode::full) layoutFull(h, b, f, lag, fenced_in);
-  if (mode == HeaderMode::compact) layoutCompact(h, b, f, lag, fenced_in);
+  if (mode == HeaderMode::full) layoutFull(h, b, f, lag, session_left);
+  if (mode == HeaderMode::compact) layoutCompact(h, b, f, lag, session_left);
   if (mode == HeaderMode::tiny) {
     // Every so many columns has its number, so that numbers never touch.
     const QString id = QString::number(b.id.v);

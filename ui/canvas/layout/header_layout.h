@@ -23,9 +23,9 @@ struct HeaderLayout {
   Indicators indicators;
 };
 
-/// `fenced_in`: how long it is not fenced yet, if it will be. `crown`: see above.
+/// `session_left`: how long its session lasts, if it is about to be fenced or waits to register. `crown`: see above.
 HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMode mode, const Fonts& fonts, Duration shown_lag,
-                          int column, double column_step, std::optional<Duration> fenced_in = {}, std::optional<Tone> crown = {});
+                          int column, double column_step, std::optional<Duration> session_left = {}, std::optional<Tone> crown = {});
 
 /// The slider is not even: a tenth of a second needs as much room as ten seconds. t in 0..1 and back.
 Duration lagAt(double t);

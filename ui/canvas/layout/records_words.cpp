@@ -9,6 +9,7 @@
 #include "ui/canvas/layout/records_shares.h"
 #include "ui/canvas/layout/replica_list.h"
 #include "ui/shared/broker_words.h"
+#include "ui/shared/coming.h"
 
 namespace hw::ui::canvas {
 
@@ -48,6 +49,8 @@ ReplicaWords goneWords(const api::Snapshot& s, const api::BrokerView& b, const a
   if (b.state == api::BrokerState::starting) w.icon = Icon::hourglass;
   if (p.leader.v < 0 && (r.in_isr || r.in_elr)) w.why = CanvasText::tr("has all committed records: can lead when it returns");
   else if (r.in_isr) w.why = CanvasText::tr("still in the ISR");
+  else if (b.previous_session_ends)
+    w.why = CanvasText::tr("cannot register until its old session ends in %1").arg(coming::left(std::max(*b.previous_session_ends - s.now, Duration{})));
   else if (b.state == api::BrokerState::starting) w.why = CanvasText::tr("rejoins the ISR after catching up");
   else if (b.registration == api::Registration::fenced && b.state != api::BrokerState::stopped && !s.source) w.why = CanvasText::tr("fenced and removed from the ISR");
   else if (p.isr_known) w.why = CanvasText::tr("not in the ISR");

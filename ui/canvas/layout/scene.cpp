@@ -158,7 +158,8 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
   for (int c = 0; c < l.columns(); ++c) {
     const api::BrokerView& b = *snap.brokers[static_cast<std::size_t>(c)];
     const Duration lag = held.broker == b.id ? held.lag : b.lag;
-    s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, coming::untilFenced(snap, b.id), crownOf(snap, b)));
+    const auto session_left = b.previous_session_ends ? std::max(*b.previous_session_ends - snap.now, Duration{}) : coming::untilFenced(snap, b.id);
+    s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, session_left, crownOf(snap, b)));
     layoutBrokerNotes(s.headers.back(), b, l.notes_h, f);
     addHeaderControls(s, c);
   }

@@ -113,12 +113,11 @@ void note_told(World& world, std::int32_t connection, const ExternalConnection& 
 }
 
 void send_next(World& world, std::int32_t id, ExternalConnection& c) {
-  if (c.corr != 0 || c.queue.empty()) return;
-  std::shared_ptr<const wire::Request> request = std::move(c.queue.front());
-  c.queue.pop_front();
+  std::shared_ptr<const wire::Request> request = c.requests.take_next().value_or(nullptr);
+  if (request == nullptr) return;
   if (const wire::Row* row = wire::find_row(request->api); row != nullptr && row->note != nullptr) row->note(world, c, *request);
   note_asked(world, id, c, *request);
-  c.corr = ask(world, node_of(id), node(c.broker), msg::WireRequest{std::move(request)});
+  c.requests.corr = ask(world, node_of(id), node(c.broker), msg::WireRequest{std::move(request)});
 }
 
 }  // namespace
@@ -139,7 +138,7 @@ void received(World& world, std::shared_ptr<const wire::Request> request) {
   if (c.client_id.empty() && request->client_id) c.client_id = *request->client_id;
   OutsideScope outside(world);
   if (c.event.v == 0) c.event = tell(world, c, "connection.opened"_msg, "", name_of(c), "");
-  c.queue.push_back(std::move(request));
+  c.requests.waiting.push_back(std::move(request));
   send_next(world, id, c);
 }
 
@@ -151,8 +150,8 @@ void closed(World& world, std::int32_t connection, const Text& why) {
   if (!why.empty() && !told_lately(world, why)) tell(world, c, "connection.closed"_msg, "{2}"_msg, name_and_software(c), why);
   note_told(world, connection, c, Exchange::End::closed);
   wire::clients::note_gone(world, c);
-  if (c.corr > 0) {
-    if (auto wait = world.external.waits.find(c.corr); wait != world.external.waits.end()) {
+  if (c.requests.corr > 0) {
+    if (auto wait = world.external.waits.find(c.requests.corr); wait != world.external.waits.end()) {
       wire::connection_lost(world, c, wait->second);
       world.external.waits.erase(wait);
     }
@@ -177,7 +176,7 @@ bool is_void(World& world, const msg::Message& m) {
   const auto* request = m.from.kind == NodeKind::external ? get_if<msg::WireRequest>(&m.body) : nullptr;
   if (request == nullptr) return false;
   // A request counts as long as its connection waits for the answer to it.
-  if (const ExternalConnection* c = find(world.external, m.from.id); c != nullptr && c->corr == m.corr) return false;
+  if (const ExternalConnection* c = find(world.external, m.from.id); c != nullptr && c->requests.corr == m.corr) return false;
   tell_dropped(world, m.from.id, BrokerId{m.to.id}, "connection.request_dropped"_msg,
                "connection.request_dropped.closed_in_flight"_msg, api_of(*request->request));
   return true;
@@ -192,7 +191,7 @@ void on_message(World& world, const msg::Message& m) {
     return;
   }
   ExternalConnection& c = *there;
-  if (c.corr != m.corr) return;
+  if (c.requests.corr != m.corr) return;
   wire::Answer out;
   if (const auto* answer = get_if<msg::WireAnswer>(&m.body)) {
     out = *answer->answer;
@@ -210,7 +209,7 @@ void on_message(World& world, const msg::Message& m) {
     nothing->connection = m.to.id;
     out.request = std::move(nothing);
   }
-  c.corr = out.close ? ExternalConnection::kEnded : 0;
+  c.requests.corr = out.close ? ExternalConnection::kEnded : 0;
   if (out.body != nullptr) note_told(world, m.to.id, c, Exchange::End::answered, protocol::first_error(static_cast<std::int16_t>(out.request->api), out.body.get()));
   else note_told(world, m.to.id, c, out.close ? Exchange::End::closed : Exchange::End::no_answer);
   world.external.outbox.push_back(std::move(out));

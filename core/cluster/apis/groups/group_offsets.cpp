@@ -382,7 +382,7 @@ static void offset_delete(World& world, Broker& broker, const Caller& caller) {
       row->name = topic.name;
     }
     auto& topic_out = *row;
-    const bool used = coordinator::subscribed_to(*group, topic.name);
+    const bool used = coordinator::subscribed_to(world, *group, topic.name);
     for (const auto& p : topic.partitions) {
       auto& part = topic_out.parts.emplace_back();
       part.partition = p.partition_index;

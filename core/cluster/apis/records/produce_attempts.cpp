@@ -154,7 +154,7 @@ void dropped(World& world, const ExternalConnection& connection, const Request& 
 }
 
 void connection_closed(World& world, const ExternalConnection& connection) {
-  for (const auto& request : connection.queue) dropped(world, connection, *request);
+  for (const auto& request : connection.requests.waiting) dropped(world, connection, *request);
   if (world.ledger.resends() == nullptr) return;
   const ProducerIndex producer = known_producer(world, connection);
   if (!world.ledger.resends()->awaits(producer)) return;
@@ -162,7 +162,7 @@ void connection_closed(World& world, const ExternalConnection& connection) {
   const bool keeps_timestamps = connection.software.starts_with("librdkafka") ||
                                 connection.software.starts_with("apache-kafka-java") ||
                                 connection.software.starts_with("confluent-kafka");
-  const bool closed_by_client = connection.corr == 0 && world.broker(connection.broker)->working();
+  const bool closed_by_client = connection.requests.corr == 0 && world.broker(connection.broker)->working();
   const auto others = std::ranges::count_if(world.external.connections, [&](const auto& entry) {
     return &entry.second != &connection && entry.second.client_id == connection.client_id;
   });

@@ -150,7 +150,7 @@ void note_gone(World& world, ExternalConnection& c) {
       x.running = false;
       x.phase = ConsumerPhase::stopped;
       x.assigned.clear();
-      if (c.corr != ExternalConnection::kEnded && world.broker(c.broker)->working()) real_groups::note_disconnected(world, c.client_id);
+      if (c.requests.corr != ExternalConnection::kEnded && world.broker(c.broker)->working()) real_groups::note_disconnected(world, c.client_id);
     }
   }
 }

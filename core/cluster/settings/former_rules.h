@@ -1,0 +1,112 @@
+// What released versions of Highwater did before a rule was corrected. A saved session replays under the rules of its release, so a
+// correction never deletes the former behaviour: it moves behind `preset.has(FormerRule::x)`. Constant data; any thread.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+#include "core/cluster/settings/rules.h"
+
+namespace hw {
+
+enum class FormerRule : std::uint8_t {
+  throttle_per_second,
+  request_of_old_session,
+  share_start_moves_back,
+  negative_share_epochs,
+  early_retention_check,
+  commit_on_revocation,
+  free_empty_responses,
+  default_throttle_rate,
+  follower_rejects_consumer,
+  whole_subscription,
+  concurrent_requests,
+  registration_within_session,
+  shutdown_without_leaders,
+  short_shutdown_limit,
+  cancellation_by_isr,
+  placement_without_racks,
+  writes_during_isr_update,
+  lag_outlasts_fault,
+  no_fetch_before_registration,
+  count
+};
+
+struct FormerRuleRow {
+  FormerRule rule;
+  std::string_view name;
+  /// The first release without it, one of kReleases.
+  std::string_view ended;
+  /// What the releases before that did.
+  std::string_view says;
+};
+
+/// Oldest first. The last is this release. A patch release corrects no rule.
+inline constexpr auto kReleases = std::to_array<std::string_view>({"0.1", "0.2", "0.3", "0.4"});
+
+/// In the order of FormerRule. tests/released has a session for each, which the release before `ended` saved.
+inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
+    {FormerRule::throttle_per_second, "throttle-per-second", "0.2",
+     "A replication throttle applies only on the leader, which forgets each second what it has sent"},
+    {FormerRule::request_of_old_session, "request-of-old-session", "0.2",
+     "With ZooKeeper, a restarted broker accepts a delayed controller request that predates its session"},
+    {FormerRule::share_start_moves_back, "share-start-moves-back", "0.2",
+     "A late write of share group state moves the start offset back"},
+    {FormerRule::negative_share_epochs, "negative-share-epochs", "0.2", "The share coordinator accepts negative epochs"},
+    {FormerRule::early_retention_check, "early-retention-check", "0.3",
+     "A new cluster checks retention without waiting for log.initial.task.delay.ms"},
+    {FormerRule::commit_on_revocation, "commit-on-revocation", "0.3", "A cooperative consumer commits when a partition is revoked"},
+    {FormerRule::free_empty_responses, "free-empty-responses", "0.3",
+     "Empty fetch responses do not count toward a leader's replication throttle"},
+    {FormerRule::default_throttle_rate, "default-throttle-rate", "0.3",
+     "A cluster-wide throttle rate applies before Kafka 3.9 too"},
+    {FormerRule::follower_rejects_consumer, "follower-rejects-consumer", "0.3",
+     "A follower rejects the fetch of a simulated consumer in its rack"},
+    {FormerRule::whole_subscription, "whole-subscription", "0.3",
+     "OffsetDelete fails if a member's subscription is shorter than its version says"},
+    {FormerRule::concurrent_requests, "concurrent-requests", "0.4",
+     "A broker handles all in-flight requests of a simulated producer at once"},
+    {FormerRule::registration_within_session, "registration-within-session", "0.4",
+     "After a clean stop, a broker registers again before its previous session ends"},
+    {FormerRule::shutdown_without_leaders, "shutdown-without-leaders", "0.4",
+     "A broker that leads no partition waits for a controlled shutdown"},
+    {FormerRule::short_shutdown_limit, "short-shutdown-limit", "0.4",
+     "With KRaft, a controlled shutdown times out after 30 s instead of 5 minutes"},
+    {FormerRule::cancellation_by_isr, "cancellation-by-isr", "0.4",
+     "Cancelling a reassignment ignores unclean.leader.election.enable, and succeeds if the ISR is empty"},
+    {FormerRule::placement_without_racks, "placement-without-racks", "0.4", "With ZooKeeper, replica placement ignores racks"},
+    {FormerRule::writes_during_isr_update, "writes-during-isr-update", "0.4",
+     "Before Kafka 2.7, a leader accepts records while it waits to write the ISR to ZooKeeper"},
+    {FormerRule::lag_outlasts_fault, "lag-outlasts-fault", "0.4",
+     "When a broker's lag is lowered, a fetch response that is already delayed keeps its whole delay"},
+    {FormerRule::no_fetch_before_registration, "no-fetch-before-registration", "0.4",
+     "With KRaft, a restarted broker does not replicate while it waits for its previous session to end"},
+});
+
+static_assert(
+    [] {
+      for (std::size_t i = 0; i < kFormerRules.size(); ++i) {
+        if (kFormerRules.at(i).rule != static_cast<FormerRule>(i)) return false;
+      }
+      return kFormerRules.size() == static_cast<std::size_t>(FormerRule::count);
+    }(),
+    "each former rule has its row");
+static_assert(kFormerRules.size() <= 64, "Preset::former has a bit for each");
+static_assert(std::string_view(HIGHWATER_VERSION).starts_with(kReleases.back()), "a new release is added to kReleases");
+
+constexpr std::uint64_t bit_of(FormerRule rule) { return std::uint64_t{1} << static_cast<unsigned>(rule); }
+
+/// The former rules of one of kReleases, a bit each. Nothing for any other text.
+constexpr std::optional<std::uint64_t> former_rules_of(std::string_view release) {
+  std::optional<std::uint64_t> out;
+  for (const std::string_view later : kReleases) {
+    for (const FormerRuleRow& row : kFormerRules) {
+      if (out && row.ended == later) *out |= bit_of(row.rule);
+    }
+    if (later == release) out = 0;
+  }
+  return out;
+}
+
+}  // namespace hw

@@ -1,0 +1,18 @@
+// Passes the requests of a simulated producer to a broker one at a time (RequestQueue). They wait at the broker, so several can
+// still be on a slow link together. Core thread.
+#pragma once
+
+#include "core/cluster/world/world.h"
+
+namespace hw::producer_requests {
+
+/// Whether the request must wait for an earlier one. If so, it stays at `place` and is delivered again when its turn comes.
+bool must_wait(World& world, const msg::Message& request, MessagePlace place);
+
+/// The broker has sent the response to `corr`.
+void on_response(World& world, NodeId broker, NodeId producer, std::int64_t corr);
+
+/// The client has closed the connection, so the broker never reads the requests that wait.
+void on_closed(World& world, ClientConnection& connection);
+
+}  // namespace hw::producer_requests

@@ -1,0 +1,18 @@
+// Finds out whether a scenario that fails was recorded under a rule that a later release corrected. Any thread.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/scenario/run/play.h"
+
+namespace hw::scenario {
+
+/// The values of `play --rules`.
+std::vector<std::string> release_names();
+
+/// If the scenario passes under the rules of an earlier release, says so and names the rules that it depends on. Otherwise empty.
+/// Real clients are left out.
+std::string older_rules_hint(const Scenario& scenario);
+
+}  // namespace hw::scenario
