@@ -2236,6 +2236,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
+        <source>The old session of %1 must end before it can register again.</source>
+        <translation>%1 的旧会话结束后，它才能重新注册。</translation>
+    </message>
+    <message>
+        <source>The old sessions of %1 must end before they can register again.</source>
+        <translation>%1 的旧会话结束后，它们才能重新注册。</translation>
+    </message>
+    <message>
         <source>The reassignment of %3 removed the old leader, and broker %1 is an in-sync replica in the new list.</source>
         <translation>%3 的副本重分配移除了原来的 Leader，而 broker %1 是新列表中的同步副本。</translation>
     </message>

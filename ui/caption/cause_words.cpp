@@ -158,6 +158,17 @@ QString sessionSentence(const CausalChain& chain, const api::Snapshot& snapshot)
       .arg(brokersInCaption(ids), text::span(*timeouts.begin()));
 }
 
+QString registrationSentence(const api::Snapshot& snapshot) {
+  std::set<BrokerId> ids;
+  for (const auto& broker : snapshot.brokers) {
+    if (broker->previous_session_ends) ids.insert(broker->id);
+  }
+  if (ids.empty()) return {};
+  return (ids.size() == 1 ? CauseText::tr("The old session of %1 must end before it can register again.")
+                          : CauseText::tr("The old sessions of %1 must end before they can register again."))
+      .arg(brokersInCaption(ids));
+}
+
 QString electionSentence(const Event& event, const api::Snapshot& snapshot) {
   const auto* election = event.knows<fact::Election>();
   const auto partition = findPartition(snapshot, event.partition);

@@ -21,6 +21,8 @@ QString rootSentences(const CausalChain& chain, const RecentEvents& recent, cons
 QString downSentence(BrokerId id, const api::Snapshot& snapshot);
 /// Names the brokers whose sessions timed out in the chain.
 QString sessionSentence(const CausalChain& chain, const api::Snapshot& snapshot);
+/// Names the starting brokers that wait for their previous sessions to end.
+QString registrationSentence(const api::Snapshot& snapshot);
 /// Explains the choice of the new leader by the replica list. It is empty if what is known does not explain it.
 QString electionSentence(const Event& event, const api::Snapshot& snapshot);
 

@@ -142,6 +142,7 @@ class Narrator {
   QStringList chainExplanation() const {
     QStringList sentences{incident_.explanation, sessionSentence(chain_, snapshot_)};
     sentences += outage_.explanation;
+    sentences << registrationSentence(snapshot_);
     const bool stalled = outage_.headline.isEmpty() && !stall_.headline.isEmpty();
     sentences << reason() << newController();
     if (stalled) sentences << stall_.headline << stall_.cause;

@@ -209,6 +209,7 @@ QToolButton:hover { background: @accent_soft; }
 QToolButton:pressed, QToolButton:checked { background: @accent_soft; }
 QToolButton:focus { border-color: @focus; }
 QToolButton::menu-indicator { image: none; }
+QToolButton[role="link"] { color: @accent; text-decoration: underline; }
 QToolButton[role="play"] { background: @accent_soft; border-radius: #14#; padding: #6#; }
 QToolButton[role="play"]:focus { border-color: @focus; }
 QLineEdit, QSpinBox, QDoubleSpinBox, QComboBox { background: @window; color: @text; border: 1px solid @panel_border;

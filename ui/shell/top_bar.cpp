@@ -107,6 +107,7 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
   first->addWidget(preset_);
   rerun_ = new QToolButton(this);
   rerun_->setObjectName(QStringLiteral("rerun_with_todays_rules"));
+  rerun_->setProperty("role", "link");
   rerun_->hide();
   first->addWidget(rerun_);
 

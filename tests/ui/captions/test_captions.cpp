@@ -101,6 +101,13 @@ class TestCaptions : public QObject, private HandWindow {
   void init() { Language::instance().choose("en"); }
   void cleanup() { closeAll(); }
 
+  void aRestartedBrokerSaysWhatItWaitsFor() {
+    NarratedRun run(threePartitions());
+    run.run({"stop broker 2", "advance 4s", "start broker 2", "advance 2s"});
+    QVERIFY2(run.explanation().startsWith("The old session of broker 2 must end before it can register again."),
+             qPrintable(run.explanation()));
+  }
+
   void aLaterStartIsNotBlamedForAnEarlierKill() {
     NarratedRun run(threePartitions());
     run.run({"stop broker 2", "advance 14s", "kill broker 0", "advance 1s", "start broker 2", "advance 1200ms"});

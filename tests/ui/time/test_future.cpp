@@ -83,6 +83,20 @@ class TestFuture : public QObject, private TimeWindow {
     QCOMPARE(shown().time.branches.size(), std::size_t{2});
   }
 
+  void aRestartedBrokerCountsDownItsOldSession() {
+    open(true);
+    run("stop broker 2");
+    run("advance 5s");
+    run("start broker 2");
+    const QString first = headerText(QStringLiteral("old session ends in"));
+    QVERIFY(!first.isEmpty());
+    run("advance 1s");
+    QVERIFY(headerText(QStringLiteral("old session ends in")) != first);
+    run("advance 10s");
+    QVERIFY(headerText(QStringLiteral("old session ends in")).isEmpty());
+    QCOMPARE(shown().brokers[2]->state, api::BrokerState::running);
+  }
+
   void countdownsStandWhereItHappens() {
     open(true);
     run("advance 2s");
