@@ -1,4 +1,4 @@
-"""Compares the simulation with recordings of Apache Kafka. `compare.py PROGRAM FOLDER [OPTION OF PLAY ...]` lists the differences."""
+"""`compare.py PROGRAM FOLDER [OPTION OF PLAY ...]` lists where the simulation differs from recordings of Apache Kafka."""
 
 import collections
 import itertools
@@ -147,7 +147,9 @@ def decision_differences(real, simulated):
 def differences_at(play, path, startup_ms, phase_ms):
     rows = [json.loads(line) for line in path.read_text().splitlines()]
     steps = [row for row in rows if "command" in row]
-    scenario, numbers = scenario_of(steps, f"preset={path.parent.name.rpartition('.')[0]} highwater.startup.ms={startup_ms}", phase_ms)
+    scenario, numbers = scenario_of(
+        steps, f"preset={path.parent.name.rpartition('.')[0]} highwater.startup.ms={startup_ms}", phase_ms
+    )
     with tempfile.NamedTemporaryFile("w", suffix=".hw") as file:
         file.write(scenario)
         file.flush()

@@ -42,7 +42,9 @@ def play(program, kafka, scenario, folder):
 
 def decisions(kafka, log):
     """Yields the Unix time and content of the controller's records, as Kafka's own tool decodes them."""
-    has_moved = "org/apache/kafka/tools/DumpLogSegments.class" in zipfile.ZipFile(next(kafka.glob("libs/kafka-tools-[0-9]*"))).namelist()
+    has_moved = (
+        "org/apache/kafka/tools/DumpLogSegments.class" in zipfile.ZipFile(next(kafka.glob("libs/kafka-tools-[0-9]*"))).namelist()
+    )
     name = "org.apache.kafka.tools.DumpLogSegments" if has_moved else "kafka.tools.DumpLogSegments"
     tool = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", f"{kafka}/libs/*", name]
     dump = subprocess.run([*tool, "--cluster-metadata-decoder", "--files", log], capture_output=True, text=True, check=True)

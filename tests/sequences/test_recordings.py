@@ -30,7 +30,13 @@ class Recordings(unittest.TestCase):
                     self.assertEqual(differences(PLAY, paths), [])
 
     def test_the_comparison_finds_the_former_rules(self):
-        for name in ("quick-restart", "stop-without-leaders", "restart-after-kill", "cancel-offline", "cancel-to-a-lagging-replica"):
+        for name in (
+            "quick-restart",
+            "stop-without-leaders",
+            "restart-after-kill",
+            "cancel-offline",
+            "cancel-to-a-lagging-replica",
+        ):
             with self.subTest(name):
                 self.assertNotEqual(differences([*PLAY, "--rules", "0.3"], recordings(FOLDER / "4.4.0")[name]), [])
 
