@@ -116,7 +116,7 @@ WhyStep chosen(const Loss& loss, const fact::Election& election) {
   if (loss.unclean()) {
     text = "why.lost.elected_unclean"_msg;
     because = "why.lost.unclean_election_allowed"_msg;
-    if (loss.cut->because == "reassignment.cause.cancelled"_msg) text = "why.lost.elected_on_cancellation"_msg;
+    if (loss.cut->because == "reassignment.cause.cancelled_unclean"_msg) text = "why.lost.elected_on_cancellation"_msg;
     if (election.last_known_leader) {
       text = "why.lost.elected_last_known_leader"_msg;
       because = "why.lost.unclean_shutdown"_msg;
@@ -212,7 +212,7 @@ void add_remedies(const Loss& loss, WhySteps& out) {
            {std::to_string(min_isr_of(loss.world, loss.topic())), loss.isr_shown()});
   if (only_copy)
     remedy("why.lost.fix.replication_factor"_msg, {join(loss.isr)});
-  if (loss.unclean() && loss.cut->because == "reassignment.cause.cancelled"_msg)
+  if (loss.unclean() && loss.cut->because == "reassignment.cause.cancelled_unclean"_msg)
     remedy("why.lost.fix.no_unclean_cancellation"_msg, {loss.name});
   else if (loss.unclean() && !loss.last_known_leader())
     remedy("why.lost.fix.no_unclean_election"_msg,

@@ -275,8 +275,9 @@ EventSeq tell_leader(const Told& t, const PartitionState& old, const ChangedPart
   return t.tell(EventKind::leader_changed, EventTone::notice, "election.leader_changed"_msg, {t.name, from, to, epoch}, how);
 }
 
-EventSeq tell_isr(const Told& t, const PartitionState& old, const PartitionState& s) {
-  const bool shrunk = s.isr.size() < old.isr.size();
+EventSeq tell_isr(const Told& t, const PartitionState& old, const PartitionState& s, bool forced) {
+  // A forced ISR drops every replica that was in sync, so it is no expansion even if its size stays the same.
+  const bool shrunk = s.isr.size() < old.isr.size() || (forced && !old.isr.empty());
   // A broker that somebody stops in good order leaves its ISRs by plan.
   bool planned = true;
   for (BrokerId b : old.isr)
@@ -322,7 +323,7 @@ bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts 
   const Told told{world, p, world.meta.name_of(p.tp), because, args, cause};
   if (changed->unclean) ++p.unclean_elections;
   if (changed->state.leader != old->leader) p.leader_event = tell_leader(told, *old, *changed);
-  if (changed->state.isr != old->isr) p.isr_event = tell_isr(told, *old, changed->state);
+  if (changed->state.isr != old->isr) p.isr_event = tell_isr(told, *old, changed->state, how.forced_isr);
   if (changed->state.elr != old->elr)
     told.tell(EventKind::elr_changed, EventTone::notice, "elr.changed"_msg,
               {told.name, ids_or_none(old->elr), ids_or_none(changed->state.elr)});

@@ -110,7 +110,8 @@ Status reassign(World& world, const cmd::Reassign& how) {
     change_to.isr = isr;
     world.controller.throttles.erase(p.tp);
     p.reassign_event = tell_topic(world, EventKind::reassignment, *topic, "reassignment.cancelled"_msg, {name});
-    change(world, slot, std::move(change_to), "reassignment.cause.cancelled"_msg, {}, p.reassign_event);
+    const TextId because = change_to.forced_isr ? "reassignment.cause.cancelled_unclean"_msg : "reassignment.cause.cancelled"_msg;
+    change(world, slot, std::move(change_to), because, {}, p.reassign_event);
     return Done{};
   }
   for (BrokerId b : how.alive)
