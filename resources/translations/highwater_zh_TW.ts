@@ -6520,6 +6520,10 @@ Type its name to continue: %1</source>
         <translation>等待 %1</translation>
     </message>
     <message>
+        <source>Waiting to register</source>
+        <translation>等待註冊</translation>
+    </message>
+    <message>
         <source>With acks=0</source>
         <translation>以 acks=0</translation>
     </message>

@@ -185,7 +185,12 @@ void Files::loadSession(const QString& path, Loading how, std::shared_ptr<QTempo
     // A replay that differs does not adopt the file, because Save would then replace the run as it was saved.
     if (r.ok && !warning && how == Loading::own_file) work_.opened(path, r.moment.cluster);
     if (!r.ok && !warning && !isCancelled(r)) return showFileError(window_, coreSaid(r.error));
-    if (!warning || how == Loading::rerun) return;
+    if (!warning) return;
+    if (how == Loading::rerun) {
+      // The status bar has no room for where a rerun with today's rules departs.
+      if (folder) showFileError(window_, coreSaid(warning->text));
+      return;
+    }
     if (warning->saved) {
       auto* dialog = new SavedRunDialog(warning, &window_);
       connect(dialog, &QDialog::accepted, this, [this, path] { loadSession(path, Loading::rerun); });

@@ -107,6 +107,8 @@ class TestWork : public QObject, private HandWindow {
     QCOMPARE(shown().brokers.at(2)->state, api::BrokerState::running);
     rerun->click();
     QVERIFY(until([&] { return shown().rules.empty() && rerun->isHidden(); }));
+    QVERIFY(until([&] { return window_->findChild<QMessageBox*>(QStringLiteral("file_error")) != nullptr; }));
+    QVERIFY(window_->findChild<QMessageBox*>(QStringLiteral("file_error"))->text().contains(QLatin1String("Broker 2 registered")));
     QCOMPARE(shown().brokers.at(2)->state, api::BrokerState::starting);
     QVERIFY(shown().brokers.at(2)->previous_session_ends > shown().now);
     QVERIFY2(!window_->windowTitle().contains(QLatin1String("registration")), "Save must not replace the saved run");

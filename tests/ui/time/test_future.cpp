@@ -4,6 +4,7 @@
 #include <QtTest/QtTest>
 
 #include "tests/ui/window_program.h"
+#include "ui/canvas/layout/cell_note.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/lessons/lesson_player.h"
 #include "ui/lessons/lessons_panel.h"
@@ -90,6 +91,9 @@ class TestFuture : public QObject, private TimeWindow {
     run("start broker 2");
     const QString first = headerText(QStringLiteral("old session ends in"));
     QVERIFY(!first.isEmpty());
+    const api::PartitionView& partition = *shown().topics.at(0)->partitions.at(0);
+    const api::ReplicaView& replica = *std::ranges::find(partition.replicas, BrokerId{2}, &api::ReplicaView::broker);
+    QCOMPARE(canvas::cellStateTexts(replica, canvas::cellNoteOf(shown(), {}, partition, replica)).first(), QStringLiteral("Waiting to register"));
     run("advance 1s");
     QVERIFY(headerText(QStringLiteral("old session ends in")) != first);
     run("advance 10s");

@@ -4,6 +4,7 @@
 #include <type_traits>
 
 #include "core/api/log_landmarks.h"
+#include "ui/canvas/layout/layout.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -62,6 +63,8 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
   CellNote note;
   note.details = view.details;
   note.lagging = replicaState(replica) == ReplicaState::in_sync && hasSlowFetches(snapshot, partition, replica);
+  const api::BrokerView* broker = findBroker(snapshot, replica.broker);
+  note.waits_to_register = broker != nullptr && broker->previous_session_ends.has_value();
   note.alone_from = firstOnlyHere(snapshot, partition, replica);
   if (!view.changes) return note;
   // Events arrive after their snapshot, so a change counts only if the snapshot agrees with it.
@@ -91,6 +94,7 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
     case ReplicaState::unknown:
       return {CanvasText::tr("Unknown")};
     case ReplicaState::offline:
+      if (note.waits_to_register) return {CanvasText::tr("Waiting to register"), CanvasText::tr("Starting")};
       state = CanvasText::tr("Offline");
       break;
   }

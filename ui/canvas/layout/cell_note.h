@@ -13,6 +13,8 @@ struct CellNote {
   bool details = true;
   /// The follower is in the ISR, but a fault slows its fetches.
   bool lagging = false;
+  /// Its broker waits for its previous session to end. It already replicates, so "Offline" would contradict the growing log.
+  bool waits_to_register = false;
   /// The first of its records that no other broker has, unless a follower is about to fetch them. Otherwise it is -1.
   std::int64_t alone_from = -1;
   /// Set in the cells of both the new leader and the old one.
