@@ -216,7 +216,9 @@ void add_play_options(CLI::App& play, PlayArguments& arguments) {
   play.add_option("FILE", arguments.files, "Scenario files (.hw) or highwater: links")->required();
   play.add_option("--seed", arguments.options.seed, "Random seed for every cluster. Overrides the seed in the file");
   play.add_option("--rules", arguments.options.rules, "Release of Highwater whose rules every cluster follows, including those that were corrected since")
-      ->check(CLI::IsMember(scenario::release_names()));
+      ->check(CLI::IsMember(scenario::release_names()))
+      // `--version` prints three numbers, and a patch release corrects no rule.
+      ->transform([](const std::string& name) { return std::ranges::count(name, '.') == 2 ? name.substr(0, name.rfind('.')) : name; });
   play.add_flag("--json", arguments.options.json, "Prints one JSON object per command");
   play.add_flag("--record", arguments.options.record, "Records the output in the files instead of comparing it");
   arguments.junit.add_to(play);

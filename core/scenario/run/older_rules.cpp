@@ -26,10 +26,12 @@ bool passes_under(Scenario scenario, std::string_view release, std::uint64_t cor
 
 std::vector<std::string> release_names() { return {kReleases.begin(), kReleases.end()}; }
 
-std::string older_rules_hint(const Scenario& scenario) {
+std::string older_rules_hint(const Scenario& scenario, bool rejected) {
+  const std::string repair =
+      english(rejected ? "console.play.passes_under_older_rules.edit"_msg : "console.play.passes_under_older_rules.record"_msg);
   for (auto release = kReleases.rbegin() + 1; release != kReleases.rend(); ++release) {
     if (!passes_under(scenario, *release)) continue;
-    std::string hint = english("console.play.passes_under_older_rules"_msg, scenario.name, std::string(*release)) + '\n';
+    std::string hint = english("console.play.passes_under_older_rules"_msg, scenario.name, std::string(*release), repair) + '\n';
     for (const FormerRuleRow& row : kFormerRules) {
       const bool applies = (former_rules_of(*release).value_or(0) & bit_of(row.rule)) != 0;
       if (applies && !passes_under(scenario, *release, bit_of(row.rule)))

@@ -12,7 +12,7 @@ namespace hw::scenario {
 std::vector<std::string> release_names();
 
 /// If the scenario passes under the rules of an earlier release, says so and names the rules that it depends on. Otherwise empty.
-/// Real clients are left out.
-std::string older_rules_hint(const Scenario& scenario);
+/// Real clients are left out. `rejected` says that a command failed, which recording the output again does not repair.
+std::string older_rules_hint(const Scenario& scenario, bool rejected);
 
 }  // namespace hw::scenario

@@ -148,7 +148,7 @@ class Player {
     }
     executor_->finish();
     if (options_.record) return record();
-    if (code_ != kAsExpected && !names_rules && !options_.always_live) complain(older_rules_hint(scenario_));
+    if (code_ != kAsExpected && !names_rules && !options_.always_live) complain(older_rules_hint(scenario_, code_ == kFaulty));
     return code_;
   }
 
