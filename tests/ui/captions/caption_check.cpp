@@ -335,6 +335,12 @@ class CaptionChecker {
       return std::ranges::includes(replicasWhere(isUnreachable, [](const api::ReplicaView& replica) { return replica.leader; }),
                                    idSetOf(w[0]));
     });
+    rule("awaited registration", "The old sessions? of IDS must end before (?:it|they) can register again", [this](const Words& w) {
+      return std::ranges::all_of(idSetOf(w[0]), [this](const auto id) {
+        const auto broker = ui::findBroker(now_, BrokerId{id});
+        return broker->state == api::BrokerState::starting && now_.now - broker->last_heartbeat <= broker->session_timeout;
+      });
+    });
     rule("rejection",
          "(?:Producers with acks=all|New acks=all writes) get NOT_ENOUGH_REPLICAS|Those already in the log wait until "
          "REQUEST_TIMED_OUT",

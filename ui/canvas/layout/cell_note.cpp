@@ -64,7 +64,7 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
   note.details = view.details;
   note.lagging = replicaState(replica) == ReplicaState::in_sync && hasSlowFetches(snapshot, partition, replica);
   const api::BrokerView* broker = findBroker(snapshot, replica.broker);
-  note.waits_to_register = broker != nullptr && broker->previous_session_ends.has_value();
+  note.waits_to_register = replicaState(replica) == ReplicaState::offline && broker != nullptr && broker->previous_session_ends;
   note.alone_from = firstOnlyHere(snapshot, partition, replica);
   if (!view.changes) return note;
   // Events arrive after their snapshot, so a change counts only if the snapshot agrees with it.
@@ -81,6 +81,7 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
   if (replica.dir_offline)
     return {CanvasText::tr("Log directory offline"), CanvasText::tr("Disk offline"), CanvasText::tr("Offline")};
   if (givesNoAnswer(replica)) return {CanvasText::tr("Leader, unreachable"), CanvasText::tr("Unreachable")};
+  if (note.waits_to_register) return {CanvasText::tr("Waiting to register"), CanvasText::tr("Starting")};
   QString state;
   switch (replicaState(replica)) {
     case ReplicaState::leader:
@@ -94,7 +95,6 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
     case ReplicaState::unknown:
       return {CanvasText::tr("Unknown")};
     case ReplicaState::offline:
-      if (note.waits_to_register) return {CanvasText::tr("Waiting to register"), CanvasText::tr("Starting")};
       state = CanvasText::tr("Offline");
       break;
   }
