@@ -158,6 +158,8 @@ struct Event {
   EventKind kind = EventKind::command;
   EventTone tone = EventTone::quiet;
   EventSeq cause{0};             // the event before it in the chain of causes; 0: nothing inside the cluster led to it
+  /// Further causes, such as a second fault that would have led to the event by itself.
+  std::vector<EventSeq> other_causes;
   bool outside = false;          // an act from outside: a command, or something a real client's connection did
   BrokerId broker{-1};           // the broker it is about, or -1
   TopicPartition partition;      // the partition it is about, or {-1,-1}

@@ -17,10 +17,10 @@ class Hash : public ValueHash<Hash> {
   void struct_(const State& s) {
     const auto& [preset, seed, config, static_settings, min_isr_default, unclean_default, timers, links, random, inputs, messages, free_places,
                  held, next_corr, next_batch, next_producer_id, meta, controller, quorum, zookeeper, brokers, producers, produce_names, consumers, external, injections, cause, outside,
-                 link_events, heal_event, clients_still, disk_losses, bandwidth_limited] = s;
+                 link_events, link_faults, heal_event, clients_still, disk_losses, bandwidth_limited] = s;
     (void)messages, (void)free_places, (void)produce_names, (void)bandwidth_limited;
     all(preset, seed, config, static_settings, min_isr_default, unclean_default, links, random, inputs, next_corr, next_batch, next_producer_id,
-        meta, controller, quorum, zookeeper, brokers, producers, consumers, external, cause, outside, link_events, heal_event, clients_still, disk_losses);
+        meta, controller, quorum, zookeeper, brokers, producers, consumers, external, cause, outside, link_events, link_faults, heal_event, clients_still, disk_losses);
     add(injections);
     const auto add_message = [&](MessagePlace place) { add(s.messages[static_cast<std::size_t>(place.v)]); };
     add(timers.now());
@@ -147,7 +147,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(Endpoint, host, port)
   HW_FIELDS(EpochEnd, epoch, end)
   HW_FIELDS(EpochEntry, epoch, start)
-  HW_FIELDS(Event, seq, time, kind, tone, cause, outside, broker, partition, client, count, title, because, args, facts)
+  HW_FIELDS(Event, seq, time, kind, tone, cause, other_causes, outside, broker, partition, client, count, title, because, args, facts)
   HW_FIELDS(ExternalConnection, broker, peer, client_id, software, producer, consumer, event, requests)
   HW_FIELDS(FetchSession, id, epoch, by_topic_id, last_used, parts)
   HW_FIELDS(FetchSessionPart, part, name, topic_id, partition, high_watermark, log_start, error)
@@ -412,8 +412,10 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(ReplicationQuota, samples, rate)
   HW_FIELDS(ReplicationQuotas, leader, follower, second, windows, window)
   HW_FIELDS(BrokerFaults, lag, disk_delay, disk_size, bandwidth, failed_disks)
+  HW_FIELDS(FaultPeriod, event, until)
+  HW_FIELDS(FaultPeriods, recent)
   HW_FIELDS(Broker, id, rack, state, paused_from, state_since, generation, clean_shutdown, start_again, lose_on_start, state_event, fault_event,
-            power_loss, registered, fenced, epoch, applied, next_corr, next_wait, controller, controller_epoch, controllers_tried, asked_controller,
+            power_loss, start_event, outages, slowdowns, replica_faults, registered, fenced, epoch, applied, next_corr, next_wait, controller, controller_epoch, controllers_tried, asked_controller,
             heartbeat_corr, heartbeat_sent, config, faults, disk_free, replicas, replica_of_slot, fetchers, waiting_fetches, purgatory,
             purgatory_watched, inbox, blocked_produces, deferred, topics_asked, groups, transactions, shares, sessions, deletes, logger_levels,
             forwards, disks, quotas, sending, receiving, compaction)

@@ -1,6 +1,7 @@
 #include "core/history/why.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -48,10 +49,12 @@ WhyStep step_of(const Event& e) {
   return step;
 }
 
-WhySteps chain_of(const World& world, EventSeq event) {
+WhySteps chain_of(const World& world, const causes::Causes& events) {
+  // Newest first. A cause is older than its effect, so each event is visited once.
+  std::set<EventSeq, std::greater<>> open(events.all().begin(), events.all().end());
   WhySteps out;
-  EventSeq next = event;
-  while (next.v > 0 && out.size() < kChainMax) {
+  while (!open.empty() && out.size() < kChainMax) {
+    const EventSeq next = open.extract(open.begin()).value();
     const Event* e = world.event(next);
     if (e == nullptr) {
       WhyStep gone;
@@ -63,7 +66,8 @@ WhySteps chain_of(const World& world, EventSeq event) {
       break;
     }
     out.push_back(step_of(*e));
-    next = e->cause;
+    if (e->cause.v > 0) open.insert(e->cause);
+    open.insert(e->other_causes.begin(), e->other_causes.end());
   }
   std::reverse(out.begin(), out.end());
   return out;

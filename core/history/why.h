@@ -8,6 +8,7 @@
 
 #include "core/api/why_step.h"
 #include "core/base/result.h"
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/world.h"
 
 namespace hw::history {
@@ -34,8 +35,8 @@ Result<WhySteps> why(const World& world, const cmd::Why& question);
 // --- shared by the files of core/history ---------------------------------------------------------------------------------------
 /// The event as a step.
 WhyStep step_of(const Event& event);
-/// `event` and what led to it, oldest first. Where the log begins later, the first step says so.
-WhySteps chain_of(const World& world, EventSeq event);
+/// The events and all that led to them, oldest first. Where the log begins later, the first step says so.
+WhySteps chain_of(const World& world, const causes::Causes& events);
 /// Merges by moment; a step stands once.
 void merge(WhySteps& into, WhySteps more);
 /// The ISR of a partition at a moment: as the newest event before it says, or the oldest after it, or as it is.

@@ -148,7 +148,7 @@ WhySteps why_waits(const World& world, const Producer& p) {
                                 p.real ? "" : shown(p.settings->request_timeout),
                                 held->fails_at == kNever ? "" : fmt::format("{:.3f}s", held->fails_at.seconds())};
   const Sentences say = sentences_of(world, *held, args);
-  WhySteps out = chain_of(world, causes::produce_error(world, p, held->tp, held->broker));
+  WhySteps out = chain_of(world, causes::produce_error(world, p, held->tp, held->broker, ErrorCode::REQUEST_TIMED_OUT));
   const auto add = [&](WhyRole role, Time at, TextId text) {
     WhyStep step;
     step.role = role;

@@ -34,25 +34,9 @@ const Event* findInLog(EventSeq seq, const RecentEvents& recent) {
   return found == recent.all.end() ? nullptr : *found;
 }
 
-/// The controller's timer starts these elections. Their recorded cause is only the partition's previous change.
+/// The controller's timer starts these elections, minutes after the failure that moved the leader, so they get their own headline.
 bool isStartedByTimer(const Event& event) {
   return event.because == "election.cause.auto_preferred"_msg || event.because == "election.cause.stale_controller"_msg;
-}
-
-/// A fencing records the broker's latest change as its cause, also if the broker has come back since it fell silent. This returns
-/// the failure before that change, or null if the broker had been serving.
-const Event* causeOfSilence(const Event& change, const RecentEvents& recent) {
-  if (change.title == "broker.up"_msg) return nullptr;
-  const auto is_return = [](const Event& event) {
-    return event.title == "broker.starting"_msg || event.title == "broker.resumed"_msg;
-  };
-  if (!is_return(change) || !recent.log) return &change;
-  for (int row = recent.log->rowOf(change.seq); row >= 0; --row) {
-    const Event& event = recent.log->event(row);
-    if (event.kind == EventKind::broker_state && event.broker == change.broker && !is_return(event))
-      return event.title == "broker.up"_msg ? nullptr : &event;
-  }
-  return nullptr;
 }
 
 /// Whether one headline can name both causes, as in "Broker 1 killed. Broker 2 paused."
@@ -127,7 +111,6 @@ const Event& rootOf(const Event& event, const RecentEvents& recent) {
   const Event* root = &event;
   while (root->cause.v > 0 && root->cause < root->seq && !isStartedByTimer(*root)) {
     const Event* cause = findInLog(root->cause, recent);
-    if (cause && root->kind == EventKind::broker_fenced) cause = causeOfSilence(*cause, recent);
     if (!cause) break;
     root = cause;
   }

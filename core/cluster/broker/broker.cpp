@@ -54,6 +54,7 @@ void set_state(World& world, Broker& b, ProcessState state, EventTone tone, Text
   e.args = {std::to_string(b.id.v)};
   e.args.insert(e.args.end(), more.begin(), more.end());
   b.state_event = report(world, std::move(e));
+  causes::note_state(world, b);
   for (const Replica& r : b.replicas)
     if (r.hosted) touch(world, r.tp);
 }

@@ -48,7 +48,7 @@ void report_error(World& world, Producer& p, std::int32_t partition, BrokerId br
   e.partition = tp_of(p, partition);
   e.broker = broker;
   e.count = records;
-  e.cause = causes::produce_error(world, p, e.partition, broker);
+  causes::produce_error(world, p, e.partition, broker, error).write_to(e);
   e.title = gave_up ? "producer.send_failed"_msg : "producer.send_retrying"_msg;
   e.because = "{4}"_msg;
   e.args = {p.name, std::string(error_name(error)), partition_name(p, partition), std::to_string(records), text};

@@ -176,13 +176,13 @@ ErrorCode check_alter(const World& world, const PartitionState& s, BrokerId send
 }
 
 // What the leader's new ISR comes from: faults that keep those away who go, or what brought back those who come.
-EventSeq cause_of_alter(const World& world, Slot slot, const PartitionState& old, BrokerId leader, const std::vector<BrokerId>& isr) {
+causes::Causes cause_of_alter(const World& world, Slot slot, const PartitionState& old, BrokerId leader, const std::vector<BrokerId>& isr) {
   const Partition& p = world.meta.partition(slot);
-  EventSeq cause{0};
+  causes::Causes cause;
   for (BrokerId id : old.isr)
-    if (!contains(isr, id)) cause = causes::newest(cause, causes::lag(world, p, slot, leader, id));
+    if (!contains(isr, id)) cause.add(causes::lag(world, p, slot, leader, id));
   for (BrokerId id : isr)
-    if (!contains(old.isr, id)) cause = causes::newest(cause, causes::catching_up(world, p, slot, leader, id));
+    if (!contains(old.isr, id)) cause.add(causes::catching_up(world, p, slot, leader, id));
   return cause;
 }
 
@@ -239,7 +239,7 @@ struct Told {
   const std::string name;
   TextId because;
   const Texts& args;  // of `because`
-  EventSeq cause;
+  const causes::Causes& cause;
 
   EventSeq tell(EventKind kind, EventTone tone, TextId title, Texts title_args, Facts facts = {}) const {
     Event e;
@@ -252,7 +252,7 @@ struct Told {
     e.because = because;
     e.args.resize(std::max<std::size_t>(args.size(), 3));
     for (Text& a : title_args) e.args.push_back(std::move(a));
-    e.cause = kind == EventKind::reassignment && p.reassign_event.v > 0 ? p.reassign_event : cause;
+    (kind == EventKind::reassignment && p.reassign_event.v > 0 ? p.reassign_event : cause).write_to(e);
     e.facts = std::move(facts);
     return report(world, std::move(e));
   }
@@ -291,7 +291,7 @@ EventSeq tell_isr(const Told& t, const PartitionState& old, const PartitionState
 }  // namespace
 
 EventSeq tell(World& world, EventKind kind, EventTone tone, const About& about, TextId title, TextId because,
-              Texts args, EventSeq cause) {
+              Texts args, const causes::Causes& cause) {
   Event e;
   e.kind = kind;
   e.tone = tone;
@@ -300,7 +300,7 @@ EventSeq tell(World& world, EventKind kind, EventTone tone, const About& about, 
   e.title = title;
   e.because = because;
   e.args = std::move(args);
-  e.cause = cause;
+  cause.write_to(e);
   return report(world, std::move(e));
 }
 
@@ -311,7 +311,7 @@ std::vector<BrokerId> may_lead(const World& world, BrokerId gone) {
   return out;
 }
 
-bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts args, EventSeq cause) {
+bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts args, const causes::Causes& cause) {
   Partition& p = world.meta.partition(slot);
   const PartitionStateRef old = p.versions.back().second;
   const Topic& topic = world.meta.topic(p.tp.topic);
@@ -319,7 +319,6 @@ bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts 
     if (world.meta.in_offline_dir(id, slot)) std::erase(how.acceptable, id);
   std::optional<ChangedPartition> changed = change_partition(*old, how, world.preset, elr_min_isr(world, topic));
   if (!changed) return false;
-  if (cause.v == 0) cause = world.cause.v != 0 || world.outside ? world.cause : causes::newest(p.isr_event, p.leader_event);
   const Told told{world, p, world.meta.name_of(p.tp), because, args, cause};
   if (changed->unclean) ++p.unclean_elections;
   if (changed->state.leader != old->leader) p.leader_event = tell_leader(told, *old, *changed);

@@ -9,6 +9,7 @@
 #include "core/api/answers.h"
 #include "core/base/result.h"
 #include "core/cluster/model/partition_change.h"
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/cluster/world/world.h"
 
@@ -107,7 +108,7 @@ Result<std::size_t> drain(World& world, BrokerId broker);
 void elect_leaderless(World& world, EventSeq cause);
 
 /// One change of one partition: stores it and reports what changed. False if nothing did.
-bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts args, EventSeq cause);
+bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts args, const causes::Causes& cause);
 
 bool leads_something(const World& world, BrokerId broker);
 /// If a starting broker cannot register because the session of its previous process still lasts, when that session ends.

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/world.h"
 
 namespace hw::controller {
@@ -28,7 +29,7 @@ struct About {
   TopicPartition partition{};
 };
 EventSeq tell(World& world, EventKind kind, EventTone tone, const About& about, TextId title, TextId because,
-              Texts args, EventSeq cause);
+              Texts args, const causes::Causes& cause);
 /// A line in the event log about a topic.
 EventSeq tell_topic(World& world, EventKind kind, const Topic& topic, TextId title, Texts args);
 

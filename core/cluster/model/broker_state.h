@@ -9,6 +9,7 @@
 #include "core/api/broker_faults.h"
 #include "core/base/types.h"
 #include "core/cluster/model/disk_state.h"
+#include "core/cluster/model/fault_periods.h"
 #include "core/cluster/model/fetch_session.h"
 #include "core/cluster/model/group_state.h"
 #include "core/cluster/model/messages.h"
@@ -167,6 +168,10 @@ struct Broker {
   EventSeq state_event{0};       // the event that put it into this state: cause of what follows
   EventSeq fault_event{0};       // newest event about its lag or its disk
   EventSeq power_loss{0};        // the event that will take lose_on_start
+  EventSeq start_event{0};       // its latest start
+  FaultPeriods outages;          // from a stop, kill or pause until it serves again
+  FaultPeriods slowdowns;        // faults that slow its replication
+  std::map<Slot, FaultPeriods> replica_faults;
   // as the process knows it
   bool registered = false, fenced = true;
   BrokerEpoch epoch{-1};

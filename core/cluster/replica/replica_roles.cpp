@@ -8,6 +8,7 @@
 #include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/replica/replica_leader.h"
 #include "core/cluster/world/bookkeeping.h"
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/ports.h"
 
 namespace hw::replica {
@@ -213,7 +214,7 @@ void truncate(World& world, Broker& broker, Replica& r, Offset to, TextId becaus
                                std::to_string(r.log.end().v)})
     e.args.push_back(s);
   e.facts = fact::Cut{before, r.log.end(), power_loss.v > 0};
-  e.cause = power_loss.v > 0 ? power_loss : world.meta.partition(r.slot).leader_event;
+  (power_loss.v > 0 ? power_loss : causes::new_leader(world, world.meta.partition(r.slot), broker.id)).write_to(e);
   r.cut_event = report(world, std::move(e));
 }
 

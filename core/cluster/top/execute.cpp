@@ -23,6 +23,7 @@
 #include "core/cluster/top/cluster.h"
 #include "core/cluster/top/named.h"
 #include "core/cluster/top/packet_faults.h"
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/injected.h"
 #include "core/cluster/world/members.h"
@@ -198,12 +199,15 @@ class Execute {
     const EventSeq seq = world_.heal_event = tell_fault(world_, EventKind::network_fault, "fault.all_cleared"_msg, {});
     CauseScope scope(world_, seq);
     world_.links.heal_all();
+    causes::note_healed_links(world_);
     (void)injection::remove(world_, {});
     for (Broker& b : world_.brokers) {
       if (!belongs(world_, b)) continue;
       if (b.faults.any()) b.fault_event = seq;
       if (b.faults.lag.us > 0) fetcher::on_lag_lowered(world_, b, b.faults.lag);
       log_dirs::on_faults_changed(world_, b, std::exchange(b.faults, {}));
+      b.slowdowns.note(seq, false, world_.now());
+      for (auto& [slot, periods] : b.replica_faults) periods.note(seq, false, world_.now());
       for (Replica& r : b.replicas) {
         if (!r.frozen && r.slow.us == 0) continue;
         touch(world_, r.tp);
@@ -236,6 +240,7 @@ class Execute {
     const BrokerFaults before = b.faults;
     b.faults.*C::fault.field = value;
     b.fault_event = tell_fault(world_, EventKind::network_fault, value != Value{} ? C::fault.set : C::fault.cleared, {std::to_string(id.v), shown(value)}, id);
+    if (C::fault.slows_replication) b.slowdowns.note(b.fault_event, slows_replication(b.faults), world_.now());
     CauseScope scope(world_, b.fault_event);
     log_dirs::on_faults_changed(world_, b, before);
     if (b.faults.lag < before.lag) fetcher::on_lag_lowered(world_, b, before.lag - b.faults.lag);
@@ -275,6 +280,7 @@ class Execute {
     } else {
       world_.links.heal_all();
       world_.heal_event = tell_fault(world_, EventKind::network_fault, "link.all_healed"_msg, {});
+      causes::note_healed_links(world_);
     }
     release_held(world_);
     return said("");
@@ -285,6 +291,7 @@ class Execute {
       r.frozen = c.frozen;
       r.fault_event = tell_fault(world_, EventKind::replica_fault, c.frozen ? "replica.frozen"_msg : "replica.thawed"_msg,
                  {world_.meta.name_of(r.tp), std::to_string(b.id.v)}, b.id, r.tp);
+      causes::note_replica_fault(world_, b, r);
       fetcher::kick_all(world_, b);
     });
   }
@@ -294,6 +301,7 @@ class Execute {
       r.slow = c.delay;
       r.fault_event = tell_fault(world_, EventKind::replica_fault, "replica.fetch_delayed"_msg,
                  {world_.meta.name_of(r.tp), std::to_string(b.id.v), shown(c.delay)}, b.id, r.tp);
+      causes::note_replica_fault(world_, b, r);
     });
   }
   Ok operator()(const cmd::DropPacket& c) { return from(drop_packet(world_, c)); }

@@ -5,6 +5,7 @@
 
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/top/named.h"
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/hold.h"
 
 namespace hw {
@@ -38,6 +39,7 @@ void report_link_change(World& world, NodeId from, NodeId to, TextId title, Text
   event.args = std::move(args);
   event.facts = fact::Link{from, to};
   world.link_events[{from, to}] = report(world, std::move(event));
+  causes::note_link(world, from, to);
 }
 
 Status hold_packet(World& world, const cmd::HoldPacket& command) {

@@ -4,6 +4,7 @@
 
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/injected.h"
+#include "core/cluster/world/topic_rules.h"
 
 namespace hw::causes {
 namespace {
@@ -28,7 +29,63 @@ EventSeq connection(const World& world, std::int32_t id) {
   return gone == world.external.gone.end() ? EventSeq{0} : gone->second;
 }
 
+/// The faults that held at some moment from `since` on.
+Causes held_since(const FaultPeriods& periods, Time since) {
+  Causes out;
+  for (const FaultPeriod& period : periods.recent)
+    if (period.until >= since) out.add(period.event);
+  return out;
+}
+
+/// One command cuts both directions, so a direction counts only if the other has no fault from the same moment.
+Causes link_faults_since(const World& world, NodeId a, NodeId b, Time since) {
+  Causes both;
+  for (const sim::Links::Key& key : {sim::Links::Key{a, b}, sim::Links::Key{b, a}})
+    if (const auto it = world.link_faults.find(key); it != world.link_faults.end()) both.add(held_since(it->second, since));
+  Causes out;
+  for (const EventSeq one : both.all()) {
+    const Event *event = world.event(one), *next = world.event(EventSeq{one.v + 1});
+    const bool paired = event != nullptr && next != nullptr && event->time == next->time && both.has(next->seq);
+    if (!paired) out.add(one);
+  }
+  return out;
+}
+
 }  // namespace
+
+bool Causes::has(EventSeq cause) const { return std::ranges::find(all_, cause) != all_.end(); }
+
+void Causes::add(EventSeq cause) {
+  if (cause.v > 0 && !has(cause)) all_.push_back(cause);
+}
+
+void Causes::add(const Causes& more) {
+  for (const EventSeq cause : more.all_) add(cause);
+}
+
+void Causes::write_to(Event& event) const {
+  event.cause = first();
+  if (all_.size() > 1) event.other_causes.assign(all_.begin() + 1, all_.end());
+}
+
+void note_state(const World& world, Broker& broker) {
+  if (broker.state == ProcessState::starting) broker.start_event = broker.state_event;
+  else broker.outages.note(broker.state_event, !broker.working(), world.now());
+}
+
+void note_replica_fault(const World& world, Broker& broker, const Replica& replica) {
+  broker.replica_faults[replica.slot].note(replica.fault_event, replica.frozen || replica.slow.us > 0, world.now());
+}
+
+void note_link(World& world, NodeId from, NodeId to) {
+  const auto fault = world.links.faults().find({from, to});
+  const bool holds = fault != world.links.faults().end() && !fault->second.healthy();
+  world.link_faults[{from, to}].note(world.link_events.at({from, to}), holds, world.now());
+}
+
+void note_healed_links(World& world) {
+  for (auto& [key, periods] : world.link_faults) periods.note(world.heal_event, false, world.now());
+}
 
 EventSeq link(const World& world, NodeId a, NodeId b) {
   EventSeq out{0};
@@ -62,17 +119,20 @@ EventSeq late_heartbeat(const World& world, const Broker& broker) {
   return election.v > 0 ? election : log_dirs(broker);
 }
 
+Causes controller_link_faults(const World& world, const Broker& broker, Time since) {
+  Causes out;
+  for (const NodeId controller : names_of_controller(world))
+    if (controller != node(broker.id)) out.add(link_faults_since(world, node(broker.id), controller, since));
+  return out;
+}
+
 }  // namespace
 
-EventSeq silence(const World& world, const Broker& broker) {
-  EventSeq way{0};
-  for (const NodeId controller : names_of_controller(world)) {
-    const EventSeq one = controller == node(broker.id) ? EventSeq{0} : link(world, node(broker.id), controller);
-    if (one.v > 0 && broker.working() && link_is_faulty(world, node(broker.id), controller)) return one;
-    way = newest(way, one);
-  }
-  if (broker.state_event.v > 0) return broker.state_event;
-  return way.v > 0 ? way : late_heartbeat(world, broker);
+Causes silence(const World& world, const Broker& broker) {
+  const Time since = world.meta.broker(broker.id)->last_contact + micros(1);
+  Causes out = held_since(broker.outages, since);
+  out.add(controller_link_faults(world, broker, since));
+  return out.first().v > 0 ? out : late_heartbeat(world, broker);
 }
 
 EventSeq log_dirs(const Broker& broker) {
@@ -85,23 +145,66 @@ EventSeq log_dirs(const Broker& broker) {
 }
 
 EventSeq return_of(const World& world, const Broker& broker) {
-  EventSeq out = broker.state_event;
-  for (const NodeId controller : names_of_controller(world))
-    if (controller != node(broker.id)) out = newest(out, link(world, node(broker.id), controller));
+  // The controller may receive a request just after a new fault, which cannot have caused it.
+  EventSeq out = broker.working() || broker.state == ProcessState::starting ? broker.state_event : broker.start_event;
+  for (const NodeId controller : names_of_controller(world)) {
+    if (controller == node(broker.id)) continue;
+    const EventSeq way = link(world, node(broker.id), controller);
+    if (!link_faults_since(world, node(broker.id), controller, kNever).has(way)) out = newest(out, way);
+  }
   return out.v > 0 ? out : late_heartbeat(world, broker);
 }
 
-EventSeq lag(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower) {
+namespace {
+
+/// The faults that have kept a follower from fetching.
+Causes faults_of_follower(const World& world, Slot slot, BrokerId leader, const Broker& follower, Time since) {
+  const Replica* r = follower.replica(slot);
+  Causes out = held_since(follower.outages, since);
+  if (r != nullptr && follower.is_offline(*r)) out.add(follower.disks.dirs[r->dir].event);
+  out.add(link_faults_since(world, node(leader), node(follower.id), since));
+  if (const auto it = follower.replica_faults.find(slot); it != follower.replica_faults.end()) out.add(held_since(it->second, since));
+  out.add(held_since(follower.slowdowns, since));
+  if (const Broker* sender = world.broker(leader); sender != nullptr && sender->faults.bandwidth.v > 0) out.add(sender->fault_event);
+  // Without the controller, it does not learn of a new leader epoch.
+  if (r != nullptr && r->epoch < world.meta.partition(slot).now().leader_epoch) {
+    out.add(controller_link_faults(world, follower, since));
+    out.add(link_faults_since(world, node(follower.id), kControllerNode, since));
+    if (world.zookeeper.controller.v >= 0) out.add(link_faults_since(world, node(follower.id), node(world.zookeeper.controller), since));
+  }
+  return out;
+}
+
+/// Why the ISR is too small: what keeps out as many replicas as it lacks, beginning with those that the last change removed.
+Causes small_isr(const World& world, const Partition& partition, Slot slot) {
+  const PartitionState& s = partition.now();
+  const Event* last = world.event(partition.isr_event);
+  const auto* change = last == nullptr ? nullptr : last->knows<fact::Isr>();
+  std::vector<BrokerId> missing = change == nullptr ? std::vector<BrokerId>{} : change->from;
+  missing.insert(missing.end(), s.replicas.begin(), s.replicas.end());
+  std::vector<BrokerId> enough = s.isr;
+  const Topic& topic = world.meta.topic(partition.tp.topic);
+  const auto wanted = static_cast<std::size_t>(min_isr_of(world, topic));
+  Causes out = partition.isr_event;
+  for (const BrokerId id : missing) {
+    if (enough.size() >= wanted || contains(enough, id) || !contains(s.replicas, id)) continue;
+    enough.push_back(id);
+    const Broker& broker = *world.broker(id);
+    if (contains(s.adding, id)) out.add(partition.reassign_event);
+    out.add(faults_of_follower(world, slot, s.leader, broker, world.now()));
+    if (world.meta.broker(id)->fenced) out.add(silence(world, broker));
+  }
+  const EventSeq setting = settings(world, topic);
+  if (out.first().v == 0 || (setting > partition.isr_event && setting != topic.event)) out.add(setting);
+  return out;
+}
+
+}  // namespace
+
+Causes lag(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower) {
   const Broker* b = world.broker(follower);
-  if (b == nullptr) return EventSeq{0};
-  if (!b->working()) return b->state_event;
-  EventSeq fault{0};
-  if (link_is_faulty(world, node(leader), node(follower))) fault = link(world, node(leader), node(follower));
-  if (const Replica* r = b->replica(slot); r != nullptr && (r->frozen || r->slow.us > 0)) fault = newest(fault, r->fault_event);
-  if (slows_replication(b->faults)) fault = newest(fault, b->fault_event);
-  if (const Replica* r = b->replica(slot); r != nullptr && b->is_offline(*r)) return b->disks.dirs[r->dir].event;
-  if (const Broker* sender = world.broker(leader); sender != nullptr && sender->faults.bandwidth.v > 0) fault = newest(fault, sender->fault_event);
-  if (fault.v > 0) return fault;
+  if (b == nullptr) return {};
+  if (Causes faults = faults_of_follower(world, slot, leader, *b, world.now() - world.config.lag_time_max); faults.first().v > 0) return faults;
   const EventSeq changed = catching_up(world, partition, slot, leader, follower);
   return world.preset.has(Rule::lag_by_messages) ? newest(changed, senders(world, world.meta.topic(partition.tp.topic).name)) : changed;
 }
@@ -113,6 +216,32 @@ EventSeq catching_up(const World& world, const Partition& partition, Slot slot, 
   if (const Replica* r = b->replica(slot); r != nullptr && r->throttle_reported) return r->fault_event;
   if (const Replica* r = b->replica(slot)) out = newest(out, r->fault_event);
   if (contains(partition.now().adding, follower)) out = newest(out, partition.reassign_event);
+  // A fenced broker cannot join, whatever it has fetched.
+  for (const NodeId controller : names_of_controller(world))
+    if (!link_is_faulty(world, node(follower), controller)) out = newest(out, link(world, node(follower), controller));
+  // It may reach a new leader although it could not reach the old one.
+  const bool elected = partition.leader_event != world.meta.topic(partition.tp.topic).event;
+  return elected ? newest(out, partition.leader_event) : out;
+}
+
+Causes new_leader(const World& world, const Partition& partition, BrokerId former) {
+  constexpr std::int64_t kEventsSearched = 1000;
+  Causes out = partition.leader_event;
+  for (std::int64_t seq = partition.leader_event.v; seq > partition.leader_event.v - kEventsSearched; --seq) {
+    const Event* e = world.event(EventSeq{seq});
+    if (e == nullptr) break;
+    const auto* election = e->partition == partition.tp ? e->knows<fact::Election>() : nullptr;
+    if (election == nullptr || election->from != former) continue;
+    out.add(e->seq);
+    break;
+  }
+  return out;
+}
+
+Causes imbalance(const World& world, const Partition& partition) {
+  Causes out = newest(partition.leader_event, partition.reassign_event);
+  // A later outage would have moved the leadership too.
+  if (const Event* moved = world.event(out.first())) out.add(held_since(world.broker(partition.now().replicas.front())->outages, moved->time));
   return out;
 }
 
@@ -140,27 +269,38 @@ EventSeq request(const World& world, const msg::Message& m) {
   return EventSeq{0};
 }
 
-EventSeq produce_error(const World& world, const Producer& p, TopicPartition tp, BrokerId broker) {
+Causes produce_error(const World& world, const Producer& p, TopicPartition tp, BrokerId broker, ErrorCode error) {
   if (injected::is_injection(world, world.cause)) return world.cause;
-  if (const Broker* b = world.broker(broker); b != nullptr && !b->working() && b->state_event.v > 0) return b->state_event;
-  if (broker.v >= 0 && link_is_faulty(world, p.net.self, node(broker)))
-    if (const EventSeq way = link(world, p.net.self, node(broker)); way.v > 0) return way;
+  const Broker* asked = world.broker(broker);
+  Causes stalled = asked == nullptr ? Causes() : held_since(asked->outages, world.now());
+  if (asked != nullptr) stalled.add(link_faults_since(world, p.net.self, node(broker), world.now()));
   const Slot slot = tp.topic.v < 0 ? Slot{-1} : world.meta.slot_of(tp);
+  // Only a timeout can have a second sufficient cause, a stalled ISR.
+  if (stalled.first().v > 0 && (slot.v < 0 || error != ErrorCode::REQUEST_TIMED_OUT)) return stalled;
   if (slot.v < 0) return p.event;
   const Partition& partition = world.meta.partition(slot);
   const PartitionState& s = partition.now();
   if (const Broker* b = world.broker(broker)) {
     if (const Replica* r = b->replica(slot); r != nullptr && b->is_offline(*r)) return b->disks.dirs[r->dir].event;
   }
-  for (BrokerId id : s.isr) {
-    const Broker* b = world.broker(id);
-    const bool away = b != nullptr && (!b->working() || (id != s.leader && link_is_faulty(world, node(s.leader), node(id))));
-    if (const EventSeq why = away ? lag(world, partition, slot, s.leader, id) : EventSeq{0}; why.v > 0) return why;
-  }
-  for (BrokerId id : s.isr)
-    if (const Broker* b = world.broker(id); b != nullptr && b->sending.bytes + b->receiving.bytes > 0) return b->fault_event;
   const Topic& topic = world.meta.topic(tp.topic);
   const EventSeq changed = newest(partition.isr_event, partition.leader_event);
+  if (error == ErrorCode::NOT_ENOUGH_REPLICAS || error == ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND) return small_isr(world, partition, slot);
+  if (error == ErrorCode::NOT_LEADER_OR_FOLLOWER && partition.leader_event.v > 0) return new_leader(world, partition, broker);
+  // A leader that is cut off from the controller waits for the ISR that it knows.
+  const Replica* led = asked == nullptr ? nullptr : asked->replica(slot);
+  const bool believes = led != nullptr && led->role == Replica::Role::leader;
+  const BrokerId leader = believes ? broker : s.leader;
+  if (believes && s.leader != broker) stalled.add(controller_link_faults(world, *asked, world.now()));
+  for (BrokerId id : believes ? led->isr : s.isr)
+    if (const Broker* b = world.broker(id); b != nullptr && id != leader) stalled.add(faults_of_follower(world, slot, leader, *b, world.now()));
+  if (const Broker* b = world.broker(s.leader)) stalled.add(held_since(b->outages, world.now()));
+  // Records also expire while they are rejected again and again.
+  if (error == ErrorCode::REQUEST_TIMED_OUT && s.leader.v >= 0 && std::ssize(s.isr) < effective_min_isr(world, topic, s.replicas.size()))
+    stalled.add(small_isr(world, partition, slot));
+  if (stalled.first().v > 0) return stalled;
+  for (BrokerId id : s.isr)
+    if (const Broker* b = world.broker(id); b != nullptr && b->sending.bytes + b->receiving.bytes > 0) return b->fault_event;
   return changed > topic.event ? changed : newest(p.event, settings(world, topic));
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "core/cluster/world/world.h"
 
@@ -10,20 +11,47 @@ namespace hw::causes {
 
 inline EventSeq newest(EventSeq a, EventSeq b) { return a < b ? b : a; }
 
+/// The causes of one event. The first is the one that a summary names.
+class Causes {
+ public:
+  Causes() = default;
+  Causes(EventSeq only) { add(only); }  // Implicit, because most events have one cause.
+  /// Both ignore 0 and duplicates.
+  void add(EventSeq cause);
+  void add(const Causes& more);
+  bool has(EventSeq cause) const;
+  EventSeq first() const { return all_.empty() ? EventSeq{0} : all_.front(); }
+  const std::vector<EventSeq>& all() const { return all_; }
+  void write_to(Event& event) const;
+
+ private:
+  std::vector<EventSeq> all_;
+};
+
+/// These update the fault periods after the event that reports a change.
+void note_state(const World& world, Broker& broker);
+void note_replica_fault(const World& world, Broker& broker, const Replica& replica);
+void note_link(World& world, NodeId from, NodeId to);
+void note_healed_links(World& world);
+
 /// The newest event about the way between two nodes, in either direction; 0 if it never had a fault.
 EventSeq link(const World& world, NodeId a, NodeId b);
 /// Whether a fault lies on the way between two nodes now.
 bool link_is_faulty(const World& world, NodeId a, NodeId b);
-/// Why the controller hears nothing of a broker.
-EventSeq silence(const World& world, const Broker& broker);
+/// Every outage and link fault that has kept the broker's heartbeats from the controller.
+Causes silence(const World& world, const Broker& broker);
 /// The newest event about the broker's log directories.
 EventSeq log_dirs(const Broker& broker);
 /// Why it hears of it again.
 EventSeq return_of(const World& world, const Broker& broker);
-/// Why a follower lags behind its leader, or has caught up: the newest event about a fault that still holds, or about anything
-/// that changed for it.
-EventSeq lag(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
+/// Every fault that keeps a follower behind its leader.
+Causes lag(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
+/// The newest event that can have let a follower catch up.
 EventSeq catching_up(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
+/// The partition's latest election, and the one in which `former` lost the leadership.
+Causes new_leader(const World& world, const Partition& partition, BrokerId former);
+/// What took the leadership from the preferred replica, or made another replica the preferred one.
+Causes imbalance(const World& world, const Partition& partition);
 /// What a person or a real client did last to the client of that name (a member of a group).
 EventSeq client(const World& world, const std::string& name);
 /// Why a member's heartbeats do not come to its coordinator.
@@ -32,7 +60,7 @@ EventSeq silence_of_member(const World& world, const Broker& coordinator, const 
 EventSeq request(const World& world, const msg::Message& message);
 /// Why a producer is told an error about a partition: the broker it asked is gone or cannot be reached, a member of the ISR hangs,
 /// leader or ISR changed; else what was last asked of the producer.
-EventSeq produce_error(const World& world, const Producer& producer, TopicPartition tp, BrokerId broker);
+Causes produce_error(const World& world, const Producer& producer, TopicPartition tp, BrokerId broker, ErrorCode error);
 /// The newest change of settings of a topic, its own or all topics'; its creation where there was none.
 EventSeq settings(const World& world, const Topic& topic);
 

@@ -94,6 +94,7 @@ struct State {
   EventSeq cause{0};                        // of what is being done now
   bool outside = false;                     // what is being done now is an act from outside
   std::map<sim::Links::Key, EventSeq> link_events;  // newest event about each link that ever had a fault
+  std::map<sim::Links::Key, FaultPeriods> link_faults;
   EventSeq heal_event{0};                   // newest that took the faults of all links away
   bool clients_still = false;               // in a copy that asks "what if": clients do and hear nothing more
   std::int32_t disk_losses = 0;             // power losses that took unflushed records, and replaced disks

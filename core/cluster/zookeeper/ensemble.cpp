@@ -151,7 +151,7 @@ bool reaches_zookeeper(const World& world, BrokerId broker) {
   return world.zookeeper.runs && !is_cut(world, node(broker), kZookeeperNode) && !is_cut(world, kZookeeperNode, node(broker));
 }
 
-EventSeq tell(World& world, EventKind kind, EventTone tone, BrokerId broker, TextId title, TextId because, Texts args, EventSeq cause) {
+EventSeq tell(World& world, EventKind kind, EventTone tone, BrokerId broker, TextId title, TextId because, Texts args, const causes::Causes& cause) {
   Event e;
   e.kind = kind;
   e.tone = tone;
@@ -159,7 +159,7 @@ EventSeq tell(World& world, EventKind kind, EventTone tone, BrokerId broker, Tex
   e.title = title;
   e.because = because;
   e.args = std::move(args);
-  e.cause = cause;
+  cause.write_to(e);
   return report(world, std::move(e));
 }
 

@@ -190,7 +190,7 @@ void note_error(World& world, ProducerIndex producer, TopicPartition tp, BrokerI
     e.client = producer;
     e.partition = tp;
     e.broker = broker;
-    e.cause = causes::produce_error(world, p, tp, broker);
+    causes::produce_error(world, p, tp, broker, error).write_to(e);
     e.title = "client.received_error"_msg;
     e.because = "{2}"_msg;
     const std::string said = text.empty() ? std::string(error_text(error)) : text;
