@@ -229,10 +229,13 @@ void Course::tell_partition(Event base, const PartitionIs& now, const remote::Se
     const fact::Election how{old.leader, s.leader, s.epoch, old.replicas, old.isr, old.elr, false};
     const Text from = old.leader.v < 0 ? Text("broker.list.none"_msg) : Text(std::to_string(old.leader.v)), to = std::to_string(s.leader.v), epoch = std::to_string(s.epoch.v);
     if (s.leader.v < 0) tell(EventKind::leader_none, EventTone::loss, "election.partition_offline"_msg, {from, epoch}, how);
-    // Between two looks it may have joined the ISR and been elected then: only where that had no time it is sure.
-    else if (!contains(old.isr, s.leader) && !contains(old.elr, s.leader) && old.leader.v < 0 && s.isr.size() == 1)
+    else if (contains(old.isr, s.leader) || contains(old.elr, s.leader))
+      tell(EventKind::leader_changed, EventTone::notice, "election.leader_changed"_msg, {from, to, epoch}, how);
+    // Nobody can join the ISR of a partition without a leader.
+    else if (old.leader.v < 0 && s.isr.size() == 1)
       tell(EventKind::leader_unclean, EventTone::loss, "election.unclean_leader_elected"_msg, {from, to, epoch}, how);
-    else tell(EventKind::leader_changed, EventTone::notice, "election.leader_changed"_msg, {from, to, epoch}, how);
+    // It may have joined the ISR between the two polls, or have been elected from outside it.
+    else tell(EventKind::leader_changed, EventTone::trouble, "attach.election.possibly_unclean"_msg, {from, to, epoch}, how);
   }
   if (s.isr != old.isr) {
     const bool shrunk = s.isr.size() < old.isr.size();

@@ -19,7 +19,7 @@ namespace {
 
 /// `rule` and `remedies` count the same arguments.
 /// Of a producer: {0} the broker that said it, {1} the partition, {2} its ISR then, {3} min.insync.replicas, {4} the producer,
-/// {5} the leader now, {6} delivery.timeout.ms, {7} request.timeout.ms, {8} replicas that were not in the ISR, {9} see values_of.
+/// {5} the leader now, {6} delivery.timeout.ms, {7} request.timeout.ms, {8} missing replicas whose brokers are down, {9} see values_of.
 /// `possible`: whether it could be done, and would change something; null: always. What cannot be done is no advice.
 /// `cost`: what the advice gives up. Advice that weakens a delivery guarantee has one, unless its own text says so.
 struct Advice {
@@ -32,7 +32,7 @@ struct Advice {
 struct Explanation {
   ErrorCode error;
   TextId rule;
-  std::array<Advice, 4> remedies;
+  std::array<Advice, 6> remedies;
 };
 
 const PartitionState* state_of(const World& world, const ToldError& told) {
@@ -49,8 +49,20 @@ std::vector<BrokerId> missing_then(const World& world, const ToldError& told) {
     if (!contains(isr, id)) out.push_back(id);
   return out;
 }
-bool some_are_missing(const World& world, const ToldError& told) { return !missing_then(world, told).empty(); }
-bool none_is_missing(const World& world, const ToldError& told) { return !some_are_missing(world, told); }
+bool none_is_missing(const World& world, const ToldError& told) { return missing_then(world, told).empty(); }
+enum class Absence : std::uint8_t { down, being_added, behind };
+/// The missing replicas that are missing for this reason. Only a broker that is down or fenced can be restored.
+std::vector<BrokerId> missing_because(const World& world, const ToldError& told, Absence reason) {
+  std::vector<BrokerId> out = missing_then(world, told);
+  std::erase_if(out, [&](BrokerId id) {
+    if (!world.broker(id)->working() || !world.meta.active(id)) return reason != Absence::down;
+    const PartitionState& now = *state_of(world, told);
+    return contains(now.isr, id) || reason != (contains(now.adding, id) ? Absence::being_added : Absence::behind);
+  });
+  return out;
+}
+template <Absence kReason>
+bool some_are(const World& world, const ToldError& told) { return !missing_because(world, told, kReason).empty(); }
 bool has_others(const World& world, const ToldError& told) {
   const PartitionState* state = state_of(world, told);
   return state != nullptr && state->replicas.size() > 1;
@@ -73,13 +85,17 @@ bool does_not_try_again(const World&, const ToldError& told) {
 constexpr Explanation kProducer[] = {
     {ErrorCode::NOT_ENOUGH_REPLICAS,
      "why.producer.not_enough_replicas"_msg,
-     {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, some_are_missing},
+     {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, some_are<Absence::down>},
+      Advice{"why.producer.fix.finish_reassignment"_msg, some_are<Absence::being_added>},
+      Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>},
       Advice{"why.producer.fix.add_replicas"_msg, none_is_missing},
       Advice{"why.producer.fix.lower_min_isr"_msg, nullptr, "why.cost.lower_min_isr"_msg},
       Advice{"why.producer.fix.use_acks_1"_msg, nullptr, "why.cost.acks_1"_msg}}},
     {ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND,
      "why.producer.not_enough_replicas_after_append"_msg,
-     {Advice{"why.producer.fix.restore_brokers"_msg, some_are_missing},
+     {Advice{"why.producer.fix.restore_brokers"_msg, some_are<Absence::down>},
+      Advice{"why.producer.fix.finish_reassignment"_msg, some_are<Absence::being_added>},
+      Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>},
       Advice{"why.producer.fix.idempotence_no_duplicates"_msg, is_not_idempotent}}},
     {ErrorCode::NOT_LEADER_OR_FOLLOWER,
      "why.producer.not_leader_or_follower"_msg,
@@ -281,7 +297,7 @@ Texts producer_values(const World& world, const ToldError& told) {
     v[2] = isr.empty() ? Text("broker.list.none"_msg) : Text(join(isr));
     v[3] = std::to_string(min_isr_of(world, *topic));
     v[5] = now.leader.v < 0 ? "why.value.no_leader"_msg : Text::of("why.value.leader_broker"_msg, now.leader.v);
-    v[8] = join(missing_then(world, told));
+    v[8] = join(missing_because(world, told, Absence::down));
   }
   v[9] = special_value(world, told, topic);
   if (told.producer == nullptr) return v;

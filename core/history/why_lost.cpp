@@ -50,6 +50,8 @@ struct Loss {
     return e != nullptr && e->to.v >= 0 ? e : nullptr;
   }
   bool unclean() const { return cut != nullptr && cut->kind == EventKind::leader_unclean; }
+  /// An administrator's request elects uncleanly whatever unclean.leader.election.enable says.
+  bool requested() const { return unclean() && cut->because == "election.cause.unclean_requested"_msg; }
   bool last_known_leader() const { return election() != nullptr && election()->last_known_leader; }
   Text isr_shown() const { return shown_or_none(isr); }
   static Text shown_or_none(const std::vector<BrokerId>& ids) { return ids.empty() ? Text("broker.list.none"_msg) : Text(join(ids)); }
@@ -117,6 +119,7 @@ WhyStep chosen(const Loss& loss, const fact::Election& election) {
     text = "why.lost.elected_unclean"_msg;
     because = "why.lost.unclean_election_allowed"_msg;
     if (loss.cut->because == "reassignment.cause.cancelled_unclean"_msg) text = "why.lost.elected_on_cancellation"_msg;
+    if (loss.requested()) because = "why.lost.unclean_election_requested"_msg;
     if (election.last_known_leader) {
       text = "why.lost.elected_last_known_leader"_msg;
       because = "why.lost.unclean_shutdown"_msg;
@@ -137,9 +140,10 @@ void add_copies(const Loss& loss, WhySteps& out) {
   std::vector<BrokerId> without;
   for (BrokerId id : now.replicas)
     if (!contains(loss.run.holders, id)) without.push_back(id);
+  const bool some_had_them = std::ranges::any_of(without, [&](BrokerId id) { return cut_of_copy(loss, id, true) != nullptr; });
   if (!without.empty())
     out.push_back(sentence(loss, WhyRole::copy, loss.cut == nullptr ? loss.run.acked_last : loss.cut->time,
-                           "why.lost.replicas_without_records"_msg, "", {join(without)}));
+                           some_had_them ? "why.lost.replicas_lacking_records"_msg : "why.lost.replicas_without_records"_msg, "", {join(without)}));
   for (BrokerId id : loss.run.holders) {
     const std::string who = std::to_string(id.v);
     if (const Event* cut = cut_of_copy(loss, id)) {
@@ -149,6 +153,7 @@ void add_copies(const Loss& loss, WhySteps& out) {
       out.push_back(std::move(step));
       continue;
     }
+    if (!still_has(loss, id) && cut_of_copy(loss, id, true) != nullptr) continue;
     const Broker* b = loss.world.broker(id);
     TextId text = "why.lost.replica_removed"_msg;
     if (still_has(loss, id) && now.leader == id)
@@ -249,7 +254,9 @@ Result<WhySteps> why_lost(const World& world, const cmd::PartitionName& partitio
   }
   if (shrunk != nullptr) merge(out, chain_of(world, shrunk->seq));
   if (offline != nullptr) merge(out, chain_of(world, offline->seq));
-  if (const Event* cut = cut_of_heir(loss)) merge(out, chain_of(world, cut->seq));
+  // Replicas that had the records and lost them before the election, for example with their disks.
+  for (const Broker& broker : world.brokers)
+    if (const Event* cut = cut_of_copy(loss, broker.id, true)) merge(out, chain_of(world, cut->seq));
   merge(out, {acknowledged(loss)});
   if (loss.election() != nullptr) merge(out, {chosen(loss, *loss.election())});
   WhySteps copies;

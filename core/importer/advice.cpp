@@ -20,6 +20,7 @@ class Adviser {
     for (const LayoutTopic& t : layout_.topics) look_at(t);
     look_at_ids();
     look_at_balance();
+    look_at_plan();
     std::vector<Advice> out;
     for (auto& [about, advice] : found_) out.push_back(std::move(advice));
     return out;
@@ -97,6 +98,36 @@ class Adviser {
       }
     skew(Advice::About::leaders, leaders, "import.advice.leader_skew"_msg);
     skew(Advice::About::replicas, replicas, "import.advice.replica_skew"_msg);
+  }
+
+  void look_at_plan() {
+    std::map<std::pair<std::string_view, std::int32_t>, const std::vector<BrokerId>*> targets;
+    for (const cmd::Reassign& one : layout_.plan)
+      if (!one.replicas.empty()) targets[{one.partition.topic, one.partition.partition}] = &one.replicas;
+    if (targets.empty()) return;
+    std::map<BrokerId, std::int64_t> before, after;
+    for (const LayoutBroker& b : layout_.brokers)
+      if (!b.down) after[b.id] = 0;
+    for (const LayoutTopic& t : layout_.topics)
+      for (std::size_t i = 0; i < t.partitions.size(); ++i) {
+        const LayoutPartition& p = t.partitions[i];
+        if (p.replicas.empty()) continue;
+        const auto target = targets.find({t.name, static_cast<std::int32_t>(i)});
+        ++before[p.replicas.front()];
+        ++after[target == targets.end() ? p.replicas.front() : target->second->front()];
+        if (target != targets.end()) look_at_writes(place_of(t.name, static_cast<std::int32_t>(i)), p, *target->second, layout_.min_isr(t));
+      }
+    const auto most = [](const auto& each) { return std::ranges::max_element(each, {}, [](const auto& one) { return one.second; })->second; };
+    if (!before.empty() && most(after) > most(before)) skew(Advice::About::plan_leaders, after, "import.advice.plan_leader_skew"_msg);
+  }
+
+  /// Min ISR is capped at the number of replicas, so it rises as soon as a reassignment adds replicas, before they are in sync.
+  void look_at_writes(const Place& name, const LayoutPartition& p, const std::vector<BrokerId>& target, std::int64_t min_isr) {
+    const std::int64_t now = std::ssize(p.replicas), in_sync = p.isr ? std::ssize(*p.isr) : now;
+    const std::int64_t added = std::ranges::count_if(target, [&](BrokerId id) { return !contains(p.replicas, id); });
+    const std::int64_t needed = std::min(min_isr, now + added);
+    if (in_sync >= std::min(min_isr, now) && in_sync < needed)
+      add(Advice::About::plan_blocks_writes, name, hw::Text::of("import.advice.plan_blocks_writes"_msg, needed));
   }
 
   void skew(Advice::About about, const std::map<BrokerId, std::int64_t>& each, TextId text) {

@@ -75,6 +75,17 @@ TEST(Attach, ChangesLeadFromOneStateToTheOtherAlsoThroughTheirFile) {
   }
 }
 
+TEST(Attach, ALeaderFromOutsideTheLastSeenIsrIsNotCalledClean) {
+  Seen before = cluster(), after = cluster();
+  put(before, "orders", {partition(1, 4, {1, 2, 3}, {1})});
+  put(after, "orders", {partition(2, 5, {1, 2, 3}, {2})});
+  Course course(0);
+  course.look(Time{0}, {}, before);
+  course.look(Time{secs(1).us}, millis(250), after);
+  EXPECT_THAT(told(course).at(0), HasSubstr("leader 1 → 2, epoch 5, possibly an unclean election"));
+  EXPECT_EQ(course.events()[0]->tone, EventTone::trouble);
+}
+
 TEST(Attach, ABrokersEndExplainsWhatItsPartitionsDo) {
   Course course(0);
   course.look(Time{0}, {}, cluster());

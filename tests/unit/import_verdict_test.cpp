@@ -270,6 +270,25 @@ TEST(ImportPlans, APlanThatKafkaWouldRefuseIsAnError) {
   EXPECT_THAT(run({.goals = {"racks"}}, kThreeReplicas), Ends(2, "rack of broker 1 is not in the input"));
 }
 
+TEST(ImportPlans, WarnOfBlockedWritesAndOfOneLeaderForAll) {
+  const Scratch scratch;
+  const auto apply = [&](int min_isr, bool one_leader) {
+    std::string topics = fmt::format("Topic: t PartitionCount: 12 ReplicationFactor: 1 Configs: min.insync.replicas={}\n", min_isr);
+    std::string moves;
+    for (int i = 0; i < 12; ++i) {
+      topics += fmt::format("Topic: t Partition: {0} Leader: {1} Replicas: {1} Isr: {1}\n", i, i % 3);
+      const int first = one_leader ? 0 : i % 3;
+      moves += fmt::format(R"({}{{"topic":"t","partition":{},"replicas":[{},{},{}]}})", i == 0 ? "" : ",", i, first,
+                           (first + 1) % 3, (first + 2) % 3);
+    }
+    return run({.plan = scratch.write("plan.json", fmt::format(R"({{"partitions":[{}]}})", moves))}, topics).out;
+  };
+  const auto blocks = testing::HasSubstr("acks=all writes are rejected from the start of the plan until 2 replicas are in sync");
+  const auto skews = testing::HasSubstr("after the plan, broker 0 is the preferred leader of 12 partitions");
+  EXPECT_THAT(apply(2, false), testing::AllOf(blocks, testing::Not(testing::HasSubstr("after the plan"))));
+  EXPECT_THAT(apply(1, true), testing::AllOf(skews, testing::Not(testing::HasSubstr("from the start of the plan"))));
+}
+
 TEST(ImportPlans, AnAddingReplicaIsNeitherDownNorPermanentNorInSync) {
   const Outcome drained = run({.files = {"damaged/moving.topics.txt"}, .goals = {"drain=3"}, .as = "reassignment"});
   ASSERT_EQ(drained.status, 0) << drained;
