@@ -29,11 +29,11 @@ EventSeq connection(const World& world, std::int32_t id) {
   return gone == world.external.gone.end() ? EventSeq{0} : gone->second;
 }
 
-/// The faults that held at some moment from `since` on.
+/// The faults that held at some moment from `since` on. The newest is first, because it describes the present state.
 Causes held_since(const FaultPeriods& periods, Time since) {
   Causes out;
-  for (const FaultPeriod& period : periods.recent)
-    if (period.until >= since) out.add(period.event);
+  for (auto period = periods.recent.rbegin(); period != periods.recent.rend(); ++period)
+    if (period->until >= since) out.add(period->event);
   return out;
 }
 
