@@ -1,4 +1,4 @@
-# One library. The folders are levels: base, system, sim, log, protocol, api, cluster, history, scenario (words, describe, run), importer, picture, engine,
+# One library. The folders are levels: base, system, sim, log, protocol, api, explain, cluster, history, scenario (words, describe, run), importer, picture, engine,
 # server, attach, lab, replay, verify; each includes only those before it in that list (tests/lint/include_levels.py checks it).
 file(GLOB_RECURSE HW_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 # The catalogs are a unit of their own, so that rewording a message compiles nothing else.
@@ -45,7 +45,7 @@ hw_part(core_cold ${from} COLD UNITS
   "lab|remote|server/(control_port|ctl|desk|login|metrics|play_live|secure|serve|serving|session_files)"
   "attach"
   "verify"
-  "system|scenario/(describe|words/(command_text|format|kafka_tools|offset|parse|tool_line|topic))|history/(why|stuck)|api/(.*_text|answers|output|saved_run|child_process)"
+  "system|scenario/(describe|words/(command_text|format|kafka_tools|offset|parse|tool_line|topic))|history/(why|repairs|stuck)|api/(.*_text|answers|output|saved_run|child_process)"
   "importer/(advice|commands|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)|scenario/run/([^sw]|scenario_file|session_link|session_outcome)"
   "replay/(bundle|clock_steps|events|failed_starts|host|moments|narrative|other_clusters|outputs|player|questions|read_describe|replay_file|report_page|simulation|statements|summary|tool)")
 hw_part(core_hot ${from} UNITS
@@ -54,7 +54,7 @@ hw_part(core_hot ${from} UNITS
   "cluster/(replica|broker|controller|quorum|zookeeper)"
   "cluster/(groups|shares|txn|top)"
   "history|scenario"
-  "engine|picture"
+  "engine|explain|picture"
   "api|server"
   "replay"
   ".")

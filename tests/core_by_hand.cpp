@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/scenario/run/next_words.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::tests {
@@ -80,11 +79,5 @@ void CoreByHand::look_first(BrokerId broker, std::string rack) {
   looked_first.emplace_back(broker, rack);
   act(&engine::Engine::look_first, broker, std::move(rack));
 }
-
-std::string CoreByHand::text_of(const Command& command) const { return scenario::format_command(command); }
-
-std::string CoreByHand::tool_line(const Command& command, const std::string& bootstrap) const { return scenario::tool_line(command, bootstrap); }
-
-std::vector<std::string> CoreByHand::next_words(const std::string& line) const { return scenario::next_words(line); }
 
 }  // namespace hw::tests

@@ -16,7 +16,7 @@
 
 namespace hw::tests {
 
-class CoreByHand final : public api::Host {
+class CoreByHand final : public api::SimulationHost {
  public:
   struct Options {
     bool paused = false;
@@ -91,6 +91,12 @@ class CoreByHand final : public api::Host {
   api::CommandId replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) override {
     return ask(&engine::Engine::replay_with, std::move(settings), std::move(name));
   }
+  api::CommandId replay_without(EventSeq action) override { return ask(&engine::Engine::replay_without, action); }
+  // Files are read and written within the call, and there are no ports.
+  std::optional<double> session_progress(api::CommandId) override { return std::nullopt; }
+  void cancel_session(api::CommandId) override {}
+  void save_at_failure(std::string) override {}
+  void rest_ports(bool) override {}
   api::CommandId compare(api::CompareWanted wanted) override { return ask(&engine::Engine::compare, std::move(wanted)); }
   api::CommandId save_session(std::string path) override { return ask(&engine::Engine::save_session, path); }
   api::CommandId open_session(std::string path) override { return ask(&engine::Engine::open_session, path, false); }
@@ -100,9 +106,6 @@ class CoreByHand final : public api::Host {
   void set_detail(std::vector<TopicPartition> partitions) override;
   void look_at_records(const api::RecordsWanted& wanted) override { act(&engine::Engine::look_at_records, wanted); }
   void look_first(BrokerId broker, std::string rack) override;
-  std::string text_of(const Command& command) const override;
-  std::string tool_line(const Command& command, const std::string& bootstrap = {}) const override;
-  std::vector<std::string> next_words(const std::string& line) const override;
 
  private:
   template <class F, class... Args>

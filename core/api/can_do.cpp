@@ -78,6 +78,16 @@ constexpr bool kByHand<cmd::Settle> = true;
 
 }  // namespace
 
+bool has(const Snapshot& snapshot, Capability capability) {
+  const EngineKind kind = snapshot.source ? snapshot.source->kind : EngineKind::simulation;
+  switch (capability) {
+    case Capability::processes: return kind == EngineKind::simulation || kind == EngineKind::lab;
+    case Capability::live: return kind != EngineKind::replay;
+    case Capability::incident: return kind == EngineKind::replay;
+    default: return kind == EngineKind::simulation;
+  }
+}
+
 bool is_by_hand(const Command& command) {
   return visit([]<class C>(const C&) { return kByHand<C>; }, command);
 }

@@ -54,13 +54,14 @@ struct Events {
 };
 struct Why {
   static constexpr Sort sort = Sort::question;
-  static constexpr Row rows[] = {{"why event N\nwhy lost TOPIC-N [OFFSET]\nwhy error CLIENT",
+  static constexpr Row rows[] = {{"why event N\nwhy lost TOPIC-N [OFFSET]\nwhy error CLIENT\nwhy leader TOPIC-N BROKER",
                                   "help.why"_msg}};
-  enum class About : std::uint8_t { event, lost, error } about = About::event;
+  enum class About : std::uint8_t { event, lost, error, leader } about = About::event;
   EventSeq event{0};
-  PartitionName partition;        // lost
+  PartitionName partition;        // lost, leader
   std::optional<Offset> offset;   // lost: the run of records that holds it; absent: the newest
   std::string client;             // error: of this producer or consumer
+  BrokerId broker{-1};            // leader: the broker that does not lead
 };
 struct WhatIf {
   static constexpr Sort sort = Sort::question;

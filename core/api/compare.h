@@ -11,7 +11,7 @@
 
 namespace hw::api {
 
-/// A setting and the values to try: "acks" with 0, 1 and all. Names as Host::replay_with has them, and "replication": that of each topic made.
+/// A setting and the values to try: "acks" with 0, 1 and all. Names as Branches::replay_with has them, and "replication": that of each topic made.
 struct Vary {
   std::string name;
   std::vector<std::string> values;
@@ -77,7 +77,7 @@ struct CompareTable {
   std::vector<Compared> rows;       // the last setting changes first
 };
 
-/// What Host::compare is asked for.
+/// What Branches::compare is asked for.
 struct CompareWanted {
   std::vector<std::string> vary;    // each a setting and its values: "acks=0,1,all"
   std::int64_t seeds = 1;

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/api/event_reason.h"
 #include "core/base/choice.h"
 #include "core/base/error_code.h"
 #include "core/base/types.h"
@@ -71,7 +72,7 @@ inline constexpr std::array kEventKinds = std::to_array<EventKindRow>({
     {EventKind::broker_fenced, "broker_fenced", "event.kind.broker_fenced"_msg, false, false, true},
     {EventKind::broker_unfenced, "broker_unfenced", "event.kind.broker_unfenced"_msg, false, false, true},
     {EventKind::controller, "controller", "event.kind.controller"_msg, false, false, true},
-    {EventKind::leader_changed, "leader_changed", "event.kind.clean_election"_msg, true, false, true, true},
+    {EventKind::leader_changed, "leader_changed", "event.kind.leader_changed"_msg, true, false, true, true},
     {EventKind::leader_unclean, "leader_unclean", "event.kind.unclean_election"_msg, true, false, true, true},
     {EventKind::leader_none, "leader_none", "event.kind.partition_offline"_msg, false, true, true, true},
     {EventKind::isr_shrunk, "isr_shrunk", "event.kind.isr_shrunk"_msg, false, false, true, true},
@@ -169,7 +170,12 @@ struct Event {
   TextId because;
   Texts args;
   Facts facts;
+  EventReason reason = EventReason::unspecified;
 
+  void set_because(Because why) {
+    because = why.text;
+    reason = why.reason;
+  }
   /// What it knows of that kind; null if it is about something else.
   template <class Fact>
   const Fact* knows() const {

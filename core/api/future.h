@@ -22,7 +22,7 @@ struct Coming {
   };
 
   Time at;
-  EventSeq event{0};             // the first of its events: that is the number it will have
+  EventSeq event{0};             // the first of its events: that is the number it will have. 0 if a producer resumes, which has no event
   EventKind kind = EventKind::command;
   EventTone tone = EventTone::quiet;  // the loudest of them
   BrokerId broker{-1};           // what it is about, as in Event
@@ -33,6 +33,9 @@ struct Coming {
   bool decisive = false;         // one of its events is (EventKindRow)
   std::int64_t records = 0;      // that it is about: those lost, cut off, back
   std::vector<TopicPartition> out_of_isr;  // whose ISR the broker leaves then; topics that are not internal
+  std::vector<std::pair<TopicPartition, std::int32_t>> isr_sizes;  // Of the ISRs that it changes, afterwards. 0 without a leader.
+  EventReason reason = EventReason::unspecified;  // Of its first event.
+  bool recovers = false;         // A partition is online again, a producer writes again, or lost records are back.
   bool operator==(const Coming&) const = default;
 };
 

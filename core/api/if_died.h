@@ -77,6 +77,7 @@ struct IfDiedRow {
   bool alive = true;     // false: no process of it runs, so nothing more would happen
   bool known = false;    // false: not found out yet
   Time as_of;            // the moment the copy was made of
+  Time until;            // `as_set` compares the cluster at this moment, with and without the failure.
   IfDied as_set;         // unclean.leader.election.enable as the topics have it
   IfDied clean, unclean; // off, on for all topics
   SharedList<Heir> heirs; // of a broker, as_set; by partition, rising. Empty: not found out, it leads nothing, or a rack
@@ -85,6 +86,7 @@ struct IfDiedRow {
 
 struct WhatIfTable {
   std::vector<IfDiedRow> rows;   // brokers by id, then racks by name (those with more than one broker)
+  bool failed = false;           // An internal error ended the calculation, so no rows will follow.
   bool operator==(const WhatIfTable&) const = default;
 };
 using WhatIfTableRef = std::shared_ptr<const WhatIfTable>;

@@ -2,6 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
+
+#include "core/base/types.h"
 
 namespace hw::api {
 
@@ -18,6 +21,24 @@ struct LedgerView {
   std::int64_t out_of_order = 0;
   /// Sent with acks=0, and those of them that no leader has.
   std::int64_t unconfirmed = 0, unconfirmed_lost = 0;
+};
+
+/// A run of lost records, newest last in ProducerView::lost.
+struct LostView {
+  TopicPartition partition;
+  std::string partition_name;
+  Offset first;
+  std::int64_t count = 0;
+  LeaderEpoch epoch;      // they were written under this epoch
+  BrokerId acked_by{-1};  // the leader that acknowledged them
+  EventSeq election{0};   // the event of the election that left them out
+};
+
+/// Acknowledged records of a partition that no leader's log holds now.
+struct LostCount {
+  TopicPartition partition;
+  std::int64_t records = 0;
+  bool operator==(const LostCount&) const = default;
 };
 
 }  // namespace hw::api

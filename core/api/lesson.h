@@ -33,7 +33,7 @@
 
 namespace hw::scenario {
 
-/// The languages that every text of a lesson has, by the names of Qt's translations.
+/// The languages of a lesson, by the names of Qt's translations. A text needs one of them, which stands in for the others.
 inline constexpr std::array<std::string_view, 3> kLessonLanguages{"en", "zh_TW", "zh_CN"};
 
 /// Numbers that texts take from the run: "{behind t-0 2}" is how far broker 2's replica of t-0 is behind, "{lost web}" what a producer lost of its

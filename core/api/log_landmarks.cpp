@@ -1,6 +1,7 @@
 #include "core/api/log_landmarks.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace hw::api {
@@ -36,7 +37,10 @@ LogLandmarks landmarks_of(const PartitionView& partition, std::vector<GroupOffse
   LogLandmarks out;
   out.groups = std::move(groups);
   if (partition.replicas.empty()) return out;
-  const auto rank = [](const ReplicaView& r) { return std::pair(r.leader && r.online, r.hw); };
+  // Without a running leader, only the longest log that has not diverged is sure to reach the high watermark.
+  const auto rank = [](const ReplicaView& r) {
+    return std::tuple(r.leader && r.online, r.divergent_from.v >= 0 ? r.divergent_from : r.leo, r.leader, r.hw);
+  };
   for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
     const ReplicaView& replica = partition.replicas[i];
     out.end = std::max(out.end, replica.leo.v);
@@ -51,9 +55,12 @@ LogLandmarks landmarks_of(const PartitionView& partition, std::vector<GroupOffse
   out.high_watermark = reference.hw.v;
   if (out.leader_end < 0) out.leader_end = out.end;
   if (out.leader_runs) return out;
+  out.high_watermark = std::max(out.high_watermark, partition.last_high_watermark.v);
+  for (const ReplicaView& replica : partition.replicas)
+    if (replica.divergent_from.v < 0) out.high_watermark = std::max(out.high_watermark, replica.hw.v);
   // A dead leader has only its last checkpoint, but what a consumer has read was committed.
-  for (const GroupOffsets& group : out.groups)
-    out.high_watermark = std::max(out.high_watermark, std::min(group.position.v, out.end));
+  for (const GroupOffsets& group : out.groups) out.high_watermark = std::max(out.high_watermark, group.position.v);
+  if (reference.leo.v >= 0) out.high_watermark = std::min(out.high_watermark, reference.leo.v);
   return out;
 }
 

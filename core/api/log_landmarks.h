@@ -33,7 +33,7 @@ struct LogLandmarks {
   std::int64_t leader_end = -1;
   /// Without a running leader, this is the highest offset that a replica or a consumer knows to be committed.
   std::int64_t high_watermark = -1;
-  /// The position in PartitionView::replicas of the running leader, or else of the replica with the highest high watermark.
+  /// The position in PartitionView::replicas of the running leader, or else of the replica with the longest log.
   std::size_t reference = 0;
   bool leader_runs = false;
   std::vector<GroupOffsets> groups;

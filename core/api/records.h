@@ -1,5 +1,5 @@
 // One partition looked at closely, record by record: what each replica has, what only one of them has, and what an election left out.
-// Part of a Snapshot, and only where somebody looks (Host::look_at_records). Plain data.
+// Part of a Snapshot, and only where somebody looks (Records::look_at_records). Plain data.
 #pragma once
 
 #include <optional>

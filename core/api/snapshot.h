@@ -14,6 +14,7 @@
 #include "core/api/if_died.h"
 #include "core/api/incident_views.h"
 #include "core/api/ledger_view.h"
+#include "core/api/replica_status.h"
 #include "core/base/types.h"
 
 namespace hw::api {
@@ -79,6 +80,7 @@ struct BrokerView : BrokerFaults {
   Time last_heartbeat;      // as the controller saw it
   Duration session_timeout;
   std::optional<Time> previous_session_ends;  // A starting broker cannot register before then.
+  bool unclean_shutdown = false;  // Its next registration reports one. Only a simulation knows it.
   std::int32_t leads = 0, preferred = 0, replicas = 0, out_of_sync = 0;  // of topics that are not internal
   std::int64_t failed_produce = 0;  // writes that its logs did not take, so far
   std::int64_t metadata_offset = 0; // up to there it has heard of the controllers' decisions,
@@ -158,10 +160,14 @@ struct ReplicaView {
   Offset divergent_from{-1};  // from here on its log differs from the leader's; -1: nowhere
   LeaderEpoch last_epoch{-1};
   std::vector<EpochStart> epochs;    // newest last; at most 8
-  std::vector<RecordCell> tail;      // newest last; only where detail is given (see Host::set_detail)
+  std::vector<RecordCell> tail;      // newest last; only where detail is given (see Records::set_detail)
   bool dir_offline = false;          // Its log directory is offline.
   bool throttled = false;            // A replication throttle applies to it while it catches up.
   bool role_known = true;            // False in a replay whose logs do not say whether it leads or is in sync.
+  Replication replication;           // Of a follower.
+
+  /// Every view shows this status. It is defined in core/explain/replica_status.cpp.
+  ReplicaStatus status() const;
   bool operator==(const ReplicaView&) const = default;
 };
 
@@ -202,6 +208,7 @@ struct PartitionView {
   std::int64_t acked_on_leader_only = 0;  // Acknowledged records that no other replica has. Only a simulation counts them.
   std::vector<ToldOtherwise> told_otherwise;  // by broker
   Offset last_stable{-1};             // read_committed ends there while a transaction is open; -1: none is
+  Offset last_high_watermark{-1};     // That of the last leader when its process ended. -1 while it runs, or if it is not known.
   std::int64_t compacted = 0;         // offsets of the leader's log whose records compaction took
   bool operator==(const PartitionView&) const = default;
 };
@@ -216,24 +223,6 @@ struct TopicView {
   bool unclean_enabled = false;
   bool unclean_known = true;  // False in a replay whose logs do not have the setting.
   std::vector<std::shared_ptr<const PartitionView>> partitions;
-};
-
-/// A run of lost records, newest last in ProducerView::lost.
-struct LostView {
-  TopicPartition partition;
-  std::string partition_name;
-  Offset first;
-  std::int64_t count = 0;
-  LeaderEpoch epoch;       // they were written under this epoch
-  BrokerId acked_by{-1};   // the leader that acknowledged them
-  EventSeq election{0};    // the event of the election that left them out
-};
-
-/// Acknowledged records of a partition that no leader's log holds now.
-struct LostCount {
-  TopicPartition partition;
-  std::int64_t records = 0;
-  bool operator==(const LostCount&) const = default;
 };
 
 enum class Acks : std::int8_t { all = -1, none = 0, leader = 1 };
@@ -377,6 +366,7 @@ struct LinkView {
   Duration delay, jitter;
   double loss = 0;
   bool cut = false;
+  bool operator==(const LinkView&) const = default;
 };
 
 struct ListenerView {
@@ -452,7 +442,7 @@ struct Snapshot {
   double speed = 1;                   // below 0: backwards
   bool paused = false;
   double tempo = 1;                   // virtual seconds a real second right now: not `speed` where a wait is skipped, or what matters passes slowly
-  bool stops = false;                 // time stands still before what matters (Host::set_stops)
+  bool stops = false;                 // time stands still before what matters (Forecasts::set_stops)
   std::shared_ptr<const Caption> caption;  // why it does now, or the step of a record's way; null: neither
   std::string preset;                 // "4.1"
   std::string rules;                  // The earlier release of Highwater whose rules apply, such as "0.2", or empty.
@@ -464,6 +454,7 @@ struct Snapshot {
   std::vector<std::shared_ptr<const BrokerView>> brokers;   // by id
   std::vector<ControllerView> controllers;                  // where there are several; a simulation's
   std::int32_t controller = -1;       // of those, or of the brokers where there is ZooKeeper, who decides; -1: nobody does
+  std::int32_t failures_tolerated = 0;  // Any set of this many voters can fail without losing the quorum. -1: it is lost.
   std::optional<ZookeeperView> zookeeper;
   std::vector<std::shared_ptr<const TopicView>> topics;     // in order of creation; internal ones too
   std::vector<ProducerView> producers;
@@ -477,13 +468,13 @@ struct Snapshot {
   std::shared_ptr<const WhatIfTable> what_if;  // of each broker and rack, as of the moments it says; null: not asked for
   std::shared_ptr<const Future> future;        // of the state shown; null: not found out, or not yet
   std::shared_ptr<const Remedies> remedies;    // where something is wrong, or will be; null: nothing is, or nobody knows yet
-  std::shared_ptr<const CompareTable> compared;  // the newest that Host::compare was asked for, also while it grows; null: none
+  std::shared_ptr<const CompareTable> compared;  // the newest that Branches::compare was asked for, also while it grows; null: none
   WhyNot can_bring_back{};
   std::int64_t events = 0;            // so many events are in the log
   std::int64_t steps = 0;             // so many simulation events have run
   std::int64_t metadata_offset = 0;
   TimeView time;
-  std::shared_ptr<const RecordsView> records;  // of the partition that is looked at; null: none is (Host::look_at_records)
+  std::shared_ptr<const RecordsView> records;  // of the partition that is looked at; null: none is (Records::look_at_records)
   std::shared_ptr<const Snapshot> beside;  // the branch compared with, at the same moment (or its end, if that is earlier); or null
   double achieved_speed = 0;          // virtual seconds a real second, lately; below `speed` when the machine cannot follow
   std::shared_ptr<const SourceView> source;  // null: this is a simulation

@@ -52,10 +52,24 @@ struct SourceView {
   std::shared_ptr<const ReplayView> replay;  // Set if `kind` is replay.
   bool operator==(const SourceView&) const = default;
 };
-/// A real cluster that was started elsewhere: nobody breaks its brokers from here or knows how one ended, and a change of it is no game.
-/// `source` null: a simulation.
-inline bool is_elsewhere(const SourceView* source) { return source != nullptr && source->kind != EngineKind::lab; }
-inline bool is_replay(const Snapshot& snapshot) { return snapshot.source && snapshot.source->kind == EngineKind::replay; }
+
+/// What a source knows or allows. Views ask for these, and not for the kind of source.
+enum class Capability : std::uint8_t {
+  /// Time is virtual, so pausing it stops the cluster.
+  virtual_time,
+  /// Heartbeats, requests, lag, acknowledgements and the reasons for decisions are known.
+  internals,
+  /// The commands that only a simulation has, such as adding a broker or freezing a replica.
+  simulation_commands,
+  /// The brokers' processes and the clients were started here, so they can be controlled and their state is known.
+  processes,
+  /// The cluster exists now. It has clients, and it takes commands.
+  live,
+  /// SourceView::replay has the summary of an incident.
+  incident
+};
+
+bool has(const Snapshot& snapshot, Capability capability);
 /// Only whoever started the brokers can do that, or answer it.
 bool is_by_hand(const Command& command);
 /// Whether that cluster can be asked for it from here; `source` null: it is a simulation, which can do all.

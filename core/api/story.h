@@ -11,9 +11,6 @@
 
 namespace hw::history {
 
-/// A follower lags when it has lacked a record for this long.
-inline constexpr Duration kLagsAfter = secs(1);
-
 /// A broker from `at` until its next change. The counts leave out internal topics.
 struct BrokerStanding {
   Time at;

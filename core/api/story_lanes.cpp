@@ -91,21 +91,20 @@ SpanState replica_span_state(const BrokerStanding& broker, ReplicaRole role) {
   return state;
 }
 
-/// Lag is recognized kLagsAfter after it began. This moves its start back, and closes short pauses in it.
+/// Closes short pauses in a lag, which would break the lane into unreadable pieces.
 std::vector<Span> with_whole_lag(const std::vector<Span>& spans) {
   std::vector<Span> out;
   for (const Span& span : spans) {
     const SpanKind before = out.empty() ? SpanKind::unknown : out.back().state.kind;
     if (span.state.kind == SpanKind::lagging && (before == SpanKind::running || before == SpanKind::in_sync)) {
       const bool lagged_before = out.size() > 1 && out[out.size() - 2].state.kind == SpanKind::lagging;
-      Time from = std::max(out.back().from, span.from - kLagsAfter);
-      if (lagged_before && from - out.back().from < kLagPause) from = out.back().from;
+      const Time from = lagged_before && span.from - out.back().from < kLagPause ? out.back().from : span.from;
       // Only the lag moves back. Leaders and ISRs change when they did.
       SpanState earlier = out.back().state;
       earlier.kind = SpanKind::lagging;
       earlier.role = span.state.role;
       earlier.lagging = span.state.lagging;
-      append_span(out, from, std::move(earlier));
+      if (from < span.from) append_span(out, from, std::move(earlier));
     }
     append_span(out, span.from, span.state);
   }

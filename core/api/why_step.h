@@ -29,6 +29,7 @@ struct WhyStep {
   TextId text;
   TextId because;
   Texts args;
+  bool is_action = false;   // A user did it, so Branches::replay_without can leave it out.
 };
 
 /// "event", "told", "rule", "copy", "remedy".

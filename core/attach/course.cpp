@@ -6,10 +6,12 @@
 #include <fmt/format.h>
 
 #include "core/attach/history_file.h"
+#include "core/base/duration_text.h"
 #include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
+#include "core/explain/transitions.h"
 
 namespace hw::attach {
 namespace {
@@ -18,9 +20,9 @@ constexpr std::size_t kEventsMost = 50000, kMarksMost = 5000, kEntriesMost = 200
 // A broker's end explains what its partitions do for so long.
 constexpr Duration kExplains = secs(60);
 
-Text listed(const std::vector<BrokerId>& ids) { return ids.empty() ? Text("broker.list.none"_msg) : Text(join(ids)); }
-
-std::string span_text(Duration d) { return d < secs(1) ? fmt::format("{} ms", d.ms()) : d < secs(120) ? fmt::format("{:.1f} s", d.seconds()) : fmt::format("{} min", d.us / 60000000); }
+explain::ObservedPartition observed(const remote::SeenPartition& p) {
+  return {p.leader, p.epoch, p.replicas, p.isr, p.elr, p.adding, true, true, !p.adding.empty() || !p.removing.empty()};
+}
 
 /// Only a command brings a secret into the history. The answer to it may repeat the setting.
 Change redacted_change(Change change) {
@@ -157,7 +159,7 @@ void Course::tell(Time at, Duration between, const Change& change) {
   e.time = at;
   if (between > Duration{}) {
     e.because = "attach.cause.between_polls"_msg;
-    e.args = {span_text(between), "", ""};
+    e.args = {duration_text(between, Precision::measured), "", ""};
   } else {
     e.args = {"", "", ""};
   }
@@ -216,40 +218,27 @@ void Course::tell_partition(Event base, const PartitionIs& now, const remote::Se
   const bool quiet = own != seen_.topics.end() && own->second->internal && s.leader.v >= 0;
   base.partition = {index_of(now.topic), PartitionIndex{now.number}};
   base.args.push_back(fmt::format("{}-{}", now.topic, now.number));
-  const auto tell = [&](EventKind kind, EventTone tone, TextId title, Texts args, Facts facts = {}) {
-    say(base, kind, quiet ? EventTone::quiet : tone, title, std::move(args), std::move(facts));
-  };
   const auto blame = [&](BrokerId broker) {
     const auto found = broker_events_.find(broker);
     const Event* cause = found == broker_events_.end() ? nullptr : event(found->second);
     if (cause != nullptr && base.time - cause->time <= kExplains) base.cause = cause->seq;
   };
-  if (s.leader != old.leader) {
-    blame(old.leader);
-    const fact::Election how{old.leader, s.leader, s.epoch, old.replicas, old.isr, old.elr, false};
-    const Text from = old.leader.v < 0 ? Text("broker.list.none"_msg) : Text(std::to_string(old.leader.v)), to = std::to_string(s.leader.v), epoch = std::to_string(s.epoch.v);
-    if (s.leader.v < 0) tell(EventKind::leader_none, EventTone::loss, "election.partition_offline"_msg, {from, epoch}, how);
-    else if (contains(old.isr, s.leader) || contains(old.elr, s.leader))
-      tell(EventKind::leader_changed, EventTone::notice, "election.leader_changed"_msg, {from, to, epoch}, how);
-    // Nobody can join the ISR of a partition without a leader.
-    else if (old.leader.v < 0 && s.isr.size() == 1)
-      tell(EventKind::leader_unclean, EventTone::loss, "election.unclean_leader_elected"_msg, {from, to, epoch}, how);
-    // It may have joined the ISR between the two polls, or have been elected from outside it.
-    else tell(EventKind::leader_changed, EventTone::trouble, "attach.election.possibly_unclean"_msg, {from, to, epoch}, how);
+  const auto leader = seen_.brokers.find(s.leader);
+  const explain::Transition transition{.before = observed(old), .after = observed(s), .leader_was_running = leader != seen_.brokers.end() && leader->second.alive};
+  if (s.leader != old.leader) blame(old.leader);
+  for (const explain::Aspect aspect : {explain::Aspect::leader, explain::Aspect::isr, explain::Aspect::reassignment}) {
+    if (!explain::change_of(transition, aspect)) continue;
+    if (aspect == explain::Aspect::isr) {
+      // What one broker does to many partitions is told together.
+      for (const BrokerId b : old.isr)
+        if (base.cause.v == 0 && !contains(s.isr, b)) blame(b);
+      for (const BrokerId b : s.isr)
+        if (base.cause.v == 0 && !contains(old.isr, b)) blame(b);
+    }
+    Event e = base;
+    explain::describe_change(transition, aspect, e);
+    say(e, e.kind, quiet ? EventTone::quiet : e.tone, e.title, {}, e.facts);
   }
-  if (s.isr != old.isr) {
-    const bool shrunk = s.isr.size() < old.isr.size();
-    // What one broker does to many partitions is told together.
-    for (const BrokerId b : old.isr)
-      if (base.cause.v == 0 && !contains(s.isr, b)) blame(b);
-    for (const BrokerId b : s.isr)
-      if (base.cause.v == 0 && !contains(old.isr, b)) blame(b);
-    tell(shrunk ? EventKind::isr_shrunk : EventKind::isr_expanded, shrunk ? EventTone::trouble : EventTone::good, "isr.changed"_msg, {listed(old.isr), listed(s.isr)},
-        fact::Isr{old.isr, s.isr});
-  }
-  const bool moved = !old.adding.empty() || !old.removing.empty(), moves = !s.adding.empty() || !s.removing.empty();
-  if (!moved && moves) tell(EventKind::reassignment, EventTone::notice, "attach.reassignment.started"_msg, {listed(s.replicas)});
-  else if (s.replicas != old.replicas && !moves) tell(EventKind::reassignment, EventTone::good, "reassignment.completed"_msg, {listed(s.replicas)});
 }
 
 }  // namespace hw::attach

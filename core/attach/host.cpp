@@ -9,7 +9,6 @@
 #include "core/base/secret_lines.h"
 #include "core/base/words.h"
 #include "core/engine/mailbox.h"
-#include "core/scenario/run/next_words.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::attach {
@@ -119,16 +118,14 @@ struct AttachedHost::Impl {
   void tell(F f) {
     if (const std::shared_ptr<Attachment> whom = attachment()) f(*whom);
   }
-
-  api::CommandId refuse(const char* what) {
-    const api::CommandId id = ++last_id;
-    answer(id, what, Command{cmd::Help{}}, simulation_only());
-    return id;
-  }
 };
 
 AttachedHost::AttachedHost(HostOptions options) : impl_(std::make_unique<Impl>(std::move(options))) {}
 AttachedHost::~AttachedHost() = default;
+
+api::HostParts AttachedHost::parts() {
+  return {.scenarios = impl_->source.kind == api::EngineKind::lab ? this : nullptr, .records = this, .searches = this};
+}
 
 std::optional<api::Failure> AttachedHost::failure() { return impl_->mailbox.failure(); }
 
@@ -155,7 +152,6 @@ Result<std::vector<Command>> AttachedHost::read_line(const std::string& line) {
 }
 
 api::CommandId AttachedHost::run(std::vector<Command> line, bool) {
-  if (impl_->source.kind != api::EngineKind::lab) return impl_->refuse("run");
   ConsoleLine scripted = console_line_of(std::move(line));
   if (scripted.commands.empty()) scripted.text = "run";
   return impl_->take(std::move(scripted), true);
@@ -186,12 +182,6 @@ void AttachedHost::step_back() {
   impl_->tell([](Attachment& a) { a.step(true); });
 }
 
-api::CommandId AttachedHost::remove_branch(BranchId) { return impl_->refuse("remove branch"); }
-api::CommandId AttachedHost::replay_with(std::vector<std::pair<std::string, std::string>>, std::string) { return impl_->refuse("replay"); }
-api::CommandId AttachedHost::compare(api::CompareWanted) { return impl_->refuse("compare"); }
-api::CommandId AttachedHost::save_session(std::string) { return impl_->refuse("save session"); }
-api::CommandId AttachedHost::open_session(std::string) { return impl_->refuse("open session"); }
-api::CommandId AttachedHost::import(api::ImportWanted) { return impl_->refuse("import"); }
 api::CommandId AttachedHost::save_scenario(std::string path) {
   const api::CommandId id = ++impl_->last_id;
   if (const std::shared_ptr<Attachment> whom = impl_->attachment()) whom->save(id, std::move(path));
@@ -209,13 +199,6 @@ void AttachedHost::cancel_search() {
   impl_->tell([](Attachment& a) { a.cancel_search(); });
 }
 
-std::string AttachedHost::text_of(const Command& command) const { return scenario::format_command(without_secrets(command)); }
-std::string AttachedHost::tool_line(const Command& command, const std::string& bootstrap) const { return tool_lines({command}, bootstrap); }
-std::string AttachedHost::tool_lines(const std::vector<Command>& line, const std::string& bootstrap) const {
-  std::vector<Command> redacted;
-  for (const Command& command : line) redacted.push_back(without_secrets(command));
-  return scenario::tool_lines(redacted, bootstrap);
-}
-std::vector<std::string> AttachedHost::next_words(const std::string& line) const { return scenario::next_words(line); }
+Command AttachedHost::redacted(const Command& command) const { return without_secrets(command); }
 
 }  // namespace hw::attach

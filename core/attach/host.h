@@ -12,7 +12,7 @@ namespace hw::attach {
 
 /// One thread looks at the cluster and answers. Nothing changes the cluster until somebody has unlocked it by its name. pause() holds the picture,
 /// seek() shows a moment that was seen, resume() and go_live() go on with now. What only a simulation can do is refused in words.
-class AttachedHost final : public api::Host {
+class AttachedHost final : public api::Host, public api::Scenarios, public api::Records, public api::Searches {
  public:
   /// Returns at once; the first picture comes when the cluster answers.
   explicit AttachedHost(HostOptions options);
@@ -21,6 +21,8 @@ class AttachedHost final : public api::Host {
   AttachedHost(const AttachedHost&) = delete;
   AttachedHost& operator=(const AttachedHost&) = delete;
 
+  /// Only a lab runs scenarios.
+  api::HostParts parts() override;
   std::optional<api::Failure> failure() override;
   api::CommandId submit(Command command) override;
   api::CommandId submit_line(std::string line) override;
@@ -33,37 +35,18 @@ class AttachedHost final : public api::Host {
   void pause() override;
   void resume() override;
   void step() override;
-  void go_to_before(Time when) override { seek(when); }
-  void set_stops(bool) override {}
-  void set_speed(double) override {}
   void seek(Time when) override;
-  void seek_to(api::Moment moment) override { seek(moment.at); }
-  void go_on_here() override {}
   void step_back() override;
   void go_live() override;
-  void undo() override {}
-  void redo() override {}
-  void switch_branch(BranchId) override {}
-  void compare_with(BranchId) override {}
-  void rename_branch(BranchId, std::string) override {}
-  api::CommandId remove_branch(BranchId branch) override;
-  api::CommandId replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) override;
-  api::CommandId compare(api::CompareWanted wanted) override;
-  api::CommandId save_session(std::string path) override;
-  api::CommandId open_session(std::string path) override;
-  api::CommandId import(api::ImportWanted wanted) override;
   /// The state shown, as a simulation that can be broken.
   api::CommandId save_scenario(std::string path) override;
   void set_detail(std::vector<TopicPartition> partitions) override;
   void look_at_records(const api::RecordsWanted& wanted) override;
   void cancel_search() override;
-  void look_first(BrokerId, std::string) override {}
-  std::string text_of(const Command& command) const override;
-  std::string tool_line(const Command& command, const std::string& bootstrap = {}) const override;
-  std::string tool_lines(const std::vector<Command>& line, const std::string& bootstrap) const override;
-  std::vector<std::string> next_words(const std::string& line) const override;
 
  private:
+  Command redacted(const Command& command) const override;
+
   struct Impl;
   std::unique_ptr<Impl> impl_;
 };

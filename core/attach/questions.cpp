@@ -9,6 +9,7 @@
 #include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/groups/coordinator.h"
+#include "core/explain/ancestry.h"
 #include "core/importer/join_parts.h"
 #include "core/importer/layout.h"
 #include "core/importer/read_live.h"
@@ -107,22 +108,14 @@ Answer events(const cmd::Events& what, const Course& course) {
 }
 
 Answer why(const cmd::Why& what, const Course& course) {
+  if (what.about == cmd::Why::About::leader) return refused(what, "attach.error.simulation_only"_msg);
   if (what.about != cmd::Why::About::event) return refused(what, "attach.error.record_tracing_unavailable"_msg);
   const Event* e = course.event(what.event);
   if (e == nullptr) return refused(what, Text::of("attach.error.event_not_found"_msg, what.event.v));
   Answer out;
-  std::vector<const Event*> chain{e};
-  while (chain.back()->cause.v > 0 && chain.size() < 20)
-    if (const Event* before = course.event(chain.back()->cause)) chain.push_back(before);
-    else break;
-  for (auto it = chain.rbegin(); it != chain.rend(); ++it) {
-    history::WhyStep step;
-    step.at = (*it)->time;
-    step.event = (*it)->seq;
-    step.text = (*it)->title;
-    step.args = (*it)->args;
-    out.why.push_back(step);
-    out.output += (out.output.empty() ? "" : "\n") + line_of(**it);
+  for (const Event* link : explain::ancestry_of({e->seq}, [&course](EventSeq seq) { return course.event(seq); }).events) {
+    out.why.push_back(explain::step_of(*link));
+    out.output += (out.output.empty() ? "" : "\n") + line_of(*link);
   }
   return out;
 }

@@ -85,18 +85,29 @@ void Engine::remove_branch(api::CommandId id, BranchId branch) {
 }
 
 void Engine::replay_with(api::CommandId id, std::vector<std::pair<std::string, std::string>> settings, std::string name) {
-  std::string text = "replay with", named;
+  std::string named;
   for (const auto& [key, value] : settings) named += " " + key + "=" + value;
-  text += named;
+  begin_rerun(id, "replay with" + named, [&] {
+    Result<Rerun> run = rerun_with(*travel_.timeline(), travel_.timeline()->current(), session_.made_by(), travel_.shown().now(), settings);
+    if (run) run.value().name = name.empty() && !named.empty() ? named.substr(1) : std::move(name);
+    return run;
+  });
+}
+
+void Engine::replay_without(api::CommandId id, EventSeq action) {
+  // The moment shown may be before the action, so the event is looked up at the end of the branch.
+  begin_rerun(id, "replay without", [&] { return rerun_without(*travel_.timeline(), travel_.timeline()->current(), session_.cluster().world(), action); });
+}
+
+void Engine::begin_rerun(api::CommandId id, std::string text, const std::function<Result<Rerun>()>& plan) {
   if (!records()) return say(id, std::move(text), not_recorded());
   if (travel_.clients()) return say(id, std::move(text), clients_are_live());
   if (rerun_) return say(id, std::move(text), refused("timeline.error.replay_in_progress"_msg));
   arrive();
   travel_.moved();
-  Result<Rerun> run = rerun_with(*travel_.timeline(), travel_.timeline()->current(), session_.made_by(), travel_.shown().now(), settings);
+  Result<Rerun> run = plan();
   if (!run) return say(id, std::move(text), run.error());
   run.value().id = id;
-  run.value().name = name.empty() && !named.empty() ? named.substr(1) : std::move(name);
   rerun_ = id;
   aside_.rerun(std::move(run.value()));
 }

@@ -98,7 +98,7 @@ void Deaths::fail(const std::string&) {
   const std::lock_guard lock(mutex_);
   if (asked_ != mine_) return;
   failed_ = true;
-  table_ = std::make_shared<const history::WhatIfTable>();
+  table_ = std::make_shared<const history::WhatIfTable>(history::WhatIfTable{{}, true});
 }
 
 }  // namespace hw::engine

@@ -44,11 +44,11 @@ class Engine {
   /// Takes effect now: where virtual time follows the wall clock it is brought up to it first.
   void execute(api::CommandId id, Command command);
   void execute_line(api::CommandId id, const std::string& line);
-  /// See Host::submit_all. `text` is the line that was typed, or empty.
+  /// See Branches::submit_all. `text` is the line that was typed, or empty.
   void execute_all(api::CommandId id, std::vector<Command> commands, std::string text);
   /// The same for a caller on the core thread, which gets the answer at once. The command must not take time.
   scenario::Answer perform(const Command& command);
-  /// A line of a scenario; see api::Host::run.
+  /// A line of a scenario; see api::Scenarios::run.
   void run(api::CommandId id, std::vector<Command> line, bool watched);
   void pause();
   void resume();
@@ -74,6 +74,7 @@ class Engine {
   void rename_branch(BranchId branch, std::string name);
   void remove_branch(api::CommandId id, BranchId branch);
   void replay_with(api::CommandId id, std::vector<std::pair<std::string, std::string>> settings, std::string name);
+  void replay_without(api::CommandId id, EventSeq action);
   void compare(api::CommandId id, api::CompareWanted wanted);
   void save_session(api::CommandId id, const std::string& path);
   void open_session(api::CommandId id, const std::string& path, bool rerun = false);
@@ -144,6 +145,7 @@ class Engine {
   void follow_watched();
   void end_watched(const Text& because);
   scenario::Answer act(const std::function<scenario::Answer()>& do_it);
+  void begin_rerun(api::CommandId id, std::string text, const std::function<Result<Rerun>()>& plan);
   void end_rerun(Rerunner::Ended ended);
   void drop_rerun(const Text& because);
   void end_comparison();

@@ -20,12 +20,17 @@ struct Rerun {
   history::Course course;
   api::CommandId id = 0;  // whom to answer
   std::string name;       // of the new branch
+  bool omits_action = false;  // It differs from its parent even if it takes no command.
 };
 
 /// `made_by`: the run's first cluster. It is run up to `until`. Errors: settings that nobody knows or Kafka refuses; nothing would be
 /// different; where it would begin to differ is no longer kept.
 Result<Rerun> rerun_with(const history::Timeline& timeline, BranchId branch, const cmd::CreateCluster& made_by, Time until,
                          const scenario::OtherSettings& settings);
+
+/// The branch without the user action that emitted that event. `end` is the branch's newest state. Errors: no command emitted it, or
+/// it is no longer kept.
+Result<Rerun> rerun_without(const history::Timeline& timeline, BranchId branch, const World& end, EventSeq action);
 
 /// Runs one at a time.
 class Rerunner final : public Errand {

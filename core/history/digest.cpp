@@ -50,6 +50,12 @@ std::vector<BrokerId> without(const std::vector<BrokerId>& a, const std::vector<
   return out;
 }
 
+/// It is 0 for a partition without a leader, whose last member may still be listed.
+std::int32_t isr_size_of(const World& world, TopicPartition tp) {
+  if (world.meta.slot_of(tp).v < 0 || world.meta.state(tp).leader.v < 0) return 0;
+  return static_cast<std::int32_t>(world.meta.state(tp).isr.size());
+}
+
 std::string text_of(std::int64_t n) { return std::to_string(n); }
 
 /// Of more nobody takes note in a sentence.
@@ -77,6 +83,7 @@ Digest::Digest(const World& start) {
   while (recent != start.events.begin() && start.now() - (*std::prev(recent))->time <= kRefusedAgain) --recent;
   for (; recent != start.events.end(); ++recent)
     if (matters(start, **recent)) (void)is_news(**recent);
+  producers_.resumed(start);
 }
 
 void Digest::take(const World& world) {
@@ -86,6 +93,13 @@ void Digest::take(const World& world) {
     const Event& e = *world.events[static_cast<std::size_t>(next_event_ - world.first_event)];
     if (matters(world, e) && is_news(e)) one(world, e);
   }
+  for (const ProducerIndex producer : producers_.resumed(world)) resumption(world, producer);
+}
+
+void Digest::resumption(const World& world, ProducerIndex producer) {
+  found_.push_back({.at = world.now(), .kind = EventKind::client_started, .tone = EventTone::good, .client = producer,
+                    .phrases = {{"forecast.producer_resumes"_msg, {world.producers[static_cast<std::size_t>(producer.v)].name}}}, .recovers = true});
+  sums_.emplace_back();
 }
 
 void Digest::forget_before(Time now) {
@@ -140,6 +154,8 @@ std::size_t Digest::item(const Event& e, BrokerId about, const std::string& name
   c.partition = e.partition;
   c.client = e.client;
   c.decisive = row_of(e.kind).decisive;
+  c.reason = e.reason;
+  c.recovers = e.kind == EventKind::records_back;
   if (!e.because.empty()) c.because = {e.because, e.args};
   found_.push_back(std::move(c));
   Sum sum;
@@ -178,11 +194,15 @@ void Digest::election(const World& world, const Event& e) {
   const std::size_t at = item(e, kNoBroker, {});
   Sum& sum = sums_[at];
   sum.elected = world.meta.name_of(e.partition);
+  found_[at].isr_sizes.emplace_back(e.partition, isr_size_of(world, e.partition));
   if (e.kind == EventKind::leader_none) {
     ++sum.offline;
   } else {
     ++(e.kind == EventKind::leader_unclean ? sum.unclean : sum.moved);
-    if (const auto* election = e.knows<fact::Election>()) sum.leaders.insert(election->to);
+    if (const auto* election = e.knows<fact::Election>()) {
+      sum.leaders.insert(election->to);
+      found_[at].recovers = found_[at].recovers || election->from == kNoBroker;
+    }
   }
   say(at);
 }
@@ -195,6 +215,7 @@ void Digest::isr(const World& world, const Event& e) {
     const std::size_t at = item(e, id, world.meta.name_of(e.partition));
     ++sums_[at].count;
     if (shrunk && found_[at].broker == id) found_[at].out_of_isr.push_back(e.partition);
+    found_[at].isr_sizes.emplace_back(e.partition, isr_size_of(world, e.partition));
     say(at);
   }
 }

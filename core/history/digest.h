@@ -11,6 +11,7 @@
 
 #include "core/api/future.h"
 #include "core/cluster/world/world.h"
+#include "core/history/stalled_producers.h"
 
 namespace hw::history {
 
@@ -49,10 +50,12 @@ class Digest {
   bool belongs(std::size_t at, const Event& event, BrokerId about, const std::string& name) const;
   std::size_t item(const Event& event, BrokerId about, const std::string& name);
   void say(std::size_t at);
+  void resumption(const World& world, ProducerIndex producer);
 
   std::vector<Coming> found_;
   std::vector<Sum> sums_;             // of found_
   std::map<std::pair<EventKind, std::string>, Time> newest_;  // of what repeats itself
+  StalledProducers producers_;
   std::int64_t next_event_ = 1;
 };
 

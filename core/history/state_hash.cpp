@@ -147,7 +147,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(Endpoint, host, port)
   HW_FIELDS(EpochEnd, epoch, end)
   HW_FIELDS(EpochEntry, epoch, start)
-  HW_FIELDS(Event, seq, time, kind, tone, cause, other_causes, outside, broker, partition, client, count, title, because, args, facts)
+  HW_FIELDS(Event, seq, time, kind, tone, cause, other_causes, outside, broker, partition, client, count, title, because, args, facts, reason)
   HW_FIELDS(ExternalConnection, broker, peer, client_id, software, producer, consumer, event, requests)
   HW_FIELDS(FetchSession, id, epoch, by_topic_id, last_used, parts)
   HW_FIELDS(FetchSessionPart, part, name, topic_id, partition, high_watermark, log_start, error)
@@ -246,10 +246,10 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(QuorumFollower, id, end, high_watermark, heard, caught_up, waits)
   HW_FIELDS(QuorumSnapshot, end, written)
   void struct_(const ControllerNode& c) {
-    const auto& [id, combined, state, generation, state_event, role, epoch, leader, voted, log, high_watermark, patience, wake, fetch, hears, votes, followers,
+    const auto& [id, combined, state, generation, state_event, outages, role, epoch, leader, voted, log, high_watermark, patience, wake, fetch, hears, votes, followers,
                  next_record, inbox, joins, left, next_join, lost, refusals, fault_event, disk_delay, disk_free, writing, start, snapshots, loads, fetched, rack] = c;
     (void)rack;  // No rule reads it, and the hashes in saved sessions do not include it.
-    all(id, combined, state, generation, state_event, role, epoch, leader, voted, log, high_watermark, patience, wake, fetch, hears, votes, followers,
+    all(id, combined, state, generation, state_event, outages, role, epoch, leader, voted, log, high_watermark, patience, wake, fetch, hears, votes, followers,
         next_record, inbox, joins, left, next_join, lost, refusals, fault_event, disk_delay, disk_free, writing, start, snapshots, loads, fetched);
   }
   HW_FIELDS(msg::EndSession, epoch)
@@ -419,7 +419,7 @@ class Hash : public ValueHash<Hash> {
             heartbeat_corr, heartbeat_sent, config, faults, disk_free, replicas, replica_of_slot, fetchers, waiting_fetches, purgatory,
             purgatory_watched, inbox, blocked_produces, deferred, topics_asked, groups, transactions, shares, sessions, deletes, logger_levels,
             forwards, disks, quotas, sending, receiving, compaction)
-  HW_FIELDS(Replica, tp, slot, log, hw_checkpoint, hosted, dir, role, leader, epoch, partition_epoch, epoch_start, isr, remotes, pending_isr, waiting,
+  HW_FIELDS(Replica, tp, slot, log, hw_checkpoint, hw_at_exit, hosted, dir, role, leader, epoch, partition_epoch, epoch_start, isr, remotes, pending_isr, waiting,
             readers, recovering, must_query_epoch, reached_leader_hw, throttle_reported, not_before, frozen, slow, fault_event, cut_event)
   HW_FIELDS(BrokerRegistration, id, rack, registered, fenced, shutting_down, epoch, incarnation, shutdown_offset, last_contact, has_session, reported,
             alive_versions, offline_replicas)

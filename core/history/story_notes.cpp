@@ -44,7 +44,7 @@ Text short_label(const Event& event) {
       {"producer.started"_msg, "timeline.label.producer_started"_msg},
       {"topic.created"_msg, "timeline.label.topic_created"_msg},
   }};
-  if (event.because == "consumer.stopped.killed"_msg || event.because == "consumer.stopped.share_member_killed"_msg)
+  if (event.kind == EventKind::client_stopped && event.reason == EventReason::killed)
     return {"timeline.label.consumer_killed"_msg, event.args};
   if (const auto* refusal = event.knows<fact::Refusal>()) return std::string(error_name(refusal->error));
   for (const auto& [title, label] : kShortForms)

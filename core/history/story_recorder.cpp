@@ -5,6 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "core/history/follower_conditions.h"
+
 namespace hw::history {
 namespace {
 
@@ -16,11 +18,13 @@ std::int64_t end_of_events(const World& world) { return world.first_event + stat
 /// A consumer that was asked to stop keeps its partitions until it has left its group.
 bool consumer_lives(const Consumer& consumer) { return consumer.running || consumer.phase == ConsumerPhase::leaving; }
 
-bool lacks_old_record(const World& world, const Replica& leader, const Replica* follower) {
-  const Offset end = std::max(follower != nullptr ? follower->log.end() : Offset{}, leader.log.start());
-  if (end >= leader.log.end()) return false;
-  const LogEntry* lacked = leader.log.find(end);
-  return lacked != nullptr && world.now() - lacked->appended >= kLagsAfter;
+/// Whether an event since `from` may have changed which followers lag.
+bool has_new_fault(const World& world, std::int64_t from) {
+  for (std::int64_t seq = from; seq < end_of_events(world); ++seq) {
+    const Event* event = world.event(EventSeq{seq});
+    if (event != nullptr && (event->kind == EventKind::network_fault || event->kind == EventKind::replica_fault)) return true;
+  }
+  return false;
 }
 
 /// Calls visit(group) for each group whose coordinator runs. A deposed coordinator may still have a copy, which does not count.
@@ -113,7 +117,7 @@ void LaneRecorder::look(const World& world) {
   if (world.consumers.size() <= kConsumersAlwaysChecked) {
     for (const Consumer& consumer : world.consumers) assigned += consumer.assigned.size();
   }
-  const bool samples = events_ < 0 || world.now() >= next_sample_;
+  const bool samples = events_ < 0 || world.now() >= next_sample_ || has_new_fault(world, events_);
   if (!samples && end_of_events(world) == events_ && world.meta.offset() == metadata_ && world.inputs == inputs_ &&
       assigned == assigned_)
     return;
@@ -156,15 +160,14 @@ void LaneRecorder::read_partition(const World& world, Slot slot) {
   roles_.clear();
   if (!partition.deleted) {
     const PartitionState& state = partition.now();
-    // Followers are not to blame for what they cannot fetch from a leader that is down.
     const Broker* leading = world.broker(state.leader);
-    const Replica* leader = leading != nullptr && leading->working() ? leading->replica(slot) : nullptr;
+    const Replica* leader = leading != nullptr ? leading->replica(slot) : nullptr;
     for (const BrokerId id : state.replicas) {
       ReplicaRole role = role_in(id, state.leader, state.isr);
-      if (role == ReplicaRole::in_sync && leader != nullptr && !leader->log.empty()) {
-        const Broker* follower = world.broker(id);
-        if (follower != nullptr && lacks_old_record(world, *leader, follower->replica(slot))) role = ReplicaRole::lagging;
-      }
+      const Broker* follower = role == ReplicaRole::in_sync ? world.broker(id) : nullptr;
+      if (follower != nullptr && follower->working() &&
+          replication_in(world, *follower, follower->replica(slot), leading, leader).lagging)
+        role = ReplicaRole::lagging;
       roles_.push_back({id, role});
     }
   }

@@ -9,19 +9,11 @@
 #include "core/base/sort.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
-#include "core/cluster/quorum/quorum.h"
-#include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
-#include "core/cluster/zookeeper/zookeeper.h"
-#include "core/history/what_if_copy.h"
 
 namespace hw::history {
 namespace {
 
-// A copy is given up when it still changes after so long.
-constexpr Duration kLongestDeath = secs(90);
-// How often a copy is looked at, and how long nothing may have changed.
-constexpr Duration kLook = millis(50), kQuiet = secs(4);
 // A copy costs about as much as so many events for each partition it has.
 constexpr std::int64_t kCopyPerPartition = 1;
 
@@ -35,35 +27,10 @@ std::vector<std::int32_t> controllers_in(const IfDiedRow& row, const World& worl
   return out;
 }
 
-/// Members of the ISR above what min ISR asks for; below 0: acks=all is refused.
-std::int32_t to_spare(const World& world, const Partition& p) {
-  const PartitionState& s = p.now();
-  return static_cast<std::int32_t>(s.isr.size()) - effective_min_isr(world, world.meta.topic(p.tp.topic), s.replicas.size());
-}
-
-/// Nothing is under way: who is silent is fenced, and who runs knows all that the controller decided.
-bool is_quiet(const World& world) {
-  if (!quorum::can_decide(world)) return world.quorum.active < 0 && !quorum::can_elect(world);
-  if (!zookeeper::can_decide(world)) return !zookeeper::can_elect(world);
-  for (const Broker& b : world.brokers) {
-    const BrokerRegistration& r = *world.meta.broker(b.id);
-    const bool cut = !controllers::is_heard(world, b.id);
-    if (b.state == ProcessState::starting || b.state == ProcessState::shutting_down) {
-      if (!cut) return false;
-      continue;
-    }
-    // With ZooKeeper it may be heard there, and hear nothing of the controller.
-    const bool heard = world.zookeeper.exists ? !is_cut(world, node(b.id), kZookeeperNode) && !is_cut(world, kZookeeperNode, node(b.id)) : !cut;
-    const bool silent = !b.working() || !heard;
-    if (silent ? r.registered && !r.fenced : r.fenced || (!cut && b.applied < controllers::told(world))) return false;
-  }
-  return true;
-}
-
-bool has_leaderless(const World& world, const std::vector<Slot>& slots) {
-  return std::any_of(slots.begin(), slots.end(), [&](Slot slot) {
-    const Partition& p = world.meta.partition(slot);
-    return !p.deleted && p.now().leader.v < 0;
+bool has_leaderless(const FailureRun& failure) {
+  return std::ranges::any_of(failure.slots(), [&failure](Slot slot) {
+    const FailureEffect effect = failure.effect_on(slot);
+    return effect.leader == kNoBroker || effect.leader_otherwise == kNoBroker;
   });
 }
 
@@ -85,7 +52,8 @@ bool worse(const IfDiedPartition& a, const IfDiedPartition& b) {
 /// Counts the acknowledged records below `end` that the surviving replicas lack, whether or not their brokers run now.
 void count_unreplicated(const World& base, const IfDiedRow& row, Slot slot, Offset end, IfDiedPartition& out, std::int64_t& events) {
   const Partition& p = base.meta.partition(slot);
-  const Replica* leader = base.broker(p.now().leader)->replica(slot);
+  const Broker* newest = base.broker(p.now().leader.v >= 0 ? p.now().leader : p.last_leader);
+  const Replica* leader = newest == nullptr ? nullptr : newest->replica(slot);
   if (leader == nullptr) return;
   // Records that retention has deleted exist nowhere, so a log that ends before them counts as an empty one.
   PartitionLog empty;
@@ -167,14 +135,14 @@ bool WhatIf::work(Cluster& base, std::int64_t events) {
     if (!run_) {
       if (up_to_date(base)) return false;
       if (begin(base)) return true;
-      events -= 1 + kCopyPerPartition * static_cast<std::int64_t>(run_->slots.size());
+      events -= 1 + kCopyPerPartition * static_cast<std::int64_t>(run_->failure.slots().size());
       continue;
     }
     if (!run_->done)
-      run(events);
+      run_->done = run_->failure.work(events);
     else
       count(base.world(), events);
-    if (run_->done && run_->counted == run_->slots.size() && finish(base)) return true;
+    if (run_->done && run_->counted == run_->failure.slots().size() && finish(base)) return true;
   }
   return false;
 }
@@ -205,7 +173,7 @@ bool WhatIf::begin(Cluster& base) {
                  !controllers_in(found_, base.world()).empty();
   if (found_.alive) return start_run(base, row, Rule::clean);
   found_.known = true;
-  found_.as_of = base.now();
+  found_.as_of = found_.until = base.now();
   found_.as_set = found_.clean = found_.unclean = IfDied{};
   found_.heirs = {};
   rows_[row] = found_;
@@ -221,85 +189,36 @@ bool WhatIf::start_run(Cluster& base, std::size_t row, Rule rule) {
   for (const Broker& b : base.world().brokers)
     if (is_victim(found_, b)) victims.push_back(b.id);
   run_.reset();  // not two copies at once
-  BranchCopy copy = copy_for(base, victims);
-  World& world = copy.cluster.world();
-  std::vector<Was> before;
-  before.reserve(copy.slots.size());
-  for (Slot slot : copy.slots) {
-    const Partition& p = world.meta.partition(slot);
-    Was was;
-    if (!world.meta.topic(p.tp.topic).internal) {
-      was.leader = p.now().leader;
-      was.epoch = p.now().leader_epoch;
-      was.last_leader = p.last_leader;
-      was.unclean_elections = p.unclean_elections;
-      was.to_spare = to_spare(world, p);
-      const Broker* b = world.broker(p.last_leader);
-      const Replica* r = b == nullptr ? nullptr : b->replica(slot);
-      was.end = r != nullptr && r->hosted ? r->log.end() : Offset{INT64_MAX};
-    }
-    before.push_back(was);
-  }
-  if (rule != Rule::as_set) {
-    world.unclean_default = rule == Rule::unclean;
-    for (Topic& topic : world.meta.topics()) topic.config.unclean = rule == Rule::unclean;
-  }
-  for (BrokerId victim : victims)
-    if (world.broker(victim)->process_alive()) (void)copy.cluster.execute(cmd::BrokerAction{cmd::BrokerVerb::kill, victim, 0});
-  for (const std::int32_t id : controllers_in(found_, world)) (void)copy.cluster.execute(cmd::ControllerAction{cmd::BrokerVerb::kill, id});
-  run_.emplace(Run{row, rule, Course(std::move(copy.cluster), {}, kNever), std::move(copy.slots), std::move(before), base.now(), base.now(),
-                   base.now(), MetadataOffset{-1}});
+  const std::optional<bool> unclean = rule == Rule::as_set ? std::nullopt : std::optional(rule == Rule::unclean);
+  run_.emplace(Run{row, rule, FailureRun(base, {std::move(victims), controllers_in(found_, base.world())}, unclean)});
   return false;
-}
-
-void WhatIf::run(std::int64_t& events) {
-  Run& r = *run_;
-  r.done = r.course.work(events, [&r](Cluster& cluster) {
-    World& world = cluster.world();
-    if (world.now() < r.look) return false;
-    r.look = world.now() + kLook;
-    if (world.meta.offset() != r.seen) {
-      r.seen = world.meta.offset();
-      r.quiet_since = world.now();
-    }
-    r.settled = world.now() - r.quiet_since >= kQuiet && is_quiet(world);
-    return r.settled || world.now() - r.as_of > kLongestDeath;
-  });
 }
 
 void WhatIf::count(const World& base, std::int64_t& events) {
   Run& r = *run_;
-  while (r.counted < r.slots.size() && events > 0) {
+  while (r.counted < r.failure.slots().size() && events > 0) {
     count_partition(base, r.counted, events);
     ++r.counted;
     --events;
   }
 }
 
-// Compared are what the partition's leaders held when the copy was made, by the base's ledger, and the log of who leads in the copy.
 void WhatIf::count_partition(const World& base, std::size_t i, std::int64_t& events) {
   Run& r = *run_;
-  const Was& was = r.was[i];
-  const Slot slot = r.slots[i];
-  const World& world = r.course.cluster().world();
-  const Partition& p = world.meta.partition(slot);
-  const bool offline = p.now().leader.v < 0 || is_victim(found_, *world.broker(p.now().leader));  // Without a controller, a dead broker stays the leader.
-  if (world.meta.topic(p.tp.topic).internal) r.result.internal_offline += offline && base.meta.partition(slot).now().leader.v >= 0;
-  if (was.leader.v < 0) return;
-  const bool holds_no_records = was.end.v == 0 || was.end.v == INT64_MAX;  // The latter stands for a log that does not exist yet.
-  if (!offline && holds_no_records && p.unclean_elections > was.unclean_elections) r.possible_loss.push_back(world.meta.name_of(p.tp));
-  IfDiedPartition out;
-  out.partition = p.tp;
-  out.offline = offline;
-  const std::int32_t spare = out.offline ? 0 : to_spare(world, p);
-  out.under_min_isr = !out.offline && was.to_spare >= 0 && spare < 0;
-  out.at_min_isr = !out.offline && was.to_spare > 0 && spare == 0;
-  const Broker* now = world.broker(p.last_leader);
-  const Replica* heir = now == nullptr ? nullptr : now->replica(slot);
-  if (!out.offline && p.last_leader != was.last_leader && heir != nullptr) out.lost = base.ledger.missing_in(slot, heir->log, was.end, events);
-  if (out.offline) count_unreplicated(base, found_, slot, was.end, out, events);
-  if (found_.broker.v >= 0 && was.leader == found_.broker)
-    r.heirs.push_back({p.tp, was.epoch, p.now().leader, p.unclean_elections > was.unclean_elections, out.lost});
+  const Slot slot = r.failure.slots()[i];
+  const World& world = r.failure.world();
+  const Partition &p = world.meta.partition(slot), &was = base.meta.partition(slot);
+  const FailureEffect effect = r.failure.effect_on(slot);
+  if (world.meta.topic(p.tp.topic).internal) {
+    r.result.internal_offline += effect.offline;
+    return;
+  }
+  const std::optional<Offset> end = newest_log_end(base, slot);
+  if (effect.unclean && end.value_or(Offset{0}).v == 0) r.possible_loss.push_back(world.meta.name_of(p.tp));
+  IfDiedPartition out{p.tp, {}, effect.offline, effect.under_min_isr, effect.at_min_isr, r.failure.records_lost(slot, events)};
+  if (out.offline) count_unreplicated(base, found_, slot, end.value_or(Offset{INT64_MAX}), out, events);
+  if (found_.broker.v >= 0 && was.now().leader == found_.broker)
+    r.heirs.push_back({p.tp, was.now().leader_epoch, effect.leader, p.unclean_elections > was.unclean_elections, out.lost});
   if (!out.offline && !out.under_min_isr && !out.at_min_isr && out.lost == 0) return;
   out.name = world.meta.name_of(p.tp);
   r.result.partitions_offline += out.offline;
@@ -315,13 +234,9 @@ void WhatIf::count_partition(const World& base, std::size_t i, std::int64_t& eve
 bool WhatIf::finish(Cluster& base) {
   Run& r = *run_;
   const World& world = base.world();
-  // acks=0 counts as written when it is sent: what was on its way to who died is lost, too.
-  for (std::int64_t batch : r.course.cluster().world().never_arrived) {
-    const BatchFate* fate = world.ledger.find(batch);
-    if (fate != nullptr && fate->taken_as_written()) r.result.acked_records_lost += fate->count;
-  }
-  r.result.settled = r.settled;
-  r.result.quorum_lost = quorum::can_elect(world) && !quorum::can_elect(r.course.cluster().world());
+  r.result.acked_records_lost += r.failure.records_lost_in_flight();
+  r.result.settled = r.failure.settled();
+  r.result.quorum_lost = r.failure.loses_quorum();
   r.result.possible_loss = std::move(r.possible_loss);
   stable_sort(r.partitions, worse);
   if (r.partitions.size() > kIfDiedPartitionsMax) r.partitions.resize(kIfDiedPartitionsMax);
@@ -329,14 +244,15 @@ bool WhatIf::finish(Cluster& base) {
   stable_sort(r.heirs, [](const Heir& a, const Heir& b) { return a.partition < b.partition; });
   const auto set_as_set = [&] {
     found_.as_set = r.result;
+    found_.until = r.failure.world().now();
     found_.heirs = std::move(r.heirs);
   };
   if (r.rule == Rule::clean) {
-    found_.as_of = r.as_of;
+    found_.as_of = base.now();
     set_as_set();
     found_.clean = found_.unclean = r.result;
     // Only where nobody may lead cleanly does it matter whether others may.
-    if (has_leaderless(r.course.cluster().world(), r.slots)) return start_run(base, r.row, Rule::unclean);
+    if (has_leaderless(r.failure)) return start_run(base, r.row, Rule::unclean);
   } else if (r.rule == Rule::unclean) {
     found_.unclean = r.result;
     const auto [on, all] = unclean_topics(world);

@@ -1,6 +1,5 @@
-// What if a broker, or all of a rack, died now: found by copying the cluster, killing them in the copy, and running it until the
-// controller has fenced all that are silent and nothing changes any more. No formula: the copy goes by the same code. The copy holds the
-// part of the cluster that the death touches (what_if_copy.h). One thread at a time.
+// What if a broker, or all of a rack, died now: a table of one FailureRun for each, and for each setting of unclean
+// elections that matters. One thread at a time.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +10,7 @@
 
 #include "core/api/if_died.h"
 #include "core/cluster/top/cluster.h"
-#include "core/history/course.h"
+#include "core/history/failure_run.h"
 #include "core/history/timeline.h"
 
 namespace hw::history {
@@ -38,22 +37,11 @@ class WhatIf {
 
  private:
   enum class Rule : std::uint8_t { as_set, clean, unclean };
-  struct Was {  // a partition when the copy was made
-    BrokerId leader{-1}, last_leader{-1};
-    LeaderEpoch epoch;
-    Offset end;
-    std::int32_t unclean_elections = 0;
-    std::int32_t to_spare = 0;    // members of the ISR above min ISR; below 0: writes are refused
-  };
   struct Run {
     std::size_t row = 0;
     Rule rule = Rule::clean;
-    Course course;                // of the part that the death touches
-    std::vector<Slot> slots;      // the partitions that are whole in it
-    std::vector<Was> was;         // of slots
-    Time as_of, look, quiet_since;
-    MetadataOffset seen;
-    bool done = false, settled = true;
+    FailureRun failure;
+    bool done = false;
     std::size_t counted = 0;      // of slots: those whose records have been looked through
     IfDied result;
     std::vector<IfDiedPartition> partitions;  // of `result`
@@ -66,7 +54,6 @@ class WhatIf {
   std::size_t choose_row(const Cluster& base);
   bool begin(Cluster& base);
   bool start_run(Cluster& base, std::size_t row, Rule rule);
-  void run(std::int64_t& events);
   void count(const World& base, std::int64_t& events);
   void count_partition(const World& base, std::size_t i, std::int64_t& events);
   bool finish(Cluster& base);

@@ -1,7 +1,6 @@
 #include "core/history/why.h"
 
 #include <algorithm>
-#include <set>
 
 #include <fmt/format.h>
 
@@ -12,9 +11,6 @@
 
 namespace hw::history {
 namespace {
-
-// Chains are short; a longer one would say nothing to a person, and a cause is always older than what it led to.
-constexpr std::size_t kChainMax = 60;
 
 /// The hit of an injection rule, if the client has had no other error since. Kafka's rules do not explain such an error.
 std::optional<EventSeq> injected_failure(const World& world, const std::string& client) {
@@ -34,42 +30,13 @@ const char* role_name(WhyRole role) {
   return kNames[static_cast<std::size_t>(role)];
 }
 
-WhyStep step_of(const Event& e) {
-  WhyStep step;
-  step.event = e.seq;
-  step.at = e.time;
-  step.kind = e.kind;
-  step.tone = e.tone;
-  step.broker = e.broker;
-  step.partition = e.partition;
-  step.client = e.client;
-  step.text = e.title;
-  step.because = e.because;
-  step.args = e.args;
-  return step;
-}
-
 WhySteps chain_of(const World& world, const causes::Causes& events) {
-  // Newest first. A cause is older than its effect, so each event is visited once.
-  std::set<EventSeq, std::greater<>> open(events.all().begin(), events.all().end());
+  const explain::Ancestry ancestry = explain::ancestry_of(events.all(), [&world](EventSeq seq) { return world.event(seq); });
   WhySteps out;
-  while (!open.empty() && out.size() < kChainMax) {
-    const EventSeq next = open.extract(open.begin()).value();
-    const Event* e = world.event(next);
-    if (e == nullptr) {
-      WhyStep gone;
-      gone.role = WhyRole::rule;
-      gone.at = world.events.empty() ? Time{} : world.events.front()->time;
-      gone.text = "why.cause_not_in_history"_msg;
-      gone.args = {std::to_string(next.v)};
-      out.push_back(std::move(gone));
-      break;
-    }
-    out.push_back(step_of(*e));
-    if (e->cause.v > 0) open.insert(e->cause);
-    open.insert(e->other_causes.begin(), e->other_causes.end());
-  }
-  std::reverse(out.begin(), out.end());
+  if (ancestry.missing.v > 0)
+    out.push_back({.role = WhyRole::rule, .at = world.events.empty() ? Time{} : world.events.front()->time,
+                   .text = "why.cause_not_in_history"_msg, .args = {std::to_string(ancestry.missing.v)}});
+  for (const Event* event : ancestry.events) out.push_back(step_of(*event));
   return out;
 }
 
@@ -126,6 +93,7 @@ Result<WhySteps> why(const World& world, const cmd::Why& question) {
   switch (question.about) {
     case cmd::Why::About::event: return why_event(world, question.event);
     case cmd::Why::About::lost: return why_lost(world, question.partition, question.offset);
+    case cmd::Why::About::leader: return why_leader(world, question.partition, question.broker);
     case cmd::Why::About::error:
       if (const std::optional<EventSeq> hit = injected_failure(world, question.client)) return chain_of(world, *hit);
       return why_error(world, question.client);

@@ -10,6 +10,7 @@
 #include "core/base/result.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/world.h"
+#include "core/explain/ancestry.h"
 
 namespace hw::history {
 
@@ -29,12 +30,14 @@ Result<WhySteps> why_lost(const World& world, const cmd::PartitionName& partitio
 /// none and waits for nothing.
 Result<WhySteps> why_error(const World& world, const std::string& client);
 
-/// All three forms of the command.
+/// Why a broker does not lead a partition: what removed it from the ISR, the rule that excludes it, and what would let it lead.
+Result<WhySteps> why_leader(const World& world, const cmd::PartitionName& partition, BrokerId broker);
+
+/// All forms of the command.
 Result<WhySteps> why(const World& world, const cmd::Why& question);
 
 // --- shared by the files of core/history ---------------------------------------------------------------------------------------
-/// The event as a step.
-WhyStep step_of(const Event& event);
+using hw::explain::step_of;
 /// The events and all that led to them, oldest first. Where the log begins later, the first step says so.
 WhySteps chain_of(const World& world, const causes::Causes& events);
 /// Merges by moment; a step stands once.

@@ -10,7 +10,9 @@
 #include "core/cluster/clients/producer.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/groups/coordinator_parts.h"
+#include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/causes.h"
+#include "core/history/repairs.h"
 #include "core/history/why.h"
 #include "core/history/why_processing.h"
 
@@ -26,8 +28,10 @@ struct Advice {
   TextId text;
   bool (*possible)(const World&, const ToldError&) = nullptr;
   TextId cost;
+  FixScope scope = FixScope::none;
   constexpr Advice() = default;
-  constexpr Advice(TextId what, bool (*when)(const World&, const ToldError&) = nullptr, TextId price = {}) : text(what), possible(when), cost(price) {}
+  constexpr Advice(TextId what, bool (*when)(const World&, const ToldError&) = nullptr, TextId price = {}, FixScope does = FixScope::none)
+      : text(what), possible(when), cost(price), scope(does) {}
 };
 struct Explanation {
   ErrorCode error;
@@ -49,13 +53,16 @@ std::vector<BrokerId> missing_then(const World& world, const ToldError& told) {
     if (!contains(isr, id)) out.push_back(id);
   return out;
 }
-bool none_is_missing(const World& world, const ToldError& told) { return missing_then(world, told).empty(); }
+bool has_too_few_replicas(const World& world, const ToldError& told) {
+  const PartitionState* state = state_of(world, told);
+  return state == nullptr || std::ssize(state->replicas) < min_isr_of(world, world.meta.topic(told.partition.topic));
+}
 enum class Absence : std::uint8_t { down, being_added, behind };
-/// The missing replicas that are missing for this reason. Only a broker that is down or fenced can be restored.
+/// The missing replicas that are missing for this reason. Only a broker that is down can be restored.
 std::vector<BrokerId> missing_because(const World& world, const ToldError& told, Absence reason) {
   std::vector<BrokerId> out = missing_then(world, told);
   std::erase_if(out, [&](BrokerId id) {
-    if (!world.broker(id)->working() || !world.meta.active(id)) return reason != Absence::down;
+    if (!world.broker(id)->working()) return reason != Absence::down;
     const PartitionState& now = *state_of(world, told);
     return contains(now.isr, id) || reason != (contains(now.adding, id) ? Absence::being_added : Absence::behind);
   });
@@ -63,6 +70,11 @@ std::vector<BrokerId> missing_because(const World& world, const ToldError& told,
 }
 template <Absence kReason>
 bool some_are(const World& world, const ToldError& told) { return !missing_because(world, told, kReason).empty(); }
+/// A change of min.insync.replicas clears the ELR, which an offline partition needs for its next election.
+bool has_leader(const World& world, const ToldError& told) {
+  const PartitionState* state = state_of(world, told);
+  return state == nullptr || state->leader.v >= 0;
+}
 bool has_others(const World& world, const ToldError& told) {
   const PartitionState* state = state_of(world, told);
   return state != nullptr && state->replicas.size() > 1;
@@ -81,21 +93,33 @@ bool does_not_try_again(const World&, const ToldError& told) {
   const ProducerSettings* settings = settings_of(told);
   return settings == nullptr || settings->retries == 0;
 }
+/// Whether the records expired only because delivery.timeout.ms is shorter than the failover of one broker.
+bool fails_during_failover(const World& world, const ToldError& told) {
+  const ProducerSettings* settings = settings_of(told);
+  const PartitionState* state = state_of(world, told);
+  if (state == nullptr || !quorum::can_elect(world) || (settings != nullptr && settings->delivery_timeout > world.config.session_timeout)) return false;
+  const WhySteps chain = chain_of(world, told.producer->error_event);
+  const auto actions = std::ranges::count_if(chain, &WhyStep::is_action);
+  const auto is_crash = [&world](const WhyStep& step) { return step.is_action && world.event(step.event)->reason == EventReason::killed; };
+  const std::vector<BrokerId> isr = isr_at(world, told.partition, told.at);
+  return actions == 1 && std::ranges::any_of(chain, is_crash) && std::ssize(isr) > min_isr_of(world, world.meta.topic(told.partition.topic));
+}
+bool outlasts_failover(const World& world, const ToldError& told) { return !fails_during_failover(world, told); }
 
 constexpr Explanation kProducer[] = {
     {ErrorCode::NOT_ENOUGH_REPLICAS,
      "why.producer.not_enough_replicas"_msg,
-     {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, some_are<Absence::down>},
+     {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, some_are<Absence::down>, "", FixScope::stopped_replicas},
       Advice{"why.producer.fix.finish_reassignment"_msg, some_are<Absence::being_added>},
-      Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>},
-      Advice{"why.producer.fix.add_replicas"_msg, none_is_missing},
-      Advice{"why.producer.fix.lower_min_isr"_msg, nullptr, "why.cost.lower_min_isr"_msg},
-      Advice{"why.producer.fix.use_acks_1"_msg, nullptr, "why.cost.acks_1"_msg}}},
+      Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>, "", FixScope::running_replicas},
+      Advice{"why.producer.fix.add_replicas"_msg, has_too_few_replicas},
+      Advice{"why.producer.fix.lower_min_isr"_msg, has_leader, "why.cost.lower_min_isr"_msg, FixScope::lower_min_isr},
+      Advice{"why.producer.fix.use_acks_1"_msg, nullptr, "why.cost.acks_1"_msg, FixScope::acks_1}}},
     {ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND,
      "why.producer.not_enough_replicas_after_append"_msg,
-     {Advice{"why.producer.fix.restore_brokers"_msg, some_are<Absence::down>},
+     {Advice{"why.producer.fix.restore_brokers"_msg, some_are<Absence::down>, "", FixScope::stopped_replicas},
       Advice{"why.producer.fix.finish_reassignment"_msg, some_are<Absence::being_added>},
-      Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>},
+      Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>, "", FixScope::running_replicas},
       Advice{"why.producer.fix.idempotence_no_duplicates"_msg, is_not_idempotent}}},
     {ErrorCode::NOT_LEADER_OR_FOLLOWER,
      "why.producer.not_leader_or_follower"_msg,
@@ -105,11 +129,12 @@ constexpr Explanation kProducer[] = {
      {"why.producer.fix.refreshes_metadata"_msg}},
     {ErrorCode::LEADER_NOT_AVAILABLE,
      "why.producer.leader_not_available"_msg,
-     {"why.producer.fix.restore_isr_or_elr_broker"_msg,
-      Advice{"why.producer.fix.enable_unclean_election"_msg, may_not_lead_uncleanly}}},
+     {Advice{"why.producer.fix.restore_isr_or_elr_broker"_msg, nullptr, "", FixScope::eligible_replica},
+      Advice{"why.producer.fix.enable_unclean_election"_msg, may_not_lead_uncleanly, "", FixScope::unclean_election}}},
     {ErrorCode::REQUEST_TIMED_OUT,
      "why.producer.delivery_timeout"_msg,
-     {"why.producer.fix.raise_delivery_timeout"_msg}},
+     {Advice{"why.producer.fix.raise_delivery_timeout"_msg, fails_during_failover},
+      Advice{"why.producer.fix.raise_delivery_timeout"_msg, outlasts_failover, "why.cost.longer_outage"_msg}}},
     {ErrorCode::NETWORK_EXCEPTION,
      "why.producer.network_exception"_msg,
      {Advice{"why.producer.fix.enable_retries"_msg, does_not_try_again, "why.cost.retries"_msg},
@@ -173,7 +198,7 @@ constexpr Explanation kNotSentInTime{
 constexpr Explanation kHeldUp{
     ErrorCode::REQUEST_TIMED_OUT,
     "why.producer.waiting_for_isr"_msg,
-    {"why.producer.fix.restore_stalled_follower"_msg}};
+    {Advice{"why.producer.fix.restore_stalled_follower"_msg, nullptr, "", FixScope::isr_followers}}};
 
 /// Of a consumer: {0} the coordinator, {1} the group, {2} its state, {3} its generation, {4} the consumer, {5} the partition of
 /// __consumer_offsets, {6} session.timeout.ms, {7} max.poll.interval.ms, {8} heartbeat.interval.ms, {9} auto.offset.reset.
@@ -402,6 +427,7 @@ WhySteps explain(const World& world, const ToldError& told) {
       if (remedy.text.empty() || (remedy.possible != nullptr && !remedy.possible(world, told))) continue;
       out.push_back(sentence(told, WhyRole::remedy, remedy.text, values));
       out.back().because = remedy.cost;
+      if (told.producer != nullptr) add_further_repairs(world, *told.producer, remedy.scope, out);
     }
   };
   const auto add = [&](const Explanation& row) {

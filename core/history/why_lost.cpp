@@ -51,7 +51,7 @@ struct Loss {
   }
   bool unclean() const { return cut != nullptr && cut->kind == EventKind::leader_unclean; }
   /// An administrator's request elects uncleanly whatever unclean.leader.election.enable says.
-  bool requested() const { return unclean() && cut->because == "election.cause.unclean_requested"_msg; }
+  bool requested() const { return unclean() && cut->reason == EventReason::unclean_election_requested; }
   bool last_known_leader() const { return election() != nullptr && election()->last_known_leader; }
   Text isr_shown() const { return shown_or_none(isr); }
   static Text shown_or_none(const std::vector<BrokerId>& ids) { return ids.empty() ? Text("broker.list.none"_msg) : Text(join(ids)); }
@@ -118,7 +118,7 @@ WhyStep chosen(const Loss& loss, const fact::Election& election) {
   if (loss.unclean()) {
     text = "why.lost.elected_unclean"_msg;
     because = "why.lost.unclean_election_allowed"_msg;
-    if (loss.cut->because == "reassignment.cause.cancelled_unclean"_msg) text = "why.lost.elected_on_cancellation"_msg;
+    if (loss.cut->reason == EventReason::reassignment_cancelled) text = "why.lost.elected_on_cancellation"_msg;
     if (loss.requested()) because = "why.lost.unclean_election_requested"_msg;
     if (election.last_known_leader) {
       text = "why.lost.elected_last_known_leader"_msg;
@@ -198,6 +198,35 @@ EventSeq kept_away(const Loss& loss) {
   return out.v > 0 && loss.world.event(out)->tone == EventTone::good ? EventSeq{0} : out;
 }
 
+/// The largest ISR without the new leader, from the acknowledgement until the election. With acks=all, such an ISR could still have
+/// acknowledged the records. It is empty if the new leader was always a member.
+std::vector<BrokerId> largest_isr_without_heir(const Loss& loss) {
+  std::vector<BrokerId> largest;
+  if (loss.election() == nullptr) return largest;
+  const auto consider = [&](const std::vector<BrokerId>& isr) {
+    if (!contains(isr, loss.election()->to) && isr.size() > largest.size()) largest = isr;
+  };
+  // A deposed leader gets no acknowledgement from its former followers.
+  if (!loss.run.told_after) consider(loss.isr);
+  for (const auto& e : loss.world.events) {
+    if (e->seq >= loss.cut->seq) break;
+    const auto* isr = e->partition == loss.run.tp && e->time >= loss.run.acked_first ? e->knows<fact::Isr>() : nullptr;
+    if (isr != nullptr) consider(isr->to);
+  }
+  return largest;
+}
+
+/// Whether a clean election could have lost the records too. Only acks=all puts them on every member of the ISR and the ELR.
+bool eligible_replica_lacked_them(const Loss& loss) {
+  const auto lacked = [&](BrokerId id) {
+    const Event* cut = cut_of_copy(loss, id);
+    const Replica* r = loss.world.broker(id)->replica(loss.slot);
+    const Offset end = cut != nullptr ? cut->knows<fact::Cut>()->from : r != nullptr ? r->log.end() : Offset{};
+    return !contains(loss.run.holders, id) || end < loss.run.first + loss.run.count;
+  };
+  return loss.run.acks != -1 && (std::ranges::any_of(loss.election()->isr, lacked) || std::ranges::any_of(loss.election()->elr, lacked));
+}
+
 // What would have kept them: what each sentence claims is tried in tests/unit/history_why_test.cpp.
 void add_remedies(const Loss& loss, WhySteps& out) {
   const LostRun& run = loss.run;
@@ -205,26 +234,28 @@ void add_remedies(const Loss& loss, WhySteps& out) {
   const auto remedy = [&](TextId text, Texts args) {
     out.push_back(sentence(loss, WhyRole::remedy, at, text, "", std::move(args)));
   };
-  const bool alone = loss.isr.size() <= 1;
-  const bool only_copy = loss.world.meta.partition(loss.slot).now().replicas.size() <= 1;  // nobody else could have been asked
-  if (run.acks != -1 && !alone)
+  const auto replicas = std::ssize(loss.world.meta.partition(loss.slot).now().replicas);
+  const bool only_copy = replicas <= 1;  // nobody else could have been asked
+  std::vector<BrokerId> too_small = largest_isr_without_heir(loss);
+  if (too_small.empty() && loss.isr.size() <= 1 && !run.told_after) too_small = loss.isr;
+  const std::int64_t needed = std::ssize(too_small) + 1;
+  const std::int32_t min_isr = min_isr_of(loss.world, loss.topic());
+  const bool rejects = !too_small.empty() && (needed > min_isr || loss.isr.size() <= 1);
+  if (run.acks != -1 && !rejects && !only_copy)
     remedy("why.lost.fix.acks_all"_msg, {std::to_string(run.acks), loss.isr_shown()});
-  if (run.acks != -1 && alone && !only_copy)
-    remedy("why.lost.fix.acks_all_and_min_isr"_msg,
-           {std::to_string(run.acks), loss.isr_shown()});
-  if (run.acks == -1 && alone && !only_copy)
-    remedy("why.lost.fix.min_isr"_msg,
-           {std::to_string(min_isr_of(loss.world, loss.topic())), loss.isr_shown()});
+  if (rejects && needed <= replicas)
+    remedy(run.acks == -1 ? "why.lost.fix.min_isr"_msg : "why.lost.fix.acks_all_and_min_isr"_msg,
+           {std::to_string(run.acks == -1 ? min_isr : run.acks), join(too_small), std::to_string(needed)});
   if (only_copy)
     remedy("why.lost.fix.replication_factor"_msg, {join(loss.isr)});
-  if (loss.unclean() && loss.cut->because == "reassignment.cause.cancelled_unclean"_msg)
+  if (loss.unclean() && loss.cut->reason == EventReason::reassignment_cancelled)
     remedy("why.lost.fix.no_unclean_cancellation"_msg, {loss.name});
-  else if (loss.unclean() && !loss.last_known_leader())
+  else if (loss.unclean() && !loss.last_known_leader() && !eligible_replica_lacked_them(loss))
     remedy("why.lost.fix.no_unclean_election"_msg,
            {loss.name, join(run.holders)});
   const Event* by = loss.cut != nullptr && loss.cut->knows<fact::Cut>() != nullptr ? loss.cut : cut_of_heir(loss);
   if (by == nullptr) return;
-  if (by->because == "log.truncated.disk_replaced"_msg) return remedy("why.lost.fix.replace_disk_when_in_sync"_msg, {});
+  if (by->reason == EventReason::disk_replaced) return remedy("why.lost.fix.replace_disk_when_in_sync"_msg, {});
   if (by->knows<fact::Cut>()->power_loss)
     remedy("why.lost.fix.second_in_sync_replica"_msg, {});
   else if (!loss.world.preset.has(Rule::truncates_by_epoch))

@@ -10,6 +10,7 @@
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/replica/replica.h"
+#include "core/history/repairs.h"
 #include "core/history/why.h"
 
 namespace hw::history {
@@ -59,13 +60,16 @@ void find_sent(const World& world, const Producer& p, std::vector<HeldUp>& out) 
   }
 }
 
-void find_unsent(const Producer& p, std::vector<HeldUp>& out) {
+void find_unsent(const World& world, const Producer& p, std::vector<HeldUp>& out) {
   for (const auto& [number, q] : p.partitions) {
     const auto* part = client::part(p.net, producer::tp_of(p, number));
-    if (q.waiting.empty() || part == nullptr || part->leader.v >= 0) continue;
+    if (q.waiting.empty() || part == nullptr) continue;
+    // A refused connection is no error of a record. If there is such an error, it explains the wait.
+    const Broker* leader = world.broker(part->leader);
+    if (leader != nullptr && (leader->process_alive() || p.error_event.v > 0)) continue;
     const ProducerBatch& b = q.waiting.front();
     const auto records = b.sealed ? b.sealed->count : static_cast<std::int64_t>(b.numbers.size());
-    out.push_back({producer::tp_of(p, number), kNoBroker, b.created, producer::expiry_of(b), producer::expiry_of(b), records, Offset{-1}});
+    out.push_back({producer::tp_of(p, number), part->leader, b.created, producer::expiry_of(b), producer::expiry_of(b), records, Offset{-1}});
   }
 }
 
@@ -79,7 +83,7 @@ std::optional<HeldUp> find(const World& world, const Producer& p) {
     }, all);
   } else {
     find_sent(world, p, all);
-    find_unsent(p, all);
+    find_unsent(world, p, all);
   }
   const auto first = std::min_element(all.begin(), all.end(), [](const HeldUp& a, const HeldUp& b) { return a.since < b.since; });
   if (first == all.end() || world.now() - first->since < kSoon || first->tp.topic.v < 0) return std::nullopt;
@@ -91,6 +95,7 @@ std::optional<HeldUp> find(const World& world, const Producer& p) {
 struct Sentences {
   TextId rule;
   TextId instead;
+  FixScope scope = FixScope::none;
 };
 
 Sentences sentences_of(const World& world, const HeldUp& held, Texts& args) {
@@ -101,13 +106,13 @@ Sentences sentences_of(const World& world, const HeldUp& held, Texts& args) {
     std::copy_if(state.replicas.begin(), state.replicas.end(), std::back_inserter(out), away);
     return join(out);
   };
-  if (held.broker.v < 0) return {"why.wait.no_leader"_msg, "why.producer.fix.restore_isr_or_elr_broker"_msg};
+  if (held.broker.v < 0) return {"why.wait.no_leader"_msg, "why.producer.fix.restore_isr_or_elr_broker"_msg, FixScope::eligible_replica};
   const Broker& broker = *world.broker(held.broker);
   const Replica* leader = held.needs.v < 0 ? nullptr : broker.replica(world.meta.slot_of(held.tp));
   if (leader == nullptr || !broker.working()) {
     args[6] = state_word(broker.state);
-    if (broker.working()) return {"why.wait.link_slow_or_cut"_msg, "why.wait.fix.heal_link"_msg};
-    return {"why.wait.broker_not_responding"_msg, "why.wait.fix.restore_broker"_msg};
+    if (broker.working()) return {"why.wait.link_slow_or_cut"_msg, "why.wait.fix.heal_link"_msg, FixScope::links};
+    return {"why.wait.broker_not_responding"_msg, "why.wait.fix.restore_broker"_msg, FixScope::leader};
   }
   const std::int32_t least = effective_min_isr(world, world.meta.topic(held.tp.topic), state.replicas.size());
   args[4] = join(leader->isr);
@@ -115,7 +120,7 @@ Sentences sentences_of(const World& world, const HeldUp& held, Texts& args) {
   if (world.preset.has(Rule::holds_hw_below_min_isr) && static_cast<std::int32_t>(leader->isr.size()) < least) {
     args[6] = missing([&](BrokerId id) { return !contains(leader->isr, id); });
     return {"why.wait.under_min_isr"_msg,
-            "why.wait.fix.restore_isr"_msg};
+            "why.wait.fix.restore_isr"_msg, FixScope::missing_replicas};
   }
   const auto lacks = [&](BrokerId id) {
     const auto remote = std::find_if(leader->remotes.begin(), leader->remotes.end(), [id](const RemoteReplica& r) { return r.broker == id; });
@@ -126,10 +131,10 @@ Sentences sentences_of(const World& world, const HeldUp& held, Texts& args) {
     args[6] = missing([&](BrokerId id) { return lacks(id) && contains(replica::maximal_isr(*leader), id); });
     if (!args[6].empty())
       return {"why.wait.isr_expansion_pending"_msg,
-              "why.wait.fix.heal_link"_msg};
+              "why.wait.fix.heal_link"_msg, FixScope::links};
   }
   return {"why.wait.replication_pending"_msg,
-          "why.producer.fix.restore_stalled_follower"_msg};
+          "why.producer.fix.restore_stalled_follower"_msg, FixScope::isr_followers};
 }
 
 TextId outlook_of(const Producer& p, const HeldUp& held) {
@@ -166,6 +171,7 @@ WhySteps why_waits(const World& world, const Producer& p) {
   add(WhyRole::rule, world.now(), say.rule);
   add(WhyRole::told, held->told_at, outlook_of(p, *held));
   add(WhyRole::remedy, world.now(), say.instead);
+  add_further_repairs(world, p, say.scope, out);
   return out;
 }
 

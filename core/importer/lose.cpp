@@ -7,26 +7,13 @@
 
 #include <fmt/format.h>
 
+#include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/controllers.h"
-#include "core/cluster/world/topic_rules.h"
-#include "core/history/what_if_copy.h"
+#include "core/history/failure_run.h"
 #include "core/scenario/words/reader.h"
 
 namespace hw::importer {
 namespace {
-
-constexpr Duration kLongest = secs(90), kLook = millis(200);
-
-struct State {
-  BrokerId leader;
-  std::int64_t to_spare = 0;  // members of the ISR above min ISR
-};
-
-State state_of(const World& world, Slot slot) {
-  const Partition& p = world.meta.partition(slot);
-  const PartitionState& s = p.now();
-  return {s.leader, static_cast<std::int64_t>(s.isr.size()) - effective_min_isr(world, world.meta.topic(p.tp.topic), s.replicas.size())};
-}
 
 std::map<BrokerId, Loss::Counts> counts_of(const World& world) {
   std::map<BrokerId, Loss::Counts> out;
@@ -37,25 +24,6 @@ std::map<BrokerId, Loss::Counts> counts_of(const World& world) {
     for (const BrokerId id : p.now().replicas) ++out[id].replicas;
   }
   return out;
-}
-
-/// The controller has heard of all who are gone, and the ISRs of what they led or followed have shrunk.
-bool is_over(const World& world, const std::vector<BrokerId>& lost) {
-  for (const BrokerId id : lost)
-    if (const BrokerRegistration* r = world.meta.broker(id); r != nullptr && r->registered && !r->fenced) return false;
-  return std::all_of(world.brokers.begin(), world.brokers.end(), [&](const Broker& b) { return b.state != ProcessState::running || b.applied == world.meta.offset(); });
-}
-
-/// Without a quorum nobody elects a leader or changes an ISR, so there is nothing to simulate.
-void lose_without_quorum(const World& world, Loss& out) {
-  out.settled = true;
-  for (const Partition& p : world.meta.partitions()) {
-    const PartitionState& s = p.now();
-    if (p.deleted || s.leader.v < 0) continue;
-    if (contains(out.lost, s.leader)) out.offline.push_back(world.meta.name_of(p.tp));
-    else if (std::any_of(s.isr.begin(), s.isr.end(), [&](BrokerId id) { return contains(out.lost, id); })) out.blocked.push_back(world.meta.name_of(p.tp));
-  }
-  for (const auto& [id, then] : counts_of(world)) out.brokers.emplace_back(id, std::pair(then, Loss::Counts{contains(out.lost, id) ? 0 : then.leaders, then.replicas}));
 }
 
 bool is_controller(const World& world, BrokerId id) {
@@ -72,6 +40,12 @@ std::pair<std::size_t, std::size_t> voters_without(const World& world, const std
     out.second += c.state == ProcessState::running && !contains(lost, BrokerId{c.id});
   }
   return out;
+}
+
+bool lacks_quorum_without(const World& world, const std::vector<BrokerId>& lost) {
+  std::vector<std::int32_t> ids;
+  for (const BrokerId id : lost) ids.push_back(id.v);
+  return !quorum::can_elect(world, ids);
 }
 
 std::string names_of_nodes(const World& world, const std::vector<BrokerId>& ids) {
@@ -92,39 +66,31 @@ Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what) {
   out.lost = std::move(brokers);
   out.what = std::move(what);
   std::tie(out.voters, out.voters_left) = voters_without(cluster.world(), out.lost);
-  if (out.quorum_lost()) {
-    lose_without_quorum(cluster.world(), out);
-    return out;
-  }
-  const auto counts = counts_of(cluster.world());
-  history::BranchCopy part = history::copy_for(cluster, out.lost);
-  Cluster& copy = part.cluster;
+  out.lacks_quorum = lacks_quorum_without(cluster.world(), out.lost);
+  history::FailedNodes nodes;
   for (const BrokerId id : out.lost) {
-    if (copy.world().broker(id) == nullptr) (void)copy.execute(cmd::ControllerAction{cmd::BrokerVerb::kill, id.v});
-    else if (copy.world().broker(id)->process_alive()) (void)copy.execute(cmd::BrokerAction{cmd::BrokerVerb::kill, id, 0});
+    if (cluster.world().broker(id) != nullptr) nodes.brokers.push_back(id);
+    else nodes.controllers.push_back(id.v);
   }
-  const Time end = copy.now() + kLongest;
-  while (!out.settled && copy.now() < end) {
-    copy.advance_to(copy.now() + kLook);
-    out.settled = is_over(copy.world(), out.lost);
-  }
-  copy.advance_to(copy.now() + secs(1));
-  const World& world = copy.world();
+  history::FailureRun failure(cluster, nodes);
+  failure.finish();
+  out.settled = failure.settled();
+  const auto counts = counts_of(cluster.world());
   auto now = counts;
-  for (const Slot slot : part.slots) {
-    const State before = state_of(cluster.world(), slot), after = state_of(world, slot);
-    if (before.leader.v < 0) continue;
-    const std::string name = world.meta.name_of(world.meta.partition(slot).tp);
-    const bool unclean = world.meta.partition(slot).unclean_elections > cluster.world().meta.partition(slot).unclean_elections;
-    if (after.leader.v < 0) out.offline.push_back(name);
-    else if (unclean) out.unclean.push_back(name);
-    else if (after.to_spare < 0 && before.to_spare >= 0) out.refuse.push_back(name);
-    else if (after.to_spare == 0 && before.to_spare > 0) out.at_floor.push_back(name);
-    if (after.leader == before.leader) continue;
-    --now[before.leader].leaders;
-    if (after.leader.v < 0) continue;
-    ++now[after.leader].leaders;
-    if (!unclean) out.moved.push_back({name, before.leader, after.leader});
+  for (const Slot slot : failure.slots()) {
+    const history::FailureEffect effect = failure.effect_on(slot);
+    const Partition& before = cluster.world().meta.partition(slot);
+    const std::string name = cluster.world().meta.name_of(before.tp);
+    if (effect.offline) out.offline.push_back(name);
+    else if (effect.unclean) out.unclean.push_back(name);
+    else if (effect.blocked) out.blocked.push_back(name);
+    else if (effect.under_min_isr) out.refuse.push_back(name);
+    else if (effect.at_min_isr) out.at_floor.push_back(name);
+    if (effect.leader_otherwise.v < 0 || effect.leader == effect.leader_otherwise) continue;
+    if (before.now().leader.v >= 0) --now[before.now().leader].leaders;
+    if (effect.offline) continue;
+    ++now[effect.leader].leaders;
+    if (!effect.unclean) out.moved.push_back({name, effect.leader_otherwise, effect.leader});
   }
   for (const auto& [id, then] : counts) out.brokers.emplace_back(id, std::pair(then, now.at(id)));
   return out;

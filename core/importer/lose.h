@@ -9,8 +9,6 @@
 
 namespace hw::importer {
 
-inline bool is_quorum_lost(std::size_t voters, std::size_t running) { return voters > 0 && running <= voters / 2; }
-
 struct Moved {
   std::string partition;
   BrokerId from, to;
@@ -33,7 +31,8 @@ struct Loss {
   };
   std::vector<std::pair<BrokerId, std::pair<Counts, Counts>>> brokers;  // before, after; by id
   bool settled = false;                  // false: it still changed after 90 virtual seconds
-  bool quorum_lost() const { return is_quorum_lost(voters, voters_left); }
+  bool lacks_quorum = false;
+  bool quorum_lost() const { return lacks_quorum; }
   /// Whether `import` exits with status 1.
   bool is_failure() const { return quorum_lost() || !offline.empty() || !unclean.empty(); }
 };
@@ -44,6 +43,8 @@ Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what);
 Result<std::vector<BrokerId>> read_victims(const World& world, const std::string& text);
 /// "broker 3", "brokers 1 and 2", "broker 1 and controller 101"
 std::string names_of_nodes(const World& world, const std::vector<BrokerId>& ids);
+/// Whether the remaining controllers cannot elect an active one.
+bool lacks_quorum_without(const World& world, const std::vector<BrokerId>& lost);
 /// Counts the voters, and those of them that run and are not in `lost`.
 std::pair<std::size_t, std::size_t> voters_without(const World& world, const std::vector<BrokerId>& lost);
 

@@ -83,10 +83,7 @@ std::vector<RankedLoss> rank_losses(const World& world, std::size_t at_once) {
     if (at_once == 1) out.push_back({{*a}, false, table.alone[*a]});
     for (auto b = a + 1; at_once == 2 && b != running.end(); ++b) out.push_back({{*a, *b}, false, table.of_pair(*a, *b)});
   }
-  for (RankedLoss& loss : out) {
-    const auto [voters, left] = voters_without(world, loss.brokers);
-    loss.quorum_lost = is_quorum_lost(voters, left);
-  }
+  for (RankedLoss& loss : out) loss.quorum_lost = lacks_quorum_without(world, loss.brokers);
   stable_sort(out, [](const RankedLoss& x, const RankedLoss& y) {
     return std::pair(x.quorum_lost, x.harm) > std::pair(y.quorum_lost, y.harm);
   });

@@ -10,8 +10,7 @@ namespace {
 
 bool was_killed(const World& world, const Consumer& consumer) {
   const Event* event = world.event(consumer.event);
-  return event != nullptr &&
-         (event->because == "consumer.stopped.killed"_msg || event->because == "consumer.stopped.share_member_killed"_msg);
+  return event != nullptr && event->reason == EventReason::killed;
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "core/cluster/model/streams_state.h"
 #include "core/cluster/world/batch_bytes.h"
 #include "core/cluster/world/throttles.h"
+#include "core/history/follower_conditions.h"
 
 namespace hw::api {
 namespace {
@@ -188,7 +189,7 @@ std::optional<Time> appended_at(const PartitionLog& leader, std::int64_t behind)
 }
 
 ReplicaView replica_picture(const World& world, const std::vector<Standing>& standings, const PartitionState& s, BrokerId id,
-                            Slot slot, const Replica* leader, bool detail, bool& undecided) {
+                            Slot slot, const Broker* leading, const Replica* leader, bool detail, bool& undecided) {
   ReplicaView r;
   r.broker = id;
   r.leader = id == s.leader;
@@ -198,13 +199,18 @@ ReplicaView replica_picture(const World& world, const std::vector<Standing>& sta
   r.in_elr = contains(s.elr, id);
   r.adding = contains(s.adding, id);
   r.removing = contains(s.removing, id);
-  const Replica* replica = replica_on(world, id, slot);
+  const Broker* broker = world.broker(id);
+  const Replica* replica = broker == nullptr ? nullptr : broker->replica(slot);
+  if (broker != nullptr && !r.leader) r.replication = history::replication_in(world, *broker, replica, leading, leader);
+  // It may begin to lag although nothing else changes.
+  if (r.in_isr && !r.leader && !r.replication.lagging && leading != nullptr && leading->working() && leader != nullptr)
+    undecided = undecided || history::oldest_lacked_record(id, replica, *leader);
   if (replica == nullptr) {  // not made yet: its broker has not heard of the partition
     if (leader != nullptr && !r.leader) r.behind = leader->log.end() - leader->log.start();
     return r;
   }
   const PartitionLog& log = replica->log;
-  r.dir_offline = world.broker(id)->is_offline(*replica);
+  r.dir_offline = broker->is_offline(*replica);
   r.online = r.online && !r.dir_offline;
   r.throttled = r.online && !r.in_isr && throttles::applies(world, replica->tp, id);
   r.frozen = replica->frozen;
@@ -269,6 +275,7 @@ std::vector<Standing> standings_of(const World& world) {
       s.registration = r->shutting_down ? Registration::in_controlled_shutdown : Registration::unfenced;
     else if (r != nullptr && r->registered)
       s.registration = Registration::fenced;
+    s.faults = b.faults;
     s.online = b.working() && unfenced;
     s.may_lead = s.online && !r->shutting_down && b.state != ProcessState::shutting_down;
   }
@@ -294,15 +301,17 @@ PartitionPicture picture_of(const World& world, const std::vector<Standing>& sta
   view.adding = s.adding;
   view.removing = s.removing;
   view.min_isr = min_isr_of(world, topic);
-  if (const Broker* lead = world.broker(s.leader))
+  const Broker* lead = world.broker(s.leader);
+  if (lead != nullptr)
     if (const Replica* r = lead->replica(slot); r != nullptr && r->log.last_stable_offset() < r->log.high_watermark()) view.last_stable = r->log.last_stable_offset();
   view.recovering = s.recovering;
   // Where nobody leads, who led last has what the others lack.
   const Replica* leader = replica_on(world, s.leader.v < 0 ? p.last_leader : s.leader, slot);
+  if (leader != nullptr && leader->role == Replica::Role::none) view.last_high_watermark = leader->hw_at_exit;
   if (leader != nullptr) view.compacted = leader->log.compacted();
   view.replicas.reserve(s.replicas.size());
   for (BrokerId id : s.replicas) {
-    ReplicaView& r = view.replicas.emplace_back(replica_picture(world, standings, s, id, slot, leader, detail, out.undecided));
+    ReplicaView& r = view.replicas.emplace_back(replica_picture(world, standings, s, id, slot, lead, leader, detail, out.undecided));
     if (leader != nullptr) r.behind_since = appended_at(leader->log, r.behind);
   }
   const std::int32_t effective = effective_min_isr(world, topic, s.replicas.size());

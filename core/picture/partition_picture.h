@@ -16,13 +16,14 @@ struct Standing {
   Registration registration = Registration::none;
   bool online = false;    // its process runs and is not fenced
   bool may_lead = false;  // and it is not leaving
+  BrokerFaults faults;    // They decide which replicas lag.
   bool operator==(const Standing&) const = default;
 };
 std::vector<Standing> standings_of(const World& world);  // by the broker's place in the world
 
 struct PartitionPicture {
   std::shared_ptr<PartitionView> view;
-  bool undecided = false;  // a record shown may be acknowledged yet: look again next time
+  bool undecided = false;  // a record shown may be acknowledged yet, or a follower begin to lag: look again next time
 };
 
 /// A batch's records from that offset on, for people. `fate`: null where nobody follows it.

@@ -5,6 +5,7 @@
 
 #include "core/api/client_views.h"
 #include "core/cluster/world/topic_rules.h"
+#include "core/history/follower_conditions.h"
 
 namespace hw::api {
 namespace {
@@ -80,8 +81,13 @@ class Blockers {
     if (leader == nullptr || leader->log.high_watermark() >= needed) return;
     if (std::ssize(leader->isr) < effective_min_isr(world_, world_.meta.topic(partition.tp.topic), partition.now().replicas.size()))
       return note(Awaited::min_isr, since);
-    for (const RemoteReplica& follower : leader->remotes)
-      if (follower.end < needed && contains(leader->isr, follower.broker)) note_broker(follower.broker, since);
+    for (const RemoteReplica& follower : leader->remotes) {
+      if (follower.end >= needed || !contains(leader->isr, follower.broker)) continue;
+      // A batch that has waited elsewhere is no reason to blame a follower that keeps up.
+      const Broker& broker = *world_.broker(follower.broker);
+      if (history::replication_in(world_, broker, broker.replica(slot), world_.broker(partition.now().leader), leader).lagging)
+        note_broker(follower.broker, since);
+    }
   }
 
   void note(Awaited reason, Time since) {

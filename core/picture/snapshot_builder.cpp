@@ -62,7 +62,7 @@ std::vector<ControllerView> controller_pictures(const World& world) {
     v.behind = std::max<std::int64_t>(0, end - c.log.end);
     v.voter = controllers::votes(log, c.id);
     v.joins = c.joins;
-    v.needed = v.voter && can_elect && !quorum::can_elect(world, c.id);
+    v.needed = v.voter && can_elect && !quorum::can_elect(world, {c.id});
     v.log_start = c.start;
     v.snapshot = c.snapshots.empty() ? 0 : c.snapshots.back().end;
     v.loading = c.loads > 0;
@@ -173,6 +173,20 @@ void SnapshotBuilder::read_standings(const World& world) {
   for (std::size_t i = 0; i < standings_.size(); ++i)
     if (i >= before.size() || standings_[i] != before[i]) mark_hosted(world, standings_[i].id);
   counts_.resize(standings_.size());
+}
+
+/// The fault of a link decides which followers lag.
+void SnapshotBuilder::read_links(const World& world) {
+  const std::vector<LinkView> before = std::exchange(links_, link_pictures(world));
+  if (before == links_) return;
+  std::set<BrokerId> ends;
+  const auto add_missing = [&ends](const std::vector<LinkView>& links, const std::vector<LinkView>& others) {
+    for (const LinkView& link : links)
+      if (link.from.kind == NodeKind::broker && std::ranges::find(others, link) == others.end()) ends.insert(BrokerId{link.from.id});
+  };
+  add_missing(before, links_);
+  add_missing(links_, before);
+  for (const BrokerId id : ends) mark_hosted(world, id);
 }
 
 void SnapshotBuilder::read_detail(const World& world, const Detail& detail) {
@@ -309,6 +323,7 @@ void SnapshotBuilder::refresh_brokers(const World& world) {
     if (const BrokerRegistration* r = world.meta.broker(b.id)) view.last_heartbeat = r->last_contact;
     view.session_timeout = world.config.session_timeout;
     view.previous_session_ends = controller::previous_session_end(world, b);
+    view.unclean_shutdown = b.had_unclean_shutdown();
     view.metadata_offset = b.applied.v;
     view.metadata_behind = b.working() ? world.meta.offset().v - b.applied.v : 0;
     for (const ZookeeperSession& s : world.zookeeper.sessions)
@@ -361,6 +376,7 @@ void SnapshotBuilder::forget() {
 
 std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& detail, const Pace& pace) {
   read_standings(world);
+  read_links(world);
   read_metadata_log(world);
   for (TopicPartition tp : world.touched) mark(world.meta.slot_of(tp));
   world.touched.clear();
@@ -390,6 +406,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
     if (belongs(world, world.brokers[i])) out->brokers.push_back(brokers_[i]);
   out->controllers = controller_pictures(world);
   out->controller = world.zookeeper.exists ? world.zookeeper.controller.v : world.quorum.active;
+  out->failures_tolerated = quorum::failures_tolerated(world);
   out->zookeeper = zookeeper_picture(world);
   out->topics = topic_list_;
   out->producers = producer_pictures(world);
@@ -397,7 +414,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->consumers = consumer_pictures(world);
   out->groups = group_pictures(world);
   out->packets = packet_pictures(world, first_new_arrival(world), kPacketsMax, detail.records.partition);
-  out->links = link_pictures(world);
+  out->links = links_;
   for (const InjectionRule& rule : world.injections.rules)
     out->injections.push_back({rule.id, scenario::format_command(rule.command), rule.command.client.value_or(""), rule.hits, rule.active()});
   for (const auto& [tp, records] : world.ledger.lost_now()) out->lost.push_back({tp, records});

@@ -14,10 +14,10 @@
 
 namespace hw::api {
 
-/// The partitions whose newest records the window draws one by one (Host::set_detail). Up to kAllDetailReplicas replicas all have them.
+/// The partitions whose newest records the window draws one by one (Records::set_detail). Up to kAllDetailReplicas replicas all have them.
 struct Detail {
   std::vector<TopicPartition> partitions;
-  RecordsWanted records;  // Host::look_at_records
+  RecordsWanted records;  // Records::look_at_records
 };
 inline constexpr std::int64_t kAllDetailReplicas = 2000;
 inline constexpr std::size_t kPacketsMax = 400;
@@ -56,6 +56,7 @@ class SnapshotBuilder {
   void mark_hosted(const World& world, BrokerId broker);
   void read_metadata_log(const World& world);
   void read_standings(const World& world);
+  void read_links(const World& world);
   void read_detail(const World& world, const Detail& detail);
   void read_what_if(const World& world, const std::shared_ptr<const WhatIfTable>& what_if);
   void refresh_partitions(const World& world);
@@ -70,6 +71,7 @@ class SnapshotBuilder {
   std::uint64_t number_ = 0, version_ = 0;
   MetadataOffset read_upto_{0};
   std::vector<Standing> standings_;
+  std::vector<LinkView> links_;
   std::vector<Kept> partitions_;       // by slot
   std::vector<Slot> dirty_;
   std::vector<Slot> undecided_;        // to be looked at again

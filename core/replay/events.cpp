@@ -42,14 +42,6 @@ BrokerWording broker_wording(const BrokerChange& change) {
 
 Text number_or_unknown(std::int64_t number) { return number < 0 ? Text("replay.unknown"_msg) : Text(std::to_string(number)); }
 
-Text leader_text(std::int32_t leader) { return leader == kNoLeader ? Text("broker.list.none"_msg) : number_or_unknown(leader); }
-
-Text brokers_text(const BrokerLists& lists, ListId list) {
-  return list == kUnknownList ? Text("replay.unknown"_msg)
-         : list == kEmptyList ? Text("broker.list.none"_msg)
-                              : Text(list_text(lists[list]));
-}
-
 void word_broker(Event& event, const BrokerChange& change) {
   event.title = broker_wording(change).title;
   event.args.emplace_back(std::to_string(change.node));
@@ -63,25 +55,21 @@ void word_broker(Event& event, const BrokerChange& change) {
   event.outside = change.sets_status() && !ends_shutdown && change.status != BrokerStatus::unknown;
 }
 
-void word_election(Event& event, const PartitionState& before, const PartitionState& state, const BrokerLists& lists) {
-  event.args.push_back(leader_text(before.leader));
-  if (state.leader >= 0) event.args.push_back(leader_text(state.leader));
-  event.args.push_back(number_or_unknown(state.leader_epoch));
-  event.title = state.leader == kUnknownLeader ? "replay.partition.unknown"_msg
-                : state.leader == kNoLeader    ? "election.partition_offline"_msg
-                : state.unclean                ? "election.unclean_leader_elected"_msg
-                                               : "election.leader_changed"_msg;
-  if (before.leader == kUnknownLeader || state.leader == kUnknownLeader) return;
-  event.facts = fact::Election{BrokerId{before.leader}, BrokerId{state.leader}, LeaderEpoch{state.leader_epoch},
-                               lists[before.replicas],  lists[before.isr],      lists[before.elr]};
+explain::ObservedPartition observed(const PartitionState& state, const BrokerLists& lists) {
+  return {.leader = BrokerId{state.leader},
+          .leader_epoch = LeaderEpoch{state.leader_epoch},
+          .replicas = lists[state.replicas],
+          .isr = lists[state.isr],
+          .elr = lists[state.elr],
+          .adding = lists[state.adding],
+          .replicas_known = state.replicas != kUnknownList && !state.partial_replicas,
+          .isr_known = state.isr != kUnknownList,
+          .reassigning = state.adding != kEmptyList || state.removing != kEmptyList};
 }
 
-void word_isr(Event& event, const PartitionState& before, const PartitionState& state, const BrokerLists& lists) {
-  event.title = "isr.changed"_msg;
-  event.args.push_back(brokers_text(lists, before.isr));
-  event.args.push_back(brokers_text(lists, state.isr));
-  if (before.isr != kUnknownList) event.facts = fact::Isr{lists[before.isr], lists[state.isr]};
-  if (state.lagging) event.because = "replay.cause.lagging"_msg;
+explain::Aspect aspect_of(Step::Kind kind) {
+  if (kind == Step::Kind::leader) return explain::Aspect::leader;
+  return kind == Step::Kind::isr ? explain::Aspect::isr : explain::Aspect::reassignment;
 }
 
 void word_truncation(Event& event, const Truncation& truncation, bool as_loss) {
@@ -113,6 +101,26 @@ void word_symptom(Event& event, const Symptom& symptom) {
 
 }  // namespace
 
+explain::Transition Timeline::transition_of(const Step& step) const {
+  const PartitionState& before = state_before(step);
+  const PartitionState& after = state_of(step);
+  const bool complete = before.partition_epoch >= 0 && after.partition_epoch >= 0 && !after.after_gap;
+  return {observed(before, incident_.lists), observed(after, incident_.lists),
+          complete ? explain::Evidence::complete_log : explain::Evidence::incomplete_log, after.unclean};
+}
+
+void Timeline::add_changes(Step step) {
+  const explain::Transition transition = transition_of(step);
+  for (const Step::Kind kind : {Step::Kind::leader, Step::Kind::isr, Step::Kind::reassignment}) {
+    const std::optional<explain::ObservedChange> change = explain::change_of(transition, aspect_of(kind));
+    if (!change) continue;
+    step.kind = kind;
+    step.event_kind = change->kind;
+    step.tone = change->tone;
+    steps_.push_back(step);
+  }
+}
+
 std::pair<EventKind, EventTone> Timeline::kind_of(const Step& step) const {
   switch (step.kind) {
     case Step::Kind::broker: {
@@ -124,18 +132,9 @@ std::pair<EventKind, EventTone> Timeline::kind_of(const Step& step) const {
     case Step::Kind::topic_deleted:
       return {EventKind::topic_deleted, EventTone::notice};
     case Step::Kind::leader:
-      if (state_of(step).leader == kUnknownLeader) return {EventKind::warning, EventTone::notice};
-      if (state_of(step).leader == kNoLeader) return {EventKind::leader_none, EventTone::loss};
-      if (state_of(step).unclean) return {EventKind::leader_unclean, EventTone::loss};
-      return {EventKind::leader_changed, EventTone::notice};
     case Step::Kind::isr:
-      // A change from an unknown ISR is neither a shrink nor an expansion.
-      if (state_before(step).isr == kUnknownList) return {EventKind::topic_changed, EventTone::notice};
-      if (incident_.lists[state_of(step).isr].size() < incident_.lists[state_before(step).isr].size())
-        return {EventKind::isr_shrunk, EventTone::trouble};
-      return {EventKind::isr_expanded, EventTone::good};
     case Step::Kind::reassignment:
-      return {EventKind::reassignment, EventTone::notice};
+      return {step.event_kind, step.tone};
     case Step::Kind::truncation:
       return {EventKind::truncated, EventTone::trouble};
     case Step::Kind::symptom:
@@ -177,16 +176,10 @@ Event Timeline::event(std::size_t index) const {
       event.title = step.kind == Step::Kind::topic_created ? "replay.topic.created"_msg : "attach.topic.deleted"_msg;
       break;
     case Step::Kind::leader:
-      word_election(event, state_before(step), state_of(step), incident_.lists);
-      break;
     case Step::Kind::isr:
-      word_isr(event, state_before(step), state_of(step), incident_.lists);
-      break;
     case Step::Kind::reassignment:
-      event.title = state_of(step).adding == kEmptyList && state_of(step).removing == kEmptyList
-                        ? "replay.partition.reassignment_ended"_msg
-                        : "attach.reassignment.started"_msg;
-      event.args.push_back(brokers_text(incident_.lists, state_of(step).replicas));
+      explain::describe_change(transition_of(step), aspect_of(step.kind), event);
+      if (step.kind == Step::Kind::isr && state_of(step).lagging) event.because = "replay.cause.lagging"_msg;
       break;
     case Step::Kind::symptom:
       word_symptom(event, symptom(step));

@@ -16,9 +16,7 @@
 #include "core/replay/read_incident.h"
 #include "core/replay/replay_file.h"
 #include "core/replay/simulation.h"
-#include "core/scenario/run/next_words.h"
 #include "core/scenario/run/output_paths.h"
-#include "core/scenario/words/command_text.h"
 #include "core/system/output_file.h"
 
 namespace hw::replay {
@@ -33,7 +31,7 @@ scenario::Answer answer_of(const Status& status) {
   return status ? scenario::Answer() : scenario::Answer{false, {}, status.error()};
 }
 
-class ReplayHost final : public api::Host {
+class ReplayHost final : public api::Host, public api::Playback, public api::IncidentFiles {
  public:
   explicit ReplayHost(ReplayInput input) : input_(std::move(input)) {
     mailbox_.publish(snapshot_while_reading(input_.name, 0));
@@ -45,6 +43,7 @@ class ReplayHost final : public api::Host {
     thread_.join();
   }
 
+  api::HostParts parts() override { return {.playback = this, .incident_files = this}; }
   std::optional<api::Failure> failure() override { return mailbox_.failure(); }
   std::shared_ptr<const api::Snapshot> latest() override {
     // Every change is published anyway.
@@ -79,12 +78,10 @@ class ReplayHost final : public api::Host {
   void seek(Time when) override {
     post([when](Player& player) { player.seek(when); });
   }
-  void seek_to(api::Moment moment) override { seek(moment.at); }
-  void go_to_before(Time when) override { seek(when - millis(1)); }
   void go_live() override { seek(kNever); }
   void cancel_reading() override { progress_.cancelled = true; }
 
-  api::CommandId save_session(std::string path) override {
+  api::CommandId save_replay(const std::string& path) override {
     return save(path, [path](Player& player) { return save_replay_file(player.replay().timeline.incident(), path); });
   }
   api::CommandId save_incident_report(const std::string& path) override {
@@ -97,34 +94,10 @@ class ReplayHost final : public api::Host {
     });
   }
 
-  std::string text_of(const Command& command) const override { return scenario::format_command(attach::without_secrets(command)); }
-  std::string tool_line(const Command& command, const std::string& bootstrap) const override {
-    return scenario::tool_lines({attach::without_secrets(command)}, bootstrap);
-  }
-  std::vector<std::string> next_words(const std::string& line) const override { return scenario::next_words(line); }
-
-  // A replay has no branches, no records and no forecast.
-  api::CommandId run(std::vector<Command> /*line*/, bool /*watched*/) override { return reject("run"); }
-  api::CommandId remove_branch(BranchId /*branch*/) override { return reject("remove branch"); }
-  api::CommandId replay_with(std::vector<std::pair<std::string, std::string>> /*settings*/, std::string /*name*/) override {
-    return reject("replay");
-  }
-  api::CommandId compare(api::CompareWanted /*wanted*/) override { return reject("compare"); }
-  api::CommandId open_session(std::string /*path*/) override { return reject("open session"); }
-  api::CommandId import(api::ImportWanted /*wanted*/) override { return reject("import"); }
-  void set_stops(bool /*on*/) override {}
-  void go_on_here() override {}
-  void undo() override {}
-  void redo() override {}
-  void switch_branch(BranchId /*branch*/) override {}
-  void compare_with(BranchId /*branch*/) override {}
-  void rename_branch(BranchId /*branch*/, std::string /*name*/) override {}
-  void set_detail(std::vector<TopicPartition> /*partitions*/) override {}
-  void look_at_records(const api::RecordsWanted& /*wanted*/) override {}
-  void look_first(BrokerId /*broker*/, std::string /*rack*/) override {}
-
  private:
   using Job = std::function<void(Player&)>;
+
+  Command redacted(const Command& command) const override { return attach::without_secrets(command); }
 
   void post(Job job) {
     const std::lock_guard lock(mutex_);
@@ -139,10 +112,6 @@ class ReplayHost final : public api::Host {
       mailbox_.add_result({id, answer.ok, text, answer.output, answer.ok ? Text() : answer.error.text, answer.why});
     });
     return id;
-  }
-
-  api::CommandId reject(const char* what) {
-    return ask(what, [](Player&) { return answer_of(Error{ErrorCode::INVALID_REQUEST, "replay.error.read_only"_msg}); });
   }
 
   api::CommandId save(const std::string& path, const std::function<Status(Player&)>& write) {

@@ -20,8 +20,8 @@ struct ReplayInput {
   std::function<Incident(ReadProgress&)> read;
 };
 
-/// Returns at once. The files are read on a thread of the host's own, and snapshots show the progress meanwhile. `save_session`
-/// saves the replay, and `save_scenario` the simulation from the moment shown. What only a simulation can do is rejected.
+/// Returns at once. The files are read on a thread of the host's own, and snapshots show the progress meanwhile. `save_scenario`
+/// saves the simulation from the moment shown.
 std::unique_ptr<api::Host> make_replay_host(ReplayInput input);
 
 }  // namespace hw::replay

@@ -1,11 +1,13 @@
 #include "core/replay/questions.h"
 
 #include <algorithm>
+#include <deque>
 
 #include <fmt/format.h>
 
 #include "core/attach/event_line.h"
 #include "core/attach/questions.h"
+#include "core/explain/ancestry.h"
 #include "core/replay/moments.h"
 #include "core/scenario/words/command_text.h"
 
@@ -35,22 +37,17 @@ scenario::Answer explain(const Timeline& timeline, const cmd::Why& why) {
   if (why.event.v < 1 || why.event.v > std::ssize(timeline.steps()))
     return rejection(Text::of("attach.error.event_not_found"_msg, why.event.v));
   scenario::Answer answer;
-  for (std::int64_t index = why.event.v - 1; index >= 0; index = timeline.steps()[static_cast<std::size_t>(index)].cause) {
-    const Event event = timeline.event(static_cast<std::size_t>(index));
-    const Source source = timeline.source_of(timeline.steps()[static_cast<std::size_t>(index)]);
+  std::deque<Event> made;
+  const auto find = [&](EventSeq seq) { return &made.emplace_back(timeline.event(static_cast<std::size_t>(seq.v - 1))); };
+  for (const Event* event : explain::ancestry_of({why.event}, find).events) {
+    const Source source = timeline.source_of(timeline.steps()[static_cast<std::size_t>(event->seq.v - 1)]);
     const std::string quote = timeline.incident().quote_of(source);
     const std::string evidence = fmt::format("{}{}{}", timeline.incident().place_of(source), quote.empty() ? "" : ": ", quote);
-    answer.why.insert(answer.why.begin(), {.event = event.seq,
-                                           .at = event.time,
-                                           .kind = event.kind,
-                                           .tone = event.tone,
-                                           .broker = event.broker,
-                                           .partition = event.partition,
-                                           .text = "{0}"_msg,
-                                           .because = "{1}"_msg,
-                                           .args = {Text(event.title, event.args), evidence}});
-    answer.output =
-        fmt::format("{}\n           {}{}{}", attach::event_line(event), evidence, answer.output.empty() ? "" : "\n", answer.output);
+    history::WhyStep& step = answer.why.emplace_back(explain::step_of(*event));
+    step.text = "{0}"_msg;
+    step.because = "{1}"_msg;
+    step.args = {Text(event->title, event->args), evidence};
+    answer.output += fmt::format("{}{}\n           {}", answer.output.empty() ? "" : "\n", attach::event_line(*event), evidence);
   }
   return answer;
 }

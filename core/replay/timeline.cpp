@@ -12,8 +12,6 @@ constexpr std::int64_t kExplainsMs = 60000;
 // The timeline shows this much before the first change and after the last.
 constexpr std::int64_t kMarginMs = 2000;
 
-bool is_moving(const PartitionState& state) { return state.adding != kEmptyList || state.removing != kEmptyList; }
-
 /// Finds the cause of each step while the steps go by in order.
 class CauseLinker {
  public:
@@ -126,14 +124,9 @@ void Timeline::add_partition_steps(std::int32_t topic_index, std::int32_t partit
   for (std::int32_t i = 0; i < static_cast<std::int32_t>(count); ++i) {
     Step step{.index = i, .topic = topic_index, .partition = partition};
     const PartitionState& state = state_of(step);
-    const PartitionState& before = state_before(step);
     if (i == 0 && state.initial) continue;
     step.ms = state.ms;
-    const auto add = [&](Step::Kind kind) { steps_.emplace_back(step).kind = kind; };
-    if (state.leader != before.leader || state.unclean) add(Step::Kind::leader);
-    if (state.isr != kUnknownList && !incident_.lists.same_members(state.isr, before.isr)) add(Step::Kind::isr);
-    if (is_moving(state) != is_moving(before) && state.leader != kUnknownLeader && !state.partial_replicas)
-      add(Step::Kind::reassignment);
+    add_changes(step);
   }
 }
 

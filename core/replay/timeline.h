@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/api/event.h"
+#include "core/explain/transitions.h"
 #include "core/replay/coverage.h"
 #include "core/replay/incident.h"
 
@@ -76,6 +77,9 @@ class Timeline {
  private:
   void add_partition_steps(std::int32_t topic, std::int32_t partition);
   void link_causes();
+  explain::Transition transition_of(const Step& step) const;
+  /// Adds a step for each aspect in which the state of `step` differs from the one before it.
+  void add_changes(Step step);
   std::pair<EventKind, EventTone> kind_of(const Step& step) const;
 
   Incident incident_;

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/duration_text.h"
 #include "core/replay/text_scan.h"
 
 namespace hw::replay {
@@ -78,14 +79,7 @@ std::string time_of_day_text(UnixMs ms) {
   return fmt::format("{:02}:{:02}:{:02}.{:03}", ms / kHourMs, ms / kMinuteMs % 60, ms / 1000 % 60, ms % 1000);
 }
 
-std::string span_text(std::int64_t ms) {
-  if (ms < 1000) return fmt::format("{} ms", ms);
-  if (ms < 2 * kMinuteMs) return fmt::format("{:.1f} s", static_cast<double>(ms) / 1000);
-  if (ms < 10 * kMinuteMs) return fmt::format("{:.1f} min", static_cast<double>(ms) / kMinuteMs);
-  if (ms < 2 * kHourMs) return fmt::format("{} min", (ms + 500) / kMinuteMs);
-  if (ms < 3 * kDayMs) return fmt::format("{:.1f} h", static_cast<double>(ms) / kHourMs);
-  return fmt::format("{:.1f} d", static_cast<double>(ms) / kDayMs);
-}
+std::string span_text(std::int64_t ms) { return duration_text(millis(ms), Precision::measured); }
 
 std::string least_span_text(std::int64_t ms) {
   const std::int64_t last_digit = ms < 2 * kMinuteMs    ? 100

@@ -18,7 +18,6 @@
 #include "core/base/words.h"
 #include "core/engine/engine.h"
 #include "core/engine/mailbox.h"
-#include "core/scenario/run/next_words.h"
 #include "core/scenario/words/command_text.h"
 #include "core/server/address.h"
 #include "core/server/listeners.h"
@@ -455,6 +454,10 @@ api::CommandId CoreThread::replay_with(std::vector<std::pair<std::string, std::s
   });
 }
 
+api::CommandId CoreThread::replay_without(EventSeq action) {
+  return impl_->ask([action](Engine& engine, api::CommandId id) { engine.replay_without(id, action); });
+}
+
 api::CommandId CoreThread::compare(api::CompareWanted wanted) {
   return impl_->ask([wanted = std::move(wanted)](Engine& engine, api::CommandId id) mutable { engine.compare(id, std::move(wanted)); });
 }
@@ -488,13 +491,5 @@ void CoreThread::look_at_records(const api::RecordsWanted& wanted) {
 void CoreThread::look_first(BrokerId broker, std::string rack) {
   impl_->post([broker, rack = std::move(rack)](Engine& engine) mutable { engine.look_first(broker, std::move(rack)); });
 }
-
-std::string CoreThread::text_of(const Command& command) const { return scenario::format_command(command); }
-
-std::string CoreThread::tool_line(const Command& command, const std::string& bootstrap) const {
-  return scenario::tool_line(command, bootstrap);
-}
-
-std::vector<std::string> CoreThread::next_words(const std::string& line) const { return scenario::next_words(line); }
 
 }  // namespace hw::server

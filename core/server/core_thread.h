@@ -21,7 +21,7 @@ namespace hw::server {
 /// CreateCluster replaces the cluster (Snapshot::cluster grows): what still waited for an answer fails, events not yet taken go.
 /// An exception on the thread, or a failed check, is a fault of the program: it saves the session, closes the ports, and answers nothing
 /// any more but refusals; failure() says what it was.
-class CoreThread final : public api::Host {
+class CoreThread final : public api::SimulationHost {
  public:
   struct Options {
     bool paused = false;
@@ -76,6 +76,7 @@ class CoreThread final : public api::Host {
   void rename_branch(BranchId branch, std::string name) override;
   api::CommandId remove_branch(BranchId branch) override;
   api::CommandId replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) override;
+  api::CommandId replay_without(EventSeq action) override;
   api::CommandId compare(api::CompareWanted wanted) override;
   api::CommandId save_session(std::string path) override;
   api::CommandId open_session(std::string path) override;
@@ -87,9 +88,6 @@ class CoreThread final : public api::Host {
   void set_detail(std::vector<TopicPartition> partitions) override;
   void look_at_records(const api::RecordsWanted& wanted) override;
   void look_first(BrokerId broker, std::string rack) override;
-  std::string text_of(const Command& command) const override;
-  std::string tool_line(const Command& command, const std::string& bootstrap = {}) const override;
-  std::vector<std::string> next_words(const std::string& line) const override;
 
  private:
   struct Impl;

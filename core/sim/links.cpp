@@ -44,6 +44,7 @@ bool Links::is_plain(NodeId from, NodeId to, Time now) const {
 
 LinkFault& Links::fault(NodeId from, NodeId to) {
   const auto [it, fresh] = faults_.try_emplace({from, to});
+  faulty_senders_ |= bit_of(from);
   if (fresh) it->second.random = Random{Random{Random{seed_}.next() ^ bits_of(from)}.next() ^ bits_of(to)};
   return it->second;
 }

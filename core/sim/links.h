@@ -41,8 +41,13 @@ class Links {
   /// Links that have a fault now, in order.
   const std::map<Key, LinkFault>& faults() const { return faults_; }
   Duration base() const { return base_; }
+  /// False if no link from this node ever had a fault. A snapshot asks this for every follower, and it is cheaper than a lookup.
+  bool may_have_fault(NodeId from) const { return (faulty_senders_ & bit_of(from)) != 0; }
 
  private:
+  static std::uint64_t bit_of(NodeId node) { return std::uint64_t{1} << (static_cast<std::uint32_t>(node.id) % 64); }
+
+  std::uint64_t faulty_senders_ = 0;
   Duration base_;
   std::uint64_t seed_;
   std::map<Key, LinkFault> faults_;

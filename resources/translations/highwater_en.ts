@@ -83,10 +83,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Result: staying offline lost %1. The unclean election lost %n acked record(s).</source>
+        <source>Result: staying offline lost %1 records. The unclean election lost %n acked record(s).</source>
         <translation>
-            <numerusform>Result: staying offline lost %1. The unclean election lost %n acked record.</numerusform>
-            <numerusform>Result: staying offline lost %1. The unclean election lost %n acked records.</numerusform>
+            <numerusform>Result: staying offline lost %1 records. The unclean election lost %n acked record.</numerusform>
+            <numerusform>Result: staying offline lost %1 records. The unclean election lost %n acked records.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -264,10 +264,31 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1.</source>
+        <translation>
+            <numerusform>After an unclean shutdown, %n partition can only get an unclean election, which waits for %1.</numerusform>
+            <numerusform>After an unclean shutdown, %n partitions can only get an unclean election, which waits for %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Broker %1 is %n record(s) behind, so %2 cannot commit them.</source>
         <translation>
             <numerusform>Broker %1 is %n record behind, so %2 cannot commit it.</numerusform>
             <numerusform>Broker %1 is %n records behind, so %2 cannot commit them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Of %n divergent record(s): %1.</source>
+        <translation>
+            <numerusform>Of %n divergent record: %1.</numerusform>
+            <numerusform>Of %n divergent records: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Of %n lost record(s): %1.</source>
+        <translation>
+            <numerusform>Of %n lost record: %1.</numerusform>
+            <numerusform>Of %n lost records: %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -395,14 +395,6 @@
 <context>
     <name>Coming</name>
     <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
     </message>
@@ -884,16 +876,16 @@
         <translation>选择二是 Unclean 选举：broker 1 在缺少最新消息的情况下成为 Leader。请继续观看。</translation>
     </message>
     <message>
-        <source>Choice 2: broker 1 is elected.</source>
-        <translation>选择二：broker 1 当选。</translation>
+        <source>Choice 2: an operator requests the election of broker 1.</source>
+        <translation>选择二：运维人员请求选出 broker 1。</translation>
     </message>
     <message>
         <source>Demo cluster: 3 brokers, min.insync.replicas=1, one producer with acks=all. Your cluster is kept.</source>
         <translation>演示集群：3 个 broker，min.insync.replicas=1，一个 acks=all 的生产者。你的集群会保留。</translation>
     </message>
     <message>
-        <source>Demo cluster: 3 brokers, producers with acks=all (no retries) and acks=1. Your cluster is kept.</source>
-        <translation>演示集群：3 个 broker，生产者分别使用 acks=all（不重试）和 acks=1。你的集群会保留。</translation>
+        <source>Demo cluster: 3 brokers, producers with acks=all (no retries) and acks=1, one consumer. Your cluster is kept.</source>
+        <translation>演示集群：3 个 broker、acks=all（不重试）与 acks=1 的生产者、1 个消费者。你的集群会保留。</translation>
     </message>
     <message>
         <source>Demo cluster: 3 brokers, replica.lag.time.max.ms=%1, producers with acks=all and acks=1. Your cluster is kept.</source>
@@ -988,8 +980,8 @@
         <translation>只有 Leader 是同步的。</translation>
     </message>
     <message>
-        <source>Only the leader will be in sync, and min.insync.replicas=%1. Watch the two producers.</source>
-        <translation>将只剩 Leader 是同步的，而 min.insync.replicas=%1。请看两个生产者。</translation>
+        <source>Only the leader will be in sync, and min.insync.replicas=%1. Watch the producers and the consumer.</source>
+        <translation>只剩 Leader 保持同步，而 min.insync.replicas=%1。请观察生产者和消费者。</translation>
     </message>
     <message>
         <source>Paused: a follower is about to become the leader.</source>
@@ -1028,7 +1020,7 @@
         <translation>结果：acks=all 的写入为 broker 2 等待了 %1。已确认消息丢失 %2 条。</translation>
     </message>
     <message numerus="yes">
-        <source>Result: staying offline lost %1. The unclean election lost %n acked record(s).</source>
+        <source>Result: staying offline lost %1 records. The unclean election lost %n acked record(s).</source>
         <translation>
             <numerusform>结果：保持离线丢失 %1 条。Unclean 选举丢失 %n 条已确认的消息。</numerusform>
         </translation>
@@ -1042,6 +1034,10 @@
     <message>
         <source>That is enough for both producers.</source>
         <translation>这对两个生产者都足够。</translation>
+    </message>
+    <message>
+        <source>That meets min.insync.replicas, so both producers and the consumer continue.</source>
+        <translation>这满足 min.insync.replicas，因此两个生产者和消费者都能继续。</translation>
     </message>
     <message>
         <source>The controller notices only when the session times out (broker.session.timeout.ms). Writes wait.</source>
@@ -1070,10 +1066,6 @@
     <message>
         <source>The lag is removed.</source>
         <translation>滞后已解除。</translation>
-    </message>
-    <message>
-        <source>The leader checks min.insync.replicas for acks=all only.</source>
-        <translation>Leader 只对 acks=all 检查 min.insync.replicas。</translation>
     </message>
     <message>
         <source>The leader is killed.</source>
@@ -1138,8 +1130,8 @@
         <translation>Unclean 选举：三个副本保持同步。</translation>
     </message>
     <message>
-        <source>Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS, while acks=1 keeps writing.</source>
-        <translation>低于最小 ISR 时，acks=all 会收到 NOT_ENOUGH_REPLICAS，acks=1 则照常写入。</translation>
+        <source>Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS. acks=1 keeps writing, but consumers wait.</source>
+        <translation>低于 min ISR 时，acks=all 收到 NOT_ENOUGH_REPLICAS。acks=1 继续写入，但消费者只能等待。</translation>
     </message>
     <message>
         <source>When no in-sync replica is left, you choose between an outage and data loss.</source>
@@ -1160,6 +1152,10 @@
     <message>
         <source>acks=0 and acks=1 lose nothing only if the followers happen to be caught up.</source>
         <translation>只有在 Follower 刚好已追上时，acks=0 和 acks=1 才不会丢失消息。</translation>
+    </message>
+    <message>
+        <source>acks=all is rejected. acks=1 is accepted, but the high watermark stops, so the consumer does not see those records.</source>
+        <translation>acks=all 被拒绝。acks=1 被接受，但高水位停止前进，因此消费者看不到这些消息。</translation>
     </message>
 </context>
 <context>
@@ -1833,6 +1829,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
 </context>
 <context>
     <name>Narrator</name>
+    <message>
+        <source>%1 acknowledged and lost</source>
+        <translation>%1 条已确认却丢失</translation>
+    </message>
     <message numerus="yes">
         <source>%1 joined the ISR of %n partition(s).</source>
         <translation>
@@ -1868,6 +1868,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>%1 lost power.</source>
         <translation>%1 断电。</translation>
+    </message>
+    <message>
+        <source>%1 lost with acks=0</source>
+        <translation>%1 条以 acks=0 发送而丢失</translation>
     </message>
     <message>
         <source>%1 on broker %2</source>
@@ -1916,6 +1920,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>%1 stopped.</source>
         <translation>%1 已停止。</translation>
+    </message>
+    <message>
+        <source>%1 that the old leader had not acknowledged</source>
+        <translation>%1 条旧 Leader 尚未确认</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -2028,6 +2036,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
+        <source>A clean election waits for %1.</source>
+        <translation>正常选举正在等待 %1。</translation>
+    </message>
+    <message>
         <source>A follower joins the ISR when it has caught up with the leader.</source>
         <translation>Follower 追上 Leader 后会加入 ISR。</translation>
     </message>
@@ -2035,9 +2047,19 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>About to happen: %1</source>
         <translation>即将发生：%1</translation>
     </message>
+    <message numerus="yes">
+        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1.</source>
+        <translation>
+            <numerusform>未正常关闭之后，%n 个分区只能进行 Unclean 选举，该选举正在等待 %1。</numerusform>
+        </translation>
+    </message>
     <message>
         <source>All replicas are in sync.</source>
         <translation>所有副本都已同步。</translation>
+    </message>
+    <message>
+        <source>An election waits for %1.</source>
+        <translation>选举正在等待 %1。</translation>
     </message>
     <message>
         <source>At %1: %2</source>
@@ -2090,8 +2112,16 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>原因：%1。</translation>
     </message>
     <message>
+        <source>Consumers see nothing new on the stalled partitions.</source>
+        <translation>消费者在停滞的分区看不到新消息。</translation>
+    </message>
+    <message>
         <source>Consumers see nothing new.</source>
         <translation>消费者读不到新消息。</translation>
+    </message>
+    <message>
+        <source>Consumers see those records late.</source>
+        <translation>消费者会较晚看到这些消息。</translation>
     </message>
     <message>
         <source>Each commit waits for %1, which the ISR still includes.</source>
@@ -2102,8 +2132,16 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>每个副本都在 ISR 中。</translation>
     </message>
     <message>
+        <source>It is not known whether the election of broker %1 for %3 was clean.</source>
+        <translation>无法确定 broker %1 当选 %3 的 Leader 是否为 Unclean 选举。</translation>
+    </message>
+    <message>
         <source>New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT.</source>
         <translation>新的 acks=all 写入会收到 NOT_ENOUGH_REPLICAS，已在日志中的则会等到 REQUEST_TIMED_OUT。</translation>
+    </message>
+    <message>
+        <source>Next, in %1: %2</source>
+        <translation>接下来，%1后：%2</translation>
     </message>
     <message>
         <source>No brokers are known yet.</source>
@@ -2118,16 +2156,24 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>没有可用的同步副本。</translation>
     </message>
     <message>
-        <source>No in-sync replica is available. A clean election waits for %1.</source>
-        <translation>没有可用的同步副本。干净选举要等待 %1。</translation>
-    </message>
-    <message>
         <source>No leader is elected until the session of %1 times out.</source>
         <translation>%1 的会话超时后，才会选出新的 Leader。</translation>
     </message>
     <message>
         <source>No leader is elected until the sessions of %1 time out.</source>
         <translation>%1 的会话超时后，才会选出新的 Leader。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Of %n divergent record(s): %1.</source>
+        <translation>
+            <numerusform>%n 条分歧消息中：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Of %n lost record(s): %1.</source>
+        <translation>
+            <numerusform>%n 条丢失消息中：%1。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Partition %1</source>
@@ -2137,15 +2183,15 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>Producer %1 got %2.</source>
         <translation>生产者 %1 收到 %2。</translation>
     </message>
+    <message>
+        <source>Producer %1 has finished.</source>
+        <translation>生产者 %1 已结束。</translation>
+    </message>
     <message numerus="yes">
         <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
         <translation>
             <numerusform>生产者 %1 停滞：%n 条消息在等待，最久的已等了 %2。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Producer %1 is waiting for a response.</source>
-        <translation>生产者 %1 正在等待响应。</translation>
     </message>
     <message>
         <source>Producers with acks=all get NOT_ENOUGH_REPLICAS.</source>
@@ -2286,12 +2332,20 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>主题 %1</translation>
     </message>
     <message>
+        <source>Unclean election is enabled, so any replica that returns first is elected.</source>
+        <translation>已启用 Unclean 选举，因此最先恢复的副本会当选。</translation>
+    </message>
+    <message>
         <source>Unclean election: broker %1 was not in the ISR of %3.</source>
         <translation>Unclean 选举：broker %1 当时不在 %3 的 ISR 中。</translation>
     </message>
     <message>
         <source>Unclean election: broker %1 was out of sync, but is the first available replica in the list %2 of %3.</source>
         <translation>Unclean 选举：broker %1 并未同步，但它是 %3 的副本列表 %2 中第一个可用的副本。</translation>
+    </message>
+    <message>
+        <source>Without further actions, in %1: %2</source>
+        <translation>若没有其他操作，%1后：%2</translation>
     </message>
     <message>
         <source>acks=1 continues.</source>
@@ -2302,8 +2356,16 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>acks=all 收到 REQUEST_TIMED_OUT。</translation>
     </message>
     <message>
+        <source>acks=all is blocked on the stalled partitions.</source>
+        <translation>acks=all 在停滞的分区被阻塞。</translation>
+    </message>
+    <message>
         <source>acks=all is blocked.</source>
         <translation>acks=all 受阻。</translation>
+    </message>
+    <message>
+        <source>acks=all is delayed.</source>
+        <translation>acks=all 被延迟。</translation>
     </message>
     <message>
         <source>broker %1</source>
@@ -3021,6 +3083,10 @@ Type its name to continue: %1</source>
         <translation>解冻(&amp;T)</translation>
     </message>
     <message>
+        <source>&amp;Why can it not lead?</source>
+        <translation>它为何不能担任 Leader？(&amp;W)</translation>
+    </message>
+    <message>
         <source>A leader does not fetch.</source>
         <translation>Leader 不拉取。</translation>
     </message>
@@ -3077,14 +3143,6 @@ Type its name to continue: %1</source>
         <translation>epoch %1</translation>
     </message>
     <message>
-        <source>follower, in sync</source>
-        <translation>Follower，同步</translation>
-    </message>
-    <message>
-        <source>follower, out of sync</source>
-        <translation>Follower，未同步</translation>
-    </message>
-    <message>
         <source>from %1, empty</source>
         <translation>从 %1 起，空</translation>
     </message>
@@ -3099,10 +3157,6 @@ Type its name to continue: %1</source>
     <message>
         <source>in Isr</source>
         <translation>在 Isr 中</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <translation>Leader</translation>
     </message>
     <message>
         <source>log directory</source>
@@ -3137,8 +3191,8 @@ Type its name to continue: %1</source>
         <translation>副本滞后量</translation>
     </message>
     <message>
-        <source>role</source>
-        <translation>角色</translation>
+        <source>status</source>
+        <translation>状态</translation>
     </message>
     <message>
         <source>throttled</source>
@@ -3441,22 +3495,6 @@ Type its name to continue: %1</source>
 </context>
 <context>
     <name>Text</name>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>%1 µs</source>
-        <translation>%1 µs</translation>
-    </message>
     <message>
         <source>fenced</source>
         <translation>已隔离</translation>
@@ -4654,10 +4692,6 @@ Type its name to continue: %1</source>
         <translation>%1，持续 %2</translation>
     </message>
     <message>
-        <source>%1 h</source>
-        <translation>%1 小时</translation>
-    </message>
-    <message>
         <source>%1 internal</source>
         <translation>%1 条内部消息</translation>
     </message>
@@ -4668,10 +4702,6 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 lost</source>
         <translation>丢失 %1 条</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
     </message>
     <message>
         <source>%1 missing</source>
@@ -4692,10 +4722,6 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 more under min ISR</source>
         <translation>另有 %1 个低于最小 ISR</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -4734,10 +4760,6 @@ Type its name to continue: %1</source>
         <translation>
             <numerusform>%1 条消息仅在此</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
     </message>
     <message>
         <source>%1 since %2</source>
@@ -5574,6 +5596,10 @@ Type its name to continue: %1</source>
         <translation>滞后中</translation>
     </message>
     <message>
+        <source>Lagging, still in the ISR</source>
+        <translation>落后，仍在 ISR 中</translation>
+    </message>
+    <message>
         <source>Last known high watermark %1</source>
         <translation>最后已知的高水位 %1</translation>
     </message>
@@ -5760,6 +5786,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Offline</source>
         <translation>离线</translation>
+    </message>
+    <message>
+        <source>Offline, in ISR</source>
+        <translation>离线，在 ISR 中</translation>
+    </message>
+    <message>
+        <source>Offline, still in the ISR</source>
+        <translation>离线，仍在 ISR 中</translation>
     </message>
     <message>
         <source>Offsets %1 to %2</source>
@@ -6194,8 +6228,8 @@ Type its name to continue: %1</source>
         <translation>协调器要等到心跳中断达会话超时，才会移除成员。</translation>
     </message>
     <message>
-        <source>The follower is still in the ISR, but its fetches are slow. acks=all waits for it.</source>
-        <translation>这个 Follower 仍在 ISR 中，但拉取很慢。acks=all 会等它。</translation>
+        <source>The follower is still in the ISR, but is at least 1 s behind or held back that long. acks=all waits for it.</source>
+        <translation>这个 Follower 仍在 ISR 中，但落后或被延迟至少 1 秒。acks=all 会等待它。</translation>
     </message>
     <message>
         <source>The last voter cannot be removed.</source>
@@ -6522,6 +6556,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Waiting to register</source>
         <translation>等待注册</translation>
+    </message>
+    <message>
+        <source>Why can broker %1 not lead this partition?</source>
+        <translation>broker %1 为何不能担任这个分区的 Leader？</translation>
     </message>
     <message>
         <source>With acks=0</source>
@@ -6984,6 +7022,10 @@ Type its name to continue: %1</source>
         <translation>滞后中</translation>
     </message>
     <message>
+        <source>lagging, still in the ISR</source>
+        <translation>落后，仍在 ISR 中</translation>
+    </message>
+    <message>
         <source>last error: %1</source>
         <translation>最近的错误：%1</translation>
     </message>
@@ -7006,6 +7048,10 @@ Type its name to continue: %1</source>
     <message>
         <source>leader, epoch %1</source>
         <translation>Leader，epoch %1</translation>
+    </message>
+    <message>
+        <source>leader, unreachable</source>
+        <translation>Leader，无法连接</translation>
     </message>
     <message>
         <source>led by broker %1, epoch %2</source>
@@ -7192,6 +7238,10 @@ Type its name to continue: %1</source>
         <translation>离线，磁盘已满</translation>
     </message>
     <message>
+        <source>offline, still in the ISR</source>
+        <translation>离线，仍在 ISR 中</translation>
+    </message>
+    <message>
         <source>offset %1</source>
         <translation>位移 %1</translation>
     </message>
@@ -7330,6 +7380,10 @@ Type its name to continue: %1</source>
     <message>
         <source>share group</source>
         <translation>共享组</translation>
+    </message>
+    <message>
+        <source>shutting down</source>
+        <translation>关闭中</translation>
     </message>
     <message>
         <source>slow disk</source>
@@ -8490,6 +8544,10 @@ Type its name to continue: %1</source>
 <context>
     <name>hw::ui::Focus</name>
     <message>
+        <source>New branch: replayed without that action</source>
+        <translation>新分支：已略过该操作重放</translation>
+    </message>
+    <message>
         <source>That event is no longer in the history.</source>
         <translation>该事件已不在历史中。</translation>
     </message>
@@ -9378,16 +9436,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::NextLine</name>
     <message>
-        <source>%1.</source>
-        <translation>%1。</translation>
-    </message>
-    <message>
         <source>Next expected event</source>
         <translation>预期的下一个事件</translation>
-    </message>
-    <message>
-        <source>Next, in %1: %2</source>
-        <translation>接下来，%1后：%2</translation>
     </message>
     <message>
         <source>No changes expected</source>
@@ -9400,10 +9450,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>No forecast: %1</source>
         <translation>无法预测：%1</translation>
-    </message>
-    <message>
-        <source>Without further actions, in %1: %2</source>
-        <translation>若没有其他操作，%1后：%2</translation>
     </message>
 </context>
 <context>
@@ -10099,24 +10145,12 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>修正</translation>
     </message>
     <message>
-        <source>in sync</source>
-        <translation>同步</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <translation>Leader</translation>
-    </message>
-    <message>
         <source>leader unreachable</source>
         <translation>Leader 不可达</translation>
     </message>
     <message>
         <source>offline</source>
         <translation>离线</translation>
-    </message>
-    <message>
-        <source>out of sync</source>
-        <translation>未同步</translation>
     </message>
     <message>
         <source>partitions</source>
@@ -11093,6 +11127,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::WhyPanel</name>
     <message>
+        <source>Back to the original run</source>
+        <translation>回到原来的运行</translation>
+    </message>
+    <message>
         <source>Chain of causes</source>
         <translation>因果链</translation>
     </message>
@@ -11101,8 +11139,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>跳转到此时刻</translation>
     </message>
     <message>
+        <source>Repeat the run without this action in a new branch, shown side by side</source>
+        <translation>在新分支中略过这个操作重新运行，并排显示</translation>
+    </message>
+    <message>
         <source>To see a chain of causes here, click an event, a range of lost records in the Ledger panel, or &quot;Why?&quot; next to a client&apos;s error.</source>
         <translation>单击事件、发送报告中的一段丢失消息，或客户端错误旁的“为什么？”，即可在此查看因果链。</translation>
+    </message>
+    <message>
+        <source>Without this action</source>
+        <translation>略过这个操作</translation>
     </message>
     <message>
         <source>event %1</source>

@@ -19,6 +19,7 @@ LEVELS = {
     "core/protocol": 3,
     "core/api": 4,
     "core/remote": 4,
+    "core/explain": 5,
     "core/cluster/settings": 5,
     "core/cluster/model": 6,
     "core/cluster/world": 7,
@@ -74,7 +75,7 @@ LEVELS = {
 # Includes that lead up all the same, a line each: "core/a/b.cpp -> core/c/d.h". Never add one: each that is paid must leave the list, and
 # without a line the file goes.
 OWED = "tests/lint/levels_owed.txt"
-UI_MAY = ("core/api/", "core/base/", "ui/", "resources/")
+UI_MAY = ("core/api/", "core/base/", "core/explain/", "ui/", "resources/")
 APP_MAY = ("core/api/", "core/base/", "core/importer/", "core/scenario/", "core/server/", "core/attach/", "core/lab/", "core/replay/", "core/verify/", "ui/", "app/")
 THREADS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore", "latch", "barrier", "stop_token",
            "chrono", "ctime", "time.h", "sys/time.h", "sys/socket.h", "netinet/in.h"}
@@ -117,7 +118,7 @@ def fault(name, quoted, target):
             return f"only core/engine and what talks to the world (server, remote, attach, lab, replay, verify) may include <{target}>"
     elif top == "ui":
         if target.startswith(("core/", "app/", "tests/", "boost/")) and not target.startswith(UI_MAY):
-            return f"ui/ must not include {target}; of the core it knows {', '.join(UI_MAY[:2])} alone"
+            return f"ui/ must not include {target}; of the core it knows {', '.join(UI_MAY[:3])} alone"
     elif top == "app":
         if target.startswith(("core/", "tests/", "boost/")) and not target.startswith(APP_MAY):
             return f"app/ must not include {target}"

@@ -51,6 +51,7 @@ Facts happened(const World& world, std::int64_t from) {
 /// Elections and losses: each happens in a moment that something was announced for, and only then.
 std::optional<std::string> compare_moments(const World& world, std::int64_t from, const Future& future) {
   for (const Coming& c : future.coming) {
+    if (c.event.v == 0) continue;  // A producer that resumes has no event. promises_test.cpp tries that.
     const Event* e = world.event(c.event);
     if (e == nullptr || e->time != c.at || e->kind != c.kind)
       return fmt::format("'{}' was announced for {} us, and did not happen", sentence_of(c), c.at.us);

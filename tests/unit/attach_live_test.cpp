@@ -117,6 +117,17 @@ TEST_F(AttachLive, ABrokersDeathIsSeenAndTheMomentBeforeIsKept) {
   ASSERT_TRUE(becomes(host, [](const api::Snapshot& s) { return s.time.live && s.topics[0]->partitions[0]->leader == BrokerId{2}; }));
 }
 
+TEST_F(AttachLive, AnUncleanElectionIsNeverShownAsClean) {
+  AttachedHost host(options());
+  ASSERT_TRUE(becomes(host, [](const api::Snapshot& s) { return s.brokers.size() == 3; }));
+  for (const char* line : {"topic create t assignment=1:2 unclean.leader.election.enable=true", "freeze replica t-0 2", "produce t-0 count=5 acks=1", "advance 50s"})
+    core_.submit_line(line);
+  ASSERT_TRUE(becomes(host, [](const api::Snapshot& s) { return s.topics.size() == 2 && s.topics[1]->partitions[0]->isr.size() == 1; }));
+  core_.submit_line("kill broker 1");
+  core_.submit_line("advance 10s");
+  EXPECT_TRUE(tells(host, "t-0: leader 1 → 2, epoch 1, possibly an unclean election"));
+}
+
 TEST_F(AttachLive, ABrokerThatHasNotHeardTheNewestIsMarked) {
   AttachedHost host(options());
   ASSERT_TRUE(becomes(host, [](const api::Snapshot& s) { return s.brokers.size() == 3; }));

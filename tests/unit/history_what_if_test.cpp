@@ -54,7 +54,7 @@ IfDied really(Lab& lab, const std::vector<int>& brokers) {
     if (world.meta.topic(p.tp.topic).internal || !is_on(p, brokers)) continue;
     auto now = state(p);
     // With ZooKeeper the last broker takes the controller with it, and nobody writes down that it leads no more.
-    now.first = now.first || std::count(brokers.begin(), brokers.end(), p.now().leader.v) > 0;
+    now.first = now.first || !world.broker(p.now().leader)->process_alive();
     out.partitions_offline += now.first && !before[i].first;
     out.partitions_under_min_isr += !now.first && now.second && !before[i].second && !before[i].first;
   }

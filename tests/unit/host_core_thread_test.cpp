@@ -399,8 +399,8 @@ TEST(HostCoreThread, EndsWhileItIsBusy) {
 TEST(HostCoreThread, TextOfCommands) {
   CoreThread core(small(), {.paused = true});
   EXPECT_EQ(core.text_of(cmd::BrokerAction{cmd::BrokerVerb::stop, BrokerId{2}, 0}), "stop broker 2");
-  EXPECT_THAT(core.tool_line(cmd::Describe{"t"}, ""), HasSubstr("localhost:9092 --describe"));
-  EXPECT_THAT(core.tool_line(cmd::Describe{"t"}, "127.0.0.1:7000"), HasSubstr("127.0.0.1:7000 --describe"));
+  EXPECT_THAT(core.tool_lines({cmd::Describe{"t"}}, ""), HasSubstr("localhost:9092 --describe"));
+  EXPECT_THAT(core.tool_lines({cmd::Describe{"t"}}, "127.0.0.1:7000"), HasSubstr("127.0.0.1:7000 --describe"));
 }
 
 // --- the mailbox alone --------------------------------------------------------------------------------------------------

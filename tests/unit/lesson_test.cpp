@@ -1,6 +1,7 @@
 // Lessons: what is read out of a file, and the sentence for each fault. The lessons of the program themselves.
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <set>
 #include <sstream>
 
@@ -137,8 +138,29 @@ TEST(Lesson, PlainScenariosAreNone) {
   EXPECT_THAT(file.error().text.english(), HasSubstr("l.hw: this scenario is not a lesson"));
 }
 
+TEST(Lesson, OneLanguageStandsInForTheOthers) {
+  EXPECT_TRUE(api::read_lesson("l.hw", "@lesson\n  en: A\n" + kFirst).ok());
+  EXPECT_EQ((scenario::LessonText{{"A", "", ""}}.of("zh_TW")), "A");
+  EXPECT_EQ((scenario::LessonText{{"A", "甲", ""}}.of("zh_CN")), "甲");
+  EXPECT_EQ((scenario::LessonText{{"", "", "乙"}}.of("en")), "乙");
+}
+
+TEST(Lesson, BuiltInLessonsHaveEveryLanguage) {
+  int lessons = 0;
+  for (const auto& file : std::filesystem::directory_iterator(std::filesystem::path(hw::tests::folder()).parent_path() / "resources" / "lessons")) {
+    if (file.path().extension() != ".hw") continue;
+    std::map<std::string, int> texts;
+    std::ifstream in(file.path());
+    for (std::string word; in >> word;) ++texts[word];
+    EXPECT_EQ(texts["zh_TW:"], texts["en:"]) << file.path();
+    EXPECT_EQ(texts["zh_CN:"], texts["en:"]) << file.path();
+    lessons += texts["en:"] > 0;
+  }
+  EXPECT_GT(lessons, 10);
+}
+
 TEST(Lesson, FaultsOfTextsNameLineAndRule) {
-  EXPECT_EQ(faults("@lesson\n  en: A\n  zh_TW: 甲\n" + kFirst), "l.hw:1: this @lesson has no text in zh_CN");
+  EXPECT_EQ(faults("@lesson\n" + kFirst), "l.hw:1: this @lesson has no text in en or zh_TW or zh_CN");
   EXPECT_EQ(faults("@lesson\n  en: A\n  zh_TW:\n  zh_CN: 甲\n" + kFirst), "l.hw:1: the text of this @lesson in zh_TW is empty");
   EXPECT_THAT(faults(kHead + "@step\n  en: A\n  zh-TW: 甲\n  zh_CN: 甲\ncluster brokers=1\n"),
               HasSubstr("l.hw:8: 'zh-TW' is not a supported lesson language (expected: en, zh_TW, zh_CN)"));

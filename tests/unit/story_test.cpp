@@ -94,7 +94,7 @@ ReplicaRole role_of(const api::ReplicaView& replica) {
 
 bool lags_clearly(const api::ReplicaView& replica, const SpanState& state, Time at) {
   if (state.kind != in_sync && state.kind != lagging) return false;
-  return replica.behind_since && replica.divergent_from.v < 0 && at - *replica.behind_since >= kLagsAfter * 2;
+  return replica.behind_since && replica.divergent_from.v < 0 && at - *replica.behind_since >= secs(2);
 }
 
 /// Returns the number of replicas that clearly lag.
@@ -288,11 +288,11 @@ TEST(Story, TheElectionsAfterEachFailureAreCountedApart) {
   EXPECT_THAT(counts, ElementsAre(0, 2, 0, 1));
 }
 
-TEST(Story, OnlyTheLagIsDatedBack) {
+TEST(Story, ALagBeginsWhenTheCellShowsIt) {
   const auto changes = std::make_shared<const std::vector<BrokerStanding>>(std::vector<BrokerStanding>{
       {.state = api::BrokerState::running}, {.at = second(5), .state = api::BrokerState::running, .lagging = 1, .out_of_isr = 1}});
   const StoryLane lane = broker_lanes({.chapters = {{.brokers = changes}}}).at(0);
-  EXPECT_EQ(start_of(lane, lagging), second(4));
+  EXPECT_EQ(start_of(lane, lagging), second(5));
   EXPECT_EQ(lane.at(second(4)).out_of_isr, 0);
   EXPECT_EQ(lane.at(second(5)).out_of_isr, 1);
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/api/source.h"
 #include "core/base/secret_lines.h"
 #include "core/base/words.h"
 #include "ui/bridge/without_forecasts.h"
@@ -36,7 +37,7 @@ void HostBridge::enterSandbox(std::unique_ptr<api::Host> sandbox) {
   const bool first = !sandbox_;
   if (first) {
     const auto own = own_host_.latest();
-    resume_own_ = !own->paused && !own->time.real_clients && !own->source;
+    resume_own_ = !own->paused && !own->time.real_clients && api::has(*own, api::Capability::virtual_time);
     if (resume_own_) own_host_.pause();
     own_snapshot_ = current_;
     own_waiting_ = waiting_;
@@ -94,7 +95,7 @@ std::string HostBridge::bootstrap() const {
   return current_->source ? current_->source->bootstrap : std::string();
 }
 
-QString HostBridge::toolLine(const Command& command) const { return QString::fromStdString(host().tool_line(command, bootstrap())); }
+QString HostBridge::toolLine(const Command& command) const { return QString::fromStdString(host().tool_lines({command}, bootstrap())); }
 
 QString HostBridge::toolLines(const std::vector<Command>& line) const { return QString::fromStdString(host().tool_lines(line, bootstrap())); }
 
@@ -179,11 +180,11 @@ api::CommandId HostBridge::submit(const Command& command, QObject* context, Answ
 
 void HostBridge::submitAll(const std::vector<Command>& commands) {
   // Outside a simulation there is no Undo, and each command is confirmed and answered on its own.
-  if (current_->source || commands.size() < 2) {
+  if (host().parts().branches == nullptr || commands.size() < 2) {
     for (const Command& command : commands) submit(command);
     return;
   }
-  const auto id = host().submit_all(commands);
+  const auto id = request(&api::Branches::submit_all, commands);
   remember(id, nullptr, {});
   for (const Command& command : commands) emit submitted(command, id);
 }
@@ -200,7 +201,7 @@ api::CommandId HostBridge::submitLine(const QString& line, QObject* context, Ans
 
 api::CommandId HostBridge::run(std::vector<Command> line, bool watched, QObject* context, Answer answer) {
   if (const Status passed = passGate(line); !passed.ok()) return refuse(host().text_of(line.front()), passed.error().text, context, std::move(answer));
-  const auto id = host().run(std::move(line), watched);
+  const auto id = request(&api::Scenarios::run, std::move(line), watched);
   remember(id, context, std::move(answer));
   return id;
 }
@@ -213,23 +214,23 @@ api::CommandId HostBridge::ask(const Command& command, QObject* context, Answer 
 }
 
 void HostBridge::replayWith(const QString& key, const QString& value, QObject* context, Answer answer) {
-  remember(host().replay_with({{key.toStdString(), value.toStdString()}}, {}), context, std::move(answer));
+  remember(request(&api::Branches::replay_with, std::vector{std::pair(key.toStdString(), value.toStdString())}, std::string()), context, std::move(answer));
 }
 
 api::CommandId HostBridge::saveSession(const QString& path, QObject* context, Answer answer) {
-  const api::CommandId id = host().save_session(path.toStdString());
+  const api::CommandId id = request(&api::Sessions::save_session, path.toStdString());
   remember(id, context, std::move(answer));
   return id;
 }
 
 api::CommandId HostBridge::openSession(const QString& path, bool rerun, QObject* context, Answer answer) {
-  const api::CommandId id = rerun ? host().rerun_session(path.toStdString()) : host().open_session(path.toStdString());
+  const api::CommandId id = request(rerun ? &api::Sessions::rerun_session : &api::Sessions::open_session, path.toStdString());
   remember(id, context, std::move(answer));
   return id;
 }
 
 void HostBridge::import(api::ImportWanted wanted, QObject* context, Answer answer) {
-  remember(host().import(std::move(wanted)), context, std::move(answer));
+  remember(request(&api::Sessions::import, std::move(wanted)), context, std::move(answer));
 }
 
 void HostBridge::saveScenario(const QString& path, QObject* context, Answer answer) {
@@ -239,7 +240,7 @@ void HostBridge::saveScenario(const QString& path, QObject* context, Answer answ
 void HostBridge::setPaused(bool paused) {
   if (paused) return host().pause();
   // Play is forward, also after a look backwards.
-  if (current_->speed < 0) host().set_speed(-current_->speed);
+  if (current_->speed < 0) host().tell(&api::Playback::set_speed, -current_->speed);
   host().resume();
 }
 
@@ -247,8 +248,8 @@ void HostBridge::togglePaused() { setPaused(!current_->paused); }
 
 void HostBridge::step() { host().step(); }
 
-void HostBridge::setSpeed(double factor) { host().set_speed(factor); }
+void HostBridge::setSpeed(double factor) { host().tell(&api::Playback::set_speed, factor); }
 
-void HostBridge::lookFirst(BrokerId broker, const QString& rack) { host().look_first(broker, rack.toStdString()); }
+void HostBridge::lookFirst(BrokerId broker, const QString& rack) { host().tell(&api::Forecasts::look_first, broker, rack.toStdString()); }
 
 }  // namespace hw::ui

@@ -48,21 +48,30 @@ class HostBridge : public QObject {
   /// Hands a command over. `answer` runs on the GUI thread when the result comes, unless `context` is gone by then.
   /// Without `answer` a failure is told by unanswered().
   api::CommandId submit(const Command& command, QObject* context = nullptr, Answer answer = {});
-  /// Hands over the commands of one user action; see Host::submit_all.
+  /// Hands over the commands of one user action; see Branches::submit_all.
   void submitAll(const std::vector<Command>& commands);
   /// The same by text.
   api::CommandId submitLine(const QString& line, QObject* context = nullptr, Answer answer = {});
-  /// A line of a scenario; see Host::run.
+  /// A line of a scenario; see Scenarios::run.
   api::CommandId run(std::vector<Command> line, bool watched, QObject* context, Answer answer);
   /// A question asked by the window itself (describe, packet fields): as submit, but not told by submitted().
   api::CommandId ask(const Command& command, QObject* context, Answer answer);
 
-  /// The same commands with another setting; see Host::replay_with.
+  /// Calls a function of a part of the host. If the source lacks that part, the command fails. See await().
+  template <class Part, class... Parameters, class... Arguments>
+  api::CommandId request(api::CommandId (Part::*function)(Parameters...), Arguments&&... arguments) {
+    Part* part = host().part<Part>();
+    return part != nullptr ? (part->*function)(std::forward<Arguments>(arguments)...) : refuse({}, "attach.error.simulation_only"_msg, nullptr, {});
+  }
+  /// Whether a command has not been answered yet.
+  bool awaitsAnswers() const { return !waiting_.isEmpty(); }
+
+  /// The same commands with another setting; see Branches::replay_with.
   void replayWith(const QString& key, const QString& value, QObject* context, Answer answer);
   api::CommandId saveSession(const QString& path, QObject* context, Answer answer);
-  /// `rerun`: see Host::rerun_session.
+  /// `rerun`: see Sessions::rerun_session.
   api::CommandId openSession(const QString& path, bool rerun, QObject* context, Answer answer);
-  /// Texts about a real cluster; see Host::import.
+  /// Texts about a real cluster; see Sessions::import.
   void import(api::ImportWanted wanted, QObject* context, Answer answer);
   void saveScenario(const QString& path, QObject* context, Answer answer);
   /// The command line of Kafka's tools that does the same, with the address of a port that is open; empty where there is none.
@@ -91,7 +100,7 @@ class HostBridge : public QObject {
   void togglePaused();
   void step();
   void setSpeed(double factor);
-  /// Whose death somebody wants to know about; see Host::look_first.
+  /// Whose death somebody wants to know about; see Forecasts::look_first.
   void lookFirst(hw::BrokerId broker, const QString& rack);
 
  signals:

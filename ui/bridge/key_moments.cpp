@@ -14,16 +14,16 @@ KeyMoments& KeyMoments::of(HostBridge& bridge) {
 void KeyMoments::toggle() {
   const bool on = !bridge_.current()->stops;
   if (holders_.isEmpty() && !bridge_.inSandbox()) chosen_ = on;
-  bridge_.host().set_stops(on);
+  bridge_.host().tell(&api::Forecasts::set_stops, on);
 }
 
 void KeyMoments::hold(const QObject& holder) {
   holders_.insert(&holder);
-  bridge_.ownHost().set_stops(true);
+  bridge_.ownHost().tell(&api::Forecasts::set_stops, true);
 }
 
 void KeyMoments::release(const QObject& holder) {
-  if (holders_.remove(&holder) && holders_.isEmpty()) bridge_.ownHost().set_stops(chosen_);
+  if (holders_.remove(&holder) && holders_.isEmpty()) bridge_.ownHost().tell(&api::Forecasts::set_stops, chosen_);
 }
 
 }  // namespace hw::ui

@@ -4,7 +4,7 @@
 #include <QStringList>
 #include <set>
 
-#include "ui/caption/causal_chain.h"
+#include "core/explain/causal_chain.h"
 
 namespace hw::ui {
 
@@ -16,11 +16,12 @@ QString startOfLine(const QString& phrase, const api::Snapshot& snapshot);
 QString titleSentence(const Event& event, const api::Snapshot& snapshot);
 
 /// Names the chain's first causes, except `omitted`. A cause that is older than the last action gets its time.
-QString rootSentences(const CausalChain& chain, const RecentEvents& recent, const api::Snapshot& snapshot, const Event* omitted);
+QString rootSentences(const explain::CausalChain& chain, const explain::RecentEvents& recent, const api::Snapshot& snapshot,
+                      const Event* omitted);
 /// "Broker 0 killed at 00:30." It is empty if the broker runs, or if it is not known how it went down.
 QString downSentence(BrokerId id, const api::Snapshot& snapshot);
 /// Names the brokers whose sessions timed out in the chain.
-QString sessionSentence(const CausalChain& chain, const api::Snapshot& snapshot);
+QString sessionSentence(const explain::CausalChain& chain, const api::Snapshot& snapshot);
 /// Names the starting brokers that wait for their previous sessions to end.
 QString registrationSentence(const api::Snapshot& snapshot);
 /// Explains the choice of the new leader by the replica list. It is empty if what is known does not explain it.

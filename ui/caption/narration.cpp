@@ -2,26 +2,22 @@
 
 #include <QCoreApplication>
 #include <algorithm>
-#include <map>
 #include <set>
 
+#include "core/api/snapshot_lookup.h"
+#include "core/explain/situation.h"
 #include "ui/caption/cause_words.h"
-#include "ui/caption/incident_caption.h"
 #include "ui/caption/outage.h"
 #include "ui/caption/stalls.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
-#include "ui/shared/recent_changes.h"
 #include "ui/shared/text.h"
-#include "ui/shared/words.h"
 
 namespace hw::ui {
 namespace {
 
 // A headline names at most this many partitions.
 constexpr std::size_t kPartitionsNamed = 3;
-// For this long, an action or a change keeps the headline from a problem that has another cause.
-constexpr Duration kTimeToRead = secs(5);
 // Logs are cleaned rarely, so time usually runs fast while someone waits for it.
 constexpr Duration kTimeToReadCleanup = secs(60);
 
@@ -38,25 +34,12 @@ class Narrator {
   Q_DECLARE_TR_FUNCTIONS(Narrator)
 
  public:
-  Narrator(const api::Snapshot& snapshot, const RecentEvents& recent)
-      : snapshot_(snapshot),
-        recent_(recent),
-        chain_(mostSeriousChain(recent)),
-        incident_(captionOfIncident(snapshot, recent)),
-        outage_(describeOutage(snapshot, chain_, recent)),
-        stall_(findStall(snapshot)) {
-    dropUnrelatedIncidentOrChain();
-    changes_ = recentChangesOf(chain_.effects);
-    // Another cause may have moved a leader again.
-    std::erase_if(changes_.leaders, [&snapshot](const auto& entry) {
-      const auto partition = findPartition(snapshot, entry.first);
-      return !partition || partition->leader != entry.second.to;
-    });
-  }
+  Narrator(const api::Snapshot& snapshot, const explain::RecentEvents& recent)
+      : snapshot_(snapshot), recent_(recent), now_(explain::situation_of(snapshot, recent)) {}
 
   CaptionText text() const {
     if (snapshot_.brokers.empty()) return {{tr("No brokers are known yet.")}, {}};
-    return stallComesFirst() ? stallCaption() : chainCaption();
+    return now_.stall_comes_first ? stallCaption() : chainCaption();
   }
 
   static CaptionText text(const api::Caption& caption, const api::Snapshot& snapshot) {
@@ -74,155 +57,116 @@ class Narrator {
   }
 
  private:
-  bool chainIsNew() const {
-    const auto is_new = [this](const std::vector<const Event*>& events) {
-      return !events.empty() && snapshot_.now - events.back()->time < kTimeToRead;
-    };
-    return is_new(chain_.roots) || is_new(chain_.effects);
-  }
-
-  /// A headline that names both would suggest that one caused the other.
-  void dropUnrelatedIncidentOrChain() {
-    if (incident_.headline.isEmpty() || chain_.roots.empty()) return;
-    if (incident_.event ? chain_.startsWith(rootOf(*incident_.event, recent_)) : chain_.roots.back()->client.any()) return;
-    const bool older_than_chain = !incident_.event || incident_.event->time <= chain_.roots.back()->time;
-    if ((chainIsNew() && (older_than_chain || chain_.changesPartitions())) || outage_.from_chain) {
-      incident_ = {};
-    } else {
-      chain_ = {};
-      outage_ = describeOutage(snapshot_, chain_, recent_);
-    }
-  }
-
-  bool stallComesFirst() const {
-    if (stall_.headline.isEmpty() || !outage_.headline.isEmpty() || !incident_.headline.isEmpty() || !lostRecords().isEmpty())
-      return false;
-    // The stall's explanation names the fault anyway.
-    const bool is_its_fault = !chain_.changesPartitions() && std::ranges::all_of(chain_.roots, [this](const Event* root) {
-      return root->broker == stall_.broker && (root->kind == EventKind::network_fault || root->kind == EventKind::replica_fault);
-    });
-    return is_its_fault || !chainIsNew();
-  }
-
   CaptionText stallCaption() const {
-    const QString sole_copies = soleCopySentence(snapshot_);
-    QStringList explanation = QStringList{stall_.cause} + stall_.consequences;
-    explanation.insert(std::min<qsizetype>(explanation.size(), 3), underReplicationSentence(snapshot_, {}));
-    return {shortenedForms({stall_.headline, sole_copies}), shortenedForms(explanation), CaptionText::Mood::notice,
-            latestFaultOf(stall_.broker)};
+    QStringList explanation = QStringList{faultSentence(now_.stall.fault, snapshot_)} + stallConsequences(now_.stall, snapshot_);
+    explanation.insert(std::min<qsizetype>(explanation.size(), 3), underReplicationSentence(now_, snapshot_));
+    return {shortenedForms({stallHeadline(now_.stall, snapshot_), soleCopySentence(snapshot_)}), shortenedForms(explanation),
+            CaptionText::Mood::notice, now_.subject};
   }
 
   CaptionText chainCaption() const {
-    const QString causes = rootSentences(chain_, recent_, snapshot_, incident_.event);
-    const QString lost = lostRecords();
-    const QString isr = changes_.leaders.empty() && !outage_.from_chain ? isrChanges() : QString();
+    const QString causes = rootSentences(now_.chain, recent_, snapshot_, now_.incident.event);
+    const QString incident = incidentHeadline();
+    const QString lost = now_.loss.lost > 0 ? tr("%n record(s) lost.", nullptr, text::plural(now_.loss.lost)) : QString();
+    const QString outage = outageHeadline(now_.outage);
+    const QString isr = now_.changes.leaders.empty() && now_.outage.from_chain == 0 ? isrChanges() : QString();
     // An outage with another cause comes after the chain's own effects.
-    const QString own_outage = outage_.from_chain ? outage_.headline : QString();
-    CaptionText out;
-    out.headline =
-        shortenedForms({causes, incident_.headline, lost, own_outage, leaderChanges(true), isr, outage_.headline}).mid(0, 1);
+    const QString own_outage = now_.outage.from_chain > 0 ? outage : QString();
+    CaptionText out{.mood = mood(), .subject = now_.subject};
+    out.headline = shortenedForms({causes, incident, lost, own_outage, leaderChanges(true), isr, outage}).mid(0, 1);
     // Where there is no room for both, an incident matters more than its cause.
-    const QString first = incident_.headline.isEmpty() ? causes : incident_.headline;
-    out.headline += shortenedForms({first, lost, own_outage, leaderChanges(false), isr, outage_.headline});
+    out.headline += shortenedForms({incident.isEmpty() ? causes : incident, lost, own_outage, leaderChanges(false), isr, outage});
     out.explanation = shortenedForms(chainExplanation());
     if (out.headline.isEmpty()) out.headline = std::exchange(out.explanation, {size()});
     if (out.headline.isEmpty()) out.headline.swap(out.explanation);
-
-    const bool changed = !changes_.leaders.empty() || !changes_.isr.empty() || !stall_.headline.isEmpty();
-    if (changed || !underReplicationSentence(snapshot_, chain_).isEmpty()) out.mood = CaptionText::Mood::notice;
-    if (!lost.isEmpty() || !outage_.headline.isEmpty()) out.mood = CaptionText::Mood::alarm;
-    out.mood = std::max(out.mood, incident_.mood);
-    if (incident_.event) out.subject = incident_.event->seq;
-    for (const EventKind kind : {EventKind::isr_expanded, EventKind::isr_shrunk, EventKind::leader_changed,
-                                 EventKind::leader_unclean, EventKind::leader_none, EventKind::records_lost})
-      if (const Event* event = chain_.latest(kind)) out.subject = event->seq;
     return out;
   }
 
+  CaptionText::Mood mood() const {
+    const Event* incident = now_.incident.event;
+    const EventTone tone = incident != nullptr ? incident->tone : EventTone::quiet;
+    const bool disk_failed = tone == EventTone::trouble && incident->kind == EventKind::log_dir;
+    if (now_.loss.lost > 0 || now_.outage.partitions > 0 || tone == EventTone::loss || disk_failed ||
+        now_.incident.rebalance_storm > 0)
+      return CaptionText::Mood::alarm;
+    const bool changed = !now_.changes.leaders.empty() || !now_.changes.isr.empty();
+    const bool troubled = now_.stall.exists() || now_.under_replication.partitions > 0 || now_.incident.growing_lag != nullptr;
+    return changed || troubled || tone >= EventTone::notice ? CaptionText::Mood::notice : CaptionText::Mood::calm;
+  }
+
   QStringList chainExplanation() const {
-    QStringList sentences{incident_.explanation, sessionSentence(chain_, snapshot_)};
-    sentences += outage_.explanation;
+    QStringList sentences{incidentExplanation(), lossBreakdown(), sessionSentence(now_.chain, snapshot_)};
+    sentences += outageExplanation(now_, snapshot_);
     sentences << registrationSentence(snapshot_);
-    const bool stalled = outage_.headline.isEmpty() && !stall_.headline.isEmpty();
+    const bool available = now_.outage.partitions == 0;
     sentences << reason() << newController();
-    if (stalled) sentences << stall_.headline << stall_.cause;
+    if (available) sentences << stallHeadline(now_.stall, snapshot_) << faultSentence(now_.stall.fault, snapshot_);
     sentences << soleCopySentence(snapshot_) << logCleanup();
-    const QString under_replicated = underReplicationSentence(snapshot_, chain_);
-    sentences << (under_replicated.isEmpty() && !stalled && outage_.headline.isEmpty() ? health() : under_replicated);
+    const bool complete = available && !now_.stall.exists() && now_.under_replication.partitions == 0;
+    sentences << (complete ? health() : underReplicationSentence(now_, snapshot_));
     sentences << earlierLoss();
     return sentences;
   }
 
-  /// The event that *Why?* explains for a stall.
-  EventSeq latestFaultOf(BrokerId broker) const {
-    for (int row = recent_.log && broker != kNoBroker ? recent_.log->rowCount() - 1 : -1; row >= 0; --row) {
-      const Event& event = recent_.log->event(row);
-      const bool is_fault =
-          event.kind == EventKind::network_fault || event.kind == EventKind::replica_fault || event.kind == EventKind::broker_state;
-      const auto* link = event.knows<fact::Link>();
-      const bool concerns = event.broker == broker || (link && (link->from == node(broker) || link->to == node(broker)));
-      if (is_fault && concerns && event.seq.v <= snapshot_.events) return event.seq;
-    }
-    return EventSeq{0};
+  QString incidentHeadline() const {
+    const explain::Incident& incident = now_.incident;
+    if (incident.growing_lag != nullptr) return tr("The lag of group %1 is growing.").arg(text::qs(incident.growing_lag->id));
+    if (incident.rebalance_storm > 0) return tr("Rebalance storm: %n rebalance(s).", nullptr, incident.rebalance_storm);
+    return incident.event != nullptr ? titleSentence(*incident.event, snapshot_) : QString();
   }
 
-  /// How many of the partition's records the chain lost.
-  std::int64_t lostIn(TopicPartition partition, const std::vector<const Event*>& losses) const {
-    std::int64_t records = 0;
-    for (const Event* loss : losses) records += loss->count;
-    // A later election can bring records back, whatever caused it.
-    for (const Event* event : recent_.all)
-      if (event->kind == EventKind::records_back && event->partition == partition && event->seq > losses.back()->seq)
-        records -= event->count;
-    if (losses.back()->title != "records.lost.acknowledged_by_old_leader"_msg || !recent_.log) return records;
-    // A deposed leader keeps acknowledging after that event, and only the snapshot counts those records.
-    for (int row = 0; row < recent_.log->rowOf(losses.front()->seq); ++row)
-      if (const Event& earlier = recent_.log->event(row); earlier.kind == EventKind::records_lost && earlier.partition == partition)
-        return records;
-    const auto now = std::ranges::find(snapshot_.lost, partition, &api::LostCount::partition);
-    return now == snapshot_.lost.end() ? 0 : now->records;
+  QString incidentExplanation() const {
+    const Event* event = now_.incident.event;
+    if (now_.incident.growing_lag != nullptr) return tr("Records arrive faster than its consumers process them.");
+    if (event == nullptr) return {};
+    QStringList sentences;
+    if (now_.incident.rebalance_storm > 0) sentences << titleSentence(*event, snapshot_);
+    if (const QString because = text::because(*event); !because.isEmpty()) sentences << tr("Cause: %1.").arg(because);
+    if (event->reason == EventReason::halted) sentences << tr("Start it with an empty disk, or bring all back.");
+    return sentences.join(QLatin1Char(' '));
   }
 
-  QString lostRecords() const {
-    std::map<TopicPartition, std::vector<const Event*>> losses;
-    for (const Event* event : chain_.effects)
-      if (event->kind == EventKind::records_lost) losses[event->partition].push_back(event);
-    std::int64_t records = 0;
-    for (const auto& [partition, events] : losses) records += lostIn(partition, events);
-    return records > 0 ? tr("%n record(s) lost.", nullptr, text::plural(records)) : QString();
+  /// The cells count divergent records, the headline lost ones, and the producers' cards acknowledged ones.
+  QString lossBreakdown() const {
+    const explain::LossCounts& loss = now_.loss;
+    if (loss.lost <= 0 || !loss.unconfirmed) return {};
+    QStringList parts;
+    if (loss.lost > *loss.unconfirmed) parts << tr("%1 acknowledged and lost").arg(loss.lost - *loss.unconfirmed);
+    if (*loss.unconfirmed > 0) parts << tr("%1 lost with acks=0").arg(*loss.unconfirmed);
+    if (loss.unacknowledged > 0) parts << tr("%1 that the old leader had not acknowledged").arg(loss.unacknowledged);
+    if (parts.size() < 2) return {};
+    const int all = text::plural(loss.lost + loss.unacknowledged);
+    return (loss.unacknowledged > 0 ? tr("Of %n divergent record(s): %1.", nullptr, all)
+                                    : tr("Of %n lost record(s): %1.", nullptr, all))
+        .arg(parts.join(tr("%1, %2").arg(QString(), QString())));
   }
 
-  /// Keeps a loss in sight when the headline has moved on.
+  /// Keeps a loss in sight when the headline has moved on, or counts only a part of it.
   QString earlierLoss() const {
-    std::int64_t records = 0;
-    for (const api::LostCount& lost : snapshot_.lost)
-      if (findPartition(snapshot_, lost.partition)) records += lost.records;
-    if (records == 0 || chain_.latest(EventKind::records_lost)) return {};
-    return tr("This run has lost %n record(s).", nullptr, text::plural(records));
+    const std::int64_t records = explain::records_lost_in_run(snapshot_);
+    return records > now_.loss.lost && records > 0 ? tr("This run has lost %n record(s).", nullptr, text::plural(records))
+                                                   : QString();
   }
 
   QString newController() const {
-    const auto found = std::find_if(chain_.effects.rbegin(), chain_.effects.rend(), [](const Event* event) {
-      return event->title == "quorum.leader_elected"_msg || event->title == "zookeeper.controller_elected"_msg;
-    });
-    return found == chain_.effects.rend() ? QString() : titleSentence(**found, snapshot_);
+    const auto found = std::find_if(now_.chain.effects.rbegin(), now_.chain.effects.rend(),
+                                    [](const Event* event) { return event->reason == EventReason::controller_elected; });
+    return found == now_.chain.effects.rend() ? QString() : titleSentence(**found, snapshot_);
   }
 
   /// What retention or compaction has just removed. A timer causes that, so it is in no chain.
   QString logCleanup() const {
-    for (auto event = recent_.all.rbegin(); event != recent_.all.rend() && snapshot_.now - (*event)->time < kTimeToReadCleanup;
-         ++event)
-      if ((*event)->title == "log.records_deleted"_msg || (*event)->title == "log.compacted"_msg)
-        return titleSentence(**event, snapshot_);
-    return {};
+    const Event* cleanup = recent_.latest([](const Event& event) { return event.reason == EventReason::log_cleanup; });
+    return cleanup != nullptr && snapshot_.now - cleanup->time < kTimeToReadCleanup ? titleSentence(*cleanup, snapshot_)
+                                                                                    : QString();
   }
 
   QString leaderChanges(bool with_names) const {
-    const int count = static_cast<int>(changes_.leaders.size());
+    const int count = static_cast<int>(now_.changes.leaders.size());
     if (count == 0) return {};
     if (!with_names) return tr("%n leader(s) elected.", nullptr, count);
     QStringList named;
-    for (const auto& [id, change] : changes_.leaders) {
+    for (const auto& [id, change] : now_.changes.leaders) {
       if (static_cast<std::size_t>(named.size()) == kPartitionsNamed) break;
       named << tr("%1 on broker %2").arg(text::qs(findPartition(snapshot_, id)->name), QString::number(change.to.v));
     }
@@ -231,13 +175,14 @@ class Narrator {
   }
 
   QString isrChanges() const {
-    const Event* left = chain_.latest(EventKind::isr_shrunk);
-    const Event* joined = chain_.latest(EventKind::isr_expanded);
+    using explain::IsrChange;
+    const Event* left = now_.chain.latest(EventKind::isr_shrunk);
+    const Event* joined = now_.chain.latest(EventKind::isr_expanded);
     if (!left && !joined) return {};
     const IsrChange newest = !left || (joined && joined->seq > left->seq) ? IsrChange::joined : IsrChange::left;
     std::set<BrokerId> ids;
     std::set<TopicPartition> partitions;
-    for (const auto& [replica, change] : changes_.isr) {
+    for (const auto& [replica, change] : now_.changes.isr) {
       if (change != newest) continue;
       partitions.insert(replica.first);
       ids.insert(replica.second);
@@ -249,37 +194,23 @@ class Narrator {
                              .arg(brokersInCaption(ids)));
   }
 
-  /// The election to explain: an unclean one, or else that of the partition that the headline names first.
-  const Event* explainedElection() const {
-    const Event* found = nullptr;
-    for (const Event* event : chain_.effects) {
-      const auto* election = event->knows<fact::Election>();
-      const auto change = changes_.leaders.find(event->partition);
-      if (!election || change == changes_.leaders.end() || change->second.to != election->to) continue;
-      const auto rank = [](const Event* e) { return std::pair(e->kind != EventKind::leader_unclean, e->partition); };
-      if (!found || rank(event) <= rank(found)) found = event;
-    }
-    return found;
-  }
-
   QString reason() const {
-    if (const Event* election = explainedElection()) return electionSentence(*election, snapshot_);
-    const Event* shrunk = chain_.latest(EventKind::isr_shrunk);
-    const Event* expanded = chain_.latest(EventKind::isr_expanded);
+    if (now_.election != nullptr) return electionSentence(*now_.election, snapshot_);
+    const Event* shrunk = now_.chain.latest(EventKind::isr_shrunk);
+    const Event* expanded = now_.chain.latest(EventKind::isr_expanded);
     if (expanded && (!shrunk || expanded->seq > shrunk->seq))
       return tr("A follower joins the ISR when it has caught up with the leader.");
-    if (!shrunk || text::because(*shrunk).isEmpty() || !incident_.explanation.isEmpty()) return {};
+    if (!shrunk || text::because(*shrunk).isEmpty() || !incidentExplanation().isEmpty()) return {};
     // The headline or the sentence about the session has said these already.
-    if (shrunk->because == "election.cause.broker_fenced"_msg || shrunk->because == "election.cause.controlled_shutdown"_msg)
-      return {};
+    if (shrunk->reason == EventReason::broker_fenced || shrunk->reason == EventReason::controlled_shutdown) return {};
     return tr("Cause: %1.").arg(text::because(*shrunk));
   }
 
   int countPartitions(bool only_unknown) const {
     int count = 0;
-    for (const auto& topic : snapshot_.topics)
-      for (const auto& partition : topic->partitions)
-        if (!topic->internal && (!only_unknown || canvas::rowTrouble(*partition) == canvas::RowTrouble::unknown)) ++count;
+    api::for_each_user_partition(snapshot_, [&](const api::TopicView&, const api::PartitionView& partition) {
+      if (!only_unknown || explain::status_of(partition) == explain::PartitionStatus::unknown) ++count;
+    });
     return count;
   }
 
@@ -295,18 +226,15 @@ class Narrator {
   }
 
   const api::Snapshot& snapshot_;
-  const RecentEvents& recent_;
-  CausalChain chain_;
-  IncidentCaption incident_;
-  Outage outage_;
-  Stall stall_;
-  /// The changes in `chain_`.
-  RecentChanges changes_;
+  const explain::RecentEvents& recent_;
+  const explain::Situation now_;
 };
 
 }  // namespace
 
-CaptionText narrate(const api::Snapshot& snapshot, const RecentEvents& recent) { return Narrator(snapshot, recent).text(); }
+CaptionText narrate(const api::Snapshot& snapshot, const explain::RecentEvents& recent) {
+  return Narrator(snapshot, recent).text();
+}
 
 CaptionText narrate(const api::Caption& caption, const api::Snapshot& snapshot) { return Narrator::text(caption, snapshot); }
 

@@ -3,7 +3,7 @@
 
 #include <QStringList>
 
-#include "ui/caption/recent_events.h"
+#include "core/explain/recent_events.h"
 
 namespace hw::ui {
 
@@ -21,7 +21,7 @@ struct CaptionText {
 };
 
 /// Describes the most serious recent effects with their causes, or what is stalled, and the state of the partitions.
-CaptionText narrate(const api::Snapshot& snapshot, const RecentEvents& recent);
+CaptionText narrate(const api::Snapshot& snapshot, const explain::RecentEvents& recent);
 /// Describes the event that the cluster paused for, or the step of a record's path.
 CaptionText narrate(const api::Caption& caption, const api::Snapshot& snapshot);
 

@@ -1,13 +1,10 @@
 #include "ui/caption/next_event.h"
 
 #include <QCoreApplication>
-#include <algorithm>
-#include <map>
-#include <set>
 
-#include "ui/caption/stalls.h"
+#include "core/explain/outlook.h"
 #include "ui/shared/coming.h"
-#include "ui/shared/text.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui {
 namespace {
@@ -16,79 +13,46 @@ class NextEventText {
   Q_DECLARE_TR_FUNCTIONS(Narrator)
 };
 
-/// What is left of the ISRs that the next event shrinks.
-struct RemainingIsrs {
-  int partitions = 0;
-  int fall_under_min_isr = 0;
-  /// Partitions that keep enough replicas, and those of them whose high watermark then advances.
-  int enough = 0;
-  int unblocked = 0;
-  std::set<int> sizes;
-  std::set<int> minimums;
-};
-
-std::map<TopicPartition, std::set<BrokerId>> leavingFollowers(const std::vector<const api::Coming*>& ahead) {
-  std::map<TopicPartition, std::set<BrokerId>> leaving;
-  for (const TopicPartition id : ahead.front()->out_of_isr) leaving[id];
-  // One check can remove several followers, and the forecast lists each broker separately.
-  for (const api::Coming* event : ahead) {
-    if (event->at != ahead.front()->at) break;
-    for (const TopicPartition id : event->out_of_isr)
-      if (const auto found = leaving.find(id); found != leaving.end()) found->second.insert(event->broker);
-  }
-  return leaving;
+QString remainingIsrSentence(const explain::RemainingIsrs& isrs) {
+  if (isrs.fall_under_min_isr > 0)
+    return NextEventText::tr("Then %n partition(s) will be under min ISR and reject acks=all.", nullptr, isrs.fall_under_min_isr);
+  if (!isrs.size) return {};
+  return (isrs.commits_resume
+              ? NextEventText::tr("The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.", nullptr, *isrs.size)
+              : NextEventText::tr("The ISR keeps %n replica(s), enough for min ISR %1.", nullptr, *isrs.size))
+      .arg(isrs.min_isr);
 }
 
-RemainingIsrs remainingIsrs(const std::vector<const api::Coming*>& ahead, const api::Snapshot& snapshot) {
-  RemainingIsrs remaining;
-  for (const auto& entry : leavingFollowers(ahead)) {
-    const auto partition = findPartition(snapshot, entry.first);
-    if (!partition) continue;
-    ++remaining.partitions;
-    int size = 0;
-    bool waits_now = false;
-    bool waits_then = false;
-    for (const api::ReplicaView& replica : partition->replicas) {
-      if (!replica.in_isr) continue;
-      const bool stays = !entry.second.contains(replica.broker);
-      const bool lags = isLagging(replica, snapshot);
-      size += stays ? 1 : 0;
-      waits_now = waits_now || lags;
-      waits_then = waits_then || (stays && (lags || !replica.online));
-    }
-    if (size == 0 || partition->under_min_isr) continue;
-    remaining.sizes.insert(size);
-    remaining.minimums.insert(partition->min_isr);
-    ++(size < partition->min_isr ? remaining.fall_under_min_isr : remaining.enough);
-    if (size >= partition->min_isr && waits_now && !waits_then) ++remaining.unblocked;
-  }
-  return remaining;
-}
-
-QString remainingIsrSentence(const RemainingIsrs& remaining) {
-  if (remaining.fall_under_min_isr > 0)
-    return NextEventText::tr("Then %n partition(s) will be under min ISR and reject acks=all.", nullptr,
-                             remaining.fall_under_min_isr);
-  if (remaining.enough < remaining.partitions || remaining.sizes.size() != 1 || remaining.minimums.size() != 1) return {};
-  const int size = *remaining.sizes.begin();
-  return (remaining.unblocked == remaining.enough
-              ? NextEventText::tr("The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.", nullptr, size)
-              : NextEventText::tr("The ISR keeps %n replica(s), enough for min ISR %1.", nullptr, size))
-      .arg(*remaining.minimums.begin());
+/// The countdown is longer than the limit suggests, because it ends at the first check after the limit.
+QString lagLimitSentence(const api::Coming& next, const api::Snapshot& snapshot) {
+  if (next.reason != EventReason::lag_time_exceeded || snapshot.isr_check_interval.us == 0) return {};
+  return NextEventText::tr("The %1 lag limit is checked every %2.")
+      .arg(canvas::durationText(snapshot.lag_time_max), canvas::durationText(snapshot.isr_check_interval));
 }
 
 }  // namespace
 
-QStringList consequencesOfNextEvent(const api::Snapshot& snapshot) {
-  const std::vector<const api::Coming*> ahead = coming::ahead(snapshot);
-  if (ahead.empty() || ahead.front()->out_of_isr.empty()) return {};
-  QStringList sentences{remainingIsrSentence(remainingIsrs(ahead, snapshot))};
-  // The countdown is longer than the limit suggests, because it ends at the first check after the limit.
-  if (ahead.front()->because.text == "isr.shrunk.lag_time_exceeded"_msg && snapshot.isr_check_interval.us > 0)
-    sentences << NextEventText::tr("The %1 lag limit is checked every %2.")
-                     .arg(text::span(snapshot.lag_time_max), text::span(snapshot.isr_check_interval));
-  sentences.removeAll(QString());
-  return sentences;
+QStringList nextEventForms(const api::Snapshot& snapshot) {
+  const explain::Outlook outlook = explain::outlook_of(snapshot);
+  if (outlook.next == nullptr) return {};
+  const QString next =
+      (snapshot.time.live ? NextEventText::tr("Next, in %1: %2") : NextEventText::tr("Without further actions, in %1: %2"))
+          .arg(coming::left(outlook.next->at - snapshot.now), coming::sentence(*outlook.next));
+  QStringList later;
+  for (const api::Coming* event : {outlook.loss, outlook.recovery})
+    if (event != nullptr && event != outlook.next)
+      later << NextEventText::tr("%1.").arg(coming::begun(coming::line(*event, snapshot.now)));
+  QStringList details{remainingIsrSentence(outlook.isrs), lagLimitSentence(*outlook.next, snapshot)};
+  details.removeAll(QString());
+  if (later.isEmpty() && details.isEmpty()) return {next};
+
+  const QStringList first{NextEventText::tr("%1.").arg(next)};
+  QStringList forms;
+  for (qsizetype kept = details.size(); kept >= 0; --kept) forms << (first + details.mid(0, kept) + later).join(QLatin1Char(' '));
+  if (later.isEmpty()) return forms;
+  // A loss matters more than a recovery, and either matters more than the event before it.
+  if (outlook.loss != outlook.next) forms << later.join(QLatin1Char(' ')) << later.front();
+  return forms;
 }
 
 }  // namespace hw::ui

@@ -1,4 +1,4 @@
-// Says what the next expected event means for the partitions that it changes. GUI thread.
+// Words for "Next": the next expected event, what it means, and a coming loss or recovery. GUI thread.
 #pragma once
 
 #include <QStringList>
@@ -7,7 +7,7 @@
 
 namespace hw::ui {
 
-/// The sentences that follow "Next, in 18 s: broker 2 leaves the ISR.", with the most important one first. There may be none.
-QStringList consequencesOfNextEvent(const api::Snapshot& snapshot);
+/// The same text in shorter and shorter forms. Each of them names a coming loss or recovery. It is empty if no event is expected.
+QStringList nextEventForms(const api::Snapshot& snapshot);
 
 }  // namespace hw::ui

@@ -1,28 +1,18 @@
-// Describes followers that lag and producers that wait. Neither has an event, so both are read from the snapshot. GUI thread.
+// Words for followers that lag, producers that wait, and records on one broker only. GUI thread.
 #pragma once
 
 #include <QStringList>
 
-#include "core/api/snapshot.h"
+#include "core/explain/stall.h"
 
 namespace hw::ui {
 
-struct Stall {
-  /// It is empty if nothing is stalled.
-  QString headline;
-  /// The fault that holds it up. It is empty if none is known.
-  QString cause;
-  /// What it means for clients, with the most important sentence first.
-  QStringList consequences;
-  /// The broker that has the fault.
-  BrokerId broker = kNoBroker;
-};
+/// These three are empty if nothing is stalled.
+QString stallHeadline(const explain::Stall& stall, const api::Snapshot& snapshot);
+QString faultSentence(const explain::Fault& fault, const api::Snapshot& snapshot);
+/// What the stall means for clients, with the most important sentence first.
+QStringList stallConsequences(const explain::Stall& stall, const api::Snapshot& snapshot);
 
-/// The in-sync followers that hold up a high watermark, or else the producer that has waited longest.
-Stall findStall(const api::Snapshot& snapshot);
-/// Whether this follower is behind for longer than healthy replication takes.
-bool isLagging(const api::ReplicaView& replica, const api::Snapshot& snapshot);
-/// Counts the acknowledged records that exist on one broker, because its followers lag or are out of the ISR.
 QString soleCopySentence(const api::Snapshot& snapshot);
 /// Says what is slow or failing although every ISR is complete. "All replicas are in sync." if nothing is.
 QString syncSentence(const api::Snapshot& snapshot);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/api/lesson.h"
+#include "core/explain/outlook.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/text.h"
@@ -152,7 +153,7 @@ void DemoPlayer::playFor(Duration span) {
 
 bool DemoPlayer::playToDecisiveEvent() {
   const api::Snapshot& shown = *bridge_.current();
-  for (const api::Coming* event : coming::ahead(shown)) {
+  for (const api::Coming* event : explain::expected_events(shown)) {
     if (!event->decisive) continue;
     playFor(event->at - shown.now - micros(1));
     return true;

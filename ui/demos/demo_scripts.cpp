@@ -4,6 +4,7 @@
 
 #include "ui/caption/stalls.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui {
 namespace {
@@ -25,7 +26,7 @@ std::int64_t lostWith(const api::Snapshot& snapshot, api::Acks acks) {
 /// How long the oldest unacknowledged record of the acks=all producer has waited.
 QString longestWait(const api::Snapshot& snapshot) {
   const Duration wait = snapshot.now - producerWith(snapshot, api::Acks::all).waits_since.value_or(snapshot.now);
-  return wait < millis(100) ? QStringLiteral("0 s") : text::span(millis(wait.ms() / 100 * 100));
+  return wait < millis(100) ? QStringLiteral("0 s") : canvas::durationText(millis(wait.ms() / 100 * 100));
 }
 
 /// How many records of the demo's first partition the broker lacks.
@@ -133,10 +134,11 @@ class DemoScripts {
          {},
          0,
          [](const DemoRun& run) {
-           return demoCaption(tr("Paused: broker 2 is about to leave the ISR."),
-                              tr("It has lagged for more than %1 (replica.lag.time.max.ms), which the leader checks every %2. "
-                                 "Watch the high watermark.")
-                                  .arg(text::span(run.now.lag_time_max), text::span(run.now.isr_check_interval)));
+           return demoCaption(
+               tr("Paused: broker 2 is about to leave the ISR."),
+               tr("It has lagged for more than %1 (replica.lag.time.max.ms), which the leader checks every %2. "
+                  "Watch the high watermark.")
+                   .arg(canvas::durationText(run.now.lag_time_max), canvas::durationText(run.now.isr_check_interval)));
          }},
         {"", Then::play, secs(4), 4,
          [](const DemoRun&) {
@@ -236,6 +238,7 @@ class DemoScripts {
                        "topic create orders assignment=0:1:2 min.insync.replicas=%1\n"
                        "producer start acks-all topic=orders rate=5/s key=sequence acks=all retries=0 enable.idempotence=false\n"
                        "producer start acks-1 topic=orders rate=5/s key=sequence acks=1\n"
+                       "consumer start billing group=billing topic=orders\n"
                        "advance 2s\n")
                        .arg(minimum);
     script.steps = {
@@ -243,7 +246,7 @@ class DemoScripts {
          [minimum](const DemoRun&) {
            return demoCaption(
                tr("Min ISR: three replicas are in sync, and min.insync.replicas=%1.").arg(minimum),
-               tr("Demo cluster: 3 brokers, producers with acks=all (no retries) and acks=1. Your cluster is kept."));
+               tr("Demo cluster: 3 brokers, producers with acks=all (no retries) and acks=1, one consumer. Your cluster is kept."));
          }},
         {"stop broker 2", Then::play, secs(4), 4,
          [](const DemoRun&) {
@@ -261,25 +264,30 @@ class DemoScripts {
          [minimum](const DemoRun&) {
            return demoCaption(
                tr("Paused: broker 1 is about to leave the ISR."),
-               tr("Only the leader will be in sync, and min.insync.replicas=%1. Watch the two producers.").arg(minimum));
+               tr("Only the leader will be in sync, and min.insync.replicas=%1. Watch the producers and the consumer.")
+                   .arg(minimum));
          }},
         {"", Then::play, secs(4), 4,
-         [](const DemoRun&) {
-           return demoCaption(tr("Only the leader is in sync."), tr("The leader checks min.insync.replicas for acks=all only."));
+         [minimum_of_one](const DemoRun&) {
+           return demoCaption(tr("Only the leader is in sync."),
+                              minimum_of_one ? tr("That meets min.insync.replicas, so both producers and the consumer continue.")
+                                             : tr("acks=all is rejected. acks=1 is accepted, but the high watermark stops, so the "
+                                                  "consumer does not see those records."));
          }},
         {"", Then::finish, {}, 0, [](const DemoRun& run) {
            const auto since_pause = [&run](api::Acks acks, std::int64_t api::LedgerView::*field) {
              return producerWith(run.now, acks).ledger.*field - producerWith(run.at_pause, acks).ledger.*field;
            };
            const std::int64_t rejected = since_pause(api::Acks::all, &api::LedgerView::failed);
-           return demoCaption(tr("Result: acks=all had %1 writes rejected and %2 accepted. acks=1 had %3 accepted.")
-                                  .arg(rejected)
-                                  .arg(since_pause(api::Acks::all, &api::LedgerView::acked))
-                                  .arg(since_pause(api::Acks::leader, &api::LedgerView::acked)),
-                              (rejected > 0 ? tr("Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS, while acks=1 keeps writing.")
-                                            : tr("With min.insync.replicas=1, acks=all can be acknowledged by a single replica.")) +
-                                  QLatin1Char(' ') + soleCopySentence(run.now),
-                              rejected > 0);
+           return demoCaption(
+               tr("Result: acks=all had %1 writes rejected and %2 accepted. acks=1 had %3 accepted.")
+                   .arg(rejected)
+                   .arg(since_pause(api::Acks::all, &api::LedgerView::acked))
+                   .arg(since_pause(api::Acks::leader, &api::LedgerView::acked)),
+               (rejected > 0 ? tr("Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS. acks=1 keeps writing, but consumers wait.")
+                             : tr("With min.insync.replicas=1, acks=all can be acknowledged by a single replica.")) +
+                   QLatin1Char(' ') + soleCopySentence(run.now),
+               rejected > 0);
          }}};
     return script;
   }
@@ -333,21 +341,22 @@ class DemoScripts {
                               }});
     } else {
       script.steps.push_back({"elect unclean orders-0", Then::play, secs(2), 4, [](const DemoRun&) {
-                                return demoCaption(tr("Choice 2: broker 1 is elected."),
+                                return demoCaption(tr("Choice 2: an operator requests the election of broker 1."),
                                                    tr("Writes resume, on a log without the records that only broker 0 has."), true);
                               }});
     }
-    script.steps.push_back(
-        {"", Then::finish, {}, 0, [wait_for_leader](const DemoRun& run) {
-           const std::int64_t lost = lostWith(run.now, api::Acks::all);
-           const QString headline = wait_for_leader
-                                        ? tr("Result: waiting for broker 0 lost %n acked record(s).", nullptr, text::plural(lost))
-                                        : tr("Result: staying offline lost %1. The unclean election lost %n acked record(s).",
-                                             nullptr, text::plural(lost))
-                                              .arg(lostWith(run.at_pause, api::Acks::all));
-           return demoCaption(headline, tr("When no in-sync replica is left, you choose between an outage and data loss."),
-                              lost > 0);
-         }});
+    script.steps.push_back({"", Then::finish, {}, 0, [wait_for_leader](const DemoRun& run) {
+                              const std::int64_t lost = lostWith(run.now, api::Acks::all);
+                              const QString headline =
+                                  wait_for_leader
+                                      ? tr("Result: waiting for broker 0 lost %n acked record(s).", nullptr, text::plural(lost))
+                                      : tr("Result: staying offline lost %1 records. The unclean election lost %n acked record(s).",
+                                           nullptr, text::plural(lost))
+                                            .arg(lostWith(run.at_pause, api::Acks::all));
+                              return demoCaption(headline,
+                                                 tr("When no in-sync replica is left, you choose between an outage and data loss."),
+                                                 lost > 0);
+                            }});
     return script;
   }
 

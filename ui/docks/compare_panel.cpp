@@ -128,7 +128,7 @@ void ComparePanel::run() {
     wanted.name = path.section(QLatin1Char('/'), -1).toStdString();
   }
   say(tr("Running all combinations…"));
-  bridge_.await(bridge_.host().compare(std::move(wanted)), this, [this](const api::CommandResult& r) {
+  bridge_.await(bridge_.request(&api::Branches::compare, std::move(wanted)), this, [this](const api::CommandResult& r) {
     say(r.ok ? QString() : coreSaid(r.error));
     // In the panel this hint would take the room of a row.
     if (r.ok && own_) emit messageRequested(tr("Double-click a row to open that run beside the current one."));
@@ -156,7 +156,7 @@ void ComparePanel::open(int place) {
     settings.emplace_back(r.names[i], r.values[i]);
   }
   const QString name = CompareModel::settingsOf(r);
-  bridge_.await(bridge_.host().replay_with(std::move(settings), name.toStdString()), this, [this, name](const api::CommandResult& result) {
+  bridge_.await(bridge_.request(&api::Branches::replay_with, std::move(settings), name.toStdString()), this, [this, name](const api::CommandResult& result) {
     emit messageRequested(result.ok ? tr("New branch: the same commands with %1").arg(name) : coreSaid(result.error));
   });
 }

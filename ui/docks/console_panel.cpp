@@ -143,9 +143,9 @@ ConsolePanel::ConsolePanel(HostBridge& bridge, QWidget* parent) : LivePanel(1000
   view_->setLineWrapMode(QPlainTextEdit::WidgetWidth);
   view_->setTabStopDistance(QFontMetricsF(view_->font()).horizontalAdvance(QLatin1Char(' ')) * 4);
   edit_ = new ConsoleEdit(this);
-  edit_->setLanguage([&bridge](const QString& line) {
+  edit_->setLanguage([](const QString& line) {
     QStringList words;
-    for (const std::string& word : bridge.host().next_words(line.toStdString())) words << text::qs(word);
+    for (const std::string& word : api::Host::next_words(line.toStdString())) words << text::qs(word);
     return words;
   });
   auto* line = new QHBoxLayout;

@@ -5,8 +5,10 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QVBoxLayout>
 
+#include "core/explain/ancestry.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
@@ -63,23 +65,28 @@ WhyPanel::WhyPanel(QWidget* parent) : QWidget(parent) {
   scroll_->setWidgetResizable(true);
   scroll_->setFrameShape(QFrame::NoFrame);
   scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  return_ = new QPushButton(this);
+  return_->setAutoDefault(false);
+  return_->hide();
+  connect(return_, &QPushButton::clicked, this, &WhyPanel::returnRequested);
+  box->addWidget(return_, 0, Qt::AlignLeft);
   box->addWidget(scroll_);
-  inEveryLanguage(this, [this] { build(); });
+  // The answer to a question comes after its causes, and the panel is often low.
+  connect(scroll_->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int end) {
+    if (!steps_.empty() && steps_.back().role != api::WhyRole::event) scroll_->verticalScrollBar()->setValue(end);
+  });
+  inEveryLanguage(this, [this] {
+    return_->setText(tr("Back to the original run"));
+    return_->setAccessibleName(return_->text());
+    build();
+  });
 }
+
+void WhyPanel::offerReturn(bool offers) { return_->setVisible(offers); }
 
 void WhyPanel::showChain(const std::vector<Event>& chain) {
   std::vector<api::WhyStep> steps;
-  for (auto e = chain.rbegin(); e != chain.rend(); ++e) {
-    api::WhyStep step;
-    step.event = e->seq;
-    step.at = e->time;
-    step.kind = e->kind;
-    step.tone = e->tone;
-    step.text = e->title;
-    step.because = e->because;
-    step.args = e->args;
-    steps.push_back(std::move(step));
-  }
+  for (auto e = chain.rbegin(); e != chain.rend(); ++e) steps.push_back(explain::step_of(*e));
   ++asked_;  // an answer that is on its way is to another question
   showSteps(std::move(steps));
 }
@@ -137,6 +144,15 @@ QWidget* WhyPanel::rowOf(const api::WhyStep& step, QWidget* body) {
     because->setWordWrap(true);
     because->setContentsMargins(scaled(5), 0, 0, 0);
     words->addWidget(because);
+  }
+  if (step.is_action && offers_branches_) {
+    auto* without = new QPushButton(tr("Without this action"), row);
+    without->setAutoDefault(false);
+    without->setToolTip(tr("Repeat the run without this action in a new branch, shown side by side"));
+    without->setAccessibleDescription(sentence);
+    QObject::connect(without, &QPushButton::clicked, this, [this, event = step.event] { emit omissionRequested(event); });
+    words->addSpacing(scaled(3));
+    words->addWidget(without, 0, Qt::AlignLeft);
   }
   return row;
 }

@@ -7,6 +7,7 @@
 #include "core/api/host.h"
 
 class QLabel;
+class QPushButton;
 class QScrollArea;
 
 namespace hw::ui {
@@ -24,20 +25,28 @@ class WhyPanel : public QWidget {
   void showSteps(std::vector<api::WhyStep> steps);
   /// Asks the core; what it says takes the place of what is shown. `refused`: its sentence where there is nothing to say.
   void ask(HostBridge& bridge, const cmd::Why& question);
+  /// Whether each action gets the button *Without this action*. It applies to the next answer.
+  void offerBranches(bool offers) { offers_branches_ = offers; }
+  /// Shows *Back to the original run* while the window shows another branch than the one that is explained.
+  void offerReturn(bool offers);
   /// How many steps it shows.
   int shown() const { return static_cast<int>(steps_.size()); }
 
  signals:
   /// A step was clicked: its moment, and its event (0: none).
   void stepPicked(hw::Time at, hw::EventSeq event);
+  void omissionRequested(hw::EventSeq action);
+  void returnRequested();
   void refused(QString sentence);
 
  private:
   void build();
   QWidget* rowOf(const api::WhyStep& step, QWidget* body);
   QScrollArea* scroll_;
+  QPushButton* return_;
   std::vector<api::WhyStep> steps_;
   quint64 asked_ = 0;
+  bool offers_branches_ = false;
 };
 
 }  // namespace hw::ui

@@ -186,7 +186,7 @@ void AnimationMaker::end(bool ok, const QString& sentence) {
     else
       host.seek(was_->now);
     // At the end of the branch the host is live again by itself, but stands still.
-    host.set_speed(was_->speed);
+    host.tell(&api::Playback::set_speed, was_->speed);
     if (was_->paused)
       host.pause();
     else

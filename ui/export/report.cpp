@@ -118,7 +118,7 @@ Html Report::tiles() const {
       if (t->internal) continue;
       ++all;
       if (p->leader == kNoBroker) ++offline;
-      if (canvas::rowTrouble(*p) == canvas::RowTrouble::no_answer) ++no_answer;
+      if (explain::status_of(*p) == explain::PartitionStatus::unreachable_leader) ++no_answer;
       if (p->under_min_isr) ++under_min;
       if (p->under_replicated) ++under;
     }

@@ -17,6 +17,7 @@
 #include "ui/models/cluster_models.h"
 #include "ui/models/processing_model.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 #include "ui/theme/theme_for.h"
 #include "ui/timebar/bar_marks.h"
 
@@ -228,8 +229,8 @@ Html Report::replicas() const {
         ++count;
         QStringList epochs;
         for (const auto& e : r.epochs) epochs << tr("%1 from %2").arg(QString::number(e.epoch.v), text::number(e.start.v));
-        const QString role = r.leader ? tr("leader") : !r.online ? tr("offline") : r.in_isr ? tr("in sync") : tr("out of sync");
-        const Tone tone = r.leader ? Tone::leader : !r.online ? Tone::offline : r.in_isr ? Tone::in_sync : Tone::out_of_sync;
+        const QString role = canvas::replicaStatusWord(r.status());
+        const Tone tone = canvas::replicaStatusTone(r);
         const bool differs = r.divergent_from.v >= 0;
         rows += element("tr", td(qs(p->name), QStringLiteral("strong")) + td(QString::number(r.broker.v), num) + td(role, html::toneClass(tone)) +
                                                   td(text::number(r.leo.v), num) + td(text::number(r.hw.v), num) +

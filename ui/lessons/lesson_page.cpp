@@ -18,6 +18,7 @@
 #include "ui/shared/html.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/controls.h"
 
@@ -406,7 +407,7 @@ void LessonPage::refreshWait() {
   if (player_.exploring()) return;
   const Duration over = millis(player_.waited().us / 100000 * 100);  // in tenths of a second, or the number would flicker
   wait_label_->setText(player_.held() ? tr("Paused. Press Space to resume.")
-                                      : tr("%1 of %2 (cluster time)").arg(text::span(over), text::span(length)));
+                                      : tr("%1 of %2 (cluster time)").arg(canvas::durationText(over), canvas::durationText(length)));
 }
 
 }  // namespace hw::ui

@@ -239,7 +239,7 @@ void LessonPlayer::resumeLesson() {
     bridge_.host().seek_to(here_);
     // Whoever only watched left nothing to keep.
     still([this] {
-      if (sameMoment(seen_, here_) && bridge_.current()->time.redo.empty()) bridge_.host().go_on_here();
+      if (sameMoment(seen_, here_) && bridge_.current()->time.redo.empty()) bridge_.host().tell(&api::Branches::go_on_here);
       next();
     });
   } else {
@@ -276,7 +276,7 @@ void LessonPlayer::proceed() {
   pause_ = nullptr;
   busy_ = true;
   // The lesson has chosen a speed for each wait, so the core must not skip them.
-  bridge_.ownHost().set_pacing(scripted_ ? api::Pacing::scripted : api::Pacing::steady);
+  bridge_.ownHost().tell(&api::Forecasts::set_pacing, scripted_ ? api::Pacing::scripted : api::Pacing::steady);
   // The lesson goes on from where it stands. Whoever looked back meanwhile only looked; whoever acted has a branch of their own.
   if (canTravel(here_)) {
     // What was done in one's turn is not lost: the lesson does the same.
@@ -312,7 +312,7 @@ void LessonPlayer::hold(const api::LessonPause& pause) {
 void LessonPlayer::stopAll() {
   ++run_;
   pause_ = nullptr;
-  bridge_.ownHost().set_pacing(api::Pacing::automatic);
+  bridge_.ownHost().tell(&api::Forecasts::set_pacing, api::Pacing::automatic);
   if (wait_ == Wait::running) endWatch();
   queue_.clear();
   busy_ = false;
@@ -331,7 +331,7 @@ void LessonPlayer::next() {
   }
   if (queue_.empty()) {
     busy_ = false;
-    bridge_.ownHost().set_pacing(api::Pacing::automatic);
+    bridge_.ownHost().tell(&api::Forecasts::set_pacing, api::Pacing::automatic);
     phase_ = after_;
     watched_ = true;
     // Whoever lets time run now sees it run as it does, or as slowly as the step wants it.
@@ -355,7 +355,7 @@ void LessonPlayer::finished() {
   // Where the lesson was gone through further already, that stays as it is; what is done now is another branch.
   if (canTravel(here_)) {
     bridge_.host().seek_to(here_);
-    bridge_.host().go_on_here();
+    bridge_.host().tell(&api::Branches::go_on_here);
     const quint64 run = run_;
     bridge_.ask(cmd::Topics{}, this, [this, run](const api::CommandResult& result) {
       if (run == run_ && result.moment.branch == here_.branch) forgetFrom(at_);

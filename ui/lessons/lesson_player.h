@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/api/lesson.h"
+#include "core/api/source.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/lessons/results.h"
 #include "ui/lessons/turn.h"
@@ -61,7 +62,7 @@ class LessonPlayer : public QObject {
   double watchSeconds() const { return watch_s_; }
 
   /// On real brokers: time passes as it does, and there is no way back in it.
-  bool real() const { return bridge_.current()->source != nullptr; }
+  bool real() const { return !api::has(*bridge_.current(), api::Capability::virtual_time); }
   std::shared_ptr<const api::Snapshot> shown() const { return bridge_.current(); }
   const api::LessonFile* lesson() const { return lesson_ ? &*lesson_ : nullptr; }
   int step() const { return step_; }

@@ -44,7 +44,7 @@ void LessonPlayer::runCommand(const Item& item) {
     here_ = {};
   } else if (canTravel(here_)) {
     bridge_.host().seek_to(here_);
-    if (!isQuestion(command)) bridge_.host().go_on_here();
+    if (!isQuestion(command)) bridge_.host().tell(&api::Branches::go_on_here);
   }
   behind_ = false;
   if (const auto* advance = only<cmd::Advance>(command)) {

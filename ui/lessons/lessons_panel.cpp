@@ -86,7 +86,7 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
   connect(file_, &QPushButton::clicked, this, &LessonsPanel::openFileRequested);
   connect(ports_open_, &QPushButton::clicked, this, [this] {
     ports_->hide();
-    bridge_.host().rest_ports(false);
+    bridge_.host().tell(&api::Sessions::rest_ports, false);
   });
   connect(forget_, &QPushButton::clicked, this, [this] {
     progress_.forget();
@@ -228,7 +228,7 @@ void LessonsPanel::keepBefore() {
     not_kept_ = kept_.errorString();
     return;
   }
-  const auto id = bridge_.host().save_session(kept_.filePath(QStringLiteral("before.hwsession")).toStdString());
+  const auto id = bridge_.request(&api::Sessions::save_session, kept_.filePath(QStringLiteral("before.hwsession")).toStdString());
   bridge_.await(id, this, [this](const api::CommandResult& result) {
     if (!result.ok) not_kept_ = coreSaid(result.error);
   });
@@ -242,7 +242,7 @@ void LessonsPanel::bringBack() {
     emit returned();
     return;
   }
-  const auto id = bridge_.host().open_session(kept_.filePath(QStringLiteral("before.hwsession")).toStdString());
+  const auto id = bridge_.request(&api::Sessions::open_session, kept_.filePath(QStringLiteral("before.hwsession")).toStdString());
   bridge_.await(id, this, [this, lesson = player_->opened()](const api::CommandResult& result) {
     if (lesson != player_->opened()) return;  // the next lesson has begun
     away_ = false;
@@ -264,8 +264,8 @@ void LessonsPanel::restoreTime(quint64 cluster) {
     before_.past->cluster = cluster;
     host.seek_to(*before_.past);
   }
-  if (before_.beside.v >= 0) host.compare_with(before_.beside);
-  host.set_speed(before_.speed);
+  if (before_.beside.v >= 0) host.tell(&api::Branches::compare_with, before_.beside);
+  host.tell(&api::Playback::set_speed, before_.speed);
   if (!before_.paused) host.resume();
 }
 
@@ -293,7 +293,7 @@ void LessonsPanel::open(api::LessonFile lesson) {
   }
   if (!active()) {
     ports_->setVisible(before_.ports && !player_->real());
-    bridge_.host().rest_ports(true);
+    bridge_.host().tell(&api::Sessions::rest_ports, true);
   }
   away_ = true;
   number_ = -1;
@@ -315,7 +315,7 @@ void LessonsPanel::leave() {
   stack_->setCurrentIndex(0);
   bringBack();
   ports_->hide();
-  bridge_.host().rest_ports(false);
+  bridge_.host().tell(&api::Sessions::rest_ports, false);
   for (int row = 0; row < list_->count(); ++row)
     if (list_->item(row)->data(kNumber).isValid() && row > list_->currentRow()) {
       list_->setCurrentRow(row);

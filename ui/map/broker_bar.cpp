@@ -230,7 +230,8 @@ void BrokerBar::paintEvent(QPaintEvent* /*event*/) {
   painter.setBrush(canvas::toneColor(Tone::panel));
   painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
   canvas::paintText(painter, fonts_, caption_);
-  const QString refusal = api::is_replay(*snapshot_) ? tr("Not available in a replay") : tr("Only in a simulation");
+  const QString refusal =
+      !api::has(*snapshot_, api::Capability::live) ? tr("Not available in a replay") : tr("Only in a simulation");
   const QString label = lag_control_.enabled() ? CanvasText::tr("Lag") : refusal;
   const QRectF& row = lag_row_;
   canvas::paintText(painter, fonts_,

@@ -38,17 +38,17 @@ class Down {
   bool cut_ = false;
 };
 
-Need needOf(const api::PartitionView& p, RowTrouble trouble, bool unclean, const Down& down) {
+Need needOf(const api::PartitionView& p, explain::PartitionStatus trouble, bool unclean, const Down& down) {
   Set can = 0;
   std::int32_t in_sync = 0;
   for (const api::ReplicaView& r : p.replicas) {
     const Set bit = down.bit(r.broker);
     in_sync += r.in_isr && bit == 0;
     // Of those that were in sync, or are known to have everything, one can lead; the others only where elections may be unclean.
-    if (trouble != RowTrouble::offline || r.in_isr || r.in_elr || unclean) can |= bit;
+    if (trouble != explain::PartitionStatus::offline || r.in_isr || r.in_elr || unclean) can |= bit;
   }
-  if (trouble == RowTrouble::offline) return {can, 1};
-  if (trouble == RowTrouble::under_min_isr) return {can, std::max(1, p.min_isr - in_sync)};
+  if (trouble == explain::PartitionStatus::offline) return {can, 1};
+  if (trouble == explain::PartitionStatus::under_min_isr) return {can, std::max(1, p.min_isr - in_sync)};
   return {can, std::popcount(can)};
 }
 
@@ -123,7 +123,7 @@ std::vector<Cause> causes(const api::Snapshot& s, bool internal) {
   const Down down(s);
   const ByTrouble all = byTrouble(s, internal);
   std::vector<Cause> out;
-  for (const RowTrouble trouble : {RowTrouble::offline, RowTrouble::under_min_isr, RowTrouble::under_replicated}) {
+  for (const explain::PartitionStatus trouble : {explain::PartitionStatus::offline, explain::PartitionStatus::under_min_isr, explain::PartitionStatus::under_replicated}) {
     const std::vector<Place>& ill = all[static_cast<std::size_t>(trouble)];
     if (ill.empty()) continue;
     Cause cause;

@@ -16,7 +16,7 @@ struct Return {
 };
 
 struct Cause {
-  RowTrouble trouble = RowTrouble::none;  // offline, under_min_isr or under_replicated
+  explain::PartitionStatus trouble = explain::PartitionStatus::none;  // offline, under_min_isr or under_replicated
   std::int32_t partitions = 0;
   TopicPartition first;                   // one of them
   std::vector<Return> alone;              // brokers that do not work and whose return helps, who helps most first

@@ -13,7 +13,6 @@
 namespace hw::ui {
 
 using map::Cause;
-using map::RowTrouble;
 
 namespace {
 
@@ -47,7 +46,7 @@ QStringList wordsOfOne(const api::PartitionView& part, const Cause& cause) {
 /// Of many: whose return helps, and how many of them.
 QStringList wordsOfHelp(const Cause& cause) {
   if (cause.alone.empty()) return {CausesPanel::tr("Their brokers are up. A replica lags, or cannot reach its leader.")};
-  if (cause.trouble == RowTrouble::under_replicated) {
+  if (cause.trouble == explain::PartitionStatus::under_replicated) {
     std::vector<BrokerId> ids;
     for (const map::Return& one : cause.alone) ids.push_back(one.broker);
     std::sort(ids.begin(), ids.end(), [](BrokerId a, BrokerId b) { return a.v < b.v; });
@@ -109,17 +108,17 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
   QString title;
   QStringList words;
   switch (cause.trouble) {
-    case RowTrouble::offline:
+    case explain::PartitionStatus::offline:
       title = n == 1 && part ? tr("%1 is offline").arg(text::qs(part->name)) : tr("%n partition(s) offline", nullptr, n);
       words << tr("No in-sync replica is up.");
       break;
-    case RowTrouble::under_min_isr:
+    case explain::PartitionStatus::under_min_isr:
       title = tr("%n partition(s) under min ISR", nullptr, n);
       break;
     default:
       title = tr("%n partition(s) under-replicated", nullptr, n);
   }
-  if (cause.trouble == RowTrouble::offline && n == 1 && part && !cause.together.empty()) words = wordsOfOne(*part, cause);
+  if (cause.trouble == explain::PartitionStatus::offline && n == 1 && part && !cause.together.empty()) words = wordsOfOne(*part, cause);
   else words << wordsOfHelp(cause);
   if (cause.hopeless > 0 && !cause.alone.empty()) words << tr("No restart recovers %n of these partitions.", nullptr, cause.hopeless);
   // A button does not wrap its text.

@@ -59,7 +59,7 @@ ByTrouble byTrouble(const api::Snapshot& s, bool internal) {
     if (s.topics[t]->internal && !internal) continue;
     const auto& all = s.topics[t]->partitions;
     for (std::size_t p = 0; p < all.size(); ++p)
-      out[static_cast<std::size_t>(canvas::rowTrouble(*all[p]))].push_back({static_cast<std::int32_t>(t), static_cast<std::int32_t>(p)});
+      out[static_cast<std::size_t>(explain::status_of(*all[p]))].push_back({static_cast<std::int32_t>(t), static_cast<std::int32_t>(p)});
   }
   return out;
 }
@@ -92,7 +92,7 @@ Census census(const api::Snapshot& s, bool internal) {
           if (leaders) look.mix(static_cast<std::uint64_t>(r.broker.v) << 1 | (r.in_isr ? 1u : 0u));
           const auto at_broker = r.leader == leaders ? place.find(r.broker.v) : place.end();
           if (at_broker == place.end()) continue;
-          out.tiles[at_broker->second].push_back({at, static_cast<RowTrouble>(trouble), r.leader, !r.in_isr, floor});
+          out.tiles[at_broker->second].push_back({at, static_cast<explain::PartitionStatus>(trouble), r.leader, !r.in_isr, floor});
         }
       }
   }
@@ -104,7 +104,7 @@ Census census(const api::Snapshot& s, bool internal) {
 std::vector<TopicPartition> troubled(const api::Snapshot& s, bool internal) {
   const ByTrouble all = byTrouble(s, internal);
   std::vector<TopicPartition> out;
-  for (std::size_t trouble = all.size(); trouble-- > static_cast<std::size_t>(RowTrouble::at_min_isr);)
+  for (std::size_t trouble = all.size(); trouble-- > static_cast<std::size_t>(explain::PartitionStatus::at_min_isr);)
     for (const Place& at : all[trouble]) out.push_back(partitionOf(s, at).id);
   return out;
 }

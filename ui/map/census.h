@@ -11,7 +11,6 @@
 
 namespace hw::ui::map {
 
-using canvas::RowTrouble;
 
 /// A partition, by the places of its topic and of itself in the snapshot.
 struct Place {
@@ -21,7 +20,7 @@ struct Place {
 /// A replica.
 struct Mark {
   Place at;
-  RowTrouble trouble = RowTrouble::none;  // of its partition
+  explain::PartitionStatus trouble = explain::PartitionStatus::none;  // of its partition
   bool leads = false;
   bool missing = false;                   // this replica is not in the ISR
   bool at_floor = false;                  // its partition takes writes, and would not after one loss more
@@ -39,7 +38,7 @@ struct Rack {
 
 struct Census {
   std::vector<std::vector<Mark>> tiles;   // by place in Snapshot::brokers: troubled partitions first, of equal ones leaders first
-  std::array<std::int32_t, 9> partitions{};  // by RowTrouble: each counts once, under its worst
+  std::array<std::int32_t, 9> partitions{};  // by explain::PartitionStatus: each counts once, under its worst
   std::int32_t at_floor = 0;              // of those that take writes: one loss more, and they refuse them
   std::int32_t not_preferred = 0;         // led by another broker than the first of Replicas, whatever else is wrong
   std::array<std::int32_t, 6> brokers{};  // by BrokerTrouble
@@ -49,7 +48,7 @@ struct Census {
   std::vector<Rack> racks;                // by name; a single one without a name where no broker has one
   std::uint64_t look = 0;                 // two with the same look the same, but for offsets
 
-  std::int32_t of(RowTrouble t) const { return partitions[static_cast<std::size_t>(t)]; }
+  std::int32_t of(explain::PartitionStatus t) const { return partitions[static_cast<std::size_t>(t)]; }
   std::int32_t of(BrokerTrouble t) const { return brokers[static_cast<std::size_t>(t)]; }
 };
 
@@ -60,7 +59,7 @@ inline bool suits(const api::Snapshot& snapshot) { return snapshot.brokers.size(
 
 const api::PartitionView& partitionOf(const api::Snapshot& snapshot, Place at);
 
-/// All partitions by RowTrouble, each under its worst, in the order of the snapshot.
+/// All partitions by explain::PartitionStatus, each under its worst, in the order of the snapshot.
 using ByTrouble = std::array<std::vector<Place>, 9>;
 ByTrouble byTrouble(const api::Snapshot& snapshot, bool internal_topics = false);
 

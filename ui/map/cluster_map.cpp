@@ -24,7 +24,6 @@
 namespace hw::ui {
 
 using canvas::Icon;
-using map::RowTrouble;
 
 namespace {
 
@@ -54,8 +53,8 @@ constexpr std::array<Kind, ClusterMap::kCounts> kKinds{{{Icon::warning, Tone::lo
 
 /// Where the map has a mark for it, that one.
 void paintSign(QPainter& p, const QRectF& rect, const Kind& kind, const QColor& colour) {
-  const auto trouble = kind.only == Only::refusing ? RowTrouble::under_min_isr : kind.only == Only::under_replicated ? RowTrouble::under_replicated : RowTrouble::none;
-  if (trouble == RowTrouble::none) canvas::drawIcon(p, kind.sign, rect.adjusted(0.5, 0.5, -0.5, -0.5), colour);
+  const auto trouble = kind.only == Only::refusing ? explain::PartitionStatus::under_min_isr : kind.only == Only::under_replicated ? explain::PartitionStatus::under_replicated : explain::PartitionStatus::none;
+  if (trouble == explain::PartitionStatus::none) canvas::drawIcon(p, kind.sign, rect.adjusted(0.5, 0.5, -0.5, -0.5), colour);
   else map::paintSquare(p, rect.adjusted(1, 1, -1, -1), trouble, colour, canvas::toneColor(Tone::window));
 }
 
@@ -196,7 +195,7 @@ void ClusterMap::share(Selected& selected) {
 }
 
 void ClusterMap::showCounts(const map::Census& c) {
-  const int out = c.of(RowTrouble::offline) + c.of(RowTrouble::no_answer), refuse = c.of(RowTrouble::under_min_isr), missing = c.of(RowTrouble::under_replicated);
+  const int out = c.of(explain::PartitionStatus::offline) + c.of(explain::PartitionStatus::unreachable_leader), refuse = c.of(explain::PartitionStatus::under_min_isr), missing = c.of(explain::PartitionStatus::under_replicated);
   const QString once = tr("Each partition is counted once, in its worst state. Kafka's metrics count it in every state that applies.");
   const QString also = tr("This count also includes partitions in other states.");
   const QString pick = tr("Click to select the first one.");
@@ -204,10 +203,10 @@ void ClusterMap::showCounts(const map::Census& c) {
   setCount(refusing, refuse, (out > 0 ? tr("%1 more under min ISR") : tr("%1 under min ISR")).arg(refuse), tr("The ISR is smaller than min.insync.replicas.") + QLatin1Char(' ') + once);
   setCount(under_replicated, missing, (out + refuse > 0 ? tr("%1 more under-replicated") : tr("%1 under-replicated")).arg(missing), tr("These partitions are under-replicated but still accept writes.") + QLatin1Char(' ') + once);
   setCount(at_floor, c.at_floor, tr("%1 at min ISR").arg(c.at_floor), tr("If one more replica leaves the ISR, these partitions reject acks=all writes.") + QLatin1Char(' ') + also);
-  setCount(unclean, c.of(RowTrouble::unclean), tr("%1 unclean").arg(c.of(RowTrouble::unclean)), tr("The leader was chosen by an unclean election and may be missing committed records."));
+  setCount(unclean, c.of(explain::PartitionStatus::unclean), tr("%1 unclean").arg(c.of(explain::PartitionStatus::unclean)), tr("The leader was chosen by an unclean election and may be missing committed records."));
   setCount(not_preferred, c.not_preferred, tr("%1 not preferred").arg(c.not_preferred), tr("The leader is not the preferred leader (the first broker in Replicas).") + QLatin1Char(' ') + also);
   // Of a real cluster nobody here knows how a broker ended.
-  const bool real = snapshot_ && api::is_elsewhere(snapshot_->source.get());
+  const bool real = snapshot_ && !api::has(*snapshot_, api::Capability::processes);
   setCount(killed, c.of(BrokerTrouble::killed), real ? tr("%n broker(s) offline", nullptr, c.of(BrokerTrouble::killed)) : tr("%n broker(s) killed", nullptr, c.of(BrokerTrouble::killed)),
            (real ? tr("Brokers that are missing from the cluster metadata.") : tr("Brokers that were killed.")) + QLatin1Char(' ') + pick);
   setCount(stopped, c.of(BrokerTrouble::stopped), tr("%n broker(s) stopped", nullptr, c.of(BrokerTrouble::stopped)), tr("Brokers that were shut down.") + QLatin1Char(' ') + pick);
@@ -218,7 +217,7 @@ void ClusterMap::showCounts(const map::Census& c) {
   bool any = false;
   for (const QPushButton* button : counts_) any = any || !button->isHidden();
   partitions_->setVisible(std::any_of(counts_.begin(), counts_.begin() + killed, [](const QPushButton* b) { return !b->isHidden(); }));
-  well_->setVisible(!any && c.of(RowTrouble::unknown) == 0);
+  well_->setVisible(!any && c.of(explain::PartitionStatus::unknown) == 0);
   arrangeCounts();
 }
 

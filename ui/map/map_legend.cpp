@@ -27,16 +27,16 @@ void MapLegend::paintEvent(QPaintEvent*) {
   const struct {
     QString words;
     QColor colour;
-    map::RowTrouble trouble = map::RowTrouble::none;
-  } all[] = {{tr("offline"), toneColor(Tone::loss), map::RowTrouble::offline}, {tr("under min ISR"), toneColor(Tone::loss), map::RowTrouble::under_min_isr},
-             {tr("under-replicated"), toneColor(Tone::notice), map::RowTrouble::under_replicated},  {tr("leader"), withAlpha(toneColor(Tone::leader), 190)},
+    explain::PartitionStatus trouble = explain::PartitionStatus::none;
+  } all[] = {{tr("offline"), toneColor(Tone::loss), explain::PartitionStatus::offline}, {tr("under min ISR"), toneColor(Tone::loss), explain::PartitionStatus::under_min_isr},
+             {tr("under-replicated"), toneColor(Tone::notice), explain::PartitionStatus::under_replicated},  {tr("leader"), withAlpha(toneColor(Tone::leader), 190)},
              {tr("in sync"), withAlpha(toneColor(Tone::in_sync), 60)}, {tr("broker down"), toneColor(Tone::offline)}, {tr("new leader"), {}}};
   const double side = scaled(10), y = (height() - side) / 2.0;
   double x = 2;
   for (const auto& one : all) {
     const double w = side + scaled(5) + fontMetrics().horizontalAdvance(one.words);
     if (x + w > width()) return;  // the rarest stands last
-    if (one.trouble == map::RowTrouble::offline) canvas::drawIcon(p, canvas::Icon::warning, QRectF(x, y, side, side), one.colour);
+    if (one.trouble == explain::PartitionStatus::offline) canvas::drawIcon(p, canvas::Icon::warning, QRectF(x, y, side, side), one.colour);
     else if (!one.colour.isValid()) map::paintNewLeader(p, QRectF(x - 8, y + 2, side + 3, side - 2), true);
     else map::paintSquare(p, QRectF(x, y, side, side), one.trouble, one.colour, toneColor(Tone::window));
     p.setPen(toneColor(Tone::text_dim));

@@ -35,16 +35,16 @@ Icon iconOf(const api::BrokerView& b) {
   return canvas::brokerIsDown(b) ? Icon::cross : canvas::brokerIsUp(b) ? Icon::circle : Icon::warning;
 }
 
-bool isAlarm(RowTrouble t) { return t == RowTrouble::offline || t == RowTrouble::no_answer; }
+bool isAlarm(explain::PartitionStatus t) { return t == explain::PartitionStatus::offline || t == explain::PartitionStatus::unreachable_leader; }
 
 }  // namespace
 
-void map::paintSquare(QPainter& p, const QRectF& rect, RowTrouble trouble, const QColor& colour, const QColor& ground) {
+void map::paintSquare(QPainter& p, const QRectF& rect, explain::PartitionStatus trouble, const QColor& colour, const QColor& ground) {
   p.fillRect(rect, colour);
   const double part = std::round(rect.width() * 0.4);
   if (part < 2) return;
-  if (trouble == RowTrouble::under_replicated) p.fillRect(QRectF(rect.right() - part, rect.top(), part, part), ground);
-  if (trouble == RowTrouble::under_min_isr) p.fillRect(QRectF(rect.left() + 1, rect.top() + std::round((rect.height() - part / 2) / 2), rect.width() - 2, std::max(1.0, part / 2)), ground);
+  if (trouble == explain::PartitionStatus::under_replicated) p.fillRect(QRectF(rect.right() - part, rect.top(), part, part), ground);
+  if (trouble == explain::PartitionStatus::under_min_isr) p.fillRect(QRectF(rect.left() + 1, rect.top() + std::round((rect.height() - part / 2) / 2), rect.width() - 2, std::max(1.0, part / 2)), ground);
 }
 
 void map::paintNewLeader(QPainter& p, const QRectF& rect, bool star) {
@@ -66,10 +66,10 @@ void map::paintNewLeader(QPainter& p, const QRectF& rect, bool star) {
 /// Trouble by its tone, else what the replica is: leaders stand out, followers stay in the ground.
 QColor MapPicture::colourOf(const Mark& m, bool down) const {
   QColor c = toneColor(canvas::rowTroubleTone(m.trouble));
-  if (m.trouble <= RowTrouble::not_preferred) c = withAlpha(toneColor(m.leads ? Tone::leader : Tone::in_sync), m.leads ? 190 : 60);
+  if (m.trouble <= explain::PartitionStatus::not_preferred) c = withAlpha(toneColor(m.leads ? Tone::leader : Tone::in_sync), m.leads ? 190 : 60);
   else if (down) c = toneColor(Tone::offline);
-  else if (m.trouble == RowTrouble::under_replicated) c = toneColor(Tone::notice);
-  else if (m.trouble == RowTrouble::at_min_isr) c = withAlpha(toneColor(Tone::notice), 110);
+  else if (m.trouble == explain::PartitionStatus::under_replicated) c = toneColor(Tone::notice);
+  else if (m.trouble == explain::PartitionStatus::at_min_isr) c = withAlpha(toneColor(Tone::notice), 110);
   if (!isMeant(m)) c = withAlpha(c, std::min(c.alpha(), 40));
   return c;
 }
@@ -126,13 +126,13 @@ void MapPicture::paintChip(QPainter& p, const QRectF& rect, const Mark& m, Broke
   const bool down = !r->online;
   const QColor tone = down ? toneColor(Tone::offline) : colourOf(m, false);
   p.setPen(QPen(tone, m.leads ? 1.6 : 1));
-  p.setBrush(withAlpha(tone, m.trouble > RowTrouble::at_min_isr ? 46 : m.leads ? 34 : 14));
+  p.setBrush(withAlpha(tone, m.trouble > explain::PartitionStatus::at_min_isr ? 46 : m.leads ? 34 : 14));
   p.drawRoundedRect(rect.adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
   const double line = fonts_.height(FontRole::small), side = line - 4, y = rect.center().y() - line / 2;
   const canvas::ReplicaState state = canvas::replicaState(*r);
-  const Icon sign = state == canvas::ReplicaState::leader ? Icon::crown : state == canvas::ReplicaState::in_sync ? Icon::tick
+  const Icon sign = state == canvas::ReplicaState::leader ? Icon::crown : r->status() == api::ReplicaStatus::in_sync ? Icon::tick
                     : state == canvas::ReplicaState::offline ? Icon::cross : state == canvas::ReplicaState::unknown ? Icon::question : Icon::hourglass;
-  canvas::drawIcon(p, sign, QRectF(rect.left() + 3, rect.center().y() - side / 2, side, side), toneColor(canvas::replicaTone(state)));
+  canvas::drawIcon(p, sign, QRectF(rect.left() + 3, rect.center().y() - side / 2, side, side), toneColor(canvas::replicaStatusTone(*r)));
   const double left = rect.left() + side + 7, right = rect.right() - 4;
   QString name = QString::fromStdString(part.name);
   if (fonts_.width(m.leads ? FontRole::small_bold : FontRole::small, name) > right - left + 2) {
@@ -175,7 +175,7 @@ void MapPicture::paintBands(QPainter& p, const TileBox& t) {
     std::size_t end = i;
     while (end < marks.size() && marks[end].trouble == marks[i].trouble && marks[end].leads == marks[i].leads) ++end;
     const double share = t.body.height() * static_cast<double>(end - i) / static_cast<double>(marks.size());
-    const double high = std::min(t.body.bottom() - y, marks[i].trouble > RowTrouble::not_preferred ? std::max(2.0, share) : share);
+    const double high = std::min(t.body.bottom() - y, marks[i].trouble > explain::PartitionStatus::not_preferred ? std::max(2.0, share) : share);
     p.fillRect(QRectF(t.body.left(), y, t.body.width(), high), colourOf(marks[i], down));
     y += high;
     i = end;

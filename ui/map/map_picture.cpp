@@ -29,7 +29,7 @@ MapPicture::MapPicture(QWidget* parent) : QWidget(parent), fonts_(font()) {
   });
 }
 
-void MapPicture::setRecentChanges(std::shared_ptr<const RecentChanges> changes, bool animate) {
+void MapPicture::setRecentChanges(std::shared_ptr<const explain::RecentChanges> changes, bool animate) {
   if (animate && changes && !changes->leaders.empty() && isVisible()) {
     crowns_.start(changes_.get(), *changes, static_cast<double>(clock_.elapsed()));
     crown_timer_.start();
@@ -100,11 +100,11 @@ void MapPicture::setOnly(Only only) {
 bool MapPicture::isMeant(const Mark& m) const {
   switch (only_) {
     case Only::all: return true;
-    case Only::offline: return m.trouble == RowTrouble::offline || m.trouble == RowTrouble::no_answer;
-    case Only::refusing: return m.trouble == RowTrouble::under_min_isr;
-    case Only::under_replicated: return m.trouble == RowTrouble::under_replicated;
+    case Only::offline: return m.trouble == explain::PartitionStatus::offline || m.trouble == explain::PartitionStatus::unreachable_leader;
+    case Only::refusing: return m.trouble == explain::PartitionStatus::under_min_isr;
+    case Only::under_replicated: return m.trouble == explain::PartitionStatus::under_replicated;
     case Only::at_floor: return m.at_floor;
-    case Only::unclean: return m.trouble == RowTrouble::unclean;
+    case Only::unclean: return m.trouble == explain::PartitionStatus::unclean;
     case Only::not_preferred: {
       const api::PartitionView& p = map::partitionOf(*snapshot_, m.at);
       return p.leader.v >= 0 && p.leader != p.preferred;

@@ -9,18 +9,18 @@
 #include <memory>
 #include <optional>
 
+#include "core/explain/recent_events.h"
 #include "ui/canvas/paint/leader_motion.h"
 #include "ui/map/census.h"
 #include "ui/map/map_layout.h"
 #include "ui/shared/html.h"
-#include "ui/shared/recent_changes.h"
 #include "ui/shared/selection.h"
 
 namespace hw::ui {
 
 namespace map {
 /// A replica's square. What is wrong is told by its shape too: a corner is missing where a copy is; who refuses writes has the bar of "no entry".
-void paintSquare(QPainter& painter, const QRectF& rect, RowTrouble trouble, const QColor& colour, const QColor& ground);
+void paintSquare(QPainter& painter, const QRectF& rect, explain::PartitionStatus trouble, const QColor& colour, const QColor& ground);
 /// A ring, and a star at the corner of a mark that has room for one. The star tells it from the other outlines without colour.
 void paintNewLeader(QPainter& painter, const QRectF& rect, bool star);
 }  // namespace map
@@ -32,7 +32,7 @@ class MapPicture : public QWidget {
   /// `census` is of this snapshot.
   void show(std::shared_ptr<const api::Snapshot> snapshot, map::Census census);
   /// The marks of new leaders get a ring. With `animate`, a crown also travels to each from the old leader.
-  void setRecentChanges(std::shared_ptr<const RecentChanges> changes, bool animate);
+  void setRecentChanges(std::shared_ptr<const explain::RecentChanges> changes, bool animate);
   bool crownsTravel() const { return crown_timer_.isActive(); }
   void select(const Selection& selection);
   /// Outlines the tile that the broker controls belong to.
@@ -68,7 +68,7 @@ class MapPicture : public QWidget {
   /// A double click or Enter.
   void activated(hw::ui::Selection selection);
   void menuWanted(hw::ui::Selection selection, QPoint global);
-  /// Partitions whose records are seen one by one (Host::set_detail).
+  /// Partitions whose records are seen one by one (Records::set_detail).
   void detailWanted(std::vector<hw::TopicPartition> partitions);
   /// A replica was dragged onto another broker.
   void moveWanted(hw::TopicPartition partition, hw::BrokerId from, hw::BrokerId to);
@@ -111,7 +111,7 @@ class MapPicture : public QWidget {
   bool isMeant(const map::Mark& mark) const;
 
   std::shared_ptr<const api::Snapshot> snapshot_;
-  std::shared_ptr<const RecentChanges> changes_;
+  std::shared_ptr<const explain::RecentChanges> changes_;
   canvas::LeaderMotion crowns_;
   QElapsedTimer clock_;
   QTimer crown_timer_;

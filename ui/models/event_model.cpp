@@ -1,5 +1,6 @@
 #include "ui/models/event_model.h"
 
+#include "core/explain/ancestry.h"
 #include "ui/shared/text.h"
 
 namespace hw::ui {
@@ -114,14 +115,12 @@ const Event* EventModel::find(EventSeq seq) const {
 
 std::vector<Event> EventModel::chain(EventSeq seq) const {
   std::vector<Event> out;
-  while (seq.v > 0 && out.size() < 32) {
-    const auto* e = find(seq);
-    if (!e) break;
-    out.push_back(*e);
-    if (e->cause >= seq) break;  // a cause lies before its effect; anything else would go in a ring
-    seq = e->cause;
-  }
+  for (const Event* e : explain::ancestry_of({seq}, [this](EventSeq cause) { return find(cause); }).events) out.insert(out.begin(), *e);
   return out;
+}
+
+explain::EventLog EventModel::log() const {
+  return {events_.size(), [this](std::size_t row) -> const Event& { return events_[row]; }};
 }
 
 QVariant EventModel::cell(int at, int column, int role) const {

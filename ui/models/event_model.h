@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/api/event.h"
+#include "core/explain/recent_events.h"
 #include "ui/models/event_folds.h"
 #include "ui/models/keyed_model.h"
 
@@ -32,13 +33,15 @@ class EventModel : public TableModel {
   /// Null when it is not (or no longer) here.
   const Event* find(EventSeq seq) const;
   int rowOf(EventSeq seq) const;
+  /// It is valid until the model changes.
+  explain::EventLog log() const;
   /// Many events of one cause are one line, which has their sum; see EventFolds.
   const EventFolds& folds() const { return folds_; }
   /// Events of these topics are not shown, and not in the sums.
   void setHiddenTopics(const QSet<int>& topics);
   /// Opens the line of that event, or closes it.
   void toggle(EventSeq cause);
-  /// The event and the events that led to it, itself first. Ends where an event is no longer kept, or after 32.
+  /// The event and the events that led to it, itself first. See explain::ancestry_of.
   std::vector<Event> chain(EventSeq seq) const;
 
  signals:

@@ -29,7 +29,7 @@ Lag groupLag(const api::Snapshot& snapshot, const api::GroupView& group) {
   for (const api::GroupPartitionView& partition : group.partitions) lag.records += partition.lag;
   if (!group.partitions.empty()) return lag;
   // An attached cluster reports only group offsets, so its members' lag is measured from them too.
-  const bool knows_positions = !group.share && (!snapshot.source || snapshot.source->kind == api::EngineKind::lab);
+  const bool knows_positions = !group.share && api::has(snapshot, api::Capability::processes);
   bool has_reader = false;
   for (const api::ConsumerView& member : snapshot.consumers) {
     if (member.group != group.id) continue;

@@ -3,6 +3,8 @@
 #include <QCoreApplication>
 #include <QStringList>
 
+#include "core/base/duration_text.h"
+#include "core/explain/outlook.h"
 #include "ui/language/core_text.h"
 
 namespace hw::ui::coming {
@@ -19,14 +21,6 @@ constexpr std::size_t kLines = 14;
 
 }  // namespace
 
-std::vector<const api::Coming*> ahead(const api::Snapshot& s) {
-  std::vector<const api::Coming*> out;
-  if (s.future)
-    for (const api::Coming& c : s.future->coming)
-      if (c.at > s.now) out.push_back(&c);
-  return out;
-}
-
 QString sentence(const api::Coming& c) {
   QString out;
   for (const api::Coming::Phrase& phrase : c.phrases) {
@@ -42,15 +36,15 @@ QString begun(QString sentence) {
 }
 
 QString left(Duration span) {
-  // A pause just before an event would otherwise read "in 0.0 s".
-  if (span.us > 0 && span < millis(50)) return ComingText::tr("%1 ms").arg((span.us + 999) / 1000);
-  return ComingText::tr("%1 s").arg(QString::number(span.seconds(), 'f', span < secs(100) ? 1 : 0));
+  // A pause just before an event would otherwise read "in 0 ms".
+  const std::int64_t step = span < millis(100) ? 1000 : 100'000;
+  return coreSaid(duration_text(span < secs(1) ? micros((span.us + step - 1) / step * step) : span, Precision::measured));
 }
 
 QString line(const api::Coming& c, Time now) { return ComingText::tr("in %1: %2").arg(left(c.at - now), sentence(c)); }
 
 QString all(const api::Snapshot& s) {
-  const std::vector<const api::Coming*> found = ahead(s);
+  const std::vector<const api::Coming*> found = explain::expected_events(s);
   if (found.empty()) return {};
   QStringList out{ComingText::tr("Expected without further actions (click to jump to just before the event):")};
   for (std::size_t i = 0; i < found.size() && i < kLines; ++i) out << line(*found[i], s.now);
@@ -59,7 +53,7 @@ QString all(const api::Snapshot& s) {
 }
 
 std::optional<Duration> untilFenced(const api::Snapshot& s, BrokerId broker) {
-  for (const api::Coming* c : ahead(s))
+  for (const api::Coming* c : explain::expected_events(s))
     if (c->kind == EventKind::broker_fenced && c->broker == broker) return c->at - s.now;
   return std::nullopt;
 }

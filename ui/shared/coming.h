@@ -9,8 +9,6 @@
 
 namespace hw::ui::coming {
 
-/// What is still ahead of the moment shown, the nearest first; empty where nothing is known.
-std::vector<const api::Coming*> ahead(const api::Snapshot& snapshot);
 /// "broker 2 is fenced, 2 leaders move"
 QString sentence(const api::Coming& coming);
 /// With a capital, where it does not begin with a setting ("acks=all: ...").

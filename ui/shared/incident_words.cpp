@@ -15,9 +15,7 @@ QString byteCountText(std::int64_t bytes) { return QString::fromStdString(shown(
 // An estimate is not accurate to less than a second.
 QString estimateText(Time at, Time now) {
   const std::int64_t seconds = std::max<std::int64_t>(1, ((at - now).ms() + 999) / 1000);
-  if (seconds < 120) return CanvasText::tr("%1 s").arg(seconds);
-  if (seconds < 7200) return CanvasText::tr("%1 min").arg(seconds / 60);
-  return CanvasText::tr("%1 h").arg(seconds / 3600);
+  return durationText(secs(seconds < 120 ? seconds : seconds < 7200 ? seconds / 60 * 60 : seconds / 3600 * 3600));
 }
 
 }  // namespace

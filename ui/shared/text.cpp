@@ -23,15 +23,7 @@ class Text {
 
 QString clock(Time time) { return clockText(time.us < 0 ? Time{} : time); }
 
-QString span(Duration span) {
-  if (span.us == 0) return QStringLiteral("0");
-  if (std::llabs(span.us) < 1000) return Text::tr("%1 µs").arg(span.us);
-  if (std::llabs(span.us) < 1000000) return Text::tr("%1 ms").arg(QString::number(static_cast<double>(span.us) / 1000.0, 'g', 4));
-  if (std::llabs(span.us) < 120000000) return Text::tr("%1 s").arg(QString::number(span.seconds(), 'g', 4));
-  return Text::tr("%1 min").arg(QString::number(span.seconds() / 60.0, 'f', 1));
-}
-
-QString plusSpan(Duration value) { return QLatin1Char('+') + span(value); }
+QString plusSpan(Duration value) { return QLatin1Char('+') + canvas::durationText(value); }
 
 QString broker(BrokerId id) { return id == kNoBroker ? Text::tr("none") : id == api::kUnknownBroker ? Text::tr("unknown") : brokersPhrase({id}); }
 
@@ -67,13 +59,13 @@ QString registration(api::Registration value) {
 }
 
 QString trouble(const api::PartitionView& p) {
-  const auto worst = rowTrouble(p);
-  return worst == RowTrouble::none ? Text::tr("in sync") : rowTroubleWord(worst);
+  const auto worst = explain::status_of(p);
+  return worst == explain::PartitionStatus::none ? Text::tr("in sync") : rowTroubleWord(worst);
 }
 
 Tone troubleTone(const api::PartitionView& p) {
-  const auto worst = rowTrouble(p);
-  return worst == RowTrouble::none ? Tone::good : rowTroubleTone(worst);
+  const auto worst = explain::status_of(p);
+  return worst == explain::PartitionStatus::none ? Tone::good : rowTroubleTone(worst);
 }
 
 QString acks(api::Acks value) { return acksWord(value); }
@@ -131,24 +123,6 @@ std::shared_ptr<const api::TopicView> firstUserTopic(const api::Snapshot& snapsh
   for (const auto& t : snapshot.topics)
     if (!t->internal && !t->partitions.empty()) return t;
   return {};
-}
-
-const api::ReplicaView* findReplica(const api::PartitionView& partition, BrokerId broker) {
-  for (const auto& r : partition.replicas)
-    if (r.broker == broker) return &r;
-  return nullptr;
-}
-
-const api::ProducerView* findProducer(const api::Snapshot& snapshot, ProducerIndex index) {
-  for (const auto& p : snapshot.producers)
-    if (p.index == index) return &p;
-  return nullptr;
-}
-
-const api::ConsumerView* findConsumer(const api::Snapshot& snapshot, ConsumerIndex index) {
-  for (const auto& c : snapshot.consumers)
-    if (c.index == index) return &c;
-  return nullptr;
 }
 
 }  // namespace hw::ui

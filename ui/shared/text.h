@@ -6,14 +6,13 @@
 
 #include "core/api/event.h"
 #include "core/api/snapshot.h"
+#include "core/api/snapshot_lookup.h"
 #include "ui/theme/theme.h"
 
 namespace hw::ui::text {
 
 /// "00:47.400", hours in front when there are any.
 QString clock(Time time);
-/// "800 ms", "1.5 s", "0".
-QString span(Duration span);
 /// As span, but "+800 ms" or "+0".
 QString plusSpan(Duration span);
 /// "0", or "none" for -1.
@@ -56,8 +55,8 @@ std::shared_ptr<const api::BrokerView> findBroker(const api::Snapshot& snapshot,
 std::shared_ptr<const api::TopicView> findTopic(const api::Snapshot& snapshot, TopicIndex index);
 std::shared_ptr<const api::PartitionView> findPartition(const api::Snapshot& snapshot, TopicPartition id);
 std::shared_ptr<const api::TopicView> firstUserTopic(const api::Snapshot& snapshot);
-const api::ReplicaView* findReplica(const api::PartitionView& partition, BrokerId broker);
-const api::ProducerView* findProducer(const api::Snapshot& snapshot, ProducerIndex index);
-const api::ConsumerView* findConsumer(const api::Snapshot& snapshot, ConsumerIndex index);
+inline const api::ReplicaView* findReplica(const api::PartitionView& partition, BrokerId broker) { return api::replica_in(partition, broker); }
+inline const api::ProducerView* findProducer(const api::Snapshot& snapshot, ProducerIndex index) { return api::producer_in(snapshot, index); }
+inline const api::ConsumerView* findConsumer(const api::Snapshot& snapshot, ConsumerIndex index) { return api::consumer_in(snapshot, index); }
 
 }  // namespace hw::ui

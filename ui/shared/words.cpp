@@ -1,3 +1,5 @@
+#include "core/base/duration_text.h"
+#include "ui/language/core_text.h"
 #include "ui/shared/words.h"
 
 #include <QDateTime>
@@ -46,12 +48,7 @@ Tone brokerStateTone(const api::BrokerView& b) {
   }
 }
 
-QString durationText(Duration d) {
-  const double ms = static_cast<double>(d.us) / 1000.0;
-  if (ms < 1000) return CanvasText::tr("%1 ms").arg(std::llround(ms));
-  if (ms < 60000) return CanvasText::tr("%1 s").arg(QLocale().toString(ms / 1000.0, 'g', 3));
-  return CanvasText::tr("%1 min").arg(QLocale().toString(ms / 60000.0, 'g', 3));
-}
+QString durationText(Duration d) { return coreSaid(duration_text(d, Precision::rounded)); }
 
 QString countText(std::int64_t n) {
   if (std::llabs(n) < 100000) return QLocale(QLocale::English).toString(static_cast<qlonglong>(n));
@@ -98,27 +95,36 @@ QString clockText(Time t) {
 }
 
 ReplicaState replicaState(const api::ReplicaView& r) {
-  if (!r.online || r.dir_offline) return ReplicaState::offline;
-  if (r.leader) return ReplicaState::leader;
-  if (!r.role_known) return ReplicaState::unknown;
-  return r.in_isr ? ReplicaState::in_sync : ReplicaState::out_of_sync;
+  switch (r.status()) {
+    case api::ReplicaStatus::unknown: return ReplicaState::unknown;
+    case api::ReplicaStatus::leader: return ReplicaState::leader;
+    case api::ReplicaStatus::in_sync:
+    case api::ReplicaStatus::lagging: return ReplicaState::in_sync;
+    case api::ReplicaStatus::out_of_sync: return ReplicaState::out_of_sync;
+    default: return ReplicaState::offline;
+  }
 }
 
-bool givesNoAnswer(const api::ReplicaView& r) { return r.leader && !r.online; }
+bool givesNoAnswer(const api::ReplicaView& r) { return r.status() == api::ReplicaStatus::unreachable_leader; }
+
+Tone replicaStatusTone(const api::ReplicaView& r) { return r.status() == api::ReplicaStatus::lagging ? Tone::trouble : replicaTone(replicaState(r)); }
 
 bool knowsItsHighWatermarkLate(const api::ReplicaView& r) {
   return r.leader && r.online && !r.epochs.empty() && r.hw < r.epochs.back().start && r.log_start < r.epochs.back().start;
 }
 
-QString replicaStateWord(ReplicaState s) {
-  switch (s) {
-    case ReplicaState::leader: return CanvasText::tr("leader");
-    case ReplicaState::in_sync: return CanvasText::tr("in sync");
-    case ReplicaState::out_of_sync: return CanvasText::tr("out of sync");
-    case ReplicaState::offline: return CanvasText::tr("offline");
-    case ReplicaState::unknown: return CanvasText::tr("unknown");
+QString replicaStatusWord(api::ReplicaStatus status) {
+  switch (status) {
+    case api::ReplicaStatus::leader: return CanvasText::tr("leader");
+    case api::ReplicaStatus::unreachable_leader: return CanvasText::tr("leader, unreachable");
+    case api::ReplicaStatus::in_sync: return CanvasText::tr("in sync");
+    case api::ReplicaStatus::lagging: return CanvasText::tr("lagging, still in the ISR");
+    case api::ReplicaStatus::offline_in_isr: return CanvasText::tr("offline, still in the ISR");
+    case api::ReplicaStatus::out_of_sync: return CanvasText::tr("out of sync");
+    case api::ReplicaStatus::offline: return CanvasText::tr("offline");
+    case api::ReplicaStatus::unknown: break;
   }
-  return {};
+  return CanvasText::tr("unknown");
 }
 
 Tone replicaTone(ReplicaState s) {
@@ -132,45 +138,32 @@ Tone replicaTone(ReplicaState s) {
   return Tone::text;
 }
 
-RowTrouble rowTrouble(const api::PartitionView& p) {
-  using T = api::PartitionTrouble;
-  if (p.trouble == T::offline) return RowTrouble::offline;
-  if (std::any_of(p.replicas.begin(), p.replicas.end(), givesNoAnswer)) return RowTrouble::no_answer;
-  if (p.trouble == T::under_min_isr) return RowTrouble::under_min_isr;
-  if (p.recovering) return RowTrouble::unclean;
-  if (p.trouble == T::under_replicated) return RowTrouble::under_replicated;
-  if (p.trouble == T::at_min_isr) return RowTrouble::at_min_isr;
-  if (p.trouble == T::unknown) return RowTrouble::unknown;
-  if (p.leader != p.preferred && p.preferred != api::kUnknownBroker) return RowTrouble::not_preferred;
-  return RowTrouble::none;
-}
-
-QString rowTroubleWord(RowTrouble t) {
+QString rowTroubleWord(explain::PartitionStatus t) {
   switch (t) {
-    case RowTrouble::none: return {};
-    case RowTrouble::not_preferred: return CanvasText::tr("not preferred leader");
-    case RowTrouble::unknown: return CanvasText::tr("not in the logs");
-    case RowTrouble::at_min_isr: return CanvasText::tr("at min ISR");
-    case RowTrouble::unclean: return CanvasText::tr("unclean");
-    case RowTrouble::under_replicated: return CanvasText::tr("under-replicated");
-    case RowTrouble::under_min_isr: return CanvasText::tr("under min ISR");
-    case RowTrouble::no_answer: return CanvasText::tr("unreachable");
-    case RowTrouble::offline: return CanvasText::tr("offline");
+    case explain::PartitionStatus::none: return {};
+    case explain::PartitionStatus::not_preferred: return CanvasText::tr("not preferred leader");
+    case explain::PartitionStatus::unknown: return CanvasText::tr("not in the logs");
+    case explain::PartitionStatus::at_min_isr: return CanvasText::tr("at min ISR");
+    case explain::PartitionStatus::unclean: return CanvasText::tr("unclean");
+    case explain::PartitionStatus::under_replicated: return CanvasText::tr("under-replicated");
+    case explain::PartitionStatus::under_min_isr: return CanvasText::tr("under min ISR");
+    case explain::PartitionStatus::unreachable_leader: return CanvasText::tr("unreachable");
+    case explain::PartitionStatus::offline: return CanvasText::tr("offline");
   }
   return {};
 }
 
-Tone rowTroubleTone(RowTrouble t) {
+Tone rowTroubleTone(explain::PartitionStatus t) {
   switch (t) {
-    case RowTrouble::none: return Tone::text_dim;
-    case RowTrouble::unknown:
-    case RowTrouble::not_preferred: return Tone::text_dim;
-    case RowTrouble::at_min_isr: return Tone::notice;
-    case RowTrouble::under_replicated: return Tone::trouble;
-    case RowTrouble::unclean:
-    case RowTrouble::under_min_isr:
-    case RowTrouble::no_answer:
-    case RowTrouble::offline: return Tone::loss;
+    case explain::PartitionStatus::none: return Tone::text_dim;
+    case explain::PartitionStatus::unknown:
+    case explain::PartitionStatus::not_preferred: return Tone::text_dim;
+    case explain::PartitionStatus::at_min_isr: return Tone::notice;
+    case explain::PartitionStatus::under_replicated: return Tone::trouble;
+    case explain::PartitionStatus::unclean:
+    case explain::PartitionStatus::under_min_isr:
+    case explain::PartitionStatus::unreachable_leader:
+    case explain::PartitionStatus::offline: return Tone::loss;
   }
   return Tone::text;
 }

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "core/api/snapshot.h"
+#include "core/explain/replica_status.h"
 #include "ui/theme/theme.h"
 
 namespace hw::ui::canvas {
@@ -41,21 +42,19 @@ QString clockText(Time t);
 /// A replay shows UTC, in which it also reads the times of broker logs.
 void setClockOrigin(std::optional<std::int64_t> unix_ms, bool utc = false);
 
-/// What a replica is, in one word: the worst thing first.
+/// How a replica is drawn. Several values of api::ReplicaStatus share a shape.
 enum class ReplicaState { leader, in_sync, out_of_sync, offline, unknown };
 ReplicaState replicaState(const api::ReplicaView& replica);
 /// It is offline, and the controller still counts on it as leader.
 bool givesNoAnswer(const api::ReplicaView& replica);
 /// A new leader whose high watermark is still that of its last fetch as a follower: it may be lower than the one before it told.
 bool knowsItsHighWatermarkLate(const api::ReplicaView& replica);
-QString replicaStateWord(ReplicaState state);
+QString replicaStatusWord(api::ReplicaStatus status);
+Tone replicaStatusTone(const api::ReplicaView& replica);
 Tone replicaTone(ReplicaState state);
 
-/// What a row says of its partition. `none` when all is well; `no_answer`: the controller still counts on a leader that clients do not reach.
-enum class RowTrouble { none, not_preferred, unknown, at_min_isr, unclean, under_replicated, under_min_isr, no_answer, offline };
-RowTrouble rowTrouble(const api::PartitionView& partition);
-QString rowTroubleWord(RowTrouble trouble);
-Tone rowTroubleTone(RowTrouble trouble);
+QString rowTroubleWord(explain::PartitionStatus trouble);
+Tone rowTroubleTone(explain::PartitionStatus trouble);
 
 QString acksWord(api::Acks acks);
 QString packetWord(api::PacketKind kind);

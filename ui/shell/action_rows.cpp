@@ -23,6 +23,7 @@
 #include "ui/language/language.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/demonstration.h"
 #include "ui/shell/files.h"
@@ -42,6 +43,14 @@
 #include "ui/timebar/time_bar.h"
 
 namespace hw::ui {
+namespace {
+
+template <auto... kParts>
+bool anyOf(const api::HostParts& parts) {
+  return ((parts.*kParts != nullptr) || ...);
+}
+
+}  // namespace
 
 void Actions::makeRows() {
   addTime();
@@ -70,27 +79,27 @@ void Actions::addTime() {
   add({.id = "time.step", .menu = menu, .text = tr("&Step"), .plain = {Qt::Key_Right}, .does = [this] { if (!parts_.demos.proceed()) parts_.bridge.step(); },
        .help_keys = tr("Right, Page Down"), .help = tr("Step to the next notable event (\"next\" on a presentation remote)")});
   add({.id = "time.stops", .menu = menu, .text = tr("Pause at key &moments"), .plain = {Qt::Key_S},
-       .does = [this] { KeyMoments::of(parts_.bridge).toggle(); }, .simulated = true, .on = [this] { return parts_.bridge.current()->stops; },
+       .does = [this] { KeyMoments::of(parts_.bridge).toggle(); }, .needs = anyOf<&api::HostParts::forecasts>, .on = [this] { return parts_.bridge.current()->stops; },
        .help_keys = QStringLiteral("S"),
        .help = tr("Pause just before an election, a rejected write or data loss, and skip long waits")});
   add({.id = "time.step_back", .menu = menu, .text = tr("Step &back"), .plain = {Qt::Key_Left}, .does = [this] { parts_.time.stepBack(); },
        .help_keys = tr("Left, Page Up"), .help = tr("Step back to just before the previous notable event")});
-  add({.id = "time.backwards", .menu = menu, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .simulated = true, .in_replay = true});
+  add({.id = "time.backwards", .menu = menu, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .needs = anyOf<&api::HostParts::playback>});
   add({.id = "time.undo", .menu = menu, .text = tr("&Undo"), .keys = QKeySequence::Undo,
-       .does = [this] { parts_.bridge.host().undo(); },
-       .why_not = [this] { return parts_.bridge.current()->time.undo.empty() ? tr("There is no command to undo") : QString(); }, .simulated = true, .line_before = true});
-  add({.id = "time.redo", .menu = menu, .text = tr("&Redo"), .keys = QKeySequence::Redo, .does = [this] { parts_.bridge.host().redo(); },
-       .why_not = [this] { return parts_.bridge.current()->time.redo.empty() ? tr("There is no command to redo") : QString(); }, .simulated = true});
+       .does = [this] { parts_.bridge.host().tell(&api::Branches::undo); },
+       .why_not = [this] { return parts_.bridge.current()->time.undo.empty() ? tr("There is no command to undo") : QString(); }, .needs = anyOf<&api::HostParts::branches>, .line_before = true});
+  add({.id = "time.redo", .menu = menu, .text = tr("&Redo"), .keys = QKeySequence::Redo, .does = [this] { parts_.bridge.host().tell(&api::Branches::redo); },
+       .why_not = [this] { return parts_.bridge.current()->time.redo.empty() ? tr("There is no command to redo") : QString(); }, .needs = anyOf<&api::HostParts::branches>});
   add({.id = "time.live", .menu = menu, .text = tr("&Live"), .does = [this] { parts_.bridge.host().go_live(); }});
   add({.id = "time.lanes", .menu = menu, .text = tr("&Expand the lanes"),
        .does = [this] { parts_.time.track()->setExpanded(!parts_.time.track()->isExpanded()); },
        .on = [this] { return parts_.time.track()->isExpanded(); }});
   add({.id = "time.acks_all", .menu = menu, .text = tr("Replay with acks=&all"),
        .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_A),
-       .does = [this] { parts_.time.replayWith(QStringLiteral("acks"), QStringLiteral("all")); }, .simulated = true, .line_before = true,
+       .does = [this] { parts_.time.replayWith(QStringLiteral("acks"), QStringLiteral("all")); }, .needs = anyOf<&api::HostParts::branches>, .line_before = true,
        .help = tr("Replay the same commands with acks=all in a new branch, shown side by side")});
   add({.id = "time.other_settings", .menu = menu, .text = tr("Replay with &other settings…"),
-       .does = [this] { parts_.time.askOtherSettings(); }, .simulated = true});
+       .does = [this] { parts_.time.askOtherSettings(); }, .needs = anyOf<&api::HostParts::branches>});
 }
 
 void Actions::addSpeaker() {
@@ -114,11 +123,11 @@ void Actions::addSpeaker() {
   for (int id = 0; id <= 9; ++id)
     add({.id = "select.broker_" + std::to_string(id), .plain = {Qt::Key_0 + id}, .does = [this, id] { selectBroker(BrokerId{id}); },
          .help_keys = QStringLiteral("0 … 9"), .help = id == 0 ? tr("Select the broker with that id") : QString()});
-  add({.id = "speed.slower", .text = tr("Slower"), .plain = {Qt::Key_BracketLeft}, .does = [this] { parts_.top.slower(); }, .simulated = true, .in_replay = true,
+  add({.id = "speed.slower", .text = tr("Slower"), .plain = {Qt::Key_BracketLeft}, .does = [this] { parts_.top.slower(); }, .needs = anyOf<&api::HostParts::playback>,
        .help_keys = QStringLiteral("[  ]  \\"),
        .help = tr("Slower, faster, back to 1×")});
-  add({.id = "speed.faster", .text = tr("Faster"), .plain = {Qt::Key_BracketRight}, .does = [this] { parts_.top.faster(); }, .simulated = true, .in_replay = true});
-  add({.id = "speed.normal", .text = tr("Normal speed"), .plain = {Qt::Key_Backslash}, .does = [this] { parts_.top.normalSpeed(); }, .simulated = true, .in_replay = true});
+  add({.id = "speed.faster", .text = tr("Faster"), .plain = {Qt::Key_BracketRight}, .does = [this] { parts_.top.faster(); }, .needs = anyOf<&api::HostParts::playback>});
+  add({.id = "speed.normal", .text = tr("Normal speed"), .plain = {Qt::Key_Backslash}, .does = [this] { parts_.top.normalSpeed(); }, .needs = anyOf<&api::HostParts::playback>});
   add({.id = "console.line", .keys = QKeySequence(Qt::CTRL | Qt::Key_K), .does = [this] { parts_.panels.goTo(parts_.panels.console()); },
        .help = tr("Go to the console")});
   add({.id = "menu", .keys = QKeySequence(Qt::Key_F10), .does = [this] { menu_->setActiveAction(menu_->actions().value(0)); }, .help = tr("Menu")});
@@ -267,7 +276,7 @@ void Actions::addCluster() {
   add({.id = "cluster.start_consumer", .menu = menu, .text = tr("Start &consumer…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_G),
        .does = [this] { (new StartConsumerDialog(parts_.bridge, &parts_.window))->open(); }, .why_not = [this] { return whyNot(Command{cmd::ConsumerStart{}}); }});
   add({.id = "cluster.send_record", .menu = menu, .text = tr("Se&nd a record…"),
-       .does = [this] { (new SendRecordDialog(parts_.selected.thing(), parts_.canvas.recordsShown(), parts_.bridge, &parts_.window))->open(); }, .simulated = true});
+       .does = [this] { (new SendRecordDialog(parts_.selected.thing(), parts_.canvas.recordsShown(), parts_.bridge, &parts_.window))->open(); }, .needs = anyOf<&api::HostParts::sessions>});
   add({.id = "cluster.add_broker", .menu = menu, .text = tr("A&dd a broker"), .does = [this] { parts_.bridge.submit(canvas::newBroker(*parts_.bridge.current())); },
        .why_not = [this] { return whyNot(Command{cmd::BrokerAdd{}}); }});
   const auto reason = [this](api::WhyNot api::PartitionView::*why) {
@@ -347,36 +356,36 @@ void Actions::addFiles() {
   add({.id = "file.open_lesson", .menu = menu, .text = tr("Open &lesson…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O),
        .does = [this] { parts_.files.askLesson(); }, .why_not = makes_cluster});
   add({.id = "file.import", .menu = menu, .text = tr("&Import a real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_I),
-       .does = [this] { parts_.files.askImport(); }, .simulated = true, .help = tr("Paste the output of kafka-topics --describe or kcat to simulate the loss of a broker")});
+       .does = [this] { parts_.files.askImport(); }, .needs = anyOf<&api::HostParts::sessions>, .help = tr("Paste the output of kafka-topics --describe or kcat to simulate the loss of a broker")});
   add({.id = "file.attach", .menu = menu, .text = tr("Attach to a &real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
        .does = [this] { parts_.files.askAttach(parts_.settings); }, .help = tr("Open a running cluster read-only in a new window")});
   add({.id = "file.replay_example", .menu = InMenu::replay, .text = tr("&Example incident"), .does = [this] { parts_.files.incidents().openExample(); }});
   add({.id = "file.replay_folder", .menu = InMenu::replay, .text = tr("From a &folder of logs…"), .does = [this] { parts_.files.incidents().askFolder(); }});
   add({.id = "file.replay_files", .menu = InMenu::replay, .text = tr("From &log files or a saved replay…"), .does = [this] { parts_.files.incidents().askFiles(); }});
-  const auto replay = [this] { return api::is_replay(*parts_.bridge.current()); };
+  const auto replay = [this] { return parts_.bridge.host().parts().incident_files != nullptr; };
   const auto looked_at = [this] { return parts_.bridge.current()->source ? QString() : tr("This action applies only to a real cluster. This window already shows a simulation."); };
   add({.id = "file.break_copy", .menu = menu, .text = tr("Si&mulate this cluster"), .does = [this] { parts_.files.breakCopy(); }, .why_not = looked_at});
   add({.id = "file.unlock", .menu = menu, .text = tr("&Unlock or lock the real cluster"), .does = [this] { parts_.files.toggleLock(); },
        .why_not = [=] { return replay() ? tr("A replay has no connection to a cluster.") : looked_at(); }});
   add({.id = "file.open_session", .menu = menu, .text = tr("Open s&ession…"), .keys = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_O),
-       .does = [this] { parts_.files.askSession(); }, .simulated = true, .line_before = true});
-  add({.id = "file.save_session", .menu = menu, .text = tr("&Save session"), .keys = QKeySequence::Save, .does = [this, replay] { replay() ? parts_.files.incidents().save() : parts_.work.save(); }, .simulated = true, .in_replay = true,
+       .does = [this] { parts_.files.askSession(); }, .needs = anyOf<&api::HostParts::sessions>, .line_before = true});
+  add({.id = "file.save_session", .menu = menu, .text = tr("&Save session"), .keys = QKeySequence::Save, .does = [this, replay] { replay() ? parts_.files.incidents().save() : parts_.work.save(); }, .needs = anyOf<&api::HostParts::sessions, &api::HostParts::incident_files>,
        .help = tr("Save the session: this run, with all its branches")});
   add({.id = "file.save_session_as", .menu = menu, .text = tr("Sa&ve session as…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
-       .does = [this, replay] { replay() ? parts_.files.incidents().save() : parts_.work.saveAs(); }, .simulated = true, .in_replay = true});
+       .does = [this, replay] { replay() ? parts_.files.incidents().save() : parts_.work.saveAs(); }, .needs = anyOf<&api::HostParts::sessions, &api::HostParts::incident_files>});
   add({.id = "file.save_scenario", .menu = menu, .text = tr("Save as s&cenario…"), .does = [this] { parts_.files.saveAsScenario(); }});
   add({.id = "file.save_picture", .menu = menu, .text = tr("Save screens&hot…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_E),
        .does = [this] { parts_.files.savePicture(); }});
   add({.id = "file.export_canvas", .menu = menu, .text = tr("E&xport canvas as PNG or SVG…"), .does = [this] { parts_.files.savePictureOf(parts_.views.widget()); }});
   add({.id = "file.export_animation", .menu = menu, .text = tr("Export &animation…"),
-       .does = [this] { parts_.files.exportAnimation(parts_.time, parts_.canvas); }, .simulated = true});
+       .does = [this] { parts_.files.exportAnimation(parts_.time, parts_.canvas); }, .needs = anyOf<&api::HostParts::branches>});
   add({.id = "file.export_report", .menu = menu, .text = tr("Export &report…"),
-       .does = [this, replay] { replay() ? parts_.files.incidents().exportReport() : parts_.files.exportReport(); }, .simulated = true, .in_replay = true});
+       .does = [this, replay] { replay() ? parts_.files.incidents().exportReport() : parts_.files.exportReport(); }, .needs = anyOf<&api::HostParts::sessions, &api::HostParts::incident_files>});
   add({.id = "file.copy_link", .menu = menu, .text = tr("Copy the run as a lin&k"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C),
        .does = [this] { parts_.files.sharing().copyLink(); }, .line_before = true});
   add({.id = "file.copy_scenario", .menu = menu, .text = tr("Cop&y the run as a scenario"), .does = [this] { parts_.files.sharing().copyScenario(); }});
   add({.id = "file.paste", .menu = menu, .text = tr("Pas&te a run"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V),
-       .does = [this] { parts_.files.sharing().paste(); }, .simulated = true});
+       .does = [this] { parts_.files.sharing().paste(); }, .needs = anyOf<&api::HostParts::sessions>});
   add({.id = "file.quit", .menu = menu, .text = tr("&Quit"), .keys = QKeySequence(Qt::CTRL | Qt::Key_Q),
        .does = [this] { parts_.window.close(); },
        .line_before = true});
@@ -397,7 +406,7 @@ void Actions::fillRecent() {
   }
   for (const SessionKeeper::Run& run : runs) {
     const QString when = locale.toString(run.left, QLocale::ShortFormat);
-    const QString what = run.brokers > 0 ? tr("%1: %n broker(s), %2", nullptr, run.brokers).arg(when, text::span(run.length)) : when;
+    const QString what = run.brokers > 0 ? tr("%1: %n broker(s), %2", nullptr, run.brokers).arg(when, canvas::durationText(run.length)) : when;
     QAction* entry = menu->addAction(what);
     entry->setData(run.path);
     connect(entry, &QAction::triggered, this, [this, path = run.path] { parts_.files.openRun(path); });

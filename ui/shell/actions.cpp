@@ -167,7 +167,7 @@ void Actions::update() {
     const Action& row = rows_[i];
     QAction* entry = entries_[i];
     if (entry && row.on) entry->setChecked(row.on());
-    if (!entry || (!row.why_not && !row.simulated) || row.says_why) continue;
+    if (!entry || (!row.why_not && row.needs == nullptr) || row.says_why) continue;
     const QString why = whyNot(row);
     entry->setEnabled(why.isEmpty());
     entry->setToolTip(why);
@@ -206,7 +206,7 @@ QString Actions::whyNot(std::string_view id) const {
 QString Actions::whyNot(const Command& command) const { return text::reason(api::can_do(parts_.bridge.current()->source.get(), command)); }
 
 QString Actions::whyNot(const Action& row) const {
-  if (row.simulated && parts_.bridge.current()->source && !(row.in_replay && api::is_replay(*parts_.bridge.current()))) return text::reason(api::WhyNot::simulation_only);
+  if (row.needs != nullptr && !row.needs(parts_.bridge.host().parts())) return text::reason(api::WhyNot::simulation_only);
   return row.why_not ? row.why_not() : QString();
 }
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/api/command.h"
+#include "core/api/host_parts.h"
 #include "ui/shared/selection.h"
 
 class QAction;
@@ -55,8 +56,7 @@ struct Action {
   std::vector<int> plain;           // Qt::Key: heard without Ctrl, while no text is typed and nobody else has a use for them
   std::function<void()> does;
   std::function<QString()> why_not; // empty: it can be done. None: it always can
-  bool simulated = false;           // a real cluster cannot do it
-  bool in_replay = false;           // A replay can do it, although `simulated` is set.
+  bool (*needs)(const api::HostParts&) = nullptr;  // Whether the source has the parts of the host that it uses.
   bool says_why = false;            // not greyed: it tells the reason when it is chosen
   std::function<bool()> on;         // has a tick then
   bool line_before = false;         // in its menu

@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "core/api/replay.h"
+#include "core/api/source.h"
 #include "core/api/story.h"
 #include "ui/export/shot.h"
 #include "ui/language/language.h"
@@ -59,17 +60,16 @@ Selection selectionOf(const std::string& words, const api::Snapshot& s) {
   return {};
 }
 
-// Of a large cluster not every death is found out within a time that one waits for a picture.
-constexpr int kFindsOutMs = 10000;
-
 /// All that is found out on copies of the cluster is there: the future and what would help come first, then the price of each death, then what the run
 /// was like.
 bool foundOut(const api::Snapshot& s) {
-  if (api::is_replay(s)) return !s.source->replay->progress;
+  if (api::has(s, api::Capability::incident)) return !s.source->replay->progress;
+  if (s.brokers.empty()) return true;
   for (const api::BranchView& b : s.time.branches)
     if (b.id == s.time.branch && b.metrics->empty()) return false;
   if (s.time.story && s.time.story->incomplete) return false;
   const auto due = [](const api::IfDiedRow& row) { return row.alive && !row.known; };
+  if (s.what_if && s.what_if->failed) return true;
   return s.what_if && !s.what_if->rows.empty() && std::none_of(s.what_if->rows.begin(), s.what_if->rows.end(), due);
 }
 
@@ -117,9 +117,9 @@ int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& opti
     window.work().setKeeper(keeper.get());
     if (const QStringList left = keeper->leftBehind(); !left.isEmpty()) window.files().offerSession(left.first(), *keeper);
   }
-  if (options.scenario.empty() && !api::is_replay(*host.latest()))
+  if (options.scenario.empty() && api::has(*host.latest(), api::Capability::live))
     window.showFirstHint();
-  else if (!api::is_replay(*host.latest()))
+  else if (api::has(*host.latest(), api::Capability::live))
     QTimer::singleShot(0, &window, [&] { window.files().open(QString::fromStdString(options.scenario)); });
   return QApplication::exec();
 }
@@ -153,7 +153,7 @@ int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options,
     QApplication::processEvents(QEventLoop::AllEvents, 20);
     window.bridge().poll();
     QThread::msleep(5);  // who finds things out is polite, and would get nothing beside a loop that never rests
-  } while (waited.elapsed() < 600 || (!foundOut(*window.bridge().current()) && waited.elapsed() < kFindsOutMs));
+  } while (waited.elapsed() < 600 || (!host.failure() && (!foundOut(*window.bridge().current()) || window.bridge().awaitsAnswers())));
   QString sentence;
   if (saveShot(window, QString::fromStdString(options.path), QSize(options.width, options.height), &sentence)) return 0;
   if (error) *error = sentence.toStdString();

@@ -49,11 +49,11 @@ void Captions::updateNarration(const api::Snapshot& snapshot) {
   const Duration age = std::max(snapshot.now - narrated_at_, narrated_at_ - snapshot.now);
   if (!log_changed && age < (snapshot.paused ? micros(1) : kNarrationInterval)) return;
   narrated_at_ = snapshot.now;
-  const RecentEvents recent = recentEventsOf(events_, snapshot);
+  const explain::RecentEvents recent = explain::recent_events_of(events_.log(), snapshot);
   narration_ = narrate(snapshot, recent);
   if (!log_changed) return;
-  if (RecentChanges changes = recentChangesOf(recent.all); changes != *changes_) {
-    changes_ = std::make_shared<RecentChanges>(std::move(changes));
+  if (explain::RecentChanges changes = explain::changes_of(recent.all); changes != *changes_) {
+    changes_ = std::make_shared<explain::RecentChanges>(std::move(changes));
     emit recentChangesChanged(changes_);
   }
 }

@@ -4,8 +4,9 @@
 #include <QObject>
 #include <tuple>
 
+#include "core/explain/recent_events.h"
 #include "ui/caption/caption_strip.h"
-#include "ui/shared/recent_changes.h"
+#include "ui/models/event_model.h"
 
 namespace hw::ui {
 
@@ -23,7 +24,7 @@ class Captions : public QObject {
   void setPresenting(bool presenting);
 
  signals:
-  void recentChangesChanged(std::shared_ptr<const hw::ui::RecentChanges> changes);
+  void recentChangesChanged(std::shared_ptr<const hw::explain::RecentChanges> changes);
   void whyRequested(hw::EventSeq event);
 
  private:
@@ -36,7 +37,7 @@ class Captions : public QObject {
   DemoPlayer& demos_;
   bool presenting_ = false;
   CaptionText narration_;
-  std::shared_ptr<const RecentChanges> changes_ = std::make_shared<RecentChanges>();
+  std::shared_ptr<const explain::RecentChanges> changes_ = std::make_shared<explain::RecentChanges>();
   /// The cluster, branch and event count that `narration_` describes. It is empty when that is out of date.
   std::optional<std::tuple<std::uint64_t, BranchId, std::int64_t>> narrated_;
   Time narrated_at_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/api/source.h"
 #include "ui/bridge/key_moments.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/shared/text.h"
@@ -64,7 +65,7 @@ QString Demonstration::script(const api::Snapshot& s, Accident accident, TopicPa
                .arg(QLatin1String(kAcks[i]));
   out << QStringLiteral("advance 2s");
   // One connection carries all partitions between two real brokers: there the whole broker falls behind.
-  const bool real = s.source != nullptr;
+  const bool real = !api::has(s, api::Capability::simulation_commands);
   const auto eachFollower = [&](bool hold) {
     for (const QString& f : followers)
       out << (real ? QStringLiteral("lag broker %1 %2").arg(f, hold ? QStringLiteral("1m") : QStringLiteral("0ms"))
@@ -92,11 +93,11 @@ QString Demonstration::script(const api::Snapshot& s, Accident accident, TopicPa
 
 void Demonstration::run(Accident accident, TopicPartition partition) {
   const auto s = bridge_.current();
-  if (s->time.real_clients && !s->source) return emit messageRequested(tr("Real clients are connected and would time out while the simulation is paused."));
+  if (s->time.real_clients && api::has(*s, api::Capability::virtual_time)) return emit messageRequested(tr("Real clients are connected and would time out while the simulation is paused."));
   const std::array<QString, 3> names = freeNames(*s);
   const QString lines = script(*s, accident, partition, names);
   if (lines.isEmpty()) return emit messageRequested(tr("The partition needs a running leader and a running follower."));
-  if (bridge_.inSandbox()) bridge_.host().set_stops(true);
+  if (bridge_.inSandbox()) bridge_.host().tell(&api::Forecasts::set_stops, true);
   else KeyMoments::of(bridge_).hold(*this);
   canvas_.showRecords(partition);
   table_.begin(title(accident), {names.begin(), names.end()});

@@ -8,6 +8,7 @@
 #include "ui/docks/table_panel.h"
 #include "ui/docks/what_if_panel.h"
 #include "ui/docks/why_panel.h"
+#include "ui/language/core_text.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/models/event_model.h"
 #include "ui/shared/text.h"
@@ -28,6 +29,14 @@ Focus::Focus(HostBridge& bridge, ClusterCanvas& canvas, Selected& selected, Pane
   connect(&panels.ledger(), &LedgerPanel::lostRequested, this, &Focus::askWhyLost);
   connect(&panels.inspector(), &InspectorPanel::whyRequested, this, &Focus::askWhy);
   connect(&panels.why(), &WhyPanel::stepPicked, this, &Focus::showMoment);
+  connect(&panels.why(), &WhyPanel::omissionRequested, this, &Focus::replayWithout);
+  connect(&panels.why(), &WhyPanel::returnRequested, this, [this] {
+    bridge_.host().tell(&api::Branches::compare_with, BranchId{-1});
+    bridge_.host().tell(&api::Branches::switch_branch, explained_branch_);
+  });
+  connect(&bridge, &HostBridge::snapshot, this, [this](const std::shared_ptr<const api::Snapshot>& s) {
+    panels_.why().offerReturn(panels_.why().shown() > 0 && s->time.branch != explained_branch_);
+  });
   connect(&panels.why(), &WhyPanel::refused, this, &Focus::messageRequested);
 }
 
@@ -75,7 +84,18 @@ void Focus::pickEvent(EventSeq seq) {
 
 void Focus::askWhy(const cmd::Why& question) {
   panels_.raise(panels_.why());
+  // A demo or a lesson plays its own branch.
+  panels_.why().offerBranches(bridge_.host().parts().branches != nullptr && !bridge_.inSandbox() && !panels_.lessons().active());
+  explained_branch_ = bridge_.current()->time.branch;
   panels_.why().ask(bridge_, question);
+}
+
+void Focus::replayWithout(EventSeq action) {
+  // Another branch has other events with the same numbers.
+  if (bridge_.current()->time.branch != explained_branch_) bridge_.host().tell(&api::Branches::switch_branch, explained_branch_);
+  bridge_.await(bridge_.request(&api::Branches::replay_without, action), this, [this](const api::CommandResult& r) {
+    emit messageRequested(!r.ok ? coreSaid(r.error) : r.remark.empty() ? tr("New branch: replayed without that action") : coreSaid(r.remark));
+  });
 }
 
 void Focus::askWhyLost(TopicPartition partition, Offset first) {

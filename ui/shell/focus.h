@@ -29,6 +29,7 @@ class Focus : public QObject {
   void messageRequested(const QString& text);
 
  private:
+  void replayWithout(EventSeq action);
   void askWhyLost(TopicPartition partition, Offset first);
   /// Shows that moment, and marks its event in the log.
   void showMoment(Time at, EventSeq event);
@@ -36,6 +37,7 @@ class Focus : public QObject {
   HostBridge& bridge_;
   Selected& selected_;
   Panels& panels_;
+  BranchId explained_branch_{0};  // The events in the Why panel belong to this branch.
 };
 
 }  // namespace hw::ui

@@ -5,6 +5,7 @@
 #include <QPushButton>
 
 #include "core/api/replay.h"
+#include "core/api/source.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/docks/compare_panel.h"
 #include "ui/docks/dock.h"
@@ -37,7 +38,7 @@ IncidentDock::IncidentDock(QMainWindow& window, HostBridge& bridge, Files& files
 }
 
 void IncidentDock::apply(const api::Snapshot& snapshot) {
-  if (!api::is_replay(snapshot)) return;
+  if (!api::has(snapshot, api::Capability::incident)) return;
   if (panel_ == nullptr) create();
   panel_->apply(snapshot.source->replay);
 }
@@ -51,7 +52,7 @@ void IncidentDock::create() {
   window_.resizeDocks({dock_}, {scaled(380)}, Qt::Horizontal);
 
   connect(source_.summaryButton(), &QPushButton::clicked, this, [this] { dock_->setVisible(dock_->isHidden()); });
-  connect(panel_, &IncidentPanel::cancelRequested, this, [this] { bridge_.ownHost().cancel_reading(); });
+  connect(panel_, &IncidentPanel::cancelRequested, this, [this] { bridge_.ownHost().tell(&api::IncidentFiles::cancel_reading); });
   connect(panel_, &IncidentPanel::saveRequested, this, [this] { files_.incidents().save(); });
   connect(panel_, &IncidentPanel::reportRequested, this, [this] { files_.incidents().exportReport(); });
   connect(panel_, &IncidentPanel::statementPicked, this, [this](const api::Statement& statement) {

@@ -35,12 +35,12 @@ void IncidentFiles::askFolder() {
 
 void IncidentFiles::save() {
   const QString path = askSavePath(&window_, tr("Save replay"), QStringLiteral("incident.hwreplay"), tr("Replays (*.hwreplay)"));
-  if (!path.isEmpty()) reportSaving(bridge_.host().save_session(path.toStdString()), path);
+  if (!path.isEmpty()) reportSaving(bridge_.request(&api::IncidentFiles::save_replay, path.toStdString()), path);
 }
 
 void IncidentFiles::exportReport() {
   const QString path = askSavePath(&window_, tr("Export report"), QStringLiteral("incident.html"), tr("HTML files (*.html)"));
-  if (!path.isEmpty()) reportSaving(bridge_.host().save_incident_report(path.toStdString()), path);
+  if (!path.isEmpty()) reportSaving(bridge_.request(&api::IncidentFiles::save_incident_report, path.toStdString()), path);
 }
 
 void IncidentFiles::reportSaving(api::CommandId id, const QString& path) {

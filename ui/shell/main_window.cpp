@@ -18,6 +18,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/api/source.h"
 #include "ui/demos/demo_player.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/compare_panel.h"
@@ -165,13 +166,13 @@ void MainWindow::connectAll() {
 
   bridge_.setGate([this](const std::vector<Command>& line) { return mayChange(line); });
   connect(source_->lockButton(), &QPushButton::clicked, files_, &Files::toggleLock);
-  connect(source_->cancelSearchButton(), &QPushButton::clicked, this, [this] { bridge_.ownHost().cancel_search(); });
+  connect(source_->cancelSearchButton(), &QPushButton::clicked, this, [this] { bridge_.ownHost().tell(&api::Searches::cancel_search); });
   connect(source_->copyButton(), &QPushButton::clicked, files_, &Files::breakCopy);
   connect(source_->addressesButton(), &QPushButton::clicked, files_, [this] { files_->askAttach(settings_); });
   connect(canvas_, &ClusterCanvas::commandRequested, this, &MainWindow::run);
   connect(canvas_, &ClusterCanvas::commandsRequested, &bridge_, &HostBridge::submitAll);
   connect(views_, &Views::detailWanted, this,
-          [this](std::vector<TopicPartition> partitions) { bridge_.host().set_detail(std::move(partitions)); });
+          [this](std::vector<TopicPartition> partitions) { bridge_.host().tell(&api::Records::set_detail, std::move(partitions)); });
   connect(canvas_, &ClusterCanvas::recordsWanted, this, [this](const api::RecordsWanted& wanted) {
     canvas_records_ = wanted;
     requestRecords();
@@ -260,7 +261,7 @@ void MainWindow::connectPanels() {
 void MainWindow::connectCaptions() {
   connect(captions_, &Captions::recentChangesChanged, canvas_, &ClusterCanvas::setRecentChanges);
   connect(captions_, &Captions::recentChangesChanged, this,
-          [this](std::shared_ptr<const RecentChanges> changes) { map_->picture().setRecentChanges(std::move(changes), !canvas_->reducedMotion()); });
+          [this](std::shared_ptr<const explain::RecentChanges> changes) { map_->picture().setRecentChanges(std::move(changes), !canvas_->reducedMotion()); });
   connect(captions_, &Captions::whyRequested, focus_, &Focus::pickEvent);
   connect(strip_->button(CaptionStrip::Button::exit_presentation), &QPushButton::clicked, stage_, &Stage::leave);
   const auto present = [this](bool on) {
@@ -282,14 +283,14 @@ QMenuBar* MainWindow::menu() { return top_->menuBar(); }
 void MainWindow::requestRecords() {
   const bool canvas_chooses = canvas_records_.partition.topic.v >= 0;
   panels_->records().setFollowsCanvas(canvas_chooses);
-  bridge_.host().look_at_records(canvas_chooses ? canvas_records_ : panels_->records().wanted());
+  bridge_.host().tell(&api::Records::look_at_records, canvas_chooses ? canvas_records_ : panels_->records().wanted());
 }
 
 bool MainWindow::mayChange(const std::vector<Command>& line) {
   const Command& command = line.front();
   const auto source = bridge_.current()->source;
   // What cannot be done is refused with its reason; there is nothing to ask. Nor where brokers were started to be broken.
-  if (!api::is_elsewhere(source.get()) || api::can_do(source.get(), command) != api::WhyNot::possible) return true;
+  if (api::has(*bridge_.current(), api::Capability::processes) || api::can_do(source.get(), command) != api::WhyNot::possible) return true;
   QMessageBox box(QMessageBox::Warning, tr("Highwater"), tr("Change the real cluster %1?").arg(text::qs(source->name)), QMessageBox::NoButton, this);
   box.setTextFormat(Qt::PlainText);
   const QString tool = bridge_.toolLines(line);
@@ -315,7 +316,7 @@ void MainWindow::onSnapshot(const std::shared_ptr<const api::Snapshot>& s) {
     if (shown_cluster_ != 0) statusBar()->clearMessage();
   }
   shown_cluster_ = s->cluster;
-  canvas::setClockOrigin(s->source ? std::optional(s->source->began_unix_ms) : std::nullopt, api::is_replay(*s));
+  canvas::setClockOrigin(s->source ? std::optional(s->source->began_unix_ms) : std::nullopt, api::has(*s, api::Capability::incident));
   canvas_->apply(s);
   beside_->apply(s);
   views_->apply(s);

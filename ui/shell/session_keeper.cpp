@@ -37,8 +37,8 @@ SessionKeeper::SessionKeeper(HostBridge& bridge, const QString& folder, QObject*
   left_path_ = path_ + kLeftEnding;
   adoptLeft();
   seen_ = bridge_.current();
-  bridge_.host().save_at_failure(path_.toStdString());
-  bridge_.host().save_when_left(left_path_.toStdString());
+  bridge_.host().tell(&api::Sessions::save_at_failure, path_.toStdString());
+  bridge_.host().tell(&api::Sessions::save_when_left, left_path_.toStdString());
   connect(&bridge_, &HostBridge::snapshot, this, [this](const std::shared_ptr<const api::Snapshot>& s) {
     if (bridge_.inSandbox()) return;
     follow(*s);
@@ -49,9 +49,9 @@ SessionKeeper::SessionKeeper(HostBridge& bridge, const QString& folder, QObject*
 }
 
 SessionKeeper::~SessionKeeper() {
-  bridge_.ownHost().save_when_left({});
+  bridge_.ownHost().tell(&api::Sessions::save_when_left, std::string());
   // A save that ended after the removal below would look like the remains of a crash.
-  if (saving_) bridge_.ownHost().cancel_session(last_save_);
+  if (saving_) bridge_.ownHost().tell(&api::Sessions::cancel_session, last_save_);
   // What the core saved when it failed is offered at the next start.
   if (!abandoned_ && !bridge_.ownHost().failure()) QFile::remove(path_);
 }

@@ -34,14 +34,16 @@ void showSessionProgress(HostBridge& bridge, api::CommandId id, const QString& l
 
   auto* timer = new QTimer(dialog);
   QObject::connect(timer, &QTimer::timeout, dialog, [&bridge, id, dialog, bar] {
-    const std::optional<double> part = bridge.ownHost().session_progress(id);
+    api::Sessions* sessions = bridge.ownHost().parts().sessions;
+    const std::optional<double> part = sessions != nullptr ? sessions->session_progress(id) : std::nullopt;
     if (!part) return dialog->deleteLater();
     bar->setValue(static_cast<int>(*part * kSteps));
     dialog->show();
   });
   timer->start(kRefreshMs);
   QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-  QObject::connect(dialog, &QDialog::rejected, &bridge, [&bridge, id] { bridge.ownHost().cancel_session(id); });
+  QObject::connect(dialog, &QDialog::rejected, &bridge,
+                   [&bridge, id] { bridge.ownHost().tell(&api::Sessions::cancel_session, id); });
   QObject::connect(&bridge, &HostBridge::result, dialog, [id, dialog, timer](const api::CommandResult& result) {
     if (result.id != id) return;
     timer->stop();

@@ -25,8 +25,8 @@ QString Sharing::path(const char* name) {
 
 void Sharing::copyLink() {
   const QString saved = path("link");
-  const bool real = bridge_.current()->source != nullptr;
-  const api::CommandId id = real ? bridge_.host().save_scenario(saved.toStdString()) : bridge_.host().save_session(saved.toStdString());
+  const bool real = bridge_.host().parts().sessions == nullptr;
+  const api::CommandId id = real ? bridge_.host().save_scenario(saved.toStdString()) : bridge_.request(&api::Sessions::save_session, saved.toStdString());
   bridge_.await(id, this, [this, saved, real](const api::CommandResult& r) {
     QFile file(saved);
     if (!r.ok || !file.open(QIODevice::ReadOnly)) return emit files_.messageRequested(r.ok ? file.errorString() : coreSaid(r.error));

@@ -7,10 +7,12 @@
 #include <QPushButton>
 
 #include "core/api/replay.h"
+#include "core/api/source.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 #include "ui/shell/search_status.h"
 
 namespace hw::ui {
@@ -63,7 +65,7 @@ SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this))
 }
 
 void SourceBar::apply(const api::Snapshot& s) {
-  const bool replay = api::is_replay(s), simulated = !s.source && s.cluster == simulated_incident_;
+  const bool replay = api::has(s, api::Capability::incident), simulated = !s.source && s.cluster == simulated_incident_;
   setVisible(s.source != nullptr || simulated);
   summary_->setVisible(replay);
   compare_->setVisible(simulated);
@@ -102,13 +104,13 @@ void SourceBar::say(const api::Snapshot& s) {
   const Duration age = source.answered ? s.now - *source.answered : Duration{};
   if (!s.time.live) words << tr("as of %1").arg(wallTime(source, s.now));
   if (!source.trouble.empty()) {
-    const QString old = source.answered ? tr("Last updated %1 ago.").arg(text::span(age)) + QLatin1Char(' ') : QString();
+    const QString old = source.answered ? tr("Last updated %1 ago.").arg(canvas::durationText(age)) + QLatin1Char(' ') : QString();
     words << old + tr("Unreachable: %1").arg(coreSaid(source.trouble));
     if (s.time.live && source.next_try && *source.next_try > s.now) words << tr("next attempt in %1 s").arg((*source.next_try - s.now).ms() / 1000 + 1);
   } else if (!source.answered) {
     words << tr("connecting…");
   } else if (s.time.live && age > kOld) {
-    words << tr("Last updated %1 ago.").arg(text::span(age));
+    words << tr("Last updated %1 ago.").arg(canvas::durationText(age));
   }
   if (source.controller >= 0) words << tr("active controller: node %1").arg(source.controller);
   if (!source.login.empty()) words << coreSaid(source.login);

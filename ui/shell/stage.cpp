@@ -26,7 +26,7 @@ void Stage::followActions(const api::Snapshot& snapshot) {
   const bool other_cluster = std::exchange(cluster_, snapshot.cluster) != snapshot.cluster;
   const bool acted = std::exchange(inputs_, snapshot.time.moment.inputs) != snapshot.time.moment.inputs;
   if (lessons_.active() || (!other_cluster && !acted)) return;
-  bridge_.ownHost().set_pacing(other_cluster || bridge_.inSandbox() ? api::Pacing::steady : api::Pacing::automatic);
+  bridge_.ownHost().tell(&api::Forecasts::set_pacing, other_cluster || bridge_.inSandbox() ? api::Pacing::steady : api::Pacing::automatic);
 }
 
 void Stage::enter() {
@@ -53,7 +53,7 @@ void Stage::leave() {
   const Before before = *std::exchange(before_, std::nullopt);
   window_.setWindowState(before.state);
   KeyMoments::of(bridge_).release(*this);
-  if (!lessons_.active()) bridge_.ownHost().set_pacing(api::Pacing::automatic);
+  if (!lessons_.active()) bridge_.ownHost().tell(&api::Forecasts::set_pacing, api::Pacing::automatic);
   presenter_.setLargeText(before.large);
   canvas_.setPointerRing(false);
   top_bar_.setPresenting(false);

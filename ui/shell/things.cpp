@@ -69,7 +69,7 @@ std::vector<Locator::Entry> recordEntries(const Shows& by, const api::CommandRes
 void searchRealCluster(const Shows& by, const QString& typed, Locator& box) {
   // The box can close while the window is being destroyed.
   const Locator::Finish finish = box.beginSearch([bridge = QPointer(&by.bridge)] {
-    if (bridge) bridge->ownHost().cancel_search();
+    if (bridge) bridge->ownHost().tell(&api::Searches::cancel_search);
   });
   const auto progress = QObject::connect(&by.bridge, &HostBridge::snapshot, &box, [&box](const std::shared_ptr<const api::Snapshot>& s) {
     if (s->source && s->source->search) box.showProgress(*s->source->search);
@@ -140,7 +140,7 @@ Locator::Look recordsAndEvents(const Shows& by) {
   return [by](const QString& typed, const std::function<void(std::vector<Locator::Entry>)>& give) {
     give(eventsWith(by, typed));
     // A search can read a whole real cluster, so typing alone never starts one.
-    if (by.bridge.current()->source) {
+    if (by.bridge.host().parts().searches != nullptr) {
       Locator::Entry offer{Things::tr("Search records for \"%1\"").arg(typed), Things::tr("Reads all topics, newest records first"), {}, {}, {}};
       offer.search = [by, typed](Locator& box) { searchRealCluster(by, typed, box); };
       return give({offer});

@@ -200,9 +200,9 @@ void TopBar::faster() { speed_->setValue(speed_->value() + kTicksPerDecade / 4);
 void TopBar::normalSpeed() { speed_->setValue(speedToTick(1)); }
 
 void TopBar::apply(const api::Snapshot& s) {
-  if (const bool real = s.source != nullptr; real != real_) {
+  if (const bool real = !api::has(s, api::Capability::virtual_time); real != real_) {
     real_ = real;
-    replay_ = api::is_replay(s);
+    replay_ = api::has(s, api::Capability::incident);
     name(clock_, tr("Time"), real_ ? tr("Wall-clock time") : tr("Virtual time since the cluster started"));
     fitTexts();
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui {
 
@@ -33,7 +34,7 @@ double Curves::valueOf(const api::Sample& s, const Curve& curve) {
 QString Curves::shown(double value, const Curve& curve) {
   if (value < 0) return QStringLiteral("–");
   if (curve.unit == Curve::Unit::number) return text::number(static_cast<qint64>(value));
-  if (curve.unit == Curve::Unit::duration) return text::span(micros(static_cast<std::int64_t>(value * 1000)));
+  if (curve.unit == Curve::Unit::duration) return canvas::durationText(micros(static_cast<std::int64_t>(value * 1000)));
   return tr("%1/s").arg(QString::number(value, 'f', value == 0 || value >= 100 ? 0 : 1));
 }
 

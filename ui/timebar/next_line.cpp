@@ -2,6 +2,7 @@
 
 #include <QFontMetrics>
 
+#include "core/explain/outlook.h"
 #include "ui/caption/next_event.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
@@ -21,7 +22,7 @@ NextLine::NextLine(QWidget* parent) : QPushButton(parent) {
   setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   connect(this, &QPushButton::clicked, this, [this] {
     if (!snapshot_) return;
-    const auto ahead = coming::ahead(*snapshot_);
+    const auto ahead = explain::expected_events(*snapshot_);
     if (!ahead.empty()) emit goToBeforeRequested(ahead.front()->at);
   });
 }
@@ -32,21 +33,14 @@ QSize NextLine::minimumSizeHint() const { return {scaled(80), scaled(19)}; }
 void NextLine::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   snapshot_ = snapshot;
   const api::Snapshot& s = *snapshot;
-  const auto ahead = coming::ahead(s);
+  const auto ahead = explain::expected_events(s);
   QString words, tip;
   QStringList shorter;
   if (s.future && !s.future->unknown.empty()) {
     words = tr("No forecast: %1").arg(coreFilled(s.future->unknown, {}));
   } else if (!ahead.empty()) {
-    const QString left = coming::left(ahead.front()->at - s.now), what = coming::sentence(*ahead.front());
-    words = (s.time.live ? tr("Next, in %1: %2") : tr("Without further actions, in %1: %2")).arg(left, what);
-    if (const QStringList consequences = consequencesOfNextEvent(s); !consequences.isEmpty()) {
-      words = tr("%1.").arg(words);
-      for (const QString& sentence : consequences) {
-        shorter.prepend(words);
-        words += QLatin1Char(' ') + sentence;
-      }
-    }
+    shorter = nextEventForms(s);
+    words = shorter.takeFirst();
     tip = coming::all(s);
   } else if (s.future && s.future->until > s.now) {
     const Duration known = s.future->until - s.now;  // of a large cluster not far

@@ -74,7 +74,7 @@ void SideBySide::build() {
   list_->setTextElideMode(Qt::ElideRight);
   list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   layout()->addWidget(list_);
-  connect(close, &QToolButton::clicked, this, [this] { bridge_.host().compare_with(BranchId{-1}); });
+  connect(close, &QToolButton::clicked, this, [this] { bridge_.host().tell(&api::Branches::compare_with, BranchId{-1}); });
   connectSides();
   inEveryLanguage(this, [this, close] {
     close->setAccessibleName(tr("Close the side-by-side view"));

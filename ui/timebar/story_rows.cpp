@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/api/source.h"
 #include "ui/shared/text.h"
 #include "ui/timebar/story_text.h"
 
@@ -43,7 +44,7 @@ bool StoryRows::update(const api::Snapshot& snapshot, const StorySubject& subjec
           rows_max};
   if (key == key_) return false;
   key_ = std::move(key);
-  knows_lag_ = snapshot.source == nullptr;
+  knows_lag_ = api::has(snapshot, api::Capability::internals);
   story_ = key_.story ? *key_.story : history::Story{};
   recorded_until_ = key_.forecast ? snapshot.time.end : kNever;
   if (key_.forecast) story_ = history::with_forecast(story_, *key_.forecast, recorded_until_);

@@ -7,6 +7,7 @@
 
 #include "ui/language/core_text.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui {
 namespace {
@@ -208,7 +209,7 @@ QString StoryText::rowTip(const StoryRows& rows, const StoryRow& row, Time at, T
   if (next == spans.end()) {
     lines << tr("From %1").arg(text::clock(from));
   } else {
-    lines << tr("From %1 to %2 (%3)").arg(text::clock(from), text::clock(next->from), text::span(next->from - from));
+    lines << tr("From %1 to %2 (%3)").arg(text::clock(from), text::clock(next->from), canvas::durationText(next->from - from));
   }
   if (at > end || (next != spans.end() && next->from > end)) lines << tr("Times after %1 are a forecast.").arg(text::clock(end));
   return lines.join(QLatin1Char('\n'));

@@ -9,6 +9,7 @@
 #include <cmath>
 
 #include "core/api/settings.h"
+#include "core/api/source.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/plain_text.h"
@@ -79,8 +80,8 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
   connect(track_, &TimeTrack::stepBackRequested, this, &TimeBar::stepBack);
   connect(track_, &TimeTrack::stepRequested, this, [this] { bridge_.host().step(); });
   connect(track_, &TimeTrack::liveRequested, this, [this] { bridge_.host().go_live(); });
-  connect(track_, &TimeTrack::goToBeforeRequested, this, [this](Time when) { bridge_.host().go_to_before(when); });
-  connect(next_, &NextLine::goToBeforeRequested, this, [this](Time when) { bridge_.host().go_to_before(when); });
+  connect(track_, &TimeTrack::goToBeforeRequested, this, [this](Time when) { bridge_.host().tell(&api::Forecasts::go_to_before, when); });
+  connect(next_, &NextLine::goToBeforeRequested, this, [this](Time when) { bridge_.host().tell(&api::Forecasts::go_to_before, when); });
   connect(track_, &TimeTrack::branchRequested, this, &TimeBar::goTo);
   connect(track_, &TimeTrack::menuRequested, this, [this](BranchId branch, QPoint at) {
     QMenu* menu = makeBranchMenu(branch);
@@ -135,7 +136,7 @@ void TimeBar::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   reverse_->setEnabled(!begin);
   undo_->setEnabled(!time.undo.empty());
   redo_->setEnabled(!time.redo.empty());
-  live_->setEnabled(!time.live && !api::is_replay(*snapshot));
+  live_->setEnabled(!time.live && api::has(*snapshot, api::Capability::live));
   redo_->setVisible(redo_->isEnabled());
   live_->setVisible(live_->isEnabled());
   name(undo_, tr("Undo"), time.undo.empty() ? tr("There is no command to undo") : tr("Go to just before: %1").arg(text::qs(time.undo)));
@@ -152,7 +153,7 @@ void TimeBar::say() {
     words = tr("History: an action here starts a new branch");
   if (!time.live && !time.seeking && snapshot_->now <= time.begin)
     words = tr("Start of the recording.") + QLatin1Char(' ') + words;
-  if (api::is_replay(*snapshot_)) words.clear();
+  if (!api::has(*snapshot_, api::Capability::live)) words.clear();
   if (words != sentence_->text()) sentence_->setText(words);
   sentence_->setVisible(!words.isEmpty());
 }
@@ -162,7 +163,7 @@ void TimeBar::stepBack() { bridge_.host().step_back(); }
 void TimeBar::playBackwards() {
   const double speed = snapshot_->speed;
   const bool going = speed < 0 && !snapshot_->paused;
-  bridge_.host().set_speed(going ? std::max(speed * kFasterBack, -kFastestBack) : -std::min(std::abs(speed), kFastestBack));
+  bridge_.host().tell(&api::Playback::set_speed, going ? std::max(speed * kFasterBack, -kFastestBack) : -std::min(std::abs(speed), kFastestBack));
   bridge_.host().resume();
 }
 
@@ -171,7 +172,7 @@ void TimeBar::goTo(BranchId branch, Time when) {
     emit messageRequested(tr("Cannot switch branches while real clients are connected."));
     return;
   }
-  bridge_.host().switch_branch(branch);
+  bridge_.host().tell(&api::Branches::switch_branch, branch);
   bridge_.host().seek(when);
 }
 
@@ -197,14 +198,14 @@ QMenu* TimeBar::makeBranchMenu(BranchId id) {
   const QString here = tr("This is the current branch.");
   const bool shown = id == time.branch;
   menu->addSection(escapeMnemonics(branchName(*branch)));
-  add(tr("&Switch to this branch"), [this, id] { bridge_.host().switch_branch(id); },
+  add(tr("&Switch to this branch"), [this, id] { bridge_.host().tell(&api::Branches::switch_branch, id); },
       shown ? here : time.real_clients ? tr("Cannot switch branches while real clients are connected.") : QString());
   if (time.beside == id)
-    add(tr("Close the side-&by-side view"), [this] { bridge_.host().compare_with(BranchId{-1}); });
+    add(tr("Close the side-&by-side view"), [this] { bridge_.host().tell(&api::Branches::compare_with, BranchId{-1}); });
   else
-    add(tr("Show side &by side"), [this, id] { bridge_.host().compare_with(id); }, shown ? here : QString());
+    add(tr("Show side &by side"), [this, id] { bridge_.host().tell(&api::Branches::compare_with, id); }, shown ? here : QString());
   add(tr("Re&name…"), [this, id] { renameBranch(id); });
-  add(tr("&Remove"), [this, id] { bridge_.host().remove_branch(id); },
+  add(tr("&Remove"), [this, id] { bridge_.request(&api::Branches::remove_branch, id); },
       shown                   ? here
       : branch->parent.v < 0  ? tr("The first branch cannot be removed, because all other branches derive from it.")
       : has_children          ? tr("Other branches start from this one. Remove them first.")
@@ -214,7 +215,7 @@ QMenu* TimeBar::makeBranchMenu(BranchId id) {
   // Of the branch whose menu this is: it goes on first.
   const auto again = [this, id, shown](auto fn) {
     return [this, id, shown, fn] {
-      if (!shown) bridge_.host().switch_branch(id);
+      if (!shown) bridge_.host().tell(&api::Branches::switch_branch, id);
       fn();
     };
   };
@@ -238,7 +239,7 @@ void TimeBar::renameBranch(BranchId id) {
   dialog->setLabelText(tr("Name"));
   dialog->setTextValue(old);
   connect(dialog, &QInputDialog::textValueSelected, this,
-          [this, id](const QString& words) { bridge_.host().rename_branch(id, words.trimmed().toStdString()); });
+          [this, id](const QString& words) { bridge_.host().tell(&api::Branches::rename_branch, id, words.trimmed().toStdString()); });
   dialog->open();
 }
 

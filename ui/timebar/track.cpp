@@ -28,7 +28,7 @@ constexpr Duration kShortest = millis(50);
 constexpr Duration kAhead = secs(45), kGrowth = secs(15);
 Duration withRoom(const api::Snapshot& snapshot, Duration run) {
   // A replay does not grow.
-  if (api::is_replay(snapshot)) return std::max(kShortest, run + run / 50);
+  if (!api::has(snapshot, api::Capability::live)) return std::max(kShortest, run + run / 50);
   // The axis grows in steps. In between, nothing moves but the moment shown.
   Duration step = kGrowth;
   while (step * 16 < run) step = step * 2;

@@ -41,7 +41,20 @@ void plan(World& world, const Broker& b, Duration after, timer::Task task) {
   schedule(world, after, timer::of_process(world.place_of(b.id), b.generation, task));
 }
 
-void set_state(World& world, Broker& b, ProcessState state, EventTone tone, TextId title, TextId because,
+TextId title_of(EventReason change) {
+  switch (change) {
+    case EventReason::starting: return "broker.starting"_msg;
+    case EventReason::running: return "broker.up"_msg;
+    case EventReason::paused: return "broker.paused"_msg;
+    case EventReason::resumed: return "broker.resumed"_msg;
+    case EventReason::shutting_down: return "broker.shutting_down"_msg;
+    case EventReason::stopped: return "broker.stopped"_msg;
+    case EventReason::halted: return "broker.halted"_msg;
+    default: return "broker.killed"_msg;
+  }
+}
+
+void set_state(World& world, Broker& b, ProcessState state, EventTone tone, EventReason change, TextId because,
                std::vector<std::string> more = {}) {
   b.state = state;
   b.state_since = world.now();
@@ -49,8 +62,8 @@ void set_state(World& world, Broker& b, ProcessState state, EventTone tone, Text
   e.kind = EventKind::broker_state;
   e.tone = tone;
   e.broker = b.id;
-  e.title = title;
-  e.because = because;
+  e.title = title_of(change);
+  e.set_because({because, change});
   e.args = {std::to_string(b.id.v)};
   e.args.insert(e.args.end(), more.begin(), more.end());
   b.state_event = report(world, std::move(e));
@@ -115,7 +128,7 @@ void on_registered(World& world, Broker& b, const msg::RegisterAnswer& a) {
 void is_up(World& world, Broker& b, TextId because) {
   CauseScope scope(world, b.state_event);
   b.clean_shutdown = false;  // from now on a kill leaves unflushed work behind
-  set_state(world, b, ProcessState::running, EventTone::good, "broker.up"_msg, because);
+  set_state(world, b, ProcessState::running, EventTone::good, EventReason::running, because);
   fetcher::kick_all(world, b);
 }
 
@@ -133,7 +146,7 @@ void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a)
   b.fenced = a.fenced;
   apply_metadata(world, b, a.metadata);
   if (b.state == ProcessState::shutting_down && a.should_shutdown) {
-    finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, stop_reason(a.led_nothing));
+    finish_stop(world, b, ProcessState::stopped, true, EventReason::stopped, stop_reason(a.led_nothing));
     return;
   }
   if (!a.fenced && b.state == ProcessState::starting) is_up(world, b, "broker.up.unfenced"_msg);
@@ -141,7 +154,7 @@ void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a)
 
 void on_controlled_shutdown_answer(World& world, Broker& b, const msg::ControlledShutdownAnswer& a) {
   if (b.state == ProcessState::shutting_down && a.error == ErrorCode::NONE && a.remaining == 0)
-    finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, stop_reason(a.led_nothing));
+    finish_stop(world, b, ProcessState::stopped, true, EventReason::stopped, stop_reason(a.led_nothing));
 }
 
 /// The controller, a broker itself, tells what it has decided.
@@ -222,7 +235,7 @@ void on_started(World& world, Broker& b) {
   plan(world, b, b.config.heartbeat_interval, timer::Task::heartbeat);
 }
 
-void finish_stop(World& world, Broker& b, ProcessState state, bool clean, TextId title, TextId because, std::vector<std::string> more) {
+void finish_stop(World& world, Broker& b, ProcessState state, bool clean, EventReason change, TextId because, std::vector<std::string> more) {
   idle::wake_all(world, b);
   bandwidth::on_process_end(world, b);
   disconnect_all(world, b);
@@ -250,7 +263,7 @@ void finish_stop(World& world, Broker& b, ProcessState state, bool clean, TextId
   b.deletes.clear();
   b.logger_levels.clear();
   b.disks.unreported_since.reset();
-  set_state(world, b, state, clean ? EventTone::notice : EventTone::loss, title, because, std::move(more));
+  set_state(world, b, state, clean ? EventTone::notice : EventTone::loss, change, because, std::move(more));
   if (!std::exchange(b.start_again, false) || !clean) return;
   CauseScope scope(world, b.state_event);
   start(world, b);
@@ -265,11 +278,11 @@ Status stop(World& world, Broker& b) {
   if (b.state == ProcessState::paused) return nothing(b, "broker.error.stop_while_paused"_msg);
   if (b.state == ProcessState::shutting_down) return nothing(b, "broker.error.already_shutting_down"_msg);
   if (!b.registered || !b.config.controlled_shutdown || b.state == ProcessState::starting) {
-    finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg, "broker.stopped.no_controlled_shutdown"_msg);
+    finish_stop(world, b, ProcessState::stopped, true, EventReason::stopped, "broker.stopped.no_controlled_shutdown"_msg);
     return Done{};
   }
   const bool has_leaders = controller::leads_something(world, b.id) || world.preset.has(FormerRule::shutdown_without_leaders);
-  set_state(world, b, ProcessState::shutting_down, EventTone::notice, "broker.shutting_down"_msg,
+  set_state(world, b, ProcessState::shutting_down, EventTone::notice, EventReason::shutting_down,
             has_leaders ? "broker.shutting_down.controlled"_msg : "broker.shutting_down.no_leaders"_msg);
   heartbeat_now(world, b);
   // A broker whose controller cannot be reached does not wait for ever.
@@ -282,7 +295,7 @@ Status kill(World& world, Broker& b, std::int64_t lose) {
   if (!b.process_alive()) return nothing(b, "broker.error.not_running"_msg);
   b.lose_on_start = std::max(b.lose_on_start, lose);  // it may not have come so far since the last one
   if (lose == 0) {
-    finish_stop(world, b, ProcessState::killed, false, "broker.killed"_msg, "broker.killed.sigkill"_msg);
+    finish_stop(world, b, ProcessState::killed, false, EventReason::killed, "broker.killed.sigkill"_msg);
     return Done{};
   }
   std::int64_t gone = 0, doubtful = 0;
@@ -296,7 +309,7 @@ Status kill(World& world, Broker& b, std::int64_t lose) {
   if (gone > 0) because = "broker.killed.power_loss_records_lost"_msg;
   if (doubtful > 0) because = "broker.killed.power_loss_records_at_risk"_msg;
   if (doubtful > 0 && gone > 0) because = "broker.killed.power_loss_records_lost_and_at_risk"_msg;
-  finish_stop(world, b, ProcessState::killed, false, "broker.killed"_msg, because, {std::to_string(gone), std::to_string(doubtful), std::move(where)});
+  finish_stop(world, b, ProcessState::killed, false, EventReason::power_loss, because, {std::to_string(gone), std::to_string(doubtful), std::move(where)});
   b.power_loss = b.state_event;
   return Done{};
 }
@@ -306,13 +319,13 @@ Status pause(World& world, Broker& b) {
   if (b.state == ProcessState::paused) return nothing(b, "broker.error.already_paused"_msg);
   idle::wake_all(world, b);
   b.paused_from = b.state;
-  set_state(world, b, ProcessState::paused, EventTone::trouble, "broker.paused"_msg, "broker.paused.sigstop"_msg);
+  set_state(world, b, ProcessState::paused, EventTone::trouble, EventReason::paused, "broker.paused.sigstop"_msg);
   return Done{};
 }
 
 Status resume(World& world, Broker& b) {
   if (b.state != ProcessState::paused) return nothing(b, "broker.error.not_paused"_msg);
-  set_state(world, b, b.paused_from, EventTone::good, "broker.resumed"_msg, "broker.resumed.sigcont"_msg);
+  set_state(world, b, b.paused_from, EventTone::good, EventReason::resumed, "broker.resumed.sigcont"_msg);
   for (const Timer& timer : std::exchange(b.deferred, {})) schedule(world, Duration{}, timer);
   for (const MessagePlace at : std::exchange(b.inbox, {})) schedule(world, Duration{}, timer::late_delivery(at, world.place_of(b.id)));
   return Done{};
@@ -329,7 +342,7 @@ void start(World& world, Broker& b) {
   CauseScope scope(world, replaced ? causes::log_dirs(b) : world.cause);
   b.state = ProcessState::starting;
   const bool waits = world.meta.broker(b.id)->fenced && controller::previous_session_end(world, b).value_or(Time{}) > world.now() + b.config.startup;
-  set_state(world, b, ProcessState::starting, EventTone::notice, "broker.starting"_msg,
+  set_state(world, b, ProcessState::starting, EventTone::notice, EventReason::starting,
             replaced ? "broker.starting.empty_disk"_msg : b.has_offline_dir() ? "broker.starting.offline_log_dir"_msg :
             b.generation == 1 ? "broker.starting.new"_msg : !b.clean_shutdown ? "broker.starting.unclean_shutdown"_msg :
             waits && !world.zookeeper.exists ? "broker.starting.previous_session"_msg : "broker.starting.log_intact"_msg);

@@ -46,7 +46,7 @@ bool halts_for_log_dirs(World& world, Broker& b) {
   if (because.empty()) return false;
   const CauseScope scope(world, causes::log_dirs(b));
   const bool restarts = b.start_again;
-  finish_stop(world, b, ProcessState::stopped, false, "broker.halted"_msg, because);
+  finish_stop(world, b, ProcessState::stopped, false, EventReason::halted, because);
   if (restarts) start(world, b);
   return true;
 }

@@ -13,7 +13,7 @@ void on_started(World& world, Broker& b);
 void heartbeat_now(World& world, Broker& b);
 void on_heartbeat_timer(World& world, Broker& b);
 /// Ends the process. The broker's id is the first argument of `title` and `because`, and `more` has the others.
-void finish_stop(World& world, Broker& b, ProcessState state, bool clean, TextId title, TextId because,
+void finish_stop(World& world, Broker& b, ProcessState state, bool clean, EventReason change, TextId because,
                  std::vector<std::string> more = {});
 
 // --- broker_log_dirs.cpp

@@ -35,7 +35,7 @@ void on_task(World& world, Broker& b, const timer::OfProcess& t) {
     case Task::shutdown_limit:
       if (b.state == ProcessState::shutting_down) {
         CauseScope scope(world, b.state_event);
-        finish_stop(world, b, ProcessState::stopped, true, "broker.stopped"_msg,
+        finish_stop(world, b, ProcessState::stopped, true, EventReason::stopped,
                     "broker.stopped.controlled_shutdown_timed_out"_msg);
       }
       return;

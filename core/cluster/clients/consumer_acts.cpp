@@ -218,10 +218,10 @@ Status stop(World& world, const cmd::ConsumerStop& command) {
   if (command.kill) {
     if (c->settings.share) {
       break_connections(world, *c);
-      finish(world, *c, "consumer.stopped.share_member_killed"_msg);
+      finish(world, *c, Because("consumer.stopped.share_member_killed"_msg, EventReason::killed));
       return Done{};
     }
-    finish(world, *c, "consumer.stopped.killed"_msg);
+    finish(world, *c, Because("consumer.stopped.killed"_msg, EventReason::killed));
     return Done{};
   }
   Event e;
@@ -283,7 +283,7 @@ void remember_error(World& world, Consumer& c, ErrorCode error, const std::strin
   c.last_error_at = world.now();
 }
 
-void finish(World& world, Consumer& c, TextId because) {
+void finish(World& world, Consumer& c, Because because) {
   if (c.phase == ConsumerPhase::stopped) return;
   c.phase = ConsumerPhase::stopped;
   c.running = false;
@@ -298,7 +298,7 @@ void finish(World& world, Consumer& c, TextId because) {
   e.client = c.index;
   e.count = c.records_read;
   e.title = "consumer.stopped"_msg;
-  e.because = because;
+  e.set_because(because);
   e.args = {c.name, std::to_string(c.records_read), shown(c.last_error), c.last_error_text};
   if (!world.outside) e.cause = c.event;
   c.event = report(world, std::move(e));

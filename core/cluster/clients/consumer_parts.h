@@ -15,7 +15,7 @@ void remember_error(World& world, Consumer& c, ErrorCode error, const std::strin
 /// An error no retry mends: the consumer ends with it.
 void die(World& world, Consumer& c, ErrorCode error, const std::string& text);
 /// The end: nothing is waited for any more.
-void finish(World& world, Consumer& c, TextId because);
+void finish(World& world, Consumer& c, Because because);
 Duration backoff(const Consumer& c, std::int32_t attempt = 1);
 /// Errors that say that leaders are elsewhere.
 bool stale_metadata(ErrorCode error);

@@ -238,6 +238,7 @@ Result<ProducerIndex> produce_once(World& world, const cmd::Produce& command) {
   e.client = p.index;
   e.count = command.count;
   e.title = "producer.sending"_msg;
+  e.reason = EventReason::records_requested;
   e.because = "producer.started.settings"_msg;
   e.args = {p.name, std::to_string(command.count), command.partition ? fmt::format("{}-{}", p.topic, *command.partition) : p.topic,
             p.settings->acks_shown(), p.settings->idempotence ? "true" : "false"};

@@ -46,7 +46,7 @@ void fence(World& world, BrokerRegistration& b) {
                             causes::silence(world, *world.broker(b.id)));
   b.fenced = true;
   b.shutting_down = false;
-  move_away(world, b.id, "election.cause.broker_fenced"_msg, {std::to_string(b.id.v)}, seq);
+  move_away(world, b.id, Because("election.cause.broker_fenced"_msg, EventReason::broker_fenced), {std::to_string(b.id.v)}, seq);
   alive_changed(world, b);
 }
 
@@ -182,7 +182,7 @@ causes::Causes cause_of_alter(const World& world, Slot slot, const PartitionStat
   for (BrokerId id : old.isr)
     if (!contains(isr, id)) cause.add(causes::lag(world, p, slot, leader, id));
   for (BrokerId id : isr)
-    if (!contains(old.isr, id)) cause.add(causes::catching_up(world, p, slot, leader, id));
+    if (!contains(old.isr, id)) cause.add(causes::joining(world, p, slot, leader, id));
   return cause;
 }
 
@@ -208,7 +208,7 @@ void on_alter(World& world, const msg::Message& m, const msg::AlterPartition& a)
     LeaderEpoch before = old.leader_epoch;
     const bool shrinks = a.new_isr.size() < old.isr.size();
     const BrokerId who = shrinks ? kNoBroker : a.new_isr.back();
-    TextId because = shrinks ? "isr.shrunk.lag_time_exceeded"_msg
+    Because because = shrinks ? Because("isr.shrunk.lag_time_exceeded"_msg, EventReason::lag_time_exceeded)
                                   : "isr.expanded.caught_up"_msg;
     Texts args{std::to_string(shrinks ? sender.v : who.v),
                                   world.preset.has(Rule::lag_by_messages) ? Text("isr.shrunk.lag_limit_settings"_msg)
@@ -237,7 +237,7 @@ struct Told {
   World& world;
   const Partition& p;
   const std::string name;
-  TextId because;
+  Because because;
   const Texts& args;  // of `because`
   const causes::Causes& cause;
 
@@ -249,7 +249,7 @@ struct Told {
     e.title = title;
     // `because` counts its arguments from {0}; the title's stand behind them.
     e.args = args;
-    e.because = because;
+    e.set_because(because);
     e.args.resize(std::max<std::size_t>(args.size(), 3));
     for (Text& a : title_args) e.args.push_back(std::move(a));
     (kind == EventKind::reassignment && p.reassign_event.v > 0 ? p.reassign_event : cause).write_to(e);
@@ -311,7 +311,7 @@ std::vector<BrokerId> may_lead(const World& world, BrokerId gone) {
   return out;
 }
 
-bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts args, const causes::Causes& cause) {
+bool change(World& world, Slot slot, PartitionChange how, Because because, Texts args, const causes::Causes& cause) {
   Partition& p = world.meta.partition(slot);
   const PartitionStateRef old = p.versions.back().second;
   const Topic& topic = world.meta.topic(p.tp.topic);

@@ -33,7 +33,7 @@ struct Gone {
   BrokerId broker;
   TextId because;   // its partitions change, and the sentence's arguments
   Texts args;
-  EventSeq cause{0};
+  causes::Causes cause;
 };
 void lose(World& world, const std::vector<Gone>& brokers);
 void welcome(World& world, const std::vector<ZookeeperSession>& sessions);
@@ -108,7 +108,7 @@ Result<std::size_t> drain(World& world, BrokerId broker);
 void elect_leaderless(World& world, EventSeq cause);
 
 /// One change of one partition: stores it and reports what changed. False if nothing did.
-bool change(World& world, Slot slot, PartitionChange how, TextId because, Texts args, const causes::Causes& cause);
+bool change(World& world, Slot slot, PartitionChange how, Because because, Texts args, const causes::Causes& cause);
 
 bool leads_something(const World& world, BrokerId broker);
 /// If a starting broker cannot register because the session of its previous process still lasts, when that session ends.

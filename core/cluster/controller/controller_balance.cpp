@@ -35,7 +35,7 @@ void rebalance(World& world) {
     how.election = Election::preferred;
     how.acceptable = alive;
     change(world, Slot{static_cast<std::int32_t>(i)}, std::move(how),
-           "election.cause.auto_preferred"_msg, {shown(world.config.imbalance_check)}, causes::imbalance(world, p));
+           Because("election.cause.auto_preferred"_msg, EventReason::automatic_rebalance), {shown(world.config.imbalance_check)}, causes::imbalance(world, p));
   }
 }
 
@@ -50,7 +50,7 @@ void rebalance_unheard(World& world, BrokerId by, MetadataOffset upto) {
     PartitionChange how;
     how.election = Election::preferred;
     how.acceptable = may_lead(world);
-    if (!change(world, slot, std::move(how), "election.cause.stale_controller"_msg, {std::to_string(by.v)}, causes::imbalance(world, p))) continue;
+    if (!change(world, slot, std::move(how), Because("election.cause.stale_controller"_msg, EventReason::stale_controller), {std::to_string(by.v)}, causes::imbalance(world, p))) continue;
     PartitionState unheard = p.now();
     unheard.untold = true;
     p.versions.back().second = std::make_shared<const PartitionState>(std::move(unheard));

@@ -74,6 +74,7 @@ EventSeq tell_changes(World& world, Event e, const SettingChanges& changes, cons
   for (const auto& [key, value] : changes) {
     e.title = value ? "{0}: {1} = {2}"_msg : "config.reset_to_default"_msg;
     e.args = {who, key, value && is_secret_key(key) ? std::string(kHiddenValue) : value.value_or("")};
+    e.reason = key == "min.insync.replicas" ? EventReason::min_isr_changed : EventReason::unspecified;
     last = report(world, e);
   }
   return last;

@@ -20,7 +20,7 @@ std::vector<BrokerId> may_lead(const World& world, BrokerId gone = kNoBroker);
 void alive_changed(World& world, BrokerRegistration& broker);
 void begin_shutdown(World& world, BrokerRegistration& broker);
 /// Takes `gone` out of every ISR and leadership (generateLeaderAndIsrUpdates); `led_only`: only of partitions that it leads.
-void move_away(World& world, BrokerId gone, TextId because, const Texts& args, EventSeq cause, bool led_only = false);
+void move_away(World& world, BrokerId gone, Because because, const Texts& args, const causes::Causes& cause, bool led_only = false);
 void on_controlled_shutdown(World& world, const msg::Message& message);
 
 /// A line in the event log about a broker, or a partition.

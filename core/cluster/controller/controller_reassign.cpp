@@ -19,7 +19,7 @@ Error elect_one(World& world, Slot slot, cmd::ElectionKind kind) {
   PartitionChange how;
   how.election = preferred ? Election::preferred : Election::unclean;
   how.acceptable = may_lead(world);
-  if (change(world, slot, std::move(how), preferred ? "election.cause.preferred_requested"_msg : "election.cause.unclean_requested"_msg, {},
+  if (change(world, slot, std::move(how), preferred ? Because("election.cause.preferred_requested"_msg, EventReason::preferred_election_requested) : Because("election.cause.unclean_requested"_msg, EventReason::unclean_election_requested), {},
              EventSeq{0}) &&
       (!preferred || world.meta.partition(slot).now().leader == world.meta.partition(slot).now().replicas.front()))
     return {ErrorCode::NONE, ""};
@@ -110,7 +110,7 @@ Status reassign(World& world, const cmd::Reassign& how) {
     change_to.isr = isr;
     world.controller.throttles.erase(p.tp);
     p.reassign_event = tell_topic(world, EventKind::reassignment, *topic, "reassignment.cancelled"_msg, {name});
-    const TextId because = change_to.forced_isr ? "reassignment.cause.cancelled_unclean"_msg : "reassignment.cause.cancelled"_msg;
+    const Because because(change_to.forced_isr ? "reassignment.cause.cancelled_unclean"_msg : "reassignment.cause.cancelled"_msg, EventReason::reassignment_cancelled);
     change(world, slot, std::move(change_to), because, {}, p.reassign_event);
     return Done{};
   }

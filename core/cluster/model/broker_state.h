@@ -57,6 +57,7 @@ struct Replica {
   Slot slot;
   PartitionLog log;
   Offset hw_checkpoint;        // what a crash would leave of the high watermark
+  Offset hw_at_exit;           // The high watermark when the process last ended. Only views use it.
   bool hosted = true;          // false: the replica was moved away or its topic deleted
   std::uint8_t dir = 0;        // Its place in Disks::dirs, while it is hosted.
   Role role = Role::none;
@@ -212,6 +213,8 @@ struct Broker {
   Time compaction = kNever;                   // when it looks at its logs for what to compact; kNever: there is nothing to
 
   bool process_alive() const { return state != ProcessState::stopped && state != ProcessState::killed; }
+  /// Whether its next registration will report an unclean shutdown.
+  bool had_unclean_shutdown() const { return !clean_shutdown && !registered; }
   bool working() const { return state == ProcessState::running || state == ProcessState::shutting_down; }
   Replica* replica(Slot slot) {
     const std::int32_t place = replica_of_slot.find(slot);

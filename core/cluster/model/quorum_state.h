@@ -7,6 +7,7 @@
 
 #include "core/base/random.h"
 #include "core/cluster/model/broker_state.h"
+#include "core/cluster/model/fault_periods.h"
 
 namespace hw {
 
@@ -35,6 +36,7 @@ struct ControllerNode {
   ProcessState state = ProcessState::running;
   std::int64_t generation = 1;      // of that broker's process
   EventSeq state_event{0};          // what put it into this state
+  FaultPeriods outages;
   QuorumRole role = QuorumRole::follower;
   std::int32_t epoch = 1, leader = -1, voted = -1;
   msg::QuorumLog log;

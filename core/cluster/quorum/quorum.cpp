@@ -2,12 +2,14 @@
 #include "core/cluster/quorum/quorum.h"
 
 #include <algorithm>
+#include <bit>
 
 #include <fmt/format.h>
 
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/quorum/quorum_parts.h"
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 
 namespace hw::quorum {
@@ -111,22 +113,26 @@ void go_on(World& world, ControllerNode& c) {
 
 void change_process(World& world, ControllerNode& c, cmd::BrokerVerb verb) {
   const Texts args{std::to_string(c.id)};
+  const auto note_state = [&](EventSeq event, bool down) {
+    c.state_event = event;
+    c.outages.note(event, down, world.now());
+  };
   switch (verb) {
     case cmd::BrokerVerb::stop:
-      c.state_event = tell(world, EventTone::notice, "quorum.controller.stopped"_msg, "quorum.controller.stopped.sigterm"_msg, args);
+      note_state(tell(world, EventTone::notice, "quorum.controller.stopped"_msg, "quorum.controller.stopped.sigterm"_msg, args), true);
       return end_process(world, c, ProcessState::stopped);
     case cmd::BrokerVerb::kill:
-      c.state_event = tell(world, EventTone::loss, "quorum.controller.killed"_msg, "broker.killed.sigkill"_msg, args);
+      note_state(tell(world, EventTone::loss, "quorum.controller.killed"_msg, "broker.killed.sigkill"_msg, args), true);
       return end_process(world, c, ProcessState::killed);
     case cmd::BrokerVerb::pause:
-      c.state_event = tell(world, EventTone::trouble, "quorum.controller.paused"_msg, "broker.paused.sigstop"_msg, args);
+      note_state(tell(world, EventTone::trouble, "quorum.controller.paused"_msg, "broker.paused.sigstop"_msg, args), true);
       c.state = ProcessState::paused;
       return;
     case cmd::BrokerVerb::resume:
-      c.state_event = tell(world, EventTone::good, "quorum.controller.resumed"_msg, "broker.resumed.sigcont"_msg, args);
+      note_state(tell(world, EventTone::good, "quorum.controller.resumed"_msg, "broker.resumed.sigcont"_msg, args), false);
       return go_on(world, c);
     case cmd::BrokerVerb::start:
-      c.state_event = tell(world, EventTone::notice, "quorum.controller.starting"_msg, "broker.starting.log_intact"_msg, args);
+      note_state(tell(world, EventTone::notice, "quorum.controller.starting"_msg, "broker.starting.log_intact"_msg, args), false);
       return begin_start(world, c);
   }
 }
@@ -182,24 +188,14 @@ void wake_at(World& world, ControllerNode& c, Time when) {
   schedule_at(world, when, timer::controller_turn(place_of(world, c)));
 }
 
-EventSeq newest_trouble(const World& world) {
-  EventSeq out = world.heal_event;
-  for (const ControllerNode& c : world.quorum.controllers) {
-    out = std::max({out, c.state_event, c.fault_event});
-    if (const Broker* b = c.combined ? world.broker(BrokerId{c.id}) : nullptr) out = std::max(out, b->state_event);
-  }
-  for (const auto& [link, event] : world.link_events) out = std::max(out, event);
-  return out.v == 0 ? world.quorum.event : out;
-}
-
-EventSeq tell(World& world, EventTone tone, TextId title, TextId because, Texts args) {
+EventSeq tell(World& world, EventTone tone, TextId title, Because because, Texts args) {
   Event e;
   e.kind = EventKind::controller;
   e.tone = tone;
   e.title = title;
-  e.because = because;
+  e.set_because(because);
   e.args = std::move(args);
-  if (!world.outside && world.cause.v == 0) e.cause = newest_trouble(world);
+  if (!world.outside && world.cause.v == 0) causes::quorum_change(world).write_to(e);
   return report(world, std::move(e));
 }
 
@@ -313,17 +309,48 @@ Status can_decide(const World& world) {
                    : "quorum.error.no_active_controller_retry"_msg};
 }
 
-bool can_elect(const World& world, std::int32_t without) {
-  const auto& all = world.quorum.controllers;
-  if (all.empty()) return true;
+namespace {
+
+/// Sets of controllers, as bits by their position in the quorum.
+struct Reach {
+  unsigned voters = 0;
+  /// For each controller, the running voters that it can exchange messages with, including itself.
+  std::vector<unsigned> of;
+  int majority = 0;
+
+  bool elects(unsigned failed) const {
+    for (std::size_t i = 0; i < of.size(); ++i)
+      if (((voters & ~failed) >> i & 1U) != 0 && std::popcount(of[i] & ~failed) >= majority) return true;
+    return false;
+  }
+};
+
+Reach reach_in(const World& world, const std::vector<std::int32_t>& without) {
   const msg::QuorumLog& log = controllers::newest_log(world);
-  const auto can_vote = [&](const ControllerNode& c) { return runs(c) && c.id != without && votes(log, c.id); };
-  return std::any_of(all.begin(), all.end(), [&](const ControllerNode& c) {
-    const auto hear = std::count_if(all.begin(), all.end(), [&](const ControllerNode& other) {
-      return can_vote(other) && (other.id == c.id || (!is_cut(world, node(c), node(other)) && !is_cut(world, node(other), node(c))));
-    });
-    return can_vote(c) && static_cast<std::size_t>(hear) >= majority(log);
-  });
+  std::vector<const ControllerNode*> voters;
+  for (const ControllerNode& c : world.quorum.controllers)
+    if (runs(c) && votes(log, c.id) && std::ranges::find(without, c.id) == without.end()) voters.push_back(&c);
+  Reach reach{(1U << voters.size()) - 1, std::vector<unsigned>(voters.size()), static_cast<int>(majority(log))};
+  for (std::size_t i = 0; i < voters.size(); ++i)
+    for (std::size_t k = 0; k < voters.size(); ++k)
+      if (i == k || (!is_cut(world, node(*voters[i]), node(*voters[k])) && !is_cut(world, node(*voters[k]), node(*voters[i])))) reach.of[i] |= 1U << k;
+  return reach;
+}
+
+}  // namespace
+
+bool can_elect(const World& world, const std::vector<std::int32_t>& without) {
+  return world.quorum.controllers.empty() || reach_in(world, without).elects(0);
+}
+
+std::int32_t failures_tolerated(const World& world) {
+  if (world.quorum.controllers.empty()) return 0;
+  const Reach reach = reach_in(world, {});
+  // There are at most nine voters.
+  int fewest = std::popcount(reach.voters);
+  for (unsigned failed = 0; failed < reach.voters; ++failed)
+    if (std::popcount(failed) < fewest && !reach.elects(failed)) fewest = std::popcount(failed);
+  return fewest - 1;
 }
 
 void decided(World& world) {

@@ -26,8 +26,10 @@ void on_timer(World& world, timer::UncleanCheck);
 
 /// Whether something could be decided now. Errors say why not.
 Status can_decide(const World& world);
-/// Whether so many voters run and hear each other that one of them will lead. `without`: if that one were gone.
-bool can_elect(const World& world, std::int32_t without = -1);
+/// Whether so many voters run and hear each other that one of them will lead. `without`: if those were gone.
+bool can_elect(const World& world, const std::vector<std::int32_t>& without = {});
+/// The largest number of voters of which any can fail while can_elect() stays true. It is -1 if that is false already.
+std::int32_t failures_tolerated(const World& world);
 /// What was asked by hand has been carried out: its record is with all who hear the leader.
 void decided(World& world);
 

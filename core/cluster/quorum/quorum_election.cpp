@@ -37,7 +37,7 @@ void lead(World& world, ControllerNode& c) {
   c.followers.clear();
   for (const ControllerNode& other : world.quorum.controllers)
     if (other.id != c.id && !other.left) c.followers.push_back({other.id, -1, 0, world.now(), Time{-1}, 0});
-  world.quorum.event = tell(world, EventTone::notice, "quorum.leader_elected"_msg, "quorum.leader_elected.majority_voted"_msg,
+  world.quorum.event = tell(world, EventTone::notice, "quorum.leader_elected"_msg, Because("quorum.leader_elected.majority_voted"_msg, EventReason::controller_elected),
                             {std::to_string(c.id), std::to_string(c.epoch)});
   for (const QuorumFollower& f : c.followers) send(world, node(c), controller_node(f.id), 0, false, msg::BeginQuorumEpoch{c.epoch});
   append(world, c, {});

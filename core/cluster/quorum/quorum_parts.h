@@ -26,8 +26,7 @@ void begin_start(World& world, ControllerNode& c);
 void wake_at(World& world, ControllerNode& c, Time when);
 
 /// A line in the event log. Cause: what happened last to a controller, or to a way between nodes.
-EventSeq tell(World& world, EventTone tone, TextId title, TextId because, Texts args);
-EventSeq newest_trouble(const World& world);
+EventSeq tell(World& world, EventTone tone, TextId title, Because because, Texts args);
 
 // --- quorum_election.cpp
 /// Hears of a newer epoch, in which nobody leads that it knows of.

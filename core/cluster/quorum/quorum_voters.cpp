@@ -192,7 +192,7 @@ Status slow_disk(World& world, std::int32_t id, Duration delay) {
   ControllerNode* c = find(world, id);
   if (c == nullptr || c->left) return no_such(world, id);
   c->disk_delay = delay;
-  c->fault_event = tell(world, EventTone::notice, delay.us > 0 ? "fault.controller_disk_delayed"_msg : "fault.controller_disk_delay_cleared"_msg, "",
+  c->fault_event = tell(world, EventTone::notice, delay.us > 0 ? "fault.controller_disk_delayed"_msg : "fault.controller_disk_delay_cleared"_msg, {},
                         {std::to_string(id), shown(delay)});
   if (delay.us > 0) return Done{};
   for (auto& [end, decision] : c->writing) end = std::min(end, world.now());

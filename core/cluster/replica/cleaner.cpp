@@ -56,6 +56,7 @@ void tell(World& world, const Broker& broker, const Replica& r, const Cleaned& c
   e.partition = r.tp;
   e.count = cleaned.before - cleaned.after;
   e.title = "log.compacted"_msg;
+  e.reason = EventReason::log_cleanup;
   e.because = "log.compacted.superseded_or_expired"_msg;
   e.args = {world.meta.name_of(r.tp), std::to_string(e.count), std::to_string(cleaned.before)};
   e.cause = causes::settings(world, world.meta.topic(r.tp.topic));

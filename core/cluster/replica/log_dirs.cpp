@@ -105,7 +105,8 @@ Status replace_disks(World& world, Broker& broker) {
   }
   for (Replica& r : broker.replicas) {
     if (!r.hosted) continue;
-    replica::truncate(world, broker, r, r.log.start(), "log.truncated.disk_replaced"_msg, {std::to_string(broker.id.v)}, replaced);
+    replica::truncate(world, broker, r, r.log.start(), Because("log.truncated.disk_replaced"_msg, EventReason::disk_replaced),
+                      {std::to_string(broker.id.v)}, replaced);
     r.log.reset_to(Offset{0});
     r.hw_checkpoint = Offset{0};
     touch(world, r.tp);

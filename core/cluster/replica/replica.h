@@ -42,7 +42,7 @@ void min_isr_changed(World& world, Slot slot);
 
 /// Cuts a follower's log and reports it. `because` as in Event, with its arguments. Where it was no election that led to it but a
 /// power loss, `power_loss` is that one's event.
-void truncate(World& world, Broker& broker, Replica& r, Offset to, TextId because, Texts args,
+void truncate(World& world, Broker& broker, Replica& r, Offset to, Because because, Texts args,
               EventSeq power_loss = EventSeq{0});
 
 }  // namespace hw::replica

@@ -166,6 +166,7 @@ void process_ended(World& world, Broker& broker, bool clean) {
   ports::coordinators_gone(world, broker);
   for (Replica& r : broker.replicas) {
     if (!r.hosted) continue;
+    r.hw_at_exit = r.log.high_watermark();
     if (clean)
       r.hw_checkpoint = r.log.high_watermark();
     else
@@ -192,7 +193,7 @@ void process_ended(World& world, Broker& broker, bool clean) {
   broker.topics_asked.clear();
 }
 
-void truncate(World& world, Broker& broker, Replica& r, Offset to, TextId because, Texts args, EventSeq power_loss) {
+void truncate(World& world, Broker& broker, Replica& r, Offset to, Because because, Texts args, EventSeq power_loss) {
   if (to >= r.log.end()) {
     r.log.truncate_to(to);
     return;
@@ -207,7 +208,7 @@ void truncate(World& world, Broker& broker, Replica& r, Offset to, TextId becaus
   e.partition = r.tp;
   e.count = removed;
   e.title = "replica.truncated"_msg;
-  e.because = because;
+  e.set_because(because);
   e.args = std::move(args);
   e.args.resize(3);
   for (const std::string& s : {std::to_string(broker.id.v), std::to_string(removed), world.meta.name_of(r.tp), std::to_string(before.v),

@@ -51,6 +51,7 @@ void tell(World& world, const Broker& broker, const Replica& r, Offset from, Tex
   e.partition = r.tp;
   e.count = r.log.start() - from;
   e.title = "log.records_deleted"_msg;
+  e.reason = EventReason::log_cleanup;
   e.because = because;
   e.args = std::move(args);
   e.args.resize(3);

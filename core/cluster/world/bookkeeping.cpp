@@ -1,4 +1,5 @@
 #include "core/cluster/world/bookkeeping.h"
+#include "core/cluster/world/causes.h"
 
 #include <algorithm>
 #include <utility>
@@ -64,18 +65,6 @@ void report_change(World& world, const Broker& leader, const Replica& r, const L
   tell(EventKind::records_back, change.back, "records.recovered"_msg, "records.recovered.on_new_leader"_msg, false);
 }
 
-// The election that began an epoch. A newer one may have been held before its leader heard of it.
-EventSeq election_of(const World& world, const Partition& p, LeaderEpoch epoch) {
-  constexpr std::int64_t kFar = 1000;
-  for (std::int64_t seq = p.leader_event.v; seq > std::max<std::int64_t>(0, p.leader_event.v - kFar); --seq) {
-    const Event* e = world.event(EventSeq{seq});
-    if (e == nullptr) break;
-    const auto* election = e->partition == p.tp ? e->knows<fact::Election>() : nullptr;
-    if (election != nullptr && election->epoch <= epoch) return e->seq;
-  }
-  return p.leader_event;
-}
-
 }  // namespace
 
 void took_over(World& world, const Broker& broker, Replica& r) {
@@ -88,7 +77,7 @@ void took_over(World& world, const Broker& broker, Replica& r) {
   p.last_leader_epoch = r.epoch;
   if (world.clients_still) return;  // the ledger is left out of that copy
   // Who leads again and lacks what it had lost it itself.
-  const EventSeq why = before == broker.id && cut.v > 0 ? cut : election_of(world, p, r.epoch);
+  const EventSeq why = before == broker.id && cut.v > 0 ? cut : causes::election_of(world, p, r.epoch);
   const Ledger::Change change = world.ledger.took_over(r.slot, r.tp, r.log, why);
   world.ledger.note_holders(change.runs.size(), [&](const LostRun& run) { return holders_of(world, r, run, before); });
   report_change(world, broker, r, change, why);
@@ -118,8 +107,11 @@ void acked(World& world, std::int64_t batch, const Acked& how, std::optional<std
   e.client = lost->producer;
   e.broker = how.by;
   e.count = lost->count;
-  e.cause = lost->election;
+  causes::Causes elections = lost->election;
+  elections.add(causes::new_leader(world, p, how.by));
+  elections.write_to(e);
   e.title = "records.lost.acknowledged_by_old_leader"_msg;
+  e.reason = EventReason::deposed_leader;
   e.because = "records.lost.missing_on_new_leader"_msg;
   e.args = {world.meta.name_of(lost->tp), std::to_string(how.by.v), std::to_string(lost->first.v), std::to_string(p.last_leader.v),
             std::to_string(p.last_leader_epoch.v)};

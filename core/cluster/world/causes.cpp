@@ -29,6 +29,20 @@ EventSeq connection(const World& world, std::int32_t id) {
   return gone == world.external.gone.end() ? EventSeq{0} : gone->second;
 }
 
+// A search for an earlier event gives up after this many, because one failure can emit an event for each of thousands of partitions.
+constexpr std::int64_t kEventsSearched = 1000;
+
+/// The partition's newest event up to `from` that fits, or 0.
+template <class Fits>
+EventSeq latest_of(const World& world, TopicPartition tp, EventSeq from, const Fits& fits) {
+  for (std::int64_t seq = from.v; seq > from.v - kEventsSearched; --seq) {
+    const Event* e = world.event(EventSeq{seq});
+    if (e == nullptr) break;
+    if (e->partition == tp && fits(*e)) return e->seq;
+  }
+  return EventSeq{0};
+}
+
 /// The faults that held at some moment from `since` on. The newest is first, because it describes the present state.
 Causes held_since(const FaultPeriods& periods, Time since) {
   Causes out;
@@ -175,27 +189,39 @@ Causes faults_of_follower(const World& world, Slot slot, BrokerId leader, const 
   return out;
 }
 
-/// Why the ISR is too small: what keeps out as many replicas as it lacks, beginning with those that the last change removed.
+/// The changes that gave min.insync.replicas its present value.
+Causes min_isr_changes(const World& world, const Topic& topic) {
+  const std::int64_t newest_change = newest(topic.config_event, world.controller.config_event).v;
+  Causes out;
+  for (std::int64_t seq = newest_change; seq > newest_change - kEventsSearched && world.event(EventSeq{seq}) != nullptr; --seq) {
+    const Event& e = *world.event(EventSeq{seq});
+    if (e.reason != EventReason::min_isr_changed || (e.partition.topic.v >= 0 && e.partition.topic != topic.index)) continue;
+    if (out.first().v > 0 && e.args != world.event(out.first())->args) break;
+    out.add(e.seq);
+  }
+  return out;
+}
+
+/// Why the ISR is too small: what keeps each missing replica out of it.
 Causes small_isr(const World& world, const Partition& partition, Slot slot) {
   const PartitionState& s = partition.now();
-  const Event* last = world.event(partition.isr_event);
-  const auto* change = last == nullptr ? nullptr : last->knows<fact::Isr>();
-  std::vector<BrokerId> missing = change == nullptr ? std::vector<BrokerId>{} : change->from;
-  missing.insert(missing.end(), s.replicas.begin(), s.replicas.end());
-  std::vector<BrokerId> enough = s.isr;
   const Topic& topic = world.meta.topic(partition.tp.topic);
-  const auto wanted = static_cast<std::size_t>(min_isr_of(world, topic));
   Causes out = partition.isr_event;
-  for (const BrokerId id : missing) {
-    if (enough.size() >= wanted || contains(enough, id) || !contains(s.replicas, id)) continue;
-    enough.push_back(id);
+  // The ISR may have grown while the error was on its way.
+  const Event* last = world.event(partition.isr_event);
+  const auto* change = last != nullptr && world.now() - last->time < secs(1) ? last->knows<fact::Isr>() : nullptr;
+  for (const BrokerId id : s.replicas) {
     const Broker& broker = *world.broker(id);
+    if (change != nullptr && contains(change->to, id) && !contains(change->from, id)) out.add(last_outage(broker));
+    if (contains(s.isr, id)) continue;
     if (contains(s.adding, id)) out.add(partition.reassign_event);
     out.add(faults_of_follower(world, slot, s.leader, broker, world.now()));
     if (world.meta.broker(id)->fenced) out.add(silence(world, broker));
+    // The fault that removed it may have ended, while another keeps it from catching up.
+    if (broker.working()) out.add(removal_from_isr(world, partition, id));
   }
-  const EventSeq setting = settings(world, topic);
-  if (out.first().v == 0 || (setting > partition.isr_event && setting != topic.event)) out.add(setting);
+  out.add(min_isr_changes(world, topic));
+  if (out.first().v == 0) out.add(settings(world, topic));
   return out;
 }
 
@@ -224,22 +250,79 @@ EventSeq catching_up(const World& world, const Partition& partition, Slot slot, 
   return elected ? newest(out, partition.leader_event) : out;
 }
 
-Causes new_leader(const World& world, const Partition& partition, BrokerId former) {
-  constexpr std::int64_t kEventsSearched = 1000;
-  Causes out = partition.leader_event;
-  for (std::int64_t seq = partition.leader_event.v; seq > partition.leader_event.v - kEventsSearched; --seq) {
-    const Event* e = world.event(EventSeq{seq});
-    if (e == nullptr) break;
-    const auto* election = e->partition == partition.tp ? e->knows<fact::Election>() : nullptr;
-    if (election == nullptr || election->from != former) continue;
-    out.add(e->seq);
-    break;
-  }
+Causes joining(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower) {
+  Causes out = catching_up(world, partition, slot, leader, follower);
+  const Broker* b = world.broker(follower);
+  // A slow follower can catch up now and then. The fault that made it leave is then also why it joins.
+  if (b != nullptr && held_since(b->slowdowns, kNever).has(out.first())) out.add(held_since(b->slowdowns, kNever));
   return out;
+}
+
+Causes last_outage(const Broker& broker) {
+  return broker.outages.recent.empty() ? Causes() : held_since(broker.outages, broker.outages.recent.back().until);
+}
+
+namespace {
+
+Causes quorum_faults_since(const World& world, Time since) {
+  EventSeq latest{0};
+  Causes faults;
+  std::vector<NodeId> nodes{kControllerNode};
+  for (const ControllerNode& c : world.quorum.controllers) {
+    const Broker* host = c.combined ? world.broker(BrokerId{c.id}) : nullptr;
+    latest = std::max({latest, c.state_event, c.fault_event, host == nullptr ? EventSeq{0} : host->state_event});
+    faults.add(held_since(host == nullptr ? c.outages : host->outages, since));
+    nodes.push_back(controller_node(c.id));
+    if (host != nullptr) nodes.push_back(node(host->id));
+  }
+  for (std::size_t a = 0; a < nodes.size(); ++a) {
+    for (std::size_t b = 0; b < a; ++b) {
+      const Causes cuts = link_faults_since(world, nodes[a], nodes[b], since);
+      if (cuts.first().v > 0) latest = newest(latest, link_is_faulty(world, nodes[a], nodes[b]) ? cuts.first() : link(world, nodes[a], nodes[b]));
+      faults.add(cuts);
+    }
+  }
+  Causes out = latest;
+  out.add(faults);
+  return out;
+}
+
+}  // namespace
+
+Causes quorum_change(const World& world) {
+  // An election usually comes within this time of the end of the fault that made it necessary. Split votes can take longer.
+  constexpr Duration kElectionTime = secs(10);
+  const Event* previous = world.event(world.quorum.event);
+  Causes out = quorum_faults_since(world, world.now() - kElectionTime);
+  if (out.all().size() < 2) out.add(quorum_faults_since(world, previous == nullptr ? Time{} : previous->time));
+  return out.first().v > 0 ? out : world.quorum.event;
+}
+
+Causes new_leader(const World& world, const Partition& partition, BrokerId former) {
+  Causes out = partition.leader_event;
+  out.add(latest_of(world, partition.tp, partition.leader_event, [former](const Event& e) {
+    return e.knows<fact::Election>() != nullptr && e.knows<fact::Election>()->from == former;
+  }));
+  return out;
+}
+
+EventSeq election_of(const World& world, const Partition& partition, LeaderEpoch epoch) {
+  const EventSeq found = latest_of(world, partition.tp, partition.leader_event, [epoch](const Event& e) {
+    return e.knows<fact::Election>() != nullptr && e.knows<fact::Election>()->epoch <= epoch;
+  });
+  return found.v > 0 ? found : partition.leader_event;
+}
+
+EventSeq removal_from_isr(const World& world, const Partition& partition, BrokerId broker) {
+  return latest_of(world, partition.tp, partition.isr_event, [broker](const Event& e) {
+    const auto* isr = e.knows<fact::Isr>();
+    return isr != nullptr && contains(isr->from, broker) && !contains(isr->to, broker);
+  });
 }
 
 Causes imbalance(const World& world, const Partition& partition) {
   Causes out = newest(partition.leader_event, partition.reassign_event);
+  if (out.first() == partition.leader_event) out.add(new_leader(world, partition, partition.now().replicas.front()));
   // A later outage would have moved the leadership too.
   if (const Event* moved = world.event(out.first())) out.add(held_since(world.broker(partition.now().replicas.front())->outages, moved->time));
   return out;
@@ -296,8 +379,16 @@ Causes produce_error(const World& world, const Producer& p, TopicPartition tp, B
     if (const Broker* b = world.broker(id); b != nullptr && id != leader) stalled.add(faults_of_follower(world, slot, leader, *b, world.now()));
   if (const Broker* b = world.broker(s.leader)) stalled.add(held_since(b->outages, world.now()));
   // Records also expire while they are rejected again and again.
-  if (error == ErrorCode::REQUEST_TIMED_OUT && s.leader.v >= 0 && std::ssize(s.isr) < effective_min_isr(world, topic, s.replicas.size()))
+  if (error == ErrorCode::REQUEST_TIMED_OUT && std::ssize(s.isr) < effective_min_isr(world, topic, s.replicas.size()))
     stalled.add(small_isr(world, partition, slot));
+  // The fault that made a request wait may have ended before the request timed out.
+  if (stalled.first().v == 0 && error == ErrorCode::REQUEST_TIMED_OUT && p.settings != nullptr) {
+    const Time sent = world.now() - p.settings->request_timeout;
+    for (BrokerId id : s.replicas) {
+      stalled.add(faults_of_follower(world, slot, leader, *world.broker(id), sent));
+      stalled.add(controller_link_faults(world, *world.broker(id), sent));
+    }
+  }
   if (stalled.first().v > 0) return stalled;
   for (BrokerId id : s.isr)
     if (const Broker* b = world.broker(id); b != nullptr && b->sending.bytes + b->receiving.bytes > 0) return b->fault_event;

@@ -48,8 +48,18 @@ EventSeq return_of(const World& world, const Broker& broker);
 Causes lag(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
 /// The newest event that can have let a follower catch up.
 EventSeq catching_up(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
+/// Why a follower joins the ISR.
+Causes joining(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
+/// The actions behind the broker's present or most recent outage.
+Causes last_outage(const Broker& broker);
+/// What made the controllers elect a leader, or lose one.
+Causes quorum_change(const World& world);
 /// The partition's latest election, and the one in which `former` lost the leadership.
 Causes new_leader(const World& world, const Partition& partition, BrokerId former);
+/// The election that began an epoch. A newer one may have been held before its leader heard of it.
+EventSeq election_of(const World& world, const Partition& partition, LeaderEpoch epoch);
+/// The ISR change that last removed the broker, or 0.
+EventSeq removal_from_isr(const World& world, const Partition& partition, BrokerId broker);
 /// What took the leadership from the preferred replica, or made another replica the preferred one.
 Causes imbalance(const World& world, const Partition& partition);
 /// What a person or a real client did last to the client of that name (a member of a group).

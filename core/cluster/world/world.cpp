@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/duration_text.h"
 #include "core/cluster/world/bandwidth.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/injected.h"
@@ -231,12 +232,7 @@ std::string join(const std::vector<BrokerId>& ids) {
   return out;
 }
 
-std::string shown(Duration span) {
-  if (span.us % 1000000 == 0) return fmt::format("{} s", span.us / 1000000);
-  if (span.us >= 10000000) return fmt::format("{:.1f} s", span.seconds());
-  if (span.us >= 1000) return fmt::format("{} ms", span.us / 1000);
-  return fmt::format("{} us", span.us);
-}
+std::string shown(Duration span) { return duration_text(span, Precision::exact); }
 
 std::string shown(ErrorCode error) { return error == ErrorCode::NONE ? std::string() : std::string(error_name(error)); }
 

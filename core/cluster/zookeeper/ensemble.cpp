@@ -99,7 +99,7 @@ void on_claim(World& world, const msg::Message& m) {
     ++z.epoch;
     z.controller = s.broker;
     z.event = tell(world, EventKind::controller, EventTone::notice, s.broker, "zookeeper.controller_elected"_msg,
-                   "zookeeper.controller_elected.created_znode"_msg, {std::to_string(s.broker.v), std::to_string(z.epoch)}, std::max(z.event, s.event));
+                   Because("zookeeper.controller_elected.created_znode"_msg, EventReason::controller_elected), {std::to_string(s.broker.v), std::to_string(z.epoch)}, std::max(z.event, s.event));
   }
   answer(world, m, msg::ClaimAnswer{z.controller.v, z.epoch});
 }
@@ -151,13 +151,13 @@ bool reaches_zookeeper(const World& world, BrokerId broker) {
   return world.zookeeper.runs && !is_cut(world, node(broker), kZookeeperNode) && !is_cut(world, kZookeeperNode, node(broker));
 }
 
-EventSeq tell(World& world, EventKind kind, EventTone tone, BrokerId broker, TextId title, TextId because, Texts args, const causes::Causes& cause) {
+EventSeq tell(World& world, EventKind kind, EventTone tone, BrokerId broker, TextId title, Because because, Texts args, const causes::Causes& cause) {
   Event e;
   e.kind = kind;
   e.tone = tone;
   e.broker = broker;
   e.title = title;
-  e.because = because;
+  e.set_because(because);
   e.args = std::move(args);
   cause.write_to(e);
   return report(world, std::move(e));

@@ -34,7 +34,9 @@ void follow_sessions(World& world, ZookeeperSession& host, EventSeq read) {
     one.broker = s.broker;
     one.because = "zookeeper.broker_down.no_session"_msg;
     one.args = {std::to_string(s.broker.v)};
-    one.cause = s.event;
+    // If it has a new session already, the event of that session is not why the old one ended.
+    one.cause = s.alive ? causes::last_outage(*world.broker(s.broker)) : s.event;
+    if (one.cause.first().v == 0) one.cause = s.event;
     if (read.v > 0) {
       one.because = "zookeeper.broker_down.no_controller"_msg;
       one.args.push_back(shown(world.now() - (s.alive ? world.now() : s.ended)));

@@ -1,6 +1,7 @@
 #include "core/scenario/run/former_output.h"
 
 #include <array>
+#include <sstream>
 #include <string_view>
 #include <utility>
 
@@ -23,16 +24,50 @@ std::string with_former_explanations(std::string out) {
   return out;
 }
 
+void erase_lines_with(const std::string& words, std::string& text) {
+  for (std::size_t at = text.find(words); at != std::string::npos; at = text.find(words)) {
+    const std::size_t before = text.rfind('\n', at);
+    const std::size_t after = text.find('\n', at);
+    if (before == std::string::npos) {
+      text.erase(0, after == std::string::npos ? after : after + 1);
+    } else {
+      text.erase(before, after == std::string::npos ? after : after - before);
+    }
+  }
+}
+
+/// Removes what `why` and `future` have listed since 0.4.0: further causes and repairs, and producers that write again.
+std::string without_further_lines(std::string output, const std::string& expected) {
+  erase_lines_with(english("why.fix.further_repairs"_msg, ""), output);
+  const std::string resumes = wording_of("forecast.producer_resumes"_msg);
+  erase_lines_with(resumes.substr(resumes.find('}') + 1), output);
+  const std::string caveat = std::string("; ") + wording_of("why.cost.longer_outage"_msg);
+  if (const std::size_t at = output.find(caveat); at != std::string::npos) output.erase(at, caveat.size());
+  const std::string label = "s  event ";
+  std::string out;
+  std::istringstream lines(output);
+  for (std::string line; std::getline(lines, line);) {
+    const std::size_t at = line.find(label);
+    const std::string event = at == std::string::npos ? "" : line.substr(at + 1, line.find(' ', at + label.size()) - at);
+    if (expected.find(event) != std::string::npos) out += (out.empty() ? "" : "\n") + line;
+  }
+  return out;
+}
+
 }  // namespace
 
 bool FormerOutput::matches(std::size_t index, const std::string& output) {
   const std::string expected = scenario_.steps[index].expected.value_or("");
-  if (output_matches(expected, output) || output_matches(expected, without_later_additions(output))) return true;
-  if (output_matches(expected, with_former_explanations(output))) return true;
+  const auto matches_former = [&expected](const std::string& text) {
+    const std::string shorter = without_further_lines(text, expected);
+    return output_matches(expected, without_later_additions(text)) || output_matches(expected, shorter) ||
+           output_matches(expected, without_later_additions(shorter));
+  };
+  if (output_matches(expected, output) || matches_former(output) || matches_former(with_former_explanations(output))) return true;
   const FormerWording former;
   std::string former_output;
   for (; next_ <= index; ++next_) former_output = session_.execute(scenario_.steps[next_].commands).output;
-  return output_matches(expected, without_later_additions(former_output));
+  return matches_former(former_output);
 }
 
 std::string without_later_additions(const std::string& output) {

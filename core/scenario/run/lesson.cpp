@@ -90,10 +90,13 @@ std::string language_list() { return fmt::format("{}", fmt::join(kLessonLanguage
 }  // namespace
 
 const std::string& LessonText::of(std::string_view language) const {
-  if (!language.starts_with("zh")) return in[0];
+  std::array<std::size_t, 3> order{0, 1, 2};
+  if (language.starts_with("zh")) order = {2, 1, 0};
   for (const std::string_view region : {"TW", "HK", "MO", "Hant"})
-    if (language.find(region) != std::string_view::npos) return in[1];
-  return in[2];
+    if (language.starts_with("zh") && language.find(region) != std::string_view::npos) order = {1, 2, 0};
+  for (const std::size_t place : order)
+    if (!in[place].empty()) return in[place];
+  return in[0];
 }
 
 std::size_t LessonReader::directive(std::size_t line) {
@@ -359,10 +362,10 @@ LessonText LessonReader::read_text(std::size_t line, std::string_view directive,
     }
   for (std::size_t place = 0; place < seen.size(); ++place) {
     while (out.in[place].ends_with('\n')) out.in[place].pop_back();
-    if (!seen[place]) say_(line, fmt::format("this {} has no text in {}", directive, kLessonLanguages[place]));
-    else if (out.in[place].empty())
+    if (seen[place] && out.in[place].empty())
       say_(line, fmt::format("the text of this {} in {} is empty", directive, kLessonLanguages[place]));
   }
+  if (std::ranges::count(seen, true) == 0) say_(line, fmt::format("this {} has no text in {}", directive, fmt::join(kLessonLanguages, " or ")));
   return out;
 }
 

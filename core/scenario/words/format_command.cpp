@@ -80,6 +80,7 @@ std::string text(const cmd::Why& c) {
     case cmd::Why::About::lost:
       return "why lost " + format_partition(c.partition) + (c.offset ? fmt::format(" {}", c.offset->v) : "");
     case cmd::Why::About::error: return "why error " + in_quotes(c.client);
+    case cmd::Why::About::leader: return fmt::format("why leader {} {}", format_partition(c.partition), c.broker.v);
   }
   return "why";
 }

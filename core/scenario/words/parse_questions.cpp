@@ -94,7 +94,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Groups>) {
 void by_hand::read(Reader& reader, Commands& out, As<cmd::Why>) {
   constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
   cmd::Why why;
-  switch (reader.keyword({"event N", "lost TOPIC-N [OFFSET]", "error CLIENT"})) {
+  switch (reader.keyword({"event N", "lost TOPIC-N [OFFSET]", "error CLIENT", "leader TOPIC-N BROKER"})) {
     case 0:
       why.event = EventSeq{read_integer(reader.next("the event's number").text, "event", 1, kMost)};
       break;
@@ -102,6 +102,11 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Why>) {
       why.about = cmd::Why::About::lost;
       why.partition = reader.partition();
       if (!reader.at_end()) why.offset = Offset{read_integer(reader.next("an offset").text, "offset", 0, kMost)};
+      break;
+    case 3:
+      why.about = cmd::Why::About::leader;
+      why.partition = reader.partition();
+      why.broker = read_broker(reader.next("a broker id").text);
       break;
     default:
       why.about = cmd::Why::About::error;

@@ -201,7 +201,7 @@ class TestLayout : public QObject {
   }
   void distantRetentionIsNoAlarm() {
     api::GroupPartitionView partition{.owner = ConsumerIndex{2}, .lag = 500, .retention_overtakes_at = Time{} + secs(7 * 86400)};
-    QCOMPARE(lagOutlookTexts(partition, {}), (QStringList{"retention overtakes it in 168 h", "growing"}));
+    QCOMPARE(lagOutlookTexts(partition, {}), (QStringList{"retention overtakes it in 7 d", "growing"}));
     QCOMPARE(lagOutlookTone(partition, {}), Tone::notice);
     QCOMPARE(lagOutlookTone(partition, *partition.retention_overtakes_at - secs(40)), Tone::loss);
     partition.owner = ConsumerIndex{-1};

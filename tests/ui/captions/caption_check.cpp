@@ -33,9 +33,7 @@ bool isUnreachable(const api::PartitionView& partition) {
 }
 bool isServed(const api::PartitionView& partition) { return !isOffline(partition) && !isUnreachable(partition); }
 bool rejectsWrites(const api::PartitionView& partition) { return isServed(partition) && partition.under_min_isr; }
-bool lacksReplicas(const api::PartitionView& partition) {
-  return isServed(partition) && !partition.under_min_isr && partition.under_replicated;
-}
+bool lacksReplicas(const api::PartitionView& partition) { return partition.under_replicated; }
 
 class CaptionChecker {
  public:
@@ -48,6 +46,7 @@ class CaptionChecker {
     addNewLeaderRule();
     addIsrRule();
     addLossRules();
+    addDivergenceRule();
     addElectionRules();
     addOutageRules();
     addOutageDetailRules();
@@ -72,7 +71,14 @@ class CaptionChecker {
 
   /// A cause that stands before effects must have led to a change of a partition.
   bool everyCauseHadEffects() const {
-    return !names_effects_ || std::ranges::all_of(causes_, [this](EventSeq cause) { return hasEffects(cause); });
+    const auto silences_leader = [this](EventSeq cause) {
+      const BrokerId broker = evidence_.events.at(static_cast<std::size_t>(cause.v - 1)).broker;
+      return count([broker](const api::PartitionView& partition) {
+               return isUnreachable(partition) && partition.leader == broker;
+             }) > 0;
+    };
+    return !names_effects_ ||
+           std::ranges::all_of(causes_, [&](EventSeq cause) { return hasEffects(cause) || silences_leader(cause); });
   }
 
   void beginExplanation() { in_headline_ = false; }
@@ -232,6 +238,17 @@ class CaptionChecker {
     });
   }
 
+  void addDivergenceRule() {
+    rule("divergent records", "Of # divergent records?: # acknowledged and lost, # that the old leader had not acknowledged",
+         [this](const Words& w) {
+           std::int64_t divergent = 0;
+           for (const auto& [id, partition] : partitions_)
+             for (const api::ReplicaView& replica : partition->replicas)
+               if (replica.divergent_from.v >= 0) divergent += replica.leo - replica.divergent_from;
+           return w[0].toInt() == w[1].toInt() + w[2].toInt() && w[0].toInt() <= divergent;
+         });
+  }
+
   void addLossRules() {
     rule("earlier loss", "This run has lost # records?", [this](const Words& w) {
       std::int64_t lost = 0;
@@ -327,9 +344,18 @@ class CaptionChecker {
   void addOutageDetailRules() {
     rule("other outages", "# more from other causes", [this](const Words& w) { return w[0].toInt() == other_outages_; });
     rule("no replica", "No in-sync replica is available", [this](const Words&) { return count(isOffline) > 0; });
-    rule("awaited brokers", "A clean election waits for IDS", [this](const Words& w) {
-      return idSetOf(w[0]) ==
-             replicasWhere(isOffline, [](const api::ReplicaView& replica) { return replica.in_isr || replica.in_elr; });
+    // sim.Promises carries out these three. Here it is enough that the words name replicas that can matter.
+    const auto is_eligible = [](const api::ReplicaView& replica) { return replica.in_isr || replica.in_elr; };
+    rule("awaited brokers", "A clean election waits for IDS", [this, is_eligible](const Words& w) {
+      return std::ranges::includes(replicasWhere(isOffline, is_eligible), idSetOf(w[0]));
+    });
+    rule("awaited crashed brokers",
+         "After an unclean shutdown, # partitions? can only get an unclean election, which waits for IDS", [this](const Words& w) {
+           const auto is_down = [](const api::ReplicaView& replica) { return !replica.online; };
+           return w[0].toInt() <= count(isOffline) && std::ranges::includes(replicasWhere(isOffline, is_down), idSetOf(w[1]));
+         });
+    rule("any replica", "Unclean election is enabled, so any replica that returns first is elected", [this](const Words&) {
+      return std::ranges::any_of(now_.topics, [](const auto& topic) { return topic->unclean_enabled; });
     });
     rule("awaited session", "No leader is elected until the sessions? of IDS times? out", [this](const Words& w) {
       return std::ranges::includes(replicasWhere(isUnreachable, [](const api::ReplicaView& replica) { return replica.leader; }),
@@ -404,8 +430,6 @@ class CaptionChecker {
     });
     rule("stalled producer", R"(Producer (\S+) is stalled: # records? waiting, for up to .*)",
          [this](const Words& w) { return producerNamed(now_, w[0].toStdString())->unanswered == w[1].toInt(); });
-    rule("waiting producer", R"(Producer (\S+) is waiting for a response)",
-         [this](const Words& w) { return producerNamed(now_, w[0].toStdString())->waits_since.has_value(); });
     rule("producer error", R"(Producer (\S+) got (\w+))",
          [this](const Words& w) { return producerNamed(now_, w[0].toStdString())->last_error == w[1].toStdString(); });
     rule("slow member", "Each commit waits for IDS, which the ISR still includes", [this](const Words& w) {
@@ -414,8 +438,10 @@ class CaptionChecker {
     });
     rule("reassurance", "All replicas are in sync", [this](const Words&) { return !somethingIsStuck(); });
     rule("general fact",
-         "(?:The high watermark waits for every ISR member|acks=all (?:is blocked|gets REQUEST_TIMED_OUT)|acks=1 continues|"
-         "Consumers see nothing new|A follower joins the ISR when it has caught up with the leader)",
+         "(?:The high watermark waits for every ISR member|acks=all (?:is blocked(?: on the stalled partitions)?|is delayed|gets "
+         "REQUEST_TIMED_OUT)|acks=1 continues|"
+         "Consumers see (?:nothing new(?: on the stalled partitions)?|those records late)|A follower joins the ISR when it has "
+         "caught up with the leader)",
          [](const Words&) { return true; });
     rule("frozen", "The replica on broker # is frozen", [this](const Words& w) {
       return replicasWhere(isServed, [](const api::ReplicaView& replica) { return replica.frozen; })

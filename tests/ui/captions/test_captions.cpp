@@ -10,6 +10,7 @@
 #include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/language/language.h"
+#include "ui/models/event_model.h"
 #include "ui/shared/text.h"
 #include "ui/timebar/next_line.h"
 
@@ -47,7 +48,7 @@ class NarratedRun {
 
   std::shared_ptr<const api::Snapshot> now() const { return now_; }
   const std::vector<Event>& events() const { return events_; }
-  CaptionText caption() const { return narrate(*now_, recentEventsOf(model_, *now_)); }
+  CaptionText caption() const { return narrate(*now_, explain::recent_events_of(model_.log(), *now_)); }
   QString headline() const { return caption().headline.value(0); }
   QString explanation() const { return caption().explanation.value(0); }
   QString nextLine() const {
@@ -192,7 +193,7 @@ class TestCaptions : public QObject, private HandWindow {
              "continues. Consumers see nothing new.");
     QCOMPARE(run.nextLine(),
              "Next, in 18.0 s: broker 2 leaves the ISR of orders-0. The ISR keeps 2 replicas, enough for min ISR 2, so commits "
-             "resume. The 30 s lag limit is checked every 15 s.");
+             "resume. The 30 s lag limit is checked every 15 s. In 18.0 s: producer checkout writes again.");
     QCOMPARE(text::title(run.events().at(static_cast<std::size_t>(run.caption().subject.v - 1))),
              "Broker 2's fetches are delayed by 60 s");
   }
@@ -270,6 +271,69 @@ class TestCaptions : public QObject, private HandWindow {
     QCOMPARE(wrong("Broker 2 running.", "The session of broker 0 timed out after 9 s. All replicas are in sync."), 2);
   }
 
+  void noCleanElectionIsPromisedAfterACrash() {
+    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2 min.insync.replicas=2", "advance 2s",
+                     "kill broker 2", "advance 12s", "kill broker 1", "advance 12s", "kill broker 0", "advance 12s"});
+    QVERIFY2(run.explanation().contains("can only get an unclean election, which waits for brokers 0, 1."),
+             qPrintable(run.explanation()));
+    QVERIFY(!run.explanation().contains("A clean election"));
+  }
+
+  void theHeadlineNamesTheBrokerThatIsDown() {
+    NarratedRun run(threePartitions());
+    run.run({"kill broker 0", "advance 1s", "start broker 0", "advance 4s", "kill broker 2", "advance 6s"});
+    QVERIFY2(run.headline().startsWith("Broker 2 killed (SIGKILL). 1 leader unreachable."), qPrintable(run.headline()));
+  }
+
+  void theCutThatBlocksACommitIsNamed() {
+    NarratedRun run({"cluster brokers=4", "topic create orders assignment=0:1", "producer start p topic=orders rate=5/s acks=1",
+                     "advance 5s", "cut 0<->1", "cut 2<->3", "advance 1s"});
+    QVERIFY2(run.explanation().startsWith("The link from broker 0 to broker 1 is cut."), qPrintable(run.explanation()));
+  }
+
+  void aStallOfSomePartitionsSaysSo() {
+    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1,0:2", "consumer start c group=g topic=orders",
+                     "producer start p topic=orders rate=9/s acks=1 key=sequence", "advance 9s", "lag broker 1 60s", "advance 9s"});
+    QVERIFY2(run.explanation().endsWith("Consumers see nothing new on the stalled partitions."), qPrintable(run.explanation()));
+  }
+
+  void oneLineReconcilesTheNumbersOfALoss() {
+    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2", "advance 1s", "freeze replica orders-0 1",
+                     "freeze replica orders-0 2", "produce orders count=5 acks=0", "produce orders count=5 acks=1",
+                     "producer start all topic=orders rate=100/s count=5 acks=all linger.ms=200", "advance 1s", "kill broker 0",
+                     "thaw replica orders-0 1", "thaw replica orders-0 2", "advance 12s"},
+                    true);
+    QVERIFY2(run.headline().contains("10 records lost."), qPrintable(run.headline()));
+    QVERIFY2(run.explanation().startsWith("Of 15 divergent records: 5 acknowledged and lost, 5 lost with acks=0, 5 that the old "
+                                          "leader had not acknowledged."),
+             qPrintable(run.explanation()));
+  }
+
+  void nextNamesAComingLossAndRecovery() {
+    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2", "advance 1s", "freeze replica orders-0 1",
+                     "freeze replica orders-0 2", "producer start web topic=orders rate=5/s acks=1", "advance 1s", "kill broker 0",
+                     "advance 2s"},
+                    true);
+    QVERIFY2(run.nextLine().contains("acknowledged records of web are lost."), qPrintable(run.nextLine()));
+    QVERIFY2(run.nextLine().endsWith("producer web writes again."), qPrintable(run.nextLine()));
+  }
+
+  void aCaptionDoesNotOutliveItsAction() {
+    NarratedRun run(
+        {"cluster brokers=3", "topic create orders assignment=0:1", "advance 1s", "produce orders count=1", "advance 40s"});
+    QCOMPARE(run.headline(), "Producer produce1 has finished.");
+    run.run({"reassign orders-0 replicas=0,1,2", "advance 40s"});
+    QVERIFY2(run.headline().startsWith("Partition orders-0: reassignment complete"), qPrintable(run.headline()));
+  }
+
+  void aLagThatFallsIsNotCalledGrowing() {
+    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2", "producer start p topic=orders rate=50/s",
+                     "consumer start c group=g topic=orders work.ms=50", "advance 30s"});
+    QCOMPARE(run.headline(), "The lag of group g is growing.");
+    run.run({"producer set p rate=1/s", "advance 1s"});
+    QVERIFY2(!run.headline().contains("growing"), qPrintable(run.headline()));
+  }
+
   void everyClaimBelongsToItsCausalChain() {
     std::map<QString, int> uses;
     int failures = 0;
@@ -294,7 +358,7 @@ class TestCaptions : public QObject, private HandWindow {
         script << QStringLiteral("advance %1ms").arg(waits.at(random() % waits.size()));
         run.run({script.back()});
         const auto before = run.now();
-        script << "advance 600ms";
+        script << "advance 1100ms";
         run.run({script.back()});
         wrong = tests::falseSentences(run.headline(), run.explanation(), {run.events(), *run.now(), *before}, uses);
       }

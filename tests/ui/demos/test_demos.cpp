@@ -45,7 +45,7 @@ QString expectedResult(Demo demo, bool variant) {
                      : "Result: acks=all had 20 writes rejected and 0 accepted. acks=1 had 20 accepted.";
     case Demo::unclean_election:
       return variant ? "Result: waiting for broker 0 lost 0 acked records."
-                     : "Result: staying offline lost 0. The unclean election lost 8 acked records.";
+                     : "Result: staying offline lost 0 records. The unclean election lost 8 acked records.";
   }
   return {};
 }
@@ -234,7 +234,7 @@ class TestDemos : public QObject, private HandWindow {
     click(window_->topBar().demoButton(Demo::min_isr));
     playToTheEnd(1000);
     const QString explanation = strip().text().explanation.value(0);
-    QVERIFY2(explanation.endsWith("20 acknowledged records exist only on broker 0."), qPrintable(explanation));
+    QVERIFY2(explanation.endsWith("16 acknowledged records exist only on broker 0."), qPrintable(explanation));
   }
 
   void hasTheSameResultAfterRandomActions() {

@@ -24,7 +24,7 @@ DEMO_RESULTS = {
     "Follower lag": "Result: acks=all writes waited",
     "acks 0 / 1 / all": "Result: 10 records lost: 5 with acks=0, 5 with acks=1, 0 with acks=all.",
     "Min ISR": "Result: acks=all had 20 writes rejected and 0 accepted. acks=1 had 20 accepted.",
-    "Unclean election": "Result: staying offline lost 0. The unclean election lost 8 acked records.",
+    "Unclean election": "Result: staying offline lost 0 records. The unclean election lost 8 acked records.",
 }
 DEMO_OFFERS = {
     "Leader failover": "Try a controlled shutdown",

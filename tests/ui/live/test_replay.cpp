@@ -124,7 +124,7 @@ class TestReplay : public QObject {
     host_->seek(Time{} + secs(1));
     QTRY_VERIFY_WITH_TIMEOUT(now().now == Time{} + secs(1), tests::kPatienceMs);
     const api::PartitionView& followed = partition("orders-0");
-    QVERIFY(canvas::rowTrouble(followed) == canvas::RowTrouble::unknown && followed.min_isr < 0);
+    QVERIFY(explain::status_of(followed) == explain::PartitionStatus::unknown && followed.min_isr < 0);
     QVERIFY(canvas::replicaState(followed.replicas.at(0)) == canvas::ReplicaState::unknown);
     QCOMPARE(canvas::brokerStateWord(*findBroker(now(), BrokerId{1})), QStringLiteral("Unknown"));
     QVERIFY(!narrate(now(), {}).headline.join(' ').contains(QRegularExpression("in sync|in the ISR")));
@@ -180,7 +180,8 @@ class TestReplay : public QObject {
     show(replay::make_replay_host({"copy", paths, [paths](auto& progress) { return replay::read_incident(paths, progress); }}));
     QList<bool> saved;
     for (const QString& path : {input, folder.filePath("a.hwreplay")})
-      window_->bridge().saveSession(path, this, [&saved](const api::CommandResult& result) { saved << result.ok; });
+      window_->bridge().await(window_->bridge().request(&api::IncidentFiles::save_replay, path.toStdString()), this,
+                              [&saved](const api::CommandResult& result) { saved << result.ok; });
     QTRY_COMPARE_WITH_TIMEOUT(saved, (QList<bool>{false, true}), tests::kPatienceMs);
   }
 

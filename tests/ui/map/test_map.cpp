@@ -20,16 +20,15 @@ namespace test_map {
 
 using namespace hw;
 using namespace hw::ui;
-using map::RowTrouble;
 
 namespace {
 
 const std::vector<std::string> kBroken{"cluster brokers=12 racks=a,b,c", "topic create orders partitions=40 replication=3 min.insync.replicas=2",
                                        "topic create audit partitions=30 replication=2", "advance 3s", "kill broker 2", "kill broker 7", "pause broker 9", "advance 40s"};
 
-bool works(const api::Snapshot& s, TopicPartition id, RowTrouble trouble) {
+bool works(const api::Snapshot& s, TopicPartition id, explain::PartitionStatus trouble) {
   const auto p = findPartition(s, id);
-  return p && p->leader.v >= 0 && (trouble != RowTrouble::under_min_isr || !p->under_min_isr);
+  return p && p->leader.v >= 0 && (trouble != explain::PartitionStatus::under_min_isr || !p->under_min_isr);
 }
 
 }  // namespace
@@ -55,7 +54,7 @@ class TestMap : public QObject, private HandWindow {
     window_->views().choose(Views::View::map);
     const std::vector<map::Cause> all = map::causes(*s);
     QCOMPARE(all.size(), std::size_t{1});
-    QCOMPARE(all[0].trouble, RowTrouble::offline);
+    QCOMPARE(all[0].trouble, explain::PartitionStatus::offline);
     QCOMPARE(all[0].together.size(), std::size_t{1});
     QCOMPARE(map::census(*s).tiles.size(), std::size_t{3});
   }
@@ -81,7 +80,7 @@ class TestMap : public QObject, private HandWindow {
     QCOMPARE(c.of(map::BrokerTrouble::killed), 2);
     QCOMPARE(c.of(map::BrokerTrouble::paused), 1);
     QCOMPARE(c.racks.size(), std::size_t{3});
-    QVERIFY(c.of(RowTrouble::under_min_isr) > 0 && c.of(RowTrouble::under_replicated) > 0);
+    QVERIFY(c.of(explain::PartitionStatus::under_min_isr) > 0 && c.of(explain::PartitionStatus::under_replicated) > 0);
   }
 
   // What is said of a broker's return is what happens when it returns, and no smaller set than the one named brings all back.
@@ -89,11 +88,11 @@ class TestMap : public QObject, private HandWindow {
     const auto s = after(kBroken, {});
     int seen = 0;
     for (const map::Cause& cause : map::causes(*s)) {
-      if (cause.trouble == RowTrouble::under_replicated) continue;
+      if (cause.trouble == explain::PartitionStatus::under_replicated) continue;
       std::vector<TopicPartition> ill;
       for (const auto& t : s->topics)
         for (const auto& p : t->partitions)
-          if (!t->internal && canvas::rowTrouble(*p) == cause.trouble) ill.push_back(p->id);
+          if (!t->internal && explain::status_of(*p) == cause.trouble) ill.push_back(p->id);
       QCOMPARE(static_cast<int>(ill.size()), cause.partitions);
       const auto healed = [&](const std::vector<BrokerId>& by) {
         std::vector<std::string> acts;
@@ -218,10 +217,10 @@ class TestMap : public QObject, private HandWindow {
     for (auto* button : window_->map().causes().findChildren<QPushButton*>())
       if (!act && button->isVisible() && button->text().startsWith(QLatin1String("Bring back"))) act = button;
     QVERIFY(act);
-    const int before = map::census(shown()).of(RowTrouble::under_min_isr) + map::census(shown()).of(RowTrouble::offline);
+    const int before = map::census(shown()).of(explain::PartitionStatus::under_min_isr) + map::census(shown()).of(explain::PartitionStatus::offline);
     QTest::mouseClick(act, Qt::LeftButton);
     run("advance 40s");
-    QVERIFY(map::census(shown()).of(RowTrouble::under_min_isr) + map::census(shown()).of(RowTrouble::offline) < before);
+    QVERIFY(map::census(shown()).of(explain::PartitionStatus::under_min_isr) + map::census(shown()).of(explain::PartitionStatus::offline) < before);
   }
 
   void aReplicaDraggedToABrokerProposesAReassignment() {

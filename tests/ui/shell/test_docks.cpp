@@ -271,7 +271,7 @@ class TestDocks : public QObject {
     connect(&why, &WhyPanel::stepPicked, &why, [&](Time, EventSeq seq) { why.showChain(model.chain(seq)); });
     why.showChain(model.chain(EventSeq{6}));
     QCOMPARE(why.shown(), 4);
-    auto buttons = why.findChildren<QPushButton*>();
+    auto buttons = why.findChild<QScrollArea*>()->findChildren<QPushButton*>();
     QCOMPARE(buttons.size(), 4);
     QTest::mouseClick(buttons[1], Qt::LeftButton);  // the fencing, oldest first; the list is built anew under the click
     QCOMPARE(why.shown(), 2);

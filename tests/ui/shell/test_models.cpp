@@ -56,10 +56,10 @@ class TestModels : public QObject {
     QVERIFY(disk.mood == CaptionText::Mood::alarm && disk.subject == full.seq);
     QCOMPARE(narrate(s, {.actions = {&full}, .all = {&full}}).headline.front(), QStringLiteral("A directory is full."));
 
-    const Event halted{.seq = EventSeq{4}, .kind = EventKind::broker_state, .title = "broker.halted"_msg, .args = {"0"}};
+    const Event halted{.seq = EventSeq{4}, .kind = EventKind::broker_state, .title = "broker.halted"_msg, .args = {"0"}, .reason = EventReason::halted};
     QVERIFY(narrate(s, {.all = {&halted}}).explanation.front().contains("empty disk"));
 
-    RecentEvents recent{.all = {&rebalance, &overran, &rebalance, &rebalance}};
+    explain::RecentEvents recent{.all = {&rebalance, &overran, &rebalance, &rebalance}};
     QCOMPARE(narrate(s, recent).headline.front(), QStringLiteral("C1 is too slow."));
     recent.all.push_back(&rebalance);
     const CaptionText storm = narrate(s, recent);
@@ -303,7 +303,7 @@ class TestModels : public QObject {
     QCOMPARE(cellText(model, 99, EventModel::title), QString("Number %1").arg(seq));
     QCOMPARE(model.rowOf(EventSeq{seq - 5}), 94);
     QVERIFY(!model.find(EventSeq{1}));
-    QCOMPARE(model.chain(EventSeq{seq}).size(), std::size_t{32});
+    QCOMPARE(model.chain(EventSeq{seq}).size(), std::size_t{60});
   }
 
   void chainsOfCausesEndWhereTheyBegan() {

@@ -181,7 +181,8 @@ void placeLog(CellLayout& out, const api::PartitionView& p, const api::ReplicaVi
   const auto x = [&](std::int64_t offset) { return offset < 0 ? -1 : std::round(bar.left() + scale.axis.x(offset)); };
   const bool reference = p.replicas[marks.reference].broker == r.broker;
   // A follower learns the high watermark with its next fetch, which only the details show.
-  if (reference || out.state != ReplicaState::offline) out.hw_x = x(note.details && !reference ? r.hw.v : marks.high_watermark);
+  const bool follows = out.state != ReplicaState::offline && (marks.leader_runs || r.leo.v >= marks.high_watermark);
+  if (reference || follows) out.hw_x = x(note.details && !reference ? r.hw.v : marks.high_watermark);
   if (reference)
     for (const api::GroupOffsets& g : marks.groups) out.groups.push_back({x(g.position.v), x(g.group_offset.v)});
   const bool troubled = r.online && (note.lagging || !r.in_isr);

@@ -1,7 +1,6 @@
 #include "ui/canvas/layout/cell_note.h"
 
 #include <algorithm>
-#include <type_traits>
 
 #include "core/api/log_landmarks.h"
 #include "ui/canvas/layout/layout.h"
@@ -10,50 +9,30 @@
 namespace hw::ui::canvas {
 namespace {
 
-// A shorter delay does not leave a follower visibly behind.
-constexpr Duration kNoticeableLag = millis(100);
-
-// A fault that is not a long delay shows only if it holds the follower back by this many records.
-constexpr std::int64_t kNoticeablyBehind = 10;
-
-bool holdsFollowerBack(const BrokerFaults& faults, const api::ReplicaView& replica) {
-  if (!slows_replication(faults)) return false;
-  bool noticeable = replica.behind >= kNoticeablyBehind;
-  cmd::for_each_broker_fault([&]<class C>(const C&) {
-    if constexpr (std::is_same_v<decltype(C::fault.max), Duration>)
-      noticeable = noticeable || (C::fault.slows_replication && faults.*C::fault.field >= kNoticeableLag);
-  });
-  return noticeable;
-}
-
-bool hasSlowFetches(const api::Snapshot& snapshot, const api::PartitionView& partition, const api::ReplicaView& replica) {
-  if (replica.frozen || replica.slow >= kNoticeableLag) return true;
-  const api::BrokerView* broker = findBroker(snapshot, replica.broker);
-  if (broker && holdsFollowerBack(*broker, replica)) return true;
-  const NodeId follower = node(replica.broker);
-  const NodeId leader = node(partition.leader);
-  return std::any_of(snapshot.links.begin(), snapshot.links.end(), [&](const api::LinkView& link) {
-    const bool between = (link.from == follower && link.to == leader) || (link.from == leader && link.to == follower);
-    return between && (link.cut || link.delay >= kNoticeableLag);
-  });
-}
-
-std::int64_t firstOnlyHere(const api::Snapshot& snapshot, const api::PartitionView& partition, const api::ReplicaView& replica) {
+std::int64_t firstOnlyHere(const api::PartitionView& partition, const api::ReplicaView& replica) {
   for (const api::ReplicaView& other : partition.replicas) {
     if (other.broker == replica.broker) continue;
     if (other.leader || (!replica.leader && other.leo >= replica.leo)) return -1;
     // A healthy follower has each record a few milliseconds later, which is not worth a warning.
-    if (replica.online && other.online && other.in_isr && !hasSlowFetches(snapshot, partition, other)) return -1;
+    if (replica.online && other.status() == api::ReplicaStatus::in_sync) return -1;
   }
   return api::first_on_leader_only(partition, api::landmarks_of(partition));
 }
 
-QStringList newLeaderTexts(const LeaderChange& change) {
+QStringList newLeaderTexts(const explain::LeaderChange& change) {
   if (change.from == change.to) return {CanvasText::tr("Leader again"), CanvasText::tr("Leader")};
   QStringList forms{CanvasText::tr("New leader"), CanvasText::tr("Leader")};
   if (change.from == kNoBroker) return forms;
   forms.prepend(CanvasText::tr("New leader, from broker %1").arg(change.from.v));
   return forms;
+}
+
+QStringList laggingTexts(const api::ReplicaView& replica, bool with_lag) {
+  QStringList forms{CanvasText::tr("Lagging, still in the ISR"), CanvasText::tr("Lagging")};
+  if (!with_lag || replica.behind <= 0) return forms;
+  const QString behind = CanvasText::tr("%1 behind").arg(countText(replica.behind));
+  for (QString& form : forms) form += QStringLiteral(" · ") + behind;
+  return forms << behind;
 }
 
 }  // namespace
@@ -62,10 +41,10 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
                     const api::ReplicaView& replica) {
   CellNote note;
   note.details = view.details;
-  note.lagging = replicaState(replica) == ReplicaState::in_sync && hasSlowFetches(snapshot, partition, replica);
+  note.lagging = replica.status() == api::ReplicaStatus::lagging;
   const api::BrokerView* broker = findBroker(snapshot, replica.broker);
   note.waits_to_register = replicaState(replica) == ReplicaState::offline && broker != nullptr && broker->previous_session_ends;
-  note.alone_from = firstOnlyHere(snapshot, partition, replica);
+  note.alone_from = firstOnlyHere(partition, replica);
   if (!view.changes) return note;
   // Events arrive after their snapshot, so a change counts only if the snapshot agrees with it.
   const auto leader = view.changes->leaders.find(partition.id);
@@ -73,7 +52,8 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
       (replica.leader || replica.broker == leader->second.from))
     note.leader_change = leader->second;
   const auto isr = view.changes->isr.find({partition.id, replica.broker});
-  if (isr != view.changes->isr.end() && (isr->second == IsrChange::joined) == replica.in_isr) note.isr_change = isr->second;
+  if (isr != view.changes->isr.end() && (isr->second == explain::IsrChange::joined) == replica.in_isr)
+    note.isr_change = isr->second;
   return note;
 }
 
@@ -81,13 +61,15 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
   if (replica.dir_offline)
     return {CanvasText::tr("Log directory offline"), CanvasText::tr("Disk offline"), CanvasText::tr("Offline")};
   if (givesNoAnswer(replica)) return {CanvasText::tr("Leader, unreachable"), CanvasText::tr("Unreachable")};
+  if (replica.status() == api::ReplicaStatus::offline_in_isr)
+    return {CanvasText::tr("Offline, still in the ISR"), CanvasText::tr("Offline, in ISR"), CanvasText::tr("Offline")};
   if (note.waits_to_register) return {CanvasText::tr("Waiting to register"), CanvasText::tr("Starting")};
   QString state;
   switch (replicaState(replica)) {
     case ReplicaState::leader:
       return note.leader_change ? newLeaderTexts(*note.leader_change) : QStringList{CanvasText::tr("Leader")};
     case ReplicaState::in_sync:
-      state = note.lagging ? CanvasText::tr("Lagging") : CanvasText::tr("In sync");
+      state = CanvasText::tr("In sync");
       break;
     case ReplicaState::out_of_sync:
       state = CanvasText::tr("Out of sync");
@@ -103,15 +85,15 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
     state = CanvasText::tr("Throttled");
     return {replica.behind > 0 && with_lag ? with(CanvasText::tr("%1 behind").arg(countText(replica.behind))) : state, state};
   }
-  const bool fetching = replica.online && (note.lagging || !replica.in_isr);
-  if (fetching && replica.behind > 0) {
+  if (note.lagging) return laggingTexts(replica, with_lag);
+  if (replica.online && !replica.in_isr && replica.behind > 0) {
     const QString behind = CanvasText::tr("%1 behind").arg(countText(replica.behind));
-    if (note.isr_change == IsrChange::left) state = CanvasText::tr("Left the ISR");
+    if (note.isr_change == explain::IsrChange::left) state = CanvasText::tr("Left the ISR");
     return with_lag ? QStringList{with(behind), behind} : QStringList{state};
   }
   if (note.leader_change) return {with(CanvasText::tr("was leader")), state};
-  if (note.lagging || !note.isr_change) return {state};
-  if (note.isr_change == IsrChange::joined) return {CanvasText::tr("Joined the ISR"), state};
+  if (!note.isr_change) return {state};
+  if (note.isr_change == explain::IsrChange::joined) return {CanvasText::tr("Joined the ISR"), state};
   return {with(CanvasText::tr("left the ISR")), state};
 }
 

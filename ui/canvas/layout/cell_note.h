@@ -11,15 +11,15 @@ namespace hw::ui::canvas {
 struct CellNote {
   /// Whether offsets and epochs are shown while nothing is wrong.
   bool details = true;
-  /// The follower is in the ISR, but a fault slows its fetches.
+  /// Its status is api::ReplicaStatus::lagging.
   bool lagging = false;
   /// Its broker waits for its previous session to end. It already replicates, so "Offline" would contradict the growing log.
   bool waits_to_register = false;
   /// The first of its records that no other broker has, unless a follower is about to fetch them. Otherwise it is -1.
   std::int64_t alone_from = -1;
   /// Set in the cells of both the new leader and the old one.
-  std::optional<LeaderChange> leader_change;
-  std::optional<IsrChange> isr_change;
+  std::optional<explain::LeaderChange> leader_change;
+  std::optional<explain::IsrChange> isr_change;
 };
 
 CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const api::PartitionView& partition,

@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "core/api/source.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/words.h"
@@ -153,7 +154,7 @@ void addProtocolEntries(std::vector<MenuEntry>& entries, const QString& title, c
 }
 
 bool takesTypedRecord(const api::Snapshot& snapshot, const Selection& of) {
-  if (snapshot.source) return false;
+  if (!api::has(snapshot, api::Capability::simulation_commands)) return false;
   if (const api::ProducerView* producer = findProducer(snapshot, of.client.producer)) return !producer->real;
   const api::TopicView* topic = findTopic(snapshot, of.partition.topic);
   return topic && !topic->internal && (of.kind == Selection::Kind::topic || of.kind == Selection::Kind::partition);

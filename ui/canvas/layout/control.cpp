@@ -26,10 +26,9 @@ QString isrPhrase(const api::PartitionView& p) {
 }
 
 QString replicaSentence(const api::PartitionView& p, const api::ReplicaView& r) {
-  const ReplicaState state = replicaState(r);
   QString out = QString::fromStdString(p.name) + QStringLiteral(", ") + CanvasText::tr("broker %1").arg(r.broker.v)
-      + QStringLiteral(": ") + (givesNoAnswer(r) ? CanvasText::tr("Leader, unreachable") : replicaStateWord(state));
-  if (state == ReplicaState::out_of_sync && r.behind > 0) out += QStringLiteral(", ") + CanvasText::tr("%n record(s) behind", nullptr, pluralOf(r.behind));
+      + QStringLiteral(": ") + replicaStatusWord(r.status());
+  if ((r.status() == api::ReplicaStatus::out_of_sync || r.status() == api::ReplicaStatus::lagging) && r.behind > 0) out += QStringLiteral(", ") + CanvasText::tr("%n record(s) behind", nullptr, pluralOf(r.behind));
   if (r.divergent_from.v >= 0 && r.leo.v > r.divergent_from.v) out += QStringLiteral(", ")
     + CanvasText::tr("%n divergent record(s)", nullptr, pluralOf(r.leo.v - r.divergent_from.v));
   return out;
@@ -63,13 +62,13 @@ Html cellTip(const api::Snapshot& s, const Control& c) {
 QString partitionTip(const api::Snapshot& s, const Control& c) {
   const auto* p = findPartition(s, c.target.partition);
   if (!p) return {};
-  const RowTrouble t = rowTrouble(*p);
+  const explain::PartitionStatus t = explain::status_of(*p);
   QString out = QString::fromStdString(p->name) + QStringLiteral(": ");
-  if (t == RowTrouble::unknown) return out + CanvasText::tr("The logs do not have the leader or the ISR at this time.");
+  if (t == explain::PartitionStatus::unknown) return out + CanvasText::tr("The logs do not have the leader or the ISR at this time.");
   out += p->leader.v < 0 ? CanvasText::tr("no leader") : CanvasText::tr("led by broker %1, epoch %2").arg(p->leader.v).arg(p->leader_epoch.v);
   out += QStringLiteral(". %1. min.insync.replicas=%2").arg(isrPhrase(*p), p->min_isr < 0 ? QStringLiteral("?") : QString::number(p->min_isr));
-  if (t != RowTrouble::none) out += QStringLiteral(". ") + rowTroubleWord(t);
-  if (t == RowTrouble::not_preferred) out += QStringLiteral(": ") + CanvasText::tr("the preferred leader is broker %1").arg(p->preferred.v);
+  if (t != explain::PartitionStatus::none) out += QStringLiteral(". ") + rowTroubleWord(t);
+  if (t == explain::PartitionStatus::not_preferred) out += QStringLiteral(": ") + CanvasText::tr("the preferred leader is broker %1").arg(p->preferred.v);
   return out;
 }
 

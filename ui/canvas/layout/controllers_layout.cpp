@@ -53,12 +53,10 @@ struct LaneVerdict {
 };
 
 LaneVerdict laneVerdict(const api::Snapshot& s) {
-  const auto voters = std::count_if(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.voter; }), needed = voters / 2 + 1;
-  const auto alive = std::count_if(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.voter && isAlive(c); });
-  if (alive < needed)
+  if (s.failures_tolerated < 0)
     return {{CanvasText::tr("No controller quorum: no new leaders, ISR changes or new topics"), CanvasText::tr("No quorum: metadata is frozen")}, Tone::loss};
   if (s.controller < 0) return {{CanvasText::tr("Electing a controller: no metadata changes"), CanvasText::tr("Electing")}, Tone::trouble};
-  if (alive > needed) return {{CanvasText::tr("Tolerates %n failure(s)", nullptr, static_cast<int>(alive - needed)), QString()}, Tone::text_dim};
+  if (s.failures_tolerated > 0) return {{CanvasText::tr("Tolerates %n failure(s)", nullptr, s.failures_tolerated), QString()}, Tone::text_dim};
   return {{CanvasText::tr("One more failure stops all metadata changes"), CanvasText::tr("One more failure loses the quorum"), CanvasText::tr("Quorum at risk")}, Tone::trouble};
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/explain/outlook.h"
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/shared/coming.h"
@@ -35,7 +36,7 @@ QStringList countdownTexts(Duration left) {
 }
 
 std::optional<Duration> untilOutOfIsr(const api::Snapshot& s, TopicPartition partition, BrokerId broker) {
-  for (const api::Coming* c : coming::ahead(s))
+  for (const api::Coming* c : explain::expected_events(s))
     if (c->kind == EventKind::isr_shrunk && c->broker == broker && std::find(c->out_of_isr.begin(), c->out_of_isr.end(), partition) != c->out_of_isr.end())
       return c->at - s.now;
   return std::nullopt;
@@ -47,7 +48,7 @@ std::vector<Countdown> layoutCountdowns(const Scene& scene, const Fonts& f) {
   const Layout& l = scene.layout;
   if (l.level != Level::close && l.level != Level::middle) return out;
   std::vector<std::pair<BrokerId, TopicPartition>> told;  // the next time is what counts
-  for (const api::Coming* c : coming::ahead(s)) {
+  for (const api::Coming* c : explain::expected_events(s)) {
     if (c->kind != EventKind::isr_shrunk) continue;
     for (const TopicPartition tp : c->out_of_isr) {
       const std::pair who{c->broker, tp};

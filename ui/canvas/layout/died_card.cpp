@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
-#include "ui/shared/coming.h"
+#include "core/api/source.h"
+#include "core/explain/outlook.h"
 #include "ui/shared/other_failures.h"
 
 namespace hw::ui::canvas {
@@ -23,16 +24,10 @@ BrokerId brokerOfCard(const api::Snapshot& snapshot, const Selection& selection)
   return selected && !brokerIsDown(*selected) ? selected->id : worstToLose(snapshot);
 }
 
-/// Records that will be lost without this failure are not part of its cost.
-std::int64_t lostAnyway(const api::Snapshot& snapshot) {
-  std::int64_t records = 0;
-  for (const api::Coming* coming : coming::ahead(snapshot))
-    if (coming->kind == EventKind::records_lost) records += coming->records;
-  return records;
-}
-
 bool hasOutage(const api::Snapshot& snapshot) {
-  const auto unavailable = [](const auto& partition) { return rowTrouble(*partition) >= RowTrouble::under_min_isr; };
+  const auto unavailable = [](const auto& partition) {
+    return explain::status_of(*partition) >= explain::PartitionStatus::under_min_isr;
+  };
   return std::any_of(snapshot.topics.begin(), snapshot.topics.end(), [&](const auto& topic) {
     return !topic->internal && std::any_of(topic->partitions.begin(), topic->partitions.end(), unavailable);
   });
@@ -116,9 +111,7 @@ DiedCard layoutDied(const api::Snapshot& snapshot, const Selection& selection, b
   card.broker = brokerOfCard(snapshot, selection);
   const api::BrokerView* broker = findBroker(snapshot, card.broker);
   if (!broker) return card;
-  api::IfDiedNow died = broker->if_died;
-  const std::int64_t lost_anyway = lostAnyway(snapshot);
-  died.acked_records_lost = std::max<std::int64_t>(0, died.acked_records_lost - lost_anyway);
+  const api::IfDiedNow& died = broker->if_died;
   card.bad = died.partitions_offline > 0 || died.partitions_under_min_isr > 0 || died.acked_records_lost > 0 ||
              !otherFailures(died).isEmpty();
   card.known = died.settled || card.bad;
@@ -133,7 +126,9 @@ DiedCard layoutDied(const api::Snapshot& snapshot, const Selection& selection, b
     const double room = column.width() - 2 * kDiedPadding;
     addPartitionLines(lines, died, card.already_bad, room, fonts);
     // A real cluster does not report which records were acknowledged.
-    if (!snapshot.source) addRecordLines(lines, died, card.broker, lost_anyway > 0 || !snapshot.lost.empty(), room, fonts);
+    if (api::has(snapshot, api::Capability::internals))
+      addRecordLines(lines, died, card.broker, explain::outlook_of(snapshot).loss != nullptr || !snapshot.lost.empty(), room,
+                     fonts);
   } else {
     lines.push_back({CanvasText::tr("calculating…")});
   }

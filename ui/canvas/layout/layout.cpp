@@ -142,7 +142,7 @@ std::uint64_t foldKey(const api::PartitionView& p) {
     mix(static_cast<std::uint64_t>(r.broker.v) + 11);
     mix((r.leader ? 1u : 0u) + (r.online ? 2u : 0u) + (r.in_isr ? 4u : 0u) + (r.in_elr ? 8u : 0u) + (r.adding ? 16u : 0u) +
         (r.removing ? 32u : 0u) + (r.frozen ? 64u : 0u) + (r.divergent_from.v >= 0 ? 128u : 0u) + (r.slow.us > 0 ? 256u : 0u) +
-        (r.dir_offline ? 512u : 0u) + (r.throttled ? 1024u : 0u));
+        (r.dir_offline ? 512u : 0u) + (r.throttled ? 1024u : 0u) + (r.replication.lagging ? 2048u : 0u));
   }
   return h;
 }
@@ -151,7 +151,7 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   Layout l;
   l.view = view;
   // Logs do not show clients, so a replay gives their room to the brokers.
-  if (api::is_replay(s)) l.view.sides = false;
+  if (!api::has(s, api::Capability::live)) l.view.sides = false;
   for (std::size_t i = 0; i < s.brokers.size(); ++i) l.column_of.emplace(s.brokers[i]->id.v, static_cast<int>(i));
   buildRows(l, s);
   placeSides(l, f);
@@ -175,7 +175,7 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   }
   y = std::ceil(y);
   l.notes_h = brokerNotesHeight(s, l.header_mode, f);
-  const double unused_buttons = api::is_replay(s) && l.header_mode != HeaderMode::tiny ? 24 * f.scale() : 0;
+  const double unused_buttons = !api::has(s, api::Capability::live) && l.header_mode != HeaderMode::tiny ? 24 * f.scale() : 0;
   l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, f) - unused_buttons) + l.notes_h);
   l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : view.show_control || !s.links.empty() ? 22 : 6);
   const double bottom = (l.legend.isEmpty() ? view.size.height() - kMargin : l.legend.top() - 4) - (l.max_scroll_x > 0 ? 7 : 0);
@@ -243,42 +243,6 @@ const api::PartitionView* partitionOf(const api::Snapshot& s, const Row& row) {
   if (row.topic < 0 || row.partition < 0 || row.topic >= static_cast<int>(s.topics.size())) return nullptr;
   const auto& ps = s.topics[static_cast<std::size_t>(row.topic)]->partitions;
   return row.partition < static_cast<int>(ps.size()) ? ps[static_cast<std::size_t>(row.partition)].get() : nullptr;
-}
-
-const api::TopicView* findTopic(const api::Snapshot& s, TopicIndex index) {
-  for (const auto& t : s.topics)
-    if (t->index == index) return t.get();
-  return nullptr;
-}
-
-const api::PartitionView* findPartition(const api::Snapshot& s, TopicPartition tp) {
-  const api::TopicView* t = findTopic(s, tp.topic);
-  if (!t || tp.partition.v < 0 || tp.partition.v >= static_cast<int>(t->partitions.size())) return nullptr;
-  return t->partitions[static_cast<std::size_t>(tp.partition.v)].get();
-}
-
-const api::BrokerView* findBroker(const api::Snapshot& s, BrokerId id) {
-  for (const auto& b : s.brokers)
-    if (b->id == id) return b.get();
-  return nullptr;
-}
-
-const api::ReplicaView* findReplica(const api::PartitionView& p, BrokerId id) {
-  for (const auto& r : p.replicas)
-    if (r.broker == id) return &r;
-  return nullptr;
-}
-
-const api::ProducerView* findProducer(const api::Snapshot& s, ProducerIndex c) {
-  for (const auto& p : s.producers)
-    if (p.index == c) return &p;
-  return nullptr;
-}
-
-const api::ConsumerView* findConsumer(const api::Snapshot& s, ConsumerIndex c) {
-  for (const auto& x : s.consumers)
-    if (x.index == c) return &x;
-  return nullptr;
 }
 
 const api::PacketView* findPacket(const api::Snapshot& s, MessageId id) {

@@ -7,8 +7,9 @@
 #include <vector>
 
 #include "core/api/snapshot.h"
+#include "core/api/snapshot_lookup.h"
+#include "core/explain/recent_events.h"
 #include "ui/canvas/layout/fonts.h"
-#include "ui/shared/recent_changes.h"
 
 namespace hw::ui::canvas {
 
@@ -22,7 +23,7 @@ struct ViewState {
   double left_scroll = 0, right_scroll = 0;
   bool show_control = false, show_internal = false, fold = false, legend = true, sides = true;
   bool details = false;           // Offsets, epochs and zero counters are shown even while nothing is wrong.
-  std::shared_ptr<const RecentChanges> changes;  // May be null.
+  std::shared_ptr<const explain::RecentChanges> changes;  // May be null.
   TopicPartition records;         // shown record by record in the place of the table; {-1,-1}: the table is
   std::int64_t records_from = -1; // first offset in sight; -1: the newest records, and on with them
   double records_zoom = 1;        // 1: a record is wide enough for its offset and a short key
@@ -83,12 +84,12 @@ struct Layout {
 Layout makeLayout(const api::Snapshot& snapshot, ViewState view, const Fonts& fonts);
 
 const api::PartitionView* partitionOf(const api::Snapshot& s, const Row& row);
-const api::PartitionView* findPartition(const api::Snapshot& s, TopicPartition tp);
-const api::TopicView* findTopic(const api::Snapshot& s, TopicIndex index);
-const api::BrokerView* findBroker(const api::Snapshot& s, BrokerId id);
-const api::ReplicaView* findReplica(const api::PartitionView& p, BrokerId id);
-const api::ProducerView* findProducer(const api::Snapshot& s, ProducerIndex c);
-const api::ConsumerView* findConsumer(const api::Snapshot& s, ConsumerIndex c);
+inline const api::PartitionView* findPartition(const api::Snapshot& s, TopicPartition tp) { return api::partition_in(s, tp); }
+inline const api::TopicView* findTopic(const api::Snapshot& s, TopicIndex index) { return api::topic_in(s, index); }
+inline const api::BrokerView* findBroker(const api::Snapshot& s, BrokerId id) { return api::broker_in(s, id); }
+inline const api::ReplicaView* findReplica(const api::PartitionView& p, BrokerId id) { return api::replica_in(p, id); }
+inline const api::ProducerView* findProducer(const api::Snapshot& s, ProducerIndex c) { return api::producer_in(s, c); }
+inline const api::ConsumerView* findConsumer(const api::Snapshot& s, ConsumerIndex c) { return api::consumer_in(s, c); }
 const api::PacketView* findPacket(const api::Snapshot& s, MessageId id);
 
 /// Two partitions with the same value look the same but for their offsets.

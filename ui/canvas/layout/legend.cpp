@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "core/api/source.h"
 #include "ui/canvas/layout/cell_note.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/layout/scene.h"
@@ -69,7 +70,7 @@ QString termMeaning(Term term) {
     case Term::ack: return CanvasText::tr("A successful produce response: the records are written as the producer's acks setting requires.");
     case Term::error: return CanvasText::tr("An error response. Hover over it to see the error.");
     case Term::new_leader: return CanvasText::tr("This replica was elected since your last action.");
-    case Term::lagging: return CanvasText::tr("The follower is still in the ISR, but its fetches are slow. acks=all waits for it.");
+    case Term::lagging: return CanvasText::tr("The follower is still in the ISR, but is at least 1 s behind or held back that long. acks=all waits for it.");
     case Term::position: return CanvasText::tr("The offset of the next record that a consumer reads.");
     case Term::group_offset: return CanvasText::tr("The offset that a consumer group has committed. A new owner of the partition starts there.");
     case Term::list_leader:
@@ -195,7 +196,7 @@ std::vector<LegendEntry> tableLegend(const Scene& s, const Fonts& f) {
     add({Term::missing, Term::alone, Term::divergent, Term::deleted}, false);
     add({Term::folded}, true);
     add({Term::position}, false);
-    add({Term::request, Term::ack, Term::error, Term::answer}, !s.snapshot->source);
+    add({Term::request, Term::ack, Term::error, Term::answer}, api::has(*s.snapshot, api::Capability::internals));
     add({Term::group_offset, Term::epoch}, false);
   }
   Line line(l.legend, f, 12);

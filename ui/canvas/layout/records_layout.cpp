@@ -67,8 +67,8 @@ class RecordsBuilder {
     if (const api::TopicView* topic = findTopic(in_.snapshot, p_.id.topic))
       l_.settings = layoutTopicControls(in_.snapshot, *topic, QRectF(x, l_.head.top(), l_.head.right() - x, h), f_);
     TextLine facts(f_, QRectF(x, l_.head.top(), l_.settings.left - x, h), l_.texts);
-    const RowTrouble trouble = rowTrouble(p_);
-    if (trouble > RowTrouble::not_preferred) facts.place({{rowTroubleWord(trouble)}, FontRole::small_bold, rowTroubleTone(trouble), x});
+    const explain::PartitionStatus trouble = explain::status_of(p_);
+    if (trouble > explain::PartitionStatus::not_preferred) facts.place({{rowTroubleWord(trouble)}, FontRole::small_bold, rowTroubleTone(trouble), x});
     if (l_.settings.controls.empty() && p_.min_isr >= 0) facts.place({{CanvasText::tr("min ISR %1").arg(p_.min_isr)}, FontRole::small, Tone::text_dim, x});
     if (p_.preferred.v >= 0)
       facts.place({{CanvasText::tr("preferred leader: broker %1").arg(p_.preferred.v)}, FontRole::small, Tone::text_dim, x});
@@ -150,7 +150,7 @@ class RecordsBuilder {
       TextLine(f_, QRectF(left + 6, top, right - left - 12, line.height()), l_.texts).place({forms, FontRole::small_bold, tone, (left + right) / 2, 0.5});
     };
     label(first, l_.hw_flag.left(), {marks.leader_runs ? CanvasText::tr("Committed: consumers can read") : QString(), CanvasText::tr("Committed")}, Tone::high_watermark);
-    const UncommittedWords words = uncommittedWords(in_.snapshot, in_.view, p_, marks);
+    const UncommittedWords words = uncommittedWords(in_.snapshot, p_, marks);
     l_.uncommitted_tone = words.tone;
     label(l_.hw_flag.right(), l_.uncommitted.right(), words.forms, words.tone);
     return line.bottom();

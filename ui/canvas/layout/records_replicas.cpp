@@ -112,7 +112,7 @@ class ReplicaRowBuilder {
     const double most = std::clamp(scale_.axis.record_width() * 1.7, least, 110 * fonts_.scale());
     const double height = std::floor(std::clamp(room - lines * label, 4.0, most));
     const QRectF lane = scale_.lane(std::round(row_.rect.center().y() - (height + (lines == 1 ? label : 0)) / 2), height);
-    const bool alone = close_ && hasAlone(input_.snapshot, replica_, *close_);
+    const bool alone = close_ && hasAlone(input_.partition, replica_, *close_);
     row_.log = layoutLog(replica_, scale_, lane, alone ? close_->only_from.v : -1, fonts_);
     describeRecords();
     const bool why_in_gap = labelGap();

@@ -3,6 +3,8 @@
 #include <QStringList>
 #include <algorithm>
 
+#include "core/api/source.h"
+#include "core/explain/elections.h"
 #include "ui/canvas/layout/countdown.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/legend.h"
@@ -16,9 +18,6 @@ namespace hw::ui::canvas {
 using api::Told;
 
 namespace {
-
-// A follower fetches at least each half second: less is how replication goes, and nothing to tell.
-constexpr Duration kFetchedInTime = millis(700);
 
 bool isGone(const api::BrokerView& b) { return brokerIsDown(b) || b.state == api::BrokerState::paused; }
 
@@ -47,12 +46,14 @@ ReplicaWords goneWords(const api::Snapshot& s, const api::BrokerView& b, const a
   ReplicaWords w{{brokerStateWord(b)}, {}, Icon::cross, brokerStateTone(b)};
   if (b.state == api::BrokerState::paused) w.icon = Icon::pause;
   if (b.state == api::BrokerState::starting) w.icon = Icon::hourglass;
-  if (p.leader.v < 0 && (r.in_isr || r.in_elr)) w.why = CanvasText::tr("has all committed records: can lead when it returns");
+  if (p.leader.v < 0 && (r.in_isr || r.in_elr))
+    w.why = explain::awaited_brokers(p, s).clean.contains(r.broker) ? CanvasText::tr("has all committed records: can lead when it returns")
+                                                                   : CanvasText::tr("can lead only by unclean election");
   else if (r.in_isr) w.why = CanvasText::tr("still in the ISR");
   else if (b.previous_session_ends)
     w.why = CanvasText::tr("cannot register until its old session ends in %1").arg(coming::left(std::max(*b.previous_session_ends - s.now, Duration{})));
   else if (b.state == api::BrokerState::starting) w.why = CanvasText::tr("rejoins the ISR after catching up");
-  else if (b.registration == api::Registration::fenced && b.state != api::BrokerState::stopped && !s.source) w.why = CanvasText::tr("fenced and removed from the ISR");
+  else if (b.registration == api::Registration::fenced && b.state != api::BrokerState::stopped && api::has(s, api::Capability::internals)) w.why = CanvasText::tr("fenced and removed from the ISR");
   else if (p.isr_known) w.why = CanvasText::tr("not in the ISR");
   return w;
 }
@@ -84,15 +85,16 @@ ReplicaWords followerWords(const api::Snapshot& s, const api::PartitionView& p, 
     why << (r.in_isr || r.in_elr ? CanvasText::tr("can lead") : CanvasText::tr("can lead only by unclean election"));
   } else if (r.in_isr && r.behind > 0 && !led) {
     why << CanvasText::tr("%1, still in the ISR: no running leader to remove it").arg(behind);
-  } else if (r.in_isr && r.behind > 0 && timed && late > kFetchedInTime) {
-    if (w.tone == Tone::in_sync) w = {{CanvasText::tr("Lagging")}, {}, Icon::hourglass, Tone::trouble};
+  } else if (r.in_isr && r.behind > 0 && timed && note.lagging) {
     // Without the interval, the limit and the countdown seem to contradict each other.
     const QString limit = durationText(s.lag_time_max), every = durationText(s.isr_check_interval);
     w.short_why = s.isr_check_interval.us > 0 ? CanvasText::tr("limit %1, checked every %2").arg(limit, every) : CanvasText::tr("limit %1").arg(limit);
     why << CanvasText::tr("%1 for %2").arg(behind, durationText(late)) << w.short_why;
   } else if (!r.in_isr) {
     if (r.behind > 0) why << behind;
-    why << (r.adding ? CanvasText::tr("being added") : CanvasText::tr("rejoins after catching up"));
+    const api::BrokerView* own = findBroker(s, r.broker);
+    if (own && own->state == api::BrokerState::shutting_down) why << CanvasText::tr("shutting down");
+    else why << (r.adding ? CanvasText::tr("being added") : CanvasText::tr("rejoins after catching up"));
   }
   if (r.frozen) why << CanvasText::tr("not fetching (frozen)");
   else if (r.slow.us > 0) why << CanvasText::tr("fetch delay %1").arg(durationText(r.slow));
@@ -153,7 +155,7 @@ QStringList highWatermarkNames(const api::PartitionView& p, const api::LogLandma
   return names;
 }
 
-UncommittedWords uncommittedWords(const api::Snapshot& s, const ViewState& view, const api::PartitionView& p, const api::LogLandmarks& marks) {
+UncommittedWords uncommittedWords(const api::Snapshot& s, const api::PartitionView& p, const api::LogLandmarks& marks) {
   const std::int64_t n = marks.leader_end - marks.high_watermark;
   if (n <= 0) return {};
   // A dead leader may have committed more than it wrote to its checkpoint or told its followers.
@@ -162,15 +164,14 @@ UncommittedWords uncommittedWords(const api::Snapshot& s, const ViewState& view,
   std::vector<BrokerId> awaited;
   for (const api::ReplicaView& r : p.replicas) {
     const bool holds_it = r.in_isr && !r.leader && r.leo.v >= 0 && r.leo.v <= marks.high_watermark;
-    const bool late = r.behind_since && s.now - *r.behind_since > kFetchedInTime;
-    if (holds_it && (!r.online || late || cellNoteOf(s, view, p, r).lagging)) awaited.push_back(r.broker);
+    if (holds_it && explain::holds_up_commits(r.status())) awaited.push_back(r.broker);
   }
   const QString count = countText(n), brokers = brokersPhrase(awaited);
   // Since Kafka 3.7, the high watermark also stands still below min ISR, although every member of the ISR has the records.
   const bool all_have_more = std::none_of(p.replicas.begin(), p.replicas.end(), [&](const api::ReplicaView& r) { return r.in_isr && r.leo.v <= marks.high_watermark; });
   if (!awaited.empty())
     out = {{CanvasText::tr("Uncommitted: %1 record(s) wait for %2", nullptr, pluralOf(n)).arg(count, brokers), CanvasText::tr("Waiting for %1").arg(brokers), out.forms.back()}, Tone::trouble};
-  else if (p.under_min_isr && all_have_more && !s.source && (p.isr.size() == 1 || n >= 3))
+  else if (p.under_min_isr && all_have_more && api::has(s, api::Capability::internals) && (p.isr.size() == 1 || n >= 3))
     out = {{CanvasText::tr("Uncommitted: %1 record(s) wait until the ISR has %2 replicas", nullptr, pluralOf(n)).arg(count).arg(p.min_isr),
             CanvasText::tr("Uncommitted: under min ISR"), out.forms.back()}, Tone::trouble};
   return out;
@@ -178,17 +179,17 @@ UncommittedWords uncommittedWords(const api::Snapshot& s, const ViewState& view,
 
 ReplicaWords replicaWords(const api::Snapshot& s, const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica* close, const CellNote& note) {
   const api::BrokerView* b = findBroker(s, r.broker);
-  if (!b) return {{replicaStateWord(replicaState(r))}, {}, Icon::broken, replicaTone(replicaState(r))};
+  if (!b) return {{replicaStatusWord(r.status())}, {}, Icon::broken, replicaTone(replicaState(r))};
   if (isUnnoticed(*b)) return unnoticedWords(s, *b, r);
   if (r.dir_offline) return {{CanvasText::tr("Offline")}, CanvasText::tr("Log directory offline"), Icon::broken, Tone::loss};
   if (!r.online) return goneWords(s, *b, p, r);
   return r.leader ? leaderWords(s, p, cellStateTexts(r, note)) : followerWords(s, p, r, close, note);
 }
 
-bool hasAlone(const api::Snapshot& s, const api::ReplicaView& r, const api::CloseReplica& close) {
+bool hasAlone(const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica& close) {
   if (close.only_from.v < 0 || close.only_from >= r.leo) return false;
-  const api::BrokerView* b = findBroker(s, r.broker);
-  return !b || isGone(*b) || !r.online || s.now - close.only_since > kFetchedInTime;
+  // A follower that is in sync has each record a few milliseconds later.
+  return !r.online || std::ranges::none_of(p.replicas, [](const api::ReplicaView& other) { return other.status() == api::ReplicaStatus::in_sync; });
 }
 
 QString aloneText(const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica& close) {
@@ -256,7 +257,7 @@ QString recordsControlName(const api::Snapshot& s, const Control& c) {
   QStringList parts{words.states.value(0)};
   if (!words.why.isEmpty()) parts << words.why;
   parts << CanvasText::tr("log end offset %1, high watermark %2").arg(offsetText(r->leo.v), offsetText(r->hw.v));
-  if (close && hasAlone(s, *r, *close)) parts << aloneText(*p, *r, *close);
+  if (close && hasAlone(*p, *r, *close)) parts << aloneText(*p, *r, *close);
   return CanvasText::tr("Broker %1: %2").arg(r->broker.v).arg(inOneSentence(parts));
 }
 

@@ -23,7 +23,7 @@ struct UncommittedWords {
   QStringList forms;  // longest first
   Tone tone = Tone::text_dim;
 };
-UncommittedWords uncommittedWords(const api::Snapshot& s, const ViewState& view, const api::PartitionView& p, const api::LogLandmarks& marks);
+UncommittedWords uncommittedWords(const api::Snapshot& s, const api::PartitionView& p, const api::LogLandmarks& marks);
 
 /// What a broker is to the partition, and why.
 struct ReplicaWords {
@@ -37,7 +37,7 @@ struct ReplicaWords {
 ReplicaWords replicaWords(const api::Snapshot& s, const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica* close, const CellNote& note);
 
 /// Only it has some records, and not just because the others fetch them in this moment.
-bool hasAlone(const api::Snapshot& s, const api::ReplicaView& r, const api::CloseReplica& close);
+bool hasAlone(const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica& close);
 /// "15 records that only broker 0 has, 5 of them acknowledged"
 QString aloneText(const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica& close);
 

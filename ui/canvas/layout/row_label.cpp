@@ -49,8 +49,8 @@ class RowLabelBuilder {
       if (fonts_.width(FontRole::small, text) <= right_ - left_) out.emplace_back(text, tone);
     };
     QStringList trouble{rowTroubleWord(label_.trouble)};
-    if (label_.trouble == RowTrouble::not_preferred) trouble << CanvasText::tr("not preferred");
-    if (label_.trouble != RowTrouble::none) add(trouble, rowTroubleTone(label_.trouble));
+    if (label_.trouble == explain::PartitionStatus::not_preferred) trouble << CanvasText::tr("not preferred");
+    if (label_.trouble != explain::PartitionStatus::none) add(trouble, rowTroubleTone(label_.trouble));
     // In a real cluster, a broker can be cut off from the newest metadata.
     if (!partition_.told_otherwise.empty())
       add({CanvasText::tr("broker %1 disagrees").arg(partition_.told_otherwise.front().by.v), CanvasText::tr("disputed")},
@@ -70,7 +70,7 @@ class RowLabelBuilder {
   }
 
   void placeName(QStringList forms, double right, double y) {
-    const bool marked = label_.trouble != RowTrouble::none || !partition_.told_otherwise.empty();
+    const bool marked = label_.trouble != explain::PartitionStatus::none || !partition_.told_otherwise.empty();
     const double side = line_ - 2;
     forms << QString::number(partition_.id.partition.v);
     const QString name = fonts_.first(FontRole::small_bold, forms, right - left_ - (marked ? side + 2 : 0));
@@ -104,7 +104,7 @@ RowLabel layoutRowLabel(const api::Snapshot& snapshot, const Layout& layout, int
   const api::PartitionView* partition = partitionOf(snapshot, place);
   if (!partition) return out;
   out.rect = QRectF(layout.gutter.left(), layout.rowY(row) + layout.row_gap / 2, layout.gutter.width(), place.h - layout.row_gap);
-  out.trouble = rowTrouble(*partition);
+  out.trouble = explain::status_of(*partition);
   RowLabelBuilder(out, *partition, place.count, fonts).place();
   return out;
 }

@@ -14,7 +14,7 @@ struct RowLabel {
   QRectF rect;
   /// The sign of the trouble. It is empty if there is none.
   QRectF glyph;
-  RowTrouble trouble = RowTrouble::none;
+  explain::PartitionStatus trouble = explain::PartitionStatus::none;
   std::vector<ReplicaChip> replicas;
   std::vector<TextBox> texts;
 };

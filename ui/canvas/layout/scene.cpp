@@ -60,7 +60,7 @@ void addRowControls(Scene& s, int row) {
 QStringList troubleSummary(const api::TopicView& t, Tone& tone) {
   int offline = 0, no_answer = 0, under_min = 0, under = 0, at_min = 0, unknown = 0;
   for (const auto& p : t.partitions) {
-    if (rowTrouble(*p) == RowTrouble::no_answer) {
+    if (explain::status_of(*p) == explain::PartitionStatus::unreachable_leader) {
       ++no_answer;
       continue;
     }
@@ -164,7 +164,7 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
     addHeaderControls(s, c);
   }
   const double add_side = 22 * f.scale(), add_left = l.columnX(l.columns()) - l.column_gap + 6;
-  if (!snap.source && l.columns() > 0 && l.header_mode != HeaderMode::tiny && add_left + add_side < l.right.left()) {
+  if (api::has(snap, api::Capability::simulation_commands) && l.columns() > 0 && l.header_mode != HeaderMode::tiny && add_left + add_side < l.right.left()) {
     s.add_broker = QRectF(add_left, l.headers.top() + 8, add_side, add_side);
     s.controls.push_back({QStringLiteral("add/broker"), ControlKind::add_broker, s.add_broker, {}});
   }
@@ -196,7 +196,7 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
   if (!s.sides.died.rect.isEmpty())
     s.controls.push_back({QStringLiteral("died"), ControlKind::died, s.sides.died.rect, Selection::ofBroker(s.sides.died.broker)});
   // Of a real cluster some have no place.
-  if (snap.source)
+  if (!api::has(snap, api::Capability::simulation_commands))
     std::erase_if(s.controls, [](const Control& c) { return c.rect.isEmpty() && (c.kind == ControlKind::add_producer || c.kind == ControlKind::add_consumer); });
   if (close) showRecords(s, *close, f, held);
   else s.legend = tableLegend(s, f);

@@ -18,7 +18,7 @@ namespace hw::ui::canvas {
 namespace {
 
 /// Clients of a real cluster are started elsewhere; a lab gives its brokers load.
-bool mayStart(const api::Snapshot& s) { return !api::is_elsewhere(s.source.get()); }
+bool mayStart(const api::Snapshot& s) { return api::has(s, api::Capability::processes); }
 
 constexpr double kPad = 11;
 
@@ -101,7 +101,7 @@ double layoutVerdict(ProducerCard& c, const Verdict& v, double left, double righ
 
 /// The first screen has no room for another control, so only a selected producer and those of the records view have the button.
 bool offersSending(const api::Snapshot& s, const api::ProducerView& p, const ViewState& view, const Selection& selection) {
-  if (s.source || p.real || p.one_shot) return false;
+  if (!api::has(s, api::Capability::simulation_commands) || p.real || p.one_shot) return false;
   const api::TopicView* shown = findTopic(s, view.records.topic);
   return selection.client.producer == p.index || (shown && shown->name == p.topic);
 }
@@ -158,7 +158,7 @@ void addSendingHint(SideLayout& out, const api::Snapshot& s, const Layout& l, co
   const double line = f.height(FontRole::small) + 1;
   const auto can_send = [](const api::ProducerView& p) { return !p.real && !p.one_shot; };
   const auto has_button = [](const ProducerCard& c) { return !c.send.isEmpty(); };
-  if (s.source || std::ranges::none_of(s.producers, can_send) || std::ranges::any_of(out.producers, has_button)) return;
+  if (!api::has(s, api::Capability::simulation_commands) || std::ranges::none_of(s.producers, can_send) || std::ranges::any_of(out.producers, has_button)) return;
   if (out.producers.back().rect.bottom() + 8 * line > l.left.bottom()) return;
   const QStringList parts = f.wrap(FontRole::small, CanvasText::tr("Click a producer to type a record and send it."), l.left.width() - 4, 3);
   double y = l.left.bottom() - static_cast<double>(parts.size()) * line;
@@ -207,7 +207,7 @@ bool showsTotalLag(const api::Snapshot& s, const api::GroupView& g) {
   const auto is_member = [&g](const api::ConsumerView& v) { return v.group == g.id && (v.running || v.lingering); };
   if (g.share || std::ranges::count_if(s.consumers, is_member) != 1) return true;
   // A real group can have offsets for topics that its member does not read.
-  return s.source && groupLag(s, g).records != std::ranges::find_if(s.consumers, is_member)->lag;
+  return !api::has(s, api::Capability::internals) && groupLag(s, g).records != std::ranges::find_if(s.consumers, is_member)->lag;
 }
 
 /// The word beside a consumer's name. It is empty while the consumer is a stable member.

@@ -18,7 +18,7 @@ TopicControls layoutTopicControls(const api::Snapshot& snapshot, const api::Topi
   const double height = room.height() - 6;
   const int min_isr = topic.partitions.empty() ? 1 : topic.partitions.front()->min_isr;
   const int segments = std::max(std::min(topic.replication_factor, kMostSegments), min_isr);
-  if (height < fonts.height(FontRole::small) || segments > kMostSegments || api::is_replay(snapshot)) return out;
+  if (height < fonts.height(FontRole::small) || segments > kMostSegments || !api::has(snapshot, api::Capability::live)) return out;
 
   const double segment_width = 24 * fonts.scale();
   const double switch_width = height * 1.7;

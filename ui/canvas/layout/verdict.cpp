@@ -19,7 +19,7 @@ bool lacksLeader(const api::Snapshot& s, const api::ProducerView& p) {
   for (const auto& topic : s.topics) {
     if (topic->name != p.topic) continue;
     for (const auto& partition : topic->partitions)
-      if ((p.partition < 0 || p.partition == partition->id.partition.v) && rowTrouble(*partition) >= RowTrouble::no_answer) return true;
+      if ((p.partition < 0 || p.partition == partition->id.partition.v) && explain::status_of(*partition) >= explain::PartitionStatus::unreachable_leader) return true;
   }
   return false;
 }

@@ -46,11 +46,11 @@ void paintNewLeaderRings(QPainter& painter, const Scene& scene) {
   }
 }
 
-void LeaderMotion::start(const RecentChanges* before, const RecentChanges& after, double now_ms) {
+void LeaderMotion::start(const explain::RecentChanges* before, const explain::RecentChanges& after, double now_ms) {
   now_ms_ = now_ms;
   for (auto [partition, change] : after.leaders) {
     if (before && before->leaders.contains(partition)) {
-      const LeaderChange& earlier = before->leaders.at(partition);
+      const explain::LeaderChange& earlier = before->leaders.at(partition);
       if (earlier == change) continue;
       change.from = earlier.to;
     }

@@ -21,7 +21,7 @@ class LeaderMotion {
   static constexpr double kTravelMs = 900;
 
   /// Starts a crown for each change that `before` did not have. `before` may be null.
-  void start(const RecentChanges* before, const RecentChanges& after, double now_ms);
+  void start(const explain::RecentChanges* before, const explain::RecentChanges& after, double now_ms);
   /// Drops the crowns that have arrived. Returns whether the canvas must be painted again.
   bool advance(double now_ms);
   void paint(QPainter& painter, const Scene& scene, const Fonts& fonts) const;
@@ -34,7 +34,7 @@ class LeaderMotion {
 
  private:
   struct Travel {
-    LeaderChange change;
+    explain::LeaderChange change;
     double began_ms = 0;
   };
 

@@ -44,10 +44,10 @@ void paintMark(QPainter& p, const QRectF& m, ReplicaState state, bool divergent)
 void paintFarRow(QPainter& p, const api::PartitionView& part, const Layout& l, int row) {
   const double top = std::round(l.rowY(row) + l.row_gap / 2);
   const double h = std::max(2.0, std::round(l.row_h - l.row_gap));
-  const RowTrouble trouble = rowTrouble(part);
-  if (trouble >= RowTrouble::unclean) {
+  const explain::PartitionStatus trouble = explain::status_of(part);
+  if (trouble >= explain::PartitionStatus::unclean) {
     const QRectF band(l.rows_area.left(), std::round(l.rowY(row)), l.rows_area.width(), std::max(1.0, std::round(l.row_h)));
-    p.fillRect(band, withAlpha(toneColor(rowTroubleTone(trouble)), trouble >= RowTrouble::under_min_isr ? 48 : 24));
+    p.fillRect(band, withAlpha(toneColor(rowTroubleTone(trouble)), trouble >= explain::PartitionStatus::under_min_isr ? 48 : 24));
   }
   const double w = std::max(3.0, std::floor(l.column_w - (l.column_w > 12 ? 2 : 0)));
   for (const api::ReplicaView& r : part.replicas) {
@@ -71,8 +71,8 @@ void paintFarGutter(QPainter& p, const Fonts& f, const api::Snapshot& s, const L
       continue;
     }
     const double y = l.rowY(row), mid = y + r.h / 2;
-    const RowTrouble t = rowTrouble(*part);
-    if (t >= RowTrouble::at_min_isr) {
+    const explain::PartitionStatus t = explain::status_of(*part);
+    if (t >= explain::PartitionStatus::at_min_isr) {
       // Longer is worse: read without colour.
       const double len = 3.0 + 2.5 * static_cast<double>(static_cast<int>(t) - 1);
       p.fillRect(QRectF(l.gutter.right() - len, std::round(y), len, std::max(2.0, std::round(r.h - l.row_gap))),

@@ -27,11 +27,11 @@ void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& l, bool selected
     p.drawRoundedRect(l.rect.adjusted(0, 0, 0, 0), 6, 6);
   }
   if (!l.glyph.isEmpty()) {
-    const Icon icon = l.trouble >= RowTrouble::no_answer       ? Icon::broken
-                      : l.trouble == RowTrouble::not_preferred ? Icon::swap
-                      : l.trouble == RowTrouble::unknown       ? Icon::question
-                      : l.trouble == RowTrouble::at_min_isr    ? Icon::diamond
-                      : l.trouble == RowTrouble::under_min_isr || l.trouble == RowTrouble::unclean ? Icon::bang
+    const Icon icon = l.trouble >= explain::PartitionStatus::unreachable_leader       ? Icon::broken
+                      : l.trouble == explain::PartitionStatus::not_preferred ? Icon::swap
+                      : l.trouble == explain::PartitionStatus::unknown       ? Icon::question
+                      : l.trouble == explain::PartitionStatus::at_min_isr    ? Icon::diamond
+                      : l.trouble == explain::PartitionStatus::under_min_isr || l.trouble == explain::PartitionStatus::unclean ? Icon::bang
                                                                                                    : Icon::warning;
     drawIcon(p, icon, l.glyph, toneColor(rowTroubleTone(l.trouble)));
   }

@@ -1,4 +1,5 @@
 // ClusterCanvas: which part of it a frame has to paint. In a steady cluster that is the packets, a few rows and the counters.
+#include "core/api/source.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
@@ -54,8 +55,8 @@ bool differOnlyInTraffic(const api::Snapshot& before, const api::Snapshot& after
   };
   return before.cluster == after.cluster && before.events == after.events && before.now <= after.now &&
          before.paused == after.paused && before.time.branch == after.time.branch && before.caption == after.caption &&
-         !counts_down(before) && !counts_down(after) && !after.source && after.controllers.empty() && !after.zookeeper &&
-         before.topics.size() == after.topics.size() &&
+         !counts_down(before) && !counts_down(after) && api::has(after, api::Capability::virtual_time) &&
+         after.controllers.empty() && !after.zookeeper && before.topics.size() == after.topics.size() &&
          std::equal(before.brokers.begin(), before.brokers.end(), after.brokers.begin(), after.brokers.end(), same_broker);
 }
 

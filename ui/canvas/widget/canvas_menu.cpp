@@ -7,6 +7,7 @@
 #include <functional>
 
 #include "core/api/client_fault.h"
+#include "core/api/source.h"
 #include "ui/canvas/layout/client_menu.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/layout/records_words.h"
@@ -102,7 +103,7 @@ void addVerifyMenu(QMenu* menu, const api::Snapshot& snapshot, const Selection& 
   const api::ProducerView* producer = findProducer(snapshot, of.client.producer);
   const api::ConsumerView* consumer = findConsumer(snapshot, of.client.consumer);
   const bool is_connected = producer ? producer->real && producer->running : consumer && consumer->real && consumer->running;
-  if (snapshot.source || !is_connected) return;
+  if (!api::has(snapshot, api::Capability::simulation_commands) || !is_connected) return;
   const std::string client = producer ? producer->name : consumer->name;
   QMenu* faults = menu->addMenu(CanvasText::tr("Verify against a fault"));
   for (const std::string& name : api::client_fault_names(producer != nullptr)) {

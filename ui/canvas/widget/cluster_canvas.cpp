@@ -288,7 +288,7 @@ void ClusterCanvas::zoomFit() {
   d_->invalidate(true);
 }
 
-void ClusterCanvas::setRecentChanges(std::shared_ptr<const RecentChanges> changes) {
+void ClusterCanvas::setRecentChanges(std::shared_ptr<const explain::RecentChanges> changes) {
   if (changes && !d_->reduced_motion) d_->crowns.start(d_->view.changes.get(), *changes, d_->now());
   d_->view.changes = std::move(changes);
   d_->invalidate(true);

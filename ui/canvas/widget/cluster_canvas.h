@@ -12,10 +12,10 @@
 #include "core/api/command.h"
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
+#include "core/explain/recent_events.h"
 #include "ui/canvas/layout/differences.h"
 #include "ui/canvas/widget/accessible.h"
 #include "ui/shared/metatypes.h"
-#include "ui/shared/recent_changes.h"
 #include "ui/shared/selected.h"
 
 class QMenu;
@@ -53,7 +53,7 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   double zoom() const;
 
   /// Marks these changes until others are set. A crown travels for each leader change that is new.
-  void setRecentChanges(std::shared_ptr<const RecentChanges> changes);
+  void setRecentChanges(std::shared_ptr<const explain::RecentChanges> changes);
   void setShowDetails(bool on);    // offsets, epochs and zero counters; off by default
   bool showDetails() const;
   void setShowControl(bool on);    // heartbeats, fencing and other traffic of the controller
@@ -131,9 +131,9 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   void viewChanged();
   /// A double click or Enter on something: show it in the inspector. (A double click on a partition shows its records instead.)
   void activated(hw::ui::Selection selection);
-  /// Partitions whose records are seen one by one (Host::set_detail).
+  /// Partitions whose records are seen one by one (Records::set_detail).
   void detailWanted(std::vector<hw::TopicPartition> partitions);
-  /// The partition that is looked at record by record, and where (Host::look_at_records).
+  /// The partition that is looked at record by record, and where (Records::look_at_records).
   void recordsWanted(const hw::api::RecordsWanted& wanted);
   /// The line at the foot was clicked: what do the marks and words mean?
   void wordsRequested();

@@ -18,17 +18,17 @@ using namespace canvas;
 
 std::vector<ScrollMark> troubleMarks(const api::Snapshot& s, const Layout& l) {
   const int n = std::max(1, static_cast<int>(l.scroll_bar.height()));
-  std::vector<RowTrouble> worst(static_cast<std::size_t>(n), RowTrouble::none);
+  std::vector<explain::PartitionStatus> worst(static_cast<std::size_t>(n), explain::PartitionStatus::none);
   for (const Row& row : l.rows) {
     const api::PartitionView* part = partitionOf(s, row);
     if (!part) continue;
-    RowTrouble& there = worst[static_cast<std::size_t>(std::clamp(static_cast<int>(row.y / l.content_h * n), 0, n - 1))];
-    there = std::max(there, rowTrouble(*part));
+    explain::PartitionStatus& there = worst[static_cast<std::size_t>(std::clamp(static_cast<int>(row.y / l.content_h * n), 0, n - 1))];
+    there = std::max(there, explain::status_of(*part));
   }
   std::vector<ScrollMark> out;
   for (int y = 0; y < n; ++y)
-    if (const RowTrouble t = worst[static_cast<std::size_t>(y)]; t >= RowTrouble::at_min_isr)
-      out.push_back({y, 0.25 + 0.15 * (static_cast<int>(t) - static_cast<int>(RowTrouble::unknown)), rowTroubleTone(t), t >= RowTrouble::unclean ? 255 : 110});
+    if (const explain::PartitionStatus t = worst[static_cast<std::size_t>(y)]; t >= explain::PartitionStatus::at_min_isr)
+      out.push_back({y, 0.25 + 0.15 * (static_cast<int>(t) - static_cast<int>(explain::PartitionStatus::unknown)), rowTroubleTone(t), t >= explain::PartitionStatus::unclean ? 255 : 110});
   return out;
 }
 

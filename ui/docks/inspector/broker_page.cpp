@@ -42,7 +42,7 @@ class ClusterPage : public InspectorPage {
         under += p->under_replicated;
         below += p->under_min_isr;
         offline += p->trouble == api::PartitionTrouble::offline;
-        no_answer += canvas::rowTrouble(*p) == canvas::RowTrouble::no_answer;
+        no_answer += explain::status_of(*p) == explain::PartitionStatus::unreachable_leader;
       }
     }
     const int all = static_cast<int>(s.brokers.size());
@@ -63,14 +63,14 @@ class ClusterPage : public InspectorPage {
     if (offline == 0 && no_answer > 0) form_->set(tr("offline"), tr("0 known"), Tone::trouble);
     else count(tr("offline"), offline, Tone::loss);
     form_->setOrHide(tr("leader unreachable"), no_answer > 0 ? text::number(no_answer) : QString(), Tone::loss);
-    const auto simulated = [&](const QString& key, const QString& value) { form_->setOrHide(key, s.source ? QString() : value); };
+    const auto simulated = [&](const QString& key, const QString& value) { form_->setOrHide(key, !api::has(s, api::Capability::internals) ? QString() : value); };
     simulated(tr("preset"), text::qs(s.preset));
     simulated(tr("seed"), QString::number(s.seed));
     simulated(tr("ELR"), s.elr ? tr("on") : tr("off"));
     if (s.source) {
       form_->set(tr("controller"), s.source->controller < 0 ? tr("unknown") : tr("node %1").arg(s.source->controller));
       form_->set(tr("cluster id"), text::qs(s.source->cluster_id));
-      if (!api::is_replay(s)) form_->set(tr("polling"), tr("%1 requests/min").arg(s.source->requests_per_minute));
+      if (api::has(s, api::Capability::live)) form_->set(tr("polling"), tr("%1 requests/min").arg(s.source->requests_per_minute));
     }
     const bool unclean_known = std::all_of(s.topics.begin(), s.topics.end(), [](const auto& t) { return t->unclean_known; });
     form_->set(tr("unclean election"), unclean > 0 ? tr("on for %n topic(s)", nullptr, unclean) : unclean_known ? tr("off") : tr("unknown"),
@@ -79,7 +79,7 @@ class ClusterPage : public InspectorPage {
     form_->setOrHide(tr("replica.lag.max.messages"), s.lag_messages_max < 0 ? QString() : QString::number(s.lag_messages_max));
     form_->set(tr("events"), text::number(s.events));
     bring_->setWhy(s.can_bring_back);
-    bring_->setVisible(!api::is_elsewhere(s.source.get()));
+    bring_->setVisible(api::has(s, api::Capability::processes));
     remedies_->apply(s);
   }
 
@@ -156,9 +156,9 @@ class BrokerPage : public InspectorPage {
     const Duration ago = s.now - b->last_heartbeat;
     session_->set(tr("last heartbeat"), tr("%1 s ago").arg(QLocale().toString(ago.seconds(), 'f', 1)),
                   ago > b->session_timeout / 2 ? Tone::trouble : Tone::text);
-    session_->set(tr("session timeout"), text::span(b->session_timeout));
+    session_->set(tr("session timeout"), canvas::durationText(b->session_timeout));
     session_->setOrHide(tr("controller"), canvas::controlsWord(s, *b), s.controller == b->id.v ? Tone::leader : Tone::trouble);
-    session_->setOrHide(tr("metadata offset"), s.source ? QString() : b->metadata_behind > 0 ? tr("%1 (%n record(s) behind)", nullptr, text::plural(b->metadata_behind)).arg(b->metadata_offset)
+    session_->setOrHide(tr("metadata offset"), !api::has(s, api::Capability::internals) ? QString() : b->metadata_behind > 0 ? tr("%1 (%n record(s) behind)", nullptr, text::plural(b->metadata_behind)).arg(b->metadata_offset)
                                                                                            : QString::number(b->metadata_offset),
                         b->metadata_behind > 0 ? Tone::trouble : Tone::text);
     for (const auto& [key, value] : b->settings) session_->set(text::qs(key), text::qs(value));

@@ -1,6 +1,7 @@
 #include <QRegularExpression>
 
 #include "core/api/client_views.h"
+#include "core/api/source.h"
 #include "ui/dialogs/transcript_dialog.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/language/core_text.h"
@@ -280,7 +281,7 @@ class GroupPage : public InspectorPage {
     const canvas::Lag lag = canvas::groupLag(s, *g);
     form_->set(tr("lag"), g->coordinator == kNoBroker ? tr("unknown") : lagText(text::number(lag.records), lag.records, lag.known));
     // An attached cluster's lag is measured from the group offsets already.
-    const bool differs = g->coordinator != kNoBroker && !g->share && !s.source;
+    const bool differs = g->coordinator != kNoBroker && !g->share && api::has(s, api::Capability::internals);
     form_->setOrHide(tr("lag from group offsets"), differs ? lagText(text::number(g->lag), g->lag, g->lag_known && !g->offsets_missing) : QString(), Tone::text_dim);
     form_->setOrHide(tr("acquired"), g->share ? tr("%1 record(s)", nullptr, text::plural(g->held)).arg(text::number(g->held)) : QString(), Tone::text);
     const api::ProcessingView counts = g->processing.value_or(api::ProcessingView{});

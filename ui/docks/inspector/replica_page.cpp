@@ -1,17 +1,12 @@
+#include "core/api/source.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui {
 
 namespace {
-
-QString role(const api::ReplicaView& r) {
-  if (!r.online) return QCoreApplication::translate("ReplicaPage", "offline");
-  if (r.leader) return QCoreApplication::translate("ReplicaPage", "leader");
-  return r.in_isr ? QCoreApplication::translate("ReplicaPage", "follower, in sync")
-                  : QCoreApplication::translate("ReplicaPage", "follower, out of sync");
-}
 
 class ReplicaPage : public InspectorPage {
   Q_DECLARE_TR_FUNCTIONS(ReplicaPage)
@@ -20,6 +15,7 @@ class ReplicaPage : public InspectorPage {
       : InspectorPage(b, parent), partition_(partition), broker_(broker) {
     form_ = new KeyValueForm(this);
     box()->addWidget(form_);
+    why_ = why(tr("&Why can it not lead?"), [this] { return cmd::Why{.about = cmd::Why::About::leader, .partition = name(), .broker = broker_}; });
     section(tr("Fetcher faults"));
     freeze_ = action(tr("&Freeze"), [this] { return Command{cmd::ReplicaFreeze{name(), broker_, true}}; });
     thaw_ = action(tr("&Thaw"), [this] { return Command{cmd::ReplicaFreeze{name(), broker_, false}}; });
@@ -46,7 +42,8 @@ class ReplicaPage : public InspectorPage {
     topic_ = t->name;
     full_ = p->name;
     setTitle(tr("%1 on broker %2").arg(text::qs(p->name)).arg(broker_.v));
-    form_->set(tr("role"), role(*r), !r->online ? Tone::offline : r->leader ? Tone::leader : r->in_isr ? Tone::in_sync : Tone::out_of_sync);
+    form_->set(tr("status"), canvas::replicaStatusWord(r->status()), canvas::replicaStatusTone(*r));
+    why_->setVisible(r->status() != api::ReplicaStatus::leader && api::has(s, api::Capability::internals));
     form_->setOrHide(tr("log directory"), r->dir_offline ? tr("offline") : QString(), Tone::loss);
     form_->setOrHide(tr("throttled"), r->throttled ? tr("yes") : QString(), Tone::notice);
     form_->set(tr("in Isr"), r->in_isr ? tr("yes") : tr("no"), r->in_isr ? Tone::text : Tone::out_of_sync);
@@ -83,6 +80,7 @@ class ReplicaPage : public InspectorPage {
   LeaderEpoch newest_{-1};
   KeyValueForm *form_, *epochs_;
   ReasonButton *freeze_, *thaw_;
+  ReasonButton* why_;
   SpanSlider* slow_;
 };
 

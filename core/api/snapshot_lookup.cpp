@@ -1,0 +1,41 @@
+#include "core/api/snapshot_lookup.h"
+
+namespace hw::api {
+
+const BrokerView* broker_in(const Snapshot& snapshot, BrokerId id) {
+  for (const auto& broker : snapshot.brokers)
+    if (broker->id == id) return broker.get();
+  return nullptr;
+}
+
+const TopicView* topic_in(const Snapshot& snapshot, TopicIndex index) {
+  for (const auto& topic : snapshot.topics)
+    if (topic->index == index) return topic.get();
+  return nullptr;
+}
+
+const PartitionView* partition_in(const Snapshot& snapshot, TopicPartition id) {
+  const TopicView* topic = topic_in(snapshot, id.topic);
+  if (topic == nullptr || id.partition.v < 0 || id.partition.v >= std::ssize(topic->partitions)) return nullptr;
+  return topic->partitions[static_cast<std::size_t>(id.partition.v)].get();
+}
+
+const ReplicaView* replica_in(const PartitionView& partition, BrokerId id) {
+  for (const ReplicaView& replica : partition.replicas)
+    if (replica.broker == id) return &replica;
+  return nullptr;
+}
+
+const ProducerView* producer_in(const Snapshot& snapshot, ProducerIndex index) {
+  for (const ProducerView& producer : snapshot.producers)
+    if (producer.index == index) return &producer;
+  return nullptr;
+}
+
+const ConsumerView* consumer_in(const Snapshot& snapshot, ConsumerIndex index) {
+  for (const ConsumerView& consumer : snapshot.consumers)
+    if (consumer.index == index) return &consumer;
+  return nullptr;
+}
+
+}  // namespace hw::api

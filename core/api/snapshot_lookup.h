@@ -1,0 +1,29 @@
+// Finds the parts of a snapshot. Each function returns null if the snapshot has no such part.
+#pragma once
+
+#include <algorithm>
+#include <span>
+
+#include "core/api/snapshot.h"
+
+namespace hw::api {
+
+const BrokerView* broker_in(const Snapshot& snapshot, BrokerId id);
+const TopicView* topic_in(const Snapshot& snapshot, TopicIndex index);
+const PartitionView* partition_in(const Snapshot& snapshot, TopicPartition id);
+const ReplicaView* replica_in(const PartitionView& partition, BrokerId id);
+const ProducerView* producer_in(const Snapshot& snapshot, ProducerIndex index);
+const ConsumerView* consumer_in(const Snapshot& snapshot, ConsumerIndex index);
+
+inline bool is_among(std::span<const BrokerId> ids, BrokerId id) { return std::ranges::find(ids, id) != ids.end(); }
+
+/// Calls visit(topic, partition) for each partition of the topics that are not internal.
+template <class Visit>
+void for_each_user_partition(const Snapshot& snapshot, const Visit& visit) {
+  for (const auto& topic : snapshot.topics) {
+    if (topic->internal) continue;
+    for (const auto& partition : topic->partitions) visit(*topic, *partition);
+  }
+}
+
+}  // namespace hw::api

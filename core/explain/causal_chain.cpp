@@ -1,0 +1,222 @@
+#include "core/explain/causal_chain.h"
+
+#include <algorithm>
+#include <map>
+
+#include "core/api/client_views.h"
+#include "core/api/snapshot_lookup.h"
+#include "core/api/source.h"
+#include "core/explain/ancestry.h"
+
+namespace hw::explain {
+namespace {
+
+// Brokers that fail together are fenced up to one session timeout apart.
+constexpr Duration kFailedTogether = secs(10);
+
+enum class Severity : std::uint8_t { none, recovery, disruption, loss };
+
+Severity severity_of(const Event& event) {
+  switch (event.kind) {
+    case EventKind::records_lost:
+      return Severity::loss;
+    case EventKind::leader_changed:
+    case EventKind::leader_unclean:
+    case EventKind::leader_none:
+    case EventKind::isr_shrunk:
+      return Severity::disruption;
+    case EventKind::isr_expanded:
+      return Severity::recovery;
+    default:
+      return Severity::none;
+  }
+}
+
+/// Whether one headline can name both causes, as in "Broker 1 killed. Broker 2 paused."
+bool are_alike_causes(const Event& a, const Event& b) {
+  if (changes_partition(a) || changes_partition(b)) return changes_partition(a) && changes_partition(b) && a.because == b.because;
+  return a.kind == b.kind;
+}
+
+std::vector<const Event*> events_of_instant(const Event& one, const RecentEvents& recent) {
+  std::vector<const Event*> events;
+  std::size_t position = recent.log.position_of(one.seq);
+  while (position > 0 && recent.log.at(position - 1).time == one.time) --position;
+  for (; position < recent.log.size && recent.log.at(position).time == one.time; ++position)
+    if (recent.log.at(position).seq <= recent.all.back()->seq) events.push_back(&recent.log.at(position));
+  return events;
+}
+
+std::vector<const Event*> roots_of_worst_effects(const RecentEvents& recent) {
+  const Event* worst = nullptr;
+  for (const Event* event : recent.all)
+    if (changes_partition(*event) && (!worst || severity_of(*event) >= severity_of(*worst))) worst = event;
+  if (!worst) return {};
+  const Event& main_root = root_of(*worst, recent);
+  const Severity least = std::min(severity_of(*worst), Severity::disruption);
+  std::map<EventSeq, const Event*> found;
+  const auto add_root_of = [&](const Event& event) {
+    if (const Event& root = root_of(event, recent); are_alike_causes(root, main_root)) found[root.seq] = &root;
+  };
+  for (const Event* event : recent.all)
+    if (severity_of(*event) >= least && std::max(worst->time - event->time, event->time - worst->time) <= kFailedTogether)
+      add_root_of(*event);
+  // Elections of one instant belong together, even if only one of them lost records, and that much later.
+  if (changes_partition(main_root))
+    for (const Event* event : events_of_instant(main_root, recent)) add_root_of(*event);
+  std::vector<const Event*> roots;
+  roots.reserve(found.size());
+  for (const auto& [seq, root] : found) roots.push_back(root);
+  return roots;
+}
+
+/// The actions on brokers that still hold, and the very last action.
+std::vector<const Event*> roots_of_last_action(const RecentEvents& recent) {
+  std::vector<const Event*> roots;
+  for (const Event* action : recent.actions)
+    if (action == recent.actions.back() || (action->kind == EventKind::broker_state && is_current_action(*action, recent)))
+      roots.push_back(action);
+  return roots;
+}
+
+bool had_earlier_loss(const Event& loss, const EventLog& log) {
+  for (std::size_t position = log.position_of(loss.seq); position-- > 0;)
+    if (log.at(position).kind == EventKind::records_lost && log.at(position).partition == loss.partition) return true;
+  return false;
+}
+
+/// `losses` are the chain's losses in one partition.
+LossCounts loss_in(const std::vector<const Event*>& losses, const RecentEvents& recent, const api::Snapshot& snapshot) {
+  const TopicPartition id = losses.front()->partition;
+  LossCounts counts;
+  std::int64_t unconfirmed = 0;
+  for (const Event* event : losses) {
+    counts.lost += event->count;
+    if (const auto* loss = event->knows<fact::Loss>(); loss != nullptr && !loss->acknowledged) unconfirmed += event->count;
+  }
+  counts.unconfirmed = unconfirmed;
+  // A later election can bring records back, whatever caused it.
+  for (const Event* event : recent.all) {
+    if (event->kind != EventKind::records_back || event->partition != id || event->seq < losses.back()->seq) continue;
+    counts.lost -= event->count;
+    counts.unconfirmed.reset();
+  }
+  // A deposed leader keeps acknowledging after that event, and only the snapshot counts those records.
+  if (losses.back()->reason == EventReason::deposed_leader && !had_earlier_loss(*losses.front(), recent.log)) {
+    const auto now = std::ranges::find(snapshot.lost, id, &api::LostCount::partition);
+    counts.lost = now == snapshot.lost.end() ? 0 : now->records;
+  }
+  const api::PartitionView* partition = api::partition_in(snapshot, id);
+  if (partition == nullptr || !api::has(snapshot, api::Capability::internals)) return counts;
+  for (const api::ReplicaView& replica : partition->replicas)
+    if (replica.divergent_from.v >= 0)
+      counts.unacknowledged = std::max(counts.unacknowledged, replica.leo - replica.divergent_from - counts.lost);
+  return counts;
+}
+
+}  // namespace
+
+std::set<TopicPartition> CausalChain::partitions_with(EventKind kind) const {
+  std::set<TopicPartition> found;
+  for (const Event* event : effects)
+    if (event->kind == kind) found.insert(event->partition);
+  return found;
+}
+
+const Event* CausalChain::latest(EventKind kind) const {
+  const auto found = std::find_if(effects.rbegin(), effects.rend(), [kind](const Event* event) { return event->kind == kind; });
+  return found == effects.rend() ? nullptr : *found;
+}
+
+bool CausalChain::changes_partitions() const {
+  return std::ranges::any_of(effects, [](const Event* event) { return changes_partition(*event); });
+}
+
+bool CausalChain::starts_with(const Event& root) const {
+  return std::ranges::binary_search(roots, root.seq, {}, [](const Event* event) { return event->seq; });
+}
+
+bool changes_partition(const Event& event) { return severity_of(event) != Severity::none; }
+
+const Event& root_of(const Event& event, const RecentEvents& recent) {
+  const auto find = [&](EventSeq seq) {
+    if (seq == event.seq) return &event;
+    const Event* logged = recent.log.find(seq);
+    return logged != nullptr ? logged : recent.latest([seq](const Event& other) { return other.seq == seq; });
+  };
+  const Ancestry ancestry = ancestry_of({event.seq}, find, Follow::first_cause);
+  return ancestry.events.empty() ? event : *ancestry.events.front();
+}
+
+bool is_current_action(const Event& event, const RecentEvents& recent) {
+  if (std::ranges::find(recent.actions, &event) == recent.actions.end()) return false;
+  return event.kind != EventKind::broker_state || std::ranges::none_of(recent.all, [&](const Event* later) {
+           return later->kind == event.kind && later->broker == event.broker && later->seq > event.seq &&
+                  &root_of(*later, recent) != &event;
+         });
+}
+
+namespace {
+
+CausalChain chain_from(std::vector<const Event*> roots, const RecentEvents& recent) {
+  CausalChain chain{std::move(roots), {}};
+  if (chain.roots.empty() || recent.all.empty()) return chain;
+
+  const auto add_if_effect = [&](const Event& event) {
+    const bool told = changes_partition(event) || event.kind == EventKind::broker_state || event.kind == EventKind::broker_fenced ||
+                      event.kind == EventKind::controller;
+    if (told && !recent.internal_topics.contains(event.partition.topic) && chain.starts_with(root_of(event, recent)))
+      chain.effects.push_back(&event);
+  };
+  // A cause that is older than the last action may have had effects before that action too.
+  const std::size_t end = recent.log.position_of(recent.all.front()->seq);
+  for (std::size_t position = recent.log.position_of(chain.roots.front()->seq); position < end; ++position)
+    add_if_effect(recent.log.at(position));
+  for (const Event* event : recent.all) add_if_effect(*event);
+  return chain;
+}
+
+}  // namespace
+
+CausalChain chain_of_last_action(const RecentEvents& recent) { return chain_from(roots_of_last_action(recent), recent); }
+
+CausalChain most_serious_chain(const RecentEvents& recent) {
+  std::vector<const Event*> roots = roots_of_worst_effects(recent);
+  return roots.empty() ? chain_of_last_action(recent) : chain_from(std::move(roots), recent);
+}
+
+const Event& outcome_of(const Event& action, const RecentEvents& recent) {
+  if (action.kind != EventKind::reassignment) return action;
+  const Event* latest = recent.latest([&](const Event& event) { return event.kind == action.kind && event.cause == action.seq; });
+  return latest != nullptr ? *latest : action;
+}
+
+bool has_finished_sending(const Event& action, const api::Snapshot& snapshot) {
+  if (action.reason != EventReason::records_requested) return false;
+  const api::ProducerView* producer = api::producer_in(snapshot, action.client.producer);
+  return producer == nullptr || (producer->unanswered == 0 && snapshot.now - action.time >= api::kUsualWait);
+}
+
+LossCounts loss_of(const CausalChain& chain, const RecentEvents& recent, const api::Snapshot& snapshot) {
+  std::map<TopicPartition, std::vector<const Event*>> losses;
+  for (const Event* event : chain.effects)
+    if (event->kind == EventKind::records_lost) losses[event->partition].push_back(event);
+  LossCounts total{.unconfirmed = 0};
+  for (const auto& entry : losses) {
+    const LossCounts counts = loss_in(entry.second, recent, snapshot);
+    total.lost += counts.lost;
+    total.unacknowledged += counts.unacknowledged;
+    total.unconfirmed =
+        total.unconfirmed && counts.unconfirmed ? std::optional(*total.unconfirmed + *counts.unconfirmed) : std::nullopt;
+  }
+  return total;
+}
+
+std::int64_t records_lost_in_run(const api::Snapshot& snapshot) {
+  std::int64_t records = 0;
+  for (const api::LostCount& lost : snapshot.lost)
+    if (api::partition_in(snapshot, lost.partition) != nullptr) records += lost.records;
+  return records;
+}
+
+}  // namespace hw::explain

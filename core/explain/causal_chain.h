@@ -1,0 +1,56 @@
+// Selects the causes that a summary of the recent events names, and their effects.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "core/explain/recent_events.h"
+
+namespace hw::explain {
+
+/// Both lists are in the order of the log. The pointers are valid as long as the EventLog is.
+struct CausalChain {
+  /// The first causes. There are several if brokers failed together. An election that was requested is its own first cause.
+  std::vector<const Event*> roots;
+  /// The changes of brokers, leaders and ISRs, and the losses, that lead back to one of `roots`.
+  std::vector<const Event*> effects;
+
+  /// Returns null if no effect has that kind.
+  const Event* latest(EventKind kind) const;
+  std::set<TopicPartition> partitions_with(EventKind kind) const;
+  /// Whether a leader or an ISR changed, or records were lost.
+  bool changes_partitions() const;
+  bool starts_with(const Event& root) const;
+};
+
+/// Whether the event is an election, an ISR change or a loss.
+bool changes_partition(const Event& event);
+/// The first cause of `event`, or the oldest one that is still in the log. It is `event` itself if that has no cause.
+const Event& root_of(const Event& event, const RecentEvents& recent);
+/// Whether `event` is part of the last action, and nothing else has changed the state of its broker since.
+bool is_current_action(const Event& event, const RecentEvents& recent);
+CausalChain chain_of_last_action(const RecentEvents& recent);
+/// The chain with the most serious effects since the last action. If nothing has changed since then, it is that action's chain.
+CausalChain most_serious_chain(const RecentEvents& recent);
+
+/// The event that completed or cancelled the reassignment that `action` began. For anything else it is `action` itself.
+const Event& outcome_of(const Event& action, const RecentEvents& recent);
+/// Whether `action` asked a producer for some records, and none of them is outstanding.
+bool has_finished_sending(const Event& action, const api::Snapshot& snapshot);
+
+/// The numbers of one loss. A view that shows several of them needs this to say how they relate.
+struct LossCounts {
+  /// Records that a producer took as written, and that the leader does not have.
+  std::int64_t lost = 0;
+  /// Those of them that were sent with acks=0. It is not known once some of the records have been recovered.
+  std::optional<std::int64_t> unconfirmed;
+  /// Further divergent records of the former leader, which it had not acknowledged.
+  std::int64_t unacknowledged = 0;
+};
+
+LossCounts loss_of(const CausalChain& chain, const RecentEvents& recent, const api::Snapshot& snapshot);
+/// The records that the partitions which still exist have lost since the run began.
+std::int64_t records_lost_in_run(const api::Snapshot& snapshot);
+
+}  // namespace hw::explain

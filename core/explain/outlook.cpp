@@ -1,0 +1,93 @@
+#include "core/explain/outlook.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "core/api/snapshot_lookup.h"
+#include "core/explain/replica_status.h"
+
+namespace hw::explain {
+namespace {
+
+// An ISR that shrinks can grow again at once, under a new leader. The state after this time is what matters.
+constexpr Duration kSettlingTime = secs(1);
+
+struct RemainingIsr {
+  int size = 0;
+  std::set<BrokerId> leaving;
+};
+
+using Remaining = std::map<TopicPartition, RemainingIsr>;
+
+Remaining isrs_after_next(const std::vector<const api::Coming*>& expected) {
+  Remaining isrs;
+  for (const TopicPartition id : expected.front()->out_of_isr) isrs[id];
+  for (const api::Coming* event : expected) {
+    if (event->at > expected.front()->at + kSettlingTime) break;
+    for (const auto& [id, size] : event->isr_sizes)
+      if (isrs.contains(id)) isrs[id].size = size;
+    for (const TopicPartition id : event->out_of_isr)
+      if (isrs.contains(id)) isrs[id].leaving.insert(event->broker);
+  }
+  return isrs;
+}
+
+bool commits_resume(const api::PartitionView& partition, const std::set<BrokerId>& leaving, const api::Snapshot& snapshot) {
+  bool waits_now = false;
+  for (const api::ReplicaView& replica : partition.replicas) {
+    const bool holds_up = holds_up_commits(replica.status());
+    if (replica.in_isr && !leaving.contains(replica.broker) && (holds_up || !replica.online)) return false;
+    waits_now = waits_now || (holds_up && replica.behind_since);
+  }
+  // A broker that is cut off from the controller does not learn of the new ISR.
+  return waits_now && std::ranges::none_of(snapshot.links, [](const api::LinkView& link) {
+           return link.cut && link.to.kind == NodeKind::broker && link.from.kind == NodeKind::controller;
+         });
+}
+
+RemainingIsrs remaining_isrs(const Remaining& isrs, const api::Snapshot& snapshot) {
+  RemainingIsrs remaining;
+  std::set<std::pair<int, int>> sizes_and_minimums;
+  std::size_t enough = 0;
+  std::size_t unblocked = 0;
+  for (const auto& [id, isr] : isrs) {
+    const api::PartitionView* partition = api::partition_in(snapshot, id);
+    if (partition == nullptr || partition->under_min_isr) continue;
+    if (isr.size == 0) continue;
+    if (isr.size < partition->min_isr) {
+      ++remaining.fall_under_min_isr;
+      continue;
+    }
+    sizes_and_minimums.emplace(isr.size, partition->min_isr);
+    ++enough;
+    if (commits_resume(*partition, isr.leaving, snapshot)) ++unblocked;
+  }
+  if (enough < isrs.size() || sizes_and_minimums.size() != 1) return remaining;
+  std::tie(remaining.size, remaining.min_isr) = *sizes_and_minimums.begin();
+  remaining.commits_resume = unblocked == enough;
+  return remaining;
+}
+
+}  // namespace
+
+std::vector<const api::Coming*> expected_events(const api::Snapshot& snapshot) {
+  std::vector<const api::Coming*> expected;
+  if (!snapshot.future) return expected;
+  for (const api::Coming& event : snapshot.future->coming)
+    if (event.at > snapshot.now) expected.push_back(&event);
+  return expected;
+}
+
+Outlook outlook_of(const api::Snapshot& snapshot) {
+  const std::vector<const api::Coming*> expected = expected_events(snapshot);
+  if (expected.empty()) return {};
+  Outlook outlook{expected.front(), remaining_isrs(isrs_after_next(expected), snapshot)};
+  for (const api::Coming* event : expected) {
+    if (outlook.loss == nullptr && event->kind == EventKind::records_lost) outlook.loss = event;
+    if (outlook.recovery == nullptr && event->recovers) outlook.recovery = event;
+  }
+  return outlook;
+}
+
+}  // namespace hw::explain

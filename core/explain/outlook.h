@@ -1,0 +1,35 @@
+// Selects what "Next" says from the forecast: the next event, what it leaves of the ISRs, and a coming loss or recovery.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "core/api/snapshot.h"
+
+namespace hw::explain {
+
+/// What is still ahead of the moment shown, the nearest first. It is empty where nothing is known.
+std::vector<const api::Coming*> expected_events(const api::Snapshot& snapshot);
+
+/// What the next event leaves of the ISRs that it shrinks.
+struct RemainingIsrs {
+  int fall_under_min_isr = 0;
+  /// Both are set if every one of those ISRs keeps this size, and it is enough for this min ISR.
+  std::optional<int> size;
+  int min_isr = 0;
+  /// Each of them loses every member that holds up its high watermark.
+  bool commits_resume = false;
+};
+
+/// The pointers are into the snapshot, and null if there is no such event.
+struct Outlook {
+  const api::Coming* next = nullptr;
+  RemainingIsrs isrs;
+  /// The first loss of records, and the first recovery of a partition, a producer or lost records. Either may be `next`.
+  const api::Coming* loss = nullptr;
+  const api::Coming* recovery = nullptr;
+};
+
+Outlook outlook_of(const api::Snapshot& snapshot);
+
+}  // namespace hw::explain

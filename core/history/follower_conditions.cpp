@@ -1,0 +1,52 @@
+#include "core/history/follower_conditions.h"
+
+#include <algorithm>
+
+#include "core/explain/replica_status.h"
+
+namespace hw::history {
+namespace {
+
+void add_link(const World& world, NodeId from, NodeId to, explain::FollowerConditions& conditions) {
+  const auto link = world.links.faults().find({from, to});
+  if (link == world.links.faults().end() || link->second.healthy()) return;
+  conditions.link_faulty = true;
+  conditions.link_cut = conditions.link_cut || link->second.cut;
+  conditions.link_delay = conditions.link_delay + link->second.delay + link->second.jitter;
+}
+
+}  // namespace
+
+std::optional<Time> oldest_lacked_record(BrokerId follower, const Replica* replica, const Replica& leader) {
+  Offset end = replica != nullptr ? replica->log.end() : Offset{};
+  // The leader's view matters only while it holds the high watermark back, and reading it costs a cache miss.
+  if (leader.log.high_watermark() < leader.log.end()) {
+    const auto remote = std::ranges::find(leader.remotes, follower, &RemoteReplica::broker);
+    if (remote != leader.remotes.end() && remote->end.v >= 0) end = std::min(end, remote->end);
+  }
+  if (end >= leader.log.end()) return std::nullopt;
+  const LogEntry* lacked = leader.log.find(std::max(end, leader.log.start()));
+  return lacked == nullptr ? std::nullopt : std::optional(lacked->appended);
+}
+
+api::Replication replication_in(const World& world, const Broker& follower, const Replica* replica, const Broker* leader,
+                                const Replica* leader_replica) {
+  explain::FollowerConditions conditions{.broker_works = follower.working(),
+                                         .fetch_delay = follower.faults.lag,
+                                         .disk_delay = follower.faults.disk_delay,
+                                         .bandwidth_limited = follower.faults.bandwidth.v > 0};
+  if (replica != nullptr) {
+    conditions.log_dir_offline = follower.is_offline(*replica);
+    conditions.frozen = replica->frozen;
+    conditions.fetch_delay = conditions.fetch_delay + replica->slow;
+  }
+  if (leader == nullptr) return explain::replication_of(conditions);
+  conditions.leader_slowed = leader->faults.bandwidth.v > 0 || leader->faults.disk_delay.us > 0;
+  if (world.links.may_have_fault(node(follower.id))) add_link(world, node(follower.id), node(leader->id), conditions);
+  if (world.links.may_have_fault(node(leader->id))) add_link(world, node(leader->id), node(follower.id), conditions);
+  if (leader->working() && leader_replica != nullptr)
+    conditions.time_behind = world.now() - oldest_lacked_record(follower.id, replica, *leader_replica).value_or(world.now());
+  return explain::replication_of(conditions);
+}
+
+}  // namespace hw::history
