@@ -1,0 +1,166 @@
+#include "tests/sim/random_actions.h"
+
+#include <algorithm>
+#include <random>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <gtest/gtest.h>
+
+#include "core/picture/snapshot_builder.h"
+#include "core/scenario/words/command_text.h"
+#include "tests/seeds.h"
+
+namespace hw::tests::experiment {
+namespace {
+
+using Commands = std::vector<std::string>;
+
+/// {0} and {1} are two brokers, {2} is a number from 1 to 3, and {3} and {4} are two controllers. Brokers 0 and 1 share a rack.
+std::vector<Commands> action_patterns(bool has_quorum) {
+  std::vector<Commands> patterns{{"kill broker {0}"},
+                                 {"kill broker {0}"},
+                                 {"stop broker {0}"},
+                                 {"start broker {0}"},
+                                 {"start broker {0}"},
+                                 {"pause broker {0}"},
+                                 {"resume broker {0}"},
+                                 {"kill broker 0", "kill broker 1"},
+                                 {"start broker 0", "start broker 1"},
+                                 {"lag broker {0} 20s"},
+                                 {"lag broker {0} 0s"},
+                                 {"cut {0}<->{1}"},
+                                 {"jitter {0}->{1} 3s"},
+                                 {"cut {0}<->controller"},
+                                 {"heal"},
+                                 {"freeze replica t-0 {0}"},
+                                 {"elect preferred t"},
+                                 {"elect unclean t"},
+                                 {"set topic t unclean.leader.election.enable=true"},
+                                 {"set topic t min.insync.replicas={2}"}};
+  if (has_quorum)
+    patterns.insert(patterns.end(), {{"kill controller {3}"},
+                                     {"kill controller {3}"},
+                                     {"pause controller {3}"},
+                                     {"start controller {3}"},
+                                     {"cut controller-{3}<->controller-{4}"}});
+  return patterns;
+}
+
+/// Offline partitions and unclean elections need several failures in a row, which the full list rarely gives.
+std::vector<Commands> outage_patterns() {
+  return {{"kill broker 0", "kill broker 1"},
+          {"stop broker 0", "stop broker 1"},
+          {"kill broker 2"},
+          {"stop broker 2"},
+          {"start broker {0}"},
+          {"start broker 0", "start broker 1"},
+          {"elect unclean t"},
+          {"set topic t unclean.leader.election.enable=true"}};
+}
+
+}  // namespace
+
+std::string Sequence::script() const {
+  std::string text = fmt::format("{}", fmt::join(setup, "; "));
+  for (const Action& action : actions)
+    text += fmt::format("; {}; advance {}s", fmt::join(action.commands, "; "), action.seconds_after);
+  return text;
+}
+
+Sequence sequence_of(std::uint64_t seed) {
+  std::mt19937_64 random(seed);
+  const auto pick = [&]<class T>(const std::vector<T>& from) { return from[random() % from.size()]; };
+  const std::string preset = pick(Commands{"4.4", "4.4", "3.9", "2.8"});
+  const bool has_quorum = preset != "2.8" && random() % 2 == 0;
+  Sequence out{seed};
+  out.setup = {fmt::format("cluster brokers=3 racks=a,a,b preset={} seed={}{} replica.lag.time.max.ms=10000 "
+                           "leader.imbalance.check.interval.seconds=60",
+                           preset, seed, has_quorum ? " controllers=3" : ""),
+               fmt::format("topic create t assignment=0:1:2,1:2:0 min.insync.replicas={}", 1 + random() % 2),
+               "producer start p topic=t rate=2/s key=sequence acks=all", "producer start q topic=t rate=2/s key=sequence acks=1",
+               "advance 5s"};
+  const bool has_outage = seed % 5 == 0;
+  const std::vector<Commands> patterns = has_outage ? outage_patterns() : action_patterns(has_quorum);
+  for (std::uint64_t left = has_outage ? 6 : 2 + random() % 5; left > 0; --left) {
+    const std::uint64_t first = random() % 3;
+    const std::uint64_t second = (first + 1 + random() % 2) % 3;
+    Action action{pick(patterns), pick(std::vector{1, 3, 12, 25})};
+    for (std::string& command : action.commands)
+      command = fmt::format(fmt::runtime(command), first, second, first + 1, 101 + first, 101 + second);
+    out.actions.push_back(std::move(action));
+  }
+  return out;
+}
+
+bool execute(Cluster& cluster, const std::string& line) {
+  const auto commands = scenario::parse_line(line);
+  EXPECT_TRUE(commands.ok()) << line;
+  return commands.ok() &&
+         std::ranges::all_of(commands.value(), [&](const Command& command) { return cluster.execute(command).ok(); });
+}
+
+void restore(Cluster& cluster, BrokerId broker) {
+  // A broker that was paused during its shutdown needs both.
+  execute(cluster, fmt::format("resume broker {}", broker.v));
+  execute(cluster, fmt::format("start broker {}", broker.v));
+}
+
+Run run_of(const Sequence& sequence, const RunOptions& options) {
+  Run run;
+  for (const std::string& line : sequence.setup) EXPECT_TRUE(run.session.execute(scenario::parse_line(line).value()).ok) << line;
+  Cluster& cluster = run.session.cluster();
+  cluster.check_after_every_event(false);
+  run.first_action = cluster.now();
+  for (std::size_t i = 0; i < sequence.actions.size(); ++i) {
+    const std::size_t before = run.world().events.size();
+    for (const std::string& command : sequence.actions[i].commands) {
+      const bool skipped = options.left_out.contains(i) || (options.original && options.original->rejected.contains({i, command}));
+      if (!skipped && !execute(cluster, command)) run.rejected.emplace(i, command);
+    }
+    for (std::size_t at = before; at < run.world().events.size(); ++at) run.action_of[run.world().events[at]->seq] = i;
+    const Time until = cluster.now() + secs(sequence.actions[i].seconds_after);
+    if (options.wait) options.wait(run, until);
+    cluster.advance_to(until);
+  }
+  return run;
+}
+
+std::shared_ptr<api::Snapshot> snapshot_of(const Cluster& cluster) {
+  Cluster copy = cluster;
+  return api::SnapshotBuilder().build(copy.world(), {}, {});
+}
+
+std::vector<const Partition*> partitions_of(const World& world) {
+  std::vector<const Partition*> partitions;
+  for (const Slot slot : world.meta.find("t")->slots) partitions.push_back(&world.meta.partition(slot));
+  return partitions;
+}
+
+void Verdicts::check(const std::string& claim, bool holds, const Sequence& sequence, const std::string& details) {
+  ++tried[claim];
+  if (!holds) failures.push_back(fmt::format("[{}] {}\n{}", claim, sequence.script(), details));
+}
+
+void Verdicts::expect_all_hold(const std::vector<std::string>& claims) const {
+  int total = 0;
+  for (const auto& entry : tried) total += entry.second;
+  testing::Test::RecordProperty("claims", total);
+  fmt::print("{} claims: {}\n", total, tried);
+  for (const std::string& claim : claims) EXPECT_TRUE(tried.contains(claim)) << "never tried: " << claim;
+  EXPECT_EQ(failures.size(), 0U) << fmt::format("{}", fmt::join(failures, "\n\n"));
+}
+
+bool Verdicts::has_failure_of(const std::string& claim) const {
+  return std::ranges::any_of(failures, [&claim](const std::string& failure) { return failure.starts_with('[' + claim + ']'); });
+}
+
+Verdicts try_seeds(std::uint64_t seeds, const std::function<void(const Sequence&, Verdicts&)>& experiment) {
+  Verdicts verdicts;
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) experiment(sequence_of(seed), verdicts);
+  return verdicts;
+}
+
+std::uint64_t seed_count() { return seeds<std::uint64_t>(200, 5000); }
+
+}  // namespace hw::tests::experiment
