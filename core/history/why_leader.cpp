@@ -67,7 +67,7 @@ class LeaderQuestion {
     if (follows) say(WhyRole::rule, "why.leader.not_in_isr"_msg);
     suggest_repairs();
     if (follows) say(WhyRole::remedy, "why.leader.fix.catch_up"_msg);
-    if (state_.leader.v < 0 && is_available()) say(WhyRole::remedy, "why.leader.fix.elect_unclean"_msg);
+    if (state_.leader.v < 0 && (is_available() || !is_eligible())) say(WhyRole::remedy, "why.leader.fix.elect_unclean"_msg);
   }
 
   void explain_availability() {
