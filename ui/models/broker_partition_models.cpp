@@ -66,7 +66,7 @@ QVariant BrokerModel::cell(int at, int column, int role) const {
     case lag:
     case disk: {
       const Duration d = column == lag ? b.lag : b.disk_delay;
-      if (role == Qt::DisplayRole) return canvas::durationText(d);
+      if (role == Qt::DisplayRole) return d.us == 0 ? QStringLiteral("0") : canvas::durationText(d);
       if (role == SortRole) return static_cast<qlonglong>(d.us);
       if (role == DimRole) return d.us == 0;
       return role == ToneRole && d.us > 0 ? tone(Tone::notice) : QVariant();
