@@ -86,7 +86,12 @@ class TestModels : public QObject {
     s.groups[0].id = "billing";
     s.groups[0].partitions = {{.owner = slow.index, .lag = 400, .lag_clears_at = Time{} + secs(60)}};
     QVERIFY(!narrate(s, {}).headline.front().contains("lag"));
-    s.groups[0].partitions = {{.owner = slow.index, .lag = 400, .retention_overtakes_at = Time{} + secs(60)}};
+    const auto topic = std::make_shared<api::TopicView>(api::TopicView{.index = TopicIndex{0}, .name = "orders"});
+    s.topics = {topic};
+    s.groups[0].partitions = {{.partition = {topic->index, PartitionIndex{0}}, .owner = slow.index, .lag = 400, .retention_overtakes_at = Time{} + secs(60)}};
+    s.producers = {{.topic = "orders", .rate_per_s = 0.5}};
+    QVERIFY2(!narrate(s, {}).headline.front().contains("lag"), "The estimate is stale: the consumer is now faster than the producer.");
+    s.producers[0].rate_per_s = 5;
     QCOMPARE(narrate(s, {}).headline.front(), QStringLiteral("The lag of group billing is growing."));
   }
 
