@@ -141,6 +141,10 @@ ConsolePanel::ConsolePanel(HostBridge& bridge, QWidget* parent) : LivePanel(1000
   view_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
   view_->setTabChangesFocus(true);
   view_->setLineWrapMode(QPlainTextEdit::WidgetWidth);
+  // The range changes when the panel is laid out, which for a hidden panel is long after a line was added.
+  QScrollBar* bar = view_->verticalScrollBar();
+  connect(bar, &QScrollBar::rangeChanged, this, &ConsolePanel::followEnd);
+  connect(bar, &QScrollBar::actionTriggered, this, [this, bar] { follows_end_ = bar->sliderPosition() >= bar->maximum(); });
   view_->setTabStopDistance(QFontMetricsF(view_->font()).horizontalAdvance(QLatin1Char(' ')) * 4);
   edit_ = new ConsoleEdit(this);
   edit_->setLanguage([](const QString& line) {
@@ -166,9 +170,11 @@ void ConsolePanel::begin(const QString& words) {
 
 QString ConsolePanel::output() const { return view_->toPlainText(); }
 
+void ConsolePanel::followEnd() {
+  if (follows_end_) view_->verticalScrollBar()->setValue(view_->verticalScrollBar()->maximum());
+}
+
 QTextCursor ConsolePanel::append(const QString& text, Tone tone, bool bold) {
-  auto* bar = view_->verticalScrollBar();
-  const bool atEnd = bar->value() >= bar->maximum() - 2;
   QTextCursor cursor(view_->document());
   cursor.movePosition(QTextCursor::End);
   if (!view_->document()->isEmpty()) cursor.insertBlock();
@@ -178,11 +184,12 @@ QTextCursor ConsolePanel::append(const QString& text, Tone tone, bool bold) {
   cursor.insertText(text::qs(printable_lines(text.toStdString())), format);
   // Stays at the end of this line when more is added behind it.
   cursor.setKeepPositionOnInsert(true);
-  if (atEnd) bar->setValue(bar->maximum());
+  followEnd();
   return cursor;
 }
 
 void ConsolePanel::run(const QString& line) {
+  follows_end_ = true;
   auto cursor = append(QStringLiteral("› ") + redactedLine(line), Tone::text, true);
   const auto id = bridge_.submitLine(text::qs(clean_command(line.toStdString())), this, [this](const api::CommandResult& result) { answer(result); });
   pending_.insert(id, cursor);
@@ -201,15 +208,13 @@ bool ConsolePanel::answer(const api::CommandResult& result) {
   QString text = text::qs(printable_lines(result.ok ? result.output : result.error.english()));
   while (text.endsWith(QLatin1Char('\n'))) text.chop(1);
   if (text.isEmpty()) return true;
-  auto* bar = view_->verticalScrollBar();
-  const bool atEnd = bar->value() >= bar->maximum() - 2;
   QTextCharFormat format;
   format.setForeground(Theme::instance().color(result.ok ? Tone::text : Tone::trouble));
   cursor.setKeepPositionOnInsert(false);
   cursor.setPosition(cursor.position());  // its anchor went along with the later lines; they must not count as selected
   cursor.insertBlock();
   cursor.insertText(text, format);
-  if (atEnd) bar->setValue(bar->maximum());
+  followEnd();
   return true;
 }
 

@@ -72,7 +72,9 @@ class ConsolePanel : public LivePanel {
 
  private:
   QTextCursor append(const QString& text, Tone tone, bool bold = false);
+  void followEnd();
   QPlainTextEdit* view_;
+  bool follows_end_ = true;  // False after the user has scrolled up, until the next command.
   ConsoleEdit* edit_;
   HostBridge& bridge_;
   QHash<quint64, QTextCursor> pending_;

@@ -6,6 +6,8 @@
 #include <QDockWidget>
 #include <QLineEdit>
 #include <QMenu>
+#include <QPlainTextEdit>
+#include <QScrollBar>
 #include <QSettings>
 #include <QSlider>
 #include <QStatusBar>
@@ -204,6 +206,44 @@ class TestWindow : public QObject, private HandWindow {
     settle();
     QVERIFY(window_->statusBar()->currentMessage().contains("broker 2 is not running"));
     QVERIFY(window_->console().output().contains("broker 2 is not running"));
+  }
+
+  void theConsoleShowsTheNewestAnswerAfterItWasHidden() {
+    open(test::calm());
+    ConsolePanel& console = window_->console();
+    QScrollBar* bar = console.findChild<QPlainTextEdit*>()->verticalScrollBar();
+    const auto trigger = [&](const char* id) {
+      action(id)->trigger();
+      settle();
+    };
+    const auto enter = [&](const char* line) {
+      console.run(QLatin1String(line));
+      settle();
+    };
+    const auto stop = [&](int broker) {
+      emit window_->canvas().commandRequested(cmd::BrokerAction{cmd::BrokerVerb::stop, BrokerId{broker}, 0});
+      settle();
+    };
+    trigger("panel.console");
+    for (const char* line : {"describe", "describe", "describe"}) enter(line);
+    QVERIFY(window_->findChild<Dock*>("console")->close());
+    trigger("panel.why");
+    QVERIFY(window_->findChild<Dock*>("why")->close());
+    settle();
+    QVERIFY(!console.isVisible());
+    stop(2);
+    trigger("panel.console");
+    QVERIFY(console.isVisible() && bar->maximum() > 0);
+    QCOMPARE(bar->value(), bar->maximum());
+    enter("describe");
+    QCOMPARE(bar->value(), bar->maximum());
+
+    // A reader who scrolls up is not disturbed until the next command.
+    bar->triggerAction(QScrollBar::SliderToMinimum);
+    stop(1);
+    QCOMPARE(bar->value(), 0);
+    enter("describe");
+    QCOMPARE(bar->value(), bar->maximum());
   }
 
   void anEventOfAConsumerDoesNotSelectTheProducerOfThatNumber() {
