@@ -5148,10 +5148,6 @@ Type its name to continue: %1</source>
         <translation>取消副本重分配</translation>
     </message>
     <message>
-        <source>Click a producer to type a record and send it.</source>
-        <translation>点击生产者即可输入并发送消息。</translation>
-    </message>
-    <message>
         <source>Click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
         <translation>点击可显示数据包的字段。右键单击可延迟或丢弃数据包。</translation>
     </message>
@@ -9296,21 +9292,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     </message>
 </context>
 <context>
-    <name>hw::ui::MinIsrControl</name>
-    <message>
-        <source>Set min.insync.replicas of the topic %1</source>
-        <translation>设置主题 %1 的 min.insync.replicas</translation>
-    </message>
-    <message>
-        <source>There is no topic yet.</source>
-        <translation>还没有主题。</translation>
-    </message>
-    <message>
-        <source>min ISR</source>
-        <translation>最小 ISR</translation>
-    </message>
-</context>
-<context>
     <name>hw::ui::NewClusterDialog</name>
     <message>
         <source>&amp;Broker ids</source>
@@ -9438,14 +9419,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Next expected event</source>
         <translation>预期的下一个事件</translation>
-    </message>
-    <message>
-        <source>No changes expected</source>
-        <translation>预期不会有变化</translation>
-    </message>
-    <message>
-        <source>No changes expected for %1 s</source>
-        <translation>预期 %1 秒内不会有变化</translation>
     </message>
     <message>
         <source>No forecast: %1</source>

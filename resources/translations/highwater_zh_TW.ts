@@ -5148,10 +5148,6 @@ Type its name to continue: %1</source>
         <translation>取消副本重新指派</translation>
     </message>
     <message>
-        <source>Click a producer to type a record and send it.</source>
-        <translation>點選生產者即可輸入並送出訊息。</translation>
-    </message>
-    <message>
         <source>Click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
         <translation>點一下可顯示封包的欄位。按右鍵可延遲或丟棄封包。</translation>
     </message>
@@ -9296,21 +9292,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     </message>
 </context>
 <context>
-    <name>hw::ui::MinIsrControl</name>
-    <message>
-        <source>Set min.insync.replicas of the topic %1</source>
-        <translation>設定主題 %1 的 min.insync.replicas</translation>
-    </message>
-    <message>
-        <source>There is no topic yet.</source>
-        <translation>還沒有主題。</translation>
-    </message>
-    <message>
-        <source>min ISR</source>
-        <translation>最小 ISR</translation>
-    </message>
-</context>
-<context>
     <name>hw::ui::NewClusterDialog</name>
     <message>
         <source>&amp;Broker ids</source>
@@ -9438,14 +9419,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Next expected event</source>
         <translation>預期的下一個事件</translation>
-    </message>
-    <message>
-        <source>No changes expected</source>
-        <translation>預期不會有變化</translation>
-    </message>
-    <message>
-        <source>No changes expected for %1 s</source>
-        <translation>預期 %1 秒內不會有變化</translation>
     </message>
     <message>
         <source>No forecast: %1</source>

@@ -11,10 +11,6 @@
 
 namespace hw::ui {
 
-namespace {
-constexpr Duration kFar = secs(50);
-}
-
 NextLine::NextLine(QWidget* parent) : QPushButton(parent) {
   setProperty("role", "next");
   setAutoDefault(false);
@@ -42,9 +38,6 @@ void NextLine::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
     shorter = nextEventForms(s);
     words = shorter.takeFirst();
     tip = coming::all(s);
-  } else if (s.future && s.future->until > s.now) {
-    const Duration known = s.future->until - s.now;  // of a large cluster not far
-    words = known >= kFar ? tr("No changes expected") : tr("No changes expected for %1 s").arg(known.us / 1000000);
   }
   setEnabled(!ahead.empty());
   if (tip != toolTip()) setToolTip(tip);

@@ -39,7 +39,7 @@ class TestFuture : public QObject, private TimeWindow {
   void whatComesIsWrittenOutAndAClickGoesToJustBeforeIt() {
     open(true);
     run("advance 10s");
-    QCOMPARE(bar().nextLine()->words(), QStringLiteral("No changes expected"));
+    QCOMPARE(bar().nextLine()->words(), QString());
     QVERIFY(!bar().nextLine()->isEnabled());
     const QRect before = track().geometry();
     const int height = bar().height();

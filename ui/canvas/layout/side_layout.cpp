@@ -153,21 +153,6 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   return c;
 }
 
-/// Says where the button for a typed record is, if no card shows it and the column has room to spare.
-void addSendingHint(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f) {
-  const double line = f.height(FontRole::small) + 1;
-  const auto can_send = [](const api::ProducerView& p) { return !p.real && !p.one_shot; };
-  const auto has_button = [](const ProducerCard& c) { return !c.send.isEmpty(); };
-  if (!api::has(s, api::Capability::simulation_commands) || std::ranges::none_of(s.producers, can_send) || std::ranges::any_of(out.producers, has_button)) return;
-  if (out.producers.back().rect.bottom() + 8 * line > l.left.bottom()) return;
-  const QStringList parts = f.wrap(FontRole::small, CanvasText::tr("Click a producer to type a record and send it."), l.left.width() - 4, 3);
-  double y = l.left.bottom() - static_cast<double>(parts.size()) * line;
-  for (const QString& part : parts) {
-    out.titles.push_back(textAt(f, FontRole::small, Tone::text_dim, part, l.left.left() + 2, y, l.left.width() - 4, line));
-    y += line;
-  }
-}
-
 void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection) {
   const double x = l.left.left(), w = l.left.width(), head = f.height(FontRole::heading) + 6;
   const double button = 22 * f.scale();
@@ -192,7 +177,6 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
     out.max_left_scroll = place(Counters::usual, 0) - out.left_clip.height() + 4;
     place(Counters::usual, std::min(l.view.left_scroll, out.max_left_scroll));
   }
-  addSendingHint(out, s, l, f);
   if (s.producers.empty())
     out.titles.push_back(textAt(f, FontRole::small, Tone::text_dim, !mayStart(s) ? CanvasText::tr("not reported") : CanvasText::tr("none yet"), x + 2, out.left_clip.top(), w));
 }
