@@ -24,7 +24,6 @@
 #include "ui/shared/text.h"
 #include "ui/shell/focus.h"
 #include "ui/shell/locator.h"
-#include "ui/shell/min_isr_control.h"
 #include "ui/shell/panel_bar.h"
 #include "ui/shell/panels.h"
 #include "ui/shell/stage.h"
@@ -61,7 +60,6 @@ void Actions::bindButtons() {
       {parts_.top.lessonsButton(), "help.lessons"},   {parts_.top.presentButton(), "view.stage"},
       {parts_.time.undoButton(), "time.undo"},        {parts_.time.redoButton(), "time.redo"},         {parts_.time.liveButton(), "time.live"}};
   for (const auto& [button, id] : all) connect(button, &QAbstractButton::clicked, this, [this, name = id] { run(std::string_view(name)); });
-  connect(&parts_.top.minIsr(), &MinIsrControl::commandRequested, this, [this](const Command& command) { parts_.bridge.submit(command); });
   for (const Demo demo : kDemos) connect(parts_.top.demoButton(demo), &QAbstractButton::clicked, this, [this, demo] { run(std::string_view(demoId(demo))); });
 }
 
@@ -177,7 +175,6 @@ void Actions::update() {
   const Selection& selected = parts_.selected.thing();
   const auto broker = selected.kind == Selection::Kind::broker ? findBroker(s, selected.broker) : nullptr;
   menuOf(InMenu::broker)->setTitle(broker ? tr("&Broker %1").arg(broker->id.v) : titleOf(InMenu::broker));
-  if (parts_.stage.on()) parts_.top.minIsr().apply(s, parts_.focus.targetPartition());
   parts_.top.showDemo(parts_.demos.state() == DemoPlayer::State::off ? std::nullopt : std::optional(parts_.demos.demo()));
 }
 

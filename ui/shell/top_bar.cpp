@@ -13,7 +13,6 @@
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
-#include "ui/shell/min_isr_control.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -83,9 +82,6 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
     button->setCheckable(true);
   }
   box->addStretch(1);
-  min_isr_ = new MinIsrControl(this);
-  min_isr_->hide();
-  box->addWidget(min_isr_);
   lessons_ = addButton();
   present_ = addButton();
 
@@ -160,7 +156,6 @@ QPushButton* TopBar::addButton() {
 void TopBar::setPresenting(bool presenting) {
   presenting_ = presenting;
   for (QWidget* widget : std::initializer_list<QWidget*>{menu_row_, step_, lessons_, present_}) widget->setHidden(presenting);
-  min_isr_->setVisible(presenting);
   QMargins margins = layout()->contentsMargins();
   margins.setTop(presenting ? margins.bottom() : 0);
   layout()->setContentsMargins(margins);
@@ -261,12 +256,8 @@ void TopBar::fitTexts() {
     speed_->setFixedWidth(scaled(tier < 1 ? 110 : tier < 4 ? 60 : 30));
     for (QWidget* w : std::initializer_list<QWidget*>{speed_, speed_text_}) w->setVisible((tier < 3 || presenting_) && (!real_ || replay_));
     if (tier == 4) speed_text_->hide();
-    min_isr_->setVisible(presenting_ && tier < 5);  // The topic's heading has it too.
-    min_isr_->setRoomy(tier < 3);
     demos_label_->setVisible(tier < 3);
     preset_->setVisible(!real_);
-    min_isr_->layout()->invalidate();
-    min_isr_->updateGeometry();
     controls_->invalidate();
     layout()->invalidate();
     layout()->activate();

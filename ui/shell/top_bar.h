@@ -17,7 +17,6 @@ class QMenuBar;
 
 namespace hw::ui {
 
-class MinIsrControl;
 
 class TopBar : public QWidget {
   Q_OBJECT
@@ -38,7 +37,6 @@ class TopBar : public QWidget {
   QPushButton* demoButton(Demo demo) const { return demos_.at(static_cast<std::size_t>(demo)); }
   QPushButton* lessonsButton() const { return lessons_; }
   QPushButton* presentButton() const { return present_; }
-  MinIsrControl& minIsr() const { return *min_isr_; }
   /// Shown while the run follows the rules of an earlier release.
   QToolButton* rerunButton() const { return rerun_; }
   QLabel* clockLabel() const { return clock_; }
@@ -65,7 +63,6 @@ class TopBar : public QWidget {
   void fitClock();
   QWidget* menu_row_;
   QMenuBar* menu_bar_;
-  MinIsrControl* min_isr_;
   QToolButton *play_, *step_, *copy_, *rerun_;
   QSlider* speed_;
   QLabel *speed_text_, *clock_, *preset_, *demos_label_, *listen_text_;

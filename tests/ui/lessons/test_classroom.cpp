@@ -6,7 +6,6 @@
 #include <QMessageBox>
 
 #include "tests/ui/window_program.h"
-#include "ui/shell/min_isr_control.h"
 #include "ui/shell/stage.h"
 #include "ui/shell/top_bar.h"
 #include "ui/shell/views.h"
@@ -98,19 +97,14 @@ class TestClassroom : public LessonWindow {
     for (const char* language : {"zh_TW", "en"}) {
       Language::instance().choose(QLatin1String(language));
       settle();
-      std::vector<const QWidget*> controls{bar.playButton(), bar.speedSlider(), bar.clockLabel(), bar.minIsr().button(1),
-                                           bar.minIsr().button(3)};
+      std::vector<const QWidget*> controls{bar.playButton(), bar.speedSlider(), bar.clockLabel()};
       for (const Demo demo : kDemos) controls.push_back(bar.demoButton(demo));
       for (const QWidget* control : controls) QVERIFY2(isWhole(*control), qPrintable(control->accessibleName()));
       QVERIFY(bar.layout()->minimumSize().width() <= 1280 && bar.height() < 60);
     }
-    QVERIFY(!window_->menu()->isVisible() && !bar.minIsr().button(4)->isVisible());
-    bar.minIsr().button(2)->click();
-    QVERIFY(until([&] { return bar.minIsr().button(2)->isChecked(); }));
-    QCOMPARE(first(shown()).min_isr, 2);
-    QVERIFY(!bar.minIsr().button(1)->isChecked());
+    QVERIFY(!window_->menu()->isVisible());
     window_->stage().leave();
-    QVERIFY(!bar.minIsr().isVisible() && window_->menu()->isVisible());
+    QVERIFY(window_->menu()->isVisible());
   }
 
   void keyMomentsAreRestoredInAnyOrder_data() {
