@@ -52,8 +52,19 @@ class TestClassroom : public LessonWindow {
     const QListWidget& list = *panel().list();
     for (int row = 0; row < list.count(); ++row)
       if (!list.item(row)->text().front().isDigit()) headings << list.item(row)->text();
-    QCOMPARE(headings, (QStringList{"Replication basics", "Guarantees and their limits", "Controllers", "Common incidents"}));
+    QCOMPARE(headings, (QStringList{"Replication basics", "Guarantees and their limits", "Controllers", "Advanced topics",
+                                    "Common incidents"}));
     QCOMPARE(list.count() - headings.size(), static_cast<qsizetype>(LessonLibrary().lessons().size()));
+  }
+
+  void lessonsAreListedInTheOrderOfTheirNumbers() {
+    const QListWidget& list = *panel().list();
+    int expected = 0;
+    for (int row = 0; row < list.count(); ++row) {
+      const QString text = list.item(row)->text();
+      if (text.front().isDigit()) QCOMPARE(std::stoi(text.toStdString()), ++expected);
+    }
+    QVERIFY(expected > 27);
   }
 
   void nothingPredictsTheAnswerToAnOpenQuestion() {
