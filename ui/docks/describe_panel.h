@@ -1,8 +1,9 @@
-// The text the real tool would print, and the command line that would print it on a real cluster. GUI thread.
+// The topics as kafka-topics describes them, and the command that does so on a real cluster. GUI thread.
 #pragma once
 
 #include "ui/bridge/host_bridge.h"
 #include "ui/docks/live_panel.h"
+#include "ui/docks/topic_description.h"
 #include "ui/language/language.h"
 
 class QComboBox;
@@ -25,16 +26,11 @@ class CopyLine : public QWidget {
   QToolButton* copy_;
 };
 
-/// Asks `describe` again when a partition changed in a way that the text shows; at most four times a second, only while seen.
 class DescribePanel : public LivePanel {
   Q_OBJECT
  public:
   explicit DescribePanel(HostBridge& bridge, QWidget* parent = nullptr);
   QWidget* focusTarget() override;
-  /// What the tool prints, to the letter.
-  QString text() const;
-  /// The same without the columns that say nothing new in any row: so that Leader, Replicas and Isr are seen whole.
-  static QString shortened(const QString& text);
   /// The height at which this many lines of output need no scrolling. It depends on the system's monospace font.
   int heightForLines(int lines) const;
   /// Sets the columns again after the text size changed.
@@ -48,12 +44,9 @@ class DescribePanel : public LivePanel {
   void follow(const Selection& selection) override;
 
  private:
-  /// Everything the text shows, so that offsets alone do not ask again.
-  static quint64 fingerprint(const api::Snapshot& snapshot, TopicIndex topic);
   void fillTopics(const api::Snapshot& snapshot);
-  void ask(const api::Snapshot& snapshot);
-  void display(const QString& text);
-  void alignTabs(const QString& text);
+  cmd::Describe command(const api::Snapshot& snapshot) const;
+  void copyToolOutput();
   void colour();
 
   HostBridge& bridge_;
@@ -64,10 +57,7 @@ class DescribePanel : public LivePanel {
   CopyLine* last_;
   TopicIndex topic_{-1};
   bool chosen_ = false;  // a person chose it
-  quint64 asked_ = 0;
-  bool waiting_ = false;
-  QString text_;
-  QStringList lines_;  // of text_, as the view has them
+  std::vector<DescriptionLine> lines_;
 };
 
 }  // namespace hw::ui

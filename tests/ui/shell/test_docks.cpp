@@ -1,6 +1,7 @@
 // The docks: console, describe, events, why, ledger, inspector.
 #include "tests/ui/hand_window.h"
 
+#include <QClipboard>
 #include <QComboBox>
 #include <QLineEdit>
 #include <QMenu>
@@ -9,6 +10,7 @@
 #include <QSpinBox>
 #include <QTableView>
 #include <QTextBlock>
+#include <QToolButton>
 
 #include "pictures.h"
 #include "runs.h"
@@ -141,43 +143,45 @@ class TestDocks : public QObject {
     QCOMPARE(cursor.charFormat().foreground().color(), Theme::instance().color(Tone::trouble));
   }
 
-  void describeAsksOnlyWhenItsTextWouldChange() {
+  void describeSaysUnknownForWhatAReplayLacks() {
+    api::PartitionView partition;
+    partition.id = {TopicIndex{0}, PartitionIndex{0}};
+    partition.leader = partition.preferred = api::kUnknownBroker;
+    partition.isr_known = false;
+    partition.min_isr = -1;
+    api::TopicView topic;
+    topic.name = "t";
+    topic.replication_factor = -1;
+    topic.partitions = {std::make_shared<api::PartitionView>(partition)};
+    std::vector<DescriptionLine> lines;
+    appendDescription(topic, lines);
+    QCOMPARE(lines.at(0).cells, (std::vector<std::string>{"Topic: t", "PartitionCount: 1", "ReplicationFactor: unknown"}));
+    QCOMPARE(lines.at(1).cells, (std::vector<std::string>{"", "Partition: 0", "Leader: unknown", "Replicas: unknown", "Isr: unknown"}));
+  }
+
+  void describeShowsTheSnapshotAndCopiesTheToolsOutput() {
     tests::CoreByHand core(test::calm());
     HostBridge bridge(core);
     DescribePanel panel(bridge);
-    const auto asked = [&] { return core.all<cmd::Describe>().size(); };
-    const auto apply = [&] {
+    const auto* view = panel.findChild<QPlainTextEdit*>();
+    const auto shown = [&] {
       bridge.poll();
       panel.apply(bridge.current());
+      panel.refreshNow();
+      return view->toPlainText();
     };
-    apply();
-    doWhatIsPosted();
-    QCOMPARE(asked(), std::size_t{0});  // not seen, not asked
-    panel.resize(500, 300);
-    panel.show();
-    QCOMPARE(asked(), std::size_t{1});
-    QCOMPARE(core.all<cmd::Describe>()[0].topic.value_or(""), std::string("test_repli"));
+    QVERIFY2(shown().endsWith("\tPartition: 5\tLeader: 2\tReplicas: 2,1,0\tIsr: 2,1,0"), qPrintable(shown()));
+    QVERIFY(view->extraSelections().isEmpty());
+    core.submit_line("stop broker 2");
+    core.pass(std::chrono::seconds{5});
+    const QString row = QStringLiteral("\tPartition: 5\tLeader: 1\tReplicas: 2,1,0\tIsr: 1,0");
+    QVERIFY2(shown().endsWith(row), qPrintable(shown()));
+    QCOMPARE(view->extraSelections().size(), 6);
+    QVERIFY(core.all<cmd::Describe>().empty());
+    for (auto* button : panel.findChildren<QToolButton*>())
+      if (button->accessibleName() == "Copy output") button->click();
     bridge.poll();
-    QVERIFY2(panel.text().contains("\tTopic: test_repli\tPartition: 5\tLeader: 2\tReplicas: 2,1,0\tIsr: 2,1,0\t"), qPrintable(panel.text()));
-    // Offsets alone change nothing in it.
-    for (int i = 0; i < 5; ++i) {
-      core.pass(std::chrono::seconds{1});
-      apply();
-      panel.refreshNow();
-    }
-    QCOMPARE(asked(), std::size_t{1});
-    // A leader does; in a storm of changes the next question waits for the last answer.
-    for (int i = 0; i < 20; ++i) {
-      core.submit_line(i % 2 ? "start broker 2" : "stop broker 2");
-      core.pass(std::chrono::seconds{5});
-      panel.apply(core.latest());
-      panel.refreshNow();
-    }
-    QCOMPARE(asked(), std::size_t{2});
-    bridge.poll();
-    QVERIFY(asked() <= 3);
-    bridge.poll();
-    QVERIFY2(!panel.text().contains("Leader: 2"), qPrintable(panel.text()));
+    QVERIFY(QGuiApplication::clipboard()->text().contains("\tTopic: test_repli" + row + "\tElr: "));
     const auto lines = panel.findChildren<QLineEdit*>();
     QVERIFY(std::any_of(lines.begin(), lines.end(), [](auto* l) { return l->text().endsWith("--describe --topic test_repli"); }));
   }
@@ -228,12 +232,10 @@ class TestDocks : public QObject {
     panel.share(selected);
     panel.apply(bridge.current());
     panel.show();
-    QCOMPARE(core.all<cmd::Describe>().size(), std::size_t{1});
-    bridge.poll();
+    const auto* view = panel.findChild<QPlainTextEdit*>();
+    QVERIFY2(view->toPlainText().startsWith("Topic: test_repli\t"), qPrintable(view->toPlainText()));
     selected.choose(Selection::ofTopic(bridge.current()->topics.back()->index));
-    QCOMPARE(core.all<cmd::Describe>().size(), std::size_t{2});
-    bridge.poll();
-    QVERIFY2(panel.text().startsWith("Topic: other\t"), qPrintable(panel.text()));
+    QVERIFY2(view->toPlainText().startsWith("Topic: other\t"), qPrintable(view->toPlainText()));
   }
 
   void eventsFollowTheNewestUntilOneLooksBack() {
