@@ -72,6 +72,8 @@ std::vector<const Event*> roots_of_worst_effects(const RecentEvents& recent) {
 
 /// The actions on brokers that still hold, and the very last action.
 std::vector<const Event*> roots_of_last_action(const RecentEvents& recent) {
+  // A requested election has no sentence of its own, so beside a broker's failure it would read as the effect of that failure.
+  if (!recent.actions.empty() && changes_partition(*recent.actions.back())) return {recent.actions.back()};
   std::vector<const Event*> roots;
   for (const Event* action : recent.actions)
     if (action == recent.actions.back() || (action->kind == EventKind::broker_state && is_current_action(*action, recent)))
@@ -106,12 +108,16 @@ LossCounts loss_in(const std::vector<const Event*>& losses, const RecentEvents& 
     const auto now = std::ranges::find(snapshot.lost, id, &api::LostCount::partition);
     counts.lost = now == snapshot.lost.end() ? 0 : now->records;
   }
-  const api::PartitionView* partition = api::partition_in(snapshot, id);
-  if (partition == nullptr || !api::has(snapshot, api::Capability::internals)) return counts;
-  for (const api::ReplicaView& replica : partition->replicas)
-    if (replica.divergent_from.v >= 0)
-      counts.unacknowledged = std::max(counts.unacknowledged, replica.leo - replica.divergent_from - counts.lost);
   return counts;
+}
+
+std::int64_t divergent_records(const api::Snapshot& snapshot, TopicPartition id) {
+  const api::PartitionView* partition = api::partition_in(snapshot, id);
+  if (partition == nullptr || !api::has(snapshot, api::Capability::internals)) return 0;
+  std::int64_t most = 0;
+  for (const api::ReplicaView& replica : partition->replicas)
+    if (replica.divergent_from.v >= 0) most = std::max(most, replica.leo - replica.divergent_from);
+  return most;
 }
 
 }  // namespace
@@ -202,13 +208,18 @@ LossCounts loss_of(const CausalChain& chain, const RecentEvents& recent, const a
   for (const Event* event : chain.effects)
     if (event->kind == EventKind::records_lost) losses[event->partition].push_back(event);
   LossCounts total{.unconfirmed = 0};
+  bool truncated = false;
   for (const auto& entry : losses) {
     const LossCounts counts = loss_in(entry.second, recent, snapshot);
     total.lost += counts.lost;
-    total.unacknowledged += counts.unacknowledged;
+    const std::int64_t divergent = divergent_records(snapshot, entry.first);
+    total.unacknowledged += divergent - counts.lost;
+    truncated = truncated || divergent < counts.lost;
     total.unconfirmed =
         total.unconfirmed && counts.unconfirmed ? std::optional(*total.unconfirmed + *counts.unconfirmed) : std::nullopt;
   }
+  // The divergent records include the lost ones only until a replica truncates them.
+  if (truncated) total.unacknowledged = 0;
   return total;
 }
 

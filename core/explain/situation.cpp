@@ -21,6 +21,11 @@ bool is_new(const CausalChain& chain, Time now) {
 void prefer_cause_of_outage(Situation& now, const api::Snapshot& snapshot, const RecentEvents& recent) {
   if (now.outage.partitions == 0 || now.outage.from_chain > 0 || now.chain.latest(EventKind::records_lost) != nullptr) return;
   CausalChain chain = chain_of_last_action(recent);
+  // A fault that has had no effect yet would read as a second cause of the outage.
+  std::erase_if(chain.roots, [&](const Event* root) {
+    const bool is_fault = root->kind == EventKind::replica_fault || root->kind == EventKind::network_fault;
+    return is_fault && std::ranges::none_of(chain.effects, [&](const Event* effect) { return &root_of(*effect, recent) == root; });
+  });
   const Outage outage = outage_of(snapshot, chain, recent);
   if (chain.roots.empty() || outage.from_chain == 0) return;
   now.chain = std::move(chain);

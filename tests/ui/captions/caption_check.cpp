@@ -124,7 +124,12 @@ class CaptionChecker {
   bool inChain(const Event& event) const {
     const Event& first = firstCause(event);
     if (!causes_.empty()) return causes_.contains(first.seq);
-    const Event* own = newest([this](const Event& e) { return e.knows<fact::Election>() && &firstCause(e) == &e; });
+    // An election that lost records stays the subject, even if a harmless one follows it.
+    const Event* effect = newest([this](const Event& e) {
+      if (tells_loss_) return e.kind == EventKind::records_lost && firstCause(e).knows<fact::Election>() != nullptr;
+      return e.knows<fact::Election>() != nullptr && &firstCause(e) == &e;
+    });
+    const Event* own = effect != nullptr ? &firstCause(*effect) : nullptr;
     return own && first.because == own->because && first.time == own->time;
   }
 
@@ -257,7 +262,7 @@ class CaptionChecker {
       return w[0].toInt() == lost;
     });
     rule("loss", "# records? lost", [this](const Words& w) {
-      names_effects_ = true;
+      names_effects_ = tells_loss_ = true;
       std::int64_t lost = 0;
       std::int64_t back = 0;
       for (const Event& event : evidence_.events) {
@@ -464,6 +469,7 @@ class CaptionChecker {
   int other_outages_ = 0;
   bool in_headline_ = true;
   bool names_effects_ = false;
+  bool tells_loss_ = false;
 };
 
 }  // namespace

@@ -341,6 +341,8 @@ class TestCaptions : public QObject, private HandWindow {
     std::iota(seeds.begin(), seeds.end(), 1U);
     // In these, records are lost long after the leader rebalance that caused it.
     seeds.insert(seeds.end(), {46, 250, 309});
+    // In these, an election or a fault coincides with a broker's failure, or only some of the lost records are still divergent.
+    seeds.insert(seeds.end(), {28, 48, 241, 294});
     for (const unsigned seed : seeds) {
       if (failures >= 20) break;
       std::mt19937 random(seed);
