@@ -229,7 +229,7 @@ void Course::tell_partition(Event base, const PartitionIs& now, const remote::Se
   for (const explain::Aspect aspect : {explain::Aspect::leader, explain::Aspect::isr, explain::Aspect::reassignment}) {
     if (!explain::change_of(transition, aspect)) continue;
     if (aspect == explain::Aspect::isr) {
-      // What one broker does to many partitions is told together.
+      // Changes that one broker causes in many partitions are reported together.
       for (const BrokerId b : old.isr)
         if (base.cause.v == 0 && !contains(s.isr, b)) blame(b);
       for (const BrokerId b : s.isr)

@@ -8,7 +8,7 @@ namespace hw::explain {
 struct Incident {
   /// It is null for a growing lag, which has no event.
   const Event* event = nullptr;
-  /// The number of rebalances, if a consumer's trouble has caused so many that they matter more than the trouble itself.
+  /// The number of rebalances that a consumer's fault has caused, if they matter more than the fault itself.
   int rebalance_storm = 0;
   const api::GroupView* growing_lag = nullptr;
 

@@ -26,7 +26,7 @@ void on_timer(World& world, timer::UncleanCheck);
 
 /// Whether something could be decided now. Errors say why not.
 Status can_decide(const World& world);
-/// Whether so many voters run and hear each other that one of them will lead. `without`: if those were gone.
+/// Whether enough voters are running and connected to elect a leader. The voters in `without` count as down.
 bool can_elect(const World& world, const std::vector<std::int32_t>& without = {});
 /// The largest number of voters of which any can fail while can_elect() stays true. It is -1 if that is false already.
 std::int32_t failures_tolerated(const World& world);
