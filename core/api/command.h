@@ -72,6 +72,13 @@ struct TopicAlter {
   std::string name;
   std::int64_t partitions = 0;
 };
+struct TopicReplication {
+  static constexpr Sort sort = Sort::act;
+  static constexpr Row rows[] = {{"topic alter NAME replication=3 [throttle=BYTES]", "help.topic.replication"_msg}};
+  std::string name;
+  std::int64_t replication = 0;
+  std::optional<std::int64_t> throttle_bytes_per_s;
+};
 struct TopicDelete {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"topic delete NAME", ""}};
@@ -421,7 +428,7 @@ struct Help {
 
 /// All commands, in the order of help.
 struct Commands
-    : Types<CreateCluster, TopicCreate, TopicAlter, TopicDelete, SetTopic, SetBroker, SetGroup, DeleteRecords, ResetOffsets, BrokerAction, ControllerAction, ControllerAdd, ControllerRemove,
+    : Types<CreateCluster, TopicCreate, TopicAlter, TopicReplication, TopicDelete, SetTopic, SetBroker, SetGroup, DeleteRecords, ResetOffsets, BrokerAction, ControllerAction, ControllerAdd, ControllerRemove,
             ZookeeperStop, ZookeeperStart, BrokerAdd, BrokerRemove,
             KillLeader, Drain, BringBack, DropBelowMinIsr, LagBroker, SlowDisk, SlowController, DiskSize, FailDisk, Bandwidth,
             LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, ClientLink, ReplicaFreeze, ReplicaSlow, DropPacket, HoldPacket, Inject, Injections, Uninject,

@@ -34,6 +34,8 @@ Text& Text::operator=(const Text& other) = default;
 Text& Text::operator=(Text&& other) noexcept = default;
 Text::~Text() = default;
 
+Texts Text::args() const { return message_ ? message_->args : Texts(); }
+
 TextId Text::id() const { return message_ ? message_->id : TextId(); }
 
 std::string Text::in(const Catalog& catalog) const { return message_ ? render(message_->id, message_->args, catalog) : english_; }

@@ -63,6 +63,8 @@ class Text {
 
   /// The id is empty for a verbatim value.
   TextId id() const;
+  /// The arguments of a message. A verbatim value has none.
+  std::vector<Text> args() const;
   const std::string& english() const { return english_; }
   /// Renders it with the wording of `catalog`. A message that the catalog lacks is rendered in English.
   std::string in(const Catalog& catalog) const;

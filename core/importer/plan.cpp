@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/api/replica_planner.h"
 #include "core/base/json.h"
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
@@ -17,12 +18,9 @@ namespace {
 class Planner {
  public:
   Planner(const Layout& layout, const Goal& goal) : layout_(layout), goal_(goal) {
-    for (const LayoutBroker& b : layout.brokers)
-      if (!b.down && !contains(goal.drain, b.id)) load_[b.id] = 0;
+    for (const LayoutBroker& b : layout.brokers) placement_.add_broker(b.id, b.rack, !b.down && !contains(goal.drain, b.id));
     for (const LayoutTopic& t : layout.topics)
-      for (const LayoutPartition& p : t.partitions)
-        for (const BrokerId id : p.target())
-          if (const auto it = load_.find(id); it != load_.end()) ++it->second;
+      for (const LayoutPartition& p : t.partitions) placement_.add_partition(p.target());
   }
 
   Plan plan() {
@@ -37,7 +35,7 @@ class Planner {
     const std::vector<BrokerId> before = now;
     const auto stuck = [&](TextId why) { out_.impossible.push_back({place_of(t.name, static_cast<std::int32_t>(i)), why}); };
     if (!drain(now) || !resize(now, t.partitions[i])) return stuck("import.plan.no_broker_available"_msg);
-    if (goal_.spread) spread(now);
+    if (goal_.spread) placement_.spread_over_racks(now);
     if (now == before) return;
     const auto copies = static_cast<std::int64_t>(without(now, before).size());
     const std::optional<BrokerId>& leader = t.partitions[i].leader;
@@ -50,73 +48,20 @@ class Planner {
     out_.moves.push_back(std::move(move));
   }
 
-  std::string rack_of(BrokerId id) const { return layout_.broker(id)->rack; }
-
-  /// How often the rack is used by the others.
-  std::int64_t shares(const std::vector<BrokerId>& replicas, const std::string& rack, BrokerId but) const {
-    return rack.empty() ? 0 : std::count_if(replicas.begin(), replicas.end(), [&](BrokerId id) { return id != but && rack_of(id) == rack; });
-  }
-
-  /// Who gets a copy in the place of `but`: of another rack if that can be, then who has least.
-  BrokerId best(const std::vector<BrokerId>& replicas, BrokerId but) const {
-    BrokerId out = kNoBroker;
-    std::pair<std::int64_t, std::int64_t> least;
-    for (const auto& [id, load] : load_) {
-      if (contains(replicas, id)) continue;
-      const std::pair<std::int64_t, std::int64_t> cost{shares(replicas, rack_of(id), but), load};
-      if (out.v < 0 || cost < least) out = id, least = cost;
-    }
-    return out;
-  }
-
-  bool put(std::vector<BrokerId>& replicas, std::size_t place) {
-    const BrokerId old = replicas[place], fresh = best(replicas, old);
-    if (fresh.v < 0) return false;
-    if (const auto it = load_.find(old); it != load_.end()) --it->second;
-    ++load_[fresh];
-    replicas[place] = fresh;
-    return true;
-  }
-
   bool drain(std::vector<BrokerId>& replicas) {
     for (std::size_t i = 0; i < replicas.size(); ++i)
-      if (contains(goal_.drain, replicas[i]) && !put(replicas, i)) return false;
+      if (contains(goal_.drain, replicas[i]) && !placement_.replace(replicas, i)) return false;
     return true;
   }
 
   bool resize(std::vector<BrokerId>& replicas, const LayoutPartition& p) {
-    if (!goal_.replicas) return true;
-    const auto wanted = static_cast<std::size_t>(*goal_.replicas);
-    while (replicas.size() > wanted) {
-      // One that is out of sync, else the last one that shares its rack, else the last.
-      auto goes = std::find_if(replicas.rbegin(), replicas.rend() - 1, [&](BrokerId id) { return shares(replicas, rack_of(id), id) > 0; });
-      if (goes == replicas.rend() - 1) goes = replicas.rbegin();
-      const auto lags = [&](BrokerId id) { return layout_.broker(id)->down || (p.isr && !contains(*p.isr, id)); };
-      if (const auto behind = std::find_if(replicas.rbegin(), replicas.rend(), lags); behind != replicas.rend()) goes = behind;
-      if (const auto it = load_.find(*goes); it != load_.end()) --it->second;
-      replicas.erase(std::next(goes).base());
-    }
-    while (replicas.size() < wanted) {
-      const BrokerId fresh = best(replicas, kNoBroker);
-      if (fresh.v < 0) return false;
-      ++load_[fresh];
-      replicas.push_back(fresh);
-    }
-    return true;
-  }
-
-  void spread(std::vector<BrokerId>& replicas) {
-    for (std::size_t i = replicas.size(); i-- > 1;) {
-      const std::int64_t shared = shares(replicas, rack_of(replicas[i]), replicas[i]);
-      if (shared == 0) continue;
-      const BrokerId fresh = best(replicas, replicas[i]);
-      if (fresh.v >= 0 && shares(replicas, rack_of(fresh), replicas[i]) < shared) put(replicas, i);
-    }
+    const auto lags = [&](BrokerId id) { return layout_.broker(id)->down || (p.isr && !contains(*p.isr, id)); };
+    return !goal_.replicas || placement_.resize(replicas, static_cast<std::size_t>(*goal_.replicas), lags);
   }
 
   const Layout& layout_;
   const Goal& goal_;
-  std::map<BrokerId, std::int64_t> load_;  // of those that may get copies
+  api::ReplicaPlanner placement_;
   Plan out_;
 };
 

@@ -205,6 +205,7 @@ class Draw {
     c.settings = settings();
   }
   void draw(cmd::TopicAlter& c) { c = {name(), number(10) - 5}; }
+  void draw(cmd::TopicReplication& c) { c = {name(), number(10) - 5, coin() ? std::optional<std::int64_t>(number(1000)) : std::nullopt}; }
   void draw(cmd::SetTopic& c) { c = {name(), "min.insync.replicas", coin() ? std::optional(value()) : std::nullopt}; }
   void draw(cmd::SetGroup& c) { c = {name(), "share.auto.offset.reset", coin() ? std::optional(value()) : std::nullopt}; }
   void draw(cmd::SetBroker& c) {

@@ -102,6 +102,8 @@ Status check_manual_assignment(const World& world, const std::vector<BrokerId>& 
 Error elect_one(World& world, Slot slot, cmd::ElectionKind kind);
 Result<std::vector<api::Elected>> elect(World& world, const cmd::Elect& how);
 Status reassign(World& world, const cmd::Reassign& how);
+/// Reassigns all partitions of the topic that have another number of replicas, or none if one cannot be. Returns their number.
+Result<std::size_t> set_replication_factor(World& world, const cmd::TopicReplication& how);
 /// Others lead what this broker leads, and it becomes the last replica of what it is preferred for. How many leaders moved.
 Result<std::size_t> drain(World& world, BrokerId broker);
 /// Tries a clean (or, where allowed, unclean) election for partitions without a leader.

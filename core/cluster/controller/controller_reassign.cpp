@@ -3,11 +3,13 @@
 
 #include <fmt/format.h>
 
+#include "core/api/replica_planner.h"
 #include "core/base/check.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
 #include "core/cluster/settings/former_rules.h"
+#include "core/cluster/world/views.h"
 
 namespace hw::controller {
 
@@ -143,6 +145,37 @@ Status reassign(World& world, const cmd::Reassign& how) {
   p.reassign_event = tell_topic(world, EventKind::reassignment, *topic, "reassignment.started"_msg, {name, join(how.replicas)});
   change(world, slot, std::move(change_to), "reassignment.cause.requested"_msg, {join(how.replicas)}, p.reassign_event);
   return Done{};
+}
+
+Result<std::size_t> set_replication_factor(World& world, const cmd::TopicReplication& how) {
+  const Topic* topic = world.meta.find(how.name);
+  if (topic == nullptr) return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("topic.replication.error.no_such_topic"_msg, how.name)};
+  if (how.replication < 1) return Error{ErrorCode::INVALID_REPLICATION_FACTOR, "topic.replication.error.not_positive"_msg};
+  if (how.throttle_bytes_per_s.value_or(1) < 1) return Error{ErrorCode::INVALID_REQUEST, "topic.replication.error.throttle"_msg};
+  api::ReplicaPlanner planner;
+  for (const BrokerRegistration& b : world.meta.brokers) planner.add_broker(b.id, b.rack, b.registered && b.active() && !is_cordoned(world, b.id));
+  for (const Partition& p : world.meta.partitions())
+    if (!p.deleted) planner.add_partition(p.now().replicas);
+  std::vector<cmd::Reassign> plan;
+  for (const Slot slot : topic->slots) {
+    const Partition& p = world.meta.partition(slot);
+    const PartitionState& s = p.now();
+    if (!s.adding.empty() || !s.removing.empty())
+      return Error{ErrorCode::REASSIGNMENT_IN_PROGRESS, Text::of("topic.replication.error.reassignment_in_progress"_msg, world.meta.name_of(p.tp))};
+    std::vector<BrokerId> replicas = s.replicas;
+    if (!planner.resize(replicas, static_cast<std::size_t>(how.replication), [&](BrokerId id) { return !contains(s.isr, id) && !contains(s.elr, id); }))
+      return Error{ErrorCode::INVALID_REPLICATION_FACTOR,
+                   Text::of("topic.replication.error.too_few_brokers"_msg, world.meta.name_of(p.tp), replicas.size(), how.replication)};
+    if (replicas == s.replicas) continue;
+    if (s.leader == kNoBroker) return Error{ErrorCode::LEADER_NOT_AVAILABLE, Text::of("partition.error.no_leader"_msg, how.name, p.tp.partition.v)};
+    if (Status fine = check_manual_assignment(world, replicas, std::nullopt); !fine) return fine.error();
+    plan.push_back({{how.name, p.tp.partition.v}, std::move(replicas), how.throttle_bytes_per_s, {}});
+  }
+  for (const cmd::Reassign& move : plan) {
+    const Status started = reassign(world, move);
+    HW_CHECK(started.ok(), started.error().text);
+  }
+  return plan.size();
 }
 
 Result<std::size_t> drain(World& world, BrokerId broker) {

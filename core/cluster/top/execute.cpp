@@ -47,7 +47,7 @@ constexpr bool kIsOneOf = (std::is_same_v<C, Any> || ...);
 /// What a controller decides.
 bool is_decided(const Command& command) {
   return visit([]<class C>(const C&) {
-    return kIsOneOf<C, cmd::TopicCreate, cmd::TopicDelete, cmd::TopicAlter, cmd::SetTopic, cmd::SetBroker, cmd::SetGroup, cmd::BrokerRemove, cmd::Drain, cmd::Elect, cmd::Reassign>;
+    return kIsOneOf<C, cmd::TopicCreate, cmd::TopicDelete, cmd::TopicAlter, cmd::TopicReplication, cmd::SetTopic, cmd::SetBroker, cmd::SetGroup, cmd::BrokerRemove, cmd::Drain, cmd::Elect, cmd::Reassign>;
   }, command);
 }
 
@@ -107,6 +107,11 @@ class Execute {
   }
   Ok operator()(const cmd::TopicDelete& c) { return from(controller::delete_topic(world_, c.name)); }
   Ok operator()(const cmd::TopicAlter& c) { return from(controller::add_partitions(world_, c.name, c.partitions)); }
+  Ok operator()(const cmd::TopicReplication& c) {
+    const Result<std::size_t> moved = controller::set_replication_factor(world_, c);
+    if (!moved) return moved.error();
+    return said(fmt::format("Started the reassignment of {} of topic {}.", counted(static_cast<std::uint64_t>(moved.value()), "partition"), c.name));
+  }
   Ok operator()(const cmd::SetTopic& c) {
     return from(controller::set_topic(world_, c), fmt::format("Completed updating config for topic {}.", c.name));
   }

@@ -41,6 +41,7 @@ struct As {};
 namespace by_hand {
 void read(Reader&, Commands&, As<cmd::CreateCluster>);
 void read(Reader&, Commands&, As<cmd::TopicCreate>);
+void read(Reader&, Commands&, As<cmd::TopicAlter>);
 void read(Reader&, Commands&, As<cmd::SetTopic>);
 void read(Reader&, Commands&, As<cmd::SetBroker>);
 void read(Reader&, Commands&, As<cmd::SetGroup>);

@@ -8,6 +8,7 @@
 
 #include "core/base/words.h"
 #include "core/scenario/words/grammar.h"
+#include "core/scenario/words/plain.h"
 
 namespace hw::scenario {
 namespace {
@@ -156,6 +157,11 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::CreateCluster>) {
   if (counted && listed) throw ParseFault{"brokers= and ids= are mutually exclusive: use only one"};
   if (create.controllers != 0 && !create.voters.empty()) throw ParseFault{"voters= replaces controllers= and combined=: use only one"};
   out.emplace_back(std::move(create));
+}
+
+void by_hand::read(Reader& reader, Commands& out, As<cmd::TopicAlter>) {
+  if (reader.has_setting("replication")) return plain::read<cmd::TopicReplication>(reader, out);
+  plain::read<cmd::TopicAlter>(reader, out);
 }
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::SetTopic>) {

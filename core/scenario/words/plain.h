@@ -198,6 +198,7 @@ inline void read_value(const std::string& text, std::string_view, std::vector<st
 inline void read_value(const std::string& text, std::string_view name, std::int64_t& out) {
   out = read_integer(text, name, kAnyLeast, kAnyMost);
 }
+inline void read_value(const std::string& text, std::string_view name, std::optional<std::int64_t>& out) { read_value(text, name, out.emplace()); }
 inline void read_value(const std::string& text, std::string_view name, Duration& out) { out = read_duration(text, name); }
 inline void read_value(const std::string& text, std::string_view name, std::optional<Time>& out) {
   Result<Duration> since = parse_duration(text);

@@ -304,6 +304,10 @@ const Word& Reader::next_setting(std::string_view known) {
   return word;
 }
 
+bool Reader::has_setting(std::string_view key) const {
+  return std::any_of(words_.begin() + static_cast<std::ptrdiff_t>(at_), words_.end(), [key](const Word& word) { return word.is_setting() && word.key() == key; });
+}
+
 void Reader::finish() {
   if (!at_end()) unexpected(words_[at_], "the end of the line", {});
 }

@@ -63,6 +63,8 @@ class Reader {
   bool at_end() const { return at_ >= words_.size(); }
   const Word* peek() const { return at_end() ? nullptr : &words_[at_]; }
   const Word& first() const { return words_.front(); }
+  /// Whether one of the remaining words sets this key.
+  bool has_setting(std::string_view key) const;
   /// The next word; `needed` says what should stand there.
   const Word& next(std::string_view needed);
   /// The next word must be one of these keywords; returns its place in the list.

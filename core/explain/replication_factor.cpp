@@ -1,0 +1,30 @@
+#include "core/explain/replication_factor.h"
+
+#include <algorithm>
+
+namespace hw::explain {
+
+ReplicationFactors replication_factors_of(const api::TopicView& topic) {
+  ReplicationFactors factors;
+  if (topic.replication_factor < 0) return factors;
+  for (const auto& partition : topic.partitions) {
+    if (partition->preferred == api::kUnknownBroker) continue;
+    const int factor = static_cast<int>(partition->replicas.size() - partition->adding.size());
+    factors.lowest = factors.lowest < 0 ? factor : std::min(factors.lowest, factor);
+    factors.highest = std::max(factors.highest, factor);
+    factors.reassigning += !partition->adding.empty() || !partition->removing.empty();
+  }
+  return factors;
+}
+
+RejectedWrites rejected_writes_with(const api::Snapshot& snapshot, const api::TopicView& topic, int replication_factor) {
+  for (const auto& partition : topic.partitions) {
+    if (partition->under_min_isr) continue;
+    const int required = snapshot.caps_min_isr ? std::min(partition->min_isr, replication_factor) : partition->min_isr;
+    if (replication_factor < required) return RejectedWrites::permanently;
+    if (std::ssize(partition->isr) < required) return RejectedWrites::during_copy;
+  }
+  return RejectedWrites::never;
+}
+
+}  // namespace hw::explain

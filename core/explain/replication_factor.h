@@ -1,0 +1,31 @@
+// The replication factor of a topic, whose partitions can differ, and what a change of it does to writes.
+#pragma once
+
+#include <cstdint>
+
+#include "core/api/snapshot.h"
+
+namespace hw::explain {
+
+struct ReplicationFactors {
+  /// Of the topic's partitions, as they were before any reassignment in progress. Both are -1 if they are not known.
+  int lowest = -1;
+  int highest = -1;
+  /// The number of partitions with a reassignment in progress.
+  int reassigning = 0;
+};
+
+ReplicationFactors replication_factors_of(const api::TopicView& topic);
+
+/// When partitions that accept acks=all writes now would reject them.
+enum class RejectedWrites : std::uint8_t {
+  never,
+  /// A new replica counts towards the min ISR in force at once, but joins the ISR only when it has the whole log.
+  during_copy,
+  /// The replication factor would be below min ISR, in a version of Kafka that does not cap min ISR at it.
+  permanently
+};
+
+RejectedWrites rejected_writes_with(const api::Snapshot& snapshot, const api::TopicView& topic, int replication_factor);
+
+}  // namespace hw::explain
