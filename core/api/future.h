@@ -34,6 +34,7 @@ struct Coming {
   std::int64_t records = 0;      // that it is about: those lost, cut off, back
   std::vector<TopicPartition> out_of_isr;  // whose ISR the broker leaves then; topics that are not internal
   std::vector<std::pair<TopicPartition, std::int32_t>> isr_sizes;  // Of the ISRs that it changes, afterwards. 0 without a leader.
+  std::vector<std::pair<TopicPartition, BrokerId>> elected;        // The leaders that it elects.
   EventReason reason = EventReason::unspecified;  // Of its first event.
   bool recovers = false;         // A partition is online again, a producer writes again, or lost records are back.
   bool operator==(const Coming&) const = default;

@@ -9,7 +9,7 @@
 //   @take                        one sentence to take home, shown when the lesson is over (may be absent)
 //   @step                        begins a step; its words are shown while the commands below it run
 //     en: A text goes on over indented lines, and a blank line begins a paragraph. `acks=1` is set as code.
-//   @show broker 0, test_repli-0, test_repli-0 1, producer orders, consumer c1, records test_repli-0
+//   @show broker 0, test_repli-0, test_repli-0 1, producer orders, consumer c1, records test_repli-0, lanes c1
 //   @speed 0.1                   waits of this step run at that many virtual seconds a real second
 //   cluster brokers=3            commands and their expectations, as in every scenario
 //   @ask                         a question, after the commands that lead to it
@@ -54,6 +54,7 @@ struct LessonTarget {
   std::string name;  // "0", "test_repli-0", "orders"
   int broker = -1;   // of a partition: only its replica there; -1: all of it
   bool records = false;  // of a partition: shown record by record, in the place of the table
+  bool lanes = false;    // Of a consumer: the timeline shows its group's lanes large.
 };
 
 struct LessonChoice {

@@ -44,6 +44,7 @@ struct RecordView {
   Told told = Told::nothing;
   Time written;             // when its leader appended it
   std::string headers;      // "trace=7, source=web"; empty without any
+  Acks acks = Acks::all;    // What its producer asked for.
 };
 
 /// A replica of the partition, in the order of PartitionView::replicas.

@@ -258,6 +258,7 @@ struct ProducerView {
   std::shared_ptr<const PendingRecordsView> pending;  // Its records that are overdue for replication. Null if there are none.
   std::shared_ptr<const SentRecordView> single;       // Set if `produce` made it for exactly one record.
   bool duplicates_known = true;                       // False if some retries of a real client could not be told from new records.
+  Duration longest_ack_wait;                          // Of a simulated producer, from the creation of a batch.
 
   /// Without sequences, only the reordering that retries cause can be seen, so a count of 0 says nothing.
   bool order_known() const { return !real || idempotent || ledger.out_of_order > 0; }
@@ -448,6 +449,7 @@ struct Snapshot {
   std::string rules;                  // The earlier release of Highwater whose rules apply, such as "0.2", or empty.
   std::uint64_t seed = 0;
   bool elr = true;                    // eligible leader replicas in force
+  bool caps_min_isr = true;           // The min ISR in force is at most the number of replicas.
   Duration lag_time_max;              // replica.lag.time.max.ms
   Duration isr_check_interval;        // How often a leader looks for followers that exceed it. Zero if that is not known.
   std::int64_t lag_messages_max = -1; // replica.lag.max.messages (preset 0.8), else -1

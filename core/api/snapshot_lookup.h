@@ -15,6 +15,11 @@ const ReplicaView* replica_in(const PartitionView& partition, BrokerId id);
 const ProducerView* producer_in(const Snapshot& snapshot, ProducerIndex index);
 const ConsumerView* consumer_in(const Snapshot& snapshot, ConsumerIndex index);
 
+/// A broker is up if it runs and the controller has not fenced it.
+inline bool is_up(const BrokerView& broker) {
+  return broker.state == BrokerState::running && broker.registration == Registration::unfenced;
+}
+
 inline bool is_among(std::span<const BrokerId> ids, BrokerId id) { return std::ranges::find(ids, id) != ids.end(); }
 
 /// Calls visit(topic, partition) for each partition of the topics that are not internal.

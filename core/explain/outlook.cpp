@@ -90,4 +90,49 @@ Outlook outlook_of(const api::Snapshot& snapshot) {
   return outlook;
 }
 
+std::vector<ComingLeader> coming_leaders(const api::Snapshot& snapshot) {
+  constexpr Duration kNear = secs(30);
+  std::vector<ComingLeader> leaders;
+  std::set<TopicPartition> seen;
+  for (const api::Coming* event : expected_events(snapshot)) {
+    for (const auto& [id, broker] : event->elected) {
+      const api::PartitionView* partition = api::partition_in(snapshot, id);
+      if (partition == nullptr || !seen.insert(id).second || partition->leader == broker) continue;
+      const Duration left = event->at - snapshot.now;
+      if (left <= kNear || status_of(*partition) >= PartitionStatus::unreachable_leader) leaders.push_back({id, broker, left});
+    }
+  }
+  return leaders;
+}
+
+void remove_forecasts(api::Snapshot& snapshot) {
+  snapshot.future = nullptr;
+  snapshot.what_if = nullptr;
+  snapshot.remedies = nullptr;
+  for (auto& broker : snapshot.brokers) {
+    auto copy = std::make_shared<api::BrokerView>(*broker);
+    copy->if_died = {};
+    copy->if_died.settled = false;
+    broker = std::move(copy);
+  }
+  for (auto& topic : snapshot.topics) {
+    auto topic_copy = std::make_shared<api::TopicView>(*topic);
+    for (auto& partition : topic_copy->partitions) {
+      if (!partition->heir_known) continue;
+      auto copy = std::make_shared<api::PartitionView>(*partition);
+      copy->heir_known = false;
+      partition = std::move(copy);
+    }
+    topic = std::move(topic_copy);
+  }
+}
+
+void limit_forecast(api::Snapshot& snapshot, Time until) {
+  if (!snapshot.future || snapshot.future->until <= until) return;
+  auto future = std::make_shared<api::Future>(*snapshot.future);
+  future->until = until;
+  std::erase_if(future->coming, [until](const api::Coming& event) { return event.at > until; });
+  snapshot.future = std::move(future);
+}
+
 }  // namespace hw::explain

@@ -32,4 +32,18 @@ struct Outlook {
 
 Outlook outlook_of(const api::Snapshot& snapshot);
 
+struct ComingLeader {
+  TopicPartition partition;
+  BrokerId broker;
+  Duration time_left;
+};
+
+/// The next leader of each partition that the forecast elects one for. A distant election counts only if writes wait for it.
+std::vector<ComingLeader> coming_leaders(const api::Snapshot& snapshot);
+
+/// Removes everything that predicts an outcome, for the time in which a lesson asks the learner to predict it.
+void remove_forecasts(api::Snapshot& snapshot);
+/// Removes the events of the forecast after `until`.
+void limit_forecast(api::Snapshot& snapshot, Time until);
+
 }  // namespace hw::explain

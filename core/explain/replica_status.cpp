@@ -1,4 +1,5 @@
 #include "core/explain/replica_status.h"
+#include "core/api/log_landmarks.h"
 
 #include <algorithm>
 #include <array>
@@ -46,6 +47,16 @@ api::Replication replication_of(const FollowerConditions& follower) {
   if (follower.bandwidth_limited) out.fault = ReplicaFault::slow_broker;
   if (follower.link_faulty) out.fault = ReplicaFault::link_slow;
   return out;
+}
+
+std::int64_t first_offset_only_on(const api::PartitionView& partition, const api::ReplicaView& replica) {
+  for (const api::ReplicaView& other : partition.replicas) {
+    if (other.broker == replica.broker) continue;
+    if (other.leader || (!replica.leader && other.leo >= replica.leo)) return -1;
+    // A healthy follower has each record a few milliseconds later, which is not worth a warning.
+    if (replica.online && other.status() == api::ReplicaStatus::in_sync) return -1;
+  }
+  return api::first_on_leader_only(partition, api::landmarks_of(partition));
 }
 
 PartitionStatus status_of(const api::PartitionView& partition) {

@@ -35,6 +35,9 @@ constexpr bool holds_up_commits(api::ReplicaStatus status) {
   return status == api::ReplicaStatus::lagging || status == api::ReplicaStatus::offline_in_isr;
 }
 
+/// The first record of the replica that no other broker has, unless a follower is about to fetch it. Otherwise it is -1.
+std::int64_t first_offset_only_on(const api::PartitionView& partition, const api::ReplicaView& replica);
+
 /// From the least to the most serious.
 enum class PartitionStatus : std::uint8_t {
   none,

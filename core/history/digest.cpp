@@ -201,6 +201,7 @@ void Digest::election(const World& world, const Event& e) {
     ++(e.kind == EventKind::leader_unclean ? sum.unclean : sum.moved);
     if (const auto* election = e.knows<fact::Election>()) {
       sum.leaders.insert(election->to);
+      found_[at].elected.emplace_back(e.partition, election->to);
       found_[at].recovers = found_[at].recovers || election->from == kNoBroker;
     }
   }

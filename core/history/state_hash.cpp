@@ -177,7 +177,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(Producer, index, name, topic, running, one_shot, real, software, connections, started, given, settings, net,
             partitions, active, random, next_number, made, pace_from, paced, sticky, sticky_bytes, buffered, producer_id,
             producer_epoch, init_not_before, transaction, last_error, last_error_text, last_error_at, event, error_event, told_acked,
-            told_failed, acked_at, failures, wake)
+            told_failed, longest_ack_wait, acked_at, failures, wake)
   HW_FIELDS(ProducerBatch, id, numbers, size_bytes, memory, created, closed, settings, sealed, sequence_reset, attempts, not_before,
             tried_epoch, tried, last_error, last_text)
   HW_FIELDS(ProducerPartition, waiting, flying, producer_id, producer_epoch, next_sequence, last_acked, unresolved, reported,

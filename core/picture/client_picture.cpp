@@ -66,6 +66,7 @@ ProducerView producer_picture(const World& world, const Producer& p) {
   show_waiting(p, v);
   if (p.one_shot && p.settings->count == 1) v.single = single_record_picture(p);
   v.acked_at = p.acked_at;
+  v.longest_ack_wait = p.longest_ack_wait;
   v.ledger = ledger_picture(world.ledger.sums(p.index));
   v.duplicates_known = world.ledger.resends() == nullptr || !world.ledger.resends()->is_uncertain(p.index);
   return v;

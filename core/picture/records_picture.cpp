@@ -139,7 +139,8 @@ class Picture {
     for (RecordCell& cell : cells) {
       if (cell.offset >= end) break;
       const auto n = static_cast<std::size_t>(cell.offset - entry.base);
-      out_->records.push_back({std::move(cell), told_of(fate), entry.appended, n < headers.size() ? headers[n] : std::string()});
+      out_->records.push_back({std::move(cell), told_of(fate), entry.appended, n < headers.size() ? headers[n] : std::string(),
+                               fate == nullptr ? Acks::all : acks_asked(world_, *fate)});
     }
     return known->second;
   }

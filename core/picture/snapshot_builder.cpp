@@ -399,6 +399,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->rules = world.preset.release;
   out->seed = world.seed;
   out->elr = world.preset.has(Rule::elr);
+  out->caps_min_isr = world.preset.has(Rule::min_isr_within_replicas);
   out->lag_time_max = world.config.lag_time_max;
   out->isr_check_interval = world.config.lag_time_max / (world.preset.has(Rule::isr_checked_twice) ? 2 : 1);
   out->lag_messages_max = world.preset.has(Rule::lag_by_messages) ? world.config.lag_messages_max : -1;

@@ -179,6 +179,7 @@ void acknowledge(World& world, Producer& p, std::int32_t partition, const Produc
   q.reported = ErrorCode::NONE;
   p.told_acked += batch.sealed->count;
   p.acked_at = world.now();
+  if (batch.settings->acks != 0) p.longest_ack_wait = std::max(p.longest_ack_wait, world.now() - batch.created);
   release(p, batch);
 }
 

@@ -102,6 +102,7 @@ struct Producer {
   EventSeq event{0};                    // what a person (or a real client) did to it last: cause of what it does
   EventSeq error_event{0};              // newest event about an error of it
   std::int64_t told_acked = 0, told_failed = 0;          // records, since it was started
+  Duration longest_ack_wait;            // From the creation of a batch to its acknowledgement.
   std::optional<Time> acked_at;         // the newest answer that took records as written
   std::map<std::string, std::int64_t> failures;          // "NAME text" -> records, since it was started
   Time wake = kNever;                   // the timer that counts

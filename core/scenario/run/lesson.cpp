@@ -213,6 +213,9 @@ void LessonReader::read_show(std::size_t line, std::string_view rest) {
       target.kind = LessonTarget::Kind::producer;
     } else if (kind == "consumer" && !name.empty()) {
       target.kind = LessonTarget::Kind::consumer;
+    } else if (kind == "lanes" && !name.empty()) {
+      target.kind = LessonTarget::Kind::consumer;
+      target.lanes = true;
     } else if (kind == "records" && names_partition(name)) {
       target.kind = LessonTarget::Kind::partition;
       target.records = true;
