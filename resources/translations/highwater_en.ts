@@ -888,13 +888,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Reads %n partition(s)</source>
-        <translation>
-            <numerusform>Reads %n partition</numerusform>
-            <numerusform>Reads %n partitions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>≤ %n partition(s) on broker %1</source>
         <translation>
             <numerusform>≤ %n partition on broker %1</numerusform>

@@ -2757,6 +2757,17 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     </message>
 </context>
 <context>
+    <name>Preferences</name>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Preferences</source>
+        <translation>首选项</translation>
+    </message>
+</context>
+<context>
     <name>ProcessingModel</name>
     <message>
         <source>Consumer group</source>
@@ -3834,12 +3845,8 @@ Type its name to continue: %1</source>
         <translation>选举所有首选 Leader(&amp;E)</translation>
     </message>
     <message>
-        <source>&amp;Example incident</source>
-        <translation>示例事故(&amp;E)</translation>
-    </message>
-    <message>
-        <source>&amp;Expand the lanes</source>
-        <translation>展开泳道(&amp;E)</translation>
+        <source>&amp;Export</source>
+        <translation>导出(&amp;E)</translation>
     </message>
     <message>
         <source>&amp;File</source>
@@ -3858,12 +3865,12 @@ Type its name to continue: %1</source>
         <translation>帮助(&amp;H)</translation>
     </message>
     <message>
-        <source>&amp;High contrast</source>
-        <translation>高对比度(&amp;H)</translation>
-    </message>
-    <message>
         <source>&amp;Import a real cluster…</source>
         <translation>导入真实集群(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>&amp;Internal topics</source>
+        <translation>内部主题(&amp;I)</translation>
     </message>
     <message>
         <source>&amp;Keyboard shortcuts</source>
@@ -3882,10 +3889,6 @@ Type its name to continue: %1</source>
         <translation>课程(&amp;L)</translation>
     </message>
     <message>
-        <source>&amp;Light</source>
-        <translation>浅色(&amp;L)</translation>
-    </message>
-    <message>
         <source>&amp;Live</source>
         <translation>实时(&amp;L)</translation>
     </message>
@@ -3898,8 +3901,8 @@ Type its name to continue: %1</source>
         <translation>新建集群(&amp;N)…</translation>
     </message>
     <message>
-        <source>&amp;Open scenario…</source>
-        <translation>打开场景文件(&amp;O)…</translation>
+        <source>&amp;Open…</source>
+        <translation>打开(&amp;O)…</translation>
     </message>
     <message>
         <source>&amp;Panels</source>
@@ -3908,6 +3911,10 @@ Type its name to continue: %1</source>
     <message>
         <source>&amp;Pause</source>
         <translation>挂起(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Preferences…</source>
+        <translation>首选项(&amp;P)…</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -3920,10 +3927,6 @@ Type its name to continue: %1</source>
     <message>
         <source>&amp;Redo</source>
         <translation>重做(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Reduced motion</source>
-        <translation>减少动态效果(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Resume</source>
@@ -3942,12 +3945,12 @@ Type its name to continue: %1</source>
         <translation>停止(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;Tables of brokers and partitions</source>
-        <translation>Broker 与分区表格(&amp;T)</translation>
+        <source>&amp;Tables</source>
+        <translation>表格(&amp;T)</translation>
     </message>
     <message>
-        <source>&amp;Theme</source>
-        <translation>主题外观(&amp;T)</translation>
+        <source>&amp;Tables of brokers and partitions</source>
+        <translation>Broker 与分区表格(&amp;T)</translation>
     </message>
     <message>
         <source>&amp;Timeline</source>
@@ -3966,6 +3969,10 @@ Type its name to continue: %1</source>
         <translation>视图(&amp;V)</translation>
     </message>
     <message>
+        <source>&amp;Zoom</source>
+        <translation>缩放(&amp;Z)</translation>
+    </message>
+    <message>
         <source>A broker, topic, partition, group, client, record or event</source>
         <translation>Broker、主题、分区、组、客户端、消息或事件</translation>
     </message>
@@ -3978,8 +3985,16 @@ Type its name to continue: %1</source>
         <translation>添加 broker(&amp;D)</translation>
     </message>
     <message>
+        <source>Accept real &amp;clients during this lesson</source>
+        <translation>在本课程中接受真实客户端(&amp;C)</translation>
+    </message>
+    <message>
         <source>Action or console command</source>
         <translation>操作或控制台命令</translation>
+    </message>
+    <message>
+        <source>All &amp;lanes of the timeline</source>
+        <translation>时间线的所有泳道(&amp;L)</translation>
     </message>
     <message>
         <source>Attach to a &amp;real cluster…</source>
@@ -4022,8 +4037,8 @@ Type its name to continue: %1</source>
         <translation>自定义快捷键(&amp;O)…</translation>
     </message>
     <message>
-        <source>D&amp;ark</source>
-        <translation>深色(&amp;A)</translation>
+        <source>Dark</source>
+        <translation>深色</translation>
     </message>
     <message>
         <source>De&amp;mos</source>
@@ -4078,16 +4093,12 @@ Type its name to continue: %1</source>
         <translation>折叠相同的分区(&amp;D)</translation>
     </message>
     <message>
-        <source>Fra&amp;me rate</source>
-        <translation>帧率(&amp;M)</translation>
+        <source>Frame rate</source>
+        <translation>帧率</translation>
     </message>
     <message>
-        <source>From &amp;log files or a saved replay…</source>
-        <translation>从日志文件或已保存的回放(&amp;L)…</translation>
-    </message>
-    <message>
-        <source>From a &amp;folder of logs…</source>
-        <translation>从日志文件夹(&amp;F)…</translation>
+        <source>Full motion</source>
+        <translation>完整动画</translation>
     </message>
     <message>
         <source>Full screen on or off</source>
@@ -4098,8 +4109,8 @@ Type its name to continue: %1</source>
         <translation>返回，或取消选择</translation>
     </message>
     <message>
-        <source>Go to a panel: Events, Brokers, Partitions, …</source>
-        <translation>转到面板：事件、Broker、分区…</translation>
+        <source>Go to a panel or a table: Events, Describe, Brokers, …</source>
+        <translation>转到面板或表格：事件、Describe、Broker…</translation>
     </message>
     <message>
         <source>Go to the console</source>
@@ -4118,6 +4129,10 @@ Type its name to continue: %1</source>
         <translation>隐藏所有面板</translation>
     </message>
     <message>
+        <source>High contrast</source>
+        <translation>高对比度</translation>
+    </message>
+    <message>
         <source>In a lesson: answer the current question</source>
         <translation>课程中：回答当前的问题</translation>
     </message>
@@ -4134,20 +4149,16 @@ Type its name to continue: %1</source>
         <translation>在时间轴：选择分支并切换过去</translation>
     </message>
     <message>
-        <source>Internal &amp;topics</source>
-        <translation>内部主题(&amp;T)</translation>
-    </message>
-    <message>
         <source>Kill the leader now</source>
         <translation>立即强制终止 Leader</translation>
     </message>
     <message>
-        <source>Lan&amp;guage</source>
-        <translation>语言（Lan&amp;guage）</translation>
+        <source>Language</source>
+        <translation>语言</translation>
     </message>
     <message>
-        <source>Large te&amp;xt</source>
-        <translation>大字(&amp;X)</translation>
+        <source>Large text</source>
+        <translation>大字体</translation>
     </message>
     <message>
         <source>Le&amp;gend</source>
@@ -4158,12 +4169,20 @@ Type its name to continue: %1</source>
         <translation>左方向键、Page Up</translation>
     </message>
     <message>
+        <source>Light</source>
+        <translation>浅色</translation>
+    </message>
+    <message>
         <source>Menu</source>
         <translation>菜单</translation>
     </message>
     <message>
         <source>Metrics o&amp;ver time</source>
         <translation>指标变化(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Motion</source>
+        <translation>动画</translation>
     </message>
     <message>
         <source>Move between controls, including those on the canvas</source>
@@ -4194,16 +4213,16 @@ Type its name to continue: %1</source>
         <translation>在画布上：激活获得焦点的控件</translation>
     </message>
     <message>
-        <source>Open &amp;lesson…</source>
-        <translation>打开课程(&amp;L)…</translation>
+        <source>Only a lesson closes the brokers&apos; ports.</source>
+        <translation>只有课程会关闭 broker 的端口。</translation>
     </message>
     <message>
         <source>Open a running cluster read-only in a new window</source>
         <translation>在新窗口以只读方式打开运行中的集群</translation>
     </message>
     <message>
-        <source>Open s&amp;ession…</source>
-        <translation>打开会话文件(&amp;E)…</translation>
+        <source>Open a scenario, a lesson, a session or a saved replay</source>
+        <translation>打开场景、课程、会话或已保存的回放</translation>
     </message>
     <message>
         <source>Pas&amp;te a run</source>
@@ -4238,16 +4257,36 @@ Type its name to continue: %1</source>
         <translation>放映模式(&amp;E)</translation>
     </message>
     <message>
-        <source>Presentation mode on or off: full screen, large text, no panels</source>
-        <translation>开启或关闭放映模式：全屏、大字、没有面板</translation>
+        <source>Presentation mode on or off: full screen, large records, no panels</source>
+        <translation>打开或关闭演示模式：全屏、放大记录、不显示面板</translation>
     </message>
     <message>
-        <source>Re&amp;play an incident</source>
-        <translation>回放事故(&amp;P)</translation>
+        <source>Real c&amp;luster</source>
+        <translation>真实集群(&amp;L)</translation>
     </message>
     <message>
         <source>Record&amp;s of one partition</source>
         <translation>一个分区的消息(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Reduced motion</source>
+        <translation>减少动画</translation>
+    </message>
+    <message>
+        <source>Repla&amp;y</source>
+        <translation>回放(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Replay &amp;log files…</source>
+        <translation>回放日志文件(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Replay a &amp;folder of logs…</source>
+        <translation>回放日志文件夹(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Replay the &amp;example incident</source>
+        <translation>回放示例事故(&amp;E)</translation>
     </message>
     <message>
         <source>Replay the same commands with acks=all in a new branch, shown side by side</source>
@@ -4272,6 +4311,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Right, Page Down</source>
         <translation>右方向键、Page Down</translation>
+    </message>
+    <message>
+        <source>S&amp;hare</source>
+        <translation>分享(&amp;H)</translation>
+    </message>
+    <message>
+        <source>S&amp;how</source>
+        <translation>显示(&amp;H)</translation>
     </message>
     <message>
         <source>S&amp;tart</source>
@@ -4318,12 +4365,12 @@ Type its name to continue: %1</source>
         <translation>显示所有面板</translation>
     </message>
     <message>
-        <source>Show offsets, epochs and zero counters</source>
-        <translation>显示位移、epoch 和为零的计数</translation>
-    </message>
-    <message>
         <source>Show or hide charts of Kafka metrics above the timeline</source>
         <translation>显示或隐藏时间轴上方的 Kafka 指标图表</translation>
+    </message>
+    <message>
+        <source>Show or hide epochs, group offsets, fetch traffic, fold sizes and the what-if card</source>
+        <translation>显示或隐藏 epoch、消费组位移、拉取流量、折叠的条数和假设卡片</translation>
     </message>
     <message>
         <source>Show or hide the full-size tables of brokers and partitions</source>
@@ -4378,8 +4425,12 @@ Type its name to continue: %1</source>
         <translation>在 broker 地图与分区矩阵之间切换</translation>
     </message>
     <message>
-        <source>System &amp;default</source>
-        <translation>跟随系统(&amp;D)</translation>
+        <source>System default</source>
+        <translation>系统默认</translation>
+    </message>
+    <message>
+        <source>Theme</source>
+        <translation>外观</translation>
     </message>
     <message>
         <source>There is no broker %1.</source>
@@ -4680,6 +4731,10 @@ Type its name to continue: %1</source>
         <translation>滞后 %1</translation>
     </message>
     <message>
+        <source>%1 being reassigned</source>
+        <translation>%1 个正在重分配</translation>
+    </message>
+    <message>
         <source>%1 deleted</source>
         <translation>已删除 %1 条</translation>
     </message>
@@ -4706,10 +4761,6 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 missing</source>
         <translation>少了 %1 条</translation>
-    </message>
-    <message>
-        <source>%1 more</source>
-        <translation>另 %1 条</translation>
     </message>
     <message>
         <source>%1 more acked but lost</source>
@@ -4766,12 +4817,20 @@ Type its name to continue: %1</source>
         <translation>%1，自 %2 起</translation>
     </message>
     <message>
+        <source>%1 since the last heartbeat</source>
+        <translation>距上次心跳 %1</translation>
+    </message>
+    <message>
         <source>%1 skipped</source>
         <translation>%1 条已跳过</translation>
     </message>
     <message>
         <source>%1 to %2</source>
         <translation>%1 到 %2</translation>
+    </message>
+    <message>
+        <source>%1 uncommitted</source>
+        <translation>%1 条未提交</translation>
     </message>
     <message>
         <source>%1 under min ISR</source>
@@ -4854,8 +4913,16 @@ Type its name to continue: %1</source>
         <translation>%1：从 broker %2 移到 broker %3</translation>
     </message>
     <message>
+        <source>%1: leaves ISR</source>
+        <translation>%1：离开 ISR</translation>
+    </message>
+    <message>
         <source>%1: min.insync.replicas=%2</source>
         <translation>%1：min.insync.replicas=%2</translation>
+    </message>
+    <message>
+        <source>%1: replication factor %2</source>
+        <translation>%1：副本因子 %2</translation>
     </message>
     <message>
         <source>%1: truncated on its next fetch</source>
@@ -5096,6 +5163,10 @@ Type its name to continue: %1</source>
         <translation>返回所有分区</translation>
     </message>
     <message>
+        <source>Becomes leader in %1</source>
+        <translation>%1 后成为 Leader</translation>
+    </message>
+    <message>
         <source>Before processing (at most once)</source>
         <translation>处理之前（至多一次）</translation>
     </message>
@@ -5140,8 +5211,12 @@ Type its name to continue: %1</source>
         <translation>broker 的心跳</translation>
     </message>
     <message>
-        <source>Calculated from the current state. Select another broker to see the impact of losing it.</source>
-        <translation>根据当前状态计算。选择另一个 broker 可查看它失效的影响。</translation>
+        <source>Broker sessions</source>
+        <translation>Broker 会话</translation>
+    </message>
+    <message>
+        <source>Calculated from the current state. Point at another broker to see the impact of losing it.</source>
+        <translation>根据当前状态计算。指向另一个 broker 可查看失去它的影响。</translation>
     </message>
     <message>
         <source>Cancel the reassignment</source>
@@ -5232,6 +5307,22 @@ Type its name to continue: %1</source>
         <translation>复制对应的 Kafka 命令</translation>
     </message>
     <message>
+        <source>Copy to broker %1</source>
+        <translation>复制到 broker %1</translation>
+    </message>
+    <message>
+        <source>Copy to broker %1: %2 of %3 records</source>
+        <translation>复制到 broker %1：%3 条记录中的 %2 条</translation>
+    </message>
+    <message>
+        <source>Copying</source>
+        <translation>复制中</translation>
+    </message>
+    <message>
+        <source>Create a topic</source>
+        <translation>创建主题</translation>
+    </message>
+    <message>
         <source>Cut</source>
         <translation>切断</translation>
     </message>
@@ -5278,6 +5369,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Disk offline</source>
         <translation>磁盘离线</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>宕机</translation>
     </message>
     <message>
         <source>Drag to another broker to reassign this replica. Right-click for more options.</source>
@@ -5434,6 +5529,10 @@ Type its name to continue: %1</source>
         <translation>修复所有链路</translation>
     </message>
     <message>
+        <source>Heartbeats of broker %1</source>
+        <translation>Broker %1 的心跳</translation>
+    </message>
+    <message>
         <source>High watermark %1</source>
         <translation>高水位 %1</translation>
     </message>
@@ -5480,6 +5579,10 @@ Type its name to continue: %1</source>
         <translation>同步</translation>
     </message>
     <message>
+        <source>In sync: %1 of the %2 replicas that min ISR requires</source>
+        <translation>最小 ISR 需要 %2 个副本，同步的只有 %1 个</translation>
+    </message>
+    <message>
         <source>In the log</source>
         <translation>已在日志</translation>
     </message>
@@ -5504,6 +5607,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Injected fault: %1</source>
         <translation>注入的故障：%1</translation>
+    </message>
+    <message>
+        <source>It then elects new leaders from the ISRs.</source>
+        <translation>然后它从各 ISR 中选出新的 Leader。</translation>
     </message>
     <message>
         <source>Its previous process still owns %1</source>
@@ -5608,6 +5715,10 @@ Type its name to continue: %1</source>
         <translation>再次成为 Leader</translation>
     </message>
     <message>
+        <source>Leader in %1</source>
+        <translation>%1 后当选</translation>
+    </message>
+    <message>
         <source>Leader unreachable</source>
         <translation>Leader 无法连接</translation>
     </message>
@@ -5644,6 +5755,18 @@ Type its name to continue: %1</source>
         <translation>日志目录离线</translation>
     </message>
     <message>
+        <source>Log start offset %1</source>
+        <translation>日志起始位移 %1</translation>
+    </message>
+    <message>
+        <source>Longest wait</source>
+        <translation>最长等待</translation>
+    </message>
+    <message>
+        <source>Longest wait for ack</source>
+        <translation>最长等待确认</translation>
+    </message>
+    <message>
         <source>Lost (acks=0)</source>
         <translation>丢失（acks=0）</translation>
     </message>
@@ -5654,6 +5777,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Lost if another replica is elected</source>
         <translation>若选出其他副本就会丢失</translation>
+    </message>
+    <message>
+        <source>Lost records</source>
+        <translation>曾丢失记录</translation>
     </message>
     <message>
         <source>Message</source>
@@ -5700,6 +5827,10 @@ Type its name to continue: %1</source>
         <translation>不要求确认</translation>
     </message>
     <message>
+        <source>No consumers</source>
+        <translation>没有消费者</translation>
+    </message>
+    <message>
         <source>No controller</source>
         <translation>没有控制器</translation>
     </message>
@@ -5716,8 +5847,24 @@ Type its name to continue: %1</source>
         <translation>无延迟</translation>
     </message>
     <message>
+        <source>No effect</source>
+        <translation>没有作用</translation>
+    </message>
+    <message>
+        <source>No effect: it follows no leader</source>
+        <translation>没有作用：它不跟随任何 Leader</translation>
+    </message>
+    <message>
+        <source>No effect: no followers</source>
+        <translation>没有作用：没有 Follower</translation>
+    </message>
+    <message>
         <source>No group</source>
         <translation>无消费组</translation>
+    </message>
+    <message>
+        <source>No heartbeat for %1</source>
+        <translation>无心跳 %1</translation>
     </message>
     <message>
         <source>No key</source>
@@ -5900,6 +6047,10 @@ Type its name to continue: %1</source>
         <translation>无法再容忍故障</translation>
     </message>
     <message>
+        <source>RF</source>
+        <translation>副本</translation>
+    </message>
+    <message>
         <source>Rack %1</source>
         <translation>机架 %1</translation>
     </message>
@@ -5910,6 +6061,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Reassign its replicas first.</source>
         <translation>请先重新分配它的副本。</translation>
+    </message>
+    <message>
+        <source>Reassigns every partition. New replicas go to other racks first, and copy the leader&apos;s log.</source>
+        <translation>重分配每个分区。新副本优先放到其他机架，并复制 Leader 的日志。</translation>
     </message>
     <message>
         <source>Records above the high watermark: %1</source>
@@ -5944,12 +6099,20 @@ Type its name to continue: %1</source>
         <translation>副本</translation>
     </message>
     <message>
+        <source>Replicas, in order</source>
+        <translation>副本（按顺序）</translation>
+    </message>
+    <message>
         <source>Replicas: %1</source>
         <translation>副本：%1</translation>
     </message>
     <message>
         <source>Replicas: %1. In the ISR: %2.</source>
         <translation>副本：%1。ISR 成员：%2。</translation>
+    </message>
+    <message>
+        <source>Replication factor</source>
+        <translation>副本因子</translation>
     </message>
     <message>
         <source>Replication lag of broker %1</source>
@@ -6064,8 +6227,16 @@ Type its name to continue: %1</source>
         <translation>显示字段</translation>
     </message>
     <message>
+        <source>Show the records of %1</source>
+        <translation>显示 %1 的记录</translation>
+    </message>
+    <message>
         <source>Shutting down</source>
         <translation>关闭中</translation>
+    </message>
+    <message>
+        <source>Silent %1</source>
+        <translation>静默 %1</translation>
     </message>
     <message>
         <source>Slow disk</source>
@@ -6252,6 +6423,10 @@ Type its name to continue: %1</source>
         <translation>此日志目录已离线。</translation>
     </message>
     <message>
+        <source>The log starts after the consumer&apos;s position</source>
+        <translation>日志的起点已超过消费者的位置</translation>
+    </message>
+    <message>
         <source>The logs do not have the leader or the ISR at this time.</source>
         <translation>日志中没有此刻的 Leader 或 ISR。</translation>
     </message>
@@ -6302,10 +6477,6 @@ Type its name to continue: %1</source>
     <message>
         <source>The process is not paused.</source>
         <translation>进程没有被挂起。</translation>
-    </message>
-    <message>
-        <source>The producer&apos;s records have this colour. Its acks setting determines when a write counts as successful.</source>
-        <translation>这个生产者的消息以此颜色显示。acks 设置决定写入何时算成功。</translation>
     </message>
     <message>
         <source>The record can be delivered to the next share group member that fetches.</source>
@@ -6376,8 +6547,8 @@ Type its name to continue: %1</source>
         <translation>这些位移低于日志起始位移，消息已被保留策略或 DeleteRecords 删除。</translation>
     </message>
     <message>
-        <source>This action is not available on a real cluster. Try it in a simulation (File &gt; Simulate this cluster).</source>
-        <translation>真实集群无法使用这个操作。请在模拟中尝试（文件 &gt; 模拟这个集群）。</translation>
+        <source>This action is not available on a real cluster. Try it in a simulation (File &gt; Real cluster &gt; Simulate this cluster).</source>
+        <translation>真实集群无法使用这个操作。请在模拟中尝试（文件 &gt; 真实集群 &gt; 模拟这个集群）。</translation>
     </message>
     <message>
         <source>This client has not received an error.</source>
@@ -6416,8 +6587,8 @@ Type its name to continue: %1</source>
         <translation>新 Leader 仍沿用担任 Follower 时收到的高水位。Follower 拉取后，高水位才会推进。</translation>
     </message>
     <message>
-        <source>This real cluster is read-only. Unlock it first (File &gt; Unlock).</source>
-        <translation>这个真实集群当前为只读。请先解锁（文件 &gt; 解锁）。</translation>
+        <source>This real cluster is read-only. Unlock it first (File &gt; Real cluster &gt; Unlock).</source>
+        <translation>这个真实集群当前为只读。请先解锁（文件 &gt; 真实集群 &gt; 解锁）。</translation>
     </message>
     <message>
         <source>This replica exists only in the other run.</source>
@@ -6448,6 +6619,10 @@ Type its name to continue: %1</source>
         <translation>
             <numerusform>可容忍 %n 个故障</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>主题</translation>
     </message>
     <message>
         <source>Topic %1</source>
@@ -6506,6 +6681,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Unreachable</source>
         <translation>无法连接</translation>
+    </message>
+    <message>
+        <source>Unread: %1 of the %2 records in the log</source>
+        <translation>未读：日志的 %2 条记录中有 %1 条</translation>
     </message>
     <message>
         <source>Up</source>
@@ -6570,6 +6749,10 @@ Type its name to continue: %1</source>
         <translation>min.insync.replicas=1 时，只有 Leader 故障才会低于最小 ISR。请改为强制终止 Leader。</translation>
     </message>
     <message>
+        <source>Writing, after a loss</source>
+        <translation>写入中，曾有丢失</translation>
+    </message>
+    <message>
         <source>ZooKeeper is stopped</source>
         <translation>ZooKeeper 已停止</translation>
     </message>
@@ -6578,6 +6761,10 @@ Type its name to continue: %1</source>
         <translation>
             <numerusform>ZooKeeper：%n 个会话</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>a broker that shuts down leaves the ISR</source>
+        <translation>正在关闭的 broker 会离开 ISR</translation>
     </message>
     <message>
         <source>a client</source>
@@ -6638,6 +6825,10 @@ Type its name to continue: %1</source>
     <message>
         <source>acks=1: the producer waits for the leader only. A record is lost if the leader fails before a follower fetches it.</source>
         <translation>acks=1：生产者只等待 Leader。若 Leader 在 Follower 拉取之前失效，消息就会丢失。</translation>
+    </message>
+    <message>
+        <source>acks=all writes are rejected</source>
+        <translation>acks=all 写入被拒绝</translation>
     </message>
     <message>
         <source>acks=all: the producer waits for all in-sync replicas. Writes are rejected while the ISR is smaller than min.insync.replicas.</source>
@@ -6872,6 +7063,10 @@ Type its name to continue: %1</source>
         <translation>故障</translation>
     </message>
     <message>
+        <source>fenced</source>
+        <translation>已隔离</translation>
+    </message>
+    <message>
         <source>fenced and removed from the ISR</source>
         <translation>已隔离并移出 ISR</translation>
     </message>
@@ -6948,6 +7143,10 @@ Type its name to continue: %1</source>
         <translation>消息头 %1</translation>
     </message>
     <message>
+        <source>heartbeat</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
         <source>high watermark</source>
         <translation>高水位</translation>
     </message>
@@ -6960,12 +7159,12 @@ Type its name to continue: %1</source>
         <translation>空闲：没有可分配的分区</translation>
     </message>
     <message>
-        <source>in sync</source>
-        <translation>同步</translation>
+        <source>in %1</source>
+        <translation>%1 后</translation>
     </message>
     <message>
-        <source>in the ISR</source>
-        <translation>在 ISR 中</translation>
+        <source>in sync</source>
+        <translation>同步</translation>
     </message>
     <message>
         <source>in the ISR, not yet fenced</source>
@@ -7158,6 +7357,10 @@ Type its name to continue: %1</source>
         <translation>没有机架</translation>
     </message>
     <message>
+        <source>no session</source>
+        <translation>无会话</translation>
+    </message>
+    <message>
         <source>none</source>
         <translation>无</translation>
     </message>
@@ -7180,6 +7383,10 @@ Type its name to continue: %1</source>
     <message>
         <source>not below the leader&apos;s high watermark: not visible to consumers</source>
         <translation>不在 Leader 的高水位之下：消费者无法读取</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>未检查</translation>
     </message>
     <message>
         <source>not delivered yet</source>
@@ -7302,10 +7509,6 @@ Type its name to continue: %1</source>
         <translation>处理一次：%1，重复处理：%2，已跳过：%3</translation>
     </message>
     <message>
-        <source>producer</source>
-        <translation>生产者</translation>
-    </message>
-    <message>
         <source>producer %1</source>
         <translation>生产者 %1</translation>
     </message>
@@ -7342,8 +7545,16 @@ Type its name to continue: %1</source>
         <translation>移除中</translation>
     </message>
     <message>
+        <source>replica in the ISR</source>
+        <translation>在 ISR 中的副本</translation>
+    </message>
+    <message>
         <source>replication factor %1</source>
         <translation>副本因子 %1</translation>
+    </message>
+    <message>
+        <source>replication factor %1 to %2</source>
+        <translation>副本因子 %1 到 %2</translation>
     </message>
     <message>
         <source>request</source>
@@ -7378,8 +7589,8 @@ Type its name to continue: %1</source>
         <translation>共享组</translation>
     </message>
     <message>
-        <source>shutting down</source>
-        <translation>关闭中</translation>
+        <source>shut down, so not in the ISR</source>
+        <translation>已关闭，因此不在 ISR 中</translation>
     </message>
     <message>
         <source>slow disk</source>
@@ -7699,15 +7910,9 @@ Type its name to continue: %1</source>
         <source>Not running</source>
         <translation>未运行</translation>
     </message>
-    <message numerus="yes">
-        <source>Reads %n partition(s)</source>
-        <translation>
-            <numerusform>读取 %n 个分区</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>Writes to %1</source>
-        <translation>写入 %1</translation>
+        <source>Stalled at the high watermark</source>
+        <translation>停在高水位</translation>
     </message>
     <message numerus="yes">
         <source>≤ %n partition(s) on broker %1</source>
@@ -7876,6 +8081,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Partitions:</source>
         <translation>分区：</translation>
+    </message>
+    <message>
+        <source>Partitions: none offline</source>
+        <translation>分区：没有离线</translation>
     </message>
     <message>
         <source>Running brokers whose heartbeats do not reach the controller.</source>
@@ -8453,28 +8662,12 @@ Type its name to continue: %1</source>
         <translation>Highwater 上次退出时没有保存会话。要恢复吗？</translation>
     </message>
     <message>
-        <source>Lessons (*.hw);;All files (*)</source>
-        <translation>课程 (*.hw);;所有文件 (*)</translation>
-    </message>
-    <message>
         <source>Not now</source>
         <translation>现在不要</translation>
     </message>
     <message>
         <source>Open</source>
         <translation>打开</translation>
-    </message>
-    <message>
-        <source>Open lesson</source>
-        <translation>打开课程</translation>
-    </message>
-    <message>
-        <source>Open scenario</source>
-        <translation>打开场景文件</translation>
-    </message>
-    <message>
-        <source>Open session</source>
-        <translation>打开会话文件</translation>
     </message>
     <message>
         <source>Opened %1</source>
@@ -8513,12 +8706,8 @@ Type its name to continue: %1</source>
         <translation>场景文件 (*.hw)</translation>
     </message>
     <message>
-        <source>Scenarios (*.hw);;All files (*)</source>
-        <translation>场景文件 (*.hw);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Sessions (*.hwsession);;All files (*)</source>
-        <translation>会话文件 (*.hwsession);;所有文件 (*)</translation>
+        <source>Scenarios, lessons, sessions and replays (*.hw *.hwsession *.hwreplay);;All files (*)</source>
+        <translation>场景、课程、会话和回放 (*.hw *.hwsession *.hwreplay);;所有文件 (*)</translation>
     </message>
     <message>
         <source>The run is the same with today&apos;s rules.</source>
@@ -9175,14 +9364,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>从文件打开课程…</translation>
     </message>
     <message>
-        <source>Open ports</source>
-        <translation>打开端口</translation>
-    </message>
-    <message>
-        <source>Reopen the ports for real clients and continue the lesson</source>
-        <translation>重新打开给真实客户端的端口，并继续课程</translation>
-    </message>
-    <message>
         <source>Reset progress</source>
         <translation>重置进度</translation>
     </message>
@@ -9193,10 +9374,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>The lesson has ended. Your previous cluster is restored.</source>
         <translation>课程已结束，之前的集群已恢复。</translation>
-    </message>
-    <message>
-        <source>The ports for real clients are closed while a lesson runs.</source>
-        <translation>课程进行时，给真实客户端的端口是关闭的。</translation>
     </message>
     <message>
         <source>This lesson runs on real %1. Waits run in real time, and you cannot rewind.</source>
@@ -9589,6 +9766,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>消息</translation>
     </message>
     <message>
+        <source>Tables</source>
+        <translation>表格</translation>
+    </message>
+    <message>
         <source>Topics</source>
         <translation>主题</translation>
     </message>
@@ -9734,6 +9915,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation> 字节/秒</translation>
     </message>
     <message>
+        <source>%1 will reject acks=all writes until the new replicas are in sync, because min.insync.replicas is %2.</source>
+        <translation>在新副本同步之前，%1 会拒绝 acks=all 写入，因为 min.insync.replicas 是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 will reject all acks=all writes, because min.insync.replicas is %2.</source>
+        <translation>%1 会拒绝所有 acks=all 写入，因为 min.insync.replicas 是 %2。</translation>
+    </message>
+    <message>
         <source>&amp;Replicas</source>
         <translation>副本(&amp;R)</translation>
     </message>
@@ -9744,6 +9933,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Adding replicas: %1. Removing once the new replicas are in sync: %2.</source>
         <translation>新增副本：%1。新副本同步后移除：%2。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Change anyway</source>
+        <translation>仍然更改</translation>
     </message>
     <message>
         <source>Current replicas: %1</source>
@@ -9768,6 +9965,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Replicas must be broker ids separated by commas, such as 2,3,1.</source>
         <translation>副本必须是用逗号分隔的 broker 编号，例如 2,3,1。</translation>
+    </message>
+    <message>
+        <source>Replication factor</source>
+        <translation>副本因子</translation>
     </message>
     <message>
         <source>The first replica is the preferred leader. Brokers: %1</source>
@@ -10456,8 +10657,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::Sharing</name>
     <message>
-        <source>Link copied to the clipboard. Open it with File &gt; Paste a run.</source>
-        <translation>链接已复制到剪贴板。可用“文件 &gt; 粘贴一次运行”打开。</translation>
+        <source>Link copied to the clipboard. Open it with File &gt; Share &gt; Paste a run.</source>
+        <translation>链接已复制到剪贴板。可用“文件 &gt; 分享 &gt; 粘贴一次运行”打开。</translation>
     </message>
     <message>
         <source>Nothing to paste. Copy a highwater: link or a scenario first.</source>

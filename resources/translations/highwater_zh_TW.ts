@@ -2757,6 +2757,17 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     </message>
 </context>
 <context>
+    <name>Preferences</name>
+    <message>
+        <source>Close</source>
+        <translation>關閉</translation>
+    </message>
+    <message>
+        <source>Preferences</source>
+        <translation>偏好設定</translation>
+    </message>
+</context>
+<context>
     <name>ProcessingModel</name>
     <message>
         <source>Consumer group</source>
@@ -3834,12 +3845,8 @@ Type its name to continue: %1</source>
         <translation>選舉所有偏好 Leader(&amp;E)</translation>
     </message>
     <message>
-        <source>&amp;Example incident</source>
-        <translation>範例事故(&amp;E)</translation>
-    </message>
-    <message>
-        <source>&amp;Expand the lanes</source>
-        <translation>展開泳道(&amp;E)</translation>
+        <source>&amp;Export</source>
+        <translation>匯出(&amp;E)</translation>
     </message>
     <message>
         <source>&amp;File</source>
@@ -3858,12 +3865,12 @@ Type its name to continue: %1</source>
         <translation>說明(&amp;H)</translation>
     </message>
     <message>
-        <source>&amp;High contrast</source>
-        <translation>高對比(&amp;H)</translation>
-    </message>
-    <message>
         <source>&amp;Import a real cluster…</source>
         <translation>匯入真實叢集(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>&amp;Internal topics</source>
+        <translation>內部主題(&amp;I)</translation>
     </message>
     <message>
         <source>&amp;Keyboard shortcuts</source>
@@ -3882,10 +3889,6 @@ Type its name to continue: %1</source>
         <translation>課程(&amp;L)</translation>
     </message>
     <message>
-        <source>&amp;Light</source>
-        <translation>淺色(&amp;L)</translation>
-    </message>
-    <message>
         <source>&amp;Live</source>
         <translation>即時(&amp;L)</translation>
     </message>
@@ -3898,8 +3901,8 @@ Type its name to continue: %1</source>
         <translation>新增叢集(&amp;N)…</translation>
     </message>
     <message>
-        <source>&amp;Open scenario…</source>
-        <translation>開啟情境檔(&amp;O)…</translation>
+        <source>&amp;Open…</source>
+        <translation>開啟(&amp;O)…</translation>
     </message>
     <message>
         <source>&amp;Panels</source>
@@ -3908,6 +3911,10 @@ Type its name to continue: %1</source>
     <message>
         <source>&amp;Pause</source>
         <translation>凍住(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Preferences…</source>
+        <translation>偏好設定(&amp;P)…</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -3920,10 +3927,6 @@ Type its name to continue: %1</source>
     <message>
         <source>&amp;Redo</source>
         <translation>重做(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Reduced motion</source>
-        <translation>減少動態(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Resume</source>
@@ -3942,12 +3945,12 @@ Type its name to continue: %1</source>
         <translation>停止(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;Tables of brokers and partitions</source>
-        <translation>Broker 與分割區表格(&amp;T)</translation>
+        <source>&amp;Tables</source>
+        <translation>表格(&amp;T)</translation>
     </message>
     <message>
-        <source>&amp;Theme</source>
-        <translation>佈景主題(&amp;T)</translation>
+        <source>&amp;Tables of brokers and partitions</source>
+        <translation>Broker 與分割區表格(&amp;T)</translation>
     </message>
     <message>
         <source>&amp;Timeline</source>
@@ -3966,6 +3969,10 @@ Type its name to continue: %1</source>
         <translation>檢視(&amp;V)</translation>
     </message>
     <message>
+        <source>&amp;Zoom</source>
+        <translation>縮放(&amp;Z)</translation>
+    </message>
+    <message>
         <source>A broker, topic, partition, group, client, record or event</source>
         <translation>Broker、主題、分割區、群組、用戶端、訊息或事件</translation>
     </message>
@@ -3978,8 +3985,16 @@ Type its name to continue: %1</source>
         <translation>新增 broker(&amp;D)</translation>
     </message>
     <message>
+        <source>Accept real &amp;clients during this lesson</source>
+        <translation>在本課程中接受真實用戶端(&amp;C)</translation>
+    </message>
+    <message>
         <source>Action or console command</source>
         <translation>動作或主控台命令</translation>
+    </message>
+    <message>
+        <source>All &amp;lanes of the timeline</source>
+        <translation>時間軸的所有泳道(&amp;L)</translation>
     </message>
     <message>
         <source>Attach to a &amp;real cluster…</source>
@@ -4022,8 +4037,8 @@ Type its name to continue: %1</source>
         <translation>自訂快速鍵(&amp;O)…</translation>
     </message>
     <message>
-        <source>D&amp;ark</source>
-        <translation>深色(&amp;A)</translation>
+        <source>Dark</source>
+        <translation>深色</translation>
     </message>
     <message>
         <source>De&amp;mos</source>
@@ -4078,16 +4093,12 @@ Type its name to continue: %1</source>
         <translation>摺疊相同的分割區(&amp;D)</translation>
     </message>
     <message>
-        <source>Fra&amp;me rate</source>
-        <translation>畫面更新率(&amp;M)</translation>
+        <source>Frame rate</source>
+        <translation>影格率</translation>
     </message>
     <message>
-        <source>From &amp;log files or a saved replay…</source>
-        <translation>從日誌檔或已儲存的重播(&amp;L)…</translation>
-    </message>
-    <message>
-        <source>From a &amp;folder of logs…</source>
-        <translation>從日誌資料夾(&amp;F)…</translation>
+        <source>Full motion</source>
+        <translation>完整動畫</translation>
     </message>
     <message>
         <source>Full screen on or off</source>
@@ -4098,8 +4109,8 @@ Type its name to continue: %1</source>
         <translation>返回，或取消選取</translation>
     </message>
     <message>
-        <source>Go to a panel: Events, Brokers, Partitions, …</source>
-        <translation>前往面板：事件、Broker、分割區…</translation>
+        <source>Go to a panel or a table: Events, Describe, Brokers, …</source>
+        <translation>前往面板或表格：事件、Describe、Broker…</translation>
     </message>
     <message>
         <source>Go to the console</source>
@@ -4118,6 +4129,10 @@ Type its name to continue: %1</source>
         <translation>隱藏所有面板</translation>
     </message>
     <message>
+        <source>High contrast</source>
+        <translation>高對比</translation>
+    </message>
+    <message>
         <source>In a lesson: answer the current question</source>
         <translation>課程中：回答目前的問題</translation>
     </message>
@@ -4134,20 +4149,16 @@ Type its name to continue: %1</source>
         <translation>在時間軸：選取分支並切換過去</translation>
     </message>
     <message>
-        <source>Internal &amp;topics</source>
-        <translation>內部主題(&amp;T)</translation>
-    </message>
-    <message>
         <source>Kill the leader now</source>
         <translation>立即強制終止 Leader</translation>
     </message>
     <message>
-        <source>Lan&amp;guage</source>
-        <translation>語言（Lan&amp;guage）</translation>
+        <source>Language</source>
+        <translation>語言</translation>
     </message>
     <message>
-        <source>Large te&amp;xt</source>
-        <translation>大型文字(&amp;X)</translation>
+        <source>Large text</source>
+        <translation>大字</translation>
     </message>
     <message>
         <source>Le&amp;gend</source>
@@ -4158,12 +4169,20 @@ Type its name to continue: %1</source>
         <translation>左方向鍵、Page Up</translation>
     </message>
     <message>
+        <source>Light</source>
+        <translation>淺色</translation>
+    </message>
+    <message>
         <source>Menu</source>
         <translation>選單</translation>
     </message>
     <message>
         <source>Metrics o&amp;ver time</source>
         <translation>指標變化(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Motion</source>
+        <translation>動畫</translation>
     </message>
     <message>
         <source>Move between controls, including those on the canvas</source>
@@ -4194,16 +4213,16 @@ Type its name to continue: %1</source>
         <translation>在畫布上：啟動取得焦點的控制項</translation>
     </message>
     <message>
-        <source>Open &amp;lesson…</source>
-        <translation>開啟課程(&amp;L)…</translation>
+        <source>Only a lesson closes the brokers&apos; ports.</source>
+        <translation>只有課程會關閉 broker 的連接埠。</translation>
     </message>
     <message>
         <source>Open a running cluster read-only in a new window</source>
         <translation>在新視窗以唯讀方式開啟執行中的叢集</translation>
     </message>
     <message>
-        <source>Open s&amp;ession…</source>
-        <translation>開啟工作紀錄檔(&amp;E)…</translation>
+        <source>Open a scenario, a lesson, a session or a saved replay</source>
+        <translation>開啟情境、課程、工作階段或已儲存的重播</translation>
     </message>
     <message>
         <source>Pas&amp;te a run</source>
@@ -4238,16 +4257,36 @@ Type its name to continue: %1</source>
         <translation>簡報模式(&amp;E)</translation>
     </message>
     <message>
-        <source>Presentation mode on or off: full screen, large text, no panels</source>
-        <translation>開啟或關閉簡報模式：全螢幕、大字、沒有面板</translation>
+        <source>Presentation mode on or off: full screen, large records, no panels</source>
+        <translation>開啟或關閉簡報模式：全螢幕、放大記錄、不顯示面板</translation>
     </message>
     <message>
-        <source>Re&amp;play an incident</source>
-        <translation>重播事故(&amp;P)</translation>
+        <source>Real c&amp;luster</source>
+        <translation>真實叢集(&amp;L)</translation>
     </message>
     <message>
         <source>Record&amp;s of one partition</source>
         <translation>一個分割區的訊息(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Reduced motion</source>
+        <translation>減少動畫</translation>
+    </message>
+    <message>
+        <source>Repla&amp;y</source>
+        <translation>重播(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Replay &amp;log files…</source>
+        <translation>重播日誌檔(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Replay a &amp;folder of logs…</source>
+        <translation>重播日誌資料夾(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Replay the &amp;example incident</source>
+        <translation>重播範例事故(&amp;E)</translation>
     </message>
     <message>
         <source>Replay the same commands with acks=all in a new branch, shown side by side</source>
@@ -4272,6 +4311,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Right, Page Down</source>
         <translation>右方向鍵、Page Down</translation>
+    </message>
+    <message>
+        <source>S&amp;hare</source>
+        <translation>分享(&amp;H)</translation>
+    </message>
+    <message>
+        <source>S&amp;how</source>
+        <translation>顯示(&amp;H)</translation>
     </message>
     <message>
         <source>S&amp;tart</source>
@@ -4318,12 +4365,12 @@ Type its name to continue: %1</source>
         <translation>顯示所有面板</translation>
     </message>
     <message>
-        <source>Show offsets, epochs and zero counters</source>
-        <translation>顯示位移、epoch 和為零的計數</translation>
-    </message>
-    <message>
         <source>Show or hide charts of Kafka metrics above the timeline</source>
         <translation>顯示或隱藏時間軸上方的 Kafka 指標圖表</translation>
+    </message>
+    <message>
+        <source>Show or hide epochs, group offsets, fetch traffic, fold sizes and the what-if card</source>
+        <translation>顯示或隱藏 epoch、群組位移、擷取流量、摺疊的筆數與假設卡片</translation>
     </message>
     <message>
         <source>Show or hide the full-size tables of brokers and partitions</source>
@@ -4378,8 +4425,12 @@ Type its name to continue: %1</source>
         <translation>在 broker 地圖與分割區矩陣之間切換</translation>
     </message>
     <message>
-        <source>System &amp;default</source>
-        <translation>系統預設(&amp;D)</translation>
+        <source>System default</source>
+        <translation>系統預設</translation>
+    </message>
+    <message>
+        <source>Theme</source>
+        <translation>佈景主題</translation>
     </message>
     <message>
         <source>There is no broker %1.</source>
@@ -4680,6 +4731,10 @@ Type its name to continue: %1</source>
         <translation>落後 %1</translation>
     </message>
     <message>
+        <source>%1 being reassigned</source>
+        <translation>%1 個正在重新指派</translation>
+    </message>
+    <message>
         <source>%1 deleted</source>
         <translation>已刪除 %1 則</translation>
     </message>
@@ -4706,10 +4761,6 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 missing</source>
         <translation>少了 %1 則</translation>
-    </message>
-    <message>
-        <source>%1 more</source>
-        <translation>另 %1 則</translation>
     </message>
     <message>
         <source>%1 more acked but lost</source>
@@ -4766,12 +4817,20 @@ Type its name to continue: %1</source>
         <translation>%1，自 %2 起</translation>
     </message>
     <message>
+        <source>%1 since the last heartbeat</source>
+        <translation>距上次心跳 %1</translation>
+    </message>
+    <message>
         <source>%1 skipped</source>
         <translation>%1 則已略過</translation>
     </message>
     <message>
         <source>%1 to %2</source>
         <translation>%1 到 %2</translation>
+    </message>
+    <message>
+        <source>%1 uncommitted</source>
+        <translation>%1 筆未提交</translation>
     </message>
     <message>
         <source>%1 under min ISR</source>
@@ -4854,8 +4913,16 @@ Type its name to continue: %1</source>
         <translation>%1：從 broker %2 移到 broker %3</translation>
     </message>
     <message>
+        <source>%1: leaves ISR</source>
+        <translation>%1：離開 ISR</translation>
+    </message>
+    <message>
         <source>%1: min.insync.replicas=%2</source>
         <translation>%1：min.insync.replicas=%2</translation>
+    </message>
+    <message>
+        <source>%1: replication factor %2</source>
+        <translation>%1：副本因子 %2</translation>
     </message>
     <message>
         <source>%1: truncated on its next fetch</source>
@@ -5096,6 +5163,10 @@ Type its name to continue: %1</source>
         <translation>回到所有分割區</translation>
     </message>
     <message>
+        <source>Becomes leader in %1</source>
+        <translation>%1 後成為 Leader</translation>
+    </message>
+    <message>
         <source>Before processing (at most once)</source>
         <translation>處理之前（至多一次）</translation>
     </message>
@@ -5140,8 +5211,12 @@ Type its name to continue: %1</source>
         <translation>broker 的心跳</translation>
     </message>
     <message>
-        <source>Calculated from the current state. Select another broker to see the impact of losing it.</source>
-        <translation>依目前的狀態計算。選取另一個 broker 可查看它失效的影響。</translation>
+        <source>Broker sessions</source>
+        <translation>Broker 工作階段</translation>
+    </message>
+    <message>
+        <source>Calculated from the current state. Point at another broker to see the impact of losing it.</source>
+        <translation>依目前狀態計算。指向另一個 broker 可查看失去它的影響。</translation>
     </message>
     <message>
         <source>Cancel the reassignment</source>
@@ -5232,6 +5307,22 @@ Type its name to continue: %1</source>
         <translation>複製對應的 Kafka 命令</translation>
     </message>
     <message>
+        <source>Copy to broker %1</source>
+        <translation>複製到 broker %1</translation>
+    </message>
+    <message>
+        <source>Copy to broker %1: %2 of %3 records</source>
+        <translation>複製到 broker %1：%3 筆記錄中的 %2 筆</translation>
+    </message>
+    <message>
+        <source>Copying</source>
+        <translation>複製中</translation>
+    </message>
+    <message>
+        <source>Create a topic</source>
+        <translation>建立主題</translation>
+    </message>
+    <message>
         <source>Cut</source>
         <translation>切斷</translation>
     </message>
@@ -5278,6 +5369,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Disk offline</source>
         <translation>磁碟離線</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>停機</translation>
     </message>
     <message>
         <source>Drag to another broker to reassign this replica. Right-click for more options.</source>
@@ -5434,6 +5529,10 @@ Type its name to continue: %1</source>
         <translation>修復所有鏈路</translation>
     </message>
     <message>
+        <source>Heartbeats of broker %1</source>
+        <translation>Broker %1 的心跳</translation>
+    </message>
+    <message>
         <source>High watermark %1</source>
         <translation>高水位 %1</translation>
     </message>
@@ -5480,6 +5579,10 @@ Type its name to continue: %1</source>
         <translation>同步</translation>
     </message>
     <message>
+        <source>In sync: %1 of the %2 replicas that min ISR requires</source>
+        <translation>最小 ISR 需要 %2 個副本，同步中的只有 %1 個</translation>
+    </message>
+    <message>
         <source>In the log</source>
         <translation>已在日誌</translation>
     </message>
@@ -5504,6 +5607,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Injected fault: %1</source>
         <translation>注入的故障：%1</translation>
+    </message>
+    <message>
+        <source>It then elects new leaders from the ISRs.</source>
+        <translation>接著它從各 ISR 選出新的 Leader。</translation>
     </message>
     <message>
         <source>Its previous process still owns %1</source>
@@ -5608,6 +5715,10 @@ Type its name to continue: %1</source>
         <translation>再次成為 Leader</translation>
     </message>
     <message>
+        <source>Leader in %1</source>
+        <translation>%1 後當選</translation>
+    </message>
+    <message>
         <source>Leader unreachable</source>
         <translation>Leader 無法連線</translation>
     </message>
@@ -5644,6 +5755,18 @@ Type its name to continue: %1</source>
         <translation>日誌目錄離線</translation>
     </message>
     <message>
+        <source>Log start offset %1</source>
+        <translation>日誌起始位移 %1</translation>
+    </message>
+    <message>
+        <source>Longest wait</source>
+        <translation>最長等待</translation>
+    </message>
+    <message>
+        <source>Longest wait for ack</source>
+        <translation>最長等待確認</translation>
+    </message>
+    <message>
         <source>Lost (acks=0)</source>
         <translation>遺失（acks=0）</translation>
     </message>
@@ -5654,6 +5777,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Lost if another replica is elected</source>
         <translation>若選出其他副本就會遺失</translation>
+    </message>
+    <message>
+        <source>Lost records</source>
+        <translation>曾遺失記錄</translation>
     </message>
     <message>
         <source>Message</source>
@@ -5700,6 +5827,10 @@ Type its name to continue: %1</source>
         <translation>不要求確認</translation>
     </message>
     <message>
+        <source>No consumers</source>
+        <translation>沒有消費者</translation>
+    </message>
+    <message>
         <source>No controller</source>
         <translation>沒有控制器</translation>
     </message>
@@ -5716,8 +5847,24 @@ Type its name to continue: %1</source>
         <translation>無延遲</translation>
     </message>
     <message>
+        <source>No effect</source>
+        <translation>沒有作用</translation>
+    </message>
+    <message>
+        <source>No effect: it follows no leader</source>
+        <translation>沒有作用：它不跟隨任何 Leader</translation>
+    </message>
+    <message>
+        <source>No effect: no followers</source>
+        <translation>沒有作用：沒有 Follower</translation>
+    </message>
+    <message>
         <source>No group</source>
         <translation>無群組</translation>
+    </message>
+    <message>
+        <source>No heartbeat for %1</source>
+        <translation>無心跳 %1</translation>
     </message>
     <message>
         <source>No key</source>
@@ -5900,6 +6047,10 @@ Type its name to continue: %1</source>
         <translation>無法再容忍故障</translation>
     </message>
     <message>
+        <source>RF</source>
+        <translation>副本</translation>
+    </message>
+    <message>
         <source>Rack %1</source>
         <translation>機架 %1</translation>
     </message>
@@ -5910,6 +6061,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Reassign its replicas first.</source>
         <translation>請先重新指派它的副本。</translation>
+    </message>
+    <message>
+        <source>Reassigns every partition. New replicas go to other racks first, and copy the leader&apos;s log.</source>
+        <translation>重新指派每個分割區。新副本優先放到其他機架，並複製 Leader 的日誌。</translation>
     </message>
     <message>
         <source>Records above the high watermark: %1</source>
@@ -5944,12 +6099,20 @@ Type its name to continue: %1</source>
         <translation>副本</translation>
     </message>
     <message>
+        <source>Replicas, in order</source>
+        <translation>副本（依順序）</translation>
+    </message>
+    <message>
         <source>Replicas: %1</source>
         <translation>副本：%1</translation>
     </message>
     <message>
         <source>Replicas: %1. In the ISR: %2.</source>
         <translation>副本：%1。ISR 成員：%2。</translation>
+    </message>
+    <message>
+        <source>Replication factor</source>
+        <translation>副本因子</translation>
     </message>
     <message>
         <source>Replication lag of broker %1</source>
@@ -6064,8 +6227,16 @@ Type its name to continue: %1</source>
         <translation>顯示欄位</translation>
     </message>
     <message>
+        <source>Show the records of %1</source>
+        <translation>顯示 %1 的記錄</translation>
+    </message>
+    <message>
         <source>Shutting down</source>
         <translation>關閉中</translation>
+    </message>
+    <message>
+        <source>Silent %1</source>
+        <translation>無聲 %1</translation>
     </message>
     <message>
         <source>Slow disk</source>
@@ -6252,6 +6423,10 @@ Type its name to continue: %1</source>
         <translation>這個日誌目錄已經離線。</translation>
     </message>
     <message>
+        <source>The log starts after the consumer&apos;s position</source>
+        <translation>日誌的起點已超過消費者的位置</translation>
+    </message>
+    <message>
         <source>The logs do not have the leader or the ISR at this time.</source>
         <translation>日誌中沒有此刻的 Leader 或 ISR。</translation>
     </message>
@@ -6302,10 +6477,6 @@ Type its name to continue: %1</source>
     <message>
         <source>The process is not paused.</source>
         <translation>行程沒有被凍住。</translation>
-    </message>
-    <message>
-        <source>The producer&apos;s records have this colour. Its acks setting determines when a write counts as successful.</source>
-        <translation>這個生產者的訊息以此顏色顯示。acks 設定決定寫入何時算成功。</translation>
     </message>
     <message>
         <source>The record can be delivered to the next share group member that fetches.</source>
@@ -6376,8 +6547,8 @@ Type its name to continue: %1</source>
         <translation>這些位移低於日誌起始位移，訊息已被保留策略或 DeleteRecords 刪除。</translation>
     </message>
     <message>
-        <source>This action is not available on a real cluster. Try it in a simulation (File &gt; Simulate this cluster).</source>
-        <translation>真實叢集無法使用這個動作。請在模擬中嘗試（檔案 &gt; 模擬這個叢集）。</translation>
+        <source>This action is not available on a real cluster. Try it in a simulation (File &gt; Real cluster &gt; Simulate this cluster).</source>
+        <translation>真實叢集無法使用這個動作。請在模擬中嘗試（檔案 &gt; 真實叢集 &gt; 模擬這個叢集）。</translation>
     </message>
     <message>
         <source>This client has not received an error.</source>
@@ -6416,8 +6587,8 @@ Type its name to continue: %1</source>
         <translation>新 Leader 仍沿用擔任 Follower 時收到的高水位。Follower 抓取後，高水位才會推進。</translation>
     </message>
     <message>
-        <source>This real cluster is read-only. Unlock it first (File &gt; Unlock).</source>
-        <translation>這個真實叢集目前為唯讀。請先解鎖（檔案 &gt; 解鎖）。</translation>
+        <source>This real cluster is read-only. Unlock it first (File &gt; Real cluster &gt; Unlock).</source>
+        <translation>這個真實叢集目前為唯讀。請先解鎖（檔案 &gt; 真實叢集 &gt; 解鎖）。</translation>
     </message>
     <message>
         <source>This replica exists only in the other run.</source>
@@ -6448,6 +6619,10 @@ Type its name to continue: %1</source>
         <translation>
             <numerusform>可容忍 %n 個故障</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>主題</translation>
     </message>
     <message>
         <source>Topic %1</source>
@@ -6506,6 +6681,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Unreachable</source>
         <translation>無法連線</translation>
+    </message>
+    <message>
+        <source>Unread: %1 of the %2 records in the log</source>
+        <translation>未讀：日誌的 %2 筆記錄中有 %1 筆</translation>
     </message>
     <message>
         <source>Up</source>
@@ -6570,6 +6749,10 @@ Type its name to continue: %1</source>
         <translation>min.insync.replicas=1 時，只有 Leader 故障才會低於最小 ISR。請改為強制終止 Leader。</translation>
     </message>
     <message>
+        <source>Writing, after a loss</source>
+        <translation>寫入中，曾有遺失</translation>
+    </message>
+    <message>
         <source>ZooKeeper is stopped</source>
         <translation>ZooKeeper 已停止</translation>
     </message>
@@ -6578,6 +6761,10 @@ Type its name to continue: %1</source>
         <translation>
             <numerusform>ZooKeeper：%n 個工作階段</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>a broker that shuts down leaves the ISR</source>
+        <translation>關閉中的 broker 會離開 ISR</translation>
     </message>
     <message>
         <source>a client</source>
@@ -6638,6 +6825,10 @@ Type its name to continue: %1</source>
     <message>
         <source>acks=1: the producer waits for the leader only. A record is lost if the leader fails before a follower fetches it.</source>
         <translation>acks=1：生產者只等待 Leader。若 Leader 在 Follower 抓取之前失效，訊息就會遺失。</translation>
+    </message>
+    <message>
+        <source>acks=all writes are rejected</source>
+        <translation>acks=all 寫入遭拒</translation>
     </message>
     <message>
         <source>acks=all: the producer waits for all in-sync replicas. Writes are rejected while the ISR is smaller than min.insync.replicas.</source>
@@ -6872,6 +7063,10 @@ Type its name to continue: %1</source>
         <translation>故障</translation>
     </message>
     <message>
+        <source>fenced</source>
+        <translation>已隔離</translation>
+    </message>
+    <message>
         <source>fenced and removed from the ISR</source>
         <translation>已隔離並移出 ISR</translation>
     </message>
@@ -6948,6 +7143,10 @@ Type its name to continue: %1</source>
         <translation>標頭 %1</translation>
     </message>
     <message>
+        <source>heartbeat</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
         <source>high watermark</source>
         <translation>高水位</translation>
     </message>
@@ -6960,12 +7159,12 @@ Type its name to continue: %1</source>
         <translation>閒置：沒有可分派的分割區</translation>
     </message>
     <message>
-        <source>in sync</source>
-        <translation>同步</translation>
+        <source>in %1</source>
+        <translation>%1 後</translation>
     </message>
     <message>
-        <source>in the ISR</source>
-        <translation>在 ISR 中</translation>
+        <source>in sync</source>
+        <translation>同步</translation>
     </message>
     <message>
         <source>in the ISR, not yet fenced</source>
@@ -7158,6 +7357,10 @@ Type its name to continue: %1</source>
         <translation>沒有機架</translation>
     </message>
     <message>
+        <source>no session</source>
+        <translation>無工作階段</translation>
+    </message>
+    <message>
         <source>none</source>
         <translation>無</translation>
     </message>
@@ -7180,6 +7383,10 @@ Type its name to continue: %1</source>
     <message>
         <source>not below the leader&apos;s high watermark: not visible to consumers</source>
         <translation>不在 Leader 的高水位之下：消費者無法讀取</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>未檢查</translation>
     </message>
     <message>
         <source>not delivered yet</source>
@@ -7302,10 +7509,6 @@ Type its name to continue: %1</source>
         <translation>處理一次：%1，重複處理：%2，已略過：%3</translation>
     </message>
     <message>
-        <source>producer</source>
-        <translation>生產者</translation>
-    </message>
-    <message>
         <source>producer %1</source>
         <translation>生產者 %1</translation>
     </message>
@@ -7342,8 +7545,16 @@ Type its name to continue: %1</source>
         <translation>移除中</translation>
     </message>
     <message>
+        <source>replica in the ISR</source>
+        <translation>在 ISR 中的副本</translation>
+    </message>
+    <message>
         <source>replication factor %1</source>
         <translation>副本因子 %1</translation>
+    </message>
+    <message>
+        <source>replication factor %1 to %2</source>
+        <translation>副本因子 %1 到 %2</translation>
     </message>
     <message>
         <source>request</source>
@@ -7378,8 +7589,8 @@ Type its name to continue: %1</source>
         <translation>共享群組</translation>
     </message>
     <message>
-        <source>shutting down</source>
-        <translation>關閉中</translation>
+        <source>shut down, so not in the ISR</source>
+        <translation>已關閉，因此不在 ISR 中</translation>
     </message>
     <message>
         <source>slow disk</source>
@@ -7699,15 +7910,9 @@ Type its name to continue: %1</source>
         <source>Not running</source>
         <translation>未執行</translation>
     </message>
-    <message numerus="yes">
-        <source>Reads %n partition(s)</source>
-        <translation>
-            <numerusform>讀取 %n 個分割區</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>Writes to %1</source>
-        <translation>寫入 %1</translation>
+        <source>Stalled at the high watermark</source>
+        <translation>停在高水位</translation>
     </message>
     <message numerus="yes">
         <source>≤ %n partition(s) on broker %1</source>
@@ -7876,6 +8081,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Partitions:</source>
         <translation>分割區：</translation>
+    </message>
+    <message>
+        <source>Partitions: none offline</source>
+        <translation>分割區：沒有離線</translation>
     </message>
     <message>
         <source>Running brokers whose heartbeats do not reach the controller.</source>
@@ -8453,28 +8662,12 @@ Type its name to continue: %1</source>
         <translation>Highwater 上次結束時沒有儲存工作紀錄。要還原嗎？</translation>
     </message>
     <message>
-        <source>Lessons (*.hw);;All files (*)</source>
-        <translation>課程 (*.hw);;所有檔案 (*)</translation>
-    </message>
-    <message>
         <source>Not now</source>
         <translation>現在不要</translation>
     </message>
     <message>
         <source>Open</source>
         <translation>開啟</translation>
-    </message>
-    <message>
-        <source>Open lesson</source>
-        <translation>開啟課程</translation>
-    </message>
-    <message>
-        <source>Open scenario</source>
-        <translation>開啟情境檔</translation>
-    </message>
-    <message>
-        <source>Open session</source>
-        <translation>開啟工作紀錄檔</translation>
     </message>
     <message>
         <source>Opened %1</source>
@@ -8513,12 +8706,8 @@ Type its name to continue: %1</source>
         <translation>情境檔 (*.hw)</translation>
     </message>
     <message>
-        <source>Scenarios (*.hw);;All files (*)</source>
-        <translation>情境檔 (*.hw);;所有檔案 (*)</translation>
-    </message>
-    <message>
-        <source>Sessions (*.hwsession);;All files (*)</source>
-        <translation>工作紀錄檔 (*.hwsession);;所有檔案 (*)</translation>
+        <source>Scenarios, lessons, sessions and replays (*.hw *.hwsession *.hwreplay);;All files (*)</source>
+        <translation>情境、課程、工作階段與重播 (*.hw *.hwsession *.hwreplay);;所有檔案 (*)</translation>
     </message>
     <message>
         <source>The run is the same with today&apos;s rules.</source>
@@ -9175,14 +9364,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>從檔案開啟課程…</translation>
     </message>
     <message>
-        <source>Open ports</source>
-        <translation>開啟連接埠</translation>
-    </message>
-    <message>
-        <source>Reopen the ports for real clients and continue the lesson</source>
-        <translation>重新開啟給真實用戶端的連接埠，並繼續課程</translation>
-    </message>
-    <message>
         <source>Reset progress</source>
         <translation>重設進度</translation>
     </message>
@@ -9193,10 +9374,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>The lesson has ended. Your previous cluster is restored.</source>
         <translation>課程已結束，先前的叢集已還原。</translation>
-    </message>
-    <message>
-        <source>The ports for real clients are closed while a lesson runs.</source>
-        <translation>課程進行時，給真實用戶端的連接埠是關閉的。</translation>
     </message>
     <message>
         <source>This lesson runs on real %1. Waits run in real time, and you cannot rewind.</source>
@@ -9589,6 +9766,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>訊息</translation>
     </message>
     <message>
+        <source>Tables</source>
+        <translation>表格</translation>
+    </message>
+    <message>
         <source>Topics</source>
         <translation>主題</translation>
     </message>
@@ -9734,6 +9915,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation> 位元組/秒</translation>
     </message>
     <message>
+        <source>%1 will reject acks=all writes until the new replicas are in sync, because min.insync.replicas is %2.</source>
+        <translation>在新副本同步之前，%1 會拒絕 acks=all 寫入，因為 min.insync.replicas 是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 will reject all acks=all writes, because min.insync.replicas is %2.</source>
+        <translation>%1 會拒絕所有 acks=all 寫入，因為 min.insync.replicas 是 %2。</translation>
+    </message>
+    <message>
         <source>&amp;Replicas</source>
         <translation>副本(&amp;R)</translation>
     </message>
@@ -9744,6 +9933,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Adding replicas: %1. Removing once the new replicas are in sync: %2.</source>
         <translation>新增副本：%1。新副本同步後移除：%2。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Change anyway</source>
+        <translation>仍要變更</translation>
     </message>
     <message>
         <source>Current replicas: %1</source>
@@ -9768,6 +9965,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Replicas must be broker ids separated by commas, such as 2,3,1.</source>
         <translation>副本必須是以逗號分隔的 broker 編號，例如 2,3,1。</translation>
+    </message>
+    <message>
+        <source>Replication factor</source>
+        <translation>副本因子</translation>
     </message>
     <message>
         <source>The first replica is the preferred leader. Brokers: %1</source>
@@ -10456,8 +10657,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::Sharing</name>
     <message>
-        <source>Link copied to the clipboard. Open it with File &gt; Paste a run.</source>
-        <translation>連結已複製到剪貼簿。可用「檔案 &gt; 貼上執行紀錄」開啟。</translation>
+        <source>Link copied to the clipboard. Open it with File &gt; Share &gt; Paste a run.</source>
+        <translation>連結已複製到剪貼簿。可用「檔案 &gt; 分享 &gt; 貼上執行紀錄」開啟。</translation>
     </message>
     <message>
         <source>Nothing to paste. Copy a highwater: link or a scenario first.</source>

@@ -65,7 +65,7 @@ def wrong_words(page, text):
         if not any(ROOT.glob(path.rstrip("/"))) and not (ROOT / f"{path}.h").exists():
             yield f"there is no {path}"
     for entry in re.findall(r"\*\w+ > ([^*]+)\*", prose):
-        if " ".join(entry.split()) not in ENTRIES:
+        if any(part not in ENTRIES for part in " ".join(entry.split()).split(" > ")):
             yield f"no menu has {entry}"
 
 

@@ -5,7 +5,7 @@
 #include "core/api/source.h"
 #include "core/base/secret_lines.h"
 #include "core/base/words.h"
-#include "ui/bridge/without_forecasts.h"
+#include "core/explain/outlook.h"
 
 namespace hw::ui {
 
@@ -70,9 +70,10 @@ bool HostBridge::takeSnapshot() {
   if (!next || next == latest_ || (sandbox_ && next->brokers.empty())) return false;
   current_ = latest_ = std::move(next);
   const bool hide_future = future_hidden_ && !sandbox_;
-  if (!hide_future && !sandbox_) return true;
+  if (!hide_future && !sandbox_ && future_limit_ == kNever) return true;
   auto changed = std::make_shared<api::Snapshot>(*current_);
-  if (hide_future) removeForecasts(*changed);
+  if (hide_future) explain::remove_forecasts(*changed);
+  if (!sandbox_) explain::limit_forecast(*changed, future_limit_);
   // Every host numbers its clusters from 1, and the views reset when this number changes.
   if (sandbox_) changed->cluster += host_switches_ << 32;
   current_ = std::move(changed);

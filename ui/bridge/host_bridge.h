@@ -90,6 +90,8 @@ class HostBridge : public QObject {
   void setFrameMs(int ms) { frame_ms_ = ms; }
   /// Pictures say nothing of what comes: somebody is to find it out first.
   void hideFuture(bool hidden);
+  /// From the next snapshot on, the forecast ends at this time. kNever lifts the limit.
+  void limitFuture(Time until) { future_limit_ = until; }
   bool futureHidden() const { return future_hidden_; }
 
   /// Takes over what the host has now, without waiting for its wake-up. For tests and pictures.
@@ -148,6 +150,7 @@ class HostBridge : public QObject {
   bool resume_own_ = false;
   std::shared_ptr<const api::Snapshot> latest_, current_;  // as the host gave it, and as it is shown
   bool future_hidden_ = false;
+  Time future_limit_ = kNever;
   QTimer frame_;
   QElapsedTimer since_;
   int frame_ms_;

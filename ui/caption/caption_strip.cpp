@@ -86,7 +86,8 @@ void CaptionStrip::nameOtherSetting(const QString& label) const {
 }
 
 void CaptionStrip::restyle() {
-  setFixedHeight(scaled(kStripHeight));
+  explanation_->ensurePolished();
+  setFixedHeight(std::max(scaled(kStripHeight), kStripHeight * QFontInfo(explanation_->font()).pixelSize() / 13));
   fitTexts();
 }
 

@@ -2,10 +2,13 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMessageBox>
+#include <QPushButton>
 #include <QPlainTextEdit>
 #include <QSpinBox>
 
 #include "core/api/settings.h"
+#include "core/explain/replication_factor.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/shared/broker_words.h"
@@ -348,6 +351,21 @@ std::vector<Command> ReassignDialog::commands() const {
   r.replicas = wanted();
   if (throttle_->value() > 0) r.throttle_bytes_per_s = throttle_->value();
   return {r};
+}
+
+bool confirmReplicationFactor(QWidget& parent, const api::Snapshot& snapshot, const cmd::TopicReplication& change) {
+  using explain::RejectedWrites;
+  const auto topic = std::ranges::find(snapshot.topics, change.name, &api::TopicView::name);
+  const RejectedWrites rejected = topic == snapshot.topics.end() ? RejectedWrites::never : explain::rejected_writes_with(snapshot, **topic, text::plural(change.replication));
+  if (rejected == RejectedWrites::never) return true;
+  const QString why = rejected == RejectedWrites::during_copy
+                          ? ReassignDialog::tr("%1 will reject acks=all writes until the new replicas are in sync, because min.insync.replicas is %2.")
+                          : ReassignDialog::tr("%1 will reject all acks=all writes, because min.insync.replicas is %2.");
+  QMessageBox box(QMessageBox::Warning, ReassignDialog::tr("Replication factor"), why.arg(text::qs(change.name), QString::number((*topic)->partitions.front()->min_isr)), QMessageBox::NoButton, &parent);
+  const QPushButton* change_anyway = box.addButton(ReassignDialog::tr("Change anyway"), QMessageBox::AcceptRole);
+  box.setDefaultButton(box.addButton(ReassignDialog::tr("Cancel"), QMessageBox::RejectRole));
+  box.exec();
+  return box.clickedButton() == change_anyway;
 }
 
 }  // namespace hw::ui

@@ -165,4 +165,7 @@ struct WordLine {
 void showWords(QWidget* parent, const std::function<std::vector<WordLine>()>& lines);
 void showAbout(QWidget* parent);
 
+/// Asks first if the change would make the topic reject acks=all writes. Returns whether to go on.
+bool confirmReplicationFactor(QWidget& parent, const api::Snapshot& snapshot, const cmd::TopicReplication& change);
+
 }  // namespace hw::ui

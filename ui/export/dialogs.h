@@ -84,7 +84,6 @@ class ReportDialog : public ExportDialog {
   ReportDialog(HostBridge& bridge, const EventModel& events, QWidget* parent);
   ReportOptions options() const;
   QLineEdit* titleEdit() const { return title_; }
-  QPlainTextEdit* noteEdit() const { return note_; }
   void write(const QString& path) override;
 
  protected:

@@ -135,6 +135,13 @@ void LessonPage::build() {
   box->addWidget(outputs_);
   box->addStretch(1);
   area_->setWidget(inner);
+  // When the page scrolls past the question, a copy of it stays above the page.
+  pinned_question_ = richLabel(this);
+  setRole(pinned_question_, "question");
+  pinned_question_->setContentsMargins(scaled(12), 0, scaled(12), scaled(6));
+  pinned_question_->hide();
+  connect(area_->verticalScrollBar(), &QScrollBar::valueChanged, this, &LessonPage::pinQuestion);
+  all->addWidget(pinned_question_);
   all->addWidget(area_, 1);
   // These stay in sight, however long the text above them is.
   for (QWidget* widget : {note_, pause_, take_}) all->addWidget(widget);
@@ -323,12 +330,18 @@ void LessonPage::refreshEnd() {
   shown_end_ = over;
 }
 
+void LessonPage::pinQuestion() {
+  pinned_question_->setText(question_->text());
+  pinned_question_->setVisible(!question_->isHidden() && question_->y() < area_->verticalScrollBar()->value());
+}
+
 void LessonPage::follow(QWidget* widget) {
   // Once the layout has given it its place.
   QTimer::singleShot(0, widget, [this, widget] { area_->ensureWidgetVisible(widget, 0, scaled(20)); });
 }
 
 void LessonPage::refreshChoices() {
+  QTimer::singleShot(0, this, &LessonPage::pinQuestion);
   const auto& step = player_.current();
   const std::size_t count = step.question ? step.question->choices.size() : 0;
   while (choices_.size() > count) {

@@ -29,10 +29,8 @@ class LessonPage : public QWidget {
 
   QPushButton* nextButton() const { return next_; }
   QPushButton* backButton() const { return back_; }
-  QPushButton* restartButton() const { return restart_; }
   QPushButton* exploreButton() const { return explore_; }
   QPushButton* leaveButton() const { return leave_; }
-  QComboBox* watchBox() const { return watch_; }
   const std::vector<ChoiceButton*>& choices() const { return choices_; }
   QLabel* words() const { return words_; }
   QLabel* turn() const { return turn_; }
@@ -66,9 +64,11 @@ class LessonPage : public QWidget {
   void sayWithNumbers();
   void retranslate();
   void sayWays();
+  void pinQuestion();
   void follow(QWidget* widget);
 
   LessonPlayer& player_;
+  QLabel* pinned_question_ = nullptr;
   QScrollArea* area_ = nullptr;
   QPushButton *leave_ = nullptr, *back_ = nullptr, *next_ = nullptr, *restart_ = nullptr, *explore_ = nullptr;
   QPushButton* outputs_toggle_ = nullptr;

@@ -36,8 +36,10 @@ LessonPlayer::LessonPlayer(HostBridge& bridge, QObject* parent) : QObject(parent
   // What somebody is asked to predict must not stand on the time bar.
   connect(this, &LessonPlayer::changed, this, [this] {
     const bool open = phase_ == Phase::asking || (phase_ == Phase::entering && lesson_ && current().question);
+    limitForecast();
     bridge_.hideFuture(open);
   });
+  connect(this, &LessonPlayer::progressed, this, &LessonPlayer::limitForecast);
 }
 
 int LessonPlayer::steps() const { return lesson_ ? static_cast<int>(lesson_->lesson.steps.size()) : 0; }

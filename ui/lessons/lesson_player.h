@@ -59,7 +59,6 @@ class LessonPlayer : public QObject {
 
   /// Waits are to take about so many seconds for the eye; 0: none is watched.
   void setWatchSeconds(double seconds) { watch_s_ = seconds; }
-  double watchSeconds() const { return watch_s_; }
 
   /// On real brokers: time passes as it does, and there is no way back in it.
   bool real() const { return !api::has(*bridge_.current(), api::Capability::virtual_time); }
@@ -118,6 +117,8 @@ class LessonPlayer : public QObject {
     bool watched = true;
     const api::LessonPause* pause = nullptr;  // If set, the item is this pause, which follows `command`.
   };
+  /// The forecast ends with the step while a later one asks a question, whose answer it could give away.
+  void limitForecast();
   /// A command that was run: from which moment to which, and what it printed.
   struct Ran {
     api::Moment before, after;

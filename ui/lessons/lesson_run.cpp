@@ -139,6 +139,15 @@ bool LessonPlayer::watch(Time until, double speed, bool watched) {
   return true;
 }
 
+void LessonPlayer::limitForecast() {
+  const auto asks = [](const api::LessonStep& step) { return step.question.has_value(); };
+  if (!lesson_ || exploring_ || std::none_of(lesson_->lesson.steps.begin() + step_ + 1, lesson_->lesson.steps.end(), asks)) return bridge_.limitFuture(kNever);
+  Time end = wait_ == Wait::running ? until_ : here_.at;
+  for (const Item& item : queue_)
+    if (const auto* advance = item.pause ? nullptr : only<cmd::Advance>(lesson_->commands[item.command])) end = end + advance->span;
+  bridge_.limitFuture(end);
+}
+
 void LessonPlayer::runWait(Duration span, bool watched) {
   seen_ = here_;
   if (!watch(here_.at + span, speedFor(span), watched)) closeWait();

@@ -1,6 +1,5 @@
 #include "ui/lessons/lessons_panel.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
@@ -41,16 +40,6 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
   auto* all = new QVBoxLayout(this);
   all->setContentsMargins(0, 0, 0, 0);
   stack_ = new QStackedWidget(this);
-  ports_ = new QWidget(this);
-  auto* ports = new QHBoxLayout(ports_);
-  ports->setContentsMargins(scaled(12), scaled(6), scaled(12), 0);
-  ports_words_ = roleLabel({}, "small", ports_);
-  ports_words_->setWordWrap(true);
-  ports_open_ = new QPushButton(ports_);
-  ports->addWidget(ports_words_, 1);
-  ports->addWidget(ports_open_);
-  ports_->hide();
-  all->addWidget(ports_);
   all->addWidget(stack_);
   auto* home = new QWidget(stack_);
   auto* box = new QVBoxLayout(home);
@@ -84,10 +73,6 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
   connect(list_, &QListWidget::itemClicked, this, &LessonsPanel::chosen);
   connect(list_, &QListWidget::itemActivated, this, &LessonsPanel::chosen);
   connect(file_, &QPushButton::clicked, this, &LessonsPanel::openFileRequested);
-  connect(ports_open_, &QPushButton::clicked, this, [this] {
-    ports_->hide();
-    bridge_.host().tell(&api::Sessions::rest_ports, false);
-  });
   connect(forget_, &QPushButton::clicked, this, [this] {
     progress_.forget();
     sayAll();
@@ -131,9 +116,6 @@ void LessonsPanel::retranslate() {
   forget_->setToolTip(tr("Mark all lessons as not started"));
   forget_->setAccessibleName(forget_->text());
   list_->setAccessibleName(tr("Lessons"));
-  ports_words_->setText(tr("The ports for real clients are closed while a lesson runs."));
-  ports_open_->setText(tr("Open ports"));
-  ports_open_->setAccessibleName(tr("Reopen the ports for real clients and continue the lesson"));
   sayFarewell();
 }
 
@@ -285,16 +267,13 @@ void LessonsPanel::open(api::LessonFile lesson) {
   // Until the previous lesson has restored the user's cluster, the snapshot is still that lesson's. It is read before a demo is left,
   // because the demo has paused the cluster.
   if (const api::Snapshot& own = bridge_.ownSnapshot(); !away_)
-    before_ = {own.paused, own.speed, own.time.live ? std::nullopt : std::optional(own.time.moment), own.time.beside, !own.listeners.empty()};
+    before_ = {own.paused, own.speed, own.time.live ? std::nullopt : std::optional(own.time.moment), own.time.beside};
   bridge_.leaveSandbox();
   if (!away_) {
     emit aboutToOpen();
     keepBefore();
   }
-  if (!active()) {
-    ports_->setVisible(before_.ports && !player_->real());
-    bridge_.host().tell(&api::Sessions::rest_ports, true);
-  }
+  if (!active()) bridge_.host().tell(&api::Sessions::rest_ports, true);
   away_ = true;
   number_ = -1;
   stack_->setCurrentWidget(page_);
@@ -314,7 +293,7 @@ void LessonsPanel::leave() {
   sayAll();
   stack_->setCurrentIndex(0);
   bringBack();
-  ports_->hide();
+  emit lanesRequested(false);
   bridge_.host().tell(&api::Sessions::rest_ports, false);
   for (int row = 0; row < list_->count(); ++row)
     if (list_->item(row)->data(kNumber).isValid() && row > list_->currentRow()) {
@@ -384,6 +363,7 @@ void LessonsPanel::pick() {
   emit showRequested(found.empty() ? Selection{} : found.front());
   emit markRequested(found);
   showRecords(records);
+  emit lanesRequested(std::ranges::any_of(show, &api::LessonTarget::lanes));
 }
 
 /// What a person opened stays open; what a step opened goes with it.

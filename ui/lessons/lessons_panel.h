@@ -43,8 +43,6 @@ class LessonsPanel : public QWidget {
   QListWidget* list() const { return list_; }
   QLabel* farewell() const { return farewell_; }
   QPushButton* forgetButton() const { return forget_; }
-  /// Opens the ports for real clients again; in sight where they were open before the lesson.
-  QPushButton* portsButton() const { return ports_open_; }
   QWidget* focusTarget();
   /// The size of the text is another.
   void restyle();
@@ -64,6 +62,8 @@ class LessonsPanel : public QWidget {
   void recordsRequested(hw::TopicPartition partition);
   void ran(const QString& line, quint64 id);
   /// A sentence for the person.
+  /// Whether the step is about the lanes of the timeline.
+  void lanesRequested(bool large);
   void complained(const QString& sentence);
   /// The user's cluster is still shown, and is about to be put aside.
   void aboutToOpen();
@@ -99,9 +99,6 @@ class LessonsPanel : public QWidget {
   QStackedWidget* stack_;
   QListWidget* list_;
   QLabel *intro_, *farewell_, *faults_;
-  QWidget* ports_;                // says that those for real clients are closed
-  QLabel* ports_words_;
-  QPushButton* ports_open_;
   QPushButton *file_, *forget_;
   QTemporaryDir kept_;            // the run of before the lesson, as a session file
   QString not_kept_;              // why it could not be written
@@ -112,7 +109,6 @@ class LessonsPanel : public QWidget {
     double speed = 1;
     std::optional<api::Moment> past;  // Set if the history was shown.
     BranchId beside{-1};
-    bool ports = false;
   };
   Before before_;
   bool away_ = false;

@@ -5,14 +5,16 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "core/explain/elections.h"
 #include "ui/shared/other_failures.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
 
-using map::Cause;
+using Cause = explain::Recovery;
 
 namespace {
 
@@ -26,19 +28,18 @@ std::optional<Command> bringBack(const api::Snapshot& s, BrokerId id) {
 }
 
 /// Of a single partition that is offline: each of its brokers, and whether its return brings it back.
-QStringList wordsOfOne(const api::PartitionView& part, const Cause& cause) {
+QStringList wordsOfOne(const api::Snapshot& s, const api::PartitionView& part, const Cause& cause) {
   QStringList words;
   std::vector<BrokerId> away;
   for (const api::ReplicaView& r : part.replicas)
     if (!r.online) away.push_back(r.broker);
     else words << CausesPanel::tr("Broker %1 is up, but out of sync.").arg(r.broker.v);
-  for (const map::Return& one : cause.alone) {
-    const auto r = findReplica(part, one.broker);
-    const bool whole = r && (r->in_isr || r->in_elr);
+  for (const explain::BrokerReturn& one : cause.alone) {
+    const bool whole = explain::awaited_brokers(part, s).clean.contains(one.broker);
     words << (whole ? CausesPanel::tr("Broker %1 recovers it without loss.") : CausesPanel::tr("Broker %1 recovers it, but records may be lost.")).arg(one.broker.v);
   }
   for (const BrokerId id : away)
-    if (std::none_of(cause.alone.begin(), cause.alone.end(), [&](const map::Return& one) { return one.broker == id; }))
+    if (std::none_of(cause.alone.begin(), cause.alone.end(), [&](const explain::BrokerReturn& one) { return one.broker == id; }))
       words << CausesPanel::tr("Broker %1 cannot lead: it was not in the ISR.").arg(id.v);
   return words;
 }
@@ -46,13 +47,13 @@ QStringList wordsOfOne(const api::PartitionView& part, const Cause& cause) {
 /// Of many: whose return helps, and how many of them.
 QStringList wordsOfHelp(const Cause& cause) {
   if (cause.alone.empty()) return {CausesPanel::tr("Their brokers are up. A replica lags, or cannot reach its leader.")};
-  if (cause.trouble == explain::PartitionStatus::under_replicated) {
+  if (cause.status == explain::PartitionStatus::under_replicated) {
     std::vector<BrokerId> ids;
-    for (const map::Return& one : cause.alone) ids.push_back(one.broker);
+    for (const explain::BrokerReturn& one : cause.alone) ids.push_back(one.broker);
     std::sort(ids.begin(), ids.end(), [](BrokerId a, BrokerId b) { return a.v < b.v; });
     return {(ids.size() == 1 ? CausesPanel::tr("Broker %1 is down.") : CausesPanel::tr("Brokers %1 are down.")).arg(canvas::spacedBrokerList(ids))};
   }
-  const map::Return& best = cause.alone.front();
+  const explain::BrokerReturn& best = cause.alone.front();
   QStringList words;
   if (best.partitions > 0) words << CausesPanel::tr("Broker %1 alone recovers %n partition(s).", nullptr, best.partitions).arg(best.broker.v);
   const std::size_t needed = cause.together.size();
@@ -107,7 +108,7 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
   const int n = cause.partitions;
   QString title;
   QStringList words;
-  switch (cause.trouble) {
+  switch (cause.status) {
     case explain::PartitionStatus::offline:
       title = n == 1 && part ? tr("%1 is offline").arg(text::qs(part->name)) : tr("%n partition(s) offline", nullptr, n);
       words << tr("No in-sync replica is up.");
@@ -118,7 +119,7 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
     default:
       title = tr("%n partition(s) under-replicated", nullptr, n);
   }
-  if (cause.trouble == explain::PartitionStatus::offline && n == 1 && part && !cause.together.empty()) words = wordsOfOne(*part, cause);
+  if (cause.status == explain::PartitionStatus::offline && n == 1 && part && cause.together.size() == 1) words = wordsOfOne(s, *part, cause);
   else words << wordsOfHelp(cause);
   if (cause.hopeless > 0 && !cause.alone.empty()) words << tr("No restart recovers %n of these partitions.", nullptr, cause.hopeless);
   // A button does not wrap its text.
@@ -138,10 +139,6 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
 /// The worst broker and the worst rack to lose, of those that are known. False: none is.
 bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
   if (!s.what_if) return false;
-  const auto worse = [](const api::IfDiedRow& a, const api::IfDiedRow& b) {
-    const auto key = [](const api::IfDiedRow& r) { return std::tuple(otherFailures(r.as_set).size(), r.as_set.partitions_offline, r.as_set.partitions_under_min_isr, r.as_set.acked_records_lost); };
-    return key(a) < key(b);
-  };
   const api::IfDiedRow *broker = nullptr, *rack = nullptr;
   int waiting = 0;
   for (const api::IfDiedRow& row : s.what_if->rows) {
@@ -151,7 +148,7 @@ bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
       continue;
     }
     const api::IfDiedRow*& worst = row.broker.v >= 0 ? broker : rack;
-    if (!worst || worse(*worst, row)) worst = &row;
+    if (!worst || explain::rank_of(worst->as_set) < explain::rank_of(row.as_set)) worst = &row;
   }
   if (!broker) return false;
   const auto cost = [](const api::IfDiedRow& r) {
@@ -164,8 +161,7 @@ bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
     return out.isEmpty() ? tr("no more partitions offline or under min ISR") : out.join(QStringLiteral(", "));
   };
   QStringList words{tr("If broker %1 fails: %2.").arg(broker->broker.v).arg(cost(*broker))};
-  const auto harmless = [](const api::IfDiedRow& r) { return r.as_set.partitions_offline == 0 && r.as_set.partitions_under_min_isr == 0 && r.as_set.acked_records_lost == 0 && otherFailures(r.as_set).isEmpty(); };
-  if (waiting == 0 && harmless(*broker)) words = QStringList{tr("No single broker takes more partitions offline or under min ISR.")};
+  if (waiting == 0 && explain::rank_of(broker->as_set) == explain::FailureRank{}) words = QStringList{tr("No single broker takes more partitions offline or under min ISR.")};
   if (rack) words << tr("If rack %1 fails: %2.").arg(text::qs(rack->rack), cost(*rack));
   if (waiting > 0) words << tr("%n failure(s) not simulated yet.", nullptr, waiting);
   c.title->setText(tr("Worst next failure"));
@@ -178,7 +174,7 @@ bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
 
 void CausesPanel::apply(const api::Snapshot& s, bool internal) {
   std::size_t used = 0;
-  for (const Cause& cause : map::causes(s, internal)) fill(card(used++), s, cause);
+  for (const Cause& cause : explain::recoveries_of(s, internal)) fill(card(used++), s, cause);
   if (fillNext(card(used), s)) ++used;
   for (std::size_t i = 0; i < cards_.size(); ++i) cards_[i].frame->setVisible(i < used);
 }

@@ -7,7 +7,7 @@
 
 #include "core/api/command.h"
 #include "core/api/snapshot.h"
-#include "ui/map/causes.h"
+#include "core/explain/recovery.h"
 #include "ui/shared/selection.h"
 
 class QLabel;
@@ -38,7 +38,7 @@ class CausesPanel : public QWidget {
   };
   Card makeCard();
   Card& card(std::size_t index);
-  void fill(Card& card, const api::Snapshot& snapshot, const map::Cause& cause);
+  void fill(Card& card, const api::Snapshot& snapshot, const explain::Recovery& cause);
   bool fillNext(Card& card, const api::Snapshot& snapshot);
 
   QVBoxLayout* box_;

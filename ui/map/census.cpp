@@ -49,6 +49,12 @@ BrokerTrouble brokerTrouble(const api::BrokerView& b) {
   }
 }
 
+bool suits(const api::Snapshot& snapshot) {
+  std::size_t partitions = 0;
+  for (const auto& topic : snapshot.topics) partitions += topic->internal ? 0 : topic->partitions.size();
+  return snapshot.brokers.size() > (partitions > 24 ? 8 : 12);
+}
+
 const api::PartitionView& partitionOf(const api::Snapshot& s, Place at) {
   return *s.topics[static_cast<std::size_t>(at.topic)]->partitions[static_cast<std::size_t>(at.partition)];
 }

@@ -54,8 +54,8 @@ struct Census {
 
 Census census(const api::Snapshot& snapshot, bool internal_topics = false);
 
-/// More brokers than this make a matrix that is mostly empty: a map says more.
-inline bool suits(const api::Snapshot& snapshot) { return snapshot.brokers.size() > 8; }
+/// Whether the matrix would be too wide, or long and mostly empty: a map says more then.
+bool suits(const api::Snapshot& snapshot);
 
 const api::PartitionView& partitionOf(const api::Snapshot& snapshot, Place at);
 

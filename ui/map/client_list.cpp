@@ -7,12 +7,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/explain/client_targets.h"
 #include "ui/canvas/layout/control.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/layout/verdict.h"
 #include "ui/canvas/paint/paint.h"
 #include "ui/language/core_text.h"
-#include "ui/map/client_targets.h"
+#include "ui/shared/client_words.h"
 #include "ui/shared/plain_text.h"
 #include "ui/shared/style.h"
 
@@ -43,11 +44,12 @@ class ClientDelegate : public QStyledItemDelegate {
       painter->fillRect(rect.adjusted(0, 1, 0, -1), canvas::toneColor(Tone::accent_soft));
     const double line = fonts_.height(FontRole::small);
     const double top = rect.center().y() - line;
-    const bool producer = row.client.kind == Selection::Kind::producer;
-    const QColor color =
-        producer ? Theme::instance().clientColor(row.client.client.producer.v) : canvas::toneColor(Tone::packet_consume);
-    canvas::drawIcon(*painter, producer ? canvas::Icon::circle : canvas::Icon::ring,
-                     QRectF(rect.left() + 4, top + 2, line - 4, line - 4), row.running ? color : canvas::toneColor(Tone::quiet));
+    const QColor color = canvas::toneColor(row.running ? row.color : Tone::quiet);
+    const QRectF sign(rect.left() + 4, top + 3, line - 6, line - 6);
+    if (row.client.kind == Selection::Kind::producer)
+      canvas::paintProducerSign(*painter, row.client.client.producer, sign, color);
+    else
+      canvas::drawIcon(*painter, canvas::Icon::ring, sign, color);
     const double left = rect.left() + line + 4;
     const double room = rect.right() - 4 - left;
     const Tone ink = row.faded || !row.running ? Tone::text_dim : Tone::text;
@@ -70,46 +72,46 @@ ClientList::Row producerRow(const api::Snapshot& snapshot, const api::ProducerVi
   ClientList::Row row{.client = Selection::ofProducer(producer.index),
                       .name = QString::fromStdString(producer.name),
                       .setting = QStringLiteral("acks=") + canvas::acksWord(producer.acks),
+                      .detail = ClientList::tr("Not running"),
+                      .color = canvas::acksTone(producer.acks),
                       .running = producer.running};
-  const QString topic = QString::fromStdString(producer.topic);
-  row.detail =
-      ClientList::tr("Writes to %1").arg(producer.partition < 0 ? topic : topic + QStringLiteral("-%1").arg(producer.partition));
-  if (!producer.running) {
-    row.detail = ClientList::tr("Not running");
-  } else if (const canvas::Verdict verdict = canvas::verdictOf(snapshot, producer); verdict.loud() && verdict.tone != Tone::good) {
-    // The verdict comes in several lengths, longest first.
-    constexpr int kLetters = 28;
-    const auto fitting =
-        std::find_if(verdict.words.begin(), verdict.words.end(), [](const QString& words) { return words.size() <= kLetters; });
-    row.detail = fitting == verdict.words.end() ? verdict.words.back() : *fitting;
-    row.tone = verdict.tone;
-  }
+  const canvas::Verdict verdict = canvas::verdictOf(snapshot, producer);
+  if (verdict.words.isEmpty()) return row;
+  // The verdict comes in several lengths, longest first.
+  constexpr int kLetters = 28;
+  const auto fitting = std::ranges::find_if(verdict.words, [](const QString& words) { return words.size() <= kLetters; });
+  row.detail = fitting == verdict.words.end() ? verdict.words.back() : *fitting;
+  row.tone = verdict.tone;
   return row;
 }
 
-ClientList::Row consumerRow(const api::ConsumerView& consumer) {
+ClientList::Row consumerRow(const api::Snapshot& snapshot, const api::ConsumerView& consumer) {
   ClientList::Row row{
       .client = Selection::ofConsumer(consumer.index), .name = QString::fromStdString(consumer.name), .running = consumer.running};
   if (!consumer.group.empty()) row.setting = canvas::CanvasText::tr("group %1").arg(QString::fromStdString(consumer.group));
   if (!consumer.running) {
     row.detail = ClientList::tr("Not running");
-  } else if (consumer.assigned.empty()) {
+  } else if (consumer.assigned.empty() || consumer.share || consumer.standing != api::ConsumerState::stable) {
     row.detail = coreSaid(consumer.state);
+    if (consumer.standing == api::ConsumerState::no_coordinator) row.tone = Tone::notice;
+  } else if (consumer.stalled) {
+    row.detail = ClientList::tr("Stalled at the high watermark");
+    row.tone = Tone::notice;
   } else {
-    row.detail = ClientList::tr("Reads %n partition(s)", nullptr, static_cast<int>(consumer.assigned.size()));
+    row.detail = canvas::CanvasText::tr("Lag: %1").arg(canvas::lagRecordsText(canvas::consumerLag(snapshot, consumer)));
   }
   return row;
 }
 
 void describeUse(std::vector<ClientList::Row>& rows, const api::Snapshot& snapshot, BrokerId broker) {
-  const std::vector<int> served = map::partitionsServedBy(snapshot, broker);
+  const std::vector<int> served = explain::partitions_served_by(snapshot, broker);
   for (std::size_t i = 0; i < rows.size(); ++i) {
     ClientList::Row& row = rows[i];
     row.linked = served[i] > 0;
     row.faded = !row.linked;
     // A failing producer keeps its warning.
-    if (!row.linked || row.tone != Tone::text_dim) continue;
-    const bool exact = i >= snapshot.producers.size() || map::targetsAreExact(snapshot.producers[i]);
+    if (!row.linked || (row.tone != Tone::text_dim && row.tone != Tone::good)) continue;
+    const bool exact = i >= snapshot.producers.size() || explain::targets_are_exact(snapshot.producers[i]);
     row.detail = (exact ? ClientList::tr("%n partition(s) on broker %1", nullptr, served[i])
                         : ClientList::tr("≤ %n partition(s) on broker %1", nullptr, served[i]))
                      .arg(broker.v);
@@ -134,7 +136,7 @@ void ClientList::apply(std::shared_ptr<const api::Snapshot> snapshot, BrokerId b
   snapshot_ = std::move(snapshot);
   std::vector<Row> next;
   for (const api::ProducerView& producer : snapshot_->producers) next.push_back(producerRow(*snapshot_, producer));
-  for (const api::ConsumerView& consumer : snapshot_->consumers) next.push_back(consumerRow(consumer));
+  for (const api::ConsumerView& consumer : snapshot_->consumers) next.push_back(consumerRow(*snapshot_, consumer));
   if (broker != kNoBroker) describeUse(next, *snapshot_, broker);
   if (next == rows_) return;
   const QScopedValueRollback following(following_, true);

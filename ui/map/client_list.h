@@ -19,7 +19,8 @@ class ClientList : public QListWidget {
     QString name;
     QString setting;  // acks, or the consumer's group
     QString detail;
-    Tone tone = Tone::text_dim;  // of `detail`
+    Tone tone = Tone::text_dim;         // of `detail`
+    Tone color = Tone::packet_consume;  // of its sign and its links
     bool running = true;
     bool linked = false;  // It uses the broker that was given to apply().
     bool faded = false;   // A broker was given, and it does not use it.
@@ -27,7 +28,7 @@ class ClientList : public QListWidget {
   };
 
   explicit ClientList(QWidget* parent = nullptr);
-  /// With a broker, each row says how many of the client's partitions that broker serves. kNoBroker: what the client does.
+  /// With a broker, each row says how many of the client's partitions that broker serves. kNoBroker: its status.
   void apply(std::shared_ptr<const api::Snapshot> snapshot, BrokerId broker);
   void select(const Selection& selection);
   const std::vector<Row>& rows() const { return rows_; }

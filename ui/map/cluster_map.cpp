@@ -112,6 +112,13 @@ ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent), picture_(new MapPictu
   scroll->setProperty("role", "ground");
   auto* side = new QVBoxLayout;
   side->setSpacing(scaled(6));
+  partition_card_ = roleLabel({}, "card", this);
+  partition_card_->setObjectName(QStringLiteral("SelectedPartition"));
+  partition_card_->setWordWrap(true);
+  partition_card_->setMargin(scaled(8));
+  partition_card_->setFixedWidth(scaled(218));
+  partition_card_->hide();
+  side->addWidget(partition_card_);
   side->addWidget(scroll, 1);
   side->addWidget(makeClientCard());
   row->addLayout(side);
@@ -139,7 +146,6 @@ ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent), picture_(new MapPictu
     picture_->setAccessibleName(tr("Broker map"));
     causes_->setAccessibleName(tr("Causes of unhealthy partitions"));
     clients_->setAccessibleName(tr("Clients"));
-    partitions_->setText(tr("Partitions:"));
     well_->setText(tr("Healthy"));
     matrix_->setText(tr("Matrix"));
     matrix_->setToolTip(tr("Partitions as rows, brokers as columns (M)"));
@@ -216,7 +222,9 @@ void ClusterMap::showCounts(const map::Census& c) {
   setCount(groups, c.stuck_groups, tr("%n group(s) stuck", nullptr, c.stuck_groups), tr("The coordinator of these groups is unavailable.") + QLatin1Char(' ') + pick);
   bool any = false;
   for (const QPushButton* button : counts_) any = any || !button->isHidden();
-  partitions_->setVisible(std::any_of(counts_.begin(), counts_.begin() + killed, [](const QPushButton* b) { return !b->isHidden(); }));
+  const bool none_offline = out == 0 && c.of(explain::PartitionStatus::unknown) == 0;
+  partitions_->setText(none_offline ? tr("Partitions: none offline") : tr("Partitions:"));
+  partitions_->setVisible(none_offline || std::any_of(counts_.begin(), counts_.begin() + killed, [](const QPushButton* b) { return !b->isHidden(); }));
   well_->setVisible(!any && c.of(explain::PartitionStatus::unknown) == 0);
   arrangeCounts();
 }

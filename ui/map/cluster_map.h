@@ -85,6 +85,7 @@ class ClusterMap : public QWidget {
   BrokerBar* bar_ = nullptr;
   QWidget* client_card_ = nullptr;
   QLabel* client_title_ = nullptr;
+  QLabel* partition_card_ = nullptr;  // The replica list and the ISR of the selected partition.
   ClientList* clients_ = nullptr;
   LinkOverlay* links_ = nullptr;
   std::vector<RackTitle*> rack_titles_;

@@ -7,12 +7,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/explain/client_targets.h"
 #include "ui/canvas/layout/broker_menu.h"
 #include "ui/canvas/layout/layout.h"
+#include "ui/canvas/layout/replica_list.h"
 #include "ui/canvas/widget/entry_menu.h"
 #include "ui/map/broker_bar.h"
 #include "ui/map/client_list.h"
-#include "ui/map/client_targets.h"
 #include "ui/map/cluster_map.h"
 #include "ui/map/link_overlay.h"
 #include "ui/map/rack_title.h"
@@ -91,6 +92,11 @@ void ClusterMap::showFocus() {
                          : linked == 0       ? tr("No client uses broker %1").arg(broker.v)
                                              : tr("%n client(s) use broker %1", nullptr, linked).arg(broker.v));
   client_card_->setVisible(!rows.empty());
+  const api::PartitionView* partition = canvas::findPartition(*snapshot_, picture_->selection().partition);
+  partition_card_->setVisible(partition != nullptr);
+  if (partition != nullptr)
+    partition_card_->setText(QString::fromStdString(partition->name) + QLatin1Char('\n') +
+                             canvas::replicaListSentence(*partition).replace(QLatin1String(". "), QLatin1String(".\n")));
   showLinks();
 }
 
@@ -103,13 +109,13 @@ void ClusterMap::showLinks() {
   const std::vector<ClientList::Row>& rows = clients_->rows();
   const auto link = [&](std::size_t row, BrokerId broker) {
     const QPointF client(client_card_->geometry().right() + 1, clients_->mapTo(this, QPoint(0, clients_->rowCenter(row))).y());
-    shown.links.push_back(
-        {broker, rows[row].client.kind == Selection::Kind::producer, client, picture_->tileOf(broker).translated(origin)});
+    shown.links.push_back({broker, rows[row].client.kind == Selection::Kind::producer, client,
+                           picture_->tileOf(broker).translated(origin), rows[row].color});
   };
   for (std::size_t row = 0; row < rows.size(); ++row) {
     if (rows[row].linked) link(row, thing.broker);
     if (rows[row].client != thing) continue;
-    const auto targets = map::targetsOf(*snapshot_, thing);
+    const auto targets = explain::targets_of(*snapshot_, thing.client);
     for (const auto& broker : snapshot_->brokers) {
       const auto target = targets.find(broker->id);
       if (target == targets.end()) {

@@ -18,7 +18,7 @@ void paintClientLink(QPainter& painter, const LinkOverlay::Link& link, const QRe
   const double x = std::round(link.tile.left() + std::min<double>(link.tile.width() / 2, scaled(30)));
   // A tile that is scrolled out of view has no arrow.
   if (x < map.left() || x > map.right() || edge < map.top() || edge > map.bottom() + 1) return;
-  const QColor color = canvas::toneColor(link.writes ? Tone::packet_produce : Tone::packet_consume);
+  const QColor color = canvas::toneColor(link.tone);
   painter.setPen(QPen(color, 2, Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin));
   painter.drawPolyline(QPolygonF{link.client, {trunk, link.client.y()}, {trunk, lane}, {x, lane}});
   painter.setPen(Qt::NoPen);

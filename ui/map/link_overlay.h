@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/base/types.h"
+#include "ui/theme/theme.h"
 
 namespace hw::ui {
 
@@ -17,6 +18,7 @@ class LinkOverlay : public QWidget {
     bool writes = false;  // The arrow enters the tile at its top. Otherwise it leaves at the bottom and ends at the client.
     QPointF client;
     QRectF tile;
+    Tone tone = Tone::link;
     bool operator==(const Link&) const = default;
   };
   struct Picture {

@@ -52,10 +52,4 @@ QString all(const api::Snapshot& s) {
   return out.join(QLatin1Char('\n'));
 }
 
-std::optional<Duration> untilFenced(const api::Snapshot& s, BrokerId broker) {
-  for (const api::Coming* c : explain::expected_events(s))
-    if (c->kind == EventKind::broker_fenced && c->broker == broker) return c->at - s.now;
-  return std::nullopt;
-}
-
 }  // namespace hw::ui::coming

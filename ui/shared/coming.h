@@ -20,7 +20,5 @@ QString line(const api::Coming& coming, Time now);
 /// All that is ahead, a line each below a heading; empty where there is nothing.
 QString all(const api::Snapshot& snapshot);
 
-/// How long until the controller fences the broker, if it will.
-std::optional<Duration> untilFenced(const api::Snapshot& snapshot, BrokerId broker);
 
 }  // namespace hw::ui::coming

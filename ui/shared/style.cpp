@@ -268,6 +268,9 @@ QString styleSheet(const StyleOptions& options) {
   const double before = g_scale;
   g_scale = options.scale;
   QString out = fill(QLatin1String(kFrame) + QLatin1String(kDocks) + QLatin1String(kControls)) + menusFor(options);
+  if (options.large_prose)
+    out += fill(QStringLiteral(R"(QLabel[role="lesson"], QLabel[role="question"], QLabel[role="turn"], QWidget[role="caption"] QLabel, QPushButton[role="next"], hw--ui--MapPicture { font-size: #16#; }
+QWidget[role="caption"] QLabel[role="headline"] { font-size: #22#; })"));
   for (int i = 0; i <= static_cast<int>(Tone::differs); ++i)
     out += QStringLiteral("QLabel[tone=\"%1\"] { color: %2; }\n").arg(i).arg(Theme::instance().color(static_cast<Tone>(i)).name());
   g_scale = before;
@@ -275,8 +278,6 @@ QString styleSheet(const StyleOptions& options) {
 }
 
 int scaled(int base) { return static_cast<int>(std::lround(base * g_scale)); }
-
-double styleScale() { return g_scale; }
 
 namespace {
 
@@ -289,10 +290,6 @@ QStringList chineseFamilies() {
                           QStringLiteral("Microsoft YaHei"), QStringLiteral("WenQuanYi Micro Hei")};
   return Language::instance().name() == QLatin1String("zh_CN") ? china + taiwan : taiwan + china;
 }
-
-}  // namespace
-
-namespace {
 
 /// Who has large letters on the desktop has them here, and all that stands around them grows too.
 double desktopScale(const QFont& desktop) {

@@ -12,6 +12,8 @@ struct StyleOptions {
   double scale = 1.0;
   /// Menus are made to fit a screen of this height. With 0, applyStyle() takes the lowest screen.
   int screen_height = 0;
+  /// Enlarges what an audience reads: the caption, a lesson and the map.
+  bool large_prose = false;
 };
 
 QString styleSheet(const StyleOptions& options);
@@ -19,6 +21,5 @@ QString styleSheet(const StyleOptions& options);
 void applyStyle(QApplication& app, const StyleOptions& options);
 /// Pixels of a length that grows with the text; `base` at scale 1.
 int scaled(int base);
-double styleScale();
 
 }  // namespace hw::ui

@@ -25,8 +25,8 @@ QString whyNotText(api::WhyNot why) {
     case W::min_isr_is_one:
       return canvas::CanvasText::tr("With min.insync.replicas=1, the ISR drops below the minimum only if the leader fails. Kill the leader instead.");
     case W::real_client: return canvas::CanvasText::tr("This is a real client. Configure it in its own application.");
-    case W::simulation_only: return canvas::CanvasText::tr("This action is not available on a real cluster. Try it in a simulation (File > Simulate this cluster).");
-    case W::read_only: return canvas::CanvasText::tr("This real cluster is read-only. Unlock it first (File > Unlock).");
+    case W::simulation_only: return canvas::CanvasText::tr("This action is not available on a real cluster. Try it in a simulation (File > Real cluster > Simulate this cluster).");
+    case W::read_only: return canvas::CanvasText::tr("This real cluster is read-only. Unlock it first (File > Real cluster > Unlock).");
     case W::controller_runs: return canvas::CanvasText::tr("The controller is already running.");
     case W::controller_down: return canvas::CanvasText::tr("The controller's process is not running.");
     case W::not_a_voter: return canvas::CanvasText::tr("This controller is not a voter. Stop it to remove it from the cluster.");

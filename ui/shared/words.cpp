@@ -15,9 +15,7 @@ using api::BrokerState;
 
 bool brokerIsDown(const api::BrokerView& b) { return b.state == BrokerState::stopped || b.state == BrokerState::killed || b.state == BrokerState::gone || b.state == BrokerState::fenced; }
 
-bool brokerIsUp(const api::BrokerView& b) {
-  return b.state == BrokerState::running && b.registration == api::Registration::unfenced;
-}
+bool brokerIsUp(const api::BrokerView& b) { return api::is_up(b); }
 
 QString brokerStateWord(const api::BrokerView& b) {
   switch (b.state) {
@@ -218,12 +216,6 @@ QString nodeWord(NodeId n, const api::Snapshot& s) {
     case NodeKind::zookeeper: return QStringLiteral("ZooKeeper");
   }
   return {};
-}
-
-QString topicSetting(const api::TopicView& t, const char* key, const QString& fallback) {
-  for (const auto& [k, v] : t.settings)
-    if (k == key) return QString::fromStdString(v);
-  return fallback;
 }
 
 QString brokerList(const std::vector<BrokerId>& ids) {

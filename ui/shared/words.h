@@ -57,12 +57,12 @@ QString rowTroubleWord(explain::PartitionStatus trouble);
 Tone rowTroubleTone(explain::PartitionStatus trouble);
 
 QString acksWord(api::Acks acks);
+/// Producers, their writes and their records have the colour of their acks.
+inline Tone acksTone(api::Acks acks) { return acks == api::Acks::none ? Tone::acks_none : acks == api::Acks::leader ? Tone::acks_leader : Tone::acks_all; }
 QString packetWord(api::PacketKind kind);
 /// What whoever waited for an answer does, and when.
 QString afterDisconnect(const api::PacketView& packet, const api::Snapshot& snapshot);
 QString nodeWord(NodeId node, const api::Snapshot& snapshot);
-/// How a setting stands for a topic: the override, else `fallback`.
-QString topicSetting(const api::TopicView& topic, const char* key, const QString& fallback);
 QString brokerList(const std::vector<BrokerId>& ids);
 /// The same with a blank after each comma, for use in a sentence.
 QString spacedBrokerList(const std::vector<BrokerId>& ids);

@@ -84,21 +84,18 @@ void Actions::addTime() {
        .help = tr("Pause just before an election, a rejected write or data loss, and skip long waits")});
   add({.id = "time.step_back", .menu = menu, .text = tr("Step &back"), .plain = {Qt::Key_Left}, .does = [this] { parts_.time.stepBack(); },
        .help_keys = tr("Left, Page Up"), .help = tr("Step back to just before the previous notable event")});
-  add({.id = "time.backwards", .menu = menu, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .needs = anyOf<&api::HostParts::playback>});
   add({.id = "time.undo", .menu = menu, .text = tr("&Undo"), .keys = QKeySequence::Undo,
        .does = [this] { parts_.bridge.host().tell(&api::Branches::undo); },
        .why_not = [this] { return parts_.bridge.current()->time.undo.empty() ? tr("There is no command to undo") : QString(); }, .needs = anyOf<&api::HostParts::branches>, .line_before = true});
   add({.id = "time.redo", .menu = menu, .text = tr("&Redo"), .keys = QKeySequence::Redo, .does = [this] { parts_.bridge.host().tell(&api::Branches::redo); },
        .why_not = [this] { return parts_.bridge.current()->time.redo.empty() ? tr("There is no command to redo") : QString(); }, .needs = anyOf<&api::HostParts::branches>});
   add({.id = "time.live", .menu = menu, .text = tr("&Live"), .does = [this] { parts_.bridge.host().go_live(); }});
-  add({.id = "time.lanes", .menu = menu, .text = tr("&Expand the lanes"),
-       .does = [this] { parts_.time.track()->setExpanded(!parts_.time.track()->isExpanded()); },
-       .on = [this] { return parts_.time.track()->isExpanded(); }});
-  add({.id = "time.acks_all", .menu = menu, .text = tr("Replay with acks=&all"),
+  add({.id = "time.backwards", .menu = InMenu::rerun, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .needs = anyOf<&api::HostParts::playback>});
+  add({.id = "time.acks_all", .menu = InMenu::rerun, .text = tr("Replay with acks=&all"),
        .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_A),
        .does = [this] { parts_.time.replayWith(QStringLiteral("acks"), QStringLiteral("all")); }, .needs = anyOf<&api::HostParts::branches>, .line_before = true,
        .help = tr("Replay the same commands with acks=all in a new branch, shown side by side")});
-  add({.id = "time.other_settings", .menu = menu, .text = tr("Replay with &other settings…"),
+  add({.id = "time.other_settings", .menu = InMenu::rerun, .text = tr("Replay with &other settings…"),
        .does = [this] { parts_.time.askOtherSettings(); }, .needs = anyOf<&api::HostParts::branches>});
 }
 
@@ -135,118 +132,117 @@ void Actions::addSpeaker() {
 
 void Actions::addView() {
   const auto menu = InMenu::view;
-  addThemes();
-  addLanguages();
-  add({.id = "view.large_text", .menu = menu, .text = tr("Large te&xt"), .keys = QKeySequence(Qt::CTRL | Qt::Key_L),
-       .does = [this] { parts_.presenter.setLargeText(!parts_.presenter.largeText()); },
-       .on = [this] { return parts_.presenter.largeText(); }});
-  add({.id = "view.full_screen", .menu = menu, .text = tr("&Full screen"), .keys = QKeySequence(Qt::Key_F11),
-       .does = [this] { parts_.presenter.toggleFullScreen(); }, .help = tr("Full screen on or off")});
   add({.id = "view.stage", .menu = menu, .text = tr("Pr&esentation mode"), .plain = {Qt::Key_F5}, .does = [this] { parts_.stage.toggle(); },
        .on = [this] { return parts_.stage.on(); }, .help_keys = QStringLiteral("F5"),
-       .help = tr("Presentation mode on or off: full screen, large text, no panels")});
+       .help = tr("Presentation mode on or off: full screen, large records, no panels")});
   add({.id = "view.find", .menu = menu, .text = tr("Fi&nd…"), .keys = QKeySequence(QKeySequence::Find), .does = [this] { openFind(); }, .line_before = true,
        .help = tr("Find and go to a broker, topic, client, record or event")});
-  add({.id = "view.zoom_in", .menu = menu, .text = tr("Zoom &in"), .keys = QKeySequence::ZoomIn, .plain = {Qt::Key_Plus, Qt::Key_Equal},
-       .does = [this] { parts_.views.zoom(1); }, .line_before = true, .help_keys = QStringLiteral("+  -  F"),
+  add({.id = "view.zoom_in", .menu = InMenu::zoom, .text = tr("Zoom &in"), .keys = QKeySequence::ZoomIn, .plain = {Qt::Key_Plus, Qt::Key_Equal},
+       .does = [this] { parts_.views.zoom(1); }, .help_keys = QStringLiteral("+  -  F"),
        .help = tr("Zoom in, zoom out, zoom to fit")});
-  add({.id = "view.zoom_out", .menu = menu, .text = tr("Zoom &out"), .keys = QKeySequence::ZoomOut, .plain = {Qt::Key_Minus},
+  add({.id = "view.zoom_out", .menu = InMenu::zoom, .text = tr("Zoom &out"), .keys = QKeySequence::ZoomOut, .plain = {Qt::Key_Minus},
        .does = [this] { parts_.views.zoom(-1); }});
-  add({.id = "view.zoom_fit", .menu = menu, .text = tr("Zoom to &fit"), .keys = QKeySequence(Qt::CTRL | Qt::Key_0), .plain = {Qt::Key_F},
+  add({.id = "view.zoom_fit", .menu = InMenu::zoom, .text = tr("Zoom to &fit"), .keys = QKeySequence(Qt::CTRL | Qt::Key_0), .plain = {Qt::Key_F},
        .does = [this] { parts_.views.zoom(0); }});
   add({.id = "view.map", .menu = menu, .text = tr("&Map of all brokers"), .plain = {Qt::Key_M}, .does = [this] { parts_.views.toggle(); },
        .on = [this] { return parts_.views.shown() == Views::View::map; }, .line_before = true, .help_keys = QStringLiteral("M"),
        .help = tr("Switch between the broker map and the partition matrix")});
-  add({.id = "view.tables", .menu = menu, .text = tr("&Tables of brokers and partitions"), .plain = {Qt::Key_D},
-       .does = [this] { parts_.views.toggleTables(); }, .on = [this] { return parts_.views.shown() == Views::View::tables; }, .help_keys = QStringLiteral("D"),
-       .help = tr("Show or hide the full-size tables of brokers and partitions")});
-  add({.id = "view.plots", .menu = menu, .text = tr("Metrics o&ver time"), .plain = {Qt::Key_V}, .does = [this] { parts_.plots.setOn(!parts_.plots.isOn()); },
-       .on = [this] { return parts_.plots.isOn(); }, .help_keys = QStringLiteral("V"), .help = tr("Show or hide charts of Kafka metrics above the timeline")});
-  add({.id = "view.next_trouble", .menu = menu, .text = tr("Ne&xt unhealthy partition"), .plain = {Qt::Key_N},
-       .does = [this] { parts_.views.nextTrouble(QGuiApplication::keyboardModifiers() & Qt::ShiftModifier ? -1 : 1); },
-       .help_keys = tr("N, Shift+N"), .help = tr("Go to the next or previous unhealthy partition, worst first")});
   add({.id = "view.records", .menu = menu, .text = tr("Record&s of one partition"), .plain = {Qt::Key_R}, .does = [this] { toggleRecords(); },
-       .on = [this] { return parts_.canvas.recordsShown().topic.v >= 0; }, .line_before = true, .help_keys = QStringLiteral("R"),
+       .on = [this] { return parts_.canvas.recordsShown().topic.v >= 0; }, .help_keys = QStringLiteral("R"),
        .help = tr("Show or hide the records of one partition (or double-click the partition)")});
   add({.id = "view.details", .menu = menu, .text = tr("Det&ails"), .plain = {Qt::Key_O},
        .does = [this] {
          parts_.canvas.setShowDetails(!parts_.canvas.showDetails());
-         if (parts_.settings) parts_.settings->setValue(QStringLiteral("window/details"), parts_.canvas.showDetails());
+         save("window/details", parts_.canvas.showDetails());
        },
-       .on = [this] { return parts_.canvas.showDetails(); }, .line_before = true, .help = tr("Show offsets, epochs and zero counters")});
-  add({.id = "view.controller_traffic", .menu = menu, .text = tr("&Controller traffic"),
+       .on = [this] { return parts_.canvas.showDetails(); }, .help = tr("Show or hide epochs, group offsets, fetch traffic, fold sizes and the what-if card")});
+  add({.id = "view.tables", .menu = InMenu::show, .text = tr("&Tables of brokers and partitions"), .plain = {Qt::Key_D},
+       .does = [this] { parts_.views.toggleTables(); }, .on = [this] { return parts_.views.shown() == Views::View::tables; }, .help_keys = QStringLiteral("D"),
+       .help = tr("Show or hide the full-size tables of brokers and partitions")});
+  add({.id = "view.plots", .menu = InMenu::show, .text = tr("Metrics o&ver time"), .plain = {Qt::Key_V}, .does = [this] { parts_.plots.setOn(!parts_.plots.isOn()); },
+       .on = [this] { return parts_.plots.isOn(); }, .help_keys = QStringLiteral("V"), .help = tr("Show or hide charts of Kafka metrics above the timeline")});
+  add({.id = "time.lanes", .menu = InMenu::show, .text = tr("All &lanes of the timeline"),
+       .does = [this] { parts_.time.track()->setExpanded(!parts_.time.track()->isExpanded()); },
+       .on = [this] { return parts_.time.track()->isExpanded(); }});
+  add({.id = "view.controller_traffic", .menu = InMenu::show, .text = tr("&Controller traffic"),
        .does = [this] { parts_.canvas.setShowControl(!parts_.canvas.showControl()); },
        .on = [this] { return parts_.canvas.showControl(); }});
-  add({.id = "view.internal_topics", .menu = menu, .text = tr("Internal &topics"),
+  add({.id = "view.internal_topics", .menu = InMenu::show, .text = tr("&Internal topics"),
        .does = [this] {
          parts_.canvas.setShowInternal(!parts_.canvas.showInternal());
          parts_.panels.setShowInternal(parts_.canvas.showInternal());
          parts_.views.setShowInternal(parts_.canvas.showInternal());
        },
        .on = [this] { return parts_.canvas.showInternal(); }});
-  add({.id = "view.fold", .menu = menu, .text = tr("Fold i&dentical partitions"),
+  add({.id = "view.fold", .menu = InMenu::show, .text = tr("Fold i&dentical partitions"),
        .does = [this] { parts_.canvas.setFoldIdentical(!parts_.canvas.foldIdentical()); },
        .on = [this] { return parts_.canvas.foldIdentical(); }});
-  add({.id = "view.reduced_motion", .menu = menu, .text = tr("&Reduced motion"),
-       .does = [this] { parts_.canvas.setReducedMotion(!parts_.canvas.reducedMotion()); },
-       .on = [this] { return parts_.canvas.reducedMotion(); }});
-  addFrames();
+  add({.id = "view.next_trouble", .menu = InMenu::show, .text = tr("Ne&xt unhealthy partition"), .plain = {Qt::Key_N},
+       .does = [this] { parts_.views.nextTrouble(QGuiApplication::keyboardModifiers() & Qt::ShiftModifier ? -1 : 1); },
+       .help_keys = tr("N, Shift+N"), .help = tr("Go to the next or previous unhealthy partition, worst first")});
+  add({.id = "view.full_screen", .menu = InMenu::show, .text = tr("&Full screen"), .keys = QKeySequence(Qt::Key_F11),
+       .does = [this] { parts_.presenter.toggleFullScreen(); }, .line_before = true, .help = tr("Full screen on or off")});
   addPanels();
-  add({.id = "view.reset_layout", .menu = menu, .text = tr("Reset &layout"), .does = [this] { parts_.panels.resetLayout(); }});
 }
 
-void Actions::addFrames() {
+void Actions::addPreferences() {
+  add({.id = "file.preferences", .menu = InMenu::file, .text = tr("&Preferences…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_Comma),
+       .does = [this] { openPreferences(); }, .line_before = true});
+  for (const QString& code : QStringList{QString()} + Language::all())
+    add({.id = "language." + code.toStdString(), .menu = InMenu::language, .text = code.isEmpty() ? tr("System default") : Language::ownName(code),
+         .does = [this, code] {
+           save("window/language", code);
+           // Later: the dialog is built again, and must not go while its list is at work.
+           QTimer::singleShot(0, this, [code] { Language::instance().choose(code); });
+         },
+         .on = [code] { return Language::instance().choice() == code; }});
+  const auto theme = [this](const char* id, const QString& text, ThemeMode mode) {
+    add({.id = id, .menu = InMenu::theme, .text = text,
+         .does = [this, mode] { Theme::instance().setMode(mode), save("window/theme", static_cast<int>(mode)); },
+         .on = [mode] { return Theme::instance().mode() == mode; }});
+  };
+  theme("theme.desktop", tr("System default"), ThemeMode::follow_desktop);
+  theme("theme.light", tr("Light"), ThemeMode::light);
+  theme("theme.dark", tr("Dark"), ThemeMode::dark);
+  const auto motion = [this](const char* id, const QString& text, Frames::Motion choice) {
+    add({.id = id, .menu = InMenu::motion, .text = text, .does = [this, choice] { parts_.frames.choose(choice); },
+         .on = [this, choice] { return parts_.frames.motion() == choice; }});
+  };
+  motion("motion.desktop", tr("System default"), Frames::Motion::as_desktop);
+  motion("view.reduced_motion", tr("Reduced motion"), Frames::Motion::reduced);
+  motion("motion.full", tr("Full motion"), Frames::Motion::full);
   for (const int n : Frames::kChoices)
     add({.id = "frames." + std::to_string(n), .menu = InMenu::frames, .text = tr("%1 fps").arg(n), .does = [this, n] { parts_.frames.choose(n); },
          .on = [this, n] { return parts_.frames.perSecond() == n; }});
-}
-
-void Actions::addThemes() {
-  const auto theme = [this](const char* id, const QString& text, ThemeMode mode) {
-    add({.id = id, .menu = InMenu::theme, .text = text, .does = [mode] { Theme::instance().setMode(mode); },
-         .on = [mode] { return Theme::instance().mode() == mode; }});
-  };
-  theme("theme.desktop", tr("System &default"), ThemeMode::follow_desktop);
-  theme("theme.light", tr("&Light"), ThemeMode::light);
-  theme("theme.dark", tr("D&ark"), ThemeMode::dark);
-  add({.id = "view.contrast", .menu = InMenu::view, .text = tr("&High contrast"), .does = [this] {
-         Theme::instance().setHighContrast(!Theme::instance().highContrast());
-         if (parts_.settings) parts_.settings->setValue(QStringLiteral("window/contrast"), Theme::instance().highContrast());
-       },
+  add({.id = "view.contrast", .menu = InMenu::display, .text = tr("High contrast"),
+       .does = [this] { Theme::instance().setHighContrast(!Theme::instance().highContrast()), save("window/contrast", Theme::instance().highContrast()); },
        .on = [] { return Theme::instance().highContrast(); }});
-}
-
-void Actions::addLanguages() {
-  const auto language = [this](const QString& text, const QString& code) {
-    // Later: the menu is built anew, and must not go while its entry is at work.
-    add({.id = "language." + code.toStdString(), .menu = InMenu::language, .text = text,
-         .does = [this, code] { QTimer::singleShot(0, this, [code] { Language::instance().choose(code); }); },
-         .on = [code] { return Language::instance().choice() == code; }});
-  };
-  language(tr("System &default"), {});
-  for (const QString& code : Language::all()) language(Language::ownName(code), code);
+  add({.id = "view.large_text", .menu = InMenu::display, .text = tr("Large text"), .keys = QKeySequence(Qt::CTRL | Qt::Key_L),
+       .does = [this] { parts_.presenter.setLargeText(!parts_.presenter.largeText()), save("window/large", parts_.presenter.largeText()); },
+       .on = [this] { return parts_.presenter.largeText(); }});
 }
 
 void Actions::addPanels() {
   int number = 0;
-  for (const auto* dock : parts_.panels.docks()) {
-    const QWidget* panel = dock->widget();
-    Action row{.id = "panel." + dock->objectName().toStdString(), .menu = InMenu::panels, .text = dock->windowTitle(),
+  for (const Panels::Entry& entry : parts_.panels.entries()) {
+    const QWidget* panel = entry.panel;
+    Action row{.id = "panel." + entry.name.toStdString(), .menu = entry.is_table ? InMenu::tables : InMenu::panels, .text = entry.title(),
                .does = [this, panel] { parts_.panels.goTo(*panel); }};
     if (panel == &parts_.panels.inspector()) {
       row.keys = QKeySequence(Qt::CTRL | Qt::Key_I);
       row.help = tr("Go to the inspector");
-    } else if (panel != &parts_.panels.lessons() && number < 9) {  // F2 goes to the lessons
+    } else if (number < 9) {
       row.keys = QKeySequence(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + number));
       if (number++ == 0) {
         row.help_keys = QStringLiteral("Ctrl+1 … Ctrl+9");
-        row.help = tr("Go to a panel: Events, Brokers, Partitions, …");
+        row.help = tr("Go to a panel or a table: Events, Describe, Brokers, …");
       }
     }
     add(std::move(row));
   }
   add({.id = "panels.show_all", .menu = InMenu::panels, .text = tr("Show all panels"), .does = [this] { parts_.panels.showAll(); }, .line_before = true});
   add({.id = "panels.hide_all", .menu = InMenu::panels, .text = tr("Hide all panels"), .does = [this] { parts_.panels.hideAll(); }});
+  add({.id = "view.reset_layout", .menu = InMenu::panels, .text = tr("Reset &layout"), .does = [this] { parts_.panels.resetLayout(); }});
 }
 
 void Actions::addHelp() {
@@ -351,44 +347,45 @@ void Actions::addFiles() {
          dialog->setGate([this](std::function<void()> go) { parts_.work.leave(std::move(go)); });
          dialog->open();
        }, .why_not = makes_cluster});
-  add({.id = "file.open_scenario", .menu = menu, .text = tr("&Open scenario…"), .keys = QKeySequence::Open,
-       .does = [this] { parts_.files.askScenario(); }, .why_not = makes_cluster});
-  add({.id = "file.open_lesson", .menu = menu, .text = tr("Open &lesson…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O),
-       .does = [this] { parts_.files.askLesson(); }, .why_not = makes_cluster});
-  add({.id = "file.import", .menu = menu, .text = tr("&Import a real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_I),
+  add({.id = "file.open_scenario", .menu = menu, .text = tr("&Open…"), .keys = QKeySequence::Open, .does = [this] { parts_.files.askOpen(); }, .why_not = makes_cluster,
+       .help = tr("Open a scenario, a lesson, a session or a saved replay")});
+  // The shortcuts of earlier releases, and those that users gave them, keep working.
+  add({.id = "file.open_lesson", .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O), .does = [this] { run("file.open_scenario"); }});
+  add({.id = "file.open_session", .keys = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_O), .does = [this] { run("file.open_scenario"); }});
+  add({.id = "file.import", .menu = InMenu::real, .text = tr("&Import a real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_I),
        .does = [this] { parts_.files.askImport(); }, .needs = anyOf<&api::HostParts::sessions>, .help = tr("Paste the output of kafka-topics --describe or kcat to simulate the loss of a broker")});
-  add({.id = "file.attach", .menu = menu, .text = tr("Attach to a &real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
+  add({.id = "file.attach", .menu = InMenu::real, .text = tr("Attach to a &real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),
        .does = [this] { parts_.files.askAttach(parts_.settings); }, .help = tr("Open a running cluster read-only in a new window")});
-  add({.id = "file.replay_example", .menu = InMenu::replay, .text = tr("&Example incident"), .does = [this] { parts_.files.incidents().openExample(); }});
-  add({.id = "file.replay_folder", .menu = InMenu::replay, .text = tr("From a &folder of logs…"), .does = [this] { parts_.files.incidents().askFolder(); }});
-  add({.id = "file.replay_files", .menu = InMenu::replay, .text = tr("From &log files or a saved replay…"), .does = [this] { parts_.files.incidents().askFiles(); }});
+  add({.id = "file.replay_example", .menu = InMenu::real, .text = tr("Replay the &example incident"), .does = [this] { parts_.files.incidents().openExample(); }, .line_before = true});
+  add({.id = "file.replay_folder", .menu = InMenu::real, .text = tr("Replay a &folder of logs…"), .does = [this] { parts_.files.incidents().askFolder(); }});
+  add({.id = "file.replay_files", .menu = InMenu::real, .text = tr("Replay &log files…"), .does = [this] { parts_.files.incidents().askFiles(); }});
   const auto replay = [this] { return parts_.bridge.host().parts().incident_files != nullptr; };
   const auto looked_at = [this] { return parts_.bridge.current()->source ? QString() : tr("This action applies only to a real cluster. This window already shows a simulation."); };
-  add({.id = "file.break_copy", .menu = menu, .text = tr("Si&mulate this cluster"), .does = [this] { parts_.files.breakCopy(); }, .why_not = looked_at});
-  add({.id = "file.unlock", .menu = menu, .text = tr("&Unlock or lock the real cluster"), .does = [this] { parts_.files.toggleLock(); },
+  add({.id = "file.break_copy", .menu = InMenu::real, .text = tr("Si&mulate this cluster"), .does = [this] { parts_.files.breakCopy(); }, .why_not = looked_at, .line_before = true});
+  add({.id = "file.unlock", .menu = InMenu::real, .text = tr("&Unlock or lock the real cluster"), .does = [this] { parts_.files.toggleLock(); },
        .why_not = [=] { return replay() ? tr("A replay has no connection to a cluster.") : looked_at(); }});
-  add({.id = "file.open_session", .menu = menu, .text = tr("Open s&ession…"), .keys = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_O),
-       .does = [this] { parts_.files.askSession(); }, .needs = anyOf<&api::HostParts::sessions>, .line_before = true});
+  add({.id = "file.open_ports", .menu = InMenu::real, .text = tr("Accept real &clients during this lesson"), .does = [this] { parts_.bridge.host().tell(&api::Sessions::rest_ports, false); },
+       .why_not = [this] { return parts_.panels.lessons().active() ? QString() : tr("Only a lesson closes the brokers' ports."); }, .line_before = true});
   add({.id = "file.save_session", .menu = menu, .text = tr("&Save session"), .keys = QKeySequence::Save, .does = [this, replay] { replay() ? parts_.files.incidents().save() : parts_.work.save(); }, .needs = anyOf<&api::HostParts::sessions, &api::HostParts::incident_files>,
-       .help = tr("Save the session: this run, with all its branches")});
+       .line_before = true, .help = tr("Save the session: this run, with all its branches")});
   add({.id = "file.save_session_as", .menu = menu, .text = tr("Sa&ve session as…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
        .does = [this, replay] { replay() ? parts_.files.incidents().save() : parts_.work.saveAs(); }, .needs = anyOf<&api::HostParts::sessions, &api::HostParts::incident_files>});
-  add({.id = "file.save_scenario", .menu = menu, .text = tr("Save as s&cenario…"), .does = [this] { parts_.files.saveAsScenario(); }});
-  add({.id = "file.save_picture", .menu = menu, .text = tr("Save screens&hot…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_E),
+  add({.id = "file.save_scenario", .menu = InMenu::exports, .text = tr("Save as s&cenario…"), .does = [this] { parts_.files.saveAsScenario(); }});
+  add({.id = "file.save_picture", .menu = InMenu::exports, .text = tr("Save screens&hot…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_E),
        .does = [this] { parts_.files.savePicture(); }});
-  add({.id = "file.export_canvas", .menu = menu, .text = tr("E&xport canvas as PNG or SVG…"), .does = [this] { parts_.files.savePictureOf(parts_.views.widget()); }});
-  add({.id = "file.export_animation", .menu = menu, .text = tr("Export &animation…"),
+  add({.id = "file.export_canvas", .menu = InMenu::exports, .text = tr("E&xport canvas as PNG or SVG…"), .does = [this] { parts_.files.savePictureOf(parts_.views.widget()); }});
+  add({.id = "file.export_animation", .menu = InMenu::exports, .text = tr("Export &animation…"),
        .does = [this] { parts_.files.exportAnimation(parts_.time, parts_.canvas); }, .needs = anyOf<&api::HostParts::branches>});
-  add({.id = "file.export_report", .menu = menu, .text = tr("Export &report…"),
+  add({.id = "file.export_report", .menu = InMenu::exports, .text = tr("Export &report…"),
        .does = [this, replay] { replay() ? parts_.files.incidents().exportReport() : parts_.files.exportReport(); }, .needs = anyOf<&api::HostParts::sessions, &api::HostParts::incident_files>});
-  add({.id = "file.copy_link", .menu = menu, .text = tr("Copy the run as a lin&k"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C),
-       .does = [this] { parts_.files.sharing().copyLink(); }, .line_before = true});
-  add({.id = "file.copy_scenario", .menu = menu, .text = tr("Cop&y the run as a scenario"), .does = [this] { parts_.files.sharing().copyScenario(); }});
-  add({.id = "file.paste", .menu = menu, .text = tr("Pas&te a run"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V),
+  add({.id = "file.copy_link", .menu = InMenu::share, .text = tr("Copy the run as a lin&k"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C),
+       .does = [this] { parts_.files.sharing().copyLink(); }});
+  add({.id = "file.copy_scenario", .menu = InMenu::share, .text = tr("Cop&y the run as a scenario"), .does = [this] { parts_.files.sharing().copyScenario(); }});
+  add({.id = "file.paste", .menu = InMenu::share, .text = tr("Pas&te a run"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_V),
        .does = [this] { parts_.files.sharing().paste(); }, .needs = anyOf<&api::HostParts::sessions>});
+  addPreferences();
   add({.id = "file.quit", .menu = menu, .text = tr("&Quit"), .keys = QKeySequence(Qt::CTRL | Qt::Key_Q),
-       .does = [this] { parts_.window.close(); },
-       .line_before = true});
+       .does = [this] { parts_.window.close(); }});
 }
 
 /// Runs come and go while the menu is closed.

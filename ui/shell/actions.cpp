@@ -2,7 +2,6 @@
 
 #include <QAbstractButton>
 #include <QAction>
-#include <QActionGroup>
 #include <QKeyEvent>
 #include <QMainWindow>
 #include <QMenu>
@@ -20,6 +19,7 @@
 #include "ui/demos/demo_player.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/dialogs/keys_dialog.h"
+#include "ui/dialogs/preferences_dialog.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/shared/text.h"
 #include "ui/shell/focus.h"
@@ -36,6 +36,7 @@ namespace hw::ui {
 namespace {
 
 const QString kOwnKeys = QStringLiteral("keys/");
+constexpr InMenu kMenuBar[] = {InMenu::file, InMenu::cluster, InMenu::time, InMenu::view, InMenu::help};
 
 /// As a person reads them: "Ctrl+T", "S".
 QString keysOf(const Action& row) {
@@ -90,10 +91,10 @@ void Actions::rebuild() {
   rows_.clear();
   entries_.clear();
   makeRows();
-  for (const auto top : {InMenu::file, InMenu::cluster, InMenu::time, InMenu::view, InMenu::help}) menuOf(top);
+  for (const InMenu top : kMenuBar) menuOf(top);
   for (const Action& row : rows_) {
     entries_.push_back(makeEntry(row));
-    if (row.id == "file.open_session") menuOf(InMenu::recent);  // It has no rows of its own.
+    if (row.id == "file.open_scenario") menuOf(InMenu::recent);  // It has no rows of its own.
   }
   parts_.panel_bar.moreButton()->setMenu(menuOf(InMenu::panels));
   connect(menuOf(InMenu::cluster), &QMenu::hovered, this, [this](const QAction* entry) {
@@ -105,19 +106,27 @@ void Actions::rebuild() {
 
 QString Actions::titleOf(InMenu menu) const {
   switch (menu) {
-    case InMenu::none: break;
+    case InMenu::none:
+    case InMenu::display: break;
     case InMenu::file: return tr("&File");
     case InMenu::recent: return tr("&Recent runs");
-    case InMenu::replay: return tr("Re&play an incident");
+    case InMenu::real: return tr("Real c&luster");
+    case InMenu::exports: return tr("&Export");
+    case InMenu::share: return tr("S&hare");
     case InMenu::cluster: return tr("&Cluster");
     case InMenu::demos: return tr("De&mos");
     case InMenu::accident: return tr("F&ailure scenarios on this cluster");
     case InMenu::broker: return tr("Selected &broker");
     case InMenu::time: return tr("&Timeline");
     case InMenu::view: return tr("&View");
-    case InMenu::theme: return tr("&Theme");
-    case InMenu::language: return tr("Lan&guage");
-    case InMenu::frames: return tr("Fra&me rate");
+    case InMenu::rerun: return tr("Repla&y");
+    case InMenu::zoom: return tr("&Zoom");
+    case InMenu::show: return tr("S&how");
+    case InMenu::tables: return tr("&Tables");
+    case InMenu::theme: return tr("Theme");
+    case InMenu::language: return tr("Language");
+    case InMenu::motion: return tr("Motion");
+    case InMenu::frames: return tr("Frame rate");
     case InMenu::panels: return tr("&Panels");
     case InMenu::help: return tr("&Help");
   }
@@ -127,21 +136,21 @@ QString Actions::titleOf(InMenu menu) const {
 /// A menu inside another stands where its first row does.
 QMenu* Actions::menuOf(InMenu menu) {
   if (const auto found = menus_.find(menu); found != menus_.end()) return found->second;
-  QMenu* in = nullptr;
-  if (menu == InMenu::recent || menu == InMenu::replay) in = menuOf(InMenu::file);
-  if (menu == InMenu::broker || menu == InMenu::accident || menu == InMenu::demos) in = menuOf(InMenu::cluster);
-  if (menu == InMenu::theme || menu == InMenu::language || menu == InMenu::frames || menu == InMenu::panels) in = menuOf(InMenu::view);
-  if (menu == InMenu::broker || menu == InMenu::panels) in->addSeparator();
+  // The enum lists each submenu after the menu that holds it.
+  InMenu parent = InMenu::none;
+  for (const InMenu top : kMenuBar)
+    if (top <= menu) parent = top;
+  QMenu* in = parent == menu ? nullptr : menuOf(menu == InMenu::tables ? InMenu::panels : parent);
+  if (menu == InMenu::broker || menu == InMenu::panels || menu == InMenu::rerun) in->addSeparator();
   auto* made = in ? in->addMenu(titleOf(menu)) : menu_->addMenu(titleOf(menu));
   made->setToolTipsVisible(true);
   menus_.emplace(menu, made);
-  if (menu == InMenu::theme || menu == InMenu::language || menu == InMenu::frames) new QActionGroup(made);  // one of them holds
   return made;
 }
 
 QAction* Actions::makeEntry(const Action& row) {
   if (row.menu == InMenu::none && row.keys.isEmpty()) return nullptr;
-  QMenu* menu = row.menu == InMenu::none ? nullptr : menuOf(row.menu);
+  QMenu* menu = row.menu == InMenu::none || row.menu >= InMenu::language ? nullptr : menuOf(row.menu);
   auto* entry = new QAction(row.text, menu ? static_cast<QObject*>(menu) : this);
   entry->setObjectName(QString::fromStdString(row.id));
   entry->setShortcut(row.keys);
@@ -153,7 +162,6 @@ QAction* Actions::makeEntry(const Action& row) {
   if (menu) {
     if (row.line_before) menu->addSeparator();
     menu->addAction(entry);
-    if (auto* group = menu->findChild<QActionGroup*>({}, Qt::FindDirectChildrenOnly)) group->addAction(entry);
   }
   // Shortcuts must work in presentation mode too, where the menu bar is hidden.
   parts_.window.addAction(entry);
@@ -279,10 +287,26 @@ void Actions::openPalette() {
   std::vector<Locator::Entry> all;
   for (const Action& row : rows_)
     if (row.does && !nameOf(row).isEmpty() && row.id != "help.actions")
-      all.push_back({nameOf(row), withoutMark(titleOf(row.menu)), keysOf(row), row.why_not ? row.why_not() : QString(), [this, id = row.id] { run(id); }});
+      all.push_back({nameOf(row), withoutMark(titleOf(row.menu)), keysOf(row), whyNot(row), [this, id = row.id] { run(id); }});
   const Shows by{parts_.bridge, parts_.canvas, parts_.panels, parts_.focus, parts_.selected};
   for (Locator::Entry& command : commandsOf(by)) all.push_back(std::move(command));
   locator_->open(tr("Action or console command"), std::move(all));
+}
+
+void Actions::openPreferences() {
+  showPreferences(&parts_.window, [this] {
+    std::vector<Preference> all;
+    for (const InMenu group : {InMenu::language, InMenu::theme, InMenu::motion, InMenu::frames, InMenu::display}) {
+      all.push_back({titleOf(group), {}});
+      for (const Action& row : rows_)
+        if (row.menu == group) all.back().choices.push_back({nameOf(row), row.on(), [this, id = row.id] { run(id); }});
+    }
+    return all;
+  });
+}
+
+void Actions::save(const char* key, const QVariant& value) const {
+  if (parts_.settings) parts_.settings->setValue(QLatin1String(key), value);
 }
 
 void Actions::openFind() {

@@ -45,7 +45,11 @@ struct KeyLine;
 struct KeyRow;
 struct WordLine;
 
-enum class InMenu { none, file, recent, replay, cluster, demos, accident, broker, time, view, theme, language, frames, panels, help };
+/// Those from `language` on are the groups of the Preferences dialog, and have no menu.
+enum class InMenu {
+  none, file, recent, real, exports, share, cluster, demos, accident, broker, time, rerun, view, zoom, show, panels, tables, help,
+  language, theme, motion, frames, display
+};
 
 /// To add one, add its row in action_rows.cpp.
 struct Action {
@@ -115,9 +119,9 @@ class Actions : public QObject {
   void addTime();
   void addSpeaker();
   void addView();
-  void addThemes();
-  void addLanguages();
-  void addFrames();
+  void addPreferences();
+  void openPreferences();
+  void save(const char* key, const QVariant& value) const;
   void addPanels();
   void addHelp();
   void addCluster();

@@ -4,7 +4,6 @@
 #include <QElapsedTimer>
 #include <QSettings>
 #include <QStandardPaths>
-#include <QStyle>
 #include <QThread>
 #include <QTimer>
 #include <algorithm>
@@ -109,8 +108,6 @@ int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& opti
   else
     window.show();
   window.views().setFocus();
-  // Whoever wants no movement on the desktop wants none here.
-  if (app.style()->styleHint(QStyle::SH_Widget_Animation_Duration) == 0) window.canvas().setReducedMotion(true);
   std::unique_ptr<SessionKeeper> keeper;
   if (options.keep_settings) {
     keeper = std::make_unique<SessionKeeper>(window.bridge(), QStandardPaths::writableLocation(QStandardPaths::AppDataLocation) + QStringLiteral("/autosave"));

@@ -51,7 +51,7 @@ Files::Files(QMainWindow& window, HostBridge& bridge, Panels& panels, Work& work
     panels_.console().note(sentence, ok ? Tone::good : Tone::trouble);
     emit messageRequested(sentence);
   });
-  connect(&panels.lessons(), &LessonsPanel::openFileRequested, this, &Files::askLesson);
+  connect(&panels.lessons(), &LessonsPanel::openFileRequested, this, &Files::askOpen);
 }
 
 void Files::open(const QString& what) {
@@ -84,14 +84,9 @@ void Files::openLesson(const QString& path) {
   emit messageRequested(error.section(QLatin1Char('\n'), 0, 0));
 }
 
-void Files::askScenario() {
-  const QString path = QFileDialog::getOpenFileName(&window_, tr("Open scenario"), {}, tr("Scenarios (*.hw);;All files (*)"));
-  if (!path.isEmpty()) openScenario(path);
-}
-
-void Files::askSession() {
-  const QString path = QFileDialog::getOpenFileName(&window_, tr("Open session"), {}, tr("Sessions (*.hwsession);;All files (*)"));
-  if (!path.isEmpty()) openSession(path);
+void Files::askOpen() {
+  const QString path = QFileDialog::getOpenFileName(&window_, tr("Open"), {}, tr("Scenarios, lessons, sessions and replays (*.hw *.hwsession *.hwreplay);;All files (*)"));
+  if (!path.isEmpty()) path.endsWith(QLatin1String(".hwsession")) ? openSession(path) : open(path);
 }
 
 void Files::askImport() {
@@ -248,11 +243,6 @@ void Files::savePictureOf(QWidget& widget) {
     emit messageRequested(tr("Saved %1").arg(path));
   else
     showFileError(window_, error);
-}
-
-void Files::askLesson() {
-  const QString path = QFileDialog::getOpenFileName(&window_, tr("Open lesson"), {}, tr("Lessons (*.hw);;All files (*)"));
-  if (!path.isEmpty()) openLesson(path);
 }
 
 void Files::exportAnimation(const TimeBar& time, const ClusterCanvas& canvas) {

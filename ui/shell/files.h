@@ -49,9 +49,7 @@ class Files : public QObject {
   void tellFailure(const api::Failure& failure);
 
   // These ask for the file first.
-  void askScenario();
-  void askLesson();
-  void askSession();
+  void askOpen();
   /// What Kafka's tools print of a real cluster becomes one here.
   void askImport();
   /// A real cluster, in a window of its own.

@@ -1,10 +1,14 @@
 #include "ui/shell/frames.h"
 
+#include <QApplication>
 #include <QEvent>
+#include <QProcess>
 #include <QSettings>
+#include <QStandardPaths>
 #include <QWidget>
 #include <algorithm>
 
+#include "core/api/child_process.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 
@@ -16,12 +20,35 @@ constexpr int kUnseenMs = 250;
 // The canvas moves packets between snapshots by itself, so more snapshots than this would cost time and show nothing more.
 constexpr int kSnapshotMs = 33;
 const QString kKey = QStringLiteral("window/frames");
+const QString kMotionKey = QStringLiteral("window/motion");
+
+/// Qt 6.4 does not report this setting, so each desktop is asked in its own way.
+bool desktopReducesMotion() {
+#if defined(Q_OS_MACOS)
+  return QSettings(QStringLiteral("apple.com"), QStringLiteral("universalaccess")).value("reduceMotion").toBool();
+#elif defined(Q_OS_WIN)
+  return !QApplication::isEffectEnabled(Qt::UI_General);
+#else
+  const auto setting = [](const char* file, const char* key) {
+    return QSettings(QStandardPaths::locate(QStandardPaths::GenericConfigLocation, QLatin1String(file)), QSettings::IniFormat).value(key, 1);
+  };
+  const QString desktop = qEnvironmentVariable("XDG_CURRENT_DESKTOP");
+  if (desktop.contains(QLatin1String("KDE"))) return setting("kdeglobals", "KDE/AnimationDurationFactor").toDouble() == 0;
+  if (!setting("gtk-3.0/settings.ini", "Settings/gtk-enable-animations").toBool()) return true;
+  if (desktop.isEmpty()) return false;
+  api::keep_sockets_from_children();
+  QProcess gsettings;
+  gsettings.start(QStringLiteral("gsettings"), {QStringLiteral("get"), QStringLiteral("org.gnome.desktop.interface"), QStringLiteral("enable-animations")});
+  return gsettings.waitForFinished(500) && gsettings.readAllStandardOutput().trimmed() == "false";
+#endif
+}
 }  // namespace
 
 Frames::Frames(QWidget& window, HostBridge& bridge, QSettings* settings) : QObject(&window), window_(window), bridge_(bridge), settings_(settings) {
   if (settings_) {
     const int kept = settings_->value(kKey, per_second_).toInt();
     if (std::find(std::begin(kChoices), std::end(kChoices), kept) != std::end(kChoices)) per_second_ = kept;
+    choose(static_cast<Motion>(std::clamp(settings_->value(kMotionKey).toInt(), 0, 2)));
   }
   window_.installEventFilter(this);
   follow();
@@ -31,6 +58,13 @@ void Frames::choose(int per_second) {
   per_second_ = per_second;
   if (settings_) settings_->setValue(kKey, per_second);
   follow();
+}
+
+void Frames::choose(Motion motion) {
+  if (settings_ && (motion != Motion::as_desktop || settings_->contains(kMotionKey))) settings_->setValue(kMotionKey, static_cast<int>(motion));
+  motion_ = motion;
+  const bool reduced = motion == Motion::as_desktop ? desktopReducesMotion() : motion == Motion::reduced;
+  for (auto* canvas : window_.findChildren<ClusterCanvas*>()) canvas->setReducedMotion(reduced);
 }
 
 bool Frames::eventFilter(QObject* watched, QEvent* event) {

@@ -20,6 +20,9 @@ class Frames : public QObject {
   /// One of kChoices.
   int perSecond() const { return per_second_; }
   void choose(int per_second);
+  enum class Motion : std::uint8_t { as_desktop, reduced, full };
+  Motion motion() const { return motion_; }
+  void choose(Motion motion);
 
  protected:
   bool eventFilter(QObject* watched, QEvent* event) override;
@@ -31,6 +34,7 @@ class Frames : public QObject {
   HostBridge& bridge_;
   QSettings* settings_;
   int per_second_ = kChoices[0];
+  Motion motion_ = Motion::as_desktop;
 };
 
 }  // namespace hw::ui

@@ -179,6 +179,7 @@ void MainWindow::connectAll() {
   });
   connect(&panels_->records(), &RecordsPanel::wantedChanged, this, &MainWindow::requestRecords);
   connect(canvas_, &ClusterCanvas::sendRecordRequested, this, [this] { actions_->run("cluster.send_record"); });
+  connect(canvas_, &ClusterCanvas::createTopicRequested, this, [this] { actions_->run("cluster.create_topic"); });
   connect(canvas_, &ClusterCanvas::faultRequested, new ClientFaults(bridge_, *panels_, this), &ClientFaults::start);
   connect(canvas_, &ClusterCanvas::wordsRequested, this, [this] { actions_->run("help.words"); });
   connect(map_, &ClusterMap::commandsRequested, &bridge_, &HostBridge::submitAll);
@@ -255,6 +256,7 @@ void MainWindow::connectPanels() {
   });
   connect(lessons, &LessonsPanel::markRequested, canvas_, &ClusterCanvas::mark);
   connect(lessons, &LessonsPanel::recordsRequested, canvas_, &ClusterCanvas::showRecords);
+  connect(lessons, &LessonsPanel::lanesRequested, time_->track(), &TimeTrack::setLanesLarge);
   connect(lessons, &LessonsPanel::complained, this, &MainWindow::showMessage);
 }
 
@@ -267,7 +269,9 @@ void MainWindow::connectCaptions() {
   const auto present = [this](bool on) {
     panels_->setPresenting(on);
     captions_->setPresenting(on);
+    time_->track()->setLanesHidden(on);
     panels_->makeRoom();
+    restyle();
   };
   connect(stage_, &Stage::entered, this, [present] { present(true); });
   connect(stage_, &Stage::left, this, [present] { present(false); });
@@ -340,6 +344,8 @@ void MainWindow::showAll() {
   incident_->apply(*s);
   top_->apply(*s);
   outcome_->apply(*s);
+  // The forecast would give away the result of a demo, or the answer of a later step.
+  time_->track()->setShowsForecast(!demos_->caption() && !panels_->lessons().active());
   time_->apply(s);
   plots_->apply(s);
   panels_->apply(s);
@@ -377,13 +383,14 @@ void MainWindow::showLastCommand(const QString& line, const QString& tool) {
 
 void MainWindow::run(const Command& command) {
   if (const auto* question = get_if<cmd::Why>(&command)) return focus_->askWhy(*question);
-  bridge_.submit(command);
+  const auto* change = get_if<cmd::TopicReplication>(&command);
+  if (!change || confirmReplicationFactor(*this, *bridge_.current(), *change)) bridge_.submit(command);
 }
 
 void MainWindow::showMessage(const QString& text) { statusBar()->showMessage(text, kMessageMs); }
 
 void MainWindow::restyle() {
-  applyStyle(*qApp, {presenter_->scale()});
+  applyStyle(*qApp, {.scale = presenter_->scale(), .large_prose = stage_->on() && !presenter_->largeText()});
   top_->restyle();
   strip_->restyle();
   time_->restyle();
@@ -434,11 +441,6 @@ void MainWindow::closeEvent(QCloseEvent* event) {
   }
   stage_->leave();
   panels_->keepLayout();
-  if (settings_) {
-    settings_->setValue(QStringLiteral("window/theme"), static_cast<int>(Theme::instance().mode()));
-    settings_->setValue(QStringLiteral("window/large"), presenter_->largeText());
-    settings_->setValue(QStringLiteral("window/language"), Language::instance().choice());
-  }
   QMainWindow::closeEvent(event);
 }
 

@@ -7,6 +7,7 @@
 #include <QSet>
 #include <QSettings>
 #include <QTabBar>
+#include <QTabWidget>
 #include <QTimer>
 #include <algorithm>
 #include <utility>
@@ -53,11 +54,22 @@ Dock* Panels::add(const QString& name, const Words& title, const Dock::MakePanel
   window_.addDockWidget(area, dock);
   docks_.push_back(dock);
   dock->installEventFilter(this);
-  if (auto* live = qobject_cast<LivePanel*>(panel)) {
+  if (panel != tables_) enlist({name, title, panel});
+  return dock;
+}
+
+void Panels::addTable(const QString& name, const Words& title, LivePanel* table) {
+  const int index = tables_->addTab(table, {});
+  inEveryLanguage(table, [this, index, title] { tables_->setTabText(index, title()); });
+  enlist({name, title, table, true});
+}
+
+void Panels::enlist(Entry entry) {
+  if (auto* live = qobject_cast<LivePanel*>(entry.panel)) {
     live_.push_back(live);
     live->share(selected_);
   }
-  return dock;
+  entries_.push_back(std::move(entry));
 }
 
 void Panels::build(HostBridge& bridge) {
@@ -66,29 +78,31 @@ void Panels::build(HostBridge& bridge) {
   // Split first, tabs after: a dock split off from a group of tabs would only become another tab of it.
   auto* events = add(QStringLiteral("events"), [] { return tr("Events"); },
                      [&](QWidget* dock) { return events_ = new EventsPanel(event_model_, dock); }, Qt::BottomDockWidgetArea);
-  auto* describe = add(QStringLiteral("describe"), [] { return tr("Describe"); },
-                       [&](QWidget* dock) { return describe_ = new DescribePanel(bridge, dock); }, Qt::BottomDockWidgetArea);
-  window_.splitDockWidget(events, describe, Qt::Horizontal);
+  auto* tables = add(QStringLiteral("tables"), [] { return tr("Tables"); }, [&](QWidget* dock) { return tables_ = new QTabWidget(dock); }, Qt::BottomDockWidgetArea);
+  window_.splitDockWidget(events, tables, Qt::Horizontal);
+  tables_->setDocumentMode(true);
+  inEveryLanguage(tables_, [this] { tables_->tabBar()->setAccessibleName(tr("Tables")); });
+  addTable(QStringLiteral("describe"), [] { return tr("Describe"); }, describe_ = new DescribePanel(bridge, tables_));
+  addTable(QStringLiteral("brokers"), [] { return tr("Brokers"); }, new BrokersPanel(tables_));
+  addTable(QStringLiteral("partitions"), [] { return tr("Partitions"); }, partitions_ = new PartitionsPanel(tables_));
+  addTable(QStringLiteral("topics"), [] { return tr("Topics"); }, topics_ = new TopicsPanel(tables_));
+  addTable(QStringLiteral("groups"), [] { return tr("Groups"); }, groups_ = new GroupsPanel(tables_));
+  addTable(QStringLiteral("ledger"), [] { return tr("Ledger"); }, ledger_ = new LedgerPanel(tables_));
+  addTable(QStringLiteral("what_if"), [] { return tr("What if"); }, what_if_ = new WhatIfPanel(tables_));
   const auto among = [this](Dock* first, const QString& name, const Words& title, const Dock::MakePanel& make_panel) {
     window_.tabifyDockWidget(first, add(name, title, make_panel, Qt::BottomDockWidgetArea));
   };
-  among(events, QStringLiteral("brokers"), [] { return tr("Brokers"); }, [&](QWidget* dock) { return brokers_ = new BrokersPanel(dock); });
-  among(events, QStringLiteral("partitions"), [] { return tr("Partitions"); }, [&](QWidget* dock) { return partitions_ = new PartitionsPanel(dock); });
-  among(events, QStringLiteral("topics"), [] { return tr("Topics"); }, [&](QWidget* dock) { return topics_ = new TopicsPanel(dock); });
-  among(events, QStringLiteral("groups"), [] { return tr("Groups"); }, [&](QWidget* dock) { return groups_ = new GroupsPanel(dock); });
-  among(events, QStringLiteral("ledger"), [] { return tr("Ledger"); }, [&](QWidget* dock) { return ledger_ = new LedgerPanel(dock); });
-  among(events, QStringLiteral("what_if"), [] { return tr("What if"); }, [&](QWidget* dock) { return what_if_ = new WhatIfPanel(dock); });
   among(events, QStringLiteral("compare"), [] { return tr("Compare"); }, [&](QWidget* dock) { return compare_ = new ComparePanel(bridge, dock); });
   among(events, QStringLiteral("console"), [] { return tr("Console"); }, [&](QWidget* dock) { return console_ = new ConsolePanel(bridge, dock); });
-  among(events, QStringLiteral("records"), [] { return tr("Records"); }, [&](QWidget* dock) { return records_ = new RecordsPanel(dock); });
-  among(describe, QStringLiteral("why"), [] { return tr("Why"); }, [&](QWidget* dock) { return why_ = new WhyPanel(dock); });
+  addTable(QStringLiteral("records"), [] { return tr("Records"); }, records_ = new RecordsPanel(tables_));
+  among(tables, QStringLiteral("why"), [] { return tr("Why"); }, [&](QWidget* dock) { return why_ = new WhyPanel(dock); });
   add(QStringLiteral("inspector"), [] { return tr("Inspector"); },
       [&](QWidget* dock) { return inspector_ = new InspectorPanel(bridge, dock); }, Qt::RightDockWidgetArea);
   add(QStringLiteral("lessons"), [] { return tr("Lessons"); },
       [&](QWidget* dock) { return lessons_ = new LessonsPanel(bridge, dock, settings_); }, Qt::LeftDockWidgetArea)->hide();
   inspector_->setEvents(event_model_);
   events->raise();
-  describe->raise();
+  tables->raise();
   hideAll();
   default_layout_ = window_.saveState(kLayoutVersion);
   readLayout();
@@ -98,7 +112,8 @@ void Panels::connectAll(HostBridge& bridge) {
   connect(&bridge, &HostBridge::events, event_model_, &EventModel::append);
   connect(&bridge, &HostBridge::eventsDropped, events_, &EventsPanel::addDropped);
   connect(&bridge, &HostBridge::result, console_, [this](const api::CommandResult& r) { console_->answer(r); });
-  connect(dockOf(*records_), &QDockWidget::visibilityChanged, records_, &RecordsPanel::setInFront);
+  connect(dockOf(*tables_), &QDockWidget::visibilityChanged, records_, [this](bool shown) { records_->setInFront(shown && tables_->currentWidget() == records_); });
+  connect(tables_, &QTabWidget::currentChanged, records_, [this] { records_->setInFront(records_->isVisible()); });
   connect(what_if_, &WhatIfPanel::firstWanted, &bridge, &HostBridge::lookFirst);
   connect(inspector_, &InspectorPanel::titleChanged, dockOf(*inspector_), &Dock::setTitle);
   connect(inspector_, &InspectorPanel::consoleRequested, this, [this](const QString& line) {
@@ -166,7 +181,7 @@ void Panels::echo(const QString& line, quint64 id) {
 // --- where they stand -----------------------------------------------------------------------------------------------------
 
 Dock* Panels::dockOf(const QWidget& panel) const {
-  return *std::find_if(docks_.begin(), docks_.end(), [&](const Dock* dock) { return dock->widget() == &panel; });
+  return *std::find_if(docks_.begin(), docks_.end(), [&](const Dock* dock) { return dock->isAncestorOf(&panel); });
 }
 
 void Panels::raise(const QWidget& panel) {
@@ -174,6 +189,7 @@ void Panels::raise(const QWidget& panel) {
   const Qt::DockWidgetArea area = window_.dockWidgetArea(dock);
   const bool opens_area = !dock->isFloating() && !anyShownIn(area);
   const bool opens = !dock->isFloating() && dock->isHidden();
+  if (const int tab = tables_->indexOf(&panel); tab >= 0) tables_->setCurrentIndex(tab);
   dock->show();
   dock->raise();
   // Events and the console are read line by line, and leave more room to the canvas than the tables do.
@@ -182,6 +198,7 @@ void Panels::raise(const QWidget& panel) {
                            : std::max(scaled(&panel == compare_ ? 340 : 240), window_.height() * (&panel == compare_ ? 45 : 30) / 100);
   // The default topic has a heading and six partitions.
   if (&panel == describe_) usual_height = std::max(usual_height, describe_->heightForLines(7) + dock->titleBarWidget()->sizeHint().height());
+  if (dock->widget() == tables_) usual_height += tables_->tabBar()->sizeHint().height();
   if (opens && area == Qt::BottomDockWidgetArea && (opens_area || (bottom_height_ == 0 && given_height_ < usual_height))) {
     given_height_ = bottom_height_ > 0 ? bottom_height_ : usual_height;
     window_.resizeDocks({dock}, {given_height_}, Qt::Vertical);
@@ -223,7 +240,7 @@ void Panels::hideAll() {
 
 void Panels::goTo(const QWidget& panel) {
   raise(panel);
-  QWidget* target = dockOf(panel)->widget();
+  QWidget* target = &panel == dockOf(panel)->widget() ? dockOf(panel)->widget() : tables_->currentWidget();
   if (auto* live = qobject_cast<LivePanel*>(target))
     target = live->focusTarget();
   else if (target == events_)
@@ -236,7 +253,7 @@ void Panels::defaultSizes() {
   // The six partitions of the first cluster are whole at 1440x900 and at 1280x720.
   const int bottom = std::clamp(height * 22 / 100, scaled(155), scaled(420));
   const int right = std::clamp(width * 17 / 100, scaled(246), scaled(360));
-  window_.resizeDocks({dockOf(*events_), dockOf(*describe_)}, {width * 56 / 100, width * 44 / 100}, Qt::Horizontal);
+  window_.resizeDocks({dockOf(*events_), dockOf(*describe_)}, {width * 45 / 100, width * 55 / 100}, Qt::Horizontal);
   window_.resizeDocks({dockOf(*events_)}, {bottom}, Qt::Vertical);
   window_.resizeDocks({dockOf(*inspector_)}, {right}, Qt::Horizontal);
   window_.resizeDocks({dockOf(*lessons_)}, {lessonsWidth(window_)}, Qt::Horizontal);
@@ -268,7 +285,32 @@ void Panels::readLayout() {
   bottom_height_ = settings_->value(QStringLiteral("window/panel_height")).toInt();
   right_width_ = settings_->value(QStringLiteral("window/inspector_width")).toInt();
   const bool sized = window_.restoreGeometry(settings_->value(QStringLiteral("window/geometry")).toByteArray());
-  sizes_kept_ = window_.restoreState(settings_->value(QStringLiteral("window/layout")).toByteArray(), kLayoutVersion) && sized;
+  sizes_kept_ = restoreLayout(settings_->value(QStringLiteral("window/layout")).toByteArray()) && sized;
+  tables_->setCurrentIndex(settings_->value(QStringLiteral("window/table"), tables_->currentIndex()).toInt());
+}
+
+/// Up to 0.3.0, each table was a panel of its own. The Tables panel takes the place of the first one that was open.
+bool Panels::restoreLayout(const QByteArray& layout) {
+  std::vector<std::pair<QWidget*, std::unique_ptr<QDockWidget>>> former;
+  for (const Entry& entry : entries_) {
+    if (!entry.is_table || layout.isEmpty() || settings_->contains(QStringLiteral("window/table"))) continue;
+    QDockWidget* dock = former.emplace_back(entry.panel, std::make_unique<QDockWidget>(&window_)).second.get();
+    dock->setObjectName(entry.name);
+    window_.addDockWidget(Qt::BottomDockWidgetArea, dock);
+    dock->hide();
+  }
+  const bool restored = window_.restoreState(layout, kLayoutVersion);
+  const auto open = std::ranges::find_if(former, [](const auto& table) { return !table.second->isHidden(); });
+  if (restored && !former.empty()) {
+    const auto& [table, place] = open == former.end() ? former.front() : *open;
+    Dock* tables = dockOf(*tables_);
+    place->setFloating(false);
+    window_.tabifyDockWidget(place.get(), tables);
+    tables->setHidden(open == former.end());
+    tables_->setCurrentWidget(table);
+  }
+  for (const auto& table : former) window_.removeDockWidget(table.second.get());
+  return restored;
 }
 
 void Panels::keepLayout() {
@@ -276,6 +318,7 @@ void Panels::keepLayout() {
   if (!settings_) return;
   settings_->setValue(QStringLiteral("window/panel_height"), bottom_height_);
   settings_->setValue(QStringLiteral("window/inspector_width"), right_width_);
+  settings_->setValue(QStringLiteral("window/table"), tables_->currentIndex());
   settings_->setValue(QStringLiteral("window/geometry"), window_.saveGeometry());
   settings_->setValue(QStringLiteral("window/layout"), window_.saveState(kLayoutVersion));
 }

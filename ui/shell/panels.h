@@ -14,10 +14,10 @@
 
 class QMainWindow;
 class QSettings;
+class QTabWidget;
 
 namespace hw::ui {
 
-class BrokersPanel;
 class ComparePanel;
 class ConsolePanel;
 class DescribePanel;
@@ -55,6 +55,14 @@ class Panels : public QObject {
   InspectorPanel& inspector() const { return *inspector_; }
   LessonsPanel& lessons() const { return *lessons_; }
   const std::vector<Dock*>& docks() const { return docks_; }
+  /// A panel, or a tab of the Tables panel.
+  struct Entry {
+    QString name;
+    Words title;
+    QWidget* panel = nullptr;
+    bool is_table = false;
+  };
+  const std::vector<Entry>& entries() const { return entries_; }
 
   void apply(const std::shared_ptr<const api::Snapshot>& snapshot);
   /// Another cluster: events of the old one would only confuse.
@@ -92,6 +100,9 @@ class Panels : public QObject {
   void build(HostBridge& bridge);
   void connectAll(HostBridge& bridge);
   Dock* add(const QString& name, const Words& title, const Dock::MakePanel& make_panel, Qt::DockWidgetArea area);
+  void addTable(const QString& name, const Words& title, LivePanel* table);
+  void enlist(Entry entry);
+  bool restoreLayout(const QByteArray& layout);
   Dock* dockOf(const QWidget& panel) const;
   struct Tight {
     bool beside = false, tabs = false, low = false;
@@ -113,7 +124,6 @@ class Panels : public QObject {
   QSettings* settings_;
   EventModel* event_model_ = nullptr;
   EventsPanel* events_ = nullptr;
-  BrokersPanel* brokers_ = nullptr;
   PartitionsPanel* partitions_ = nullptr;
   TopicsPanel* topics_ = nullptr;
   GroupsPanel* groups_ = nullptr;
@@ -128,6 +138,8 @@ class Panels : public QObject {
   LessonsPanel* lessons_ = nullptr;
   std::vector<LivePanel*> live_;
   std::vector<Dock*> docks_;
+  QTabWidget* tables_ = nullptr;
+  std::vector<Entry> entries_;
   std::shared_ptr<const api::Snapshot> snapshot_;
   bool internal_ = false;
   QByteArray default_layout_;

@@ -33,7 +33,7 @@ void Sharing::copyLink() {
     const Result<std::string> link = real ? api::make_link(file.read(api::kLinkedBytesMax + 1).toStdString()) : api::make_session_link(saved.toStdString());
     if (!link) return emit files_.messageRequested(coreSaid(link.error().text));
     QGuiApplication::clipboard()->setText(text::qs(link.value()));
-    emit files_.messageRequested(tr("Link copied to the clipboard. Open it with File > Paste a run."));
+    emit files_.messageRequested(tr("Link copied to the clipboard. Open it with File > Share > Paste a run."));
   });
 }
 

@@ -31,7 +31,7 @@ void Stage::followActions(const api::Snapshot& snapshot) {
 
 void Stage::enter() {
   if (on()) return;
-  before_ = Before{window_.saveState(), window_.windowState(), presenter_.largeText(), !window_.statusBar()->isHidden()};
+  before_ = Before{window_.saveState(), window_.windowState(), !window_.statusBar()->isHidden()};
   emit entered();
   // A lesson cannot be followed without its text.
   for (auto* dock : window_.findChildren<QDockWidget*>())
@@ -39,8 +39,7 @@ void Stage::enter() {
   top_bar_.setPresenting(true);
   window_.statusBar()->hide();
   presenter_.dropHint();
-  canvas_.setPointerRing(true);
-  presenter_.setLargeText(true);
+  canvas_.setPresenting(true);
   cluster_ = 0;
   followActions(*bridge_.current());
   KeyMoments::of(bridge_).hold(*this);
@@ -54,8 +53,7 @@ void Stage::leave() {
   window_.setWindowState(before.state);
   KeyMoments::of(bridge_).release(*this);
   if (!lessons_.active()) bridge_.ownHost().tell(&api::Forecasts::set_pacing, api::Pacing::automatic);
-  presenter_.setLargeText(before.large);
-  canvas_.setPointerRing(false);
+  canvas_.setPresenting(false);
   top_bar_.setPresenting(false);
   window_.statusBar()->setVisible(before.status);
   // The lessons may have been opened or closed during the presentation.

@@ -1,4 +1,4 @@
-// The window on a stage: the picture in large type, a slim bar, the caption strip, a ring around the pointer, and time that stands
+// The window on a stage: large records, a slim bar, the caption strip, a ring around the pointer, and time that stands
 // still at what matters. Leaving it puts everything back. GUI thread.
 #pragma once
 
@@ -37,7 +37,7 @@ class Stage : public QObject {
   struct Before {
     QByteArray layout;
     Qt::WindowStates state;
-    bool large = false, status = true;
+    bool status = true;
   };
   void followActions(const api::Snapshot& snapshot);
 

@@ -5,13 +5,25 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/api/source.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/docks/table_panel.h"
 #include "ui/docks/tables_view.h"
 #include "ui/map/cluster_map.h"
 #include "ui/shared/selected.h"
+#include "ui/shared/text.h"
 
 namespace hw::ui {
+namespace {
+
+/// The partition of a simulation whose matrix would have one row, or {-1,-1}.
+TopicPartition solePartitionOf(const api::Snapshot& s) {
+  if (!api::has(s, api::Capability::internals) || std::ranges::count(s.topics, false, &api::TopicView::internal) != 1) return {};
+  const auto topic = firstUserTopic(s);
+  return topic->partitions.size() == 1 && !map::suits(s) ? topic->partitions.front()->id : TopicPartition{};
+}
+
+}  // namespace
 
 Views::Views(QStackedWidget& stack, ClusterCanvas& canvas, ClusterMap& map, Selected& selected, QObject* parent)
     : QObject(parent), stack_(stack), canvas_(canvas), map_(map), tables_(new TablesView(&stack)), selected_(selected) {
@@ -58,7 +70,7 @@ void Views::setFocus() {
 void Views::choose(View view) {
   chosen_ = view;
   before_records_.reset();
-  if (view != View::matrix && canvas_.recordsShown().topic.v >= 0) canvas_.showRecords({});
+  if ((view != View::matrix || canvas_.recordsShown() == sole_partition_) && canvas_.recordsShown().topic.v >= 0) canvas_.showRecords({});
   show(view);
 }
 
@@ -77,8 +89,11 @@ void Views::showRecords(TopicPartition partition) {
 }
 
 void Views::apply(const std::shared_ptr<const api::Snapshot>& s) {
-  if (!snapshot_ || snapshot_->cluster != s->cluster) chosen_.reset(), before_records_.reset();
+  if (!snapshot_ || snapshot_->cluster != s->cluster) chosen_.reset(), before_records_.reset(), sole_partition_ = {};
   snapshot_ = s;
+  // A lesson or a demo chooses its own view. A second partition brings the matrix back.
+  const TopicPartition before = std::exchange(sole_partition_, solePartitionOf(*s));
+  if (before != sole_partition_ && !chosen_ && !kept_ && canvas_.recordsShown() == before) canvas_.showRecords(sole_partition_);
   const bool records = canvas_.recordsShown().topic.v >= 0;
   // Two branches stand beside each other as matrices.
   const bool beside = s->time.beside.v >= 0;

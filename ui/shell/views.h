@@ -69,6 +69,7 @@ class Views : public QObject {
   View shown_ = View::matrix, before_tables_ = View::matrix;
   std::optional<View> chosen_;
   std::optional<View> before_records_;
+  TopicPartition sole_partition_;  // It opens in the records view.
   struct Kept {
     std::optional<View> chosen;
     TopicPartition records;

@@ -37,7 +37,7 @@ Pair pairOf(Tone tone) {
     case Tone::offline: return {"#545b67", "#9aa6b6"};
     case Tone::offline_fill: return {"#e9ecf1", "#1b212a"};
     case Tone::divergent: return {"#b3191f", "#ff8c86"};
-    case Tone::adding: return {"#6427c8", "#c0a2ff"};
+    case Tone::adding: return {"#07688a", "#62cdee"};
     case Tone::good: return {"#08713f", "#4fcf90"};
     case Tone::notice: return {"#7d5a00", "#e6c45c"};
     case Tone::trouble: return {"#a34a05", "#f7ab5e"};
@@ -45,7 +45,10 @@ Pair pairOf(Tone tone) {
     case Tone::loss_fill: return {"#fdeceb", "#3a181c"};
     case Tone::quiet: return {"#8793a4", "#64717f"};
     case Tone::link: return {"#9aa8ba", "#4b5a6d"};
-    case Tone::packet_produce: return {"#2457d6", "#79a7ff"};
+    case Tone::committed: return {"#9dbcf2", "#39598f"};
+    case Tone::acks_none: return {"#7a5230", "#d3ac85"};
+    case Tone::acks_leader: return {"#b81d82", "#ff8fcf"};
+    case Tone::acks_all: return {"#2457d6", "#79a7ff"};
     case Tone::packet_fetch: return {"#0b6b63", "#35d0bd"};
     case Tone::packet_consume: return {"#8a2fb8", "#d698f5"};
     case Tone::packet_control: return {"#5b6676", "#a2aebf"};
@@ -58,10 +61,10 @@ Pair pairOf(Tone tone) {
 }
 
 // Odd epochs are darker (light theme) or lighter (dark theme) than even ones, so neighbours differ without hue.
-constexpr std::array<Pair, 8> kEpochs{{{"#d6e6fb", "#26374f"},
-                                       {"#acbdf0", "#475687"},
-                                       {"#e9e0fa", "#362f52"},
-                                       {"#ccaeea", "#634e85"},
+constexpr std::array<Pair, 8> kEpochs{{{"#cfe1ff", "#233a5e"},
+                                       {"#9dbcf2", "#3f5f99"},
+                                       {"#d3f1f7", "#1d3c45"},
+                                       {"#86cbdc", "#356878"},
                                        {"#fbe8d0", "#46372a"},
                                        {"#ecc488", "#735936"},
                                        {"#dcf1df", "#24412f"},
@@ -96,7 +99,7 @@ double contrast(const QColor& a, const QColor& b) {
 /// What lies under words, and words on a coloured ground, stay as they are.
 bool isGround(Tone t) {
   return t == Tone::window || t == Tone::panel || t == Tone::raised || t == Tone::accent_soft || t == Tone::offline_fill || t == Tone::loss_fill ||
-         t == Tone::text_on_accent;
+         t == Tone::text_on_accent || t == Tone::committed;
 }
 
 /// As much nearer to black, or on a dark ground to white, as 7:1 asks for; lines and frames 4.5:1.

@@ -13,7 +13,7 @@ enum class Tone {
   window, panel, panel_border, raised, text, text_dim, text_on_accent, accent, accent_soft, selection, focus,
   leader, new_leader, in_sync, out_of_sync, offline, offline_fill, divergent, adding,
   good, notice, trouble, loss, loss_fill, quiet,
-  link, packet_produce, packet_fetch, packet_consume, packet_control, packet_error,
+  committed, acks_none, acks_leader, acks_all, link, packet_fetch, packet_consume, packet_control, packet_error,
   high_watermark, grid, differs
 };
 
@@ -33,7 +33,7 @@ class Theme : public QObject {
   QColor color(Tone tone) const;
   /// Colour of a leader epoch: neighbours differ clearly; it repeats after 8. Distinguishable by lightness too.
   QColor epochColor(int epoch) const;
-  /// Colour of producer or consumer number `index`.
+  /// Tells the members of a group apart in the timeline.
   QColor clientColor(int index) const;
   /// The palette for QApplication::setPalette.
   QPalette palette() const;

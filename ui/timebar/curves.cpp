@@ -18,8 +18,8 @@ std::vector<Curve> Curves::all() {
       {Metric::isr_shrinks, "IsrShrinksPerSec", Unit::per_second, Tone::notice, false, tr("Replicas removed from an ISR. A high rate without a broker failure means that followers cannot keep up.")},
       {Metric::elections, "LeaderElectionRateAndTimeMs", Unit::per_second, Tone::leader, false, tr("Leader elections. Each one briefly interrupts the partition's clients.")},
       {Metric::failed_produce, "FailedProduceRequestsPerSec", Unit::per_second, Tone::loss, true, tr("Writes that a broker failed to append to its log. Each attempt counts. Pending writes do not count.")},
-      {Metric::produce_p50, "request latency p50", Unit::duration, Tone::packet_produce, false, tr("Median time from a batch's first record to the response.")},
-      {Metric::produce_p99, "request latency p99", Unit::duration, Tone::packet_produce, true, tr("99th percentile of the time from a batch's first record to the response.")},
+      {Metric::produce_p50, "request latency p50", Unit::duration, Tone::acks_all, false, tr("Median time from a batch's first record to the response.")},
+      {Metric::produce_p99, "request latency p99", Unit::duration, Tone::acks_all, true, tr("99th percentile of the time from a batch's first record to the response.")},
       {Metric::consumer_lag, "records-lag", Unit::number, Tone::packet_consume, true, tr("Total lag of all groups, in records after the committed offsets.")},
       {Metric::follower_lag, "MaxLag", Unit::number, Tone::in_sync, false, tr("Largest follower lag, in records.")},
   };

@@ -23,8 +23,8 @@ NextLine::NextLine(QWidget* parent) : QPushButton(parent) {
   });
 }
 
-QSize NextLine::sizeHint() const { return {scaled(300), scaled(19)}; }
-QSize NextLine::minimumSizeHint() const { return {scaled(80), scaled(19)}; }
+QSize NextLine::sizeHint() const { return {scaled(300), std::max(scaled(19), fontInfo().pixelSize() * 19 / 13)}; }
+QSize NextLine::minimumSizeHint() const { return {scaled(80), sizeHint().height()}; }
 
 void NextLine::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   snapshot_ = snapshot;

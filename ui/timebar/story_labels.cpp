@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/api/story_notes.h"
 #include "core/base/sort.h"
 #include "ui/shared/style.h"
 #include "ui/timebar/story_text.h"
@@ -18,30 +19,8 @@ constexpr double kLabelGap = 6;
 /// No more labels than this could fit, so the others are not even worded.
 constexpr std::size_t kLabelsTried = 40;
 /// Only the most important markers may ask a neighbour to move its label.
-constexpr std::size_t kLabelsRetried = 10;
+constexpr std::ptrdiff_t kLabelsRetried = 10;
 constexpr std::size_t kNotesInLabel = 3;
-
-/// Routine actions, such as starting a client, give way to failures and their damage.
-int importanceOf(const history::Note& note) {
-  switch (note.kind) {
-    case EventKind::records_lost:
-      return 7;
-    case EventKind::leader_none:
-    case EventKind::leader_unclean:
-      return note.is_action ? 8 : 6;
-    case EventKind::broker_fenced:
-    case EventKind::leader_changed:
-      return note.is_action ? 8 : 4;
-    case EventKind::broker_registered:
-    case EventKind::broker_unfenced:
-    case EventKind::client_started:
-    case EventKind::client_stopped:
-    case EventKind::topic_created:
-      return note.is_action ? 3 : 1;
-    default:
-      return note.is_action ? 8 : note.tone >= EventTone::trouble ? 2 : 1;
-  }
-}
 
 std::vector<StoryMarker> gatherMarkers(const StoryRows& story, const TimeAxis& axis) {
   std::vector<StoryMarker> markers;
@@ -54,33 +33,47 @@ std::vector<StoryMarker> gatherMarkers(const StoryRows& story, const TimeAxis& a
     markers.back().notes.push_back(note);
   }
   for (StoryMarker& marker : markers)
-    stable_sort(marker.notes, [](const history::Note* a, const history::Note* b) { return importanceOf(*a) > importanceOf(*b); });
+    stable_sort(marker.notes, [](const history::Note* a, const history::Note* b) {
+      return history::importance_of(*a) > history::importance_of(*b);
+    });
   return markers;
 }
+
+/// A label that is `aside` stands next to the one that covers its marker. Its time tells which marker it belongs to.
+enum class LabelForm : std::uint8_t { full, shortest, aside };
 
 class LabelPlacer {
  public:
   LabelPlacer(const std::vector<StoryMarker>& markers, const StorySubject& subject, const QRectF& area, int rows, const QFont& font)
       : markers_(markers), subject_(subject), area_(area), rows_(rows), font_(font) {}
 
-  /// Labels the marker with its first `count` notes, if there is room. Otherwise it stays as it is.
-  bool place(StoryMarker& marker, std::size_t count) const {
+  /// Labels the marker with its first `count` kinds of notes, if there is room. Otherwise it stays as it is.
+  bool place(StoryMarker& marker, std::size_t count, LabelForm form = LabelForm::full) const {
+    const bool with_time = form != LabelForm::shortest;
     const QFontMetricsF metrics(labelFont(font_, marker));
     const Time at = marker.notes.front()->at;
     QStringList parts;
+    std::vector<const history::Note*> rest = marker.notes;
     for (std::size_t i = 0; i < count; ++i) {
       // The label has one time, which must be true of all that it names.
-      if (std::abs((marker.notes[i]->at - at).us) >= secs(1).us) return false;
-      parts << metrics.elidedText(StoryText::label(*marker.notes[i], subject_), Qt::ElideRight, scaled(kWordsWidthMax));
+      if (rest.empty() || std::abs((rest.front()->at - at).us) >= secs(1).us) return false;
+      const QString label = StoryText::label(history::take_shared_note(rest), subject_);
+      parts << metrics.elidedText(label, Qt::ElideRight, scaled(kWordsWidthMax));
     }
     QString words = parts.join(QStringLiteral(" \u00B7 "));
-    if (marker.notes.size() > count) words += QStringLiteral(" (+%1)").arg(marker.notes.size() - count);
-    const QString time = StoryText::wholeSeconds(at) + QStringLiteral(" \u00B7");
+    if (!rest.empty() && with_time) words += QStringLiteral(" (+%1)").arg(rest.size());
+    const QString time = with_time ? StoryText::wholeSeconds(at) + QStringLiteral(" \u00B7") : QString();
     const double width =
         std::ceil(QFontMetricsF(font_).horizontalAdvance(time) + metrics.horizontalAdvance(words) + 3 * kLabelPadding);
     const double height = area_.height() / rows_;
     QRectF best;
-    for (const double left : {marker.x, marker.x - width}) {
+    std::vector<double> lefts{marker.x, marker.x - width};
+    for (const StoryMarker& other : markers_) {
+      if (form != LabelForm::aside || other.rect.isEmpty() || marker.x < other.rect.left() || marker.x > other.rect.right())
+        continue;
+      lefts.push_back(marker.x < other.x ? other.rect.left() - kLabelGap - width : other.rect.right() + kLabelGap);
+    }
+    for (const double left : lefts) {
       for (int row = 0; row < rows_; ++row) {
         const QRectF rect(left, area_.top() + row * height, width, height);
         if (isFree(rect, marker) && (best.isEmpty() || costOf(rect, marker) < costOf(best, marker))) best = rect;
@@ -99,7 +92,7 @@ class LabelPlacer {
     int cost = 0;
     for (const StoryMarker& other : markers_) {
       if (&other == &own || !other.rect.isEmpty() || other.x < rect.left() || other.x > rect.right()) continue;
-      const int importance = importanceOf(*other.notes.front());
+      const int importance = history::importance_of(*other.notes.front());
       cost += rect.top() > area_.top() ? 1 : 1 + importance * importance;
     }
     return cost;
@@ -113,8 +106,8 @@ class LabelPlacer {
     return std::none_of(markers_.begin(), markers_.end(), [&](const StoryMarker& other) {
       if (&other == &own || other.rect.isEmpty()) return false;
       return other.rect.adjusted(-kLabelGap, 1, kLabelGap, -1).intersects(rect) ||
-             stemOf(other.x, other.rect).adjusted(0, 0, 0, -1).intersects(rect) ||
-             stemOf(own.x, rect).adjusted(0, 0, 0, -1).intersects(other.rect);
+             (hasStem(other.x, other.rect) && stemOf(other.x, other.rect).adjusted(0, 0, 0, -1).intersects(rect)) ||
+             (hasStem(own.x, rect) && stemOf(own.x, rect).adjusted(0, 0, 0, -1).intersects(other.rect));
     });
   }
 
@@ -131,7 +124,7 @@ void makeRoomFor(StoryMarker& marker, std::vector<StoryMarker>& markers, const L
     if (other.rect.isEmpty() || std::abs(other.x - marker.x) > scaled(kWordsWidthMax)) continue;
     const StoryMarker before = other;
     other.rect = {};
-    if (placer.place(marker, 1) && placer.place(other, 1)) return;
+    if (placer.place(marker, 1, LabelForm::shortest) && placer.place(other, 1, LabelForm::shortest)) return;
     marker = {marker.x, marker.notes, marker.is_forecast};
     other = before;
   }
@@ -161,12 +154,26 @@ std::vector<StoryMarker> placeMarkers(const StoryRows& story, const TimeAxis& ax
   for (StoryMarker& marker : markers)
     if (marker.is_forecast) order.push_back(&marker);
   stable_sort(order, [](const StoryMarker* a, const StoryMarker* b) {
-    return importanceOf(*a->notes.front()) > importanceOf(*b->notes.front());
+    return history::importance_of(*a->notes.front()) > history::importance_of(*b->notes.front());
   });
   order.resize(std::min(order.size(), kLabelsTried));
   const LabelPlacer placer(markers, story.subject(), area, rows, font);
-  for (std::size_t i = 0; i < order.size(); ++i)
-    if (!placer.place(*order[i], 1) && i < kLabelsRetried) makeRoomFor(*order[i], markers, placer);
+  // The decisive events get their shortest labels first, so that no detail of one takes the place of another.
+  const auto minor =
+      std::ranges::find_if(order, [](const StoryMarker* marker) { return !history::is_decisive(*marker->notes.front()); });
+  for (auto marker = order.begin(); marker != minor; ++marker)
+    if (!placer.place(**marker, 1, LabelForm::shortest) && marker - order.begin() < kLabelsRetried)
+      makeRoomFor(**marker, markers, placer);
+  for (auto marker = order.begin(); marker != minor; ++marker) placer.place(**marker, 1);
+  for (auto marker = order.begin(); marker != minor; ++marker)
+    if ((*marker)->rect.isEmpty()) placer.place(**marker, 1, LabelForm::aside);
+  for (auto marker = minor; marker != order.end(); ++marker) {
+    // Beside a decisive event that found no room, a minor label would seem to name it.
+    const bool misleads = std::any_of(order.begin(), minor, [&](const StoryMarker* other) {
+      return other->rect.isEmpty() && std::abs(other->x - (*marker)->x) < scaled(kWordsWidthMax) / 2;
+    });
+    if (!misleads) placer.place(**marker, 1);
+  }
   // What room is left goes to the notes that share a marker.
   for (StoryMarker* marker : order) {
     std::size_t count = std::min(marker->notes.size(), kNotesInLabel);

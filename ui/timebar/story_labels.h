@@ -28,7 +28,7 @@ struct StoryMarker {
   /// The most important first.
   std::vector<const history::Note*> notes;
   bool is_forecast = false;
-  /// One of its sides is at `x`. It is empty if the label found no room.
+  /// It is empty if the label found no room.
   QRectF rect{};
   QString time{};
   QString words{};
@@ -37,6 +37,8 @@ struct StoryMarker {
 /// The space between a label's sides and its text, and between its time and its words.
 inline constexpr double kLabelPadding = 4;
 
+/// Whether a side of the label is at its marker, so that a line joins them.
+inline bool hasStem(double x, const QRectF& label) { return label.left() == x || label.right() == x; }
 QFont labelFont(QFont font, const StoryMarker& marker);
 
 /// Labels get `rows` rows in `area`. Failures and losses are placed first, and newer ones before older ones. The result is ordered

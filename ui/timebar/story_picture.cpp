@@ -14,7 +14,6 @@ namespace hw::ui {
 namespace {
 
 constexpr int kMarkerHeight = 6;
-constexpr int kLabelRowHeight = 15;
 constexpr double kForecastOpacity = 0.4;
 /// Trouble stays visible however short it was.
 constexpr double kTroubleWidthMin = 2;
@@ -72,25 +71,26 @@ int StoryPicture::gutter() { return scaled(112); }
 
 int StoryPicture::scaleHeight() { return scaled(15); }
 
-int StoryPicture::rowHeight() { return scaled(18); }
+int StoryPicture::rowHeight() const { return scaled(large_ ? 52 : 18); }
 
-int StoryPicture::lanesBottom() const { return scaleHeight() + rows_.height() * rowHeight(); }
+int StoryPicture::lanesBottom() const { return scaleHeight() + std::max(scaled(kMarkerHeight), rows_.height() * rowHeight()); }
 
-int StoryPicture::height() const { return lanesBottom() + scaled(kMarkerHeight) + labelRows() * scaled(kLabelRowHeight); }
+int StoryPicture::height() const { return lanesBottom() + scaled(kMarkerHeight) + labelRows() * (font_.pixelSize() + scaled(3)); }
 
 QRectF StoryPicture::rowRect(std::size_t row) const {
   return {axis_.left, scaleHeight() + static_cast<double>(row) * rowHeight() + 1, axis_.right - axis_.left, rowHeight() - 2.0};
 }
 
-bool StoryPicture::setStory(const api::Snapshot& snapshot, const StorySubject& subject, int rows_max) {
+bool StoryPicture::setStory(const api::Snapshot& snapshot, const StorySubject& subject, int rows_max, bool with_forecast) {
   expanded_ = rows_max > 1;
-  if (!rows_.update(snapshot, subject, rows_max, axis_.last)) return false;
+  if (!rows_.update(snapshot, subject, rows_max, with_forecast ? axis_.last : Time{})) return false;
   invalidate();
   return true;
 }
 
-bool StoryPicture::setGeometry(const TimeAxis& axis, int width, const QFont& font) {
+bool StoryPicture::setGeometry(const TimeAxis& axis, int width, const QFont& font, bool large) {
   if (axis == axis_ && width == width_ && font == font_) return false;
+  large_ = large;
   axis_ = axis;
   width_ = width;
   font_ = font;
@@ -105,6 +105,7 @@ void StoryPicture::forget() {
 
 void StoryPicture::invalidate() {
   markers_.reset();
+  lane_texts_.clear();
   recorded_ = {};
 }
 
@@ -226,6 +227,8 @@ void StoryPicture::paintScale(QPainter& painter) const {
 }
 
 void StoryPicture::paintNames(QPainter& painter) const {
+  if (rows_.height() == 0)
+    return painter.fillRect(QRectF(axis_.left, lanesBottom() - 3, axis_.right - axis_.left, 3), toned(Tone::panel_border));
   const double half = scaled(4);
   const QPointF centre(kLabelPadding + half, scaleHeight() / 2.0 + 1);
   // The timeline grows upwards.
@@ -238,6 +241,7 @@ void StoryPicture::paintNames(QPainter& painter) const {
   };
   QFont bold = font_;
   bold.setBold(true);
+  bold.setPixelSize(scaled(12));
   painter.setFont(bold);
   const double left = centre.x() + half + kLabelPadding;
   write(QRectF(left, 0, gutter() - left - kLabelPadding, scaleHeight()), rows_.title());
@@ -305,7 +309,9 @@ void StoryPicture::paintSpanText(QPainter& painter, const StoryRow& row, const h
   const bool on_solid =
       span.state.kind == history::SpanKind::leader && room.left() + metrics.horizontalAdvance(*fits) / 2 < forecast_x;
   painter.setPen(toned(on_solid ? Tone::text_on_accent : from > rows_.recordedUntil() ? Tone::text_dim : Tone::text));
-  painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, *fits);
+  QRectF painted;
+  painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, *fits, &painted);
+  if (std::ranges::find(lane_texts_, painted) == lane_texts_.end()) lane_texts_.push_back(painted);
 }
 
 void StoryPicture::paintMarker(QPainter& painter, const StoryMarker& marker) const {
@@ -319,7 +325,7 @@ void StoryPicture::paintMarker(QPainter& painter, const StoryMarker& marker) con
   painter.drawPolygon(QPolygonF({QPointF(x, top), QPointF(x + half, base), QPointF(x - half, base)}));
   if (marker.rect.isEmpty()) return;
   painter.setPen(QPen(color, 1, marker.is_forecast ? Qt::DotLine : Qt::SolidLine));
-  painter.drawLine(QPointF(x, base), QPointF(x, marker.rect.bottom() - 2));
+  if (hasStem(marker.x, marker.rect)) painter.drawLine(QPointF(x, base), QPointF(x, marker.rect.bottom() - 2));
   constexpr int kFlags = Qt::AlignVCenter | Qt::TextDontClip;
   const QRectF inner = marker.rect.adjusted(kLabelPadding, -1, -kLabelPadding, -1);
   painter.setFont(font_);

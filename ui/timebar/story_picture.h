@@ -21,11 +21,11 @@ class StoryPicture {
   /// The width of the lanes' names, left of the axis.
   static int gutter();
   static int scaleHeight();
-  static int rowHeight();
+  int rowHeight() const;
 
-  /// Call these two in this order. They return whether it looks different now. `rows_max` 1 collapses it.
-  bool setGeometry(const TimeAxis& axis, int width, const QFont& font);
-  bool setStory(const api::Snapshot& snapshot, const StorySubject& subject, int rows_max);
+  /// Call these two in this order. They return whether it looks different now. `rows_max` 1 collapses it, and 0 hides the lanes.
+  bool setGeometry(const TimeAxis& axis, int width, const QFont& font, bool large);
+  bool setStory(const api::Snapshot& snapshot, const StorySubject& subject, int rows_max, bool with_forecast);
   /// The theme, the language or the text size has changed.
   void forget();
 
@@ -40,11 +40,13 @@ class StoryPicture {
 
   /// What is right of `end_x` is drawn as a forecast.
   void paint(QPainter& painter, int end_x);
+  /// Where the texts on the lanes were last painted.
+  const std::vector<QRectF>& laneTexts() const { return lane_texts_; }
+  int lanesBottom() const;
   /// How often the pixmaps were painted.
   int timesRendered() const { return times_rendered_; }
 
  private:
-  int lanesBottom() const;
   int labelRows() const { return expanded_ ? 2 : 1; }
   void invalidate();
   void render(QPainter& painter, bool as_forecast) const;
@@ -62,6 +64,8 @@ class StoryPicture {
 
   StoryRows rows_;
   bool expanded_ = false;
+  bool large_ = false;
+  mutable std::vector<QRectF> lane_texts_;
   TimeAxis axis_;
   int width_ = 0;
   QFont font_;

@@ -39,7 +39,7 @@ bool isAboutSubject(const history::Note& note, const StorySubject& subject) {
 }  // namespace
 
 bool StoryRows::update(const api::Snapshot& snapshot, const StorySubject& subject, int rows_max, Time last) {
-  const std::shared_ptr<const api::Future> future = drawnForecast(snapshot);
+  const std::shared_ptr<const api::Future> future = last > snapshot.time.end ? drawnForecast(snapshot) : nullptr;
   Key key{snapshot.time.story, future ? future->story : nullptr, future ? std::min(future->until, last) : Time{}, subject,
           rows_max};
   if (key == key_) return false;
@@ -83,14 +83,14 @@ void StoryRows::arrange(const api::Snapshot& snapshot, std::vector<history::Stor
   title_ = StoryText::title(subject_, snapshot);
   rows_.clear();
   for (history::StoryLane& lane : lanes) rows_.push_back({StoryText::laneName(lane, snapshot, names_topics), std::move(lane)});
-  const bool leaves_out = !others.empty();
+  const bool leaves_out = !others.empty() && key_.rows_max > 0;
   if (leaves_out) {
     StoryRow summary{StoryText::summaryName(others, !rows_.empty()), history::summary_lane(others)};
     for (const history::StoryLane& lane : others) summary.member_names.push_back(StoryText::laneName(lane, snapshot, names_topics));
     summary.members = std::move(others);
     rows_.push_back(std::move(summary));
   }
-  height_ = std::max(1, static_cast<int>(rows_.size()));
+  height_ = std::max(std::min(1, key_.rows_max), static_cast<int>(rows_.size()));
   if (collapsed) return;
   if (subject_.kind == StorySubject::Kind::brokers) broker_height_ = leaves_out ? std::max(height_, kLargeClusterRows) : height_;
   height_ = std::min(std::max(height_, broker_height_), key_.rows_max);

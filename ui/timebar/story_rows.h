@@ -32,10 +32,11 @@ struct StoryRow {
 
 class StoryRows {
  public:
-  /// `rows_max` 1 asks for the collapsed form. The forecast is cut at `last`. It returns whether anything has changed.
+  /// `rows_max` 1 asks for the collapsed form, and 0 for no rows. The forecast is cut at `last`.
+  /// It returns whether anything has changed.
   bool update(const api::Snapshot& snapshot, const StorySubject& subject, int rows_max, Time last);
   /// The next update rebuilds the rows, for example in another language.
-  void forget() { key_ = {}; }
+  void forget() { key_ = {}, broker_height_ = 1; }
 
   const std::vector<StoryRow>& rows() const { return rows_; }
   /// The rows to leave room for. Selecting a partition does not change it, so that the canvas stays in place under the pointer.

@@ -62,7 +62,7 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
   buttons->setSpacing(0);
   for (int i = 0; auto* b : {reverse_, back_, undo_, redo_}) {
     buttons->addWidget(b, i / 2, i % 2);
-    ++i;
+    buttons->setColumnMinimumWidth(i++ % 2, b->sizeHint().width());  // The track stays in place when a button appears.
   }
   buttons->setRowStretch(2, 1);
   row->addLayout(buttons);
@@ -137,6 +137,8 @@ void TimeBar::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   undo_->setEnabled(!time.undo.empty());
   redo_->setEnabled(!time.redo.empty());
   live_->setEnabled(!time.live && api::has(*snapshot, api::Capability::live));
+  reverse_->setVisible(!time.live || !api::has(*snapshot, api::Capability::live));
+  undo_->setVisible(time.acts > 0 || !time.live || time.branches.size() > 1);
   redo_->setVisible(redo_->isEnabled());
   live_->setVisible(live_->isEnabled());
   name(undo_, tr("Undo"), time.undo.empty() ? tr("There is no command to undo") : tr("Go to just before: %1").arg(text::qs(time.undo)));

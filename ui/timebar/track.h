@@ -3,7 +3,6 @@
 
 #include <QWidget>
 #include <memory>
-#include <optional>
 #include <vector>
 
 #include "core/api/snapshot.h"
@@ -31,12 +30,18 @@ class TimeTrack : public QWidget {
   // the brokers.
   void setSelection(const Selection& selection);
   void setRecordsPartition(TopicPartition partition);
-  /// The height that the timeline shares with the canvas. It decides whether the lanes are expanded, until the user does.
+  /// The height that the timeline shares with the canvas. It limits the number of lanes.
   void setRoom(int height);
   /// Keeps the user's choice. It may be null.
   void setSettings(QSettings* settings);
-  bool isExpanded() const;
+  bool isExpanded() const { return expanded_; }
   void setExpanded(bool expanded);
+  /// For a presentation: only the scale and the labels stay.
+  void setLanesHidden(bool hidden);
+  /// For a lesson about the lanes. It overrides the other two.
+  void setLanesLarge(bool large);
+  /// It takes effect with the next snapshot.
+  void setShowsForecast(bool shown) { shows_forecast_ = shown; }
   const StoryPicture& story() const { return picture_; }
   void restyle();
   QString tipAt(QPointF at) const;
@@ -97,7 +102,7 @@ class TimeTrack : public QWidget {
   /// Brings the story up to date, and schedules a repaint of what has moved.
   void refresh();
   /// The lanes' names and their title, where a click expands or collapses them.
-  bool isOnNames(QPointF at) const { return at.x() < StoryPicture::gutter() - 2 && at.y() < picture_.height() && picture_.markerAt(at) == nullptr; }
+  bool isOnNames(QPointF at) const { return !lanes_hidden_ && at.x() < StoryPicture::gutter() - 2 && at.y() < picture_.height() && picture_.markerAt(at) == nullptr; }
   int branchRows() const { return time().branches.size() > 1 ? static_cast<int>(lanes_.shown().size()) : 0; }
   void moveLane(int by);
   void describe();
@@ -123,8 +128,7 @@ class TimeTrack : public QWidget {
   TopicPartition records_partition_;
   QSettings* settings_ = nullptr;
   int room_ = 0;
-  std::optional<bool> expanded_choice_;
-  bool shown_expanded_ = false;
+  bool expanded_ = false, lanes_hidden_ = false, lanes_large_ = false, shows_forecast_ = true;
   /// What moves while the story stays the same, in pixels.
   struct Drawn {
     int now_x = 0;

@@ -19,10 +19,10 @@ void TimeTrack::paintEvent(QPaintEvent*) {
   painter.setRenderHint(QPainter::Antialiasing);
   for (const api::BranchView& b : time().branches)
     if (branchRows() > 0 && laneY(b.id) > 0) paintLane(painter, b);
+  paintNow(painter);
   // Last, so that no line runs through a name.
   for (const api::BranchView& b : time().branches)
     if (branchRows() > 0 && laneY(b.id) > 0) paintBranchName(painter, b);
-  paintNow(painter);
   paintHidden(painter);
   if (hasFocus()) {
     painter.setPen(QPen(toned(Tone::focus), 1.5));
@@ -116,13 +116,14 @@ void TimeTrack::paintNow(QPainter& painter) const {
   const double x = drawn_.now_x, top = StoryPicture::scaleHeight(), w = scaled(5);
   if (x < axis().left || x > width()) return;
   const QColor color = toned(time().live ? Tone::accent : Tone::notice);
-  // It leaves out the labels, whose text it would cross.
-  const double lanes = StoryPicture::rowHeight() * picture_.rows().height();
-  painter.fillRect(QRectF(x - 1, top, 2, lanes), color);
+  // It passes behind the texts on the lanes, and leaves out the labels below them.
+  QRegion line(drawn_.now_x - 1, StoryPicture::scaleHeight(), 2, picture_.lanesBottom() - StoryPicture::scaleHeight());
+  for (const QRectF& text : picture_.laneTexts()) line -= text.adjusted(-2, 2, 2, -1).toAlignedRect();
+  for (const QRect& part : line) painter.fillRect(part, color);
   painter.fillRect(QRectF(x - 1, picture_.height(), 2, branchRows() * laneHeight()), color);
   painter.setPen(Qt::NoPen);
   painter.setBrush(color);
-  painter.drawPolygon(QPolygonF({{x - w, top - w + 1}, {x + w, top - w + 1}, {x, top + 3}}));
+  painter.drawPolygon(QPolygonF({{x - w, top - 2}, {x + w, top - 2}, {x, top + 4}}));
 }
 
 }  // namespace hw::ui

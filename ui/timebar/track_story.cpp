@@ -11,8 +11,7 @@
 namespace hw::ui {
 namespace {
 
-/// Heights of the area that the timeline shares with the canvas: the least in which it expands by itself, and what each lane needs.
-constexpr int kRoomToExpand = 680;
+/// What each lane needs of the height that the timeline shares with the canvas.
 constexpr int kRoomPerLane = 110;
 constexpr int kLanesMin = 5;
 constexpr int kLanesMax = 10;
@@ -25,20 +24,24 @@ QString expandedSetting() { return QStringLiteral("window/lanes_expanded"); }
 
 void TimeTrack::setSettings(QSettings* settings) {
   settings_ = settings;
-  if (settings_ != nullptr && settings_->contains(expandedSetting()))
-    expanded_choice_ = settings_->value(expandedSetting()).toBool();
+  expanded_ = settings_ != nullptr && settings_->value(expandedSetting()).toBool();
   refresh();
 }
 
-bool TimeTrack::isExpanded() const { return expanded_choice_.value_or(room_ >= scaled(kRoomToExpand)); }
-
 void TimeTrack::setExpanded(bool expanded) {
-  expanded_choice_.reset();
-  // A choice that the window would make by itself is not kept, so that the lanes follow its size again.
-  if (expanded != isExpanded()) expanded_choice_ = expanded;
-  if (settings_ != nullptr && expanded_choice_) settings_->setValue(expandedSetting(), expanded);
-  if (settings_ != nullptr && !expanded_choice_) settings_->remove(expandedSetting());
+  expanded_ = expanded;
+  if (settings_ != nullptr) settings_->setValue(expandedSetting(), expanded);
   refresh();
+  emit expandedChanged();
+}
+
+void TimeTrack::setLanesHidden(bool hidden) {
+  lanes_hidden_ = hidden;
+  refresh();
+}
+
+void TimeTrack::setLanesLarge(bool large) {
+  if (std::exchange(lanes_large_, large) != large) restyle();
 }
 
 void TimeTrack::setRoom(int height) {
@@ -76,16 +79,15 @@ StorySubject TimeTrack::subject() const {
 
 void TimeTrack::refresh() {
   const int height_before = picture_.height();
-  const bool was_expanded = std::exchange(shown_expanded_, isExpanded());
-  const int rows_max = isExpanded() ? std::clamp(room_ / scaled(kRoomPerLane), kLanesMin, kLanesMax) : 1;
+  const int rows_all = std::clamp(room_ / scaled(kRoomPerLane), kLanesMin, kLanesMax);
+  const int rows_max = lanes_large_ ? kLanesMin : lanes_hidden_ ? 0 : expanded_ ? rows_all : 1;
   QFont lane_font = font();
-  lane_font.setPixelSize(scaled(12));
-  const bool other_geometry = picture_.setGeometry(axis(), width(), lane_font);
-  const bool other_story = picture_.setStory(*snapshot_, subject(), rows_max);
+  lane_font.setPixelSize(scaled(lanes_large_ ? 15 : 12));
+  const bool other_geometry = picture_.setGeometry(axis(), width(), lane_font, lanes_large_);
+  const bool other_story = picture_.setStory(*snapshot_, subject(), rows_max, shows_forecast_);
   if (picture_.height() != height_before) updateGeometry();
   followLanes();
   describe();
-  if (was_expanded != shown_expanded_) emit expandedChanged();
 
   const auto pixel = [this](Time at) {
     return static_cast<int>(std::clamp<double>(std::round(xOf(at)), -kPlayheadReach, width() * 2.0));

@@ -114,8 +114,8 @@ class TestClicks : public QObject {
       QCoreApplication::sendEvent(&rig.canvas, &help);
       return QToolTip::text();
     };
-    QVERIFY(said(0).contains(canvas::termMeaning(canvas::Term::list_leader).toHtmlEscaped()));
-    QVERIFY(said(4).contains(canvas::termMeaning(canvas::Term::high_watermark).toHtmlEscaped()));
+    QVERIFY(said(0).contains(canvas::termMeaning(canvas::Term::committed).toHtmlEscaped()));
+    QVERIFY(said(2).contains(canvas::termMeaning(canvas::Term::high_watermark).toHtmlEscaped()));
     QSignalSpy asked(&rig.canvas, &ClusterCanvas::wordsRequested);
     rig.click("legend/1");
     QCOMPARE(asked.size(), 1);
@@ -404,7 +404,7 @@ class TestClicks : public QObject {
     for (auto* bar : seen) {
       QVERIFY(!bar->accessibleName().isEmpty());
       const QStringList before = inSight();
-      QTest::mouseClick(bar, Qt::LeftButton, {}, bar->rect().bottomRight() - QPoint(3, 3));
+      QTest::mouseClick(bar, Qt::LeftButton, {}, bar->rect().bottomRight() - (bar->orientation() == Qt::Horizontal ? QPoint(30, 3) : QPoint(3, 30)));
       QVERIFY(bar->value() > 0);
       QVERIFY(inSight() != before);
       bar->setValue(bar->maximum());

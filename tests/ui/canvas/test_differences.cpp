@@ -161,7 +161,7 @@ class TestDifferences : public QObject {
     const auto b = with(*a, 0, 3, [](api::PartitionView& p) { leadBy(p, p.replicas[1].broker); });
     ClusterCanvas c;
     c.setShowSides(false);
-    c.setShowLegend(false);
+    c.setPresenting(true);
     c.resize(size);
     c.apply(a);
     const int none = marked(picture(c));

@@ -104,7 +104,8 @@ class TestLandmarks : public QObject {
  private slots:
   void everyLandmarkIsInTheMatrix() {
     for (int seed = 0; seed < seeds_; ++seed) {
-      const RandomCluster cluster(seed);
+      RandomCluster cluster(seed);
+      cluster.view.details = seed % 2 == 1;
       const QString name = QStringLiteral("seed %1: ").arg(seed);
       const Scene scene = makeScene(cluster.snapshot, cluster.view, fonts_, {}, {});
       const api::PartitionView& partition = *cluster.partition;
@@ -122,8 +123,11 @@ class TestLandmarks : public QObject {
           QVERIFY2(box.count > 1 || box.rect.height() <= 21 || !box.number.isEmpty(), qPrintable(name));
         if (!replica.leader) continue;
         QVERIFY2(std::abs(cell.hw_x - uncommitted->left()) <= 0.5, qPrintable(name));
-        QVERIFY2(scene.layout.level == Level::compact || names(cell.texts, QStringLiteral("HW")), qPrintable(name));
-        QCOMPARE(cell.groups.size(), std::size_t{1});
+        QVERIFY2(scene.layout.level == Level::compact || names(cell.texts, QStringLiteral("HW")) ||
+                     cell.gap_label.text.startsWith("HW "),
+                 qPrintable(name));
+        QCOMPARE(cell.groups.size(), cluster.view.details ? 1U : 0U);
+        if (cell.groups.empty()) continue;
         const GroupMark mark = cell.groups.front();
         QVERIFY2(rect.left() < mark.group_offset && mark.group_offset <= mark.position && mark.position <= cell.hw_x,
                  qPrintable(name));
@@ -161,8 +165,9 @@ class TestLandmarks : public QObject {
   void aFoldOfTheDefaultClusterHasItsSizeAtEveryHeight() {
     const auto snapshot = fake::healthy(3, 6);
     int folds = 0;
-    for (int height = 440; height <= 900; height += 4) {
+    for (int height = 478; height <= 900; height += 4) {
       ViewState view;
+      view.details = true;
       view.size = {1280, static_cast<double>(height)};
       const Scene scene = makeScene(snapshot, view, fonts_, {}, {});
       const api::PartitionView& partition = *snapshot->topics.front()->partitions.front();

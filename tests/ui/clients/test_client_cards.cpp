@@ -40,8 +40,10 @@ std::shared_ptr<api::Snapshot> snapshotAfter(const QString& scenario, bool with_
   return api::SnapshotBuilder().build(session.cluster().world(), {}, pace);
 }
 
-canvas::SideLayout cardsOf(const std::shared_ptr<api::Snapshot>& snapshot) {
-  return canvas::makeScene(snapshot, {.size = QSizeF(1280, 560)}, canvas::Fonts(QGuiApplication::font()), {}, {}).sides;
+canvas::SideLayout cardsOf(const std::shared_ptr<api::Snapshot>& snapshot, BrokerId pointed = kNoBroker) {
+  return canvas::makeScene(snapshot, {.size = QSizeF(1280, 560), .pointed = pointed}, canvas::Fonts(QGuiApplication::font()), {},
+                           {})
+      .sides;
 }
 
 constexpr const char* kOnlyTheLeaderRuns =
@@ -74,7 +76,7 @@ class TestClientCards : public QObject, private HandWindow {
 
   void theWhatIfCardCountsRecordsThatExistOnlyOnThatBroker() {
     const auto snapshot = snapshotAfter(kOnlyTheLeaderRuns, true);
-    const canvas::DiedCard card = cardsOf(snapshot).died;
+    const canvas::DiedCard card = cardsOf(snapshot, BrokerId{0}).died;
     HW_CARD_SAYS(card, "16 acked records exist only on broker 0");
     QVERIFY2(!wordsOf(card).contains(QRegularExpression("\\b0 (ack|lost)")), qPrintable(wordsOf(card)));
 

@@ -18,6 +18,8 @@
 #include "ui/shell/stage.h"
 #include "ui/shell/top_bar.h"
 #include "ui/shell/work.h"
+#include "ui/timebar/time_bar.h"
+#include "ui/timebar/track.h"
 
 namespace test_demos {
 
@@ -107,6 +109,8 @@ class TestDemos : public QObject, private HandWindow {
 
   void playToTheEnd(int frame_ms = 100) {
     QVERIFY(playsUntil(DemoState::paused, frame_ms));
+    show();
+    QVERIFY(std::ranges::none_of(window_->timeBar().track()->story().markers(), &StoryMarker::is_forecast));
     click(strip().button(Button::proceed));
     QVERIFY(playsUntil(DemoState::finished, frame_ms));
   }

@@ -108,7 +108,9 @@ class TestFirstScreen : public QObject, private HandWindow {
   }
 
   void thereAreAtMostFortyControls() {
-    open();
+    with_panels_ = false;
+    start(scenario::Session::article(), {.foresight = true});
+    pass(3000);
     QStringList controls;
     for (const QAction* menu : window_->menu()->actions()) controls << menu->text();
     for (const QWidget* widget : window_->findChildren<QWidget*>())
@@ -116,7 +118,8 @@ class TestFirstScreen : public QObject, private HandWindow {
                                                  widget->inherits("QTabBar") || qobject_cast<const TimeTrack*>(widget)))
         controls << widget->metaObject()->className() + widget->accessibleName();
     // A row of segments, such as acks 0 / 1 / all, is one control.
-    controls << canvas().controlIds().filter(QRegularExpression("/(power|kill|pause|lag|acks/0|min_isr/1|unclean)$|^add/"));
+    controls << canvas().controlIds().filter(
+        QRegularExpression("/(power|kill|pause|lag|acks/0|replication/1|min_isr/1|unclean)$|^add/"));
     qInfo("%d controls", static_cast<int>(controls.size()));
     // The button that copies the bootstrap servers is missing here, because this core has no ports.
     QVERIFY2(controls.size() + 1 <= 40, qPrintable(controls.join(", ")));
@@ -265,7 +268,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     for (const char* line : {"stop broker 0,1", "advance 5s", "kill broker 2", "advance 12s", "start broker 0", "advance 5s"})
       run(line);
     QCOMPARE(headline(), "Broker 0 running. 6 partitions still offline.");
-    window_->select(Selection::ofBroker(BrokerId{0}));
+    canvas().focusControl("broker/0");
     QTRY_VERIFY_WITH_TIMEOUT((settle(), textsIn("died").contains("0 more partitions offline")), tests::kPatienceMs);
   }
 
@@ -354,6 +357,7 @@ class TestFirstScreen : public QObject, private HandWindow {
   void theRecordsTableSortsFiltersAndPages() {
     open({1440, 900},
          tests::session({"cluster brokers=3", "topic create t partitions=1 replication=3", "advance 1s", "produce t-0 count=500"}));
+    window_->views().choose(Views::View::matrix);
     action("panel.records")->trigger();
     RecordsPanel& panel = window_->panels().records();
     const QAbstractItemModel& rows = *panel.table()->model();

@@ -37,6 +37,18 @@ class TestLessonRoutes : public LessonWindow {
     return holds();
   }
 
+  /// It is also true while the step asks nothing.
+  bool questionIsInSight() {
+    doWhatIsPosted();
+    bool asks = false;
+    for (const QLabel* label : page().findChildren<QLabel*>()) {
+      if (label->property("role") != "question" || !label->isVisible()) continue;
+      if (label->visibleRegion().boundingRect().height() == label->height()) return true;
+      asks = true;
+    }
+    return !asks;
+  }
+
  private slots:
   void initTestCase() {
     Theme::instance().setMode(ThemeMode::light);
@@ -83,6 +95,7 @@ class TestLessonRoutes : public LessonWindow {
           press(Qt::Key_PageDown);
         }
         breathe();
+        if (route != "page down") QVERIFY2(questionIsInSight(), name);
       }
       QVERIFY2(player().over(), name);
       QVERIFY2(complaints.isEmpty(), name);
@@ -91,6 +104,14 @@ class TestLessonRoutes : public LessonWindow {
       breathe();
     }
     window_->stage().leave();
+  }
+
+  void theForecastKeepsALaterAnswerToItself() {
+    startLesson("28-consumer-lag");
+    QVERIFY(forwardUntil([this] { return player().phase() == Phase::done; }));
+    pass(1000);
+    QVERIFY(shown().future && shown().future->coming.empty());
+    QVERIFY(!core_->latest()->future->coming.empty());
   }
 
   void anUndoneActionIsNotReplayed() {

@@ -85,6 +85,8 @@ void listMenu(const QWidget& menu, QStringList* out) {
 
 /// Everything that the window says, in a fixed order.
 QStringList everything(MainWindow& window) {
+  // A table behind another tab is brought up to date when it is shown.
+  for (auto* panel : window.findChildren<LivePanel*>()) panel->refreshNow();
   QStringList out{window.windowTitle()};
   for (const auto* w : window.findChildren<QWidget*>()) {
     // The arrows of a tab bar are Qt's own, and keep their names.
@@ -221,7 +223,7 @@ class TestLanguage : public QObject, private HandWindow {
 
     choose(QStringLiteral("zh_CN"));
     QVERIFY(menuTexts().contains(QStringLiteral("menu 退出(&Q)")));
-    QCOMPARE(dock("ledger")->windowTitle(), QStringLiteral("发送报告"));
+    QCOMPARE(dock("tables")->findChild<QTabBar*>()->tabText(5), QStringLiteral("发送报告"));
     QCOMPARE(window_->canvas().controlName(QStringLiteral("broker/1/kill")), QStringLiteral("强制终止 broker 1"));
     QVERIFY(logHas(QStringLiteral("Broker 0 已被强制终止")));
 
@@ -425,20 +427,18 @@ class TestLanguage : public QObject, private HandWindow {
     QTRY_COMPARE(dialog->error(), QStringLiteral("生產者「orders」已在執行中"));
   }
 
-  void isChosenInTheMenuAndKept() {
+  void isChosenInThePreferencesAndKept() {
     QTemporaryDir folder;
     QSettings settings(folder.filePath(QStringLiteral("s.ini")), QSettings::IniFormat);
     open(scenario::Session::article(), &settings);
     QSignalSpy changed(&Language::instance(), &Language::changed);
-    const auto entry = [&](const QString& code) {
-      return window_->menu()->findChild<QAction*>(QStringLiteral("language.") + code);
-    };
-    QVERIFY(entry(QStringLiteral("zh_CN")));
-    entry(QStringLiteral("zh_CN"))->trigger();
+    action("file.preferences")->trigger();
+    const auto languages = [&] { return window_->findChild<QDialog*>(QStringLiteral("Preferences"))->findChild<QComboBox*>(); };
+    languages()->setCurrentText(Language::ownName(QStringLiteral("zh_CN")));
     QTRY_COMPARE(changed.size(), 1);
     settle();
     QCOMPARE(Language::instance().name(), QStringLiteral("zh_CN"));
-    QVERIFY(entry(QStringLiteral("zh_CN"))->isChecked());
+    QCOMPARE(languages()->currentText(), Language::ownName(QStringLiteral("zh_CN")));
     // One set of menus is left, and its keys are not told twice.
     QSet<QString> keys;
     for (auto* a : window_->actions())

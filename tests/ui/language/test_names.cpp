@@ -236,10 +236,10 @@ class TestNames : public QObject, private HandWindow {
       return shown().what_if && !shown().what_if->rows.empty();
     };
     QVERIFY(QTest::qWaitFor(has_what_if, tests::kPatienceMs));
-    for (Dock* dock : window_->panels().docks()) {
-      window_->panels().raise(*dock->widget());
+    for (const Panels::Entry& entry : window_->panels().entries()) {
+      window_->panels().raise(*entry.panel);
       settle();
-      readWidgets(*dock);
+      readWidgets(*entry.panel->parentWidget());
     }
     verifyShown({kProducer, kGroup, kRack});
   }

@@ -126,10 +126,10 @@ class TestTexts : public QObject, private HandWindow {
 
   void ofEachPanel() {
     open(broken());
-    for (Dock* dock : window_->panels().docks()) {
-      window_->panels().raise(*dock->widget());
-      look(QStringLiteral("panel ") + dock->objectName(), {{1280, 720}, {1920, 1080}}, dock);
-      if (QTest::currentTestFailed()) qWarning() << dock->objectName();
+    for (const Panels::Entry& entry : window_->panels().entries()) {
+      window_->panels().raise(*entry.panel);
+      look(QStringLiteral("panel ") + entry.name, {{1280, 720}, {1920, 1080}}, entry.is_table ? window_->findChild<Dock*>("tables") : entry.panel->parentWidget());
+      if (QTest::currentTestFailed()) qWarning() << entry.name;
     }
   }
 

@@ -176,8 +176,8 @@ class TestLessons : public LessonWindow {
     QVERIFY(idle());
     QVERIFY2(!inspector->isVisible(), "in a narrow window the cluster needs its room");
     const auto* events = window_->findChild<QDockWidget*>(QStringLiteral("events"));
-    const auto* brokers = window_->findChild<QDockWidget*>(QStringLiteral("brokers"));
-    QVERIFY2(events && !events->isVisible() && brokers && brokers->isHidden(), "and in a low one, too");
+    const auto* console = window_->findChild<QDockWidget*>(QStringLiteral("console"));
+    QVERIFY2(events && !events->isVisible() && console && console->isHidden(), "and in a low one, too");
     QTRY_COMPARE(now()->topics.front()->partitions.size(), std::size_t{1});
     QTest::mouseClick(page().leaveButton(), Qt::LeftButton);
     QVERIFY(!panel().active());
@@ -186,7 +186,7 @@ class TestLessons : public LessonWindow {
     QVERIFY2(!inspector->isVisible(), "the list still stands beside the picture");
     window_->panels().toggleLessons();
     QVERIFY(inspector->isVisible());
-    QVERIFY2(!events->visibleRegion().isEmpty() && !brokers->isHidden() && brokers->visibleRegion().isEmpty(), "the tab that was in front is so again");
+    QVERIFY2(!events->visibleRegion().isEmpty() && !console->isHidden() && console->visibleRegion().isEmpty(), "the tab that was in front is so again");
     QVERIFY2(panel().farewell()->text().contains(QLatin1String("is restored")), qPrintable(panel().farewell()->text()));
     Language::instance().choose(QStringLiteral("zh_TW"));
     QVERIFY2(panel().farewell()->text().contains(QStringLiteral("課程已結束")), qPrintable(panel().farewell()->text()));

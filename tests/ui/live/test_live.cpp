@@ -151,6 +151,7 @@ class TestLive : public QObject, private HandWindow {
     open({"cluster brokers=3", "topic create test_repli assignment=0:1:2", "producer start orders topic=test_repli rate=20/s acks=all retries=0"});
     QVERIFY(becomes([](const Snapshot& s) { return orders_of(s).ledger.acked > 5; }));
     // Select the topic, set min.insync.replicas to 3 in the inspector, and stop a follower.
+    click("records/back");
     click("topic/test_repli");
     QSpinBox* spin = nullptr;
     const auto found = [&] {
@@ -270,7 +271,7 @@ class TestLive : public QObject, private HandWindow {
       const QStringList ids = window_->canvas().controlIds();
       QVERIFY(!ids.isEmpty());
       const QString id = ids[static_cast<int>(any(static_cast<std::uint64_t>(ids.size())))];
-      if (id.contains("add") || id.startsWith("packet")) continue;  // dialogs have their own tests
+      if (id.contains("add") || id.contains("replication") || id.startsWith("packet")) continue;  // dialogs have their own tests
       const QRectF at = control(id);
       if (!at.isEmpty()) QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, at.center().toPoint());
       QVERIFY(newPicture());

@@ -248,6 +248,7 @@ class TestRecords : public QObject, private HandWindow {
 
   void thereAndBack() {
     open(accident());
+    window_->views().choose(Views::View::matrix);
     const auto open_now = [&] { return canvas().recordsShown() == partition().id; };
     QTest::mouseDClick(&canvas(), Qt::LeftButton, {}, at("partition/orders-0"));
     QVERIFY(open_now());
@@ -403,3 +404,4 @@ HW_WINDOW_SUITE("ui.live.records", TestRecords)
 }  // namespace test_records
 
 #include "test_records.moc"
+#include "ui/shell/views.h"

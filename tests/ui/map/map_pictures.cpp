@@ -4,11 +4,11 @@
 #include <QElapsedTimer>
 #include <cstdio>
 
+#include "core/explain/recovery.h"
 #include "fake_snapshot.h"
 #include "painted_texts.h"
 #include "tests/ui/window_program.h"
 #include "ui/language/language.h"
-#include "ui/map/causes.h"
 #include "ui/map/cluster_map.h"
 #include "ui/shared/style.h"
 #include "ui/theme/theme.h"
@@ -46,7 +46,7 @@ int run(int argc, char** argv) {
   } sizes[] = {{12, 36}, {100, 10000}, {1000, 10000}, {1000, 200000}};
   for (const auto& [brokers, partitions] : sizes) {
     const auto snapshot = fake::big(brokers, partitions);
-    const double counting = took([&] { map::census(*snapshot); }), finding = took([&] { map::causes(*snapshot); });
+    const double counting = took([&] { map::census(*snapshot); }), finding = took([&] { hw::explain::recoveries_of(*snapshot); });
     for (const bool dark : {false, true}) {
       Theme::instance().setMode(dark ? ThemeMode::dark : ThemeMode::light);
       applyStyle(app, {});

@@ -1,4 +1,5 @@
 // The map of many brokers on the real core: its counts are the cluster's, what it says would help does help, and it is worked by mouse and keys.
+#include "core/explain/recovery.h"
 #include "tests/ui/hand_window.h"
 
 #include <QPushButton>
@@ -10,7 +11,6 @@
 #include "ui/docks/events_panel.h"
 #include "ui/docks/table_panel.h"
 #include "ui/docks/tables_view.h"
-#include "ui/map/causes.h"
 #include "ui/map/causes_panel.h"
 #include "ui/map/cluster_map.h"
 #include "ui/shared/text.h"
@@ -52,9 +52,9 @@ class TestMap : public QObject, private HandWindow {
   void anyIdsInAnyOrder() {
     const auto s = after({"cluster ids=2000000000,1,7", "topic create t assignment=2000000000:1", "advance 2s", "kill broker 2000000000", "kill broker 1", "advance 20s"}, {});
     window_->views().choose(Views::View::map);
-    const std::vector<map::Cause> all = map::causes(*s);
+    const std::vector<explain::Recovery> all = explain::recoveries_of(*s);
     QCOMPARE(all.size(), std::size_t{1});
-    QCOMPARE(all[0].trouble, explain::PartitionStatus::offline);
+    QCOMPARE(all[0].status, explain::PartitionStatus::offline);
     QCOMPARE(all[0].together.size(), std::size_t{1});
     QCOMPARE(map::census(*s).tiles.size(), std::size_t{3});
   }
@@ -87,21 +87,21 @@ class TestMap : public QObject, private HandWindow {
   void whatWouldHelpDoesHelp() {
     const auto s = after(kBroken, {});
     int seen = 0;
-    for (const map::Cause& cause : map::causes(*s)) {
-      if (cause.trouble == explain::PartitionStatus::under_replicated) continue;
+    for (const explain::Recovery& cause : explain::recoveries_of(*s)) {
+      if (cause.status == explain::PartitionStatus::under_replicated) continue;
       std::vector<TopicPartition> ill;
       for (const auto& t : s->topics)
         for (const auto& p : t->partitions)
-          if (!t->internal && explain::status_of(*p) == cause.trouble) ill.push_back(p->id);
+          if (!t->internal && explain::status_of(*p) == cause.status) ill.push_back(p->id);
       QCOMPARE(static_cast<int>(ill.size()), cause.partitions);
       const auto healed = [&](const std::vector<BrokerId>& by) {
         std::vector<std::string> acts;
         for (const BrokerId id : by) acts.push_back(back(id));
         acts.push_back("advance 40s");
         const auto now = after(kBroken, acts);
-        return static_cast<int>(std::count_if(ill.begin(), ill.end(), [&](TopicPartition id) { return works(*now, id, cause.trouble); }));
+        return static_cast<int>(std::count_if(ill.begin(), ill.end(), [&](TopicPartition id) { return works(*now, id, cause.status); }));
       };
-      for (const map::Return& one : cause.alone) QCOMPARE(healed({one.broker}), one.partitions);
+      for (const explain::BrokerReturn& one : cause.alone) QCOMPARE(healed({one.broker}), one.partitions);
       QVERIFY(cause.fewest);
       QCOMPARE(healed(cause.together), cause.partitions - cause.hopeless);
       for (std::size_t left_out = 0; cause.together.size() > 1 && left_out < cause.together.size(); ++left_out) {

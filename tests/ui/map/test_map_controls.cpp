@@ -1,4 +1,5 @@
 // The map's broker controls, clients, rack menus and wording, and Undo of actions that send several commands.
+#include "core/explain/client_targets.h"
 #include "tests/ui/hand_window.h"
 
 #include <QAccessible>
@@ -18,7 +19,6 @@
 #include "ui/map/broker_bar.h"
 #include "ui/map/causes_panel.h"
 #include "ui/map/client_list.h"
-#include "ui/map/client_targets.h"
 #include "ui/map/cluster_map.h"
 #include "ui/map/link_overlay.h"
 #include "ui/map/rack_title.h"
@@ -226,7 +226,7 @@ class TestMapControls : public QObject, private HandWindow {
     api::Snapshot snapshot = shown();
     for (api::AssignedPartition& assigned : snapshot.consumers[0].assigned)
       if (assigned.partition.partition.v == 0) assigned.read_replica = BrokerId{2};
-    const auto targets = map::targetsOf(snapshot, Selection::ofConsumer(snapshot.consumers[0].index));
+    const auto targets = explain::targets_of(snapshot, Selection::ofConsumer(snapshot.consumers[0].index).client);
     QVERIFY(targets.contains(BrokerId{2}) && !targets.contains(BrokerId{1}));
   }
 

@@ -392,9 +392,9 @@ class TestWindow : public QObject, private HandWindow {
       }
     };
     walk(window_->menu());
-    for (const char* word : {"New cluster…", "Open scenario…", "Save screenshot…", "Quit", "Create topic…", "Start producer…", "Start consumer…",
-                             "Light", "Dark", "System default", "Zoom in", "Controller traffic", "Internal topics",
-                             "Fold identical partitions", "Large text", "Full screen", "Keyboard shortcuts", "About Highwater", "Reset layout"})
+    for (const char* word : {"New cluster…", "Open…", "Save screenshot…", "Quit", "Create topic…", "Start producer…", "Start consumer…",
+                             "Preferences…", "Zoom in", "Controller traffic", "Internal topics",
+                             "Fold identical partitions", "Full screen", "Keyboard shortcuts", "About Highwater", "Reset layout"})
       QVERIFY2(words.contains(QString::fromUtf8(word)), word);
     QSet<QString> keys;
     for (auto* a : window_->findChildren<QAction*>())

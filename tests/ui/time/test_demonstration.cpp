@@ -180,7 +180,7 @@ class TestDemonstration : public QObject, private TimeWindow {
     const bool large = window_->presenter().largeText();
     window_->stage().enter();
     settle();
-    QVERIFY(window_->presenter().largeText() && shown().stops);
+    QVERIFY(window_->presenter().largeText() == large && shown().stops);
     QVERIFY(!window_->menu()->isVisible() && docks().isEmpty());
     run("kill broker 2");
     run("advance 12s");

@@ -52,6 +52,7 @@ class TestLanes : public QObject, private TimeWindow {
 
   void eachBrokerHasALaneWithItsForecast() {
     openAt({1440, 900});
+    clickNames();
     killAndLag();
     QCOMPARE(rowsAt(12),
              QStringList({"Broker 0: killed, not yet fenced", "Broker 1: running, leads 1 partition", "Broker 2: running"}));
@@ -77,6 +78,7 @@ class TestLanes : public QObject, private TimeWindow {
 
   void theLanesFollowTheViewAndTheSelection() {
     openAt({1440, 900});
+    clickNames();
     killAndLag();
     const int height = bar().height();
     window_->canvas().showRecords({TopicIndex{0}, PartitionIndex{0}});
@@ -90,7 +92,7 @@ class TestLanes : public QObject, private TimeWindow {
     QCOMPARE(bar().height(), height);
   }
 
-  void aSmallWindowCollapsesThemAndTheChoiceIsKept() {
+  void theyStartAsOneLaneAndTheChoiceIsKept() {
     const QTemporaryDir folder;
     QSettings settings(folder.filePath("settings.ini"), QSettings::IniFormat);
     openAt({1280, 720}, &settings);
@@ -109,11 +111,44 @@ class TestLanes : public QObject, private TimeWindow {
     settle();
     QCOMPARE(bar().height(), collapsed);
     window_->resize(1440, 900);
-    QTRY_VERIFY(track().isExpanded());
+    settle();
+    QCOMPARE(rows().rows().size(), 1U);
+  }
+
+  void actionsOfOneMomentShareALabel() {
+    openAt({1366, 768});
+    for (const char* line : {"advance 20s", "kill broker 1", "kill broker 2", "advance 1s"}) run(line);
+    QVERIFY(markerWith("Brokers 1, 2 killed") != nullptr);
+  }
+
+  void aLossKeepsItsLabelAmongMinorActions() {
+    openAt({1280, 720});
+    for (const char* line : {"advance 10s", "lag broker 1 20s", "lag broker 2 20s", "advance 4s", "kill broker 0", "advance 10s"})
+      run(line);
+    for (int i = 0; i < 8; ++i) {
+      run("set topic orders retention.ms=" + std::to_string(900000 + i));
+      run("advance 1500ms");
+    }
+    QVERIFY(markerWith("records lost") != nullptr && markerWith("Broker 0 killed") != nullptr);
+  }
+
+  void thePlayheadCrossesNoText() {
+    openAt({1366, 768});
+    for (const char* line : {"advance 20s", "kill broker 1", "advance 2s"}) run(line);
+    const QImage image = track().grab().toImage();
+    const int x = qRound(track().xOf(shown().now));
+    int passed = 0;
+    for (const QRectF& text : track().story().laneTexts()) {
+      if (x < text.left() || x > text.right()) continue;
+      ++passed;
+      QVERIFY(image.pixelColor(x, qRound(text.center().y())) != Theme::instance().color(Tone::accent));
+    }
+    QCOMPARE(passed, 1);
   }
 
   void aLargeClusterSaysHowManyBrokersAreLeftOut() {
     openAt({1440, 900}, nullptr, "cluster brokers=20");
+    clickNames();
     run("advance 2s");
     run("kill broker 17");
     run("advance 1s");
@@ -133,7 +168,7 @@ class TestLanes : public QObject, private TimeWindow {
       for (const StoryMarker& marker : track().story().markers()) {
         if (marker.rect.isEmpty()) continue;
         QVERIFY(QRectF(track().rect()).contains(marker.rect));
-        QVERIFY(marker.rect.left() == marker.x || marker.rect.right() == marker.x);
+        QVERIFY(hasStem(marker.x, marker.rect) || !marker.time.isEmpty());
         for (const QRectF& other : labels) QVERIFY(!other.intersects(marker.rect));
         labels.push_back(marker.rect);
       }

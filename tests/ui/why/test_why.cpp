@@ -41,10 +41,7 @@ class TestWhy : public QObject, private HandWindow {
     return nullptr;
   }
   void raise(const QString& dock) {
-    auto* d = window_->findChild<QDockWidget*>(dock);
-    QVERIFY2(d != nullptr, qPrintable(dock));
-    d->show();
-    d->raise();
+    action(qPrintable("panel." + dock))->trigger();
     settle();
   }
   QStringList said() {

@@ -10,7 +10,9 @@ namespace {
 
 constexpr double kBrokerButtonGap = 4;
 
-double wordButtonWidth(const QString& word, const Fonts& fonts) { return std::ceil(fonts.width(FontRole::small_bold, word)) + 14; }
+double wordButtonWidth(const QString& word, const Fonts& fonts) {
+  return std::ceil(fonts.width(FontRole::control_bold, word)) + 14;
+}
 
 double firstButtonWidth(const api::BrokerView& broker, const Fonts& fonts) {
   if (broker.state == api::BrokerState::paused) return wordButtonWidth(CanvasText::tr("Resume"), fonts);

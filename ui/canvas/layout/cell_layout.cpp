@@ -28,8 +28,13 @@ Icon stateIcon(ReplicaState s) {
 bool hasBottomLine(const QRectF& cell, const Fonts& f) { return cell.height() >= 2 * f.height(FontRole::small) + 22; }
 
 Tone stateTone(const CellLayout& c, const api::ReplicaView& r) {
-  if (givesNoAnswer(r)) return Tone::loss;
-  return c.state == ReplicaState::leader ? Tone::text_on_accent : c.lagging ? Tone::trouble : replicaTone(c.state);
+  if (givesNoAnswer(r)) return Tone::text_on_accent;
+  return explain::holds_up_commits(r.status()) ? Tone::trouble : replicaTone(c.state);
+}
+
+void placeBand(CellLayout& out, const api::ReplicaView& r, const QRectF& band) {
+  out.band_tone = givesNoAnswer(r) ? Tone::loss : out.state == ReplicaState::leader ? Tone::leader : Tone::trouble;
+  if (out.band_tone != Tone::trouble || out.lagging || out.state == ReplicaState::out_of_sync) out.band = band;
 }
 
 /// A leader keeps its crown until another is elected, dead or not.
@@ -48,7 +53,7 @@ QStringList endTexts(const api::ReplicaView& r) {
 
 // The longest pair of texts that fits in one line wins; the state comes before the log end.
 void placeTopLine(CellLayout& out, const api::ReplicaView& r, const Fonts& f, double x, double right, double y, double h, const CellNote& note) {
-  const FontRole role = out.state == ReplicaState::leader ? FontRole::small_bold : FontRole::small;
+  const FontRole role = out.band.isEmpty() ? FontRole::small : FontRole::small_bold;
   const QStringList states = cellStateTexts(r, note, !out.gap_label.text.contains(QLatin1Char(' '))), ends = note.details ? endTexts(r) : QStringList();
   const Tone tone = stateTone(out, r);
   for (const QString& s : states) {
@@ -138,11 +143,8 @@ TextLine restOfLine(CellLayout& out, const Fonts& f, double y, double h) {
   return rest;
 }
 
-/// The leader's line always has its name. Its number matters when it is held back.
-QStringList highWatermarkTexts(std::int64_t offset, bool with_number) {
-  const QString name = CanvasText::tr("HW");
-  if (!with_number) return {name};
-  return {CanvasText::tr("HW %1").arg(offsetText(offset)), CanvasText::tr("HW %1").arg(offsetEndText(offset)), name};
+QStringList highWatermarkTexts(std::int64_t offset) {
+  return {CanvasText::tr("HW %1").arg(offsetText(offset)), CanvasText::tr("HW %1").arg(offsetEndText(offset))};
 }
 
 QStringList keptTexts(const api::PartitionView& p, const api::ReplicaView& r, const api::LogLandmarks& marks) {
@@ -176,7 +178,7 @@ void describeRecords(LogLayout& log, const api::PartitionView& p, const api::Rep
 void placeLog(CellLayout& out, const api::PartitionView& p, const api::ReplicaView& r, const QRectF& bar, const OffsetScale& scale, const Fonts& f,
               const CellNote& note) {
   const api::LogLandmarks& marks = scale.landmarks;
-  out.log = layoutLog(r, scale, bar, note.alone_from, f);
+  out.log = layoutLog(r, scale, bar, scale.details ? note.alone_from : -1, f);
   describeRecords(out.log, p, r, f);
   const auto x = [&](std::int64_t offset) { return offset < 0 ? -1 : std::round(bar.left() + scale.axis.x(offset)); };
   const bool reference = p.replicas[marks.reference].broker == r.broker;
@@ -185,7 +187,7 @@ void placeLog(CellLayout& out, const api::PartitionView& p, const api::ReplicaVi
   if (reference || follows) out.hw_x = x(note.details && !reference ? r.hw.v : marks.high_watermark);
   if (reference)
     for (const api::GroupOffsets& g : marks.groups) out.groups.push_back({x(g.position.v), x(g.group_offset.v)});
-  const bool troubled = r.online && (note.lagging || !r.in_isr);
+  const bool troubled = explain::holds_up_commits(r.status()) || (r.online && !r.in_isr);
   const std::optional<FontRole> fitting = countFont(out.log.gap.height(), f);
   if (!troubled || !fitting) return;
   const FontRole font = fitting == FontRole::tiny ? FontRole::tiny : FontRole::small_bold;
@@ -207,7 +209,7 @@ void layoutCompact(CellLayout& out, const api::ReplicaView& r, const Fonts& f, b
   const QRectF c = out.rect;
   const double side = std::min(13.0 * f.scale(), c.height() - 4);
   const QRectF sign(c.left() + 5, c.center().y() - side / 2, side, side);
-  if (out.state == ReplicaState::leader) out.band = QRectF(c.left(), c.top(), side + 8, c.height());
+  placeBand(out, r, QRectF(c.left(), c.top(), side + 8, c.height()));
   placeStateSign(out, r, sign);
   const QString leo = offsetText(r.leo.v);
   const double w = f.width(FontRole::mono_tiny, leo);
@@ -235,10 +237,12 @@ QRectF barRect(const QRectF& c, Level level, const Fonts& f) {
   return {c.left() + pad, std::round(c.top() + top + (room - height) / 2), width, height};
 }
 
-OffsetScale offsetScale(const api::PartitionView& p, const QRectF& cell, Level level, const Fonts& f, std::vector<api::GroupOffsets> groups) {
+OffsetScale offsetScale(const api::PartitionView& p, const QRectF& cell, Level level, const Fonts& f, std::vector<api::GroupOffsets> groups, bool details) {
   const QRectF bar = barRect(cell, level, f);
   OffsetScale s;
   s.landmarks = api::landmarks_of(p, std::move(groups));
+  s.details = details;
+  if (!details) s.landmarks.groups.clear();
   s.numbered = level != Level::compact && bar.height() >= std::floor(numberedHeight(f));
   api::AxisRequest request = api::axis_request_of(p, s.landmarks);
   // A snapshot has only the records before each log end.
@@ -247,11 +251,13 @@ OffsetScale offsetScale(const api::PartitionView& p, const QRectF& cell, Level l
   request.record_width = level == Level::compact ? 5 : std::round(std::clamp(bar.width() / 18, 7.0, 14.0 * f.scale()));
   const QString widest_fold = s.landmarks.end < 1000 ? QStringLiteral("+000") : QStringLiteral("+000k");
   request.fold_width = level == Level::compact ? 12 : std::ceil(f.width(FontRole::small, widest_fold)) + 8;
+  // A wide fold leaves a few single records at the end of the log.
+  if (!details) request.fold_width = std::floor(bar.width() * 0.4);
   if (s.numbered) {
     api::AxisRequest large = request;
     const double wide = level == Level::close ? std::clamp(bar.width() / 9, 40 * f.scale(), 74 * f.scale()) : std::min(bar.width() / 11, 38 * f.scale());
     large.record_width = std::max(std::floor(wide), numberedRecordWidth(s.landmarks.end, FontRole::mono_tiny, f));
-    large.fold_width = std::max(request.fold_width + 4, std::min(std::floor(bar.width() / 5.5), 84 * f.scale()));
+    large.fold_width = std::max(details ? request.fold_width + 4 : 0, std::min(std::floor(bar.width() / 5.5), 84 * f.scale()));
     s.axis = api::OffsetAxis(large);
     // With too many landmarks for numbered records, the cell has small ones.
     s.numbered = s.axis.record_width() == large.record_width;
@@ -264,6 +270,7 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
                       const OffsetScale& scale, const Fonts& f, std::uint8_t differs, const CellNote& note) {
   CellLayout out;
   out.lagging = note.lagging;
+  out.details = scale.details;
   out.rect = cell;
   out.state = replicaState(r);
   QRectF bar = barRect(cell, level, f);
@@ -275,7 +282,7 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
   }
   const double line = f.height(FontRole::small);
   const double y = cell.top() + (hasBottomLine(cell, f) ? 3 : 2);
-  if (out.state == ReplicaState::leader) out.band = QRectF(cell.topLeft(), QPointF(cell.right(), 2 * y + line - cell.top()));
+  placeBand(out, r, QRectF(cell.topLeft(), QPointF(cell.right(), 2 * y + line - cell.top())));
   const double pad = padOf(cell);
   double x = cell.left() + pad;
   const double side = line - 2;
@@ -283,12 +290,10 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
   x += side + (cell.width() < 90 ? 3 : 5);
   const api::LogLandmarks& marks = scale.landmarks;
   const bool reference = p.replicas[marks.reference].broker == r.broker, two_lines = hasBottomLine(cell, f);
-  const bool held_back = reference && (r.leo.v - marks.high_watermark >= kHeldBack || note.alone_from >= 0);
   QStringList hw;
-  if (out.hw_x >= 0 && (reference || (note.details && two_lines)))
-    hw = highWatermarkTexts(reference ? marks.high_watermark : r.hw.v, held_back || note.details);
-  // In a low cell, a high watermark that is held back takes its room from the state.
-  const double hw_width = hw.isEmpty() || two_lines || !held_back ? 0 : f.width(FontRole::small_bold, hw.front()) + 10;
+  if (out.hw_x >= 0 && (reference || (note.details && two_lines))) hw = highWatermarkTexts(reference ? marks.high_watermark : r.hw.v);
+  // In a low cell, the high watermark takes its room from the state.
+  const double hw_width = hw.isEmpty() || two_lines ? 0 : f.width(FontRole::small_bold, hw.front()) + 10;
   placeTopLine(out, r, f, x, cell.right() - pad - (hw_width < cell.width() * 0.4 ? hw_width : 0), y, line, note);
   const bool has_state = !out.texts.empty();
   const double free_end = out.texts.size() > 1 ? out.texts.back().rect.left() - 6 : cell.right() - pad;
@@ -301,22 +306,27 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
     if (const double end_y = bar.top() - line - 4; end_y >= y + line + 6 && r.leo.v >= 0)
       restOfLine(out, f, end_y, line).place({{CanvasText::tr("log end %1").arg(offsetText(r.leo.v))}, FontRole::small, Tone::text_dim, bar.left() + scale.axis.x(r.leo.v), 1});
   }
-  const bool on_band = !out.band.isEmpty();
-  const Tone hw_tone = on_band ? Tone::text_on_accent : Tone::high_watermark;
-  if (note.alone_from >= 0 && has_state) {
-    // The count comes before the name of the high watermark. After it, it would read as its offset.
-    const std::int64_t n = r.leo.v - note.alone_from;
-    QStringList forms{CanvasText::tr("%1 only here").arg(countText(n))};
-    if (two_lines) forms.prepend(CanvasText::tr("%1 record(s) only here", nullptr, pluralOf(n)).arg(countText(n)));
-    const double from = out.texts.front().rect.right() + 3;
-    const double name = two_lines || hw.isEmpty() ? 0 : std::ceil(f.width(FontRole::small_bold, hw.back())) + 8;
-    for (QString& form : forms) form.prepend(QStringLiteral("· "));
-    TextLine beside(f, QRectF(from, y, free_end - name - from, line), out.texts);
-    beside.place({forms, FontRole::small, on_band ? Tone::text_on_accent : Tone::loss, from});
+  const bool on_solid = givesNoAnswer(r);
+  const Tone hw_tone = on_solid ? Tone::text_on_accent : Tone::high_watermark;
+  QStringList counts;
+  if (const std::int64_t n = r.leo.v - note.alone_from; note.alone_from >= 0) {
+    counts = {CanvasText::tr("%1 record(s) only here", nullptr, pluralOf(n)).arg(countText(n)), CanvasText::tr("%1 only here").arg(countText(n))};
+  } else if (const std::int64_t waiting = r.leo.v - marks.high_watermark; r.leader && marks.high_watermark >= 0 && note.commits_wait && waiting > 0) {
+    counts = {(cell.width() >= 250 * f.scale() ? CanvasText::tr("%1 uncommitted") : CanvasText::tr("%1 waiting")).arg(countText(waiting))};
+  }
+  if (const double from = has_state ? out.texts.front().rect.right() + std::max(6.0, hw_width + 4) : free_end; from < free_end) {
+    const Tone tone = on_solid ? Tone::text_on_accent : note.alone_from >= 0 ? Tone::loss : Tone::trouble;
+    TextLine(f, QRectF(from, y, free_end - from, line), out.texts).place({counts, FontRole::small_bold, tone, free_end, 1});
   }
   TextLine top = restOfLine(out, f, y, line);
-  if (!two_lines) top.place({hw, FontRole::small_bold, hw_tone, out.hw_x, 0.5});
-  if (note.alone_from < 0 && out.state == ReplicaState::offline && !note.details) top.place({keptTexts(p, r, marks), FontRole::small, Tone::text_dim, cell.right(), 1});
+  if (!two_lines && !hw.isEmpty() && top.place({hw, FontRole::small_bold, hw_tone, out.hw_x, 0.5}) < 0) {
+    // A narrow cell has the label on its committed records, or else without its number.
+    const QString text = f.first(FontRole::tiny, hw, out.hw_x - bar.left() - 6);
+    if (f.width(FontRole::tiny, text) + 6 <= out.hw_x - bar.left() && out.gap_label.text.isEmpty())
+      out.gap_label = textAt(f, FontRole::tiny, Tone::text, text, bar.left() + 3, bar.top(), bar.width(), bar.height());
+    else top.place({{CanvasText::tr("HW")}, FontRole::small_bold, hw_tone, out.hw_x, 0.5});
+  }
+  if (note.alone_from < 0 && out.state == ReplicaState::offline && !note.details && !on_solid) top.place({keptTexts(p, r, marks), FontRole::small, Tone::text_dim, cell.right(), 1});
   return out;
 }
 

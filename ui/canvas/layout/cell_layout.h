@@ -24,13 +24,14 @@ struct GroupMark {
 
 struct CellLayout {
   QRectF rect;
-  QRectF band;             // The filled part of a leader's cell. It is empty for a follower.
-  bool lagging = false;
+  QRectF band;             // The filled part of a leader's cell, and of a follower's that does not keep up.
+  Tone band_tone = Tone::leader;  // Tone::loss fills the band fully, and the other tones only tint it.
+  bool lagging = false, details = true;
   ReplicaState state = ReplicaState::in_sync;
   std::vector<TextBox> texts;  // The state comes first.
   std::vector<Glyph> glyphs;
   LogLayout log;
-  TextBox gap_label;       // Its text is empty if the gap has no label.
+  TextBox gap_label;       // The label of the gap, or of the high watermark in a narrow cell. Its text can be empty.
   double hw_x = -1;        // x of the high watermark; -1: it is unknown, or this replica is offline
   std::vector<GroupMark> groups;  // Only in the leader's cell.
 };
@@ -38,7 +39,8 @@ struct CellLayout {
 /// Where the log goes in a cell of this size.
 QRectF barRect(const QRectF& cell, Level level, const Fonts& fonts);
 /// The scale at rest for cells of this size.
-OffsetScale offsetScale(const api::PartitionView& p, const QRectF& cell, Level level, const Fonts& fonts, std::vector<api::GroupOffsets> groups = {});
+OffsetScale offsetScale(const api::PartitionView& p, const QRectF& cell, Level level, const Fonts& fonts, std::vector<api::GroupOffsets> groups = {},
+                        bool details = true);
 /// `differs`: in what the replica is another one on the other side (differences.h).
 CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, const QRectF& cell, Level level,
                       const OffsetScale& scale, const Fonts& fonts, std::uint8_t differs = 0, const CellNote& note = {});

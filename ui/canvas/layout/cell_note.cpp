@@ -2,22 +2,11 @@
 
 #include <algorithm>
 
-#include "core/api/log_landmarks.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
 namespace {
-
-std::int64_t firstOnlyHere(const api::PartitionView& partition, const api::ReplicaView& replica) {
-  for (const api::ReplicaView& other : partition.replicas) {
-    if (other.broker == replica.broker) continue;
-    if (other.leader || (!replica.leader && other.leo >= replica.leo)) return -1;
-    // A healthy follower has each record a few milliseconds later, which is not worth a warning.
-    if (replica.online && other.status() == api::ReplicaStatus::in_sync) return -1;
-  }
-  return api::first_on_leader_only(partition, api::landmarks_of(partition));
-}
 
 QStringList newLeaderTexts(const explain::LeaderChange& change) {
   if (change.from == change.to) return {CanvasText::tr("Leader again"), CanvasText::tr("Leader")};
@@ -42,9 +31,11 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
   CellNote note;
   note.details = view.details;
   note.lagging = replica.status() == api::ReplicaStatus::lagging;
+  note.commits_wait =
+      partition.under_min_isr || std::ranges::any_of(partition.replicas, explain::holds_up_commits, &api::ReplicaView::status);
   const api::BrokerView* broker = findBroker(snapshot, replica.broker);
   note.waits_to_register = replicaState(replica) == ReplicaState::offline && broker != nullptr && broker->previous_session_ends;
-  note.alone_from = firstOnlyHere(partition, replica);
+  note.alone_from = explain::first_offset_only_on(partition, replica);
   if (!view.changes) return note;
   // Events arrive after their snapshot, so a change counts only if the snapshot agrees with it.
   const auto leader = view.changes->leaders.find(partition.id);
@@ -60,7 +51,7 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
 QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note, bool with_lag) {
   if (replica.dir_offline)
     return {CanvasText::tr("Log directory offline"), CanvasText::tr("Disk offline"), CanvasText::tr("Offline")};
-  if (givesNoAnswer(replica)) return {CanvasText::tr("Leader, unreachable"), CanvasText::tr("Unreachable")};
+  if (givesNoAnswer(replica)) return {CanvasText::tr("Leader, unreachable"), CanvasText::tr("Unreachable"), CanvasText::tr("Down")};
   if (replica.status() == api::ReplicaStatus::offline_in_isr)
     return {CanvasText::tr("Offline, still in the ISR"), CanvasText::tr("Offline, in ISR"), CanvasText::tr("Offline")};
   if (note.waits_to_register) return {CanvasText::tr("Waiting to register"), CanvasText::tr("Starting")};
@@ -72,7 +63,7 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
       state = CanvasText::tr("In sync");
       break;
     case ReplicaState::out_of_sync:
-      state = CanvasText::tr("Out of sync");
+      state = replica.adding ? CanvasText::tr("Copying") : CanvasText::tr("Out of sync");
       break;
     case ReplicaState::unknown:
       return {CanvasText::tr("Unknown")};

@@ -142,6 +142,10 @@ QString controlName(const api::Snapshot& s, const Control& c) {
           nodeWord(node(c.target.client.producer), s));
     case ControlKind::died: return CanvasText::tr("If broker %1 died now").arg(b);
     case ControlKind::add_broker: return CanvasText::tr("Add a broker");
+    case ControlKind::add_topic: return CanvasText::tr("Create a topic");
+    case ControlKind::open_records: return CanvasText::tr("Show the records of %1").arg(selectionTitle(s, c.target));
+    case ControlKind::heartbeat: return CanvasText::tr("Heartbeats of broker %1").arg(b);
+    case ControlKind::replication: return CanvasText::tr("%1: replication factor %2").arg(selectionTitle(s, c.target)).arg(c.value);
     case ControlKind::min_isr: return CanvasText::tr("%1: min.insync.replicas=%2").arg(selectionTitle(s, c.target)).arg(c.value);
     case ControlKind::unclean: return CanvasText::tr("%1: unclean leader election").arg(selectionTitle(s, c.target));
     case ControlKind::add_producer: return CanvasText::tr("Start another producer");
@@ -167,11 +171,14 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       Html out = name + lineBreak() + CanvasText::tr("%1 since %2").arg(brokerStateWord(*v), clockText(v->state_since));
       if (!v->rack.empty())
         out += lineBreak() + CanvasText::tr("rack %1").arg(QString::fromStdString(v->rack));
-      if (brokerIsDown(*v) || v->state == api::BrokerState::paused)
-        out += lineBreak()
-            + CanvasText::tr("The controller fences a broker after %1 without a heartbeat.").arg(durationText(v->session_timeout));
       return out + brokerFaultsTip(*v);
     }
+    case ControlKind::heartbeat: {
+      const auto* v = findBroker(s, c.target.broker);
+      return name + lineBreak() + CanvasText::tr("The controller fences a broker after %1 without a heartbeat.").arg(durationText(v ? v->session_timeout : Duration{}))
+          + QStringLiteral(" ") + CanvasText::tr("It then elects new leaders from the ISRs.");
+    }
+    case ControlKind::replication: return name + lineBreak() + CanvasText::tr("Reassigns every partition. New replicas go to other racks first, and copy the leader's log.");
     case ControlKind::power:
       return name + lineBreak() + (c.on ? CanvasText::tr("The broker moves its leaders to other brokers, then shuts down.")
           : CanvasText::tr("The broker keeps its logs. Its replicas rejoin the ISR after they catch up."));
@@ -217,7 +224,7 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
                                                  "change is committed once a majority of the controllers has written it.")
           + lineBreak() + CanvasText::tr("Click to stop, kill or pause this controller.");
     case ControlKind::died: return name + lineBreak()
-        + CanvasText::tr("Calculated from the current state. Select another broker to see the impact of losing it.");
+        + CanvasText::tr("Calculated from the current state. Point at another broker to see the impact of losing it.");
     default: return name;
   }
 }

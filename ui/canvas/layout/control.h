@@ -12,8 +12,8 @@ namespace hw::ui::canvas {
 
 enum class ControlKind {
   broker, power, kill, pause, lag, topic, partition, cell, producer, acks, consumer, group, died, add_producer, add_consumer,
-  add_broker, min_isr, unclean, send_record,
-  controller, records_row, records_shares, records_head, records_gone, records_back
+  add_broker, add_topic, replication, min_isr, unclean, send_record, open_records,
+  controller, heartbeat, records_row, records_shares, records_head, records_gone, records_back
 };
 
 struct Control {
@@ -28,9 +28,12 @@ struct Control {
   bool enabled() const { return why == api::WhyNot::possible; }
   /// Reached by Tab; cells and headers are reached by arrows too.
   bool isButton() const {
-    return kind == ControlKind::power || kind == ControlKind::kill || kind == ControlKind::pause || kind == ControlKind::acks ||
-           kind == ControlKind::add_producer || kind == ControlKind::add_consumer || kind == ControlKind::records_back ||
-           kind == ControlKind::add_broker || kind == ControlKind::min_isr || kind == ControlKind::unclean || kind == ControlKind::send_record;
+    return kind == ControlKind::power || kind == ControlKind::kill || kind == ControlKind::pause || kind == ControlKind::acks || kind == ControlKind::records_back ||
+           (kind >= ControlKind::add_producer && kind <= ControlKind::open_records);
+  }
+  /// One of several values of a setting.
+  bool isSegment() const {
+    return kind == ControlKind::acks || kind == ControlKind::min_isr || kind == ControlKind::replication;
   }
 };
 

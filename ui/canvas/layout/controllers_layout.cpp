@@ -1,6 +1,7 @@
 #include "ui/canvas/layout/controllers_layout.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "ui/shared/words.h"
 
@@ -106,7 +107,7 @@ void addVerdict(ControllersLayout& out, const LaneVerdict& verdict, const QRectF
   const double room = lane.right() - x - kBetween;
   if (room <= 40) return;
   const QString text = f.first(FontRole::body_bold, verdict.words, room);
-  if (!text.isEmpty()) out.verdict = textAt(f, FontRole::body_bold, verdict.tone, text, x + kBetween, lane.top() + 2, room, lane.height() - 4);
+  if (!text.isEmpty()) out.texts.push_back(textAt(f, FontRole::body_bold, verdict.tone, text, x + kBetween, lane.top() + 2, room, lane.height() - 4));
 }
 
 ControllersLayout layoutZookeeper(const api::Snapshot& s, const QRectF& lane, const Fonts& f) {
@@ -122,12 +123,9 @@ ControllersLayout layoutZookeeper(const api::Snapshot& s, const QRectF& lane, co
   return out;
 }
 
-}  // namespace
-
-ControllersLayout layoutControllers(const api::Snapshot& s, const QRectF& lane, const Fonts& f) {
-  if (!lane.isEmpty() && s.zookeeper) return layoutZookeeper(s, lane, f);
+ControllersLayout layoutQuorum(const api::Snapshot& s, const QRectF& lane, const Fonts& f) {
   ControllersLayout out;
-  if (lane.isEmpty() || s.controllers.empty()) return out;
+  if (s.controllers.empty()) return out;
   const QString title = CanvasText::tr("Controllers");
   double wanted = f.width(FontRole::body_bold, title) + kBetween;
   for (const api::ControllerView& c : s.controllers)
@@ -135,8 +133,7 @@ ControllersLayout layoutControllers(const api::Snapshot& s, const QRectF& lane, 
   const bool in_full = wanted < lane.width() * 0.75;
   double x = lane.left();
   const double h = lane.height() - 4;
-  out.title = textAt(f, FontRole::body_bold, Tone::text_dim, title, x, lane.top() + 2, lane.width(), h);
-  x = out.title.rect.right() + kBetween;
+  x = out.texts.emplace_back(textAt(f, FontRole::body_bold, Tone::text, title, x, lane.top() + 2, lane.width(), h)).rect.right() + kBetween;
   for (const api::ControllerView& c : s.controllers) {
     ControllerBox box;
     box.id = c.id;
@@ -156,6 +153,45 @@ ControllersLayout layoutControllers(const api::Snapshot& s, const QRectF& lane, 
     out.boxes.push_back(std::move(box));
   }
   addVerdict(out, laneVerdict(s), lane, x, f);
+  return out;
+}
+
+QStringList heartbeatTexts(const api::Snapshot& s, const api::BrokerView& b, const explain::Heartbeat& heartbeat) {
+  using State = explain::Heartbeat::State;
+  if (heartbeat.state == State::arriving) return {CanvasText::tr("heartbeat")};
+  if (heartbeat.state == State::fenced) return {s.zookeeper ? CanvasText::tr("no session") : CanvasText::tr("fenced")};
+  if (heartbeat.state != State::missing) return {CanvasText::tr("not checked")};
+  const QString part = CanvasText::tr("%1 of %2").arg(std::lround(heartbeat.silence.seconds())).arg(durationText(b.session_timeout));
+  return {CanvasText::tr("%1 since the last heartbeat").arg(part), CanvasText::tr("No heartbeat for %1").arg(part), CanvasText::tr("Silent %1").arg(part), part};
+}
+
+void addHeartbeat(ControllersLayout& out, const api::Snapshot& s, const Layout& l, int column, const Fonts& f) {
+  const api::BrokerView& b = *s.brokers[static_cast<std::size_t>(column)];
+  const explain::Heartbeat heartbeat = explain::heartbeat_of(s, b);
+  const QRectF room(l.columnX(column), l.heartbeats.top(), l.column_w, l.heartbeats.height());
+  if (room.left() < l.headers.left() || room.right() > l.headers.right()) return;
+  const bool missing = heartbeat.state == explain::Heartbeat::State::missing;
+  const FontRole font = missing ? FontRole::small_bold : FontRole::small;
+  const double side = std::min(room.width(), missing ? room.height() - 6 : f.height(font) - 4), gap = 5;
+  const QString text = f.first(font, heartbeatTexts(s, b, heartbeat), room.width() - side - gap);
+  const double text_width = f.width(font, text) + side + gap <= room.width() ? f.width(font, text) + gap : 0;
+  const QRectF glyph(room.center().x() - (side + text_width) / 2, room.center().y() - side / 2, side, side);
+  if (text_width > 0) out.texts.push_back(textAt(f, font, missing ? Tone::trouble : Tone::text_dim, text, glyph.right() + gap, room.top(), room.width(), room.height()));
+  const double x = std::round(room.center().x()), silence = heartbeat.silence.seconds() / b.session_timeout.seconds();
+  const bool beats = heartbeat.state == explain::Heartbeat::State::arriving && l.view.motion != nullptr && s.now - b.last_heartbeat < millis(400);
+  out.heartbeats.push_back({b.id, heartbeat.state, room, glyph, QLineF(x, l.strip.bottom(), x, l.headers.top()), std::round(silence * 90) / 90, beats});
+}
+
+}  // namespace
+
+ControllersLayout layoutControllers(const api::Snapshot& s, const Layout& l, const Fonts& f) {
+  const QRectF lane(QPointF(l.strip.left() + kBetween, l.strip.top() + 2), l.heartbeats.topRight());
+  ControllersLayout out = s.zookeeper ? layoutZookeeper(s, lane, f) : layoutQuorum(s, lane, f);
+  if (l.heartbeats.isEmpty()) return out;
+  const bool alone = out.boxes.empty();
+  out.texts.push_back(textAt(f, alone ? FontRole::body_bold : FontRole::small, alone ? Tone::text : Tone::text_dim, alone ? CanvasText::tr("Controller") : CanvasText::tr("Broker sessions"),
+                             lane.left(), l.heartbeats.top(), l.headers.left() - lane.left() + 4, l.heartbeats.height()));
+  for (int column = 0; column < l.columns(); ++column) addHeartbeat(out, s, l, column, f);
   return out;
 }
 

@@ -1,10 +1,11 @@
-// The lane of controllers over the brokers, where a cluster has several: which one leads, how far the others are, and what that means; or ZooKeeper,
-// where it is, and which broker is the controller. Pure geometry.
+// The strip above the brokers: the controller, a quorum or ZooKeeper, and each broker's heartbeat. Pure geometry.
 #pragma once
 
+#include <QLineF>
 #include <optional>
 #include <vector>
 
+#include "core/explain/heartbeats.h"
 #include "ui/canvas/layout/layout.h"
 
 namespace hw::ui::canvas {
@@ -17,16 +18,25 @@ struct ControllerBox {
   TextBox text, log;   // log: how far its copy of the metadata log goes
 };
 
+struct HeartbeatMark {
+  BrokerId broker;
+  explain::Heartbeat::State state = explain::Heartbeat::State::unknown;
+  QRectF rect, glyph;
+  QLineF stem;        // From the strip to the broker's header.
+  double silence = 0; // The part of the session timeout that has passed, from 0 to 1.
+  bool beats = false; // A heartbeat has just arrived.
+};
+
 struct ControllersLayout {
   std::vector<ControllerBox> boxes;
-  TextBox title;
-  TextBox verdict;  // what of the cluster's life depends on them now
+  std::vector<HeartbeatMark> heartbeats;
+  std::vector<TextBox> texts;
 
   /// Of kControllerNode the one that leads; null: nobody does.
   const ControllerBox* find(NodeId node, const api::Snapshot& snapshot) const;
 };
 
-ControllersLayout layoutControllers(const api::Snapshot& snapshot, const QRectF& lane, const Fonts& fonts);
+ControllersLayout layoutControllers(const api::Snapshot& snapshot, const Layout& layout, const Fonts& fonts);
 
 /// How a broker that is the controller is crowned, and one that only believes so; nothing: neither.
 std::optional<Tone> crownOf(const api::Snapshot& snapshot, const api::BrokerView& broker);

@@ -1,10 +1,10 @@
 #include "ui/canvas/layout/died_card.h"
 
 #include <algorithm>
-#include <tuple>
 
 #include "core/api/source.h"
 #include "core/explain/outlook.h"
+#include "core/explain/recovery.h"
 #include "ui/shared/other_failures.h"
 
 namespace hw::ui::canvas {
@@ -17,11 +17,12 @@ struct DiedLine {
   bool bad = false;
 };
 
-BrokerId brokerOfCard(const api::Snapshot& snapshot, const Selection& selection) {
+BrokerId brokerOfCard(const api::Snapshot& snapshot, const ViewState& view, const Selection& selection) {
   using Kind = Selection::Kind;
   const bool names_broker = selection.kind == Kind::broker || selection.kind == Kind::replica || selection.kind == Kind::record;
-  const api::BrokerView* selected = names_broker ? findBroker(snapshot, selection.broker) : nullptr;
-  return selected && !brokerIsDown(*selected) ? selected->id : worstToLose(snapshot);
+  for (const BrokerId id : {view.pointed, view.details && names_broker ? selection.broker : kNoBroker})
+    if (const api::BrokerView* broker = findBroker(snapshot, id); broker && !brokerIsDown(*broker)) return id;
+  return view.details ? explain::worst_broker_to_lose(snapshot) : kNoBroker;
 }
 
 bool hasOutage(const api::Snapshot& snapshot) {
@@ -105,19 +106,16 @@ void placeLines(DiedCard& card, const std::vector<DiedLine>& lines, const QRectF
 
 }  // namespace
 
-DiedCard layoutDied(const api::Snapshot& snapshot, const Selection& selection, bool details, const QRectF& column,
+DiedCard layoutDied(const api::Snapshot& snapshot, const ViewState& view, const Selection& selection, const QRectF& column,
                     const Fonts& fonts) {
   DiedCard card;
-  card.broker = brokerOfCard(snapshot, selection);
+  card.broker = brokerOfCard(snapshot, view, selection);
   const api::BrokerView* broker = findBroker(snapshot, card.broker);
   if (!broker) return card;
   const api::IfDiedNow& died = broker->if_died;
-  card.bad = died.partitions_offline > 0 || died.partitions_under_min_isr > 0 || died.acked_records_lost > 0 ||
-             !otherFailures(died).isEmpty();
+  card.bad = explain::rank_of(died) != explain::FailureRank{};
   card.known = died.settled || card.bad;
   if (!card.known && !snapshot.what_if) return {};
-  // "Nothing more would happen" is no news in a healthy cluster, and no comfort in a broken one.
-  if (!card.bad && !details && selection.broker != card.broker) return {};
   card.already_bad = hasOutage(snapshot);
 
   std::vector<DiedLine> lines;
@@ -134,21 +132,6 @@ DiedCard layoutDied(const api::Snapshot& snapshot, const Selection& selection, b
   }
   placeLines(card, lines, column, fonts);
   return card;
-}
-
-BrokerId worstToLose(const api::Snapshot& snapshot) {
-  BrokerId worst{-1};
-  std::tuple<std::int64_t, qsizetype, std::int32_t, std::int32_t> highest{-1, 0, 0, 0};
-  for (const auto& broker : snapshot.brokers) {
-    if (brokerIsDown(*broker)) continue;
-    const api::IfDiedNow& died = broker->if_died;
-    const std::tuple cost{died.acked_records_lost + died.acked_only_there, otherFailures(died).size(), died.partitions_offline,
-                          died.partitions_under_min_isr};
-    if (cost <= highest) continue;
-    highest = cost;
-    worst = broker->id;
-  }
-  return worst;
 }
 
 }  // namespace hw::ui::canvas

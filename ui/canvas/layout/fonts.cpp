@@ -9,8 +9,8 @@
 
 namespace hw::ui::canvas {
 
-Fonts::Fonts(const QFont& base, double scale) : scale_(scale) {
-  const double px = std::clamp(static_cast<double>(QFontInfo(base).pixelSize()), 11.0, 18.0) * scale;
+Fonts::Fonts(const QFont& base, double scale, double enlargement) : scale_(scale * enlargement), control_scale_(scale) {
+  const double px = std::clamp(static_cast<double>(QFontInfo(base).pixelSize()), 11.0, 18.0) * scale_;
   const auto make = [&](double factor, int weight, bool mono) {
     QFont f = mono ? Theme::instance().mono() : base;
     f.setPixelSize(std::max(9, static_cast<int>(std::lround(px * factor))));
@@ -20,7 +20,8 @@ Fonts::Fonts(const QFont& base, double scale) : scale_(scale) {
   };
   fonts_ = {make(1.5, QFont::Bold, false),  make(1.25, QFont::Bold, false), make(1.05, QFont::Bold, false), make(1.0, QFont::Normal, false),
             make(1.0, QFont::Bold, false),  make(0.9, QFont::Normal, false),    make(0.9, QFont::Bold, false),
-            make(0.88, QFont::Normal, true),    make(0.78, QFont::Normal, true),    make(0.75, QFont::Normal, false)};
+            make(0.88, QFont::Normal, true),    make(0.78, QFont::Normal, true),    make(0.75, QFont::Normal, false),
+            make(0.9 / enlargement, QFont::Normal, false), make(0.9 / enlargement, QFont::Bold, false)};
   for (const QFont& f : fonts_) metrics_.emplace_back(f);
 }
 

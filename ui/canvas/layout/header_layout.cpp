@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "ui/canvas/layout/text_line.h"
 #include "ui/shared/coming.h"
 
 namespace hw::ui::canvas {
@@ -41,7 +42,7 @@ void crownAfterName(HeaderLayout& h, double end) {
 }
 
 void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left) {
-  const double pad = 12, button = 24 * f.scale();
+  const double pad = 12, button = 24 * f.controlScale();
   const double left = h.rect.left() + pad, right = h.rect.right() - pad;
   double y = h.rect.top() + 6;
   const double row = 26 * f.scale();
@@ -69,13 +70,13 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
   if (both) h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, (right - left) / 2, line));
   h.texts.push_back(textAt(f, FontRole::small_bold, brokerStateTone(b), state, x, y, both ? beside : right - x, line));
   if (!breakable(b)) return;
-  y += line + 3;
-  const double slider = 22 * f.scale();
+  y += line + 1;
+  const double slider = std::max(16 * f.controlScale(), f.height(FontRole::control));
   const QString label = CanvasText::tr("Lag");
-  h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, label, left, y, 60, slider));
-  const double value_w = f.width(FontRole::mono, QStringLiteral("+0000 ms")) ;
+  h.texts.push_back(textAt(f, FontRole::control, Tone::text_dim, label, left, y, 60, slider));
+  const double value_w = f.width(FontRole::mono, QStringLiteral("+000 ms")) + 1;
   if (lag.us > 0) h.texts.push_back(textEndingAt(f, FontRole::mono, Tone::trouble, QStringLiteral("+") + durationText(lag), right, y, value_w, slider));
-  const double x0 = left + f.width(FontRole::small, label) + 6;
+  const double x0 = left + f.width(FontRole::control, label) + 4;
   h.lag = QRectF(x0, y, right - value_w - 4 - x0, slider);
 }
 
@@ -106,13 +107,13 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
     h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, right - end, small));
   if (!breakable(b)) return;
   y += small + 3;
-  const double button = std::min(22 * f.scale(), (room - 4) / 2);
+  const double button = std::min(22 * f.controlScale(), (room - 4) / 2);
   h.buttons = placeBrokerButtons(b, QRectF(left, y, brokerButtonsWidth(b, f) <= room ? brokerButtonsWidth(b, f) + 0.01 : 2 * button + 4, button), f);
   const QString value = QStringLiteral("+") + durationText(lag);
   if (lag.us > 0 && right - h.buttons.kill.right() - 4 > f.width(FontRole::mono_tiny, value))
     h.texts.push_back(textEndingAt(f, FontRole::mono_tiny, Tone::trouble, value, right, y, room, button));
-  y += 24 * f.scale();
-  h.lag = QRectF(left, y, room, 20 * f.scale());
+  y += 23 * f.controlScale();
+  h.lag = QRectF(left - 4, y, room + 8, 15 * f.controlScale());
 }
 
 }  // namespace
@@ -143,6 +144,21 @@ HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMo
     h.state_glyph = QRectF(rect.left(), rect.bottom() - 9, rect.width(), 7);
   }
   return h;
+}
+
+void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right, const api::BrokerView& b, Duration limit, const Fonts& f) {
+  if (slider.isEmpty() || brokerIsDown(b)) return;
+  TextLine line(f, QRectF(slider.left(), slider.bottom(), right - slider.left(), f.height(FontRole::tiny)), texts);
+  if (b.replicas == b.leads) {
+    const QStringList forms{CanvasText::tr("No effect: it follows no leader"), CanvasText::tr("No effect: no followers"), CanvasText::tr("No effect")};
+    line.place({forms, FontRole::tiny, b.lag.us > 0 ? Tone::notice : Tone::text_dim, slider.left()});
+    return;
+  }
+  const QString mark = durationText(limit);
+  if (limit.us > 0 && limit < lagAt(1))
+    line.place({{CanvasText::tr("%1: leaves ISR").arg(mark), mark}, FontRole::tiny, Tone::text_dim, lagX(slider, limit) - f.width(FontRole::tiny, mark) / 2, 0, 6});
+  for (const Duration tick : kLagTicks)
+    line.place({{tick.us > 0 ? durationText(tick) : QStringLiteral("0")}, FontRole::tiny, Tone::text_dim, lagX(slider, tick), 0.5, 2});
 }
 
 Duration lagAt(double t) {

@@ -27,6 +27,10 @@ struct HeaderLayout {
 HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMode mode, const Fonts& fonts, Duration shown_lag,
                           int column, double column_step, std::optional<Duration> session_left = {}, std::optional<Tone> crown = {});
 
+inline constexpr Duration kLagTicks[] = {secs(0), secs(1), secs(10)};
+/// Labels the ticks and the mark at `limit` below the slider, or says why lag does nothing to this broker. Labels end at `right`.
+void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right, const api::BrokerView& b, Duration limit, const Fonts& fonts);
+
 /// The slider is not even: a tenth of a second needs as much room as ten seconds. t in 0..1 and back.
 Duration lagAt(double t);
 double lagPosition(Duration lag);

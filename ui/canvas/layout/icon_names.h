@@ -5,7 +5,7 @@ namespace hw::ui::canvas {
 
 enum class Icon {
   crown, power, kill, pause, play, snowflake, hourglass, scissors, tick, cross, warning, bang, circle, ring, diamond, plus, menu,
-  arrow_left, broken, swap, differs, question
+  arrow_left, broken, swap, differs, question, magnifier
 };
 
 }  // namespace hw::ui::canvas

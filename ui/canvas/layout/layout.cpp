@@ -13,30 +13,31 @@ namespace {
 
 constexpr double kMargin = 12;
 
-void placeSides(Layout& l, const Fonts& f) {
+void placeSides(Layout& l, const api::Snapshot& s, const Fonts& f) {
   const double w = l.view.size.width(), h = l.view.size.height();
   const double want = std::clamp(w * 0.155, 158.0 * f.scale(), 236.0 * f.scale());
-  // Many columns in a small window need the room more than the clients do.
-  const double side = w < 760 || (w < 1000 && l.columns() > 4) ? std::min(want, 150 * f.scale()) : want;
-  const double foot = l.view.legend && h > 360 ? 28 * f.scale() : 0;
+  // Many columns need the room more than the clients do.
+  const bool tight = w < 760 || (l.columns() > 4 && w < 440 + 112 * l.columns());
+  const double side = tight ? std::min(want, 150 * f.scale()) : l.columns() > 8 ? std::min(want, 200 * f.scale()) : want;
+  const double right = s.consumers.empty() && s.groups.empty() ? 0 : side;
+  const double foot = !l.view.presenting && h > 360 ? 28 * f.scale() : 0;
   // Out of sight they lie beyond the edges: what clients send still comes from there.
-  const double away = l.view.sides ? 0 : side + kMargin;
   const double side_h = h - kMargin - std::max(kMargin, foot + 6);
-  l.left = QRectF(kMargin - away, kMargin, side, side_h);
-  l.right = QRectF(w - kMargin - side + away, kMargin, side, side_h);
+  l.left = QRectF(l.view.sides ? kMargin : -side, kMargin, side, side_h);
+  l.right = QRectF(l.view.sides && right > 0 ? w - kMargin - right : w, kMargin, right, side_h);
   l.legend = foot > 0 ? QRectF(kMargin, h - foot - 2, w - 2 * kMargin, foot) : QRectF();
-  l.left_lane = std::clamp(w * 0.03, 22.0, 52.0);
-  l.right_lane = l.left_lane;
+  l.left_lane = l.view.details ? std::clamp(w * 0.03, 22.0, 52.0) : 14;
+  l.right_lane = std::max(l.left_lane, 22 * f.controlScale() + 2);
 }
 
 void placeColumns(Layout& l, const Fonts& f, double x0, double x1) {
   const int n = std::max(1, l.columns());
   const double room = x1 - x0;
-  const double full = std::max(186 * f.scale(), f.width(FontRole::body_bold, QStringLiteral("Broker 0  Stop  Kill")) + 62), small = 66 * f.scale();
+  const double full = std::max(186 * f.controlScale(), f.width(FontRole::body_bold, QStringLiteral("Broker 0  Stop  Kill")) + 62), small = 62 * f.controlScale();
   double gap = std::clamp(room / n * 0.05, 10.0, 24.0);
   double w = (room - gap * (n - 1)) / n;
   if (w < small) {
-    gap = n > 24 ? 2 : 8;
+    gap = n > 24 ? 2 : 6;
     w = (room - gap * (n - 1)) / n;
     if (n > 24 && w < 7) {
       gap = 1;
@@ -57,11 +58,10 @@ void placeColumns(Layout& l, const Fonts& f, double x0, double x1) {
   l.header_mode = w >= full ? HeaderMode::full : w >= small - 0.5 ? HeaderMode::compact : HeaderMode::tiny;
 }
 
-double headerHeight(const Layout& l, const Fonts& f) {
+double headerHeight(const Layout& l, double slider, const Fonts& f) {
   switch (l.header_mode) {
-    case HeaderMode::full: return 12 + 26 * f.scale() + f.height(FontRole::small) + 24 * f.scale() + 2;
-    case HeaderMode::compact: return 8 + f.height(FontRole::body_bold) + f.height(FontRole::small) + 24 * f.scale()
-        + 22 * f.scale() + 8;
+    case HeaderMode::full: return 8 + 26 * f.scale() + f.height(FontRole::small) + slider;
+    case HeaderMode::compact: return 8 + f.height(FontRole::body_bold) + f.height(FontRole::small) + 24 * f.controlScale() + slider;
     case HeaderMode::tiny: return 26 * f.scale();
   }
   return 0;
@@ -154,7 +154,7 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   if (!api::has(s, api::Capability::live)) l.view.sides = false;
   for (std::size_t i = 0; i < s.brokers.size(); ++i) l.column_of.emplace(s.brokers[i]->id.v, static_cast<int>(i));
   buildRows(l, s);
-  placeSides(l, f);
+  placeSides(l, s, f);
   // The gutter holds "Partition 12" and its replicas; crowded tables have only a number there.
   const bool crowded = l.rows.size() > 70;
   const double gutter = crowded ? 56 * f.scale() : std::ceil(rowLabelWidth(s, f)) + 6;
@@ -168,16 +168,19 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
     l.heading = QRectF(left, y - 3, x1 + 6 - left, std::ceil(28 * f.scale()));
     y = l.heading.bottom() + 5;
   }
-  if (view.show_control || !s.controllers.empty() || s.zookeeper) {
-    // A line for each of several controllers, and a small one below that tells of its log.
-    l.strip = QRectF(l.left.right() + 12, y, l.right.left() - l.left.right() - 24, (s.controllers.empty() ? 30 : 44) * f.scale());
-    y += l.strip.height() + 14;
+  // A line for each of several controllers, and a small one below that tells of its log.
+  const double quorum = std::ceil((s.zookeeper ? 32 : s.controllers.empty() ? 0 : 46) * f.scale());
+  const double heartbeats = api::has(s, api::Capability::internals) ? std::ceil(25 * f.scale()) : 0;
+  if (quorum + heartbeats > 0) {
+    l.strip = QRectF(l.left.right() + l.left_lane, std::ceil(y), x1 - l.left.right() - l.left_lane, quorum + heartbeats);
+    l.heartbeats = l.strip.adjusted(0, quorum, 0, 0);
+    y = l.strip.bottom() + (view.show_control ? 18 : 9);
   }
   y = std::ceil(y);
   l.notes_h = brokerNotesHeight(s, l.header_mode, f);
-  const double unused_buttons = !api::has(s, api::Capability::live) && l.header_mode != HeaderMode::tiny ? 24 * f.scale() : 0;
-  l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, f) - unused_buttons) + l.notes_h);
-  l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : view.show_control || !s.links.empty() ? 22 : 6);
+  const double slider = !api::has(s, api::Capability::live) ? 6 : 22 * f.controlScale() + (view.presenting ? 4 : f.height(FontRole::tiny));
+  l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, slider, f)) + l.notes_h);
+  l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : view.show_control || !s.links.empty() ? 22 : 2);
   const double bottom = (l.legend.isEmpty() ? view.size.height() - kMargin : l.legend.top() - 4) - (l.max_scroll_x > 0 ? 7 : 0);
   l.rows_area = QRectF(l.headers.left(), l.bus.bottom(), l.headers.width(), std::max(40.0, bottom - l.bus.bottom()));
   l.gutter = QRectF(l.left.right() + l.left_lane, l.rows_area.top(), gutter - 6, l.rows_area.height());

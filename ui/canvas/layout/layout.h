@@ -21,8 +21,11 @@ struct ViewState {
   double zoom = 1;
   double scroll_x = 0, scroll_y = 0;
   double left_scroll = 0, right_scroll = 0;
-  bool show_control = false, show_internal = false, fold = false, legend = true, sides = true;
-  bool details = false;           // Offsets, epochs and zero counters are shown even while nothing is wrong.
+  bool show_control = false, show_internal = false, fold = false, sides = true;
+  bool details = false;           // Adds epochs, group offsets, fetch traffic, fold sizes and zero counters.
+  bool presenting = false;
+  ConsumerIndex consumer{-1};     // The selected one, whose lag the records view draws large.
+  BrokerId pointed{-1};           // The broker under the pointer or the keyboard focus, whose what-if card is shown.
   std::shared_ptr<const explain::RecentChanges> changes;  // May be null.
   TopicPartition records;         // shown record by record in the place of the table; {-1,-1}: the table is
   std::int64_t records_from = -1; // first offset in sight; -1: the newest records, and on with them
@@ -44,9 +47,10 @@ struct Row {
 
 struct Layout {
   ViewState view;
-  QRectF left, right;      // side columns: producers, consumers
+  QRectF left, right;      // side columns: producers, consumers. Without consumers, the right one has no width.
   QRectF heading;          // The heading of the only topic, above the brokers. Several topics have theirs among the rows.
-  QRectF strip;            // the controller's strip, empty when not shown
+  QRectF strip;            // The controller or the quorum. It is empty if the source reports neither.
+  QRectF heartbeats;       // The lowest line of the strip.
   QRectF headers;          // the band of broker headers
   QRectF bus;              // the gap below them, where messages travel that belong to no partition
   QRectF rows_area;        // clip of the cells, without gutter

@@ -3,7 +3,6 @@
 #include <set>
 
 #include "core/api/source.h"
-#include "ui/canvas/layout/cell_note.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/shared/words.h"
@@ -28,14 +27,11 @@ QString termText(Term term) {
     case Term::lagging: return CanvasText::tr("lagging");
     case Term::position: return CanvasText::tr("consumer position");
     case Term::group_offset: return CanvasText::tr("group offset");
-    case Term::list_leader: return CanvasText::tr("leader");
-    case Term::list_in_isr: return CanvasText::tr("in the ISR");
-    case Term::list_out_of_isr: return CanvasText::tr("not in the ISR");
+    case Term::list_in_isr: return CanvasText::tr("replica in the ISR");
     case Term::missing: return CanvasText::tr("not fetched");
     case Term::folded: return CanvasText::tr("folded records");
     case Term::deleted: return CanvasText::tr("deleted");
     case Term::differs: return CanvasText::tr("differs from the other run");
-    case Term::producer: return CanvasText::tr("producer");
     case Term::committed: return CanvasText::tr("committed");
     case Term::alone: return CanvasText::tr("on one broker only");
     case Term::compacted: return CanvasText::tr("compacted away");
@@ -73,15 +69,12 @@ QString termMeaning(Term term) {
     case Term::lagging: return CanvasText::tr("The follower is still in the ISR, but is at least 1 s behind or held back that long. acks=all waits for it.");
     case Term::position: return CanvasText::tr("The offset of the next record that a consumer reads.");
     case Term::group_offset: return CanvasText::tr("The offset that a consumer group has committed. A new owner of the partition starts there.");
-    case Term::list_leader:
     case Term::list_in_isr:
-    case Term::list_out_of_isr:
       return CanvasText::tr("The replica list shows broker ids in order. The first is the preferred leader. An election chooses the first replica that is running and in the ISR.");
     case Term::missing: return CanvasText::tr("The leader has these records, and this replica does not.");
     case Term::folded: return CanvasText::tr("Several records in the same state, drawn as one box with their number.");
     case Term::deleted: return CanvasText::tr("These offsets are below the log start offset. Retention or DeleteRecords removed their records.");
     case Term::differs: return CanvasText::tr("This item differs between the two runs shown side by side.");
-    case Term::producer: return CanvasText::tr("The producer's records have this colour. Its acks setting determines when a write counts as successful.");
     case Term::committed: return CanvasText::tr("Every in-sync replica has the record, so consumers can read it.");
     case Term::alone: return CanvasText::tr("The record is lost if this broker is lost or another broker becomes the leader.");
     case Term::compacted: return CanvasText::tr("A newer record has the same key. Compaction keeps only the newest record of each key and does not change offsets.");
@@ -120,111 +113,73 @@ std::optional<api::Shared> sharedOf(Term term) {
 
 namespace {
 
-/// Entries in one line. `gap` stands between them.
-class Line {
- public:
-  Line(const QRectF& room, const Fonts& fonts, double gap) : room_(room), fonts_(fonts), gap_(gap), x_(room.left()) {}
-
-  /// False: there is no room.
-  bool add(Term term, double sign_w, const QString& text, ProducerIndex producer = ProducerIndex{-1}) {
-    const double w = sign_w + 5 + fonts_.width(FontRole::small, text), line = fonts_.height(FontRole::small), y = room_.center().y();
-    const double x = entries_.empty() ? x_ : x_ + gap_;
-    if (x + w > room_.right()) return false;
-    entries_.push_back({term, text, QRectF(x, y - 6, sign_w, 12), QRectF(x, y - line / 2, w, line), producer});
-    x_ = x + w;
-    return true;
+/// Centres as many of the terms in `room` as fit.
+std::vector<LegendEntry> legendOf(const std::vector<Term>& terms, const QRectF& room, const Fonts& f) {
+  constexpr std::size_t kEntriesMax = 6;
+  constexpr double kSign = 18, kGap = 16;
+  const double line = f.height(FontRole::small), y = room.center().y();
+  std::vector<LegendEntry> entries;
+  double x = room.left();
+  for (const Term term : terms) {
+    const double w = kSign + 5 + f.width(FontRole::small, termText(term));
+    if (x + w > room.right() || entries.size() == kEntriesMax) break;
+    entries.push_back({term, termText(term), QRectF(x, y - 6, kSign, 12), QRectF(x, y - line / 2, w, line)});
+    x += w + kGap;
   }
-  std::vector<LegendEntry> centred() {
-    const double dx = (room_.right() - x_) / 2;
-    for (LegendEntry& e : entries_) {
-      e.sign.translate(dx, 0);
-      e.rect.translate(dx, 0);
-    }
-    return std::move(entries_);
-  }
-  std::vector<LegendEntry> fromLeft() { return std::move(entries_); }
-
- private:
-  QRectF room_;
-  const Fonts& fonts_;
-  double gap_, x_;
-  std::vector<LegendEntry> entries_;
-};
+  for (LegendEntry& e : entries)
+    for (QRectF* rect : {&e.sign, &e.rect}) rect->translate((room.right() - x + kGap) / 2, 0);
+  return entries;
+}
 
 /// Adds the marks that only some partitions have. A mark that comes and goes with each record does not count.
-void addTermsInUse(const Scene& s, const api::PartitionView& p, const api::LogLandmarks& marks, std::set<Term>& out) {
+void addTermsInUse(const api::PartitionView& p, const api::LogLandmarks& marks, std::set<Term>& out) {
+  if (marks.end >= 0) out.insert({Term::committed, Term::uncommitted, Term::high_watermark, Term::folded});
   if (marks.start > 0) out.insert(Term::deleted);
+  if (p.compacted > 0) out.insert(Term::compacted);
   if (!marks.groups.empty()) out.insert({Term::position, Term::group_offset});
   int healthy = 0;
   for (const api::ReplicaView& r : p.replicas) {
-    const CellNote note = cellNoteOf(*s.snapshot, s.layout.view, p, r);
-    if (p.isr_known && !r.in_isr) out.insert(Term::list_out_of_isr);
-    if (r.leo.v >= 0 && (note.lagging || !r.online || !r.in_isr)) out.insert(Term::missing);
+    const bool keeps_up = r.status() == api::ReplicaStatus::leader || r.status() == api::ReplicaStatus::in_sync;
+    if (r.leo.v >= 0 && !keeps_up) out.insert(Term::missing);
     if (r.divergent_from.v >= 0) out.insert(Term::divergent);
-    if (r.epochs.size() > 1) out.insert(Term::epoch);
-    healthy += r.online && r.in_isr && !note.lagging;
+    if (!r.epochs.empty()) out.insert(Term::epoch);
+    healthy += keeps_up;
   }
   if (healthy <= 1 && p.replicas.size() > 1 && marks.end > 0) out.insert(Term::alone);
+}
+
+void addUsed(std::vector<Term>& terms, const std::set<Term>& used, std::initializer_list<Term> candidates) {
+  std::ranges::copy_if(candidates, std::back_inserter(terms), [&used](Term term) { return used.contains(term); });
 }
 
 }  // namespace
 
 std::vector<LegendEntry> tableLegend(const Scene& s, const Fonts& f) {
   const Layout& l = s.layout;
-  if (l.legend.isEmpty()) return {};
-  std::set<Term> used;
-  bool logs = false;
-  for (std::size_t i = 0; i < s.labels.size(); ++i) {
-    addTermsInUse(s, *partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(s.labels[i].row)]), s.scales[i].landmarks, used);
-    logs = logs || s.scales[i].landmarks.end >= 0;
-  }
+  std::set<Term> used{Term::list_in_isr};
+  for (std::size_t i = 0; i < s.labels.size(); ++i)
+    addTermsInUse(*partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(s.labels[i].row)]), s.scales[i].landmarks, used);
+  if (api::has(*s.snapshot, api::Capability::internals)) used.insert({Term::request, Term::answer});
   std::vector<Term> terms;
-  const auto add = [&](std::initializer_list<Term> some, bool always) {
-    for (const Term t : some)
-      if (always || used.contains(t)) terms.push_back(t);
-  };
-  add({Term::differs}, s.compared.all != nullptr);
+  if (s.compared.all != nullptr) terms.push_back(Term::differs);
   // Larger cells name their state.
-  const bool named = l.level == Level::close || l.level == Level::middle;
-  add({Term::leader, Term::in_sync, Term::out_of_sync, Term::offline}, !named);
-  if (named) {
-    add({Term::list_leader, Term::list_in_isr}, true);
-    add({Term::list_out_of_isr}, false);
-  }
-  if (logs) {
-    add({Term::committed, Term::uncommitted, Term::high_watermark}, true);
-    add({Term::missing, Term::alone, Term::divergent, Term::deleted}, false);
-    add({Term::folded}, true);
-    add({Term::position}, false);
-    add({Term::request, Term::ack, Term::error, Term::answer}, api::has(*s.snapshot, api::Capability::internals));
-    add({Term::group_offset, Term::epoch}, false);
-  }
-  Line line(l.legend, f, 12);
-  for (const Term t : terms)
-    if (!line.add(t, 18, termText(t))) break;
-  return line.centred();
+  if (l.level == Level::compact || l.level == Level::far) terms.insert(terms.end(), {Term::leader, Term::in_sync, Term::out_of_sync, Term::offline});
+  if (l.view.details) addUsed(terms, used, {Term::epoch, Term::folded, Term::alone, Term::position, Term::group_offset, Term::request, Term::answer});
+  if (l.level != Level::far) addUsed(terms, used, {Term::committed, Term::uncommitted, Term::high_watermark, Term::missing, Term::divergent, Term::list_in_isr});
+  return legendOf(terms, l.legend, f);
 }
 
 std::vector<LegendEntry> recordsLegend(const Scene& scene, const api::PartitionView& p, const Fonts& f) {
-  const QRectF room = scene.layout.legend;
-  if (room.isEmpty()) return {};
-  const api::Snapshot& s = *scene.snapshot;
-  const api::TopicView* topic = findTopic(s, p.id.topic);
-  Line line(room.adjusted(4, 0, 0, 0), f, 15);
-  for (const api::ProducerView& v : s.producers) {
-    if (!topic || v.topic != topic->name) continue;
-    line.add(Term::producer, 11, QStringLiteral("%1 (acks=%2)").arg(QString::fromStdString(v.name), acksWord(v.acks)), v.index);
+  std::set<Term> used;
+  addTermsInUse(p, scene.records->scale.landmarks, used);
+  for (const SharesRow& row : scene.records->shares) {
+    used.insert({Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archived});
+    if (!scene.snapshot->records->shares[static_cast<std::size_t>(row.index)].letters_topic.empty()) used.insert(Term::shared_archiving);
   }
-  if (s.records && !s.records->shares.empty())
-    for (const Term t : {Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archived}) line.add(t, 16, termText(t));
-  if (s.records && std::any_of(s.records->shares.begin(), s.records->shares.end(), [](const api::ShareGroupView& g) { return !g.letters_topic.empty(); }))
-    line.add(Term::shared_archiving, 16, termText(Term::shared_archiving));
-  if (p.compacted > 0) line.add(Term::compacted, 14, termText(Term::compacted));
-  std::set<Term> used{Term::committed, Term::uncommitted, Term::folded};
-  addTermsInUse(scene, p, scene.records->scale.landmarks, used);
-  for (const Term t : {Term::committed, Term::uncommitted, Term::missing, Term::alone, Term::divergent, Term::deleted, Term::folded})
-    if (used.contains(t)) line.add(t, 18, termText(t));
-  return line.fromLeft();
+  std::vector<Term> terms;
+  addUsed(terms, used, {Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archived, Term::shared_archiving, Term::compacted, Term::committed,
+                        Term::uncommitted, Term::missing, Term::alone, Term::divergent, Term::deleted, Term::folded});
+  return legendOf(terms, scene.layout.legend, f);
 }
 
 }  // namespace hw::ui::canvas

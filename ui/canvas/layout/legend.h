@@ -14,8 +14,8 @@ namespace hw::ui::canvas {
 /// The first four are those of ReplicaState.
 enum class Term : std::uint8_t {
   leader, in_sync, out_of_sync, offline, high_watermark, request, answer, ack, error, new_leader, lagging, position, group_offset,
-  list_leader, list_in_isr, list_out_of_isr, differs,                              // list_*: in the replica list
-  producer, committed, uncommitted, alone, divergent, missing, folded, deleted, compacted, epoch,  // in a log
+  list_in_isr, differs,                              // list_*: in the replica list
+  committed, uncommitted, alone, divergent, missing, folded, deleted, compacted, epoch,  // in a log
   shared_available, shared_held, shared_done, shared_archiving, shared_archived,   // in the row of a share group
   isr, min_isr, elr, log_end                                     // words without a mark
 };
@@ -31,7 +31,6 @@ struct LegendEntry {
   Term term = Term::leader;
   QString text;
   QRectF sign, rect;  // of its mark; of both
-  ProducerIndex producer{-1};
 };
 
 /// Nothing unless it is a state of records in a share group.
@@ -39,7 +38,7 @@ std::optional<api::Shared> sharedOf(Term term);
 
 struct Scene;
 
-/// The marks that are in use, as many as there is room for, in the order of need.
+/// At most six of the marks that are in use, in the order of need.
 std::vector<LegendEntry> tableLegend(const Scene& scene, const Fonts& fonts);
 std::vector<LegendEntry> recordsLegend(const Scene& scene, const api::PartitionView& p, const Fonts& fonts);
 

@@ -37,11 +37,7 @@ QString foldSize(const RecordBox& box, FontRole font, double room, const Fonts& 
   if (box.look == BoxLook::deleted)
     return firstThatFits({CanvasText::tr("%1 deleted").arg(count), CanvasText::tr("%1 deleted").arg(shortCount(box.count))}, font,
                          room, fonts);
-  const QString plus = QLatin1Char('+') + count;
-  const double width = fonts.width(font, plus);
-  if (width > room) return firstThatFits({QLatin1Char('+') + shortCount(box.count)}, font, room, fonts);
-  const QString more = width + fonts.height(font) > room ? plus : CanvasText::tr("%1 more").arg(count);
-  return fonts.width(font, more) <= room ? more : plus;
+  return firstThatFits({QLatin1Char('+') + count, QLatin1Char('+') + shortCount(box.count)}, font, room, fonts);
 }
 
 void labelFold(RecordBox& box, const Fonts& fonts) {
@@ -58,7 +54,7 @@ void labelFold(RecordBox& box, const Fonts& fonts) {
   } else if (box.look != BoxLook::deleted) {
     // Among many landmarks, a fold is narrow.
     box.number_font = FontRole::tiny;
-    box.number = firstThatFits({QLatin1Char('+') + shortCount(box.count), shortCount(box.count)}, FontRole::tiny, room, fonts);
+    box.number = foldSize(box, FontRole::tiny, room, fonts);
   } else if (two_lines) {
     box.key = firstThatFits({CanvasText::tr("deleted")}, FontRole::mono_tiny, room, fonts);
     if (!box.key.isEmpty()) box.number = firstThatFits({countText(box.count), shortCount(box.count)}, *font, room, fonts);
@@ -136,10 +132,8 @@ RecordBox layoutRecordBox(const api::AxisSpan& span, BoxLook look, const OffsetS
   box.offset = span.first;
   box.count = span.end - span.first;
   box.look = look;
-  if (box.count > 1)
-    labelFold(box, fonts);
-  else if (scale.numbered)
-    labelRecord(box, scale, fonts);
+  if (box.count > 1 && (scale.details || look == BoxLook::deleted)) labelFold(box, fonts);
+  if (box.count == 1 && scale.numbered) labelRecord(box, scale, fonts);
   return box;
 }
 

@@ -21,6 +21,8 @@ struct OffsetScale {
   api::OffsetAxis axis;
   /// Whether a record is wide enough for its offset.
   bool numbered = false;
+  /// Whether folds show their size, and records that only one broker has are marked.
+  bool details = true;
 
   /// It changes whenever the logs look different for another reason than a change of the partition.
   std::uint64_t key() const { return key(axis); }
@@ -56,6 +58,7 @@ struct RecordBox {
   bool committed = false;
   int epoch = 0;
   ProducerIndex producer{-1};
+  api::Acks acks = api::Acks::all;
   /// The position in RecordsView::records, or in LeftOutView::seen for a lost record. It is -1 if the record is not there.
   int index = -1;
   /// The offset of a record, or the size of a fold. Each text is empty if it does not fit.

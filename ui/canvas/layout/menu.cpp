@@ -5,6 +5,7 @@
 
 #include "core/api/settings.h"
 #include "core/api/source.h"
+#include "core/explain/replication_factor.h"
 #include "ui/canvas/layout/broker_menu.h"
 #include "ui/canvas/layout/client_menu.h"
 #include "ui/canvas/layout/controllers_layout.h"
@@ -170,6 +171,11 @@ Entries topicMenu(const api::Snapshot& s, const api::TopicView& t) {
   for (int n : {1, 2, 3})
     e.push_back(checkedEntry(QStringLiteral("%1 = %2").arg(QLatin1String(setting::kMinIsr)).arg(n),
         cmd::SetTopic{t.name, setting::kMinIsr, std::to_string(n)}, n == now));
+  const explain::ReplicationFactors factors = explain::replication_factors_of(t);
+  Entries replication;
+  for (int n = 1; n <= std::min<int>(9, static_cast<int>(s.brokers.size())); ++n)
+    replication.push_back(checkedEntry(QString::number(n), cmd::TopicReplication{t.name, n, {}}, n == factors.lowest && n == factors.highest));
+  e.push_back(submenu(CanvasText::tr("Replication factor"), std::move(replication)));
   e.push_back(separator());
   e.push_back(checkedEntry(CanvasText::tr("Enable unclean leader election"),
       cmd::SetTopic{t.name, setting::kUncleanElection, "true"}, t.unclean_enabled));

@@ -49,6 +49,7 @@ void layoutGoneBoxes(const RecordsInput& input, const QRectF& lane, RecordsLayou
       if (box.count == 1 && record != left_out.seen.end()) {
         box.index = static_cast<int>(record - left_out.seen.begin());
         box.producer = record->producer;
+        box.acks = record->acks;
         box.look = is_safe(*record) ? RecordBox::Look::again : RecordBox::Look::lost;
       }
       out.gone_boxes.push_back(std::move(box));

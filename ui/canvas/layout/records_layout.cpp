@@ -26,6 +26,8 @@ class RecordsBuilder {
     y += 4;
     // The brokers come first. What is gone and the groups get what they leave.
     const double n = static_cast<double>(p_.replicas.size());
+    const double rows_least = y + (n + 1) * 44 * f_.scale();
+    foot = layoutProgress(in_, band(rows_least, foot - rows_least), l_);
     const double gone = goneRowHeight(in_, l_, foot - y - n * (22 * f_.scale() + kRecordsRowGap));
     if (gone > 0) foot -= gone + kRecordsRowGap;
     const double spare = foot - y - n * (22 * f_.scale() + kRecordsRowGap), comfortable = foot - y - n * (78 * f_.scale() + kRecordsRowGap);
@@ -84,7 +86,7 @@ class RecordsBuilder {
     addLandmarks(request);
     request.window_first = in_.view.records_from;
     request.width = k.right - k.left;
-    double places = 21;
+    double places = 21 * f_.controlScale() / f_.scale();
     // What an election left out matters more than the newest records.
     if (in_.records != nullptr && in_.records->left_out) {
       if (request.window_first < 0) request.window_first = std::max<std::int64_t>(0, in_.records->left_out->first.v - 1);

@@ -9,6 +9,7 @@
 #include "core/api/records.h"
 #include "ui/canvas/layout/broker_buttons.h"
 #include "ui/canvas/layout/icon_names.h"
+#include "ui/canvas/layout/indicators.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/log_layout.h"
 #include "ui/canvas/layout/records_shares.h"
@@ -71,6 +72,7 @@ struct RecordsLayout {
   std::vector<SharesRow> shares;
   std::vector<RecordsRow> rows;
   std::vector<RecordsGroupRow> groups;
+  Indicators progress;
   QRectF gone, gone_glyph;     // the row of what was left out
   bool loses = false;          // some of it is lost; else all of it is safe, or will be
   std::vector<TextBox> gone_texts;

@@ -24,6 +24,10 @@ struct RecordsInput {
 /// Fills `room` with one row for each replica.
 void layoutReplicaRows(const RecordsInput& input, const QRectF& room, RecordsLayout& out);
 
+/// Places the gauge of min ISR, of a copy, or of the selected consumer's lag at the bottom of `room`. Returns where the rows above
+/// it end.
+double layoutProgress(const RecordsInput& input, const QRectF& room, RecordsLayout& out);
+
 /// Returns the height that the groups take, which is at most `most`.
 double groupRowsHeight(const RecordsInput& input, const RecordsLayout& layout, double most);
 void layoutGroupRows(const RecordsInput& input, const QRectF& room, RecordsLayout& out);

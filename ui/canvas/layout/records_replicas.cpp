@@ -55,7 +55,7 @@ class ReplicaRowBuilder {
     const double left = row_.rect.left() + kRecordsInset;
     const double right = scale_.left - 2 * kRecordsInset;
     const double name = std::min(24 * fonts_.scale(), row_.rect.height());
-    const double slider = 20 * fonts_.scale();
+    const double slider = std::max(16 * fonts_.controlScale(), fonts_.height(FontRole::mono));
     const double room = row_.rect.height() - 6 - name;
     const bool can_lag = broker_ && !brokerIsDown(*broker_) && broker_->can_kill != api::WhyNot::simulation_only;
     const bool has_slider = can_lag && room >= slider;
@@ -83,7 +83,7 @@ class ReplicaRowBuilder {
       x = row_.glyph.right() + 5;
     }
     const double name_end = x + fonts_.width(FontRole::body_bold, name) + 7;
-    const double button = std::min(22 * fonts_.scale(), line.height() - 2);
+    const double button = std::min(22 * fonts_.controlScale(), line.height() - 2);
     if (broker_)
       row_.buttons =
           placeBrokerButtons(*broker_, QRectF(name_end, line.center().y() - button / 2, line.right() - name_end, button), fonts_);
@@ -94,10 +94,12 @@ class ReplicaRowBuilder {
   void placeSlider(const QRectF& line) {
     row_.lag = input_.held.broker == row_.broker ? input_.held.lag : broker_->lag;
     row_.texts.push_back(
-        textAt(fonts_, FontRole::small, Tone::text_dim, CanvasText::tr("Lag"), line.left(), line.top(), 60, line.height()));
+        textAt(fonts_, FontRole::control, Tone::text_dim, CanvasText::tr("Lag"), line.left(), line.top(), 60, line.height()));
     const double left = row_.texts.back().rect.right() + 6;
     const double value = fonts_.width(FontRole::mono, QStringLiteral("+000 ms")) + 2;
     row_.lag_slider = QRectF(left, line.top(), line.right() - value - 2 - left, line.height());
+    if (!input_.view.presenting && line.bottom() + fonts_.height(FontRole::tiny) + 2 <= row_.rect.bottom())
+      addLagScale(row_.texts, row_.lag_slider, scale_.left - 4, *broker_, input_.snapshot.lag_time_max, fonts_);
     if (row_.lag.us > 0)
       row_.texts.push_back(textEndingAt(fonts_, FontRole::mono, Tone::trouble, QLatin1Char('+') + durationText(row_.lag),
                                         line.right() + 6, line.top(), value + 6, line.height()));
@@ -135,7 +137,10 @@ class ReplicaRowBuilder {
     if (!close_) return;
     for (RecordBox& box : row_.log.boxes) {
       if (box.count == 1) box.index = recordIndexOf(*input_.records, *close_, Offset{box.offset});
-      if (box.index >= 0) describeRecord(box, input_.records->records[static_cast<std::size_t>(box.index)].cell, fonts_);
+      if (box.index < 0) continue;
+      const api::RecordView& record = input_.records->records[static_cast<std::size_t>(box.index)];
+      describeRecord(box, record.cell, fonts_);
+      box.acks = record.acks;
     }
   }
 

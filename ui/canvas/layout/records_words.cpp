@@ -5,6 +5,7 @@
 
 #include "core/api/source.h"
 #include "core/explain/elections.h"
+#include "core/explain/outlook.h"
 #include "ui/canvas/layout/countdown.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/legend.h"
@@ -54,7 +55,7 @@ ReplicaWords goneWords(const api::Snapshot& s, const api::BrokerView& b, const a
     w.why = CanvasText::tr("cannot register until its old session ends in %1").arg(coming::left(std::max(*b.previous_session_ends - s.now, Duration{})));
   else if (b.state == api::BrokerState::starting) w.why = CanvasText::tr("rejoins the ISR after catching up");
   else if (b.registration == api::Registration::fenced && b.state != api::BrokerState::stopped && api::has(s, api::Capability::internals)) w.why = CanvasText::tr("fenced and removed from the ISR");
-  else if (p.isr_known) w.why = CanvasText::tr("not in the ISR");
+  else if (p.isr_known) w.why = b.state == api::BrokerState::stopped ? CanvasText::tr("shut down, so not in the ISR") : CanvasText::tr("not in the ISR");
   return w;
 }
 
@@ -75,7 +76,11 @@ ReplicaWords followerWords(const api::Snapshot& s, const api::PartitionView& p, 
   if (!r.in_isr) w = {w.states, {}, Icon::warning, Tone::out_of_sync};
   if (!r.role_known) return {w.states, {}, Icon::question, Tone::text_dim};
   if (const auto left = r.in_isr ? untilOutOfIsr(s, p.id, r.broker) : std::nullopt) w = {countdownTexts(*left), {}, Icon::hourglass, Tone::trouble};
+  for (const explain::ComingLeader& next : explain::coming_leaders(s))
+    if (next.partition == p.id && next.broker == r.broker) w = {comingLeaderTexts(next.time_left), {}, Icon::crown, r.in_isr ? Tone::leader : Tone::loss};
   const api::BrokerView* leader = findBroker(s, p.leader);
+  const api::BrokerView* own = findBroker(s, r.broker);
+  const bool stops = own && own->state == api::BrokerState::shutting_down;
   const bool led = leader && !isGone(*leader);
   const bool timed = led && close && close->caught_up != kNever;
   const Duration late = timed ? s.now - close->caught_up : Duration{};
@@ -92,10 +97,10 @@ ReplicaWords followerWords(const api::Snapshot& s, const api::PartitionView& p, 
     why << CanvasText::tr("%1 for %2").arg(behind, durationText(late)) << w.short_why;
   } else if (!r.in_isr) {
     if (r.behind > 0) why << behind;
-    const api::BrokerView* own = findBroker(s, r.broker);
-    if (own && own->state == api::BrokerState::shutting_down) why << CanvasText::tr("shutting down");
-    else why << (r.adding ? CanvasText::tr("being added") : CanvasText::tr("rejoins after catching up"));
+    if (!stops) why << (r.adding ? CanvasText::tr("being added") : CanvasText::tr("rejoins after catching up"));
   }
+  if (stops) w = {{brokerStateWord(*own)}, {}, Icon::hourglass, Tone::trouble};
+  if (stops) why << CanvasText::tr("a broker that shuts down leaves the ISR");
   if (r.frozen) why << CanvasText::tr("not fetching (frozen)");
   else if (r.slow.us > 0) why << CanvasText::tr("fetch delay %1").arg(durationText(r.slow));
   w.why = inOneSentence(why);

@@ -20,12 +20,15 @@ double replicaChipWidth(const QString& text, double height, const Fonts& fonts) 
 ChipRole chipRoleOf(const api::PartitionView& partition, const api::ReplicaView& replica) {
   if (replica.leader) return givesNoAnswer(replica) ? ChipRole::unreachable_leader : ChipRole::leader;
   if (!partition.isr_known || !replica.role_known) return ChipRole::unknown;
+  if (explain::holds_up_commits(replica.status())) return ChipRole::holds_up_isr;
   return replica.in_isr ? ChipRole::in_isr : ChipRole::out_of_isr;
 }
 
 Tone chipToneOf(ChipRole role) {
   if (role == ChipRole::leader || role == ChipRole::unreachable_leader) return Tone::text_on_accent;
-  return role == ChipRole::in_isr ? Tone::text : role == ChipRole::out_of_isr ? Tone::out_of_sync : Tone::text_dim;
+  return role == ChipRole::in_isr || role == ChipRole::holds_up_isr ? Tone::text
+         : role == ChipRole::out_of_isr                             ? Tone::out_of_sync
+                                                                    : Tone::text_dim;
 }
 
 }  // namespace

@@ -11,8 +11,8 @@
 namespace hw::ui::canvas {
 
 struct ReplicaChip {
-  /// `more` stands for the replicas that do not fit.
-  enum class Role : std::uint8_t { leader, unreachable_leader, in_isr, out_of_isr, unknown, more };
+  /// `holds_up_isr` is in the ISR, but offline or lagging. `more` stands for the replicas that do not fit.
+  enum class Role : std::uint8_t { leader, unreachable_leader, in_isr, holds_up_isr, out_of_isr, unknown, more };
   QRectF rect;
   Role role = Role::in_isr;
 };

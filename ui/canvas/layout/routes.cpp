@@ -237,19 +237,9 @@ std::optional<Route> Router::makeController(BrokerId broker, NodeId controller) 
   const Layout& l = s_.layout;
   const int col = l.columnOf(broker);
   if (col < 0 || l.strip.isEmpty()) return std::nullopt;
+  if (!s_.controllers.boxes.empty() && s_.controllers.find(controller, *s_.snapshot) == nullptr) return std::nullopt;
   const double x = l.columnX(col) + l.column_w / 2;
-  Builder b(QPointF(x, l.headers.top()));
-  if (!s_.controllers.boxes.empty()) {
-    const ControllerBox* box = s_.controllers.find(controller, *s_.snapshot);
-    if (box == nullptr) return std::nullopt;
-    const double y = l.strip.bottom() + 6, end = box->rect.center().x();
-    b.turn(QPointF(x, y), QPointF((x + end) / 2, y), 5);
-    b.turn(QPointF(end, y), QPointF(end, box->rect.bottom()), 5);
-    return b.take();
-  }
-  b.add(QPointF(x, l.strip.bottom() + 6));
-  b.turn(QPointF(x, l.strip.center().y()), QPointF(l.strip.center().x(), l.strip.center().y()), 8);
-  return b.take();
+  return roundedRoute({{x, l.headers.top()}, {x, l.strip.bottom()}}, 0);
 }
 
 }  // namespace hw::ui::canvas

@@ -8,6 +8,8 @@ namespace {
 
 double rowChipHeight(const Fonts& fonts) { return std::ceil(fonts.height(FontRole::small)) + 1; }
 
+double recordsButtonSide(const Fonts& fonts) { return std::round(20 * fonts.controlScale()); }
+
 /// Places the lines of one label from top to bottom, aligned at the right.
 class RowLabelBuilder {
  public:
@@ -18,7 +20,7 @@ class RowLabelBuilder {
         fonts_(fonts),
         line_(fonts.height(FontRole::small)),
         chip_(rowChipHeight(fonts)),
-        left_(label.rect.left() + 2),
+        left_(std::max(label.rect.left(), label.open_records.right()) + 2),
         right_(label.rect.right() - 4) {}
 
   void place() {
@@ -76,7 +78,7 @@ class RowLabelBuilder {
     const QString name = fonts_.first(FontRole::small_bold, forms, right - left_ - (marked ? side + 2 : 0));
     label_.texts.push_back(textEndingAt(fonts_, FontRole::small_bold, Tone::text, name, right, y, right - left_, line_));
     const double glyph_left = label_.texts.back().rect.left() - side - 3;
-    if (marked && glyph_left >= label_.rect.left()) label_.glyph = QRectF(glyph_left, y + 1, side, side);
+    if (marked && glyph_left >= left_ - 2) label_.glyph = QRectF(glyph_left, y + 1, side, side);
   }
 
   void placeReplicas(double left, double y) {
@@ -105,6 +107,8 @@ RowLabel layoutRowLabel(const api::Snapshot& snapshot, const Layout& layout, int
   if (!partition) return out;
   out.rect = QRectF(layout.gutter.left(), layout.rowY(row) + layout.row_gap / 2, layout.gutter.width(), place.h - layout.row_gap);
   out.trouble = explain::status_of(*partition);
+  if (const double side = recordsButtonSide(fonts); out.rect.height() >= side - 2 && out.rect.width() > 4 * side)
+    out.open_records = QRectF(out.rect.left() + 2, std::round(out.rect.center().y() - side / 2), side, side);
   RowLabelBuilder(out, *partition, place.count, fonts).place();
   return out;
 }
@@ -120,8 +124,8 @@ double rowLabelWidth(const api::Snapshot& snapshot, const Fonts& fonts) {
   // The replication factor decides, so that the columns do not move during a reassignment.
   const double list = replicas * (std::max(chip, std::ceil(id) + 7) + 2);
   const double one_line = sign + fonts.width(FontRole::small_bold, QStringLiteral("P00")) + 4 + std::min(list, 3 * (chip + 2));
-  return 6 + std::max({one_line, std::min(list, 130 * fonts.scale()),
-                       sign + fonts.width(FontRole::small_bold, CanvasText::tr("Partition %1").arg(0))});
+  const double name = sign + fonts.width(FontRole::small_bold, CanvasText::tr("Partition %1").arg(0));
+  return 8 + recordsButtonSide(fonts) + std::max({one_line, std::min(list, 130 * fonts.scale()), name});
 }
 
 }  // namespace hw::ui::canvas

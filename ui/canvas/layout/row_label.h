@@ -14,6 +14,8 @@ struct RowLabel {
   QRectF rect;
   /// The sign of the trouble. It is empty if there is none.
   QRectF glyph;
+  /// The button that opens the records view. It is empty in a low row.
+  QRectF open_records;
   explain::PartitionStatus trouble = explain::PartitionStatus::none;
   std::vector<ReplicaChip> replicas;
   std::vector<TextBox> texts;

@@ -4,10 +4,10 @@
 #include <cmath>
 
 #include "core/api/source.h"
+#include "core/explain/replication_factor.h"
 #include "ui/canvas/layout/broker_notes.h"
 #include "ui/canvas/layout/offset_motion.h"
 #include "ui/canvas/layout/records_layout.h"
-#include "ui/shared/coming.h"
 
 namespace hw::ui::canvas {
 
@@ -48,6 +48,8 @@ void addRowControls(Scene& s, int row) {
   s.controls.push_back({QStringLiteral("partition/") + name, ControlKind::partition,
                         QRectF(whole.left(), whole.top() + l.row_gap / 2, l.gutter.width(), whole.height() - l.row_gap),
                         Selection::ofPartition(p->id)});
+  if (const QRectF button = s.labels.back().open_records; !button.isEmpty())
+    s.controls.push_back({QStringLiteral("partition/%1/records").arg(name), ControlKind::open_records, button, Selection::ofPartition(p->id)});
   const auto [a, b] = l.visibleColumns();
   for (int c = a; c < b; ++c) {
     const BrokerId id = s.snapshot->brokers[static_cast<std::size_t>(c)]->id;
@@ -60,18 +62,14 @@ void addRowControls(Scene& s, int row) {
 QStringList troubleSummary(const api::TopicView& t, Tone& tone) {
   int offline = 0, no_answer = 0, under_min = 0, under = 0, at_min = 0, unknown = 0;
   for (const auto& p : t.partitions) {
-    if (explain::status_of(*p) == explain::PartitionStatus::unreachable_leader) {
-      ++no_answer;
-      continue;
-    }
-    switch (p->trouble) {
-      case api::PartitionTrouble::offline: ++offline; break;
-      case api::PartitionTrouble::under_min_isr: ++under_min; break;
-      case api::PartitionTrouble::under_replicated: ++under; break;
-      case api::PartitionTrouble::at_min_isr: ++at_min; break;
-      case api::PartitionTrouble::unknown: ++unknown; break;
-      case api::PartitionTrouble::none: break;
-    }
+    using Status = explain::PartitionStatus;
+    const Status status = explain::status_of(*p);
+    offline += status == Status::offline;
+    no_answer += status == Status::unreachable_leader;
+    under_min += status == Status::under_min_isr;
+    under += status == Status::under_replicated;
+    at_min += status == Status::at_min_isr;
+    unknown += status == Status::unknown;
   }
   QStringList parts;  // the worst first
   if (offline) parts << CanvasText::tr("%1 offline").arg(offline);
@@ -96,8 +94,23 @@ void addPartitionRow(Scene& s, int row, const Fonts& f) {
   const api::PartitionView* p = partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(row)]);
   if (!p) return;
   s.labels.push_back(layoutRowLabel(*s.snapshot, l, row, f));
-  s.scales.push_back(offsetScale(*p, l.cellRect(row, 0), l.level, f, api::group_offsets_of(*s.snapshot, p->id)));
+  s.scales.push_back(offsetScale(*p, l.cellRect(row, 0), l.level, f, api::group_offsets_of(*s.snapshot, p->id), l.view.details));
   addRowControls(s, row);
+}
+
+/// The + for topics, and the name of the replica lists.
+void addCorner(Scene& s, const Fonts& f) {
+  const Layout& l = s.layout;
+  if (l.header_mode == HeaderMode::tiny) return;
+  const double side = 22 * f.controlScale(), line = f.height(FontRole::small);
+  if (api::has(*s.snapshot, api::Capability::simulation_commands)) {
+    s.corner.push_back(textAt(f, FontRole::control, Tone::text_dim, CanvasText::tr("Topic"), l.gutter.left() + side + 1, l.headers.top() + 8, l.gutter.width() - side, side));
+    s.add_topic = QRectF(l.gutter.left() + 2, l.headers.top() + 8, side + s.corner.back().rect.width() + 7, side);
+    s.controls.push_back({QStringLiteral("add/topic"), ControlKind::add_topic, s.add_topic, {}});
+  }
+  if (std::ranges::any_of(s.labels, [](const RowLabel& label) { return !label.replicas.empty(); }))
+    s.corner.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, f.first(FontRole::small, {CanvasText::tr("Replicas, in order"), CanvasText::tr("Replicas")}, l.gutter.width()),
+                                    l.gutter.right() - 4, l.gutter.top() - line - 1, l.gutter.width(), line));
 }
 
 }  // namespace
@@ -129,14 +142,16 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
     h.texts.push_back(textEndingAt(f, FontRole::small_bold, tone, trouble, right, h.rect.top(), right - x, h.rect.height()));
     room_end = h.texts.back().rect.left() - 14;
   }
-  QStringList facts{CanvasText::tr("%n partition(s)", nullptr, static_cast<int>(t.partitions.size())),
-      CanvasText::tr("replication factor %1").arg(t.replication_factor)};
+  QStringList facts{CanvasText::tr("%n partition(s)", nullptr, static_cast<int>(t.partitions.size()))};
+  const explain::ReplicationFactors factors = explain::replication_factors_of(t);
+  if (factors.lowest != factors.highest) facts << CanvasText::tr("replication factor %1 to %2").arg(factors.lowest).arg(factors.highest);
+  else if (factors.lowest >= 0 && h.settings.segment_groups.size() < 2) facts << CanvasText::tr("replication factor %1").arg(factors.lowest);
+  if (factors.reassigning > 0) facts << CanvasText::tr("%1 being reassigned").arg(factors.reassigning);
   const int min_isr = t.partitions.empty() ? 1 : t.partitions.front()->min_isr;
   if (h.settings.controls.empty())
     facts << (min_isr < 0 ? CanvasText::tr("min ISR unknown") : CanvasText::tr("min ISR %1").arg(min_isr));
   if (h.settings.controls.empty() && t.unclean_known)
     facts << (t.unclean_enabled ? CanvasText::tr("unclean election on") : CanvasText::tr("unclean election off"));
-  if (t.replication_factor < 0) facts.removeAt(1);
   while (!facts.isEmpty()) {
     const QString text = facts.join(QStringLiteral("  ·  "));
     if (f.width(FontRole::small, text) <= room_end - x) {
@@ -154,21 +169,26 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
   s.snapshot = std::move(snapshot);
   const api::Snapshot& snap = *s.snapshot;
   s.layout = makeLayout(snap, view, f);
+  s.layout.view.consumer = selection.client.consumer;
   const Layout& l = s.layout;
   for (int c = 0; c < l.columns(); ++c) {
     const api::BrokerView& b = *snap.brokers[static_cast<std::size_t>(c)];
     const Duration lag = held.broker == b.id ? held.lag : b.lag;
-    const auto session_left = b.previous_session_ends ? std::max(*b.previous_session_ends - snap.now, Duration{}) : coming::untilFenced(snap, b.id);
+    const auto session_left = b.previous_session_ends ? std::max(*b.previous_session_ends - snap.now, Duration{}) : explain::time_until_fenced(snap, b.id);
     s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, session_left, crownOf(snap, b)));
-    layoutBrokerNotes(s.headers.back(), b, l.notes_h, f);
+    HeaderLayout& header = s.headers.back();
+    layoutBrokerNotes(header, b, l.notes_h, f);
+    if (!view.presenting) addLagScale(header.texts, header.lag, header.rect.right() - 3, b, snap.lag_time_max, f);
     addHeaderControls(s, c);
   }
-  const double add_side = 22 * f.scale(), add_left = l.columnX(l.columns()) - l.column_gap + 6;
+  const double add_side = 22 * f.controlScale(), add_left = l.columnX(l.columns()) - l.column_gap + 6;
   if (api::has(snap, api::Capability::simulation_commands) && l.columns() > 0 && l.header_mode != HeaderMode::tiny && add_left + add_side < l.right.left()) {
     s.add_broker = QRectF(add_left, l.headers.top() + 8, add_side, add_side);
     s.controls.push_back({QStringLiteral("add/broker"), ControlKind::add_broker, s.add_broker, {}});
   }
-  s.controllers = layoutControllers(snap, l.strip, f);
+  s.controllers = layoutControllers(snap, l, f);
+  for (const HeartbeatMark& mark : s.controllers.heartbeats)
+    s.controls.push_back({QStringLiteral("heartbeat/%1").arg(mark.broker.v), ControlKind::heartbeat, mark.rect, Selection::ofBroker(mark.broker)});
   for (const ControllerBox& box : s.controllers.boxes)
     s.controls.push_back({QStringLiteral("controller/%1").arg(box.id), ControlKind::controller, box.rect, snap.zookeeper ? Selection::ofZookeeper() : Selection::ofController(box.id)});
   s.sides = layoutSides(snap, l, f, selection);
@@ -182,6 +202,7 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
     if (heading && l.heading.isEmpty()) addTopicHeading(s, row, f);
     if (!heading && l.level != Level::far) addPartitionRow(s, row, f);
   }
+  addCorner(s, f);
   s.countdowns = layoutCountdowns(s, f);
   for (const ProducerCard& c : s.sides.producers) addProducerControls(s, c);
   s.controls.push_back({QStringLiteral("add/producer"), ControlKind::add_producer, s.sides.add_producer, {}});
@@ -222,7 +243,7 @@ const api::OffsetAxis& shownAxis(const Scene& s, int row) {
 
 OffsetScale shownScale(const Scene& s, int row) {
   const OffsetScale* rest = s.scaleOf(row);
-  return rest ? OffsetScale{rest->landmarks, shownAxis(s, row), rest->numbered} : OffsetScale{};
+  return rest ? OffsetScale{rest->landmarks, shownAxis(s, row), rest->numbered, rest->details} : OffsetScale{};
 }
 
 std::optional<QRectF> recordRect(const Scene& s, const Fonts& f, TopicPartition partition, BrokerId broker, Offset offset) {
@@ -253,10 +274,12 @@ QRectF Scene::visibleRect(const Control& c) const {
     case ControlKind::lag: return c.rect.intersected(layout.headers);
     case ControlKind::cell: return c.rect.intersected(layout.rows_area);
     case ControlKind::topic:
+    case ControlKind::replication:
     case ControlKind::min_isr:
     case ControlKind::unclean:
       if (!layout.heading.isEmpty()) return c.rect;
       [[fallthrough]];
+    case ControlKind::open_records:
     case ControlKind::partition: return c.rect.intersected(layout.rows_area.united(layout.gutter));
     case ControlKind::producer:
     case ControlKind::send_record:

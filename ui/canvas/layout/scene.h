@@ -42,7 +42,8 @@ struct Scene {
   std::shared_ptr<const api::Snapshot> snapshot;
   Layout layout;
   std::vector<HeaderLayout> headers;  // one a column
-  QRectF add_broker;                  // empty: not shown
+  QRectF add_broker, add_topic;       // empty: not shown
+  std::vector<TextBox> corner;        // The texts above the row labels.
   ControllersLayout controllers;
   SideLayout sides;
   std::vector<TopicHeading> topics;   // those in sight

@@ -56,13 +56,7 @@ void showRecords(Scene& s, const api::PartitionView& p, const Fonts& f, const He
   l.column_of.clear();
   l.topic_of.clear();
   s.headers.clear();
-  SideLayout& sides = s.sides;
-  std::erase_if(sides.titles, [&](const TextBox& t) { return t.rect.left() >= l.left.right(); });
-  sides.add_consumer = QRectF();
-  sides.right_clip = area;
-  sides.consumers.clear();
-  sides.groups.clear();
-  sides.died = {};
+  s.sides.right_clip = area;
   s.records = std::make_shared<const RecordsLayout>(layoutRecords(*s.snapshot, p, l.view, area, f, held));
   s.legend = recordsLegend(s, p, f);
   addRecordsControls(s, p);

@@ -32,6 +32,8 @@ struct LedgerLine {
 /// How many counters a producer's card shows.
 enum class Counters { all, usual, fewest };
 
+bool hasStalled(const api::ProducerView& p) { return p.longest_ack_wait > api::kUsualWait + millis(p.linger_ms); }
+
 std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerView& p, Counters counters) {
   const bool full = counters == Counters::all, fewest = counters == Counters::fewest;
   const api::LedgerView& l = p.ledger;
@@ -44,6 +46,9 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
   const std::int64_t queued = blocked ? std::max<std::int64_t>(0, p.unanswered - l.in_flight) : 0;
   const bool shows_sent = full || p.acks == api::Acks::none;
   const std::int64_t uncommitted = full || pending.acked_uncommitted != pending.acked_on_one_broker ? pending.acked_uncommitted : 0;
+  // Whoever sees a failure asks whether anything is lost.
+  const bool after_trouble = p.acks != api::Acks::none && api::has(s, api::Capability::internals) &&
+                             (blocked || hasStalled(p) || std::ranges::any_of(s.brokers, [](const auto& b) { return !brokerIsUp(*b); }));
   QStringList uncommitted_labels{CanvasText::tr("Not committed")};
   if (p.acks != api::Acks::none) uncommitted_labels.prepend(CanvasText::tr("Acked, not committed"));
   std::vector<LedgerLine> all{
@@ -51,11 +56,11 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
       {{CanvasText::tr("Acked")}, l.acked, Tone::text, p.acks != api::Acks::none && !fewest},
       {uncommitted_labels, uncommitted, Tone::notice, false},
       {{CanvasText::tr("On one broker only"), CanvasText::tr("One replica")}, pending.acked_on_one_broker, Tone::notice, false},
-      {{CanvasText::tr("Acked but lost")}, l.acked_then_lost, l.acked_then_lost > 0 ? Tone::loss : Tone::text, full},
+      {{CanvasText::tr("Acked but lost")}, l.acked_then_lost, l.acked_then_lost > 0 ? Tone::loss : Tone::text, full || (after_trouble && !fewest)},
       {{CanvasText::tr("In the log, waiting"), CanvasText::tr("In the log")}, in_log, Tone::notice, false},
       {{CanvasText::tr("Sent, waiting")}, not_in_log, Tone::notice, false},
       {{CanvasText::tr("Not sent yet")}, queued, Tone::notice, false},
-      {{CanvasText::tr("Failed")}, l.failed, l.failed > 0 ? Tone::trouble : Tone::text, full},
+      {{CanvasText::tr("Failed")}, l.failed, l.failed > 0 ? Tone::loss : Tone::text, full},
       {{CanvasText::tr("Failed but written")}, l.kept_unacked, l.kept_unacked > 0 ? Tone::notice : Tone::text, full},
       {{CanvasText::tr("Duplicated")}, l.duplicated, l.duplicated > 0 ? Tone::notice : Tone::text, full && p.duplicates_known},
       {{CanvasText::tr("Out of order")}, l.out_of_order, Tone::notice, false},
@@ -126,19 +131,26 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   }
   c.texts.push_back(textAt(f, FontRole::body_bold, Tone::text, name, left + 16, y, end - left - 16, head));
   y += head + 5;
-  const double seg_h = 22 * f.scale();
-  c.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, CanvasText::tr("acks"), left, y, 60, seg_h));
+  const double seg_h = 22 * f.controlScale();
+  c.texts.push_back(textAt(f, FontRole::control, Tone::text_dim, CanvasText::tr("acks"), left, y, 60, seg_h));
   const double seg_x = c.texts.back().rect.right() + 9, seg_w = (right - seg_x) / 3;
   for (int i = 0; i < 3; ++i) c.acks[static_cast<std::size_t>(i)] = QRectF(seg_x + i * seg_w, y, seg_w, seg_h);
   y = layoutVerdict(c, verdictOf(s, p), left, right, y + seg_h + 5, f);
   for (const LedgerLine& l : ledgerLines(s, p, counters)) {
     const bool loud = l.tone == Tone::loss && l.value > 0;
     const double h = loud ? line + 4 : line;
-    if (loud) c.loud = QRectF(left - 5, y, right - left + 10, h);
+    if (loud) c.indicators.chips.push_back({.rect = QRectF(left - 5, y, right - left + 10, h - 1), .tone = Tone::loss});
     TextBox value = textEndingAt(f, loud ? FontRole::small_bold : FontRole::mono, l.tone, countText(l.value), right, y, w / 2, h);
     c.texts.push_back(value);
     c.texts.push_back(fitting(f, l.labels, loud, loud ? Tone::loss : Tone::text_dim, left, y, value.rect.left() - 4 - left, h));
     y += h;
+  }
+  // What a stall has cost stays on the card when it is over.
+  if (counters != Counters::fewest && hasStalled(p)) {
+    const QString wait = durationText(millis(p.longest_ack_wait.ms() / 100 * 100));
+    c.texts.push_back(textEndingAt(f, FontRole::small_bold, Tone::notice, wait, right, y, w / 2, line));
+    c.texts.push_back(fitting(f, {CanvasText::tr("Longest wait for ack"), CanvasText::tr("Longest wait")}, false, Tone::text_dim, left, y, c.texts.back().rect.left() - 4 - left, line));
+    y += line;
   }
   ClientNotes notes(c.texts, c.indicators, f, {left, y}, right - left);
   notes.addSingleRecord(p);
@@ -146,21 +158,21 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   y = notes.bottom();
   if (sends) {
     c.send = QRectF(left, y + 5, right - left, seg_h);
-    c.texts.push_back({c.send, f.fit(FontRole::small_bold, CanvasText::tr("Send a record"), c.send.width() - 8), FontRole::small_bold, Tone::accent, Qt::AlignCenter});
+    c.texts.push_back({c.send, f.fit(FontRole::control_bold, CanvasText::tr("Send a record"), c.send.width() - 8), FontRole::control_bold, Tone::accent, Qt::AlignCenter});
     y = c.send.bottom() + 1;
   }
   c.rect = QRectF(x, top, w, y + 8 - top);
   return c;
 }
 
-void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection) {
+void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection, double bottom) {
   const double x = l.left.left(), w = l.left.width(), head = f.height(FontRole::heading) + 6;
-  const double button = 22 * f.scale();
+  const double button = 22 * f.controlScale();
   if (mayStart(s)) out.add_producer = QRectF(l.left.right() - button, l.left.top() + 1, button, button);
   out.titles.push_back(textAt(f, FontRole::heading, Tone::text_dim, CanvasText::tr("Producers"), x + 2, l.left.top(),
       w - button - 8,
                               button));
-  out.left_clip = QRectF(x - 4, l.left.top() + head + 4, w + 8, l.left.bottom() - l.left.top() - head - 4);
+  out.left_clip = QRectF(x - 4, l.left.top() + head + 4, w + 8, std::max(20.0, bottom - l.left.top() - head - 4));
   const auto place = [&](Counters counters, double scroll) {
     out.producers.clear();
     double y = out.left_clip.top() + 2 - scroll;
@@ -301,14 +313,17 @@ GroupHeading layoutGroup(const api::Snapshot& s, const api::GroupView& g, double
   return h;
 }
 
-void layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection) {
-  const double x = l.right.left(), w = l.right.width(), head = f.height(FontRole::heading) + 6;
-  const double button = 22 * f.scale();
-  if (mayStart(s)) out.add_consumer = QRectF(l.right.right() - button, l.right.top() + 1, button, button);
-  out.titles.push_back(textAt(f, FontRole::heading, Tone::text_dim, CanvasText::tr("Consumers"), x + 2, l.right.top(),
-      w - button - 8,
-                              button));
-  out.died = layoutDied(s, selection, l.view.details, l.right, f);
+/// Returns where the producers must end. An empty consumer column is one line at the foot of theirs.
+double layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection) {
+  const double head = f.height(FontRole::heading) + 6, button = 22 * f.controlScale();
+  const bool is_empty = l.right.width() == 0;
+  const QRectF column = is_empty ? l.left.adjusted(0, l.left.height() - head, 0, 0) : l.right;
+  const double x = column.left(), w = column.width();
+  if (mayStart(s)) out.add_consumer = QRectF(column.right() - button, column.top() + 1, button, button);
+  const QString title = is_empty ? CanvasText::tr("No consumers") : CanvasText::tr("Consumers");
+  out.titles.push_back(textAt(f, FontRole::heading, Tone::text_dim, title, x + 2, column.top(), w - button - 8, button));
+  out.died = layoutDied(s, l.view, selection, is_empty ? l.left.adjusted(0, 0, 0, -head - 6) : column, f);
+  if (is_empty) return (out.died.rect.isEmpty() ? column.top() : out.died.rect.top()) - 6;
   const double bottom = out.died.rect.isEmpty() ? l.right.bottom() : out.died.rect.top() - 12;
   out.right_clip = QRectF(x - 4, l.right.top() + head + 4, w + 8, std::max(20.0, bottom - l.right.top() - head - 4));
   const auto place = [&](double scroll) {
@@ -340,8 +355,7 @@ void layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, const
   };
   out.max_right_scroll = std::max(0.0, place(0) - out.right_clip.height() + 4);
   place(std::min(l.view.right_scroll, out.max_right_scroll));
-  if (s.consumers.empty() && s.groups.empty())
-    out.titles.push_back(textAt(f, FontRole::small, Tone::text_dim, CanvasText::tr("none yet"), x + 2, out.right_clip.top(), w));
+  return l.left.bottom();
 }
 
 }  // namespace
@@ -350,8 +364,8 @@ QString assignedText(const api::ConsumerView& c) { return partitionNumbersText(c
 
 SideLayout layoutSides(const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection) {
   SideLayout out;
-  layoutLeft(out, s, l, f, selection);
-  layoutRight(out, s, l, f, selection);
+  const bool shows_records = findPartition(s, l.view.records) != nullptr;
+  layoutLeft(out, s, l, f, selection, shows_records ? l.left.bottom() : layoutRight(out, s, l, f, selection));
   return out;
 }
 

@@ -16,7 +16,6 @@ struct ProducerCard {
   int index = 0;  // position in Snapshot::producers
   QRectF rect, dot;
   std::array<QRectF, 3> acks;  // 0, 1, all
-  QRectF loud;                 // behind "acknowledged, lost" when there are some
   QRectF verdict, verdict_glyph;  // below acks: what it hears of its records; the place is kept for as long as it runs
   QRectF send;                 // The button that sends a typed record. It is empty on most cards.
   Icon verdict_icon = Icon::ring;
@@ -62,8 +61,6 @@ struct SideLayout {
 
 SideLayout layoutSides(const api::Snapshot& s, const Layout& layout, const Fonts& fonts, const Selection& selection);
 
-/// The broker whose death would cost most now; -1: none is alive.
-BrokerId worstToLose(const api::Snapshot& s);
 /// "0, 1, 2" or, with more than one topic, "a 0, 1 · b 2".
 QString assignedText(const api::ConsumerView& c);
 

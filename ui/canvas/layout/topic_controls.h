@@ -1,4 +1,4 @@
-// The controls in a topic's heading: min.insync.replicas and unclean leader election. Pure geometry.
+// The controls in a topic's heading: the replication factor, min.insync.replicas and unclean leader election. Pure geometry.
 #pragma once
 
 #include <vector>
@@ -9,8 +9,10 @@
 namespace hw::ui::canvas {
 
 struct TopicControls {
-  /// One segment for each value of min.insync.replicas, then the switch. It is empty if there is no room.
+  /// One segment for each replication factor and each min ISR, then the switch. It is empty if there is no room.
   std::vector<Control> controls;
+  /// The frame around the segments of each setting.
+  std::vector<QRectF> segment_groups;
   std::vector<TextBox> labels;
   /// Where the space that is left for other texts ends.
   double left = 0;

@@ -98,6 +98,10 @@ class TrafficPlacer {
 
   void placeTrack(const Track& track) {
     const api::PacketView& packet = track.packet;
+    const bool is_fetch = packet.kind == PacketKind::fetch || packet.kind == PacketKind::fetch_answer ||
+                          packet.kind == PacketKind::consume || packet.kind == PacketKind::consume_answer;
+    const bool is_routine = track.journey < 0 && packet.error == 0 && !packet.held;
+    if (is_fetch && is_routine && !scene_.records && !scene_.layout.view.details) return;
     const Route* route = routeOf(packet.from, packet.to, packet.partition);
     if (route == nullptr) return;
     TrafficMark mark;
@@ -111,24 +115,22 @@ class TrafficPlacer {
       // On whole pixels, all dots of a kind share one sprite.
       const QPointF center = route->at(reduced_motion_ ? 0.5 : track.place).toPoint();
       mark.rect = QRectF(center - QPointF(radius, radius), center + QPointF(radius, radius));
-      mark.producer = packet.client.producer.v;
+      mark.acks = packet.acks;
     } else {
       mark.kind = MarkKind::token;
       mark.text = tokenText(track, *journey);
-      mark.producer = producerOf(*journey);
+      mark.acks = journey->acks;
       const bool with_icon = mark.failed || track.retry || packet.kind == PacketKind::produce_answer;
       mark.rect = label(mark.text, tokenCenter(track, *journey, *route), with_icon);
     }
     marks_.push_back(std::move(mark));
   }
 
-  static int producerOf(const Journey& journey) { return journey.producer.kind == NodeKind::producer ? journey.producer.id : -1; }
-
   void addMark(MarkKind kind, const QRectF& rect, const Journey& journey) {
     TrafficMark& mark = marks_.emplace_back();
     mark.kind = kind;
     mark.rect = rect;
-    mark.producer = producerOf(journey);
+    mark.acks = journey.acks;
   }
 
   void addNote(const QString& text, QPointF above, const Journey& journey, bool failed) {

@@ -32,8 +32,8 @@ struct TrafficMark {
   const Track* track = nullptr;
   /// The route of that track. It is valid as long as the router.
   const Route* route = nullptr;
-  /// The index of the producer that gives it its colour, or -1.
-  int producer = -1;
+  /// Of the write that it belongs to. It gives the mark its colour.
+  api::Acks acks = api::Acks::all;
   bool failed = false;
   /// How far the high watermark has passed over the record, from 0 to 1.
   double crossed = 0;

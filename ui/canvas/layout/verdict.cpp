@@ -1,6 +1,7 @@
 #include "ui/canvas/layout/verdict.h"
 
 #include "core/api/client_views.h"
+#include "core/explain/client_targets.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -12,17 +13,6 @@ constexpr Duration kLongTransaction = secs(3);  // others come and go too fast f
 
 /// NOT_ENOUGH_REPLICAS as words: that fits a card, and can be broken.
 QString errorWords(const std::string& error) { return QString::fromStdString(error).toLower().replace(QLatin1Char('_'), QLatin1Char(' ')); }
-
-
-/// Whether a partition that the producer writes to has no running leader.
-bool lacksLeader(const api::Snapshot& s, const api::ProducerView& p) {
-  for (const auto& topic : s.topics) {
-    if (topic->name != p.topic) continue;
-    for (const auto& partition : topic->partitions)
-      if ((p.partition < 0 || p.partition == partition->id.partition.v) && explain::status_of(*partition) >= explain::PartitionStatus::unreachable_leader) return true;
-  }
-  return false;
-}
 
 /// "Waiting 22 s for broker 2", or nothing if the reason is not known.
 QString awaitedWords(const api::PendingRecordsView& pending, Time now) {
@@ -58,13 +48,15 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
     if (p.unanswered == 0) return {{CanvasText::tr("No ack for %1 s").arg(seconds), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
     return {{CanvasText::tr("%1 waiting for %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
   }
-  if (lacksLeader(s, p)) return {{CanvasText::tr("Leader unreachable"), CanvasText::tr("No leader")}, Icon::warning, Tone::trouble};
+  if (explain::lacks_leader(s, p)) return {{CanvasText::tr("Leader unreachable"), CanvasText::tr("No leader")}, Icon::warning, Tone::trouble};
   if (p.ledger.acked == 0) return {{CanvasText::tr("No ack yet")}, Icon::ring, Tone::text_dim};
   if (const std::int64_t at_risk = p.pending ? p.pending->acked_at_risk : 0; at_risk > 0)
     return {{CanvasText::tr("%1 acked record(s) at risk", nullptr, pluralOf(at_risk)).arg(countText(at_risk))}, Icon::warning, Tone::notice, true};
   // Written, and worth nothing yet to who reads committed records.
   if (p.transaction_since && s.now - *p.transaction_since > kLongTransaction)
     return {{CanvasText::tr("Acked, not committed"), CanvasText::tr("Not committed")}, Icon::hourglass, Tone::notice};
+  if (p.ledger.acked_then_lost + p.ledger.unconfirmed_lost > 0)
+    return {{CanvasText::tr("Writing, after a loss"), CanvasText::tr("Lost records")}, Icon::warning, Tone::loss};
   if (p.acks == api::Acks::leader) return {{CanvasText::tr("Acked by the leader"), CanvasText::tr("Acked by leader")}, Icon::tick, Tone::good};
   return {{CanvasText::tr("Acked by all in-sync replicas"), CanvasText::tr("Acked by the ISR"), CanvasText::tr("Acked by ISR")}, Icon::tick, Tone::good};
 }

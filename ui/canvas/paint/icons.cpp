@@ -139,6 +139,11 @@ void drawSign(QPainter& p, Icon icon, const QColor& c) {
       strokes(p, c, 1.8, {QLineF(4.6, 5, 6.2, 2.8), QLineF(6.2, 2.8, 9.8, 2.8), QLineF(9.8, 2.8, 11.4, 5.2), QLineF(11.4, 5.2, 8, 8.4),
                           QLineF(8, 8.4, 8, 10), QLineF(8, 13.2, 8, 13.4)});
       break;
+    case Icon::magnifier:
+      strokes(p, c, 2, {QLineF(10.2, 10.2, 14.4, 14.4)});
+      p.setBrush(Qt::NoBrush);
+      p.drawEllipse(QPointF(6.6, 6.6), 4.8, 4.8);
+      break;
     case Icon::swap:
       strokes(p, c, 1.6, {QLineF(2.5, 5.2, 13, 5.2), QLineF(10.4, 2.6, 13, 5.2), QLineF(10.4, 7.8, 13, 5.2),
                           QLineF(13.5, 11, 3, 11), QLineF(5.6, 8.4, 3, 11), QLineF(5.6, 13.6, 3, 11)});

@@ -58,9 +58,41 @@ void LeaderMotion::start(const explain::RecentChanges* before, const explain::Re
   }
 }
 
+void LeaderMotion::startCopies(const api::Snapshot& before, const api::Snapshot& after, double now_ms) {
+  if (before.cluster != after.cluster || before.time.branch != after.time.branch || after.now <= before.now) return;
+  for (const auto& topic : after.topics) {
+    const api::TopicView* earlier = findTopic(before, topic->index);
+    for (std::size_t i = 0; earlier && earlier != topic.get() && i < std::min(earlier->partitions.size(), topic->partitions.size());
+         ++i) {
+      const api::PartitionView& partition = *topic->partitions[i];
+      if (earlier->partitions[i].get() == &partition) continue;
+      for (const api::ReplicaView& replica : partition.replicas) {
+        const api::ReplicaView* was = findReplica(*earlier->partitions[i], replica.broker);
+        if (replica.leo.v <= 0 || (was && (!was->adding || was->leo.v > 0))) continue;
+        explain::LeaderChange route;
+        route.from = earlier->partitions[i]->leader;
+        route.to = replica.broker;
+        copies_[{partition.id, replica.broker}] = {route, now_ms_ = now_ms};
+      }
+    }
+  }
+}
+
+QRectF LeaderMotion::copyRect(const Scene& scene, TopicPartition partition, BrokerId broker) const {
+  const Layout& layout = scene.layout;
+  const auto copy = copies_.find({partition, broker});
+  const int row = layout.rowOf(partition);
+  if (copy == copies_.end() || !scene.scaleOf(row) || layout.columnOf(copy->second.change.from) < 0) return {};
+  const QRectF from = layout.cellRect(row, layout.columnOf(copy->second.change.from));
+  const double progress = QEasingCurve(QEasingCurve::InOutQuad).valueForProgress((now_ms_ - copy->second.began_ms) / kCopyMs);
+  const double distance = layout.columnX(layout.columnOf(broker)) - layout.columnX(layout.columnOf(copy->second.change.from));
+  return from.adjusted(6, from.height() * 0.42, -6, -3).translated(distance * progress, 0);
+}
+
 bool LeaderMotion::advance(double now_ms) {
   now_ms_ = now_ms;
-  const bool any = !travels_.empty();
+  const bool any = !travels_.empty() || !copies_.empty();
+  std::erase_if(copies_, [now_ms](const auto& entry) { return now_ms - entry.second.began_ms >= kCopyMs; });
   std::erase_if(travels_, [now_ms](const auto& entry) { return now_ms - entry.second.began_ms >= kTravelMs; });
   return any;
 }
@@ -85,6 +117,16 @@ QRectF LeaderMotion::crownRect(const Scene& scene, TopicPartition partition, con
 }
 
 void LeaderMotion::paint(QPainter& painter, const Scene& scene, const Fonts& fonts) const {
+  for (const auto& [replica, travel] : copies_) {
+    const QRectF log = copyRect(scene, replica.first, replica.second);
+    if (log.isEmpty()) continue;
+    painter.setPen(QPen(toneColor(Tone::adding), 2));
+    painter.setBrush(toneColor(Tone::committed));
+    painter.drawRoundedRect(log, 4, 4);
+    paintText(painter, fonts,
+              {log, fonts.fit(FontRole::small_bold, CanvasText::tr("Copy to broker %1").arg(replica.second.v), log.width()),
+               FontRole::small_bold, Tone::text, Qt::AlignCenter});
+  }
   if (travels_.empty()) return;
   const double line = fonts.height(FontRole::small);
   paint(painter, cellCorners(scene.layout, line), line);

@@ -31,9 +31,11 @@ void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const He
 void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_time_max, bool hot);
 /// Stop, Start, Kill or Resume.
 void paintBrokerButton(QPainter& p, const Fonts& f, const Control& button, const Control* hovered, const Control* pressed);
+/// The fill of CellLayout::band.
+QColor bandColor(Tone tone);
 void paintCell(QPainter& p, const Fonts& f, const api::ReplicaView& r, const CellLayout& c, Level level);
-/// The matrix colours records by leader epoch, and marks the producer along the foot. The records view colours them by producer.
-enum class LogColors { by_epoch, by_producer };
+/// The matrix colours records by their state, or with the details by leader epoch. The records view colours them by acks.
+enum class LogColors { by_state, by_epoch, by_acks };
 void paintLog(QPainter& painter, const Fonts& fonts, const LogLayout& log, LogColors colors, bool offline);
 void paintRecordBox(QPainter& painter, const Fonts& fonts, const RecordBox& box, LogColors colors, bool offline);
 /// What a replica lacks.
@@ -53,17 +55,18 @@ void paintFarRow(QPainter& p, const api::PartitionView& part, const Layout& l, i
 void paintFarGutter(QPainter& p, const Fonts& f, const api::Snapshot& s, const Layout& l);
 void paintTopicHeading(QPainter& p, const Fonts& f, const TopicHeading& h, bool selected);
 void paintTopicControls(QPainter& painter, const Fonts& fonts, const TopicControls& topic, const QString& hovered);
-void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& label, bool selected);
+void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& label, bool selected, bool button_hovered);
 void paintCountdowns(QPainter& p, const Fonts& f, const std::vector<Countdown>& all);
 void paintProducer(QPainter& p, const Fonts& f, const api::ProducerView& v, const ProducerCard& c, bool selected,
                    const Control* hovered);
 void paintConsumer(QPainter& p, const Fonts& f, const api::ConsumerView& v, const ConsumerCard& c, bool selected);
 void paintDied(QPainter& p, const Fonts& f, const DiedCard& c);
-void paintAddButton(QPainter& p, const QRectF& rect, bool hovered);
+/// The icon is at the left end of a wide button.
+void paintIconButton(QPainter& p, const QRectF& rect, Icon icon, bool hovered);
 void paintLegend(QPainter& p, const Fonts& f, const std::vector<LegendEntry>& entries, Level level);
 /// The mark alone; nothing for a word that has none.
 void paintTermSign(QPainter& p, const Fonts& f, const LegendEntry& entry, Level level);
-/// Of a producer or a record, as the records' view draws them.
+/// The mark of a record.
 void paintRecordTerm(QPainter& p, const Fonts& f, const LegendEntry& entry);
 /// What is not the same on the other side: of a cell, a broker's header, a far row; at the edge of the far rows; in the scroll bar.
 void paintDifference(QPainter& p, const QRectF& cell, std::uint8_t what, Level level);

@@ -31,13 +31,14 @@ void paintTexts(QPainter& p, const Fonts& f, const std::vector<TextBox>& boxes) 
     if (clip.isNull() || clip.intersects(b.rect)) paintText(p, f, b);
 }
 
-void paintAddButton(QPainter& p, const QRectF& r, bool hovered) {
+void paintIconButton(QPainter& p, const QRectF& r, Icon icon, bool hovered) {
   if (r.isEmpty()) return;
   p.setRenderHint(QPainter::Antialiasing);
   p.setPen(QPen(toneColor(Tone::panel_border), 1));
   p.setBrush(toneColor(hovered ? Tone::accent_soft : Tone::panel));
   p.drawRoundedRect(r.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
-  drawIcon(p, Icon::plus, r.adjusted(5, 5, -5, -5), toneColor(hovered ? Tone::accent : Tone::text_dim));
+  const double inset = std::round(r.height() * 0.22);
+  drawIcon(p, icon, QRectF(r.topLeft(), QSizeF(r.height(), r.height())).adjusted(inset, inset, -inset, -inset), toneColor(hovered ? Tone::accent : Tone::text_dim));
 }
 
 void paintFocus(QPainter& p, const QRectF& r, bool round) {

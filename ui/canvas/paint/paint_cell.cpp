@@ -15,10 +15,10 @@ void paintFrame(QPainter& p, const CellLayout& c, const api::ReplicaView& r, Lev
   QPen pen(toneColor(replicaTone(c.state)), 1.2);
   QColor fill = toneColor(Tone::panel);
   switch (c.state) {
-    case ReplicaState::leader: pen.setWidthF(level == Level::compact ? 2 : 2.6); break;
-    case ReplicaState::in_sync: pen.setColor(c.lagging ? toneColor(Tone::trouble) : mix(toneColor(Tone::in_sync), toneColor(Tone::panel), 0.55)); break;
+    case ReplicaState::leader: pen.setWidthF(1.6); break;
+    case ReplicaState::in_sync: pen = c.lagging ? QPen(toneColor(Tone::trouble), 2.4) : QPen(mix(toneColor(Tone::in_sync), toneColor(Tone::panel), 0.7), 1.2); break;
     case ReplicaState::out_of_sync: {
-      pen.setWidthF(1.5);
+      pen.setWidthF(2.2);
       pen.setDashPattern({4, 2.5});
       fill = mix(toneColor(Tone::panel), toneColor(Tone::out_of_sync), 0.05);
       break;
@@ -31,13 +31,15 @@ void paintFrame(QPainter& p, const CellLayout& c, const api::ReplicaView& r, Lev
       break;
     }
   }
-  if (r.adding || r.removing) {
+  if (c.band_tone == Tone::loss) {
+    pen = QPen(toneColor(Tone::loss), 2.6);
+  } else if (r.adding || r.removing) {
     pen.setColor(toneColor(Tone::adding));
     pen.setDashPattern({1.5, 2});
   }
   const double in = pen.widthF() / 2;
   const QRectF band = c.band.translated(-c.rect.topLeft());
-  const PieceLook look(c.state, r.adding || r.removing, level, pen.color().rgba(), fill.rgba(), toneColor(Tone::leader).rgba(), qRound(band.width()), qRound(band.height()));
+  const PieceLook look(c.state, r.adding || r.removing, level, pen.color().rgba(), fill.rgba(), bandColor(c.band_tone).rgba(), qRound(band.width()), qRound(band.height()));
   drawSprite(p, c.rect, look, [&](QPainter& painter, const QRectF& rect) {
     painter.setPen(pen);
     painter.setBrush(fill);
@@ -45,7 +47,7 @@ void paintFrame(QPainter& p, const CellLayout& c, const api::ReplicaView& r, Lev
     if (band.isEmpty()) return;
     painter.save();
     painter.setClipRect(band.translated(rect.topLeft()), Qt::IntersectClip);
-    painter.setBrush(toneColor(Tone::leader));
+    painter.setBrush(bandColor(c.band_tone));
     painter.drawRoundedRect(rect.adjusted(in, in, -in, -in), radius, radius);
     painter.restore();
   });
@@ -59,6 +61,8 @@ void paintHighWatermark(QPainter& p, const CellLayout& c, Level level) {
 
 }  // namespace
 
+QColor bandColor(Tone tone) { return mix(toneColor(Tone::panel), toneColor(tone), tone == Tone::loss ? 1 : 0.16); }
+
 void paintGroupMark(QPainter& p, const GroupMark& mark, double y) {
   const QColor color = toneColor(Tone::packet_consume);
   if (mark.group_offset >= 0) p.fillRect(QRectF(mark.group_offset - 1, y - 1, 2, 5), color);
@@ -69,11 +73,11 @@ void paintGroupMark(QPainter& p, const GroupMark& mark, double y) {
 
 void paintCell(QPainter& p, const Fonts& f, const api::ReplicaView& r, const CellLayout& c, Level level) {
   paintFrame(p, c, r, level);
-  const bool offline = c.state == ReplicaState::offline, troubled = c.lagging || c.state == ReplicaState::out_of_sync;
-  paintLog(p, f, c.log, LogColors::by_epoch, offline);
+  const bool offline = c.state == ReplicaState::offline, troubled = explain::holds_up_commits(r.status()) || c.state == ReplicaState::out_of_sync;
+  paintLog(p, f, c.log, c.details ? LogColors::by_epoch : LogColors::by_state, offline);
   paintGap(p, c.log.gap, troubled ? Tone::trouble : Tone::quiet, offline);
   paintHighWatermark(p, c, level);
-  paintCoveringText(p, f, c.gap_label, offline);
+  c.gap_label.tone == Tone::trouble ? paintCoveringText(p, f, c.gap_label, offline) : paintText(p, f, c.gap_label);
   if (level != Level::compact)
     for (const GroupMark& mark : c.groups) paintGroupMark(p, mark, c.log.lane.bottom());
   for (const Glyph& g : c.glyphs) drawIcon(p, g.icon, g.rect, toneColor(g.tone));

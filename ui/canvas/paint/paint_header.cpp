@@ -51,6 +51,7 @@ void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_tim
   p.setRenderHint(QPainter::Antialiasing);
   p.setPen(QPen(toneColor(Tone::panel_border), 3, Qt::SolidLine, Qt::RoundCap));
   p.drawLine(QLineF(x0, y, x1, y));
+  for (const Duration tick : kLagTicks) p.fillRect(QRectF(std::round(lagX(s, tick)) - 0.5, y - 4, 1, 8), toneColor(Tone::quiet));
   if (lag_time_max.us > 0 && lag_time_max < secs(60)) {
     // Beyond this mark a follower leaves the ISR.
     const double m = lagX(s, lag_time_max);
@@ -113,7 +114,7 @@ void paintBrokerButton(QPainter& p, const Fonts& f, const Control& c, const Cont
   const QRectF shape = c.rect.adjusted(0.5, 0.5, -0.5, -0.5);
   if (c.rect.width() > c.rect.height() + 1) {
     p.drawRoundedRect(shape, 6, 6);
-    return paintText(p, f, {c.rect, brokerButtonWord(c), FontRole::small_bold, tone, Qt::AlignCenter});
+    return paintText(p, f, {c.rect, brokerButtonWord(c), FontRole::control_bold, tone, Qt::AlignCenter});
   }
   p.drawEllipse(shape);
   const double in = c.rect.width() * 0.27;

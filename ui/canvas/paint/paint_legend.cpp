@@ -14,10 +14,10 @@ void paintState(QPainter& p, const QRectF& box, Term term) {
   p.setBrush(toneColor(Tone::panel));
   switch (term) {
     case Term::leader:
-      p.setPen(QPen(toneColor(Tone::leader), 2.2));
-      p.setBrush(toneColor(Tone::leader));
+      p.setPen(QPen(toneColor(Tone::leader), 1.6));
+      p.setBrush(bandColor(Tone::leader));
       p.drawRoundedRect(r, 3, 3);
-      drawIcon(p, Icon::crown, inner, toneColor(Tone::text_on_accent));
+      drawIcon(p, Icon::crown, inner, toneColor(Tone::leader));
       break;
     case Term::new_leader:
       p.setPen(QPen(toneColor(Tone::new_leader), 2.6));
@@ -53,10 +53,8 @@ void paintSign(QPainter& p, const QRectF& box, Term term) {
       break;
     case Term::position: paintGroupMark(p, {std::round(x), -1}, std::round(box.center().y()) - 2); break;
     case Term::group_offset: paintGroupMark(p, {-1, std::round(x)}, std::round(box.center().y()) - 1); break;
-    case Term::list_leader: paintReplicaChip(p, {mid, ReplicaChip::Role::leader}); break;
     case Term::list_in_isr: paintReplicaChip(p, {mid, ReplicaChip::Role::in_isr}); break;
-    case Term::list_out_of_isr: paintReplicaChip(p, {mid, ReplicaChip::Role::out_of_isr}); break;
-    case Term::request: drawIcon(p, Icon::circle, mid, toneColor(Tone::packet_produce)); break;
+    case Term::request: drawIcon(p, Icon::circle, mid, toneColor(Tone::acks_all)); break;
     case Term::answer: drawIcon(p, Icon::ring, mid, toneColor(Tone::packet_fetch)); break;
     case Term::ack: drawIcon(p, Icon::tick, mid, toneColor(Tone::good)); break;
     case Term::error: drawIcon(p, Icon::cross, mid, toneColor(Tone::packet_error)); break;
@@ -69,7 +67,7 @@ void paintSign(QPainter& p, const QRectF& box, Term term) {
 void paintTermSign(QPainter& p, const Fonts& f, const LegendEntry& e, Level level) {
   if (e.term >= Term::isr) return;  // a word without a mark
   if (e.term == Term::differs) return paintDifferenceSign(p, e.sign, level);
-  if (e.term >= Term::producer) return paintRecordTerm(p, f, e);
+  if (e.term >= Term::committed) return paintRecordTerm(p, f, e);
   if (level != Level::far || e.term > Term::offline) return paintSign(p, e.sign, e.term);
   p.setRenderHint(QPainter::Antialiasing, false);
   const QRectF mark(std::round(e.sign.left()) + 2, std::round(e.sign.center().y()) - 4, 14, 8);

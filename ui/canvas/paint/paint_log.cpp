@@ -18,21 +18,23 @@ struct LogInk {
   QColor text;
 };
 
+bool showsAcks(const RecordBox& box, LogColors colors) { return colors == LogColors::by_acks && box.producer.v >= 0; }
+
 QColor ownColorOf(const RecordBox& box, LogColors colors) {
-  if (colors == LogColors::by_producer && box.producer.v >= 0) return Theme::instance().clientColor(box.producer.v);
-  return toneColor(Tone::high_watermark);
+  return toneColor(showsAcks(box, colors) ? acksTone(box.acks) : Tone::high_watermark);
 }
 
 LogInk committedInk(const RecordBox& box, LogColors colors, bool offline) {
-  const bool of_producer = colors == LogColors::by_producer && box.producer.v >= 0;
-  const QColor epoch = Theme::instance().epochColor(colors == LogColors::by_epoch ? std::max(0, box.epoch) : 0);
+  const bool of_producer = showsAcks(box, colors);
   // Nobody can read a dead broker's records, but they are there.
   if (offline) {
     const QColor base = of_producer ? ownColorOf(box, colors) : toneColor(Tone::quiet);
     return {mix(toneColor(Tone::offline_fill), base, of_producer ? 0.3 : 0.45), {}, Qt::SolidLine, toneColor(Tone::text)};
   }
   if (of_producer) return {ownColorOf(box, colors), {}, Qt::SolidLine, toneColor(Tone::text_on_accent)};
-  return {mix(epoch, toneColor(Tone::high_watermark), 0.17), {}, Qt::SolidLine, toneColor(Tone::text)};
+  const QColor fill =
+      colors == LogColors::by_epoch ? Theme::instance().epochColor(std::max(0, box.epoch)) : toneColor(Tone::committed);
+  return {fill, {}, Qt::SolidLine, toneColor(Tone::text)};
 }
 
 LogInk logInkOf(const RecordBox& box, LogColors colors, bool offline) {
@@ -48,7 +50,7 @@ LogInk logInkOf(const RecordBox& box, LogColors colors, bool offline) {
       return {toneColor(Tone::raised), toneColor(Tone::quiet), Qt::SolidLine, dim};
     case LogLook::alone:
       // Dashes would blur a small box, so the matrix uses a red outline.
-      if (colors == LogColors::by_epoch)
+      if (colors != LogColors::by_acks)
         return {box.committed ? committedInk(box, colors, offline).fill : panel, toneColor(Tone::loss), Qt::SolidLine,
                 toneColor(Tone::text)};
       return {box.committed ? mix(panel, own, 0.22) : panel, own, Qt::DashLine, box.committed ? toneColor(Tone::text) : own};
@@ -140,18 +142,12 @@ void paintProducerSign(QPainter& painter, ProducerIndex producer, const QRectF& 
 
 void paintRecordBox(QPainter& painter, const Fonts& fonts, const RecordBox& box, LogColors colors, bool offline) {
   const LogInk ink = logInkOf(box, colors, offline);
-  const QRectF face = box.count > 1 ? paintLogStack(painter, box.rect, ink) : box.rect;
+  const QRectF face = box.count > 1 && colors != LogColors::by_state ? paintLogStack(painter, box.rect, ink) : box.rect;
   paintLogShape(painter, face, ink);
   if (box.look == LogLook::divergent)
     drawHatch(painter, face.adjusted(1, 1, -1, -1), withAlpha(ink.edge, box.number.isEmpty() ? 150 : 45), 5);
-  if (colors == LogColors::by_epoch && box.producer.v >= 0 && face.width() >= 5) {
-    const QColor producer = Theme::instance().clientColor(box.producer.v);
-    const double inset = face.height() >= 24 && face.width() >= 16 ? 3 : ink.edge.isValid() ? 2 : 0;
-    painter.fillRect(QRectF(face.left() + inset, face.bottom() - 3 - inset, face.width() - 2 * inset, 3),
-                     offline ? mix(producer, ink.fill, 0.6) : producer);
-  }
   if (!box.number.isEmpty()) {
-    paintLogTexts(painter, fonts, box, face, ink, colors == LogColors::by_producer && box.producer.v >= 0);
+    paintLogTexts(painter, fonts, box, face, ink, showsAcks(box, colors));
   } else if (const double side = std::min({face.width() - 2, face.height() - 2, 13.0}); box.look == LogLook::deleted && side >= 7) {
     drawIcon(painter, Icon::scissors, QRectF(face.center() - QPointF(side, side) / 2, QSizeF(side, side)), ink.text);
   }
@@ -188,9 +184,9 @@ void paintReplicaChip(QPainter& painter, const ReplicaChip& chip) {
   if (chip.role == Role::leader || chip.role == Role::unreachable_leader) {
     fill = toneColor(chip.role == Role::leader ? Tone::leader : Tone::loss);
     pen = QPen(fill, 1);
-  } else if (chip.role == Role::in_isr) {
-    fill = mix(fill, toneColor(Tone::in_sync), 0.18);
-    pen = QPen(toneColor(Tone::in_sync), 1.2);
+  } else if (chip.role == Role::in_isr || chip.role == Role::holds_up_isr) {
+    pen = QPen(toneColor(chip.role == Role::in_isr ? Tone::in_sync : Tone::trouble), 1.2);
+    fill = mix(fill, pen.color(), chip.role == Role::in_isr ? 0.18 : 0.3);
   } else if (chip.role == Role::out_of_isr) {
     pen = QPen(toneColor(Tone::out_of_sync), 1.2);
     pen.setDashPattern({2, 2.2});

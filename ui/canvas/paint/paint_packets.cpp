@@ -12,7 +12,7 @@ using MarkKind = TrafficMark::Kind;
 
 QColor trafficColor(const TrafficMark& mark) {
   if (mark.failed) return toneColor(Tone::packet_error);
-  const QColor producer = mark.producer >= 0 ? Theme::instance().clientColor(mark.producer) : toneColor(Tone::packet_produce);
+  const QColor producer = toneColor(acksTone(mark.acks));
   if (mark.track == nullptr) return mark.kind == MarkKind::slot ? producer : toneColor(Tone::high_watermark);
   switch (mark.track->packet.kind) {
     case PacketKind::produce:

@@ -15,14 +15,18 @@ using Look = RecordBox::Look;
 
 void paintRecordsFrame(QPainter& p, const RecordsRow& r, bool chosen) {
   QPen pen(toneColor(r.leader && !r.offline ? Tone::leader : Tone::panel_border), r.leader && !r.offline ? 2.2 : 1.2);
-  if (r.offline) {
+  if (r.offline && r.leader) {
+    pen = QPen(toneColor(Tone::loss), 2.6);
+  } else if (r.offline) {
     pen = QPen(toneColor(Tone::quiet), 1.4);
     pen.setDashPattern({4, 3});
+  } else if (r.icon == Icon::crown && !r.leader) {
+    pen = QPen(toneColor(r.tone), 2.4, Qt::DashLine);
   } else if (r.tone == Tone::out_of_sync) {
     pen = QPen(toneColor(Tone::out_of_sync), 1.4);
     pen.setDashPattern({6, 2.5});
   } else if (r.tone == Tone::trouble) {
-    pen = QPen(toneColor(Tone::trouble), 1.4);
+    pen = QPen(toneColor(Tone::trouble), 2.6);
   } else if (r.new_leader) {
     pen = QPen(toneColor(Tone::new_leader), 2.6);
   }
@@ -34,7 +38,7 @@ void paintRecordsFrame(QPainter& p, const RecordsRow& r, bool chosen) {
 }
 
 void paintRecordsLog(QPainter& p, const Fonts& f, const RecordsRow& r) {
-  paintLog(p, f, r.log, LogColors::by_producer, r.offline);
+  paintLog(p, f, r.log, LogColors::by_acks, r.offline);
   paintGap(p, r.log.gap, !r.offline && r.tone != Tone::in_sync ? Tone::trouble : Tone::quiet, r.offline);
   const QRectF lane = r.log.lane;
   p.setRenderHint(QPainter::Antialiasing, false);
@@ -119,17 +123,12 @@ void paintGone(QPainter& p, const Fonts& f, const RecordsLayout& l, bool hot) {
   p.setBrush(l.loses ? mix(toneColor(Tone::panel), toneColor(Tone::loss_fill), 0.6) : mix(toneColor(Tone::panel), toneColor(Tone::good), 0.07));
   p.drawRoundedRect(l.gone.adjusted(1, 1, -1, -1), 9, 9);
   drawIcon(p, l.loses ? Icon::cross : Icon::tick, l.gone_glyph, toneColor(tone));
-  for (const RecordBox& b : l.gone_boxes) paintRecordBox(p, f, b, LogColors::by_producer, false);
+  for (const RecordBox& b : l.gone_boxes) paintRecordBox(p, f, b, LogColors::by_acks, false);
   paintTexts(p, f, l.gone_texts);
 }
 
 void paintRecordsHead(QPainter& p, const Fonts& f, const RecordsLayout& l, const Control* hovered) {
-  const bool hot = hovered && hovered->kind == ControlKind::records_back;
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(QPen(toneColor(Tone::panel_border), 1));
-  p.setBrush(toneColor(hot ? Tone::accent_soft : Tone::panel));
-  p.drawRoundedRect(l.back.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
-  drawIcon(p, Icon::arrow_left, l.back.adjusted(5, 5, -5, -5), toneColor(hot ? Tone::accent : Tone::text_dim));
+  paintIconButton(p, l.back, Icon::arrow_left, hovered && hovered->kind == ControlKind::records_back);
   for (const ReplicaChip& chip : l.replicas) paintReplicaChip(p, chip);
   paintTopicControls(p, f, l.settings, hovered ? hovered->id : QString());
   const auto band = [&](const QRectF& rect, Tone tone, double part) {
@@ -151,6 +150,7 @@ void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* ho
   const RecordsLayout& l = *s.records;
   const TopicPartition id = l.wanted.partition;
   paintRecordsHead(p, f, l, hovered);
+  paintIndicators(p, l.progress);
   for (const SharesRow& r : l.shares) {
     const QString group = QString::fromStdString(s.snapshot->records->shares[static_cast<std::size_t>(r.index)].group);
     const bool hot = hovered && hovered->kind == ControlKind::records_shares && hovered->target.group == group;
@@ -180,7 +180,6 @@ void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* ho
 }
 
 void paintRecordTerm(QPainter& p, const Fonts& f, const LegendEntry& e) {
-  if (e.term == Term::producer) return paintProducerSign(p, e.producer, e.sign.adjusted(0.5, 1, -0.5, -1), Theme::instance().clientColor(e.producer.v));
   if (const auto state = sharedOf(e.term)) return paintSharedBox(p, f, sharedSign(*state, e.sign.adjusted(0, -1, 0, 1)));
   const QRectF sign(std::round(e.sign.left()), std::round(e.sign.top()), e.sign.width(), e.sign.height());
   if (e.term == Term::missing) return paintGap(p, sign, Tone::trouble, false);
@@ -191,7 +190,7 @@ void paintRecordTerm(QPainter& p, const Fonts& f, const LegendEntry& e) {
                                    std::pair(Term::deleted, Look::deleted), std::pair(Term::compacted, Look::compacted)})
     if (term == e.term) box.look = look;
   if (e.term == Term::epoch) box.rect = QRectF(sign.topLeft(), QSizeF(8, sign.height()));
-  paintRecordBox(p, f, box, LogColors::by_epoch, false);
+  paintRecordBox(p, f, box, e.term == Term::epoch || e.term == Term::folded ? LogColors::by_epoch : LogColors::by_state, false);
   if (e.term == Term::alone) p.fillRect(QRectF(box.rect.left(), sign.bottom() + 1, box.rect.width(), 2), toneColor(Tone::loss));
   if (e.term != Term::epoch) return;
   box.rect.translate(10, 0);

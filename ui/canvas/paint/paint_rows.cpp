@@ -19,13 +19,14 @@ void paintTopicHeading(QPainter& p, const Fonts& f, const TopicHeading& h, bool 
   paintTexts(p, f, h.texts);
 }
 
-void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& l, bool selected) {
-  if (selected) {
+void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& l, bool selected, bool button_hovered) {
+  if (selected || l.trouble >= explain::PartitionStatus::under_min_isr) {
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(Qt::NoPen);
-    p.setBrush(toneColor(Tone::accent_soft));
-    p.drawRoundedRect(l.rect.adjusted(0, 0, 0, 0), 6, 6);
+    p.setBrush(toneColor(selected ? Tone::accent_soft : Tone::loss_fill));
+    p.drawRoundedRect(l.rect, 6, 6);
   }
+  paintIconButton(p, l.open_records, Icon::magnifier, button_hovered);
   if (!l.glyph.isEmpty()) {
     const Icon icon = l.trouble >= explain::PartitionStatus::unreachable_leader       ? Icon::broken
                       : l.trouble == explain::PartitionStatus::not_preferred ? Icon::swap
@@ -41,8 +42,14 @@ void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& l, bool selected
 
 void paintCountdowns(QPainter& p, const Fonts& f, const std::vector<Countdown>& all) {
   for (const Countdown& c : all) {
-    p.fillRect(c.rect, toneColor(Tone::panel));
+    for (const QRectF& covered : {c.rect.adjusted(0, 1, 0, 0.5), c.crown}) p.fillRect(covered, c.band ? bandColor(*c.band) : toneColor(Tone::panel));
     paintText(p, f, c.text);
+    if (c.cell.isEmpty()) continue;
+    p.setRenderHint(QPainter::Antialiasing);
+    p.setPen(QPen(toneColor(c.text.tone), 2.4, Qt::DashLine, Qt::FlatCap));
+    p.setBrush(Qt::NoBrush);
+    p.drawRoundedRect(c.cell, 7, 7);
+    drawIcon(p, Icon::crown, c.crown, withAlpha(toneColor(c.text.tone), 130));
   }
 }
 

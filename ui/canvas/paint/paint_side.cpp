@@ -29,11 +29,11 @@ void paintSegments(QPainter& p, const Fonts& f, const ProducerCard& c, api::Acks
     const bool hot = hovered && hovered->id == base + QStringLiteral("/acks/") + words[i];
     if (on || hot) {
       p.setPen(Qt::NoPen);
-      p.setBrush(toneColor(on ? Tone::text : Tone::accent_soft));
+      p.setBrush(toneColor(on ? acksTone(now) : Tone::accent_soft));
       p.drawRoundedRect(r.adjusted(1, 1, -1, -1), r.height() / 2 - 1, r.height() / 2 - 1);
     }
     p.setPen(toneColor(on ? Tone::panel : Tone::text_dim));
-    const FontRole role = on ? FontRole::small_bold : FontRole::small;
+    const FontRole role = on ? FontRole::control_bold : FontRole::control;
     f.draw(p, role, r.center() - QPointF(f.width(role, words[i]) / 2, f.height(role) / 2), words[i]);
   }
 }
@@ -43,14 +43,8 @@ void paintSegments(QPainter& p, const Fonts& f, const ProducerCard& c, api::Acks
 void paintProducer(QPainter& p, const Fonts& f, const api::ProducerView& v, const ProducerCard& c, bool selected,
                    const Control* hovered) {
   paintCard(p, c.rect, selected, !v.running);
-  const QColor color = Theme::instance().clientColor(v.index.v);
-  drawIcon(p, v.running ? Icon::circle : Icon::ring, c.dot.adjusted(-1.5, -1.5, 1.5, 1.5), color);
+  paintProducerSign(p, v.index, c.dot, toneColor(v.running ? acksTone(v.acks) : Tone::quiet));
   paintSegments(p, f, c, v.acks, QStringLiteral("producer/") + QString::fromStdString(v.name), hovered);
-  if (!c.loud.isEmpty()) {
-    p.setPen(QPen(withAlpha(toneColor(Tone::loss), 120), 1));
-    p.setBrush(toneColor(Tone::loss_fill));
-    p.drawRoundedRect(c.loud.adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
-  }
   if (!c.verdict.isEmpty()) {
     if (c.verdict_tone != Tone::text_dim) {
       p.setPen(Qt::NoPen);
@@ -79,10 +73,7 @@ void paintConsumer(QPainter& p, const Fonts& f, const api::ConsumerView& v, cons
 
 void paintDied(QPainter& p, const Fonts& f, const DiedCard& c) {
   if (c.rect.isEmpty()) return;
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(QPen(c.bad ? withAlpha(toneColor(Tone::loss), 120) : toneColor(Tone::panel_border), 1));
-  p.setBrush(c.bad ? toneColor(Tone::loss_fill) : toneColor(Tone::panel));
-  p.drawRoundedRect(c.rect.adjusted(0.5, 0.5, -0.5, -0.5), 9, 9);
+  paintCard(p, c.rect, false, true);
   if (c.known) drawIcon(p, c.bad || c.already_bad ? Icon::warning : Icon::tick, c.glyph, toneColor(c.bad ? Tone::loss : c.already_bad ? Tone::text_dim : Tone::good));
   paintTexts(p, f, c.texts);
 }

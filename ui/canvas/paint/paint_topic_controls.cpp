@@ -11,16 +11,16 @@ void paintTopicControls(QPainter& painter, const Fonts& fonts, const TopicContro
   painter.setRenderHint(QPainter::Antialiasing);
   painter.setPen(QPen(toneColor(Tone::panel_border), 1));
   painter.setBrush(toneColor(Tone::panel));
-  pill(topic.controls.front().rect.united(topic.controls[topic.controls.size() - 2].rect).adjusted(0.5, 0.5, -0.5, -0.5));
+  for (const QRectF& group : topic.segment_groups) pill(group.adjusted(0.5, 0.5, -0.5, -0.5));
   for (const Control& segment : topic.controls) {
-    if (segment.kind != ControlKind::min_isr) continue;
+    if (segment.kind == ControlKind::unclean) continue;
     if (segment.on || (segment.id == hovered && segment.enabled())) {
       painter.setPen(Qt::NoPen);
       painter.setBrush(toneColor(segment.on ? chosen : Tone::accent_soft));
       pill(segment.rect.adjusted(1, 1, -1, -1));
     }
     paintText(painter, fonts,
-              {segment.rect, QString::number(segment.value), segment.on ? FontRole::small_bold : FontRole::small,
+              {segment.rect, QString::number(segment.value), segment.on ? FontRole::control_bold : FontRole::control,
                segment.on ? Tone::panel : Tone::text_dim, Qt::AlignCenter});
   }
 

@@ -12,9 +12,6 @@ namespace hw::ui::canvas {
 
 namespace {
 
-NodeId nodeOf(const api::ProducerView& p) { return node(p.index); }
-NodeId nodeOf(const api::ConsumerView& c) { return node(c.index); }
-
 QString faultText(const api::LinkView& f) {
   QStringList parts;
   if (f.cut) parts << CanvasText::tr("cut");
@@ -42,65 +39,49 @@ std::optional<QRectF> roomForChip(const QRectF& bus, double middle, QSizeF size,
 
 }  // namespace
 
-const api::LinkView* faultOf(const api::Snapshot& s, NodeId from, NodeId to) {
-  for (const api::LinkView& l : s.links)
-    if (l.from == from && l.to == to) return &l;
-  return nullptr;
-}
-
-std::vector<LinkLine> linksOf(const Scene& s) {
+std::vector<LinkLine> linksOf(const Scene& s, const Selection& selection) {
   std::vector<LinkLine> out;
   if (s.layout.level == Level::far) return out;
   const auto [a, b] = s.layout.visibleRows();
   if (b - a > 60) return out;
+  const auto add = [&](NodeId from, const api::PartitionView& p, bool out_of_sync) {
+    using Kind = Selection::Kind;
+    const NodeId to = node(p.leader);
+    const auto joins = [&](NodeId one, NodeId other) { return (one == from && other == to) || (one == to && other == from); };
+    const bool selected = (selection.kind == Kind::link && joins(selection.from, selection.to)) || (selection.kind == Kind::partition && selection.partition == p.id) ||
+                          (selection.kind == Kind::producer && from == node(selection.client.producer)) ||
+                          (selection.kind == Kind::consumer && from == node(selection.client.consumer));
+    const bool cut = std::ranges::any_of(s.snapshot->links, [&](const api::LinkView& link) { return link.cut && joins(link.from, link.to); });
+    if (selected || cut || s.layout.view.details) out.push_back({from, to, p.id, selected, cut, out_of_sync});
+  };
   for (int row = a; row < b; ++row) {
     const Row& r = s.layout.rows[static_cast<std::size_t>(row)];
     const api::PartitionView* p = partitionOf(*s.snapshot, r);
     if (!p || p->leader.v < 0) continue;
     const std::string& topic = s.snapshot->topics[static_cast<std::size_t>(r.topic)]->name;
     for (const api::ReplicaView& v : p->replicas)
-      if (!v.leader && v.online) out.push_back({node(v.broker), node(p->leader), p->id});
+      if (!v.leader && v.online) add(node(v.broker), *p, !v.in_isr);
     for (const api::ProducerView& v : s.snapshot->producers)
-      if (v.running && v.topic == topic && (v.partition < 0 || v.partition == p->id.partition.v))
-        out.push_back({nodeOf(v), node(p->leader), p->id});
+      if (v.running && v.topic == topic && (v.partition < 0 || v.partition == p->id.partition.v)) add(node(v.index), *p, false);
     for (const api::ConsumerView& v : s.snapshot->consumers)
       for (const api::AssignedPartition& x : v.assigned)
-        if (x.partition == p->id && v.running) out.push_back({nodeOf(v), node(p->leader), p->id});
+        if (x.partition == p->id && v.running) add(node(v.index), *p, false);
   }
   return out;
 }
 
-std::uint64_t linksKey(const Scene& s, const std::vector<LinkLine>& links, const Selection& selection) {
-  std::uint64_t h = 1469598103934665603ULL;
-  const auto mix = [&h](std::int64_t v) { h = (h ^ static_cast<std::uint64_t>(v)) * 1099511628211ULL + 0x9e3779b97f4a7c15ULL; };
-  const auto mixNode = [&](NodeId n) { mix(static_cast<int>(n.kind) * 100003LL + n.id); };
-  for (const LinkLine& k : links) {
-    mixNode(k.from);
-    mixNode(k.to);
-    mix(k.partition.topic.v * 1000003LL + k.partition.partition.v);
-    if (k.from.kind != NodeKind::broker) continue;
-    const api::PartitionView* part = findPartition(*s.snapshot, k.partition);
-    const api::ReplicaView* v = part ? findReplica(*part, BrokerId{k.from.id}) : nullptr;
-    mix(v && v->in_isr);
-  }
-  for (const LegendEntry& e : s.legend) mix(static_cast<int>(e.term));  // It is kept with the links.
-  for (const api::LinkView& k : s.snapshot->links) {
-    mixNode(k.from);
-    mixNode(k.to);
-    mix(k.cut);
-  }
-  for (const ProducerCard& c : s.sides.producers) mix(std::llround(c.rect.top() * 4));
-  for (const ConsumerCard& c : s.sides.consumers) mix(std::llround(c.rect.top() * 4));
-  mix(static_cast<int>(selection.kind));
-  mix(selection.client.producer.v);
-  mix(selection.client.consumer.v);
-  mix(selection.partition.topic.v * 1000003LL + selection.partition.partition.v);
-  mixNode(selection.from);
-  mixNode(selection.to);
-  return h;
+std::uint64_t linksKey(const Scene& s, const std::vector<LinkLine>& links) {
+  PieceLook look;
+  for (const LinkLine& k : links)
+    look.add(PieceLook(k.from.kind, k.from.id, k.to.id, k.partition.topic.v, k.partition.partition.v, k.selected, k.cut, k.out_of_sync).sum());
+  for (const LegendEntry& e : s.legend) look.add(e.term);  // It is kept with the links.
+  for (const api::ProducerView& producer : s.snapshot->producers) look.add(producer.acks);
+  for (const ProducerCard& c : s.sides.producers) look.add(c.rect.top());
+  for (const ConsumerCard& c : s.sides.consumers) look.add(c.rect.top());
+  return look.sum();
 }
 
-void paintLinks(QPainter& p, const Scene& s, Router& router, const std::vector<LinkLine>& links, const Selection& selection) {
+void paintLinks(QPainter& p, const Scene& s, Router& router, const std::vector<LinkLine>& links) {
   p.setRenderHint(QPainter::Antialiasing);
   p.setBrush(Qt::NoBrush);
   const Layout& l = s.layout;
@@ -122,27 +103,13 @@ void paintLinks(QPainter& p, const Scene& s, Router& router, const std::vector<L
                                                     : QRectF(l.rows_area.left(), 0, right - l.rows_area.left(), bottom),
                     Qt::IntersectClip);
     }
-    const Selection* sel = &selection;
-    const bool chosen = ((sel->kind == Selection::Kind::link
-        && ((sel->from == k.from && sel->to == k.to) || (sel->from == k.to && sel->to == k.from))) ||
-                                (sel->kind == Selection::Kind::partition && sel->partition == k.partition) ||
-                                (sel->kind == Selection::Kind::producer && k.from == node(sel->client.producer)) ||
-                                (sel->kind == Selection::Kind::consumer && k.from == node(sel->client.consumer)));
-    QColor color = toneColor(Tone::link);
-    if (k.from.kind == NodeKind::producer) color = Theme::instance().clientColor(k.from.id);
-    if (k.from.kind == NodeKind::consumer) color = toneColor(Tone::packet_consume);
-    QPen pen(withAlpha(color, chosen ? 255 : k.from.kind == NodeKind::broker ? 150 : alpha), chosen ? 2 : 1.1);
-    if (k.from.kind == NodeKind::broker) {
-      pen.setDashPattern({3, 3});
-      const api::PartitionView* part = findPartition(*s.snapshot, k.partition);
-      const api::ReplicaView* v = part ? findReplica(*part, BrokerId{k.from.id}) : nullptr;
-      if (v && !v->in_isr) pen.setColor(toneColor(Tone::out_of_sync));
-    }
+    const api::ProducerView* producer = k.from.kind == NodeKind::producer ? findProducer(*s.snapshot, ProducerIndex{k.from.id}) : nullptr;
+    const Tone tone = producer ? acksTone(producer->acks) : k.from.kind == NodeKind::consumer ? Tone::packet_consume : k.out_of_sync ? Tone::out_of_sync : Tone::link;
+    QPen pen(withAlpha(toneColor(tone), k.selected || k.out_of_sync ? 255 : k.from.kind == NodeKind::broker ? 150 : alpha), k.selected ? 2 : 1.1);
+    if (k.from.kind == NodeKind::broker) pen.setDashPattern({3, 3});
     p.setPen(pen);
     p.drawPolyline(r->points.data(), static_cast<int>(r->points.size()));
-    const api::LinkView* there = faultOf(*s.snapshot, k.from, k.to);
-    const api::LinkView* back = faultOf(*s.snapshot, k.to, k.from);
-    if ((there && there->cut) || (back && back->cut)) paintCut(p, r->at(0.5), r->directionAt(0.5));
+    if (k.cut) paintCut(p, r->at(0.5), r->directionAt(0.5));
   }
   p.restore();
 }
@@ -188,48 +155,49 @@ void paintFaults(QPainter& p, const Fonts& f, const Scene& s, Router& router) {
 
 namespace {
 
-void paintControllers(QPainter& p, const Fonts& f, const ControllersLayout& lane) {
+void paintHeartbeat(QPainter& p, const HeartbeatMark& mark) {
+  using State = explain::Heartbeat::State;
+  const QColor color = toneColor(mark.state == State::arriving ? Tone::in_sync : mark.state == State::missing ? Tone::trouble : Tone::quiet);
+  p.setPen(QPen(color, 1.6, mark.state == State::arriving ? Qt::SolidLine : Qt::DotLine));
+  p.setBrush(color);
+  if (mark.state != State::fenced) p.drawLine(mark.stem);
+  if (mark.beats) p.drawEllipse(mark.stem.center(), 2.6, 2.6);
+  if (mark.state != State::missing) return drawIcon(p, mark.state == State::arriving ? Icon::tick : mark.state == State::fenced ? Icon::broken : Icon::question, mark.glyph, color);
+  const double width = mark.glyph.width() / 4.5;
+  const QRectF ring = mark.glyph.adjusted(width / 2, width / 2, -width / 2, -width / 2);
+  p.setBrush(Qt::NoBrush);
+  p.setPen(QPen(withAlpha(color, 70), width));
+  p.drawEllipse(ring);
+  p.setPen(QPen(color, width, Qt::SolidLine, Qt::FlatCap));
+  p.drawArc(ring, 90 * 16, -qRound(mark.silence * 360 * 16));
+}
+
+}  // namespace
+
+PieceLook lookOfControllers(const ControllersLayout& lane) {
+  PieceLook look(lane.texts);
+  for (const ControllerBox& box : lane.boxes) look.add(PieceLook(box.rect, box.crown, box.alive, box.voter, box.text, box.log).sum());
+  for (const HeartbeatMark& mark : lane.heartbeats) look.add(PieceLook(mark.glyph, mark.state, mark.silence, mark.beats).sum());
+  return look;
+}
+
+void paintControllers(QPainter& p, const Fonts& f, const ControllersLayout& lane, const QRectF& strip) {
+  p.setRenderHint(QPainter::Antialiasing);
+  p.setPen(QPen(toneColor(Tone::panel_border), 1.2));
+  p.setBrush(toneColor(Tone::panel));
+  p.drawRoundedRect(strip.adjusted(0.6, 0.6, -0.6, -0.6), 10, 10);
   for (const ControllerBox& box : lane.boxes) {
     const bool leads = !box.crown.isEmpty();
     QPen pen(toneColor(leads ? Tone::leader : Tone::panel_border), leads ? 2 : 1.2);
     if (!box.alive) pen.setDashPattern({3, 3});
     p.setPen(pen);
-    p.setBrush(toneColor(Tone::panel));
-    if (!box.voter) p.setBrush(Qt::NoBrush);  // an observer is drawn as an outline
-    p.drawRoundedRect(box.rect, 10, 10);
+    p.setBrush(toneColor(!box.alive ? Tone::offline_fill : box.voter ? Tone::window : Tone::panel));
+    p.drawRoundedRect(box.rect, 8, 8);
     if (leads) drawIcon(p, Icon::crown, box.crown, toneColor(Tone::leader));
-    paintText(p, f, box.text);
-    paintText(p, f, box.log);
+    paintTexts(p, f, {box.text, box.log});
   }
-  for (const TextBox* text : {&lane.title, &lane.verdict})
-    if (!text->text.isEmpty()) paintText(p, f, *text);
-}
-
-}  // namespace
-
-void paintController(QPainter& p, const Fonts& f, const Scene& s, Router& router, bool ways) {
-  const QRectF strip = s.layout.strip;
-  if (strip.isEmpty()) return;
-  p.setRenderHint(QPainter::Antialiasing);
-  if (!s.controllers.boxes.empty() && !ways) return paintControllers(p, f, s.controllers);
-  for (const auto& b : s.snapshot->brokers) {
-    const Route* r = router.route(node(b->id), s.snapshot->zookeeper ? kZookeeperNode : kControllerNode, {});
-    if (!r) continue;
-    QPen pen(toneColor(b->registration == api::Registration::fenced ? Tone::trouble : Tone::link), 1.2);
-    if (b->registration == api::Registration::fenced || b->registration == api::Registration::none) pen.setDashPattern({3, 3});
-    p.setPen(pen);
-    p.setBrush(Qt::NoBrush);
-    p.drawPolyline(r->points.data(), static_cast<int>(r->points.size()));
-  }
-  if (!s.controllers.boxes.empty()) return paintControllers(p, f, s.controllers);
-  const QString text = CanvasText::tr("Controller");
-  const double w = f.width(FontRole::body_bold, text) + 46;
-  const QRectF box(strip.center().x() - w / 2, strip.top() + 2, w, strip.height() - 4);
-  p.setPen(QPen(toneColor(Tone::panel_border), 1.2));
-  p.setBrush(toneColor(Tone::panel));
-  p.drawRoundedRect(box, box.height() / 2, box.height() / 2);
-  drawIcon(p, Icon::diamond, QRectF(box.left() + 12, box.center().y() - 6, 12, 12), toneColor(Tone::packet_control));
-  paintText(p, f, {box.adjusted(30, 0, -8, 0), text, FontRole::body_bold, Tone::text});
+  for (const HeartbeatMark& mark : lane.heartbeats) paintHeartbeat(p, mark);
+  paintTexts(p, f, lane.texts);
 }
 
 }  // namespace hw::ui::canvas

@@ -138,10 +138,13 @@ class ControlAccessible : public QAccessibleInterface,
       case ControlKind::kill:
       case ControlKind::pause:
       case ControlKind::add_broker:
+      case ControlKind::add_topic:
+      case ControlKind::open_records:
       case ControlKind::add_producer:
       case ControlKind::send_record:
       case ControlKind::add_consumer:
       case ControlKind::records_back: return QAccessible::Button;
+      case ControlKind::replication:
       case ControlKind::min_isr:
       case ControlKind::acks: return QAccessible::RadioButton;
       case ControlKind::unclean: return QAccessible::CheckBox;
@@ -166,7 +169,7 @@ class ControlAccessible : public QAccessibleInterface,
     s.disabled = !c->enabled();
     s.selectable = !c->isButton();
     s.selected = s.selectable && parent_->canvas().isChosen(c->target);
-    s.checkable = c->kind == ControlKind::acks || c->kind == ControlKind::min_isr || c->kind == ControlKind::unclean;
+    s.checkable = c->isSegment() || c->kind == ControlKind::unclean;
     s.checked = s.checkable && c->on;
     return s;
   }

@@ -43,6 +43,10 @@ QRectF CanvasImpl::rectOf(const QString& id) {
     const Control* row = scene.find(QStringLiteral("partition/") + id.mid(6));
     return row ? crowns.crownRect(scene, row->target.partition, fonts) : QRectF();
   }
+  if (const Control* cell = id.startsWith(QLatin1String("copy/")) || id.startsWith(QLatin1String("heir/")) ? scene.find(QStringLiteral("cell/") + id.mid(5)) : nullptr) {
+    if (id.startsWith(QLatin1String("copy/"))) return crowns.copyRect(scene, cell->target.partition, cell->target.broker);
+    return std::ranges::count(scene.countdowns, cell->rect, &Countdown::cell) > 0 ? cell->rect : QRectF();
+  }
   const Control* c = scene.find(id);
   return c ? scene.visibleRect(*c) : QRectF();
 }
@@ -76,9 +80,15 @@ Html CanvasImpl::tipOf(const QString& id) {
   return c ? tipOf(*c) : Html();
 }
 
+void CanvasImpl::pointAt(const Control* control) {
+  const bool of_header = control && control->kind <= ControlKind::lag && !scene.records;
+  if (const BrokerId broker = of_header ? control->target.broker : kNoBroker; std::exchange(view.pointed, broker) != broker) invalidate();
+}
+
 void CanvasImpl::focus(const QString& id) {
   focused = id;
   focus_visible = true;
+  pointAt(scene.find(id));
   q->update();
   notifyCanvasFocus(q, id);
 }

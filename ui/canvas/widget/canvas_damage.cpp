@@ -133,19 +133,20 @@ bool CanvasImpl::keepsRoutes(const canvas::Layout& before) const {
   const canvas::Layout& now = scene.layout;
   return painted.snapshot && painted.records == 0 && !scene.records && before.rows_area == now.rows_area &&
          before.column_x0 == now.column_x0 && before.column_w == now.column_w && before.row_h == now.row_h &&
-         before.view.scroll_y == now.view.scroll_y && painted.links == canvas::linksKey(scene, links, selection) &&
+         before.view.scroll_y == now.view.scroll_y && painted.links == canvas::linksKey(scene, links) &&
          painted.producers_area == areaOfCards(scene.sides.producers) && differOnlyInTraffic(*painted.snapshot, *snapshot);
 }
 
 CanvasImpl::Painted CanvasImpl::shownNow() const {
   Painted next{
       snapshot,
-      canvas::linksKey(scene, links, selection),
+      canvas::linksKey(scene, links),
       scene.records ? lookOfRecords(scene) : 0,
       lookOfCards(scene.sides.producers).sum(),
       canvas::PieceLook(lookOfCards(scene.sides.consumers).sum(), lookOfCards(scene.sides.groups).sum(), scene.sides.died.texts)
           .sum(),
       scene.layout.notes_h > 0 ? lookOfCards(scene.headers).sum() : 0,
+      canvas::lookOfControllers(scene.controllers).sum(),
       areaOfCards(scene.sides.producers),
       areaOfCards(scene.sides.consumers) | areaOfCards(scene.sides.groups) | scene.sides.died.rect,
       {},
@@ -187,6 +188,7 @@ QRegion CanvasImpl::takeDamage(bool offsets_moved) {
     damage += (only_scale ? canvas::scaleRect(scene, fonts, row) : layout.rowRect(row)).toAlignedRect();
   }
   if (scene.records && last.records != next.records) damage += scene.records->area.adjusted(-4, -4, 4, 4).toAlignedRect();
+  if (last.controllers != next.controllers) damage += controllersArea().adjusted(-2, -2, 2, 2).toAlignedRect();
   if (last.log_dirs != next.log_dirs) damage += layout.headers.toAlignedRect();
   if (last.producers != next.producers)
     damage += (last.producers_area | next.producers_area).adjusted(-4, -4, 4, 4).toAlignedRect();

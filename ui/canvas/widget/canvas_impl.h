@@ -56,7 +56,7 @@ struct CanvasImpl {
   canvas::Held held;
   double held_since_ms = 0;
   bool reduced_motion = false;
-  bool pointer_ring = false;
+  QTimer halo;  // It runs while the ring around the pointer is shown.
   QPointF pointer{-100, -100};
   bool stale = true;  // the scene must be made anew
   QString hint;
@@ -113,7 +113,7 @@ struct CanvasImpl {
   struct Painted {
     std::shared_ptr<const api::Snapshot> snapshot;
     std::uint64_t links = 0;
-    std::size_t records = 0, producers = 0, consumers = 0, log_dirs = 0;
+    std::size_t records = 0, producers = 0, consumers = 0, log_dirs = 0, controllers = 0;
     QRectF producers_area, consumers_area;
     std::vector<canvas::RowLook> rows;  // of each row in view
     std::vector<canvas::TextBox> counters;  // of the producers' cards
@@ -124,6 +124,7 @@ struct CanvasImpl {
   bool keepsRoutes(const canvas::Layout& before) const;
   /// The region that has changed since the last call (canvas_damage.cpp).
   QRegion takeDamage(bool offsets_moved);
+  void setOption(bool& option, bool on);
   void refont();
   void zoomAt(double zoom, QPointF anchor);
   void scrollBy(double dx, double dy);
@@ -160,6 +161,9 @@ struct CanvasImpl {
   void paintMarkedBrokers(QPainter& p);
   void paintOverlays(QPainter& p);
   void paintDrag(QPainter& p);
+  QRectF controllersArea() const { return {scene.layout.strip.topLeft(), QPointF(scene.layout.strip.right(), scene.layout.headers.top())}; }
+  /// Shows the what-if card of the broker that this control belongs to, or none.
+  void pointAt(const canvas::Control* control);
   QRectF hintRect() const;
   /// The button that the hint speaks of.
   QRectF hintTarget() const;

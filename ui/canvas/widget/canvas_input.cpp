@@ -16,6 +16,9 @@ namespace hw::ui {
 
 using namespace canvas;
 
+/// The halo goes when the pointer has rested for this long.
+constexpr int kHaloMs = 1500;
+
 void CanvasImpl::closeHint() {
   if (hint.isEmpty()) return;
   hint.clear();
@@ -72,6 +75,11 @@ void CanvasImpl::activateControl(const Control& c, QPointF at) {
       if (!c.on) send(cmd::SetTopic{partitionName(*snapshot, c.target.partition).topic, setting::kMinIsr, std::to_string(c.value)});
       break;
     case ControlKind::unclean: send(cmd::SetTopic{partitionName(*snapshot, c.target.partition).topic, setting::kUncleanElection, c.on ? "false" : "true"}); break;
+    case ControlKind::replication:
+      if (!c.on) send(cmd::TopicReplication{partitionName(*snapshot, c.target.partition).topic, c.value, {}});
+      break;
+    case ControlKind::add_topic: emit q->createTopicRequested(); break;
+    case ControlKind::open_records: setRecords(c.target.partition); break;
     case ControlKind::add_broker: send(newBroker(*snapshot)); break;
     case ControlKind::add_producer:
       if (auto command = newProducer(*snapshot)) send(*command);
@@ -154,11 +162,6 @@ Selection CanvasImpl::hitThing(QPointF at) {
   return found;
 }
 
-void ClusterCanvas::setPointerRing(bool on) {
-  d_->pointer_ring = on;
-  update();
-}
-
 void ClusterCanvas::mousePressEvent(QMouseEvent* e) {
   const QPointF at = e->position();
   d_->focus_visible = false;
@@ -196,7 +199,10 @@ void ClusterCanvas::mousePressEvent(QMouseEvent* e) {
 void ClusterCanvas::mouseMoveEvent(QMouseEvent* e) {
   const QPointF at = e->position();
   d_->pointer = at;
-  if (d_->pointer_ring) update();
+  if (d_->view.presenting) {
+    d_->halo.start(kHaloMs);
+    update();
+  }
   d_->ensure();
   if (d_->lag_dragging) {
     if (const Control* c = d_->scene.find(d_->pressed)) d_->sendLag(c->target.broker, lagFromX(c->rect, at.x()), false);
@@ -215,6 +221,7 @@ void ClusterCanvas::mouseMoveEvent(QMouseEvent* e) {
   const QString id = c ? c->id : QString();
   if (id != d_->hovered) {
     d_->hovered = id;
+    d_->pointAt(c);
     update();
   }
   const bool button = c && (c->isButton() || c->kind == ControlKind::lag);
@@ -271,6 +278,8 @@ void ClusterCanvas::mouseDoubleClickEvent(QMouseEvent* e) {
 
 void ClusterCanvas::leaveEvent(QEvent*) {
   d_->hovered.clear();
+  d_->halo.stop();
+  d_->pointAt(nullptr);
   update();
 }
 

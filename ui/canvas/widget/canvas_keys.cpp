@@ -16,7 +16,9 @@ std::vector<QString> CanvasImpl::tabStops() const {
   std::vector<QString> out;
   bool cell = false;
   for (const Control& c : scene.controls) {
-    if (scene.visibleRect(c).isEmpty()) continue;
+    // Arrows reach these two. With Tab, they would add a stop for every row and every broker.
+    const bool repeats = (c.kind == ControlKind::open_records || c.kind == ControlKind::heartbeat) && c.id != focused;
+    if (repeats || scene.visibleRect(c).isEmpty()) continue;
     if (c.kind == ControlKind::cell || c.kind == ControlKind::partition) {
       // The table of cells is one stop; arrows go on inside it.
       const Control* now = scene.find(focused);

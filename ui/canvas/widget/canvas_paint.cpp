@@ -50,8 +50,8 @@ void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
   const Layout& l = scene.layout;
   p.setRenderHint(QPainter::TextAntialiasing);
   if (scene.records) return paintRecordsScene(p, live);
-  const Underlay underlay{linksKey(scene, links, selection) * 2 + (scene.compared.all ? 1 : 0), [&](QPainter& painter) {
-                            paintLinks(painter, scene, *router, links, selection);
+  const Underlay underlay{linksKey(scene, links) * 2 + (scene.compared.all ? 1 : 0), [&](QPainter& painter) {
+                            paintLinks(painter, scene, *router, links);
                             paintLegend(painter, fonts, scene.legend, l.level);
                           }};
   if (live) {
@@ -61,7 +61,8 @@ void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
     paintGround(p, scene, selection, underlay);
     paintCells(p, fonts, scene, a, b);
   }
-  paintController(p, fonts, scene, *router, view.show_control);
+  if (!l.strip.isEmpty())
+    piece(p, live, Piece::controllers, 0, controllersArea(), lookOfControllers(scene.controllers), [&](QPainter& painter) { paintControllers(painter, fonts, scene.controllers, l.strip); });
 
   if (!l.heading.isEmpty()) paintTopicHeadings(p, live);
   p.save();
@@ -90,6 +91,7 @@ void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
   paintHeaders(p, live);
   paintTexts(p, fonts, scene.sides.titles);
   paintAddButtons(p, live);
+  paintTexts(p, fonts, scene.corner);
   paintProducers(p, live);
   paintConsumers(p, live);
   piece(p, live, Piece::died, 0, scene.sides.died.rect, PieceLook(scene.sides.died.texts, scene.sides.died.bad, scene.sides.died.already_bad, scene.sides.died.known),
@@ -106,7 +108,7 @@ void CanvasImpl::paintRecordsScene(QPainter& p, bool live) {
   if (!scene.legend.empty() && isInClip(p, scene.legend.front().rect | scene.legend.back().rect)) paintLegend(p, fonts, scene.legend, scene.layout.level);
   if (view.sides) {
     paintTexts(p, fonts, scene.sides.titles);
-    paintAddButton(p, scene.sides.add_producer, hovered == QLatin1String("add/producer"));
+    paintIconButton(p, scene.sides.add_producer, Icon::plus, hovered == QLatin1String("add/producer"));
     paintProducers(p, live);
   }
   if (live) pieces.endFrame();
@@ -114,9 +116,9 @@ void CanvasImpl::paintRecordsScene(QPainter& p, bool live) {
 
 void CanvasImpl::paintAddButtons(QPainter& p, bool live) {
   int index = 0;
-  for (const auto& button : {std::pair(scene.add_broker, "add/broker"), std::pair(scene.sides.add_producer, "add/producer"), std::pair(scene.sides.add_consumer, "add/consumer")}) {
+  for (const auto& button : {std::pair(scene.add_broker, "add/broker"), std::pair(scene.add_topic, "add/topic"), std::pair(scene.sides.add_producer, "add/producer"), std::pair(scene.sides.add_consumer, "add/consumer")}) {
     const bool hot = hovered == QLatin1String(button.second);
-    if (!button.first.isEmpty()) piece(p, live, Piece::add, index++, button.first, PieceLook(button.first, hot), [&](QPainter& painter) { paintAddButton(painter, button.first, hot); });
+    if (!button.first.isEmpty()) piece(p, live, Piece::add, index++, button.first, PieceLook(button.first, hot), [&](QPainter& painter) { paintIconButton(painter, button.first, Icon::plus, hot); });
   }
 }
 
@@ -163,13 +165,16 @@ void CanvasImpl::paintTopicHeadings(QPainter& p, bool live) {
 
 void CanvasImpl::paintLabels(QPainter& p, bool live) {
   const Layout& l = scene.layout;
+  const Control* pointed = scene.find(hovered);
   for (const RowLabel& r : scene.labels) {
     const auto* part = partitionOf(*snapshot, l.rows[static_cast<std::size_t>(r.row)]);
     const bool chosen = part && isChosen(Selection::ofPartition(part->id));
     QRectF whole = r.rect;
     for (const TextBox& t : r.texts) whole |= t.rect;
-    piece(p, live, Piece::labels, r.row, whole, PieceLook(r.rect, r.glyph, r.trouble, r.texts, chosen),
-          [&](QPainter& painter) { paintRowLabel(painter, fonts, r, chosen); });
+    const bool hot = pointed && pointed->rect == r.open_records;
+    PieceLook look(r.rect, r.glyph, r.trouble, r.texts, chosen, hot);
+    for (const ReplicaChip& chip : r.replicas) look.add(chip.role);
+    piece(p, live, Piece::labels, r.row, whole | r.open_records, look, [&](QPainter& painter) { paintRowLabel(painter, fonts, r, chosen, hot); });
   }
 }
 
@@ -205,7 +210,7 @@ void CanvasImpl::paintProducers(QPainter& p, bool live) {
     std::vector<TextBox> counters;
     std::copy_if(c.texts.begin(), c.texts.end(), std::back_inserter(counters), isCounter);
     std::erase_if(card.texts, isCounter);
-    const PieceLook look(c.rect, card.texts, c.indicators, c.loud, c.verdict, c.verdict_icon, c.verdict_tone, v.index.v, v.acks, v.running, isChosen(thing), touchOf(thing));
+    const PieceLook look(c.rect, card.texts, c.indicators, c.verdict, c.verdict_icon, c.verdict_tone, v.index.v, v.acks, v.running, isChosen(thing), touchOf(thing));
     piece(p, live, Piece::producer, c.index, c.rect, look, [&](QPainter& painter) { paintProducer(painter, fonts, v, card, isChosen(thing), hot); });
     paintTexts(p, fonts, counters);
   }
@@ -247,7 +252,7 @@ void CanvasImpl::paintMarkedBrokers(QPainter& p) {
 }
 
 void CanvasImpl::paintOverlays(QPainter& p) {
-  if (pointer_ring) {
+  if (halo.isActive()) {
     p.setRenderHint(QPainter::Antialiasing);
     p.setBrush(withAlpha(toneColor(Tone::accent), 40));
     p.setPen(QPen(toneColor(Tone::accent), 3));
@@ -256,7 +261,7 @@ void CanvasImpl::paintOverlays(QPainter& p) {
   if (focus_visible && q->hasFocus()) {
     if (const Control* c = scene.find(focused)) {
       const QRectF r = scene.visibleRect(*c);
-      if (!r.isEmpty()) paintFocus(p, r, c->kind == ControlKind::acks || c->kind == ControlKind::min_isr || c->kind == ControlKind::unclean);
+      if (!r.isEmpty()) paintFocus(p, r, c->isSegment() || c->kind == ControlKind::unclean);
     }
   }
   if (drag.active) paintDrag(p);
@@ -294,11 +299,11 @@ QRectF CanvasImpl::hintRect() const {
   const Layout& l = scene.layout;
   double top = s.right_clip.top();
   for (const ConsumerCard& c : s.consumers) top = std::max(top, c.rect.bottom());
-  const QRectF right = below(l.right, top + 14, (s.died.rect.isEmpty() ? l.rows_area.bottom() : s.died.rect.top()) - 10);
+  const QRectF right = l.right.isEmpty() ? QRectF() : below(l.right, top + 14, (s.died.rect.isEmpty() ? l.rows_area.bottom() : s.died.rect.top()) - 10);
   if (!right.isEmpty()) return right;
   top = s.left_clip.top();
   for (const ProducerCard& c : s.producers) top = std::max(top, c.rect.bottom());
-  return below(l.left, top + 14, l.rows_area.bottom() - 10);
+  return below(l.left, top + 14, s.left_clip.bottom() - 4);
 }
 
 BrokerId CanvasImpl::dropTarget() const {
@@ -324,7 +329,7 @@ void CanvasImpl::paintDrag(QPainter& p) {
   p.setOpacity(0.75);
   for (const api::ReplicaView& r : part->replicas) {
     if (r.broker != drag.from) continue;
-    paintCell(p, fonts, r, layoutCell(*part, r, ghost, l.level, offsetScale(*part, ghost, l.level, fonts), fonts), l.level);
+    paintCell(p, fonts, r, layoutCell(*part, r, ghost, l.level, offsetScale(*part, ghost, l.level, fonts, {}, view.details), fonts, 0, cellNoteOf(*snapshot, view, *part, r)), l.level);
   }
   p.setOpacity(1);
   std::vector<BrokerId> now;

@@ -21,6 +21,8 @@ using namespace canvas;
 CanvasImpl::CanvasImpl(ClusterCanvas* canvas) : q(canvas), snapshot(std::make_shared<api::Snapshot>()), fonts(canvas->font()), frame_ms(ClusterCanvas::kFrameMs) {
   clock.start();
   makeBars();
+  halo.setSingleShot(true);
+  QObject::connect(&halo, &QTimer::timeout, q, qOverload<>(&QWidget::update));
   timer.setTimerType(Qt::PreciseTimer);
   QObject::connect(&timer, &QTimer::timeout, q, [this] { tick(); });
   QObject::connect(&Theme::instance(), &Theme::changed, q, [this] {
@@ -38,7 +40,7 @@ void CanvasImpl::remake() {
   scene = makeScene(snapshot, view, fonts, selection, held);
   canvas::setCompared(scene, compared, fonts);
   view = scene.layout.view;  // scroll positions, brought into their bounds
-  links = linksOf(scene);
+  links = linksOf(scene, selection);
   if (!keepsRoutes(before)) router = std::make_unique<Router>(scene);
   stale = false;
   ++made;
@@ -97,16 +99,23 @@ void CanvasImpl::tick() {
 
 void CanvasImpl::holdLogs() {
   holds = traffic.holds();
+  const std::size_t brokers = snapshot->brokers.size();
   snapshot = withHeldLogs(newest, holds);
   stale = true;
+  if (brokers == snapshot->brokers.size()) return;
+  refont();
+  invalidate(true);
 }
 
 void CanvasImpl::refont() {
   // Letters grow a little with the zoom and on a large canvas, for people at the back of a room.
   const double zoom_part = std::clamp(std::pow(std::max(1.0, view.zoom), 0.25), 1.0, 1.25);
-  const double size_part = std::clamp(q->width() / 1500.0, 1.0, 1.3);
+  // Many brokers need the room for their columns.
+  const auto brokers = static_cast<double>(snapshot->brokers.size());
+  const double room = std::max(1500.0, 560 + 120 * brokers);
+  const double size_part = std::clamp(q->width() / room, 1.0, 1.3);
   const double scale = std::round(std::min(1.4, zoom_part * size_part) * 20) / 20;
-  fonts = Fonts(q->font(), scale);
+  fonts = Fonts(q->font(), scale, view.presenting ? std::clamp(q->width() / scale / (560 + 120 * brokers), 1.0, 1.3) : 1);
 }
 
 void CanvasImpl::zoomAt(double zoom, QPointF anchor) {
@@ -185,6 +194,7 @@ void ClusterCanvas::apply(std::shared_ptr<const api::Snapshot> s) {
     d_->invalidate(true);
   }
   if (!d_->reduced_motion) d_->assignments.start(d_->scene, *s, d_->fonts, d_->now());
+  if (!d_->reduced_motion && d_->newest) d_->crowns.startCopies(*d_->newest, *s, d_->now());
   d_->newest = std::move(s);
   d_->traffic.apply(*d_->newest, d_->now(), d_->view.show_control);
   if (d_->traffic.holds() != d_->holds || !d_->bringsOnlyPackets()) d_->holdLogs();
@@ -256,7 +266,9 @@ void ClusterCanvas::lookAs(const ClusterCanvas& other) {
     d_->view.records_zoom = seen.records_zoom;
     d_->invalidate(true);
   }
-  if (d_->view.details != seen.details) setShowDetails(seen.details);
+  setShowDetails(seen.details);
+  setPresenting(seen.presenting);
+  setReducedMotion(other.reducedMotion());
   const Layout& theirs = other.d_->scene.layout;
   if (d_->view.zoom != theirs.view.zoom) {
     d_->view.zoom = theirs.view.zoom;
@@ -295,28 +307,20 @@ void ClusterCanvas::setRecentChanges(std::shared_ptr<const explain::RecentChange
   d_->wake();
 }
 
-void ClusterCanvas::setShowDetails(bool on) {
-  d_->view.details = on;
-  d_->invalidate(true);
+void CanvasImpl::setOption(bool& option, bool on) {
+  if (std::exchange(option, on) == on) return;
+  refont();
+  invalidate(true);
 }
 
+void ClusterCanvas::setShowDetails(bool on) { d_->setOption(d_->view.details, on); }
+void ClusterCanvas::setShowControl(bool on) { d_->setOption(d_->view.show_control, on); }
+void ClusterCanvas::setShowInternal(bool on) { d_->setOption(d_->view.show_internal, on); }
+void ClusterCanvas::setFoldIdentical(bool on) { d_->setOption(d_->view.fold, on); }
+void ClusterCanvas::setShowSides(bool on) { d_->setOption(d_->view.sides, on); }
+void ClusterCanvas::setPresenting(bool on) { d_->setOption(d_->view.presenting, on); }
 bool ClusterCanvas::showDetails() const { return d_->view.details; }
-
-void ClusterCanvas::setShowControl(bool on) {
-  if (d_->view.show_control == on) return;
-  d_->view.show_control = on;
-  d_->invalidate(true);
-}
-void ClusterCanvas::setShowInternal(bool on) {
-  if (d_->view.show_internal == on) return;
-  d_->view.show_internal = on;
-  d_->invalidate(true);
-}
-void ClusterCanvas::setFoldIdentical(bool on) {
-  if (d_->view.fold == on) return;
-  d_->view.fold = on;
-  d_->invalidate(true);
-}
+bool ClusterCanvas::showsPointerHalo() const { return d_->halo.isActive(); }
 void ClusterCanvas::setReducedMotion(bool on) {
   if (d_->reduced_motion == on) return;
   d_->reduced_motion = on;
@@ -324,15 +328,6 @@ void ClusterCanvas::setReducedMotion(bool on) {
 }
 void ClusterCanvas::setFrameMs(int ms) { d_->frame_ms = ms; }
 int ClusterCanvas::frameMs() const { return d_->frame_ms; }
-void ClusterCanvas::setShowLegend(bool on) {
-  d_->view.legend = on;
-  d_->invalidate(true);
-}
-void ClusterCanvas::setShowSides(bool on) {
-  if (d_->view.sides == on) return;
-  d_->view.sides = on;
-  d_->invalidate(true);
-}
 void ClusterCanvas::setHint(const QString& text) {
   d_->hint = text;
   update();

@@ -54,7 +54,7 @@ class ClusterCanvas : public QWidget, public ReadAloud {
 
   /// Marks these changes until others are set. A crown travels for each leader change that is new.
   void setRecentChanges(std::shared_ptr<const explain::RecentChanges> changes);
-  void setShowDetails(bool on);    // offsets, epochs and zero counters; off by default
+  void setShowDetails(bool on);    // See ViewState::details. It is off by default.
   bool showDetails() const;
   void setShowControl(bool on);    // heartbeats, fencing and other traffic of the controller
   void setShowInternal(bool on);   // topics such as __consumer_offsets; hidden by default
@@ -65,8 +65,9 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   int frameMs() const;
   /// Time stands still for something, until a person lets it happen.
   bool waits() const;
-  void setPointerRing(bool on);    // around the pointer, so that a room sees where it is; off by default
-  void setShowLegend(bool on);     // the line at the foot that names the marks; on by default
+  /// Enlarges all but the controls, hides the legend, and draws a halo around the pointer while it moves.
+  void setPresenting(bool on);
+  bool showsPointerHalo() const;
   void setShowSides(bool on);      // producers and consumers; on by default
   /// Shows one partition record by record in the place of the table; {-1,-1}: the table again.
   void showRecords(TopicPartition partition);
@@ -86,8 +87,8 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   void paintScene(QPainter& painter, QRectF target);
 
   /// Where a control is, in widget coordinates; empty when it is not in view. For tests and screen readers. Ids:
-  /// "broker/2", "broker/2/power|kill|lag", "broker/2/pause" (while paused), "add/broker", "topic/NAME", "topic/NAME/min_isr/2",
-  /// "topic/NAME/unclean", "crown/NAME-0" (while it travels), "partition/NAME-0", "cell/NAME-0/2", "producer/P",
+  /// "broker/2", "broker/2/power|kill|lag", "broker/2/pause" (while paused), "heartbeat/2", "add/broker|topic", "topic/NAME", "topic/NAME/min_isr|replication/2",
+  /// "topic/NAME/unclean", "crown/NAME-0" and "copy/NAME-0/2" (while they travel), "heir/NAME-0/2", "partition/NAME-0[/records]", "cell/NAME-0/2", "producer/P",
   /// "producer/P/acks/0|1|all", "consumer/C", "group/G", "died", "packet/123", "add/producer", "add/consumer", "hint", "caption". With one partition's
   /// records in sight: "records/2" (a broker's row), "records/back", "records/head", "records/gone".
   QRectF controlRect(const QString& id) const;
@@ -139,6 +140,7 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   void wordsRequested();
   /// The user wants to type a record for the selected producer, topic or partition.
   void sendRecordRequested();
+  void createTopicRequested();
   /// The user chose a fault of `verify` for a real client.
   void faultRequested(const QString& fault, const std::string& client);
   /// A sentence for the person, such as why a greyed control does nothing.
