@@ -38,6 +38,13 @@ constexpr auto kSharedLabels = std::to_array<SharedLabel>({
     {"timeline.label.topic_created"_msg, "timeline.shared.topics_created"_msg},
 });
 
+/// The label of such a note is a number of partitions, whatever caused each change.
+bool counts_partitions(const Note& note) {
+  constexpr std::array kKinds{EventKind::leader_changed, EventKind::leader_unclean, EventKind::leader_none, EventKind::isr_shrunk,
+                              EventKind::isr_expanded};
+  return !note.affected.empty() && std::ranges::find(kKinds, note.kind) != kKinds.end();
+}
+
 }  // namespace
 
 int importance_of(const Note& note) {
@@ -77,7 +84,12 @@ Note take_shared_note(std::vector<const Note*>& notes) {
   std::vector<std::string> subjects;
   const Note* first = notes.front();
   std::erase_if(notes, [&](const Note* note) {
-    const bool same = can_share && note->label.id() == shared.label.id() && std::abs((note->at - shared.at).us) <= kSameMoment.us;
+    if (std::abs((note->at - shared.at).us) > kSameMoment.us) return false;
+    if (note != first && note->kind == shared.kind && counts_partitions(shared)) {
+      shared.affected.insert(shared.affected.end(), note->affected.begin(), note->affected.end());
+      return true;
+    }
+    const bool same = can_share && note->label.id() == shared.label.id();
     if (same && !note->label.args().empty()) subjects.push_back(note->label.args().front().english());
     return same || note == first;
   });

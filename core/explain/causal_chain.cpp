@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "core/api/client_views.h"
 #include "core/api/snapshot_lookup.h"
@@ -195,6 +196,25 @@ const Event& outcome_of(const Event& action, const RecentEvents& recent) {
   if (action.kind != EventKind::reassignment) return action;
   const Event* latest = recent.latest([&](const Event& event) { return event.kind == action.kind && event.cause == action.seq; });
   return latest != nullptr ? *latest : action;
+}
+
+Reassignments reassignments_of(const CausalChain& chain, const RecentEvents& recent, const api::Snapshot& snapshot) {
+  const auto reassigns = [](const Event* root) { return root->kind == EventKind::reassignment && !root->args.empty(); };
+  if (std::ranges::count_if(chain.roots, reassigns) < 2) return {};
+  std::set<std::string> running;
+  api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
+    if (!partition.adding.empty() || !partition.removing.empty()) running.insert(partition.name);
+  });
+  Reassignments all;
+  for (const Event* root : chain.roots) {
+    if (!reassigns(root)) continue;
+    // The event has only its topic, and names its partition in its text.
+    const bool runs = running.contains(root->args.front().english());
+    if (!runs && outcome_of(*root, recent).tone != EventTone::good) continue;
+    all.roots.push_back(root);
+    ++(runs ? all.running : all.complete);
+  }
+  return all;
 }
 
 bool has_finished_sending(const Event& action, const api::Snapshot& snapshot) {

@@ -39,6 +39,15 @@ const Event& outcome_of(const Event& action, const RecentEvents& recent);
 /// Whether `action` asked a producer for some records, and none of them is outstanding.
 bool has_finished_sending(const Event& action, const api::Snapshot& snapshot);
 
+/// The roots of a chain that reassign partitions, if there are several. They are told as one action.
+struct Reassignments {
+  std::vector<const Event*> roots;
+  int running = 0;
+  int complete = 0;
+};
+
+Reassignments reassignments_of(const CausalChain& chain, const RecentEvents& recent, const api::Snapshot& snapshot);
+
 /// The numbers of one loss. A view that shows several of them needs this to say how they relate.
 struct LossCounts {
   /// Records that a producer took as written, and that the leader does not have.

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/api/source.h"
+
 namespace hw::explain {
 
 ReplicationFactors replication_factors_of(const api::TopicView& topic) {
@@ -15,6 +17,16 @@ ReplicationFactors replication_factors_of(const api::TopicView& topic) {
     factors.reassigning += !partition->adding.empty() || !partition->removing.empty();
   }
   return factors;
+}
+
+std::optional<int> capped_min_isr(const api::Snapshot& snapshot, const api::TopicView& topic) {
+  std::optional<int> lowest;
+  // The version of a real cluster, and so its rule, is not known.
+  if (!snapshot.caps_min_isr || !api::has(snapshot, api::Capability::internals)) return lowest;
+  for (const auto& partition : topic.partitions)
+    if (const int replicas = static_cast<int>(partition->replicas.size()); replicas < lowest.value_or(partition->min_isr))
+      lowest = replicas;
+  return lowest;
 }
 
 RejectedWrites rejected_writes_with(const api::Snapshot& snapshot, const api::TopicView& topic, int replication_factor) {

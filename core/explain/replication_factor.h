@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "core/api/snapshot.h"
 
@@ -16,6 +17,9 @@ struct ReplicationFactors {
 };
 
 ReplicationFactors replication_factors_of(const api::TopicView& topic);
+
+/// The lowest min ISR in force, if Kafka caps it below the topic's setting because a partition has too few replicas.
+std::optional<int> capped_min_isr(const api::Snapshot& snapshot, const api::TopicView& topic);
 
 /// When partitions that accept acks=all writes now would reject them.
 enum class RejectedWrites : std::uint8_t {

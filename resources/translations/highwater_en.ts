@@ -229,6 +229,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n partition(s) reassigned.</source>
+        <translation>
+            <numerusform>%n partition reassigned.</numerusform>
+            <numerusform>%n partitions reassigned.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n partition(s) still offline.</source>
         <translation>
             <numerusform>%n partition still offline.</numerusform>
@@ -296,6 +303,13 @@
         <translation>
             <numerusform>Producer %1 is stalled: %n record waiting, for up to %2.</numerusform>
             <numerusform>Producer %1 is stalled: %n records waiting, for up to %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Reassigning %n partition(s).</source>
+        <translation>
+            <numerusform>Reassigning %n partition.</numerusform>
+            <numerusform>Reassigning %n partitions.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -2006,6 +2006,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n partition(s) reassigned.</source>
+        <translation>
+            <numerusform>%n 個分區已重新指派。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n partition(s) still offline.</source>
         <translation>
             <numerusform>仍有 %n 個分割區離線。</numerusform>
@@ -2196,6 +2202,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Producers with acks=all get NOT_ENOUGH_REPLICAS.</source>
         <translation>使用 acks=all 的生產者會收到 NOT_ENOUGH_REPLICAS。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reassigning %n partition(s).</source>
+        <translation>
+            <numerusform>正在重新指派 %n 個分區。</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>Rebalance storm: %n rebalance(s).</source>
@@ -5307,10 +5319,6 @@ Type its name to continue: %1</source>
         <translation>複製對應的 Kafka 命令</translation>
     </message>
     <message>
-        <source>Copy to broker %1</source>
-        <translation>複製到 broker %1</translation>
-    </message>
-    <message>
         <source>Copy to broker %1: %2 of %3 records</source>
         <translation>複製到 broker %1：%3 筆記錄中的 %2 筆</translation>
     </message>
@@ -6991,6 +6999,10 @@ Type its name to continue: %1</source>
         <translation>控制器，epoch %1</translation>
     </message>
     <message>
+        <source>copy</source>
+        <translation>複製</translation>
+    </message>
+    <message>
         <source>cut</source>
         <translation>已切斷</translation>
     </message>
@@ -7323,6 +7335,10 @@ Type its name to continue: %1</source>
     <message>
         <source>min ISR %1</source>
         <translation>最小 ISR %1</translation>
+    </message>
+    <message>
+        <source>min ISR capped at %1</source>
+        <translation>最小 ISR 上限為 %1</translation>
     </message>
     <message>
         <source>min ISR unknown</source>

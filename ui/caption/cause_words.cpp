@@ -135,7 +135,11 @@ QString rootSentences(const explain::CausalChain& chain, const explain::RecentEv
                       const Event* omitted) {
   QStringList sentences;
   std::map<QString, std::set<BrokerId>> brokers_of_pattern;
+  const explain::Reassignments moves = explain::reassignments_of(chain, recent, snapshot);
+  if (moves.complete > 0) sentences << CauseText::tr("%n partition(s) reassigned.", nullptr, moves.complete);
+  if (moves.running > 0) sentences << CauseText::tr("Reassigning %n partition(s).", nullptr, moves.running);
   for (const Event* root : chain.roots) {
+    if (std::ranges::find(moves.roots, root) != moves.roots.end()) continue;
     if (root->reason == EventReason::automatic_rebalance) return CauseText::tr("Automatic leader rebalance.");
     // A requested election is described by its result.
     if (root == omitted || explain::changes_partition(*root) || root->kind == EventKind::elr_changed) continue;

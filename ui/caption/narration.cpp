@@ -203,6 +203,8 @@ class Narrator {
     if (!shrunk || text::because(*shrunk).isEmpty() || !incidentExplanation().isEmpty()) return {};
     // The headline or the sentence about the session has said these already.
     if (shrunk->reason == EventReason::broker_fenced || shrunk->reason == EventReason::controlled_shutdown) return {};
+    // The cause names the new replicas of only one partition.
+    if (!explain::reassignments_of(now_.chain, recent_, snapshot_).roots.empty()) return {};
     return tr("Cause: %1.").arg(text::because(*shrunk));
   }
 

@@ -46,6 +46,7 @@ QDialog* showPreferences(QWidget* parent, const std::function<std::vector<Prefer
     while (form->rowCount() > 0) form->removeRow(0);
     for (const Preference& preference : preferences()) addPreference(*form, preference);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+    buttons->button(QDialogButtonBox::Close)->setIcon({});
     buttons->button(QDialogButtonBox::Close)->setText(QCoreApplication::translate("Preferences", "Close"));
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     form->addRow(buttons);

@@ -223,7 +223,11 @@ void MainWindow::connectAll() {
   connect(actions_, &Actions::messageRequested, this, &MainWindow::showMessage);
   connect(demonstration_, &Demonstration::messageRequested, this, &MainWindow::showMessage);
   connect(demonstration_, &Demonstration::ran, panels_, &Panels::echo);
-  const auto makeRoom = [this] { panels_->setLookedAt(outcome_->isVisibleTo(this) || beside_->bothShown() || plots_->isOn()); };
+  const auto makeRoom = [this] { panels_->setLookedAt(outcome_->isVisibleTo(this) || beside_->bothShown() || plots_->isOn() || demos_->caption()); };
+  // A panel that is opened during a demo stays.
+  connect(demos_, &DemoPlayer::changed, panels_, [this, makeRoom, was_playing = false]() mutable {
+    if (const bool plays = demos_->caption().has_value(); std::exchange(was_playing, plays) != plays) makeRoom();
+  });
   connect(outcome_, &OutcomeTable::opened, panels_, makeRoom);
   connect(outcome_, &OutcomeTable::closed, panels_, makeRoom);
   connect(beside_, &SideBySide::sidesChanged, panels_, makeRoom);

@@ -170,6 +170,24 @@ class TestMatrix : public QObject, private HandWindow {
     QCOMPARE(pixelsIn("producer/checkout", Tone::good), 0);
   }
 
+  void aChangeOfSixPartitionsIsToldOnce() {
+    openOrders();
+    run("topic alter orders replication=1");
+    run("advance 2s");
+    QStringList texts;
+    for (const PaintedText& painted : paintedTexts(*window_)) texts << painted.text;
+    QVERIFY2(!texts.filter("6 partitions reassigned.").isEmpty(), qPrintable(texts.join(" | ")));
+    QVERIFY(texts.filter("reassignment complete").isEmpty());
+    QVERIFY(texts.filter(QRegularExpression("new leader.*new leader")).isEmpty());
+  }
+
+  void lowRowsKeepTheHighWatermark() {
+    openOrders();
+    run("topic create more partitions=4 replication=3");
+    run("advance 1s");
+    expectText("cell/orders-0/0", "HW ");
+  }
+
   void theReplicationFactorWarnsAndItsCopyIsSeen() {
     open({"cluster brokers=3", "topic create t assignment=0,1 min.insync.replicas=2", "produce t count=40"});
     QVERIFY(clickAndAnswer("topic/t/replication/3", QMessageBox::RejectRole).contains("until the new replicas are in sync"));
@@ -185,6 +203,7 @@ class TestMatrix : public QObject, private HandWindow {
     run("reassign t-1 replicas=1");
     run("advance 1s");
     expectText("topic/t", "replication factor 1 to 2");
+    expectText("topic/t", "min ISR capped at 1");
     click("add/topic");
     QVERIFY(qobject_cast<QDialog*>(QApplication::activeModalWidget()) != nullptr);
   }

@@ -205,17 +205,18 @@ constexpr double kPlainRecordHeight = 19;
 double numberedHeight(const Fonts& f) { return 2 * f.height(FontRole::mono_tiny) + 2; }
 double numberedWidth(const Fonts& f) { return 120 * f.scale(); }
 
-void layoutCompact(CellLayout& out, const api::ReplicaView& r, const Fonts& f, bool details) {
+void layoutCompact(CellLayout& out, const api::ReplicaView& r, const Fonts& f, bool details, std::int64_t high_watermark) {
   const QRectF c = out.rect;
   const double side = std::min(13.0 * f.scale(), c.height() - 4);
   const QRectF sign(c.left() + 5, c.center().y() - side / 2, side, side);
   placeBand(out, r, QRectF(c.left(), c.top(), side + 8, c.height()));
   placeStateSign(out, r, sign);
-  const QString leo = offsetText(r.leo.v);
-  const double w = f.width(FontRole::mono_tiny, leo);
-  if (details && c.width() > 150 && w < f.width(FontRole::mono_tiny, QStringLiteral("00,000,000"))
+  if (!details && high_watermark < 0) return;
+  const QString offset = details ? offsetText(r.leo.v) : f.first(FontRole::mono_tiny, highWatermarkTexts(high_watermark), f.width(FontRole::mono_tiny, QStringLiteral("0,000,000")));
+  const double w = f.width(FontRole::mono_tiny, offset);
+  if (c.width() > 150 && w < f.width(FontRole::mono_tiny, QStringLiteral("00,000,000"))
       && c.height() >= f.height(FontRole::mono_tiny))
-    out.texts.push_back(textEndingAt(f, FontRole::mono_tiny, Tone::text_dim, leo, c.right() - 6, c.top(), w + 2, c.height()));
+    out.texts.push_back(textEndingAt(f, FontRole::mono_tiny, details ? Tone::text_dim : Tone::high_watermark, offset, c.right() - 6, c.top(), w + 2, c.height()));
 }
 
 }  // namespace
@@ -277,7 +278,7 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
   if (const double spare = std::floor((bar.height() - kPlainRecordHeight * f.scale()) / 2); spare > 0 && !scale.numbered) bar.adjust(0, spare, 0, -spare);
   placeLog(out, p, r, bar, scale, f, note);
   if (level == Level::compact) {
-    layoutCompact(out, r, f, note.details);
+    layoutCompact(out, r, f, note.details, p.replicas[scale.landmarks.reference].broker == r.broker ? scale.landmarks.high_watermark : -1);
     return out;
   }
   const double line = f.height(FontRole::small);

@@ -87,6 +87,9 @@ class RecordsBuilder {
     request.window_first = in_.view.records_from;
     request.width = k.right - k.left;
     double places = 21 * f_.controlScale() / f_.scale();
+    // Enlarged records must not fold away those that a failed leader alone has.
+    if (!k.landmarks.leader_runs && k.landmarks.high_watermark >= 0)
+      places = std::max(places, std::min(21.0, static_cast<double>(request.end - k.landmarks.high_watermark) + 10));
     // What an election left out matters more than the newest records.
     if (in_.records != nullptr && in_.records->left_out) {
       if (request.window_first < 0) request.window_first = std::max<std::int64_t>(0, in_.records->left_out->first.v - 1);

@@ -134,6 +134,7 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
   right = h.settings.left;
   Tone tone{};
   QStringList troubles = troubleSummary(t, tone);
+  if (const std::optional<int> capped = explain::capped_min_isr(s, t)) troubles << CanvasText::tr("min ISR capped at %1").arg(*capped);
   const auto together = [&] { return troubles.join(QStringLiteral(" · ")); };
   while (troubles.size() > 1 && f.width(FontRole::small_bold, together()) > right - x) troubles.removeLast();
   const QString trouble = together();

@@ -48,7 +48,7 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
   const std::int64_t uncommitted = full || pending.acked_uncommitted != pending.acked_on_one_broker ? pending.acked_uncommitted : 0;
   // Whoever sees a failure asks whether anything is lost.
   const bool after_trouble = p.acks != api::Acks::none && api::has(s, api::Capability::internals) &&
-                             (blocked || hasStalled(p) || std::ranges::any_of(s.brokers, [](const auto& b) { return !brokerIsUp(*b); }));
+                             (blocked || hasStalled(p) || pending.acked_uncommitted > 0 || std::ranges::any_of(s.brokers, [](const auto& b) { return !brokerIsUp(*b); }));
   QStringList uncommitted_labels{CanvasText::tr("Not committed")};
   if (p.acks != api::Acks::none) uncommitted_labels.prepend(CanvasText::tr("Acked, not committed"));
   std::vector<LedgerLine> all{

@@ -158,7 +158,12 @@ class TrafficPlacer {
       addMark(MarkKind::crossing, outline.adjusted(0, -3, 0, 3), journey);
       marks_.back().crossed = reduced_motion_ ? 1 : crossed;
     }
-    if (crossed > 0.4 && crossed < 2) addNote(CanvasText::tr("committed"), {outline.center().x(), outline.top()}, journey, false);
+    if (crossed <= 0.4 || crossed >= 2) return;
+    const QString text = CanvasText::tr("committed");
+    // A cell has its high watermark above the log, so the word lies on the committed records there.
+    const QPointF on_log(outline.left() - fonts_.width(FontRole::small, text) / 2 - 9,
+                         outline.center().y() + fonts_.height(FontRole::small) / 2 + 4);
+    addNote(text, scene_.records ? QPointF(outline.center().x(), outline.top()) : on_log, journey, false);
   }
 
   void placeError(const Journey& journey) {

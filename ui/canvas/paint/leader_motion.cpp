@@ -86,7 +86,7 @@ QRectF LeaderMotion::copyRect(const Scene& scene, TopicPartition partition, Brok
   const QRectF from = layout.cellRect(row, layout.columnOf(copy->second.change.from));
   const double progress = QEasingCurve(QEasingCurve::InOutQuad).valueForProgress((now_ms_ - copy->second.began_ms) / kCopyMs);
   const double distance = layout.columnX(layout.columnOf(broker)) - layout.columnX(layout.columnOf(copy->second.change.from));
-  return from.adjusted(6, from.height() * 0.42, -6, -3).translated(distance * progress, 0);
+  return from.adjusted(from.width() * 0.3, from.height() * 0.42, -from.width() * 0.3, -3).translated(distance * progress, 0);
 }
 
 bool LeaderMotion::advance(double now_ms) {
@@ -124,8 +124,8 @@ void LeaderMotion::paint(QPainter& painter, const Scene& scene, const Fonts& fon
     painter.setBrush(toneColor(Tone::committed));
     painter.drawRoundedRect(log, 4, 4);
     paintText(painter, fonts,
-              {log, fonts.fit(FontRole::small_bold, CanvasText::tr("Copy to broker %1").arg(replica.second.v), log.width()),
-               FontRole::small_bold, Tone::text, Qt::AlignCenter});
+              {log, fonts.fit(FontRole::small_bold, CanvasText::tr("copy"), log.width()), FontRole::small_bold, Tone::text,
+               Qt::AlignCenter});
   }
   if (travels_.empty()) return;
   const double line = fonts.height(FontRole::small);
