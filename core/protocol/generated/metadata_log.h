@@ -22,8 +22,7 @@ struct RegisterBrokerRecord {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const BrokerEndpoint&) const = default;
-    template <class S, class V>
-    static void visit(S& s, V& v) {
+    template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
       v.field({"Host", {0}}, s.host);
       v.field({"Port", {0}}, s.port);
@@ -37,8 +36,7 @@ struct RegisterBrokerRecord {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const BrokerFeature&) const = default;
-    template <class S, class V>
-    static void visit(S& s, V& v) {
+    template <class S, class V> static void visit(S& s, V& v) {
       v.field({"Name", {0}}, s.name);
       v.field({"MinSupportedVersion", {0}}, s.min_supported_version);
       v.field({"MaxSupportedVersion", {0}}, s.max_supported_version);
@@ -59,8 +57,7 @@ struct RegisterBrokerRecord {
   static constexpr MessageInfo kMessage{"RegisterBrokerRecord", -1, {0, 4}, 0};
   static const TypeInfo kType;
   bool operator==(const RegisterBrokerRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"BrokerId", {0}}, s.broker_id);
     v.field({"IsMigratingZkBroker", {2}}, s.is_migrating_zk_broker);
     v.field({"IncarnationId", {0}}, s.incarnation_id);
@@ -82,8 +79,7 @@ struct UnregisterBrokerRecord {
   static constexpr MessageInfo kMessage{"UnregisterBrokerRecord", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const UnregisterBrokerRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"BrokerId", {0}}, s.broker_id);
     v.field({"BrokerEpoch", {0}}, s.broker_epoch);
   }
@@ -96,8 +92,7 @@ struct TopicRecord {
   static constexpr MessageInfo kMessage{"TopicRecord", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const TopicRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Name", {0}}, s.name);
     v.field({"TopicId", {0}}, s.topic_id);
   }
@@ -121,8 +116,7 @@ struct PartitionRecord {
   static constexpr MessageInfo kMessage{"PartitionRecord", -1, {0, 2}, 0};
   static const TypeInfo kType;
   bool operator==(const PartitionRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"PartitionId", {0}}, s.partition_id);
     v.field({"TopicId", {0}}, s.topic_id);
     v.field({"Replicas", {0}}, s.replicas);
@@ -148,8 +142,7 @@ struct ConfigRecord {
   static constexpr MessageInfo kMessage{"ConfigRecord", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const ConfigRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"ResourceType", {0}}, s.resource_type);
     v.field({"ResourceName", {0}}, s.resource_name);
     v.field({"Name", {0}}, s.name);
@@ -173,8 +166,7 @@ struct PartitionChangeRecord {
   static constexpr MessageInfo kMessage{"PartitionChangeRecord", -1, {0, 2}, 0};
   static const TypeInfo kType;
   bool operator==(const PartitionChangeRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"PartitionId", {0}}, s.partition_id);
     v.field({"TopicId", {0}}, s.topic_id);
     v.tagged({"Isr", {0}, {0}, 0}, s.isr, std::nullopt);
@@ -196,8 +188,7 @@ struct FenceBrokerRecord {
   static constexpr MessageInfo kMessage{"FenceBrokerRecord", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const FenceBrokerRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Id", {0}}, s.id);
     v.field({"Epoch", {0}}, s.epoch);
   }
@@ -210,8 +201,7 @@ struct UnfenceBrokerRecord {
   static constexpr MessageInfo kMessage{"UnfenceBrokerRecord", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const UnfenceBrokerRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Id", {0}}, s.id);
     v.field({"Epoch", {0}}, s.epoch);
   }
@@ -223,8 +213,7 @@ struct RemoveTopicRecord {
   static constexpr MessageInfo kMessage{"RemoveTopicRecord", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const RemoveTopicRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TopicId", {0}}, s.topic_id);
   }
 };
@@ -236,8 +225,7 @@ struct FeatureLevelRecord {
   static constexpr MessageInfo kMessage{"FeatureLevelRecord", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const FeatureLevelRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"Name", {0}}, s.name);
     v.field({"FeatureLevel", {0}}, s.feature_level);
   }
@@ -254,8 +242,7 @@ struct BrokerRegistrationChangeRecord {
   static constexpr MessageInfo kMessage{"BrokerRegistrationChangeRecord", -1, {0, 3}, 0};
   static const TypeInfo kType;
   bool operator==(const BrokerRegistrationChangeRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"BrokerId", {0}}, s.broker_id);
     v.field({"BrokerEpoch", {0}}, s.broker_epoch);
     v.tagged({"Fenced", {0}, kNeverNull, 0}, s.fenced, std::int8_t{0});
@@ -271,8 +258,7 @@ struct ClearElrRecord {
   static constexpr MessageInfo kMessage{"ClearElrRecord", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const ClearElrRecord&) const = default;
-  template <class S, class V>
-  static void visit(S& s, V& v) {
+  template <class S, class V> static void visit(S& s, V& v) {
     v.field({"TopicName", {0}}, s.topic_name);
   }
 };
