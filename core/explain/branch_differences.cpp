@@ -171,10 +171,10 @@ std::shared_ptr<const Differences> Comparer::compare(std::shared_ptr<const api::
   const auto kept_here = std::exchange(here_, std::move(here)), kept_beside = std::exchange(beside_, std::move(beside));
   looked_ = 0;
   auto out = std::make_shared<Differences>();
-  std::unordered_map<std::string, const api::TopicView*> there;
+  std::map<std::string, const api::TopicView*> there;
   for (const auto& t : beside_->topics)
     if (!t->internal) there.emplace(t->name, t.get());
-  std::unordered_map<std::string, std::vector<Pair>> gone = std::move(topics_);
+  std::map<std::string, std::vector<Pair>> gone = std::move(topics_);
   topics_.clear();
   const auto one = [&](const api::TopicView* a, const api::TopicView* b) {
     if (auto node = gone.extract(a ? a->name : b->name)) topics_.insert(std::move(node));

@@ -3,9 +3,9 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
 #include "core/api/snapshot.h"
@@ -51,10 +51,10 @@ struct BrokerDifference {
 };
 
 struct Differences {
-  std::vector<std::shared_ptr<const PartitionDifference>> partitions;  // in the current branch's order, then the rest
-  std::vector<BrokerDifference> brokers;                               // up on one side only
-  std::array<std::int64_t, 2> lost{};                                  // acknowledged and lost, over all producers
-  std::array<std::unordered_map<int, std::vector<const PartitionDifference*>>, 2> by_topic;  // by topic index, then partition
+  std::vector<std::shared_ptr<const PartitionDifference>> partitions;              // in the current branch's order, then the rest
+  std::vector<BrokerDifference> brokers;                                           // up on one side only
+  std::array<std::int64_t, 2> lost{};                                              // acknowledged and lost, over all producers
+  std::array<std::map<int, std::vector<const PartitionDifference*>>, 2> by_topic;  // by topic index, then partition
 
   const PartitionDifference* of(Side side, TopicPartition id) const;
   const BrokerDifference* of(BrokerId id) const;
@@ -81,7 +81,7 @@ class Comparer {
   void look(Pair& pair, const api::PartitionView* here, const api::PartitionView* beside);
   void compare_topic(const api::TopicView* here, const api::TopicView* beside, Differences& out);
 
-  std::unordered_map<std::string, std::vector<Pair>> topics_;
+  std::map<std::string, std::vector<Pair>> topics_;
   std::shared_ptr<const api::Snapshot> here_, beside_;  // These keep the pointers in the pairs valid.
   int looked_ = 0;
 };

@@ -24,7 +24,7 @@ class DownBrokers {
   explicit DownBrokers(const api::Snapshot& s) {
     for (const auto& b : s.brokers)
       if (!api::is_up(*b)) ids_.push_back(b->id);
-    std::sort(ids_.begin(), ids_.end(), [](BrokerId a, BrokerId b) { return a.v < b.v; });
+    std::sort(ids_.begin(), ids_.end());
     cut_ = ids_.size() > kDownBrokersMax;
     if (cut_) ids_.resize(kDownBrokersMax);
   }

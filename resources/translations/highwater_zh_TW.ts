@@ -2008,7 +2008,7 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message numerus="yes">
         <source>%n partition(s) reassigned.</source>
         <translation>
-            <numerusform>%n 個分區已重新指派。</numerusform>
+            <numerusform>%n 個分割區已重新指派。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -2206,7 +2206,7 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message numerus="yes">
         <source>Reassigning %n partition(s).</source>
         <translation>
-            <numerusform>正在重新指派 %n 個分區。</numerusform>
+            <numerusform>正在重新指派 %n 個分割區。</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -467,7 +467,7 @@ TEST(CommandText, WrongMissingAndAbsurdWordsGetASentence) {
           "topic create t assignment=a:b",
       "topic create t assignment=1:2 partitions=2", "topic create t assignment=1:2 replication=1", "topic create t if-not-exist",
           "topic delete",
-      "topic delete a b", "topic alter t", "topic alter t 8", "topic alter t partitions=x", "topic alter t replication=2",
+      "topic delete a b", "topic alter t", "topic alter t 8", "topic alter t partitions=x", "topic alter t replication=x",
           "topic alter t partitions=2 x",
       "set", "set topic", "set topic t", "set topic t k", "set topic t =1", "set topic t a=1 a=2", "set broker", "set broker x k=1",
           "set broker -1 k=1",

@@ -170,7 +170,7 @@ std::vector<StoryMarker> placeMarkers(const StoryRows& story, const TimeAxis& ax
   for (auto marker = minor; marker != order.end(); ++marker) {
     // Beside a decisive event that found no room, a minor label would seem to name it.
     const bool misleads = std::any_of(order.begin(), minor, [&](const StoryMarker* other) {
-      return other->rect.isEmpty() && std::abs(other->x - (*marker)->x) < scaled(kWordsWidthMax) / 2;
+      return other->rect.isEmpty() && std::abs(other->x - (*marker)->x) < scaled(kWordsWidthMax) / 2.0;
     });
     if (!misleads) placer.place(**marker, 1);
   }
