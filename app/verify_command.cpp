@@ -22,6 +22,8 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   repeatable("--only", options.only, "Runs only these faults after the baseline, as NAME[,NAME]. Repeatable")->delimiter(',');
   repeatable("--skip", options.skip, "Leaves out these faults, as NAME[,NAME]. Repeatable")->delimiter(',');
   repeatable("--fault", options.fault_files, "Adds a fault from a file (.hw). Repeatable");
+  command.add_flag("--allow-unjudged", options.allow_unjudged,
+                   "Exits with status 0 although a run could not be judged, if a fault passed and none failed");
   command.add_flag("--list", options.list, "Lists the faults and exits");
   command.add_option("--jobs", options.jobs, "Number of runs at a time (default: twice the number of cores, and at least 6)")
       ->check(CLI::Range(1, 64));
@@ -39,7 +41,7 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   command.footer(
       "The application's command follows `--`, as in: verify --feed orders -- ./my-service --verbose\n"
       "It reads the brokers' addresses from KAFKA_BROKERS. The results say what it can print to enable more checks.\n"
-      "Exits with status 0 if it passed, 1 for a finding, and 2 if nothing could be judged.");
+      "Exits with status 0 if it passed, 1 for a finding, and 2 if a run could not be judged or no fault was exercised.");
 }
 
 int take_verified_command(int argc, char** argv, verify::ToolOptions& options) {

@@ -30,11 +30,15 @@ bool violates(Check check, Guarantee guarantee) {
   return check == Check::lost || check == Check::dropped || check == Check::skipped;
 }
 
+bool Report::has_passed_a_fault() const {
+  return std::ranges::count(runs, RunResult::Verdict::passed, &RunResult::verdict) >= (runs.size() > 1 ? 2 : 1);
+}
+
 RunResult::Verdict Report::verdict() const {
   using Verdict = RunResult::Verdict;
   if (std::ranges::count(runs, Verdict::failed, &RunResult::verdict) > 0) return Verdict::failed;
-  const auto passed = std::ranges::count(runs, Verdict::passed, &RunResult::verdict);
-  return passed >= (runs.size() > 1 ? 2 : 1) ? Verdict::passed : Verdict::not_judged;
+  const bool complete = allows_unjudged || std::ranges::count(runs, Verdict::not_judged, &RunResult::verdict) == 0;
+  return complete && has_passed_a_fault() ? Verdict::passed : Verdict::not_judged;
 }
 
 }  // namespace hw::verify

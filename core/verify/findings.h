@@ -79,8 +79,11 @@ struct Report {
   std::vector<RunResult> runs;
   std::string page;
   double seconds = 0;
+  bool allows_unjudged = false;
 
-  /// Verdict::passed needs a fault that was exercised, unless only the baseline was asked for.
+  /// Whether a fault was exercised and passed. If only the baseline was asked for, it counts.
+  bool has_passed_a_fault() const;
+  /// Verdict::passed needs such a fault, and a verdict for every run unless `allows_unjudged` is set.
   RunResult::Verdict verdict() const;
 };
 

@@ -92,10 +92,11 @@ std::set<std::string> not_checked_in(const Report& report) {
 
 std::string totals_text(const Report& report) {
   const auto runs = [&](RunVerdict verdict) { return std::ranges::count(report.runs, verdict, &RunResult::verdict); };
+  const char* why_unjudged =
+      report.has_passed_a_fault() ? " A pass needs every run to be judged, or --allow-unjudged." : " No fault could be judged.";
   return fmt::format("{} passed, {} failed, {} not exercised, {} not judged, against {}, in {:.0f} s.{}", runs(RunVerdict::passed),
                      runs(RunVerdict::failed), runs(RunVerdict::not_exercised), runs(RunVerdict::not_judged),
-                     name_of(report.guarantee), report.seconds,
-                     report.verdict() == RunVerdict::not_judged ? " No fault could be judged." : "");
+                     name_of(report.guarantee), report.seconds, report.verdict() == RunVerdict::not_judged ? why_unjudged : "");
 }
 
 OrderedJson json_or_null(const std::optional<std::int64_t>& count) { return count ? OrderedJson(*count) : OrderedJson(); }

@@ -96,7 +96,7 @@ class Run {
         if (!consumer->assigned.empty()) fetched_topic = world.meta.topic(consumer->assigned.front().tp.topic).name;
       }
     });
-    outcome_.failed_to_start = has_crashed();
+    outcome_.failed_to_start = bed_.problem().empty() && (has_crashed() || !has_ended());
     give_up(bed_.problem().empty() ? why_no_traffic(ever_connected, fetched_topic) : bed_.problem());
     return false;
   }

@@ -42,7 +42,7 @@ struct RunOutcome {
   RunResult result;
   /// It describes this run, and is of use only if that was the baseline.
   Baseline behaviour;
-  /// The application failed before it had any traffic, as it does if another run holds its port.
+  /// The application failed or timed out before it had any traffic. Other runs may have held its port or the processors.
   bool failed_to_start = false;
 };
 

@@ -21,7 +21,7 @@
 namespace hw::verify {
 namespace {
 
-constexpr int kNothingJudged = 2;
+constexpr int kNotJudged = 2;
 constexpr int kInterrupted = 130;
 /// Marks a directory as an output of `verify`, and locks it during a run.
 constexpr const char* kFolderMarker = ".highwater-verify";
@@ -49,6 +49,7 @@ class Verification {
       : options_(options), plan_(std::move(plan)), faults_(std::move(faults)), out_(out), err_(err) {
     report_.command = shell_line_of(options.command);
     report_.guarantee = plan_.guarantee;
+    report_.allows_unjudged = options.allow_unjudged;
     report_.shortened = shortened_settings();
     report_.page = (std::filesystem::path(plan_.folder) / "report.html").string();
     report_.runs.resize(faults_.size());
@@ -174,7 +175,7 @@ Result<int> verify_command(const ToolOptions& options, std::vector<FaultScript> 
   }
   out << (options.json ? report_json(report) : summary_text(report));
   if (!written) return written.error();
-  if (report.verdict() == RunResult::Verdict::not_judged) return kNothingJudged;
+  if (report.verdict() == RunResult::Verdict::not_judged) return kNotJudged;
   return report.verdict() == RunResult::Verdict::failed ? 1 : 0;
 }
 
@@ -190,7 +191,7 @@ int run_tool(const ToolOptions& options, std::ostream& out, std::ostream& err) {
   const Result<int> status = faults ? verify_command(options, std::move(faults.value()), out, err) : faults.error();
   if (status) return status.value();
   err << "highwater: " << printable_lines(status.error().text.english()) << '\n';
-  return kNothingJudged;
+  return kNotJudged;
 }
 
 }  // namespace hw::verify

@@ -23,12 +23,12 @@ struct ToolOptions {
   std::int32_t timeout_s = 20;
   std::string folder = "verify-out";
   std::string junit;
-  bool json = false, list = false;
+  bool json = false, list = false, allow_unjudged = false;
   /// The name of this program, for the commands that repeat a run.
   std::string program = "highwater";
 };
 
-/// Returns 0 if it passed, 1 for a finding, 2 if nothing could be judged, and 130 after Ctrl-C.
+/// Returns 0 if it passed, 1 for a finding, 2 if a run could not be judged, and 130 after Ctrl-C.
 int run_tool(const ToolOptions& options, std::ostream& out, std::ostream& err);
 
 }  // namespace hw::verify

@@ -84,6 +84,10 @@ TEST(VerifyVerdict, ABaselineAloneDoesNotPassWhenNoFaultWasExercised) {
   EXPECT_EQ(report.verdict(), Verdict::not_judged);
   report.runs.push_back({.verdict = Verdict::passed});
   EXPECT_EQ(report.verdict(), Verdict::passed);
+  report.runs.push_back({.verdict = Verdict::not_judged});
+  EXPECT_EQ(report.verdict(), Verdict::not_judged);
+  report.allows_unjudged = true;
+  EXPECT_EQ(report.verdict(), Verdict::passed);
   report.runs.push_back({.verdict = Verdict::failed});
   EXPECT_EQ(report.verdict(), Verdict::failed);
 }

@@ -158,6 +158,20 @@ class Command(unittest.TestCase):
                 self.assertIn(message, self.run_program("verify", *words.split(), status=2))
         self.assertEqual((self.folder / "mine/report.html").read_text(), "mine")
 
+    def test_a_fault_that_cannot_run_prevents_a_pass(self):
+        (self.folder / "absent.hw").write_text("@await produce\nkill broker 0\n")
+        options = "--fault absent.hw --only absent,lost-response"
+        text = self.verify(options, f"echo a | {PRODUCE}", status=2)
+        self.assertRegex(text, r"ERROR +absent +not judged")
+        self.assertIn("--allow-unjudged", text)
+        self.verify(f"{options} --allow-unjudged", f"echo a | {PRODUCE}", status=0)
+
+    def test_a_run_that_times_out_at_its_start_is_repeated(self):
+        # Only the second start hangs.
+        script = f'echo >> starts; [ "$(wc -l < starts)" = 2 ] && sleep 600; echo a | {PRODUCE}'
+        self.assertEqual(self.runs("--only lost-response --timeout 5", script, status=0)["lost-response"]["result"], "passed")
+        self.assertEqual((self.folder / "starts").read_text(), "\n" * 3)
+
     def test_the_commands_arguments_are_passed_unchanged(self):
         arguments = ["--json", "-style", "[a,b]", "--", ""]
         self.run_program("verify", "--", "sh", "-c", 'printf "%s|" "$@" > seen', "sh", *arguments, status=2)
