@@ -74,6 +74,23 @@ void catch_interrupts() {
 
 bool was_interrupted() { return interrupted; }
 
+bool group_is_running([[maybe_unused]] int process) {
+#if defined(__linux__)
+  // kill() would also count the members that have ended and are not reaped yet.
+  std::error_code error;
+  for (std::filesystem::directory_iterator it("/proc", error), end; !error && it != end; it.increment(error)) {
+    const int member = std::atoi(it->path().filename().c_str());
+    if (member <= 0 || ::getpgid(member) != process) continue;
+    std::ifstream file(it->path() / "stat");
+    std::string stat;
+    std::getline(file, stat, '\0');
+    const std::size_t name_end = stat.rfind(") ");
+    if (name_end != std::string::npos && stat[name_end + 2] != 'Z') return true;
+  }
+#endif
+  return false;
+}
+
 void kill_processes_with([[maybe_unused]] const std::string& variable, [[maybe_unused]] const std::string& value) {
 #if defined(__linux__)
   const std::string wanted = variable + '=' + value;

@@ -56,6 +56,8 @@ bool send(int process, Signal signal);
 void wait_for(int process);
 /// Unlike reap(), this keeps the process's number and group, so that send() still reaches its children.
 bool has_ended(int process);
+/// Whether a process of the group that this one leads has not ended. Only Linux can tell; elsewhere it is false.
+bool group_is_running(int process);
 /// Kills this user's processes that were started with that environment variable. Only Linux can find them.
 void kill_processes_with(const std::string& variable, const std::string& value);
 /// From now on, Ctrl-C, SIGTERM, a hangup and a closed pipe do not end this program. They make was_interrupted() true.

@@ -58,6 +58,7 @@ Status Application::start() {
                  fmt::format("{} cannot be started: {}", printable(program_.line.front()), started.error().text)};
   process_ = started.value();
   exit_status_.reset();
+  stopping_ = false;
   return Done{};
 }
 
@@ -98,10 +99,12 @@ void Application::poll() {
   if (!process_) return;
   if (size_of_log(program_.log) + size_of_log(program_.error_log) > kOutputBytesMax) return kill();
   read_output();
-  if (os::has_ended(*process_)) exit_status_ = end_all_processes();
+  // A start script ends on SIGTERM at once, while the program that it started is still shutting down.
+  if (os::has_ended(*process_) && !(stopping_ && os::group_is_running(*process_))) exit_status_ = end_all_processes();
 }
 
-void Application::ask_to_stop() const {
+void Application::ask_to_stop() {
+  stopping_ = true;
   if (process_) os::send(*process_, os::Signal::end);
 }
 

@@ -24,8 +24,8 @@ class Application {
   Status start();
   /// Reads new output, and notices the end of the process.
   void poll();
-  /// Sends SIGTERM.
-  void ask_to_stop() const;
+  /// Sends SIGTERM to its process group. It then counts as running until the whole group has ended.
+  void ask_to_stop();
   /// Sends SIGKILL, and returns when the process has ended.
   void kill();
 
@@ -47,7 +47,7 @@ class Application {
   os::Program program_;
   std::optional<int> process_;
   std::optional<int> exit_status_;
-  bool flooded_ = false;
+  bool flooded_ = false, stopping_ = false;
   std::int64_t bytes_read_ = 0;
   std::string partial_line_;
   ApplicationReports reports_;

@@ -172,6 +172,11 @@ class Command(unittest.TestCase):
         self.assertEqual(self.runs("--only lost-response --timeout 5", script, status=0)["lost-response"]["result"], "passed")
         self.assertEqual((self.folder / "starts").read_text(), "\n" * 3)
 
+    def test_the_child_of_a_start_script_gets_time_to_shut_down(self):
+        service = f"trap 'sleep 0.5; echo done > flushed; exit' TERM; echo a | {PRODUCE}; while :; do sleep 0.1; done"
+        self.verify("--only baseline", f"sh -c {shlex.quote(service)}; true", status=0)
+        self.assertEqual((self.folder / "flushed").read_text(), "done\n")
+
     def test_the_commands_arguments_are_passed_unchanged(self):
         arguments = ["--json", "-style", "[a,b]", "--", ""]
         self.run_program("verify", "--", "sh", "-c", 'printf "%s|" "$@" > seen', "sh", *arguments, status=2)
