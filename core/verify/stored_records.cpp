@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <set>
 #include <string_view>
+#include <tuple>
 
+#include "core/base/json.h"
 #include "core/picture/lag_picture.h"
 #include "core/protocol/batch.h"
 #include "core/verify/traffic.h"
@@ -17,6 +19,7 @@ constexpr std::size_t kStoredRecordsMax = 2'000'000;
 /// An id is looked for only at the start of a large value.
 constexpr std::size_t kValueBytesSearched = 2048;
 constexpr std::size_t kRecordsSampled = 2000;
+constexpr int kJsonDepthSearched = 8;
 
 Error unreadable(std::string why) { return {ErrorCode::INVALID_REQUEST, std::move(why)}; }
 
@@ -61,24 +64,49 @@ std::string_view last_number(std::string_view text) {
   return text.substr(begin, end - begin);
 }
 
+bool is_column_character(char c) { return std::string_view(" \t,;|\"'=").find(c) == std::string_view::npos; }
+
 /// Each place that may hold an id, with its text. The names sort by preference.
-std::map<std::string, std::string_view> places_in(const StoredRecord& record) {
-  std::map<std::string, std::string_view> places{{"1 key", record.key},
-                                                 {"2 value", record.value},
-                                                 {"6 number", last_number(record.key)},
-                                                 {"7 number", last_number(record.value)}};
-  for (const auto& [name, value] : record.headers) places.try_emplace("4 header " + name, value);
+using IdPlaces = std::map<std::string, std::string>;
+
+void add_json_fields(const nlohmann::json& document, IdPlaces& places) {
+  std::vector<std::tuple<const nlohmann::json*, std::string, int>> open{{&document, "3 field ", 0}};
+  while (!open.empty()) {
+    const auto [value, path, depth] = std::move(open.back());
+    open.pop_back();
+    if (value->is_string()) places.try_emplace(path, value->get<std::string>());
+    if (value->is_number()) places.try_emplace(path, json_text(*value));
+    if (!value->is_structured() || depth == kJsonDepthSearched) continue;
+    for (const auto& member : value->items()) open.emplace_back(&member.value(), path + '/' + member.key(), depth + 1);
+  }
+}
+
+/// Each run of such characters is a place twice: by the run before it, which may be its name, and by its position.
+void add_words(std::string_view text, bool (*belongs)(char), std::string_view kind, IdPlaces& places) {
   std::string_view previous;
   std::size_t index = 0;
-  for (auto at = record.value.begin(); (at = std::find_if(at, record.value.end(), is_word_character)) != record.value.end();) {
-    const auto end = std::find_if_not(at, record.value.end(), is_word_character);
-    const std::string_view word(&*at, static_cast<std::size_t>(end - at));
-    // The word before a JSON value is its field's name.
-    places.try_emplace("3 after " + std::string(previous), word);
-    places.try_emplace("5 word " + std::to_string(index++), word);
+  for (std::string_view::iterator at = text.begin(); (at = std::find_if(at, text.end(), belongs)) != text.end();) {
+    const std::string_view::iterator end = std::find_if_not(at, text.end(), belongs);
+    const std::string_view word(at, end);
+    places.try_emplace(fmt::format("3 text {} after {}", kind, previous), word);
+    places.try_emplace(fmt::format("5 {} {}", kind, index++), word);
     previous = word;
     at = end;
   }
+}
+
+IdPlaces places_in(const StoredRecord& record) {
+  IdPlaces places{{"1 key", record.key},
+                  {"2 value", record.value},
+                  {"6 number", std::string(last_number(record.key))},
+                  {"7 number", std::string(last_number(record.value))}};
+  for (const auto& [name, value] : record.headers) places.try_emplace("4 header " + name, value);
+  if (const nlohmann::json document = parse_json(record.value); document.is_structured()) {
+    add_json_fields(document, places);
+  } else {
+    add_words(record.value, is_column_character, "column", places);
+  }
+  add_words(record.value, is_word_character, "word", places);
   return places;
 }
 
@@ -102,10 +130,10 @@ Result<std::vector<StoredRecord>> application_records(const World& world) {
 
 std::optional<std::vector<std::string>> ids_of(const std::vector<StoredRecord>& records, const IdCounts& ids) {
   const std::size_t stride = records.size() / kRecordsSampled + 1;
-  std::map<std::string, std::set<std::string_view>> matches;
+  std::map<std::string, std::set<std::string>> matches;
   for (std::size_t i = 0; i < records.size(); i += stride) {
     for (const auto& [place, text] : places_in(records[i])) {
-      if (ids.contains(std::string(text))) matches[place].insert(text);
+      if (ids.contains(text)) matches[place].insert(text);
     }
   }
   const auto best = std::ranges::max_element(matches, {}, [](const auto& entry) { return entry.second.size(); });

@@ -28,7 +28,7 @@ using IdCounts = std::map<std::string, std::int64_t>;
 Result<std::vector<StoredRecord>> application_records(const World& world);
 
 /// The id of each record, or an empty string. The ids are taken from the one place that has most of `ids`: the key, the value, a
-/// header, or a word in the value. Nothing if no place has enough of them.
+/// header, a JSON field, or a column or word of the value. Nothing if no place has enough of them.
 std::optional<std::vector<std::string>> ids_of(const std::vector<StoredRecord>& records, const IdCounts& ids);
 
 }  // namespace hw::verify

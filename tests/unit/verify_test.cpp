@@ -53,6 +53,20 @@ TEST(VerifyIds, AreTakenFromThePlaceThatHasMostOfThem) {
   EXPECT_THAT(ids_of({{.headers = {{"id", "2"}}}, {.headers = {{"id", "9"}}}}, ids), Optional(ElementsAre("2", "9")));
 }
 
+TEST(VerifyIds, AreWholeFieldsAndColumns) {
+  const IdCounts addresses{{"a@example.com", 1}, {"b@example.com", 1}};
+  EXPECT_THAT(ids_of({{.value = R"({"id":"a@example.com"})"}, {.value = R"({"id":"b@example.com"})"}}, addresses),
+              Optional(ElementsAre("a@example.com", "b@example.com")));
+  EXPECT_THAT(ids_of({{.value = "a@example.com,1"}, {.value = "b@example.com,2"}}, addresses),
+              Optional(ElementsAre("a@example.com", "b@example.com")));
+}
+
+TEST(VerifyIds, OfANestedObjectAreNotTheRecords) {
+  EXPECT_THAT(ids_of({{.value = R"({"id":"o1"})"}, {.value = R"({"id":"o2"})"}, {.value = R"({"buyer":{"id":"o1"},"id":"o3"})"}},
+                     {{"o1", 1}, {"o2", 1}, {"o3", 1}}),
+              Optional(ElementsAre("o1", "o2", "o3")));
+}
+
 TEST(VerifyIds, ThatTheRecordsDoNotCarryAreNotCalledMissing) {
   EXPECT_EQ(ids_of({{.value = "x 1"}, {.value = "y"}, {.value = "z"}}, {{"1", 1}, {"2", 1}, {"3", 1}}), std::nullopt);
 }
