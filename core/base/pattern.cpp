@@ -16,4 +16,12 @@ bool Pattern::matches(std::string_view text) const {
   return re2::RE2::FullMatch(re2::StringPiece(text.data(), text.size()), *expression_);
 }
 
+int Pattern::groups() const { return expression_->NumberOfCapturingGroups(); }
+
+std::optional<std::string> Pattern::capture(std::string_view text) const {
+  std::string group;
+  if (!re2::RE2::PartialMatch(re2::StringPiece(text.data(), text.size()), *expression_, &group)) return std::nullopt;
+  return group;
+}
+
 }  // namespace hw

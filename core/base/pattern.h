@@ -2,6 +2,8 @@
 #pragma once
 
 #include <memory>
+#include <optional>
+#include <string>
 #include <string_view>
 
 #include "core/base/result.h"
@@ -19,6 +21,9 @@ class Pattern {
   static Result<Pattern> parse(std::string_view text);
   /// Whether it describes the whole text.
   bool matches(std::string_view text) const;
+  int groups() const;
+  /// The text of the first group in the first match, wherever that starts. The expression must have a group.
+  std::optional<std::string> capture(std::string_view text) const;
 
  private:
   explicit Pattern(std::shared_ptr<const re2::RE2> expression) : expression_(std::move(expression)) {}

@@ -16,6 +16,9 @@ namespace {
 
 /// Every process of a run inherits this variable, also one that leaves its process group.
 constexpr const char* kRunVariable = "HIGHWATER_VERIFY_RUN";
+/// A helper is found by this one, so that its end does not kill the application.
+constexpr const char* kHelperVariable = "HIGHWATER_VERIFY_HELPER";
+constexpr const char* kBrokersVariable = "KAFKA_BROKERS";
 constexpr std::size_t kOutputChunkBytes = std::size_t{1} << 18;
 constexpr std::int64_t kLastWordsBytes = 300;
 
@@ -36,19 +39,32 @@ std::string read_log(const std::string& path, std::int64_t from, std::size_t mos
 
 }  // namespace
 
-Application::Application(std::vector<std::string> command, const std::string& bootstrap, const std::string& log_stem) {
+Application::Application(std::vector<std::string> command, const std::string& bootstrap, const std::string& log_stem,
+                         ReportPatterns patterns)
+    : marker_(kRunVariable) {
   static std::atomic<int> runs = 0;
+  reports_->patterns = std::move(patterns);
   program_.line = std::move(command);
   program_.log = log_stem + ".out";
   program_.error_log = log_stem + ".err";
   // Python buffers its output in a file, and a killed process would lose the lines that it has printed.
-  program_.environment = {{"KAFKA_BROKERS", bootstrap},
+  program_.environment = {{kBrokersVariable, bootstrap},
                           {server::kControlVariable, server::kNoControl},
                           {"PYTHONUNBUFFERED", "1"},
                           {kRunVariable, fmt::format("{}-{}", os::own_process(), ++runs)}};
   std::error_code ignored;
   std::filesystem::remove(program_.log, ignored);
   std::filesystem::remove(program_.error_log, ignored);
+}
+
+std::unique_ptr<Application> Application::helper(const std::string& line, const std::string& log_stem) const {
+  auto helper =
+      std::make_unique<Application>(os::shell_line(line), program_.environment.at(kBrokersVariable), log_stem, ReportPatterns{});
+  helper->marker_ = kHelperVariable;
+  helper->set_variable(kHelperVariable, helper->program_.environment.at(kRunVariable));
+  helper->set_variable(kRunVariable, program_.environment.at(kRunVariable));
+  helper->reports_ = reports_;
+  return helper;
 }
 
 Status Application::start() {
@@ -62,16 +78,23 @@ Status Application::start() {
   return Done{};
 }
 
-bool Application::read_output() {
-  if (size_of_log(program_.log) <= bytes_read_) return false;
-  const std::string bytes = read_log(program_.log, bytes_read_, kOutputChunkBytes);
-  bytes_read_ += std::ssize(bytes);
-  partial_line_ += bytes;
+bool Application::read_lines(const std::string& log, LogReader& reader) {
+  if (size_of_log(log) <= reader.bytes_read) return false;
+  const std::string bytes = read_log(log, reader.bytes_read, kOutputChunkBytes);
+  reader.bytes_read += std::ssize(bytes);
+  std::string& text = reader.partial_line;
+  text += bytes;
   std::size_t begin = 0;
-  for (std::size_t end = 0; (end = partial_line_.find('\n', begin)) != std::string::npos; begin = end + 1)
-    reports_.read_line(std::string_view(partial_line_).substr(begin, end - begin));
-  partial_line_.erase(0, begin);
+  for (std::size_t end = 0; (end = text.find('\n', begin)) != std::string::npos; begin = end + 1)
+    reports_->read_line(std::string_view(text).substr(begin, end - begin), reader.stream);
+  text.erase(0, begin);
   return !bytes.empty();
+}
+
+bool Application::read_output() {
+  const bool has_patterns = reports_->patterns.confirmed || reports_->patterns.processed;
+  const bool read_errors = has_patterns && read_lines(program_.error_log, errors_);
+  return read_lines(program_.log, output_) || read_errors;
 }
 
 int Application::end_all_processes() {
@@ -79,7 +102,7 @@ int Application::end_all_processes() {
   os::wait_for(*process_);
   const int status = os::reap(*process_).value_or(0);
   process_.reset();
-  os::kill_processes_with(kRunVariable, program_.environment.at(kRunVariable));
+  os::kill_processes_with(marker_, program_.environment.at(marker_));
   flooded_ = flooded_ || size_of_log(program_.log) + size_of_log(program_.error_log) > kOutputBytesMax;
   if (flooded_) {
     // The start of a flood is enough to see what it is.
@@ -89,9 +112,11 @@ int Application::end_all_processes() {
   }
   while (read_output()) {
   }
-  // A line that a signal has cut off may have only a part of its id.
-  if (status == 0) reports_.read_line(partial_line_);
-  partial_line_.clear();
+  for (LogReader* reader : {&output_, &errors_}) {
+    // A line that a signal has cut off may have only a part of its id.
+    if (status == 0) reports_->read_line(reader->partial_line, reader->stream);
+    reader->partial_line.clear();
+  }
   return status;
 }
 
@@ -118,6 +143,14 @@ std::string Application::last_words() const {
     if (!tail.empty()) return printable(tail.substr(tail.rfind('\n') + 1));
   }
   return {};
+}
+
+std::string Application::how_it_ended() const {
+  const int status = exit_status_.value_or(0);
+  const std::string ending =
+      status < 0 ? fmt::format("was ended by signal {}", -status) : fmt::format("exited with status {}", status);
+  const std::string words = last_words();
+  return words.empty() ? ending : fmt::format("{} ({})", ending, words);
 }
 
 Result<std::vector<std::string>> resolve_command(std::vector<std::string> command) {

@@ -25,19 +25,26 @@ void read_verifiable_event(const nlohmann::json& event, ApplicationReports& repo
   }
 }
 
+/// Returns an empty string if the line reports no id.
+std::string reported_id(std::string_view line, OutputStream stream, const std::optional<Pattern>& pattern,
+                        std::string_view prefix) {
+  if (pattern) return std::string(trim(pattern->capture(line).value_or("")));
+  return stream == OutputStream::standard && line.starts_with(prefix) ? std::string(trim(line.substr(prefix.size()))) : "";
+}
+
 }  // namespace
 
-void ApplicationReports::read_line(std::string_view line) {
-  constexpr std::string_view kConfirmed = "confirmed ";
-  constexpr std::string_view kProcessed = "processed ";
+void ApplicationReports::read_line(std::string_view line, OutputStream stream) {
   const std::string plain = line.find('\x1b') == std::string_view::npos ? std::string() : without_ansi_escapes(line);
   line = trim(plain.empty() ? line : plain);
-  if (line.starts_with(kConfirmed)) {
-    ++confirmed[std::string(trim(line.substr(kConfirmed.size())))];
-  } else if (line.starts_with(kProcessed)) {
-    ++processed[std::string(trim(line.substr(kProcessed.size())))];
+  if (const std::string id = reported_id(line, stream, patterns.confirmed, "confirmed "); !id.empty()) ++confirmed[id];
+  if (const std::string id = reported_id(line, stream, patterns.processed, "processed "); !id.empty()) {
+    ++processed[id];
     ++processed_total;
-  } else if (line.starts_with('{') && (has_substring(line, "producer_send_success") || has_substring(line, "records_consumed"))) {
+  }
+  const bool reads_events = stream == OutputStream::standard && !patterns.confirmed && !patterns.processed;
+  if (reads_events && line.starts_with('{') &&
+      (has_substring(line, "producer_send_success") || has_substring(line, "records_consumed"))) {
     try {
       read_verifiable_event(parse_json_or_throw(line), *this);
     } catch (const nlohmann::json::exception&) {

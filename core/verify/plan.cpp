@@ -53,13 +53,33 @@ Status add_feed(const ToolOptions& options, RunPlan& plan) {
   return Done{};
 }
 
+Result<std::optional<Pattern>> report_pattern(std::string_view option, const std::string& expression) {
+  if (expression.empty()) return std::optional<Pattern>();
+  const Result<Pattern> pattern = Pattern::parse(expression);
+  if (!pattern) return invalid_option(fmt::format("{}: {}", option, pattern.error().text));
+  if (pattern.value().groups() != 1)
+    return invalid_option(
+        fmt::format("{}: the expression needs exactly one group, around the id, as in 'saved order (\\S+)'", option));
+  return std::optional(pattern.value());
+}
+
+std::vector<std::string> unless_overridden(std::vector<std::string> settings, const ToolOptions& options) {
+  for (const std::string& given : options.settings) {
+    const std::string key = given.substr(0, given.find('=')) + '=';
+    std::erase_if(settings, [&key](const std::string& setting) { return setting.starts_with(key); });
+  }
+  return settings;
+}
+
 }  // namespace
 
-std::vector<std::string> shortened_settings() {
-  return {"broker.session.timeout.ms=1000",    "broker.heartbeat.interval.ms=200",
-          "replica.fetch.backoff.ms=100",      "group.initial.rebalance.delay.ms=0",
-          "group.min.session.timeout.ms=1000", "transaction.abort.timed.out.transaction.cleanup.interval.ms=1000",
-          "highwater.startup.ms=200"};
+std::vector<std::string> shortened_settings(const ToolOptions& options) {
+  std::vector<std::string> settings{
+      "broker.session.timeout.ms=1000",    "broker.heartbeat.interval.ms=200",
+      "replica.fetch.backoff.ms=100",      "group.initial.rebalance.delay.ms=0",
+      "group.min.session.timeout.ms=1000", "transaction.abort.timed.out.transaction.cleanup.interval.ms=1000",
+      "highwater.startup.ms=200"};
+  return unless_overridden(std::move(settings), options);
 }
 
 Result<std::vector<FaultScript>> chosen_faults(const ToolOptions& options) {
@@ -89,15 +109,27 @@ Result<std::vector<FaultScript>> chosen_faults(const ToolOptions& options) {
 Result<RunPlan> plan_of(const ToolOptions& options) {
   Result<std::vector<std::string>> command = resolve_command(options.command);
   if (!command) return command.error();
-  RunPlan plan{.command = std::move(command.value()), .timeout = secs(options.timeout_s), .folder = options.folder};
+  const Result<std::optional<Pattern>> confirmed = report_pattern("--confirmed", options.confirmed);
+  const Result<std::optional<Pattern>> processed = report_pattern("--processed", options.processed);
+  if (!confirmed || !processed) return confirmed ? processed.error() : confirmed.error();
+  if (processed.value() && options.feed.empty()) return invalid_option("--processed needs --feed, which supplies the records");
+  RunPlan plan{.command = std::move(command.value()),
+               .patterns = {confirmed.value(), processed.value()},
+               .before = options.before,
+               .drive = options.drive,
+               .timeout = secs(options.timeout_s),
+               .folder = options.folder};
   for (const Guarantee guarantee : {Guarantee::at_most_once, Guarantee::exactly_once}) {
     if (options.expect == name_of(guarantee)) plan.guarantee = guarantee;
   }
   plan.cluster.listen.port = 0;
-  plan.cluster.settings = shortened_settings();
-  plan.cluster.settings.insert(plan.cluster.settings.end(),
-                               {"num.partitions=3", "default.replication.factor=3", "min.insync.replicas=2",
-                                "offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3"});
+  if (!options.preset.empty()) plan.cluster.preset = options.preset;
+  std::vector<std::string>& settings = plan.cluster.settings;
+  settings = shortened_settings(options);
+  settings.insert(settings.end(), {"num.partitions=3", "default.replication.factor=3", "min.insync.replicas=2",
+                                   "offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3"});
+  settings = unless_overridden(settings, options);
+  settings.insert(settings.end(), options.settings.begin(), options.settings.end());
   for (std::string topic : options.topics) {
     // The number of partitions and the replication factor are both 3 by default.
     while (std::ranges::count(topic, ':') < 2) topic += ":3";
@@ -124,6 +156,12 @@ std::string repeat_command(const ToolOptions& options, const FaultScript& fault)
   add("--expect", options.expect, defaults.expect);
   for (const std::string& topic : options.topics) add("--topic", topic, "");
   add("--feed", options.feed, "");
+  add("--confirmed", options.confirmed, "");
+  add("--processed", options.processed, "");
+  add("--before", options.before, "");
+  add("--drive", options.drive, "");
+  add("--preset", options.preset, "");
+  for (const std::string& setting : options.settings) add("--set", setting, "");
   add("--records", std::to_string(options.records), std::to_string(defaults.records));
   add("--timeout", std::to_string(options.timeout_s), std::to_string(defaults.timeout_s));
   return shell_line_of(words) + " -- " + shell_line_of(options.command);

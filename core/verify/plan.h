@@ -9,8 +9,8 @@
 
 namespace hw::verify {
 
-/// The broker settings that `verify` shortens, as key=value.
-std::vector<std::string> shortened_settings();
+/// The broker settings that `verify` shortens and `--set` does not name, as key=value.
+std::vector<std::string> shortened_settings(const ToolOptions& options);
 /// The built-in faults and the user's, after `--only` and `--skip`. The baseline is always first.
 Result<std::vector<FaultScript>> chosen_faults(const ToolOptions& options);
 Result<RunPlan> plan_of(const ToolOptions& options);

@@ -22,16 +22,14 @@ constexpr Duration kStopGrace = secs(5);
 /// The session opens this long before the fault.
 constexpr Duration kLeadIn = millis(50);
 
-std::string exit_text(int status) {
-  return status < 0 ? fmt::format("was ended by signal {}", -status) : fmt::format("exited with status {}", status);
-}
-
 class Run {
  public:
   Run(const RunPlan& plan, const FaultScript& script, const Baseline* baseline, TestBed& bed, RunOutcome& outcome)
       : plan_(plan), baseline_(baseline), bed_(bed), status_(bed.status()), outcome_(outcome), fault_(script, {}) {}
 
   void run() {
+    bed_.prepare(plan_.timeout);
+    if (!bed_.problem().empty()) return give_up(bed_.problem());
     if (holds_burst()) set_burst_delay(cmd::ClientLink::Change::delay);
     if (const Status started = bed_.application().start(); !started) return give_up(started.error().text);
     if (!await_traffic()) return;
@@ -54,10 +52,7 @@ class Run {
 
   void give_up(std::string reason) { outcome_.result.reason = std::move(reason); }
 
-  std::string how_it_ended() const {
-    const std::string words = bed_.application().last_words();
-    return fmt::format("{}{}", exit_text(bed_.application().exit_status().value_or(0)), words.empty() ? "" : " (" + words + ")");
-  }
+  std::string how_it_ended() const { return bed_.application().how_it_ended(); }
 
   void set_burst_delay(cmd::ClientLink::Change change) {
     bed_.on_core([&](engine::Engine& engine) {
@@ -70,6 +65,7 @@ class Run {
 
   std::string why_no_traffic(bool ever_connected, const std::string& fetched_topic) const {
     const std::string what = has_ended() ? "the command " + how_it_ended() : "the command ran for " + shown(plan_.timeout);
+    if (!bed_.driver_failure().empty()) return fmt::format("{} and had no traffic. {}", what, bed_.driver_failure());
     if (!ever_connected)
       return what + " and never connected" + (has_crashed() ? "" : ". It must read the brokers' addresses from KAFKA_BROKERS");
     if (has_feed()) return fmt::format("{} and never fetched from {}, the topic of --feed", what, plan_.feed_topic);
@@ -162,7 +158,16 @@ class Run {
     }
   }
 
+  /// A mistake in an expression must not turn its checks off unnoticed.
+  std::string unmatched_pattern() const {
+    const ApplicationReports& reports = process_.reports;
+    if (plan_.patterns.confirmed && reports.confirmed.empty()) return "--confirmed matched no line of the output";
+    if (plan_.patterns.processed && reports.processed.empty()) return "--processed matched no line of the output";
+    return {};
+  }
+
   void stop_application() {
+    bed_.stop_driver();
     const LedgerSums& records = status_.traffic.records;
     process_.dropped_before_stop = records.failed - records.kept_unacked;
     const bool was_silent = bed_.application().reports().processed_total == 0;
@@ -174,6 +179,7 @@ class Run {
     bed_.wait_until([this] { return !status_.traffic.connected; }, kWarmUpTime);
     bed_.wait_until([] { return false; }, millis(100));
     process_.reports = bed_.application().reports();
+    if (baseline_ == nullptr && doubt_.empty()) doubt_ = unmatched_pattern();
     process_.buffers_output = process_.reports.processed_total > 0 && (was_silent || stops_within_line);
     const bool buffers = process_.buffers_output || (baseline_ != nullptr && baseline_->buffers_output);
     process_.lost_output = buffers && (process_.killed || process_.crashed || bed_.application().exit_status() != 0);

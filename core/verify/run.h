@@ -15,6 +15,9 @@ namespace hw::verify {
 /// What all runs have in common.
 struct RunPlan {
   std::vector<std::string> command;
+  ReportPatterns patterns;
+  /// The shell lines of `--before` and `--drive`, or empty.
+  std::string before, drive;
   server::ServeOptions cluster;
   /// The topic is empty without `--feed`.
   std::string feed_topic;

@@ -17,6 +17,7 @@ constexpr double kFeedPacedShare = 0.6;
 constexpr Duration kFeedPacedTime = secs(6);
 /// A consumer that starts at the latest offset must have its positions before the feed starts. Some read only a few partitions.
 constexpr Duration kWaitForOtherPartitions = secs(1);
+constexpr Duration kPauseBetweenCalls = millis(50);
 
 }  // namespace
 
@@ -31,7 +32,9 @@ Result<std::unique_ptr<TestBed>> TestBed::open(const RunPlan& plan, const std::s
   bed->feed_ = std::move(feed);
   const Result<std::string> bootstrap = bed->core_.listen(plan.cluster.listen);
   if (!bootstrap) return bootstrap.error();
-  bed->application_.emplace(plan.command, bootstrap.value(), log_stem);
+  bed->application_.emplace(plan.command, bootstrap.value(), log_stem, plan.patterns);
+  if (!plan.before.empty()) bed->preparation_ = bed->application_->helper(plan.before, log_stem + ".before");
+  if (!plan.drive.empty()) bed->driver_ = bed->application_->helper(plan.drive, log_stem + ".drive");
   return bed;
 }
 
@@ -78,8 +81,41 @@ void TestBed::step_feed(engine::Engine& engine) {
   status_.uncommitted = feed_->uncommitted(world);
 }
 
+void TestBed::prepare(Duration timeout) {
+  if (!preparation_) return;
+  if (const Status started = preparation_->start(); !started) problem_ = started.error().text;
+  const auto ended = [this] {
+    preparation_->poll();
+    return !preparation_->is_running();
+  };
+  wait_until(ended, timeout);
+  if (problem_.empty() && preparation_->exit_status() != 0)
+    problem_ =
+        "the command of --before " + (preparation_->is_running() ? "did not end within --timeout" : preparation_->how_it_ended());
+  preparation_.reset();
+}
+
+void TestBed::step_driver() {
+  if (!driver_) return;
+  if (driver_->is_running()) {
+    driver_->poll();
+    next_call_ = status_.now + kPauseBetweenCalls;
+    // A call may fail, because the service is starting or rejects it during the fault.
+    if (!driver_->is_running())
+      driver_failure_ = driver_->exit_status() == 0 ? "" : "The last call of --drive " + driver_->how_it_ended();
+  } else if (application_->is_running() && status_.now >= next_call_) {
+    driver_->set_variable("HIGHWATER_VERIFY_CALL", std::to_string(++calls_));
+    if (const Status started = driver_->start(); !started) problem_ = started.error().text;
+  }
+  if (driver_->has_flooded())
+    problem_ = fmt::format("the command of --drive wrote more than {} MiB of output", kOutputBytesMax >> 20);
+}
+
+void TestBed::stop_driver() { driver_.reset(); }
+
 void TestBed::poll() {
   application_->poll();
+  step_driver();
   on_core([this](engine::Engine& engine) {
     note_traffic(engine.live_cluster()->world());
     if (feed_) step_feed(engine);

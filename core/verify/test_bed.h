@@ -35,6 +35,12 @@ class TestBed {
   void on_core(const std::function<void(engine::Engine&)>& work);
   /// Polls until `done` returns true. Returns false after `timeout`, or once problem() is set.
   bool wait_until(const std::function<bool()>& done, std::optional<Duration> timeout = std::nullopt);
+  /// Runs `--before` to its end. If it fails, problem() says so.
+  void prepare(Duration timeout);
+  /// Ends the calls of `--drive`.
+  void stop_driver();
+  /// How the last call of `--drive` ended, as a sentence. It is empty if that call succeeded.
+  const std::string& driver_failure() const { return driver_failure_; }
   /// Kills what is left of the application, removes it from its groups, and starts it again.
   void restart_application();
   /// The feed holds its last records back until this is called, so that there is traffic after the fault.
@@ -51,10 +57,15 @@ class TestBed {
   void poll();
   void note_traffic(const World& world);
   void step_feed(engine::Engine& engine);
+  void step_driver();
 
   server::CoreThread core_;
   /// It is declared after the cluster, so the application ends first.
   std::optional<Application> application_;
+  std::unique_ptr<Application> preparation_, driver_;
+  std::int64_t calls_ = 0;
+  Time next_call_;
+  std::string driver_failure_;
   std::optional<Feed> feed_;
   std::optional<Time> first_fetch_;
   bool feed_released_ = false;

@@ -50,7 +50,7 @@ class Verification {
     report_.command = shell_line_of(options.command);
     report_.guarantee = plan_.guarantee;
     report_.allows_unjudged = options.allow_unjudged;
-    report_.shortened = shortened_settings();
+    report_.shortened = shortened_settings(options);
     report_.page = (std::filesystem::path(plan_.folder) / "report.html").string();
     report_.runs.resize(faults_.size());
   }
@@ -123,9 +123,10 @@ class Verification {
   }
 
   void run_side_by_side() {
-    // Most of a run is waiting.
-    const std::size_t jobs =
-        options_.jobs > 0 ? static_cast<std::size_t>(options_.jobs) : std::max(6U, 2 * std::thread::hardware_concurrency());
+    // Most of a run is waiting. A helper command, however, addresses a database or a port that all runs would share.
+    const bool has_helper = !plan_.before.empty() || !plan_.drive.empty();
+    const std::size_t usual = has_helper ? 1 : std::max(6U, 2 * std::thread::hardware_concurrency());
+    const std::size_t jobs = options_.jobs > 0 ? static_cast<std::size_t>(options_.jobs) : usual;
     std::atomic<std::size_t> next = 1;
     std::vector<std::thread> workers;
     for (std::size_t i = 0; i < std::min(jobs, faults_.size() - 1); ++i) {

@@ -18,6 +18,13 @@ struct ToolOptions {
   /// TOPIC or TOPIC=FILE
   std::string feed;
   std::int32_t records = 200;
+  /// Regular expressions for the application's own log lines.
+  std::string confirmed, processed;
+  /// Shell lines.
+  std::string before, drive;
+  /// An empty preset is the newest. The settings are key=value.
+  std::string preset;
+  std::vector<std::string> settings;
   /// 0 chooses by the number of cores.
   std::int32_t jobs = 0;
   std::int32_t timeout_s = 20;

@@ -153,6 +153,10 @@ class Command(unittest.TestCase):
             ("--topic orders:1:9 -- true", "orders"),
             ("--out mine -- true", "has files that `verify` did not write"),
             ("--junit typo.hw -- true", "--junit"),
+            ("--confirmed ( -- true", "--confirmed: Regular expression"),
+            ("--confirmed sent -- true", "exactly one group"),
+            ("--processed (a) -- true", "--processed needs --feed"),
+            ("--set min.insync.replicas=many -- true", "min.insync.replicas"),
         ):
             with self.subTest(words):
                 self.assertIn(message, self.run_program("verify", *words.split(), status=2))
@@ -176,6 +180,43 @@ class Command(unittest.TestCase):
         service = f"trap 'sleep 0.5; echo done > flushed; exit' TERM; echo a | {PRODUCE}; while :; do sleep 0.1; done"
         self.verify("--only baseline", f"sh -c {shlex.quote(service)}; true", status=0)
         self.assertEqual((self.folder / "flushed").read_text(), "done\n")
+
+    def test_existing_log_lines_report_ids_on_either_stream(self):
+        consumer = CONSUME.replace("processed %s", "INFO handled:%k, fine").replace(" -u ", " -u -X auto.offset.reset=earliest ")
+        options = r"--only baseline --feed orders --records 20 --processed handled:(\d+)"
+        run = self.runs(options, f"{consumer} | grep --line-buffered -v :7, >&2", status=1)["baseline"]
+        self.assertEqual([(each["check"], each["count"]) for each in run["findings"]], [("skipped", 1)])
+        producer = f"printf 'a\\nb\\n' | {PRODUCE}; for id in a b c; do echo INFO saved:$id; done"
+        self.assertIn("confirmed but never stored (id c)", self.verify("--only baseline --confirmed saved:(.)", producer, status=1))
+        self.assertIn("--confirmed matched no line", self.verify("--only baseline --confirmed sent:(.)", producer, status=2))
+
+    def test_before_runs_first_in_each_run_and_must_succeed(self):
+        script = f"echo app $HIGHWATER_VERIFY_RUN >> order; echo a | {PRODUCE}"
+        words = ["verify", "--only", "lost-response", "--before"]
+        self.run_program(*words, "echo reset $HIGHWATER_VERIFY_RUN >> order", "--", "sh", "-c", script, status=0)
+        kinds, runs = zip(*map(str.split, (self.folder / "order").read_text().splitlines()), strict=True)
+        self.assertEqual(kinds, ("reset", "app", "reset", "app"))
+        self.assertTrue(runs[0] == runs[1] != runs[2] == runs[3], runs)
+        text = self.run_program(*words, "echo no database >&2; exit 3", "--", "sh", "-c", script, status=2)
+        self.assertIn("--before exited with status 3 (no database)", text)
+
+    def test_drive_calls_a_service_and_confirms_its_records(self):
+        # The service takes requests from a pipe. It ignores the third, which the caller confirms anyway.
+        os.mkfifo(self.folder / "requests")
+        service = f'exec 3<> requests; while read -r id <&3; do [ "$id" = 3 ] || echo "$id" | {PRODUCE}; touch "done-$id"; done'
+        call = "n=$HIGHWATER_VERIFY_CALL; echo $n > requests; until [ -e done-$n ]; do sleep 0.01; done; echo confirmed $n"
+        words = ["verify", "--only", "baseline", "--drive"]
+        self.assertIn("1 record confirmed but never stored (id 3)", self.run_program(*words, call, "--", "sh", "-c", service, status=1))
+        text = self.run_program(*words, "echo refused >&2; exit 7", "--timeout", "2", "--", "sleep", "600", status=2)
+        self.assertIn("The last call of --drive exited with status 7 (refused)", text)
+
+    def test_the_preset_and_settings_reach_the_cluster(self):
+        options = "--only leader-killed-lagging --preset 3.9 --set num.partitions=5 --set highwater.startup.ms=300"
+        text = self.verify(options, f'seq 5 | {PRODUCE} -X acks=1; kcat -L -b "$KAFKA_BROKERS" -t orders', status=1)
+        self.assertIn("with 5 partitions", (self.folder / "verify-out/baseline.out").read_text())
+        self.assertNotIn("highwater.startup.ms=200", text)
+        self.assertIn("--preset 3.9 --set num.partitions=5", text)
+        self.assertIn(b"preset=3.9", (self.folder / "verify-out/leader-killed-lagging.hwsession").read_bytes())
 
     def test_the_commands_arguments_are_passed_unchanged(self):
         arguments = ["--json", "-style", "[a,b]", "--", ""]
