@@ -115,6 +115,23 @@ Status read_fault_command(const std::string& line, FaultStep step, FaultScript& 
   return Done{};
 }
 
+/// A `$` in a comment is not a variable.
+std::string_view without_comment(std::string_view line) {
+  char quote = 0;
+  for (std::size_t at = 0; at < line.size(); ++at) {
+    const char c = line[at];
+    if (quote == 0 && c == '#' && (at == 0 || line[at - 1] == ' ' || line[at - 1] == '\t')) return trim(line.substr(0, at));
+    if (c == '\\' && quote == '"') {
+      ++at;
+    } else if (c == quote) {
+      quote = 0;
+    } else if (quote == 0 && (c == '"' || c == '\'')) {
+      quote = c;
+    }
+  }
+  return trim(line);
+}
+
 /// "03-leader-killed.hw" has the name "leader-killed". The number only sets the order.
 std::string fault_name(const std::string& path) {
   std::string name = std::filesystem::path(path).stem().string();
@@ -150,14 +167,22 @@ Result<FaultScript> parse_fault(const std::string& path, std::string_view text) 
   const Result<TextLines> file = read_text_lines(path, text, kFaultLinesMax);
   if (!file) return file.error();
   FaultScript script{.name = fault_name(path)};
-  std::size_t number = 0;
-  for (const TextLine& source : file.value().lines) {
-    const FaultStep step{.line = ++number};
-    const std::string line(trim(clean_command(std::string(without_log_timestamp(with_plain_spaces(source.text))))));
-    if (line.starts_with('#') && script.description.empty() && script.steps.empty()) script.description = trim(line.substr(1));
-    if (line.empty() || line.starts_with('#') || is_markdown_fence(line)) continue;
+  const std::vector<TextLine>& lines = file.value().lines;
+  const auto plain = [&lines](std::size_t i) { return std::string(without_log_timestamp(with_plain_spaces(lines[i].text))); };
+  for (std::size_t next = 0; next < lines.size();) {
+    const FaultStep step{.line = next + 1};
+    if (const std::string first = clean_command(plain(next)); first.starts_with('#')) {
+      if (script.description.empty() && script.steps.empty()) script.description = trim(std::string_view(first).substr(1));
+      ++next;
+      continue;
+    }
+    CommandJoiner joiner;
+    std::optional<std::string> joined = joiner.add(plain(next++));
+    while (!joined) joined = next < lines.size() ? joiner.add(plain(next++)) : joiner.finish();
+    const std::string line(without_comment(*joined));
+    if (line.empty()) continue;
     const Status read = line.starts_with('@') ? read_directive(line, step, script) : read_fault_command(line, step, script);
-    if (!read) return invalid_fault(fmt::format("{}:{}: {}", path, number, read.error().text));
+    if (!read) return invalid_fault(fmt::format("{}:{}: {}", path, step.line, read.error().text));
   }
   return script;
 }

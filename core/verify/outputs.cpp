@@ -142,6 +142,17 @@ std::string html_section(std::string_view title, const Sentences& sentences) {
   return html.empty() ? html : fmt::format("<h2>{}</h2>\n{}", title, html);
 }
 
+/// The logs are in the report's directory.
+std::string log_links(const RunResult& run) {
+  if (run.log_stem.empty()) return {};
+  std::string name;
+  for (const char c : std::filesystem::path(run.log_stem).filename().string()) {
+    const bool is_plain = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
+    name += is_plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
+  }
+  return fmt::format("<br><a href=\"{0}.out\">Standard output</a>, <a href=\"{0}.err\">standard error</a>", name);
+}
+
 std::string run_html(const RunResult& run, Guarantee guarantee) {
   std::string details;
   for (const std::string& line : details_of(run, guarantee)) {
@@ -150,7 +161,7 @@ std::string run_html(const RunResult& run, Guarantee guarantee) {
   }
   return fmt::format("<tr><td class={0}><b>{0}</b><td>{1}<td><span class=dim>{2}</span><br><{3}>{4}</{3}>{5}\n", label_of(run),
                      html_text(run.fault), html_text(run.description), run.findings.empty() ? "span" : "b",
-                     html_text(headline_of(run, guarantee)), details);
+                     html_text(headline_of(run, guarantee)), details + log_links(run));
 }
 
 }  // namespace
@@ -200,21 +211,25 @@ std::string report_junit(const Report& report) {
     verdicts.push_back(
         {run.fault, kKinds.at(static_cast<std::size_t>(run.verdict)),
          fmt::format("{}\n{}", headline_of(run, report.guarantee), fmt::join(details_of(run, report.guarantee), "\n"))});
+    verdicts.back().seconds = run.seconds;
     if (run.verdict == RunVerdict::passed && !run.findings.empty()) verdicts.back().output = verdicts.back().text;
   }
   return scenario::junit_xml("highwater.verify", verdicts);
 }
 
 std::string report_html(const Report& report) {
+  const std::string_view label = label_of({.verdict = report.verdict()});
+  const std::string_view verdict = report.verdict() == RunVerdict::not_judged ? "not judged" : verdict_name(report.verdict());
   std::string rows;
   for (const RunResult& run : report.runs) rows += run_html(run, report.guarantee);
-  return printable_lines(fmt::format(
-      "<!DOCTYPE html>\n<html lang=en>\n<meta charset=utf-8>\n<meta name=viewport content=\"width=device-width\">\n"
-      "<title>Highwater verify</title>\n<style>{}</style>\n<h1>Highwater verify</h1>\n<p><code>{}</code></p>\n<p>{}</p>\n"
-      "<table>\n<tr><th>Result<th>Fault<th>Details\n{}</table>\n{}{}{}</html>\n",
-      kVerifyPageStyle, html_text(report.command), totals_text(report), rows, html_section("Warnings", report.warnings),
-      html_section("Limits of this run", not_checked_in(report)),
-      html_section("Shortened broker timeouts", std::array{fmt::format("{}", fmt::join(report.shortened, ", "))})));
+  return printable_lines(
+      fmt::format("<!DOCTYPE html>\n<html lang=en>\n<meta charset=utf-8>\n<meta name=viewport content=\"width=device-width\">\n"
+                  "<title>Highwater verify</title>\n<style>{}</style>\n<h1 class={}>Highwater verify: "
+                  "{}</h1>\n<p><code>{}</code></p>\n<p>{}</p>\n"
+                  "<table>\n<tr><th>Result<th>Fault<th>Details\n{}</table>\n{}{}{}</html>\n",
+                  kVerifyPageStyle, label, verdict, html_text(report.command), totals_text(report), rows,
+                  html_section("Warnings", report.warnings), html_section("Limits of this run", not_checked_in(report)),
+                  html_section("Shortened broker timeouts", std::array{fmt::format("{}", fmt::join(report.shortened, ", "))})));
 }
 
 }  // namespace hw::verify

@@ -23,6 +23,7 @@ namespace {
 
 constexpr int kNotJudged = 2;
 constexpr int kInterrupted = 130;
+constexpr const char* kReportPage = "report.html";
 /// Marks a directory as an output of `verify`, and locks it during a run.
 constexpr const char* kFolderMarker = ".highwater-verify";
 
@@ -51,7 +52,7 @@ class Verification {
     report_.guarantee = plan_.guarantee;
     report_.allows_unjudged = options.allow_unjudged;
     report_.shortened = shortened_settings(options);
-    report_.page = (std::filesystem::path(plan_.folder) / "report.html").string();
+    report_.page = (std::filesystem::path(plan_.folder) / kReportPage).string();
     report_.runs.resize(faults_.size());
   }
 
@@ -149,26 +150,54 @@ class Verification {
   std::set<std::size_t> to_run_alone_;
 };
 
-Status write_reports(const ToolOptions& options, const Report& report) {
-  if (Status written = os::replace_file(report.page, report_html(report)); !written || options.junit.empty()) return written;
-  return os::replace_file(options.junit, report_junit(report));
+Status write_reports(const Report& report, std::optional<os::OutputFile>& junit) {
+  if (Status written = os::replace_file(report.page, report_html(report)); !written || !junit) return written;
+  const Status written = junit->write(report_junit(report));
+  return written ? junit->commit() : written;
+}
+
+Status check_output_paths(const ToolOptions& options, const std::vector<FaultScript>& faults) {
+  std::vector<std::string> inputs = options.fault_files;
+  inputs.insert(inputs.end(), options.command.begin(), options.command.end());
+  if (const std::size_t equals = options.feed.find('='); equals != std::string::npos)
+    inputs.push_back(options.feed.substr(equals + 1));
+  std::vector<scenario::OutputPath> outputs;
+  const auto add = [&](const std::string& name) {
+    outputs.push_back({"--out", (std::filesystem::path(options.folder) / name).string(), scenario::OutputKind::confirmed});
+  };
+  add(kReportPage);
+  for (const FaultScript& fault : faults) {
+    add(fault.name + ".hwsession");
+    for (const char* stream : {".out", ".err"}) {
+      add(fault.name + stream);
+      if (!options.before.empty()) add(fault.name + ".before" + stream);
+      if (!options.drive.empty()) add(fault.name + ".drive" + stream);
+    }
+  }
+  outputs.push_back({"--junit", options.junit, scenario::OutputKind::junit});
+  return scenario::check_outputs(outputs, inputs);
 }
 
 Result<int> verify_command(const ToolOptions& options, std::vector<FaultScript> faults, std::ostream& out, std::ostream& err) {
   Result<RunPlan> plan = plan_of(options);
   if (!plan) return plan.error();
-  std::vector<std::string> inputs = options.fault_files;
-  inputs.insert(inputs.end(), options.command.begin(), options.command.end());
-  if (const std::size_t equals = options.feed.find('='); equals != std::string::npos)
-    inputs.push_back(options.feed.substr(equals + 1));
-  if (const Status allowed = scenario::check_outputs({{"--junit", options.junit, scenario::OutputKind::junit}}, inputs); !allowed)
-    return allowed.error();
+  if (const Status allowed = check_output_paths(options, faults); !allowed) return allowed.error();
   const Result<int> lock = claim_folder(options.folder);
   if (!lock) return lock.error();
+  // It is opened first, so that a wrong path does not cost all the runs.
+  std::optional<os::OutputFile> junit;
+  if (!options.junit.empty()) {
+    Result<os::OutputFile> file = os::OutputFile::create(options.junit);
+    if (!file) {
+      os::unlock(lock.value());
+      return file.error();
+    }
+    junit.emplace(std::move(file.value()));
+  }
   os::catch_interrupts();
   Verification verification(options, std::move(plan.value()), std::move(faults), out, err);
   const Report& report = verification.run();
-  const Status written = os::was_interrupted() ? Status(Done{}) : write_reports(options, report);
+  const Status written = os::was_interrupted() ? Status(Done{}) : write_reports(report, junit);
   os::unlock(lock.value());
   if (os::was_interrupted()) {
     err << "highwater: interrupted. The application's processes were killed.\n";

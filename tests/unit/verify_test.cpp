@@ -37,6 +37,17 @@ TEST(VerifyFaults, AnErrorNamesItsLine) {
   EXPECT_EQ(error_of("\xef\xbb\xbf@AWAIT Produce count=2 optional # why\r\n  kill broker $leader\r\n"), "no error");
 }
 
+TEST(VerifyFaults, HaveContinuedLinesAndComments) {
+  const Result<FaultScript> script = parse_fault("f.hw",
+                                                 "# Ends with \\\nkafka-configs.sh --alter --topic $topic \\\n  --add-config "
+                                                 "min.insync.replicas=3\nkill broker 1 # costs $5\n");
+  ASSERT_TRUE(script.ok()) << script.error().text.english();
+  ASSERT_EQ(script.value().steps.size(), 2U);
+  EXPECT_THAT(script.value().steps[0].command, HasSubstr("--add-config"));
+  EXPECT_EQ(script.value().steps[1].line, 4U);
+  EXPECT_THAT(error_of("kill broker \\\n"), HasSubstr("f.hw:1: "));
+}
+
 TEST(VerifyFaults, TheWindowIsOfferedOnlyFaultsThatFitTheClient) {
   EXPECT_THAT(api::client_fault_names(false), ElementsAre("controlled-shutdown", "leader-killed", "under-min-isr",
                                                           "group-coordinator-killed", "rolling-restart", "rebalance"));

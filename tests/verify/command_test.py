@@ -56,6 +56,10 @@ class Command(unittest.TestCase):
         self.assertIn("Print `confirmed ID`", text)
         self.assertIn("timeouts were shortened", text)
         self.assertIn("3 records stored twice", (self.folder / "verify-out/report.html").read_text())
+        page = (self.folder / "verify-out/report.html").read_text()
+        self.assertIn("Highwater verify: failed</h1>", page)
+        self.assertIn('href="lost-response.err"', page)
+        self.assertGreater(float(ET.parse(self.folder / "j.xml").find(".//testcase").get("time")), 0)
         cases = {case.get("name"): [child.tag for child in case] for case in ET.parse(self.folder / "j.xml").iter("testcase")}
         self.assertEqual(cases, {"baseline": [], "lost-response": ["failure"], "rebalance": ["skipped"]})
         session = self.folder / "verify-out/lost-response.hwsession"
@@ -217,6 +221,18 @@ class Command(unittest.TestCase):
         self.assertNotIn("highwater.startup.ms=200", text)
         self.assertIn("--preset 3.9 --set num.partitions=5", text)
         self.assertIn(b"preset=3.9", (self.folder / "verify-out/leader-killed-lagging.hwsession").read_bytes())
+
+    def test_no_output_replaces_an_input_or_another_output(self):
+        self.verify("--only baseline", f"echo a | {PRODUCE}; echo line", status=0)
+        for options, message in (
+            ("--feed orders=verify-out/baseline.out", "--out verify-out/baseline.out"),
+            ("--junit verify-out/rebalance.err", "--junit verify-out/rebalance.err"),
+            ("--junit missing/j.xml", "missing/j.xml"),
+        ):
+            with self.subTest(options):
+                self.assertIn(message, self.verify(options, "touch ran", status=2))
+                self.assertFalse((self.folder / "ran").exists())
+        self.assertEqual((self.folder / "verify-out/baseline.out").read_text(), "line\n")
 
     def test_the_commands_arguments_are_passed_unchanged(self):
         arguments = ["--json", "-style", "[a,b]", "--", ""]

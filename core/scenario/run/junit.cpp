@@ -30,7 +30,7 @@ std::string junit_xml(const std::string& suite, const std::vector<Verdict>& verd
   std::string out = fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"{}\">\n", suite,
                                 verdicts.size(), count(Verdict::Kind::failed), count(Verdict::Kind::faulty));
   for (const Verdict& v : verdicts) {
-    out += fmt::format("    <testcase classname=\"{}\" name=\"{}\">", suite, xml_text(v.name));
+    out += fmt::format("    <testcase classname=\"{}\" name=\"{}\"{}>", suite, xml_text(v.name), v.seconds ? fmt::format(" time=\"{:.3f}\"", *v.seconds) : "");
     if (v.kind == Verdict::Kind::skipped)
       out += fmt::format("<skipped message=\"{}\"/>", xml_text(v.text.substr(0, v.text.find('\n'))));
     else if (v.kind != Verdict::Kind::passed)

@@ -1,6 +1,7 @@
 // What `play` and `check` found, as the XML that CI servers read. Values; any thread.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,9 +15,11 @@ struct Verdict {
   std::string text;  // why not; its first line is the message
   /// What a passed case has to report, such as warnings.
   std::string output = {};
+  /// Only a case that ran in real time has it.
+  std::optional<double> seconds = {};
 };
 
-/// Without times: the same run gives the same file.
+/// Unless the verdicts have times, the same run gives the same file.
 std::string junit_xml(const std::string& suite, const std::vector<Verdict>& verdicts);
 
 }  // namespace hw::scenario
