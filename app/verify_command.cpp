@@ -1,5 +1,4 @@
 #include "app/verify_command.h"
-#include "core/cluster/settings/rules.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -25,14 +24,13 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   repeatable("--fault", options.fault_files, "Adds a fault from a file (.hw). Repeatable");
   command.add_flag("--allow-unjudged", options.allow_unjudged,
                    "Exits with status 0 although a run could not be judged, if a fault passed and none failed");
-  command.add_option("--confirmed", options.confirmed,
+  command.add_option(verify::kConfirmedOption, options.confirmed,
                      "Regular expression for the log line of a written record. Its group is the id");
-  command.add_option("--processed", options.processed,
+  command.add_option(verify::kProcessedOption, options.processed,
                      "Regular expression for the log line of a processed record. Its group is the id");
   command.add_option("--before", options.before, "Shell command to run before each run, such as one that resets a database");
   command.add_option("--drive", options.drive, "Shell command to repeat during each run, for a service that produces on request");
-  command.add_option("--preset", options.preset, "Kafka version to simulate (default: the newest)")
-      ->check(CLI::IsMember(preset_names()));
+  command.add_option("--preset", options.preset, "Kafka version to simulate (default: the newest)");
   repeatable("--set", options.settings, "Setting for all brokers, as key=value. Repeatable");
   command.add_flag("--list", options.list, "Lists the faults and exits");
   command

@@ -109,8 +109,8 @@ Result<std::vector<FaultScript>> chosen_faults(const ToolOptions& options) {
 Result<RunPlan> plan_of(const ToolOptions& options) {
   Result<std::vector<std::string>> command = resolve_command(options.command);
   if (!command) return command.error();
-  const Result<std::optional<Pattern>> confirmed = report_pattern("--confirmed", options.confirmed);
-  const Result<std::optional<Pattern>> processed = report_pattern("--processed", options.processed);
+  const Result<std::optional<Pattern>> confirmed = report_pattern(kConfirmedOption, options.confirmed);
+  const Result<std::optional<Pattern>> processed = report_pattern(kProcessedOption, options.processed);
   if (!confirmed || !processed) return confirmed ? processed.error() : confirmed.error();
   if (processed.value() && options.feed.empty()) return invalid_option("--processed needs --feed, which supplies the records");
   RunPlan plan{.command = std::move(command.value()),
@@ -156,8 +156,8 @@ std::string repeat_command(const ToolOptions& options, const FaultScript& fault)
   add("--expect", options.expect, defaults.expect);
   for (const std::string& topic : options.topics) add("--topic", topic, "");
   add("--feed", options.feed, "");
-  add("--confirmed", options.confirmed, "");
-  add("--processed", options.processed, "");
+  add(kConfirmedOption, options.confirmed, "");
+  add(kProcessedOption, options.processed, "");
   add("--before", options.before, "");
   add("--drive", options.drive, "");
   add("--preset", options.preset, "");

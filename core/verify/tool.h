@@ -8,6 +8,10 @@
 
 namespace hw::verify {
 
+/// They are named after the plain lines that they replace.
+inline constexpr const char* kConfirmedOption = "--confirmed";
+inline constexpr const char* kProcessedOption = "--processed";
+
 struct ToolOptions {
   std::vector<std::string> command;
   /// Names of faults, and files with further ones.

@@ -157,6 +157,7 @@ class Command(unittest.TestCase):
             ("--topic orders:1:9 -- true", "orders"),
             ("--out mine -- true", "has files that `verify` did not write"),
             ("--junit typo.hw -- true", "--junit"),
+            ("--preset 9 -- true", "available presets"),
             ("--confirmed ( -- true", "--confirmed: Regular expression"),
             ("--confirmed sent -- true", "exactly one group"),
             ("--processed (a) -- true", "--processed needs --feed"),
@@ -210,7 +211,9 @@ class Command(unittest.TestCase):
         service = f'exec 3<> requests; while read -r id <&3; do [ "$id" = 3 ] || echo "$id" | {PRODUCE}; touch "done-$id"; done'
         call = "n=$HIGHWATER_VERIFY_CALL; echo $n > requests; until [ -e done-$n ]; do sleep 0.01; done; echo confirmed $n"
         words = ["verify", "--only", "baseline", "--drive"]
-        self.assertIn("1 record confirmed but never stored (id 3)", self.run_program(*words, call, "--", "sh", "-c", service, status=1))
+        self.assertIn(
+            "1 record confirmed but never stored (id 3)", self.run_program(*words, call, "--", "sh", "-c", service, status=1)
+        )
         text = self.run_program(*words, "echo refused >&2; exit 7", "--timeout", "2", "--", "sleep", "600", status=2)
         self.assertIn("The last call of --drive exited with status 7 (refused)", text)
 
