@@ -163,7 +163,15 @@ bool starts_like_kafka_tool(std::string_view command) {
          without_outer_blanks(command.substr(first.size())).starts_with("--");
 }
 
-bool ends_in_comment(std::string_view command) {
+bool ends_with_continuation(std::string_view text, bool is_tool) {
+  if (text.empty() || std::string_view("\\^`").find(text.back()) == std::string_view::npos) return false;
+  const bool after_blank = text.size() == 1 || text[text.size() - 2] == ' ' || text[text.size() - 2] == '\t';
+  return (is_tool || after_blank) && without_comment(text).size() == text.size();
+}
+
+}  // namespace
+
+std::string_view without_comment(std::string_view command) {
   char quote = '\0';
   for (std::size_t i = 0; i < command.size(); ++i) {
     const char c = command[i];
@@ -174,19 +182,11 @@ bool ends_in_comment(std::string_view command) {
     } else if (c == '"' || c == '\'') {
       quote = c;
     } else if (c == '#' && (i == 0 || command[i - 1] == ' ' || command[i - 1] == '\t')) {
-      return true;
+      return command.substr(0, i);
     }
   }
-  return false;
+  return command;
 }
-
-bool ends_with_continuation(std::string_view text, bool is_tool) {
-  if (text.empty() || std::string_view("\\^`").find(text.back()) == std::string_view::npos) return false;
-  const bool after_blank = text.size() == 1 || text[text.size() - 2] == ' ' || text[text.size() - 2] == '\t';
-  return (is_tool || after_blank) && !ends_in_comment(text);
-}
-
-}  // namespace
 
 bool is_replaced_in_commands(std::uint32_t code_point) {
   return is_unicode_space(code_point) || is_invisible(code_point) || ascii_of_fullwidth(code_point) != '\0' ||

@@ -16,6 +16,9 @@ namespace hw {
 /// turn text into a setting.
 std::string clean_command(std::string_view line);
 
+/// The text before a # that starts a word outside quotes, or all of it.
+std::string_view without_comment(std::string_view command);
+
 /// Whether clean_command() may replace or remove this character outside quotes.
 bool is_replaced_in_commands(std::uint32_t code_point);
 

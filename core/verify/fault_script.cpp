@@ -115,23 +115,6 @@ Status read_fault_command(const std::string& line, FaultStep step, FaultScript& 
   return Done{};
 }
 
-/// A `$` in a comment is not a variable.
-std::string_view without_comment(std::string_view line) {
-  char quote = 0;
-  for (std::size_t at = 0; at < line.size(); ++at) {
-    const char c = line[at];
-    if (quote == 0 && c == '#' && (at == 0 || line[at - 1] == ' ' || line[at - 1] == '\t')) return trim(line.substr(0, at));
-    if (c == '\\' && quote == '"') {
-      ++at;
-    } else if (c == quote) {
-      quote = 0;
-    } else if (quote == 0 && (c == '"' || c == '\'')) {
-      quote = c;
-    }
-  }
-  return trim(line);
-}
-
 /// "03-leader-killed.hw" has the name "leader-killed". The number only sets the order.
 std::string fault_name(const std::string& path) {
   std::string name = std::filesystem::path(path).stem().string();
@@ -179,7 +162,8 @@ Result<FaultScript> parse_fault(const std::string& path, std::string_view text) 
     CommandJoiner joiner;
     std::optional<std::string> joined = joiner.add(plain(next++));
     while (!joined) joined = next < lines.size() ? joiner.add(plain(next++)) : joiner.finish();
-    const std::string line(without_comment(*joined));
+    // A `$` in a comment is not a variable.
+    const std::string line(trim(without_comment(*joined)));
     if (line.empty()) continue;
     const Status read = line.starts_with('@') ? read_directive(line, step, script) : read_fault_command(line, step, script);
     if (!read) return invalid_fault(fmt::format("{}:{}: {}", path, step.line, read.error().text));
