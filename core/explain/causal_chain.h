@@ -39,7 +39,7 @@ const Event& outcome_of(const Event& action, const RecentEvents& recent);
 /// Whether `action` asked a producer for some records, and none of them is outstanding.
 bool has_finished_sending(const Event& action, const api::Snapshot& snapshot);
 
-/// The roots of a chain that reassign partitions, if there are several. They are told as one action.
+/// The roots of a chain that reassign partitions, if there are several. The caption describes them as one action.
 struct Reassignments {
   std::vector<const Event*> roots;
   int running = 0;
