@@ -70,8 +70,20 @@ class Injection(unittest.TestCase):
         self.assertIn("sent 10, in flight 0, acknowledged 0, failed 10,", self.ctl("ledger app"))
 
     def test_the_ledger_counts_the_records_that_a_retry_has_reordered(self):
-        self.ctl("inject Produce error=NOT_ENOUGH_REPLICAS count=3")
-        self.produce("\n".join(map(str, range(1000))), "-X", "batch.num.messages=50")
+        # The first batch waits for the frozen followers, so kcat has sent later batches before it gets an error.
+        leader = re.search(r"partition 0, leader (\d)", self.kcat("-L", "-t", "t")).group(1)
+        followers = [broker for broker in "123" if broker != leader]
+        self.ctl(*(f"freeze replica t-0 {broker}" for broker in followers))
+        words = self.kcat_words("-P", "-t", "t", "-p", "0", "-X", "batch.num.messages=50", "-d", "protocol")
+        with subprocess.Popen(words, stdin=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as producer:
+            producer.stdin.write("".join(f"{number}\n" for number in range(1000)))
+            producer.stdin.close()
+            sent = (line for line in producer.stderr if "Sent ProduceRequest" in line)
+            for _ in range(5):
+                next(sent)
+            self.ctl("inject Produce error=NOT_ENOUGH_REPLICAS count=3", *(f"thaw replica t-0 {broker}" for broker in followers))
+            log = producer.stderr.read()
+        self.assertEqual(producer.returncode, 0, log)
         numbers = list(map(int, self.read()))
         late = sum(number < max(numbers[: index + 1]) for index, number in enumerate(numbers))
         self.assertGreater(late, 0)
