@@ -18,6 +18,7 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   command.add_option("--records", options.records, "Number of numbered records that --feed writes in each run")
       ->check(CLI::Range(1, 100000))
       ->capture_default_str();
+  command.add_flag("--feed-first", options.feed_first, "Writes all records of --feed before the application starts");
   repeatable("--topic", options.topics, "Topic to create first, as NAME[:PARTITIONS[:RF[:key=value,...]]]. Repeatable");
   repeatable("--only", options.only, "Runs only these faults after the baseline, as NAME[,NAME]. Repeatable")->delimiter(',');
   repeatable("--skip", options.skip, "Leaves out these faults, as NAME[,NAME]. Repeatable")->delimiter(',');

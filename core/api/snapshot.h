@@ -408,6 +408,11 @@ struct Moment {
   bool operator==(const Moment&) const = default;
 };
 
+/// What a session file says about its run, such as a finding of `verify`. It is in English.
+struct OpeningCaption {
+  std::string headline, explanation;
+};
+
 /// Which moment of which branch the picture shows, and where one can go from there.
 struct TimeView {
   bool recorded = false;                // false: nothing is recorded, and the rest says nothing
@@ -445,6 +450,7 @@ struct Snapshot {
   double tempo = 1;                   // virtual seconds a real second right now: not `speed` where a wait is skipped, or what matters passes slowly
   bool stops = false;                 // time stands still before what matters (Forecasts::set_stops)
   std::shared_ptr<const Caption> caption;  // why it does now, or the step of a record's way; null: neither
+  std::optional<OpeningCaption> opening;   // Set while the moment at which its session opens is shown.
   std::string preset;                 // "4.1"
   std::string rules;                  // The earlier release of Highwater whose rules apply, such as "0.2", or empty.
   std::uint64_t seed = 0;

@@ -241,7 +241,11 @@ void Engine::end_opening(api::CommandId id, Result<scenario::OpenedSession> open
   const Text text = warning ? warning->text : Text();
   const bool takes_over = opened.value().timeline && (rerun || !warning || !warning->saved);
   if (takes_over) take_over(std::move(opened.value().session), std::move(opened.value().timeline));
-  if (takes_over && opened.value().open_at) seek(*opened.value().open_at);
+  if (takes_over && opened.value().open_at) {
+    seek(*opened.value().open_at);
+    // A replay that differs may not have what the caption says.
+    if (!warning && !rerun) publisher_.set_opening(*opened.value().open_at, std::move(opened.value().caption));
+  }
   const scenario::Answer given = takes_over ? scenario::Answer{.output = text, .remark = text} : scenario::Answer{false, "", refused(text)};
   publisher_.answer(id, "open session", given, travel_.moment(), warning);
 }

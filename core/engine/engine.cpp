@@ -150,10 +150,14 @@ scenario::Answer Engine::act(const std::function<scenario::Answer()>& do_it) {
 }
 
 void Engine::outside(external::Input input) {
-  if (!travel_.has_cluster()) return;
+  if (!travel_.has_cluster() || hold_.keeps(*cluster_world(), input)) return;
   catch_up();
   travel_.take(std::move(input));
   publisher_.touch();
+}
+
+void Engine::release_requests(bool drop) {
+  for (external::Input& input : hold_.end(drop)) outside(std::move(input));
 }
 
 void Engine::pause() {
@@ -367,6 +371,7 @@ std::optional<Clock::time_point> Engine::next_turn(Clock::time_point now) {
 }
 
 std::optional<Clock::time_point> Engine::work() {
+  if (hold_.is_abandoned()) release_requests();
   run_what_is_due(wall());
   const Clock::time_point now = wall();
   if (travel_.has_cluster()) {

@@ -13,6 +13,7 @@
 #include "core/engine/jobs.h"
 #include "core/engine/pace.h"
 #include "core/engine/publisher.h"
+#include "core/engine/request_hold.h"
 #include "core/engine/travel.h"
 #include "core/history/digest.h"
 #include "core/importer/session.h"
@@ -95,6 +96,11 @@ class Engine {
   /// Real clients, or their ports, do something to the cluster: virtual time is brought up to the clock first. Nothing without a
   /// cluster.
   void outside(external::Input input);
+  /// The requests that the filter selects wait outside the cluster until they are released.
+  void hold_requests(std::weak_ptr<const RequestFilter> filter) { hold_.begin(std::move(filter)); }
+  std::shared_ptr<const wire::Request> held_request() const { return hold_.first(); }
+  /// With `drop`, no broker sees them, and their connections are closed.
+  void release_requests(bool drop = false);
   /// Who opens ports for the `listen` command.
   void set_listen(std::function<Result<std::string>(std::int32_t port)> listen) { listen_ = std::move(listen); }
   /// Ports are open: Advance and Settle keep pace with the clock, as the clients do.
@@ -162,6 +168,7 @@ class Engine {
   std::optional<history::Digest> passed_;  // what happened lately in the cluster that is shown, in the words of what comes
   std::uint64_t passed_view_ = 0;
   Publisher publisher_;
+  RequestHold hold_;
   std::optional<api::CommandId> rerun_, comparison_;  // who waits for one
   /// A line of a scenario that waits while time passes by the clock.
   struct Watched {

@@ -25,6 +25,7 @@ void Publisher::begin(const Travel& travel) {
   next_event_ = travel.has_cluster() ? travel.shown().world().first_event : 1;
   mailbox_.forget_events();
   marks_.clear();
+  opening_ = {};
   dirty_ = true;
 }
 
@@ -107,6 +108,7 @@ void Publisher::publish(Travel& travel, const Pace& pace, Clock::time_point now)
   snapshot->tempo = pace.tempo();
   snapshot->stops = guide_.stops();
   snapshot->caption = guide_.caption();
+  if (snapshot->paused && snapshot->now == opening_.first) snapshot->opening = opening_.second;
   future_ = aside_.future();
   remedies_ = aside_.remedies();
   snapshot->compared = compared_ = aside_.comparing().table();

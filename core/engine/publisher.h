@@ -28,6 +28,8 @@ class Publisher {
   void set_detail(std::vector<TopicPartition> partitions);
   void look_at_records(const api::RecordsWanted& wanted);
   void set_listeners(std::vector<api::ListenerView> listeners);
+  /// Snapshots of that time have the caption, until another cluster is shown.
+  void set_opening(Time at, std::optional<api::OpeningCaption> caption) { opening_ = {at, std::move(caption)}; }
   /// Events that were handed out, and marks that were made, are other ones now.
   void follow(const Travel::Turn& turn, BranchId current);
 
@@ -58,6 +60,7 @@ class Publisher {
   std::uint64_t view_ = 0;                 // of the last picture
   api::Detail detail_;
   std::vector<api::ListenerView> listeners_;
+  std::pair<Time, std::optional<api::OpeningCaption>> opening_;
   bool dirty_ = true;
   Clock::time_point last_built_;
   std::int64_t next_event_ = 1;

@@ -63,10 +63,14 @@ bool is_passed_over(const World& world, const StoredRecord& record, bool is_unpr
   });
 }
 
-std::optional<MemberDeparture> poll_overrun(const World& world) {
-  for (const auto& [name, group] : Subject{}.groups(world)) {
-    const auto found = std::ranges::find_if(group->departures, &MemberDeparture::exceeded_poll_interval);
-    if (found != group->departures.end()) return *found;
+std::optional<MemberDeparture> poll_overrun(const RunEvidence& evidence) {
+  const std::optional<std::pair<Time, Time>>& outage = evidence.process.outage;
+  for (const auto& [name, group] : Subject{}.groups(evidence.world)) {
+    for (const MemberDeparture& departure : group->departures) {
+      // A batch that waited for the fault's outage is not the application's mistake.
+      const bool was_delayed = outage && departure.at > outage->first && departure.at - departure.poll_interval < outage->second;
+      if (departure.exceeded_poll_interval() && !was_delayed) return departure;
+    }
   }
   return std::nullopt;
 }
@@ -76,13 +80,6 @@ void explain_overrun(const MemberDeparture& departure, Finding& finding) {
   finding.explanation =
       fmt::format("A batch took longer than max.poll.interval.ms ({} ms), so its offsets could not be committed ({}).",
                   departure.poll_interval.ms(), real_groups::departure_text(departure));
-}
-
-/// An interruption explains nothing if the application's reports were wrong in the baseline too.
-bool is_explained_by_interruption(const RunEvidence& evidence) {
-  if (evidence.shape && evidence.shape->has_unexplained_reports) return false;
-  const auto rebalanced = [](const auto& group) { return group.second->joins_after_fetch > 0; };
-  return evidence.process.killed || evidence.process.crashed || std::ranges::any_of(Subject{}.groups(evidence.world), rebalanced);
 }
 
 void check_skipped(const RunEvidence& evidence, const std::optional<std::vector<std::int64_t>>& handled, bool by_output,
@@ -107,9 +104,14 @@ void check_skipped(const RunEvidence& evidence, const std::optional<std::vector<
         world, {Check::skipped, Cause::offset_reset, passed_over.count, passed_over.evidence(world, "skipped"),
                 "The consumer resumed after them, as it does at the latest offset when its group has no committed one."}));
   }
-  if (pending > 0 && !evidence.process.stall)
-    result.notes.push_back(fmt::format("The run ended with {} neither processed nor committed.",
-                                       counted(static_cast<std::uint64_t>(pending), "record")));
+  if (!handled && passed_over.count == 0) pending = evidence.process.unfetched;
+  if (pending > 0) {
+    result.gaps.push_back(
+        {.hides_duplicates = false,
+         .reason = fmt::format("the run ended with {} of {} fed records neither processed nor committed. Keep the "
+                               "consumer running, or use --feed-first or --records",
+                               pending, evidence.fed.size())});
+  }
   // Output that a producer's finding already counts is not skipped as well.
   std::int64_t explained = 0;
   for (const Finding& finding : result.findings)
@@ -135,7 +137,7 @@ void check_repeated(const RunEvidence& evidence, const std::vector<std::int64_t>
   if (repeated.count == 0) return;
   Finding finding{Check::processed_twice, Cause::unknown, repeated.count, repeated.evidence(world, "processed twice"),
                   "The cause is unknown, because it happens without an interruption."};
-  if (const std::optional<MemberDeparture> overrun = poll_overrun(world)) {
+  if (const std::optional<MemberDeparture> overrun = poll_overrun(evidence)) {
     explain_overrun(*overrun, finding);
   } else if (is_explained_by_interruption(evidence)) {
     finding.cause = Subject{}.producers(world).empty() ? Cause::uncommitted_offsets : Cause::no_transactions;
@@ -146,6 +148,12 @@ void check_repeated(const RunEvidence& evidence, const std::vector<std::int64_t>
 
 }  // namespace
 
+bool is_explained_by_interruption(const RunEvidence& evidence) {
+  if (evidence.shape && evidence.shape->has_unexplained_reports) return false;
+  const auto rebalanced = [](const auto& group) { return group.second->joins_after_fetch > 0; };
+  return evidence.process.killed || evidence.process.crashed || std::ranges::any_of(Subject{}.groups(evidence.world), rebalanced);
+}
+
 Finding consumer_finding(const World& world, Finding finding) {
   const std::vector<const Consumer*> consumers = Subject{}.consumers(world);
   finding.fix =
@@ -153,38 +161,34 @@ Finding consumer_finding(const World& world, Finding finding) {
   return finding;
 }
 
-void check_consumer(const RunEvidence& evidence, const OutputCounts& outputs, RunResult& result) {
+bool check_consumer(const RunEvidence& evidence, const OutputCounts& outputs, RunResult& result) {
   if (evidence.fed.empty()) {
     if (!Subject{}.consumers(evidence.world).empty())
       result.not_checked.insert(
           "Skipped and repeated records were not checked. Use --feed TOPIC to give the consumer known records.");
-    return;
+    if (observe(evidence.world, {}).fetched > 0)
+      result.gaps.push_back({.reason = "the application also consumes, and that was not checked. Add --feed TOPIC"});
+    return false;
   }
   result.counts->fed = std::ranges::count_if(evidence.fed, [](const StoredRecord& record) { return record.offset.v >= 0; });
-  const bool lost_output = evidence.process.lost_output;
-  const std::optional<std::vector<std::int64_t>> processed = lost_output ? std::nullopt : processed_counts(evidence);
+  const std::optional<std::vector<std::int64_t>> processed =
+      evidence.process.lost_output ? std::nullopt : processed_counts(evidence);
   if (processed) result.counts->processed = std::ranges::count_if(*processed, [](std::int64_t count) { return count > 0; });
-  const bool reports = evidence.process.reports.processed_total > 0;
-  if (lost_output) {
-    result.not_checked.insert(
-        "The `processed` lines of a killed process were not used, because the application buffers its output. Flush each line.");
-  } else if (!processed && (reports || Subject{}.producers(evidence.world).empty() || (evidence.shape && !outputs))) {
-    result.not_checked.insert(
-        fmt::format("Records that were fetched and then skipped or processed twice were not checked. {}",
-                    reports ? "The processed ids were not found in the fed records." : "Print `processed ID` after each record."));
-  }
   check_skipped(evidence, outputs ? outputs : processed, outputs.has_value(), result);
   // Work in an aborted transaction is repeated by design, and the output shows whether that had any effect.
   const auto transactional = [](const auto& group) { return group.second->transactional_commits > 0; };
   if (processed && !(outputs && std::ranges::any_of(Subject{}.groups(evidence.world), transactional)))
     check_repeated(evidence, *processed, result);
+  return processed || outputs;
 }
 
 void check_progress(const RunEvidence& evidence, RunResult& result) {
-  const std::optional<MemberDeparture> overrun = poll_overrun(evidence.world);
-  Finding finding{.check = Check::no_progress,
-                  .evidence = evidence.process.stall.value_or(""),
-                  .explanation = "The cause is unknown. See the application's output, and `why error CLIENT` in the session."};
+  const std::optional<MemberDeparture> overrun = poll_overrun(evidence);
+  Finding finding{
+      .check = Check::no_progress,
+      .evidence = evidence.process.stall.value_or(""),
+      .explanation = fmt::format("The cause is unknown. {}{}See the application's output, and `why error CLIENT` in the session.",
+                                 evidence.process.last_exchange, evidence.process.last_exchange.empty() ? "" : " ")};
   if (evidence.process.crashed_again) {
     finding.cause = Cause::crashed;
     finding.explanation = "The application exits with an error although the cluster is healthy.";

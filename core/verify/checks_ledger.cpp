@@ -7,6 +7,7 @@
 #include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/model/resends.h"
+#include "core/picture/lag_picture.h"
 #include "core/verify/checks.h"
 #include "core/verify/fixes.h"
 
@@ -144,6 +145,31 @@ Finding dropped_finding(const World& world, const Subject& subject, std::int64_t
                            .count = count,
                            .evidence = counted(static_cast<std::uint64_t>(count), "record") + " rejected and never sent again",
                            .explanation = fmt::format("The producer got {} and gave up.", fmt::join(errors, " or "))});
+}
+
+void check_replication(const RunEvidence& evidence, RunResult& result) {
+  const World& world = evidence.world;
+  std::set<std::string> topics;
+  std::int64_t records = 0;
+  for (const Partition& partition : world.meta.partitions()) {
+    const Topic& topic = world.meta.topic(partition.tp.topic);
+    const PartitionLog* log = api::log_of_leader(world, partition.tp);
+    const bool is_input = !evidence.fed.empty() && evidence.fed.front().tp.topic == topic.index;
+    if (topic.internal || is_input || partition.now().replicas.size() > 1 || log == nullptr || log->high_watermark().v == 0)
+      continue;
+    topics.insert(topic.name);
+    records += log->high_watermark().v;
+  }
+  if (topics.empty()) return;
+  const bool one = topics.size() == 1;
+  result.findings.push_back(producer_finding(
+      world, {},
+      {.check = Check::single_replica,
+       .cause = Cause::replication_factor,
+       .count = records,
+       .evidence =
+           fmt::format("{} {} {} only one replica", one ? "topic" : "topics", fmt::join(topics, ", "), one ? "has" : "have"),
+       .explanation = "Its records are unavailable while their broker is down, and lost with its disk, even with acks=all."}));
 }
 
 std::vector<std::string> traffic_warnings(const World& world, const Subject& subject) {

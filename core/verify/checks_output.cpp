@@ -36,8 +36,17 @@ class OutputCheck {
   RecordShape run() {
     result_.findings = ledger_findings(world_, {}, {}, 0);
     if (traffic_.records.sent > 0 || !confirmed().empty()) check_producer();
-    const bool every_input_has_output = evidence_.shape && evidence_.shape->outputs_per_input > 0;
-    check_consumer(evidence_, every_input_has_output ? outputs_ : std::nullopt, result_);
+    const bool knows_handled = check_consumer(evidence_, outputs_, result_);
+    if (evidence_.shape != nullptr && result_.counts->stored) check_against_baseline(evidence_, shape_.output, result_);
+    if (!has_ids_) check_rejected();
+    if (!evidence_.fed.empty()) note_unchecked_feed(knows_handled);
+    if (evidence_.shape == nullptr) check_replication(evidence_, result_);
+    if (const std::vector<std::string> blocked = blocking_transactions(world_); !blocked.empty()) {
+      result_.notes.push_back(
+          fmt::format("An open transaction blocks read_committed consumers of {} until it times out. Keep the same "
+                      "transactional.id after a restart, so that the new producer aborts it.",
+                      fmt::join(blocked, ", ")));
+    }
     shape_.has_unexplained_reports = std::ranges::any_of(result_.findings, [](const Finding& finding) {
       return finding.cause == Cause::unknown && (finding.check == Check::skipped || finding.check == Check::processed_twice);
     });
@@ -48,43 +57,92 @@ class OutputCheck {
  private:
   const IdCounts& confirmed() const { return evidence_.process.reports.confirmed; }
 
+  bool is_interrupted() const { return evidence_.process.killed || evidence_.process.crashed; }
+  /// Whether this run's output is checked record by record against the baseline's.
+  bool has_reference() const {
+    return evidence_.shape != nullptr && evidence_.shape->repeats >= Likeness::ids && result_.counts->stored &&
+           (!evidence_.fed.empty() || evidence_.process.ended_by_itself);
+  }
+
   void check_producer() {
     Result<std::vector<StoredRecord>> stored = application_records(world_);
     if (stored) {
       stored_ = std::move(stored.value());
       result_.counts->stored = std::ssize(stored_);
-      if (!evidence_.fed.empty()) compare_with_input();
+      if (!evidence_.fed.empty()) {
+        compare_with_input();
+      } else if (confirmed().empty()) {
+        shape_.output = summary_of(world_, stored_, {});
+        shape_.wants_reference = evidence_.process.ended_by_itself;
+      }
     }
-    const bool has_ids = stored && !confirmed().empty() && compare_with_confirmed();
+    has_ids_ = stored && !confirmed().empty() && compare_with_confirmed();
     if (!stored)
       result_.not_checked.insert(fmt::format("The topics were not compared with any ids, because {}.", stored.error().text));
-    if (confirmed().empty() && !outputs_) {
+    if (confirmed().empty() && !outputs_ && !has_reference() && (evidence_.shape != nullptr || evidence_.fed.empty())) {
       result_.not_checked.insert(
           "Records that never reached a broker were not checked. "
           "Print `confirmed ID` for each record that the application takes as written.");
     }
-    if (!has_ids) check_rejected();
-    if (extra_.count > 0) report_extra_copies();
+    if (extra_.count > 0) {
+      const std::string what = counted(static_cast<std::uint64_t>(extra_.count), "record") + " stored twice";
+      result_.findings.push_back(repeated_output_finding(evidence_, extra_.count, what + extra_.places.text(world_)));
+    }
     const auto uncertain = [&](const Producer* producer) {
       return world_.ledger.resends() != nullptr && world_.ledger.resends()->is_uncertain(producer->index);
     };
-    if (!has_ids && std::ranges::any_of(Subject{}.producers(world_), uncertain)) {
+    if (!has_ids_ && !outputs_ && !has_reference() && std::ranges::any_of(Subject{}.producers(world_), uncertain)) {
       result_.not_checked.insert(
           "Some retries could not be told from new records with equal content, so duplicates may be missed. "
           "Give each record a unique id.");
+      result_.gaps.push_back({.hides_losses = false, .reason = "retries look like new records. Give each record a unique id"});
     }
   }
 
-  /// Without ids, only the brokers' view is known. An application that exits with an error or aborts has not ignored the failure.
+  /// The brokers see that a record was rejected, but not whether the application has reported that to its caller.
   void check_rejected() {
-    const std::int64_t count =
-        std::min(evidence_.process.dropped_before_stop, traffic_.records.failed - traffic_.records.kept_unacked);
-    if (count <= 0) return;
-    const Finding finding = dropped_finding(world_, {}, count);
-    if (evidence_.process.killed || evidence_.process.crashed || traffic_.has_transactions) {
-      result_.notes.push_back(finding.evidence + ". Whether the application took them as written is unknown.");
+    const std::int64_t count = rejected_records(evidence_);
+    if (count <= 0 || outputs_ || has_reference() || std::ranges::count(result_.findings, Check::dropped, &Finding::check) > 0)
+      return;
+    const std::string unknown =
+        dropped_finding(world_, {}, count).evidence + ". Whether the application took them as written is unknown";
+    // An application that exits with an error or aborts has not ignored the failure.
+    if (is_interrupted() || traffic_.has_transactions) {
+      result_.notes.push_back(unknown + '.');
     } else {
-      result_.findings.push_back(finding);
+      result_.gaps.push_back({.hides_duplicates = false, .reason = unknown + ". Print `confirmed ID`, or use --confirmed"});
+    }
+  }
+
+  /// A consumer is checked by its reports, by the ids in its output, or against the baseline's output.
+  void note_unchecked_feed(bool knows_handled) {
+    // For the baseline, the second one decides.
+    shape_.needs_reference = shape_.wants_reference && !knows_handled;
+    if (has_reference() || (evidence_.shape == nullptr && shape_.needs_reference)) return;
+    const bool writes = traffic_.records.sent > 0;
+    const auto lacks = [this](std::string limit, std::string reason) {
+      result_.not_checked.insert(std::move(limit));
+      result_.gaps.push_back({.reason = std::move(reason)});
+    };
+    const std::string unseen = "Records that were fetched and then skipped or processed twice were not checked. ";
+    if (knows_handled) {
+      if (!writes || outputs_ || evidence_.shape == nullptr) return;
+      result_.not_checked.insert(
+          "The output was not compared with the input. That needs the same number of output records for each input record, with "
+          "its id.");
+      if (is_interrupted() && !has_ids_)
+        result_.gaps.push_back(
+            {.reason = "the output was not compared with the input. Put the input's id into each output record"});
+    } else if (evidence_.process.lost_output) {
+      lacks("The `processed` lines of a killed process were not used, because the application buffers its output. Flush each line.",
+            "the application buffers its `processed` lines, and a signal lost some. Flush each line");
+    } else if (evidence_.process.reports.processed_total > 0) {
+      lacks(unseen + "The processed ids were not found in the fed records.",
+            "the processed ids were not found in the fed records. Print the key, or a field of the value");
+    } else {
+      lacks(unseen + "Print `processed ID` after each record.",
+            fmt::format("it is unknown which records were processed. Print `processed ID`{}",
+                        writes ? ", use --processed, or put the input's id into each output record" : ", or use --processed"));
     }
   }
 
@@ -105,26 +163,44 @@ class OutputCheck {
     return extra;
   }
 
+  /// Returns the id of each fed record, and the one that each output record carries. The latter is empty if they carry none.
+  std::pair<std::vector<std::string>, std::vector<std::string>> match_input() {
+    const std::vector<std::vector<std::string>> ways = possible_ids(evidence_.fed);
+    for (std::size_t way = 0; way < ways.size(); ++way) {
+      if (evidence_.shape != nullptr && evidence_.shape->input_id != way) continue;
+      IdCounts inputs;
+      for (const std::string& id : ways[way]) ++inputs[id];
+      std::optional<std::vector<std::string>> ids = stored_.empty() ? std::vector<std::string>() : ids_of(stored_, inputs);
+      if (!ids) continue;
+      for (std::string& id : *ids) id = inputs.contains(id) ? id : "";
+      shape_.input_id = way;
+      return {ways[way], std::move(*ids)};
+    }
+    return {};
+  }
+
   void compare_with_input() {
+    const auto [fed_ids, ids] = match_input();
+    shape_.output = summary_of(world_, stored_, ids);
     IdCounts inputs;
-    const auto id_of = [](const StoredRecord& record) { return record.key.empty() ? record.value : record.key; };
-    for (const StoredRecord& record : evidence_.fed) ++inputs[id_of(record)];
-    const std::optional<std::vector<std::string>> ids = ids_of(stored_, inputs);
     IdCounts copies;
-    for (const std::string& id : ids.value_or(std::vector<std::string>())) ++copies[id];
+    for (const std::string& id : fed_ids) ++inputs[id];
+    for (const std::string& id : ids) ++copies[id];
     std::set<std::int64_t> ratios;
     for (const auto& [id, count] : inputs) ratios.insert(copies[id] % count == 0 ? copies[id] / count : 0);
     shape_.outputs_per_input = ratios.size() == 1 ? *ratios.begin() : 0;
-    const std::int64_t ratio = evidence_.shape.value_or(shape_).outputs_per_input;
-    if (ratio == 0) {
-      result_.not_checked.insert(
-          "The output was not compared with the input. That needs the same number of output records for each input record, with "
-          "its id.");
-    }
-    if (ratio == 0 || !ids) return;
+    shape_.wants_reference = shape_.outputs_per_input == 0 || copies.contains("");
+    // A count in the output can look like an id. Its values beyond the feed then show only in the number of records.
+    if (!shape_.wants_reference) shape_.repeats = Likeness::number;
+    const std::int64_t ratio = (evidence_.shape == nullptr ? shape_ : *evidence_.shape).outputs_per_input;
+    if (ratio == 0 || !shape_.input_id) return;
     outputs_.emplace();
-    for (const StoredRecord& record : evidence_.fed) outputs_->push_back(copies[id_of(record)]);
-    extra_ = extra_copies(*ids, false, [&](const std::string& id) { return inputs.contains(id) ? inputs.at(id) * ratio : 0; });
+    for (const std::string& id : fed_ids) outputs_->push_back(copies[id]);
+    extra_ = extra_copies(ids, false, [&](const std::string& id) { return inputs.contains(id) ? inputs.at(id) * ratio : 0; });
+    const std::int64_t rejected = rejected_records(evidence_);
+    if (rejected > 0 && confirmed().empty() && !is_interrupted() && !traffic_.has_transactions &&
+        std::ranges::count(*outputs_, 0) > 0)
+      result_.findings.push_back(dropped_finding(world_, {}, rejected));
   }
 
   bool compare_with_confirmed() {
@@ -132,17 +208,14 @@ class OutputCheck {
     if (!ids) {
       result_.not_checked.insert(
           "The confirmed ids were not found in the records. An id must be the key, the value, a header or a word of the value.");
+      result_.gaps.push_back(
+          {.reason = "the ids that the application printed were not found in its records. Print the key, or a field of the value"});
       return false;
     }
     const ExtraCopies extra = extra_copies(*ids, true, [&](const std::string& id) { return confirmed().contains(id) ? 1 : 0; });
     shape_.unique_ids = extra.count == 0;
     if (!outputs_ && evidence_.shape && evidence_.shape->unique_ids) extra_ = extra;
-    const std::set<std::string> present(ids->begin(), ids->end());
-    std::vector<std::string> missing;
-    for (const auto& [id, count] : confirmed()) {
-      if (!present.contains(id)) missing.push_back(id);
-    }
-    report_missing(missing);
+    report_missing(ids_missing(evidence_.process.confirmed_before_stop.value_or(confirmed()), *ids));
     return true;
   }
 
@@ -166,39 +239,42 @@ class OutputCheck {
     result_.findings.push_back(producer_finding(world_, {}, finding));
   }
 
-  void report_extra_copies() {
-    Finding finding{.check = Check::duplicated,
-                    .count = extra_.count,
-                    .evidence = fmt::format("{} stored twice{}", counted(static_cast<std::uint64_t>(extra_.count), "record"),
-                                            extra_.places.text(world_)),
-                    .explanation = "The application sent them again, for an unknown reason."};
-    const auto groups = Subject{}.groups(world_);
-    const auto repeats_input = [](const auto& group) {
-      const auto fetched_again = [](const auto& entry) { return entry.second.fetched.processed_twice > 0; };
-      return group.second->transactional_commits == 0 && std::ranges::any_of(group.second->partitions, fetched_again);
-    };
-    if (std::ranges::any_of(groups, repeats_input)) {
-      finding.cause = Cause::no_transactions;
-      finding.explanation =
-          "The output was written, but its input's offsets were not committed with it, so the input was read again.";
-    } else if (evidence_.process.killed || evidence_.process.crashed) {
-      finding.cause = Cause::resent_after_restart;
-      finding.explanation = "The application sent them again after its restart.";
-    }
-    result_.findings.push_back(producer_finding(world_, {}, finding));
-  }
-
   const RunEvidence& evidence_;
   const World& world_;
   RunResult& result_;
   Traffic traffic_;
   std::vector<StoredRecord> stored_;
+  /// The confirmed ids were found in the records.
+  bool has_ids_ = false;
   OutputCounts outputs_;
   ExtraCopies extra_;
   RecordShape shape_;
 };
 
 }  // namespace
+
+std::int64_t rejected_records(const RunEvidence& evidence) {
+  const LedgerSums records = observe(evidence.world, {}).records;
+  return std::min(evidence.process.dropped_before_stop, records.failed - records.kept_unacked);
+}
+
+Finding repeated_output_finding(const RunEvidence& run, std::int64_t count, std::string evidence) {
+  Finding finding{Check::duplicated, Cause::unknown, count, std::move(evidence),
+                  "The application sent them again, for an unknown reason."};
+  const auto repeats_input = [](const auto& group) {
+    const auto fetched_again = [](const auto& entry) { return entry.second.fetched.processed_twice > 0; };
+    return group.second->transactional_commits == 0 && std::ranges::any_of(group.second->partitions, fetched_again);
+  };
+  if (std::ranges::any_of(Subject{}.groups(run.world), repeats_input)) {
+    finding.cause = Cause::no_transactions;
+    finding.explanation =
+        "The output was written, but its input's offsets were not committed with it, so the input was read again.";
+  } else if (run.process.killed || run.process.crashed) {
+    finding.cause = Cause::resent_after_restart;
+    finding.explanation = "The application sent them again after its restart.";
+  }
+  return producer_finding(run.world, {}, finding);
+}
 
 RecordShape judge(const RunEvidence& evidence, RunResult& result) {
   const LedgerSums records = observe(evidence.world, {}).records;

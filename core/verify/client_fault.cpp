@@ -17,11 +17,13 @@ namespace {
 
 /// The client has this long after the recovery to retry its failed records.
 constexpr Duration kClientRetryTime = secs(5);
+constexpr Duration kClientTrafficWait = secs(15);
 
 /// The window's thread reads the result, and the core thread does all else.
 class ClientFaultState {
  public:
-  ClientFaultState(const FaultScript& script, const std::string& client) : subject_{client}, fault_(script, subject_) {
+  ClientFaultState(const FaultScript& script, const std::string& client)
+      : subject_{client}, fault_(script, subject_, kClientTrafficWait) {
     result_.fault = script.name;
   }
 
@@ -30,6 +32,7 @@ class ClientFaultState {
     if (!cluster_) begin(engine);
     if (*cluster_ != std::pair{engine.cluster_number(), engine.course_number()}) {
       result_.reason = "the cluster was replaced";
+      engine.release_requests();
       return publish("");
     }
     const World& world = engine.live_cluster()->world();
@@ -56,17 +59,21 @@ class ClientFaultState {
     records.add(before_, -1);
     result_.counts = {.sent = records.sent, .acknowledged = records.acked, .failed = records.failed};
     result_.findings = ledger_findings(world, subject_, before_, first_batch_);
-    if (records.failed > records.kept_unacked && !traffic.has_transactions)
-      result_.findings.push_back(dropped_finding(world, subject_, records.failed - records.kept_unacked));
-    const std::optional<std::string> missed = fault_.why_not_exercised(traffic);
+    const std::int64_t rejected = traffic.has_transactions ? 0 : records.failed - records.kept_unacked;
+    const std::optional<std::string> missed = fault_.why_missed(traffic);
     if (std::ranges::any_of(result_.findings,
                             [](const Finding& finding) { return violates(finding.check, Guarantee::at_least_once); })) {
       result_.verdict = RunResult::Verdict::failed;
     } else if (!fault_.error().empty()) {
       result_.reason = fault_.error();
-    } else if (missed) {
+    } else if (const std::optional<Need> need = fault_.unmet_need()) {
       result_.verdict = RunResult::Verdict::not_exercised;
+      result_.reason = unmet_need_text(*need);
+    } else if (missed) {
       result_.reason = *missed;
+    } else if (rejected > 0) {
+      result_.reason =
+          dropped_finding(world, subject_, rejected).evidence + ". Whether the application took them as written is unknown";
     } else if (records.sent <= 0) {
       result_.reason = "the fault has run, but the brokers cannot see what a consumer processes";
     } else {
@@ -103,7 +110,8 @@ std::vector<std::string> client_fault_names(bool for_producer) {
   std::vector<std::string> names;
   for (const verify::FaultScript& fault : verify::built_in_faults()) {
     const bool needs_group = fault.needs.contains(verify::Need::group);
-    const bool applies = fault.needs.empty() || needs_group != for_producer;
+    const bool needs_producer = fault.needs.contains(verify::Need::produce) || fault.needs.contains(verify::Need::transactions);
+    const bool applies = for_producer ? !needs_group : !needs_producer;
     if (applies && !fault.steps.empty() && !fault.restarts_application()) names.push_back(fault.name);
   }
   return names;

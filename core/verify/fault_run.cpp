@@ -13,22 +13,85 @@ namespace {
 constexpr std::array<std::string_view, 6> kAwaitedEvents{"traffic",  "a write",        "a fetch with records",
                                                          "a commit", "a failed write", "a request to join the group"};
 
+bool is_commit_request(const wire::Request& request) {
+  return request.api == protocol::ApiKey::offset_commit || request.api == protocol::ApiKey::txn_offset_commit;
+}
+
+/// Whether a held request is what the step waits for.
+bool ends_await(const FaultStep& step, const wire::Request* held) {
+  if (held == nullptr || step.count > 1) return false;
+  if (is_commit_request(*held)) return step.trigger == Trigger::commit;
+  return step.trigger == Trigger::traffic ||
+         step.trigger == (held->api == protocol::ApiKey::produce ? Trigger::produce : Trigger::fetch);
+}
+
 }  // namespace
 
-bool FaultRun::await(const FaultStep& step, const World& world, bool application_ended) {
+void FaultRun::hold(engine::Engine& engine, engine::RequestFilter filter) {
+  filter_ = std::make_shared<const engine::RequestFilter>(std::move(filter));
+  engine.hold_requests(filter_);
+}
+
+void FaultRun::hold_first(engine::Engine& engine, protocol::ApiKey api) {
+  hold(engine, partition_requests(subject_, api));
+  holds_first_ = true;
+}
+
+void FaultRun::release(engine::Engine& engine, bool drop) {
+  holds_first_ = holds_on_ = false;
+  // The window may run several faults, and the hold is then another one's.
+  if (std::exchange(filter_, nullptr)) engine.release_requests(drop);
+}
+
+void FaultRun::choose_hold(const FaultStep& step, engine::Engine& engine) {
+  const bool held_first = std::exchange(holds_first_, false);
+  if (held_first && ends_await(step, engine.held_request().get())) return;
+  const std::shared_ptr<const wire::Request> former = filter_ ? engine.held_request() : nullptr;
+  release(engine);
+  // An optional wait only lets the application run on.
+  if (step.count > 1 || (step.optional && !step.hold)) return;
+  if (step.trigger == Trigger::commit && step.hold) hold(engine, advancing_commits(subject_, commit_floor_));
+  // A released write is on its way, and it may be the only one.
+  const bool write_follows = former != nullptr && former->api == protocol::ApiKey::produce;
+  if ((step.trigger == Trigger::produce || step.trigger == Trigger::traffic) && (step.hold || !write_follows))
+    hold(engine, partition_requests(subject_, protocol::ApiKey::produce));
+}
+
+bool FaultRun::await(const FaultStep& step, engine::Engine& engine, bool application_ended) {
+  const World& world = engine.live_cluster()->world();
   const Traffic traffic = observe(world, subject_);
-  if (!awaiting_) awaiting_.emplace(world.now(), traffic.count_of(step.trigger));
-  // A command may send only one request, so a write already counts while it is on its way.
-  const bool counts_transit = step.count == 1 && (step.trigger == Trigger::produce || step.trigger == Trigger::traffic);
-  const bool reached =
-      traffic.count_of(step.trigger) - awaiting_->second >= step.count || (counts_transit && traffic.produce_in_transit);
-  if (!reached && !application_ended && world.now() - awaiting_->first < step.timeout) return false;
+  const std::int64_t count = traffic.count_of(step.trigger);
+  if (!awaiting_) {
+    choose_hold(step, engine);
+    awaiting_ = {world.now(), count};
+  }
+  bool reached = count - awaiting_->count >= step.count;
+  if (filter_) {
+    // A request that passed just before the hold began is no use. A consumer sends no write that could be held.
+    reached = ends_await(step, engine.held_request().get()) || (reached && step.trigger == Trigger::traffic && traffic.consumes);
+    if (count > awaiting_->count) awaiting_ = {world.now(), count};
+  }
+  const Duration timeout = step.timeout.value_or(timeout_);
+  if (!reached && !application_ended && world.now() - awaiting_->since < timeout) return false;
   awaiting_.reset();
+  if (engine.held_request() == nullptr) release(engine);
+  holds_on_ = step.hold;
   if (reached || step.optional) return true;
   const std::string_view awaited = kAwaitedEvents.at(static_cast<std::size_t>(step.trigger));
   missed_ = application_ended ? fmt::format("the command ended while the fault waited for {}", awaited)
-                              : fmt::format("the fault waited {} for {}", shown(step.timeout), awaited);
+                              : fmt::format("the fault waited {} for {}", shown(timeout), awaited);
   return true;
+}
+
+void FaultRun::find_variables(const engine::Engine& engine) {
+  const World& world = engine.live_cluster()->world();
+  const std::shared_ptr<const wire::Request> held = filter_ ? engine.held_request() : nullptr;
+  const std::optional<Target> target = held ? target_of(world, subject_, *held) : latest_target(world, subject_);
+  for (const Need need : script_.needs) {
+    if (target && !variables_.contains("partition") && !partition_meets(world, target->tp, need)) unmet_need_ = need;
+  }
+  variables_.merge(variables_of(world, subject_, target));
+  variables_["rule"] = std::to_string(world.injections.next_id - 1);
 }
 
 void FaultRun::begin(const World& world) {
@@ -54,8 +117,8 @@ bool FaultRun::run_command(const FaultStep& step, engine::Engine& engine, bool a
     if (!answer || !answer->ok) missed_ = "no request matched the injected fault";
     return true;
   }
-  variables_.merge(variables_of(cluster.world(), subject_));
-  variables_["rule"] = std::to_string(cluster.world().injections.next_id - 1);
+  find_variables(engine);
+  if (unmet_need_) return true;
   const Result<std::string> line = substitute(step.command, variables_);
   if (!line) {
     missed_ = fmt::format("the application's traffic gives ${} no value", line.error().text);
@@ -64,6 +127,7 @@ bool FaultRun::run_command(const FaultStep& step, engine::Engine& engine, bool a
   const Result<std::vector<Command>> commands = scenario::parse_line(line.value());
   if (!commands) return finish({.ok = false, .error = commands.error()});
   if (scenario::is_time(commands.value().front())) {
+    if (!holds_on_) release(engine);
     wait_.emplace(commands.value().front(), cluster);
     return false;
   }
@@ -86,28 +150,64 @@ void FaultRun::recover(engine::Engine& engine) {
   state_ = State::over;
 }
 
+bool FaultRun::run_step(const FaultStep& step, engine::Engine& engine, bool application_ended) {
+  switch (step.kind) {
+    case FaultStep::Kind::command:
+      return run_command(step, engine, application_ended);
+    case FaultStep::Kind::await:
+      return await(step, engine, application_ended);
+    case FaultStep::Kind::release:
+      release(engine);
+      break;
+    case FaultStep::Kind::burst:
+      state_ = State::wants_burst;
+      break;
+    case FaultStep::Kind::restart:
+      if (application_ended) {
+        missed_ = "the command ended before it could be killed";
+      } else {
+        begin(engine.live_cluster()->world());
+        state_ = State::wants_restart;
+      }
+      break;
+  }
+  return true;
+}
+
 FaultRun::State FaultRun::step(engine::Engine& engine, bool application_ended) {
-  const World& world = engine.live_cluster()->world();
   while (state_ == State::injecting) {
-    if (next_step_ == script_.steps.size() || !missed_.empty() || !error_.empty()) {
+    if (next_step_ == script_.steps.size() || unmet_need_ || !missed_.empty() || !error_.empty()) {
+      release(engine);
       state_ = began_ ? State::recovering : State::over;
+    } else if (run_step(script_.steps[next_step_], engine, application_ended)) {
+      ++next_step_;
+    } else {
       break;
     }
-    const FaultStep& step = script_.steps[next_step_];
-    if (step.kind == FaultStep::Kind::await && !await(step, world, application_ended)) break;
-    if (step.kind == FaultStep::Kind::command && !run_command(step, engine, application_ended)) break;
-    if (step.kind == FaultStep::Kind::restart && application_ended) missed_ = "the command ended before it could be killed";
-    if (step.kind == FaultStep::Kind::restart && !application_ended) {
-      begin(world);
-      state_ = State::wants_restart;
-    }
-    ++next_step_;
   }
   if (state_ == State::recovering) recover(engine);
   return state_;
 }
 
-std::optional<std::string> FaultRun::why_not_exercised(const Traffic& now) const {
+void FaultRun::burst_began(PartitionOffsets commit_floor) {
+  commit_floor_ = std::move(commit_floor);
+  state_ = State::injecting;
+}
+
+void FaultRun::killed(engine::Engine& engine) {
+  const bool drop = script_.steps.at(next_step_ - 1).drop;
+  if (const std::shared_ptr<const wire::Request> held = engine.held_request(); held && is_commit_request(*held) && !drop)
+    commits_at_kill_ = observe(engine.live_cluster()->world(), subject_).commits;
+  release(engine, drop);
+}
+
+void FaultRun::restarted(const Traffic& now) {
+  if (std::exchange(commits_at_kill_, std::nullopt) == now.commits)
+    missed_ = "the coordinator did not accept the killed process's commit";
+  state_ = State::injecting;
+}
+
+std::optional<std::string> FaultRun::why_missed(const Traffic& now) const {
   if (!missed_.empty()) return missed_;
   const auto activity = [](const Traffic& traffic) {
     return traffic.count_of(Trigger::traffic) + traffic.written() + traffic.commits;

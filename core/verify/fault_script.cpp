@@ -25,26 +25,17 @@ namespace hw::verify {
 namespace {
 
 constexpr std::size_t kFaultLinesMax = 10000;
-constexpr std::array<std::string_view, 3> kNeedWords{"produce", "group", "transactions"};
+constexpr std::array<std::string_view, 7> kNeedWords{"produce", "group", "transactions", "acks", "commits", "followers", "min-isr"};
 constexpr std::array<std::string_view, 6> kTriggerWords{"traffic", "produce", "fetch", "commit", "failure", "join"};
 
 Error invalid_fault(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
 /// Values with which a line's syntax can be checked before any traffic exists.
 const Variables& example_variables() {
-  static const Variables examples{{"topic", "t"},
-                                  {"partition", "t-0"},
-                                  {"leader", "1"},
-                                  {"follower1", "2"},
-                                  {"follower2", "3"},
-                                  {"broker1", "1"},
-                                  {"broker2", "2"},
-                                  {"broker3", "3"},
-                                  {"client", "c"},
-                                  {"group", "g"},
-                                  {"rule", "1"},
-                                  {"group_coordinator", "1"},
-                                  {"transaction_coordinator", "1"}};
+  static const Variables examples{
+      {"topic", "t"},  {"partition", "t-0"}, {"leader", "1"},  {"follower1", "2"},         {"follower2", "3"},
+      {"other1", "2"}, {"other2", "3"},      {"broker1", "1"}, {"broker2", "2"},           {"broker3", "3"},
+      {"client", "c"}, {"group", "g"},       {"rule", "1"},    {"group_coordinator", "1"}, {"transaction_coordinator", "1"}};
   return examples;
 }
 
@@ -59,6 +50,8 @@ Status read_await_option(const std::string& word, FaultStep& step) {
   const std::string value = word.substr(word.find('=') + 1);
   if (word == "optional") {
     step.optional = true;
+  } else if (word == "hold") {
+    step.hold = true;
   } else if (word.starts_with("timeout=")) {
     const Result<Duration> timeout = scenario::parse_duration(value);
     if (!timeout) return timeout.error();
@@ -68,7 +61,7 @@ Status read_await_option(const std::string& word, FaultStep& step) {
     if (error != std::errc() || end != value.data() + value.size() || step.count < 1)
       return invalid_fault("count= takes a whole number of at least 1");
   } else {
-    return invalid_fault(fmt::format("unknown option '{}' (expected: count=N, timeout=10s, optional)", printable(word)));
+    return invalid_fault(fmt::format("unknown option '{}' (expected: count=N, timeout=10s, optional, hold)", printable(word)));
   }
   return Done{};
 }
@@ -86,11 +79,18 @@ Status read_directive(const std::string& line, FaultStep step, FaultScript& scri
   }
   if (directive == "@restart") {
     step.kind = FaultStep::Kind::restart;
+    step.drop = word == "drop";
     script.steps.push_back(step);
-    return word.empty() ? Status(Done{}) : invalid_fault("@restart takes no arguments");
+    return word.empty() || (step.drop && !(words >> word)) ? Status(Done{}) : invalid_fault("@restart takes only the word drop");
+  }
+  if (directive == "@release" || directive == "@burst") {
+    step.kind = directive == "@release" ? FaultStep::Kind::release : FaultStep::Kind::burst;
+    script.steps.push_back(step);
+    return word.empty() ? Status(Done{}) : invalid_fault(directive + " takes no arguments");
   }
   if (directive != "@await")
-    return invalid_fault(fmt::format("unknown directive '{}' (expected: @needs, @await, @restart)", printable(directive)));
+    return invalid_fault(
+        fmt::format("unknown directive '{}' (expected: @needs, @await, @release, @burst, @restart)", printable(directive)));
   const Result<Trigger> trigger = read_choice<Trigger>(kTriggerWords, word);
   if (!trigger) return trigger.error();
   step.kind = FaultStep::Kind::await;
@@ -98,6 +98,8 @@ Status read_directive(const std::string& line, FaultStep step, FaultScript& scri
   while (words >> word) {
     if (Status read = read_await_option(word, step); !read) return read;
   }
+  if (step.hold && (step.count > 1 || step.trigger == Trigger::failure || step.trigger == Trigger::join))
+    return invalid_fault("hold applies to one produce, fetch, traffic or commit");
   script.steps.push_back(step);
   return Done{};
 }
@@ -176,7 +178,8 @@ Result<FaultScript> load_fault(const std::string& path) {
   if (!text) return text.error();
   Result<FaultScript> script = parse_fault(path, text.value());
   if (!script) return script;
-  if (std::ranges::all_of(script.value().steps, [](const FaultStep& step) { return step.kind == FaultStep::Kind::await; }))
+  if (!script.value().restarts_application() &&
+      std::ranges::count(script.value().steps, FaultStep::Kind::command, &FaultStep::kind) == 0)
     return invalid_fault(fmt::format("{}: the file has no command, so it would inject nothing", path));
   script.value().path = path;
   return script;

@@ -18,12 +18,12 @@ namespace hw::verify {
 inline constexpr std::string_view kBaseline = "baseline";
 
 /// What an application must do for a fault to concern it.
-enum class Need : std::uint8_t { produce, group, transactions };
+enum class Need : std::uint8_t { produce, group, transactions, acks, commits, followers, min_isr };
 /// What `@await` counts.
 enum class Trigger : std::uint8_t { traffic, produce, fetch, commit, failure, join };
 
 struct FaultStep {
-  enum class Kind : std::uint8_t { command, await, restart };
+  enum class Kind : std::uint8_t { command, await, release, burst, restart };
 
   Kind kind = Kind::command;
   std::size_t line = 0;
@@ -31,9 +31,14 @@ struct FaultStep {
   std::string command;
   Trigger trigger = Trigger::traffic;
   std::int64_t count = 1;
-  Duration timeout = secs(15);
+  /// The default is that of the run.
+  std::optional<Duration> timeout;
   /// The fault continues after the timeout.
   bool optional = false;
+  /// The awaited request stays out of the cluster until `@release`, `@restart` or the next `@await`.
+  bool hold = false;
+  /// The held request of the killed process reaches no broker.
+  bool drop = false;
 };
 
 struct FaultScript {

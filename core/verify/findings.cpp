@@ -11,8 +11,8 @@ std::string_view name_of(Guarantee guarantee) {
 }
 
 std::string_view name_of(Check check) {
-  constexpr auto kNames =
-      std::to_array<std::string_view>({"lost", "dropped", "duplicated", "reordered", "skipped", "processed-twice", "no-progress"});
+  constexpr auto kNames = std::to_array<std::string_view>(
+      {"lost", "dropped", "duplicated", "reordered", "skipped", "processed-twice", "no-progress", "single-replica"});
   return kNames.at(static_cast<std::size_t>(check));
 }
 
@@ -20,18 +20,31 @@ std::string_view name_of(Cause cause) {
   constexpr auto kNames = std::to_array<std::string_view>(
       {"unknown", "weak-acks", "ignored-errors", "confirmed-before-ack", "retries-without-idempotence", "application-retries",
        "resent-after-restart", "commit-before-processing", "offset-reset", "uncommitted-offsets", "poll-interval-exceeded",
-       "no-transactions", "crashed"});
+       "no-transactions", "crashed", "replication-factor"});
   return kNames.at(static_cast<std::size_t>(cause));
 }
 
 bool violates(Check check, Guarantee guarantee) {
   if (check == Check::no_progress || guarantee == Guarantee::exactly_once) return true;
   if (guarantee == Guarantee::at_most_once) return check == Check::duplicated || check == Check::processed_twice;
-  return check == Check::lost || check == Check::dropped || check == Check::skipped;
+  return check == Check::lost || check == Check::dropped || check == Check::skipped || check == Check::single_replica;
+}
+
+void RunResult::pass_if_checked(Guarantee guarantee) {
+  const auto gap = std::ranges::find_if(gaps, [guarantee](const Gap& each) {
+    return (each.hides_losses && violates(Check::lost, guarantee)) ||
+           (each.hides_duplicates && violates(Check::duplicated, guarantee));
+  });
+  unchecked = gap != gaps.end();
+  verdict = unchecked ? Verdict::not_judged : Verdict::passed;
+  reason = unchecked ? gap->reason : "";
 }
 
 bool Report::has_passed_a_fault() const {
-  return std::ranges::count(runs, RunResult::Verdict::passed, &RunResult::verdict) >= (runs.size() > 1 ? 2 : 1);
+  const auto passed = [this](const RunResult& run) {
+    return run.verdict == RunResult::Verdict::passed || (allows_unjudged && run.unchecked);
+  };
+  return std::ranges::count_if(runs, passed) >= (runs.size() > 1 ? 2 : 1);
 }
 
 RunResult::Verdict Report::verdict() const {

@@ -11,7 +11,7 @@
 namespace hw::verify {
 
 enum class Guarantee : std::uint8_t { at_least_once, at_most_once, exactly_once };
-enum class Check : std::uint8_t { lost, dropped, duplicated, reordered, skipped, processed_twice, no_progress };
+enum class Check : std::uint8_t { lost, dropped, duplicated, reordered, skipped, processed_twice, no_progress, single_replica };
 enum class Cause : std::uint8_t {
   unknown,
   weak_acks,
@@ -26,6 +26,7 @@ enum class Cause : std::uint8_t {
   poll_interval_exceeded,
   no_transactions,
   crashed,
+  replication_factor,
 };
 
 /// These names are part of the JSON output.
@@ -51,6 +52,13 @@ struct RunCounts {
   std::optional<std::int64_t> stored, confirmed, fed, processed;
 };
 
+/// A check that was impossible, and without which a guarantee cannot be confirmed.
+struct Gap {
+  bool hides_losses = true, hides_duplicates = true;
+  /// What was missing, and how to supply it. It has no final full stop.
+  std::string reason;
+};
+
 struct RunResult {
   enum class Verdict : std::uint8_t { passed, failed, not_exercised, not_judged };
 
@@ -62,10 +70,16 @@ struct RunResult {
   /// Sentences about the run, such as a crash, and about the checks that were impossible.
   std::vector<std::string> notes;
   std::set<std::string> not_checked;
+  std::vector<Gap> gaps;
+  /// Only a gap keeps it from passing.
+  bool unchecked = false;
   /// Absent if the application did not run.
   std::optional<RunCounts> counts;
   std::string repeat_command, session, log_stem;
   double seconds = 0;
+
+  /// For a run without a failure: it passes unless a gap concerns the guarantee.
+  void pass_if_checked(Guarantee guarantee);
 };
 
 struct Report {
@@ -81,7 +95,8 @@ struct Report {
   double seconds = 0;
   bool allows_unjudged = false;
 
-  /// Whether a fault was exercised and passed. If only the baseline was asked for, it counts.
+  /// Whether a fault was exercised and passed. If only the baseline was asked for, it counts. With `allows_unjudged`, so does an
+  /// unchecked run.
   bool has_passed_a_fault() const;
   /// Verdict::passed needs such a fault, and a verdict for every run unless `allows_unjudged` is set.
   RunResult::Verdict verdict() const;

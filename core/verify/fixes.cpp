@@ -2,7 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
+#include <optional>
 
 #include "core/base/strings.h"
 
@@ -75,19 +77,16 @@ constexpr auto kClientLibraries = std::to_array<ClientLibrary>({
      .earliest = "fromBeginning: true"},
 });
 
-ClientLibrary library_of(const std::string& software, const std::string& client_id) {
+std::optional<ClientLibrary> library_of(const std::string& software, const std::string& client_id) {
   for (const std::string& name : {to_lower(software), to_lower(client_id)}) {
     for (const ClientLibrary& library : kClientLibraries) {
       if (has_substring(name, library.signs[0]) || has_substring(name, library.signs[1])) return library;
     }
   }
-  return {};
+  return std::nullopt;
 }
 
-}  // namespace
-
-std::string fix_for(Cause cause, const std::string& software, const std::string& client_id) {
-  const ClientLibrary library = library_of(software, client_id);
+std::string fix_in(const ClientLibrary& library, Cause cause) {
   switch (cause) {
     case Cause::unknown:
       break;
@@ -114,10 +113,45 @@ std::string fix_for(Cause cause, const std::string& software, const std::string&
     case Cause::no_transactions:
       return fmt::format("Set a stable {}, and commit the offsets in the transaction that writes the output.",
                          library.transactional_id);
+    case Cause::replication_factor:
+      return "Create the topic with a replication factor of 3, or with -1 for the brokers' default.";
     case Cause::crashed:
       return "Handle the error that ends the process.";
   }
   return {};
+}
+
+/// Kafka Streams sets up its own clients, and rejects or ignores their settings for commits and transactions.
+std::optional<std::string> streams_fix(Cause cause) {
+  switch (cause) {
+    case Cause::no_transactions:
+    case Cause::uncommitted_offsets:
+    case Cause::resent_after_restart:
+      return "Set processing.guarantee=exactly_once_v2.";
+    case Cause::ignored_errors:
+      return "Do not let the ProductionExceptionHandler continue after a failed write.";
+    case Cause::commit_before_processing:
+      return "Finish the work on a record before its processor returns.";
+    case Cause::replication_factor:
+      return "Set replication.factor=3, and create the output topics with 3 replicas.";
+    default:
+      return std::nullopt;
+  }
+}
+
+bool names_a_setting(Cause cause) {
+  constexpr std::array kCauses{Cause::weak_acks,    Cause::retries_without_idempotence, Cause::commit_before_processing,
+                               Cause::offset_reset, Cause::poll_interval_exceeded,      Cause::no_transactions};
+  return std::ranges::count(kCauses, cause) > 0;
+}
+
+}  // namespace
+
+std::string fix_for(Cause cause, const std::string& software, const std::string& client_id) {
+  if (const std::optional<std::string> fix = streams_fix(cause); fix && has_substring(client_id, "-StreamThread-")) return *fix;
+  const std::optional<ClientLibrary> library = library_of(software, client_id);
+  const std::string fix = fix_in(library.value_or(ClientLibrary{}), cause);
+  return library || !names_a_setting(cause) ? fix : fix + " The client library was not recognized, so the name is Kafka's.";
 }
 
 }  // namespace hw::verify

@@ -180,6 +180,11 @@ std::string run_text(const RunResult& run, Guarantee guarantee) {
   return printable_lines(text);
 }
 
+api::OpeningCaption opening_caption(const RunResult& run, Guarantee guarantee) {
+  const Finding finding = by_severity(run, guarantee).front();
+  return {finding.evidence, finding.fix.empty() ? finding.explanation : finding.explanation + ' ' + finding.fix};
+}
+
 std::string summary_text(const Report& report) {
   std::string text = "\n";
   for (const std::string& warning : report.warnings) text += fmt::format("Warning: {}\n", warning);

@@ -127,6 +127,12 @@ bool Feed::is_complete() const {
   return std::ranges::all_of(lanes_, [](const Lane& lane) { return lane.committed == lane.records.size(); });
 }
 
+bool Feed::has_written_released() const {
+  return std::ranges::all_of(lanes_, [this](const Lane& lane) {
+    return lane.committed == lane.records.size() || lane.records[lane.committed] >= released_;
+  });
+}
+
 std::size_t Feed::partitions_fetched(const World& world) const {
   return static_cast<std::size_t>(
       std::ranges::count_if(lanes_, [&](const Lane& lane) { return fetch_position(world, lane.tp).v >= 0; }));

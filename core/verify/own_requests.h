@@ -38,6 +38,7 @@ class Feed {
   /// A record has its offset once it is committed.
   const std::vector<StoredRecord>& records() const { return records_; }
   bool is_complete() const;
+  bool has_written_released() const;
   /// How many of the topic's partitions the application has asked for.
   std::size_t partitions_fetched(const World& world) const;
   std::size_t partition_count() const { return lanes_.size(); }

@@ -113,10 +113,12 @@ Result<RunPlan> plan_of(const ToolOptions& options) {
   const Result<std::optional<Pattern>> processed = report_pattern(kProcessedOption, options.processed);
   if (!confirmed || !processed) return confirmed ? processed.error() : confirmed.error();
   if (processed.value() && options.feed.empty()) return invalid_option("--processed needs --feed, which supplies the records");
+  if (options.feed_first && options.feed.empty()) return invalid_option("--feed-first needs --feed, which supplies the records");
   RunPlan plan{.command = std::move(command.value()),
                .patterns = {confirmed.value(), processed.value()},
                .before = options.before,
                .drive = options.drive,
+               .feed_first = options.feed_first,
                .timeout = secs(options.timeout_s),
                .folder = options.folder};
   for (const Guarantee guarantee : {Guarantee::at_most_once, Guarantee::exactly_once}) {
@@ -156,6 +158,7 @@ std::string repeat_command(const ToolOptions& options, const FaultScript& fault)
   add("--expect", options.expect, defaults.expect);
   for (const std::string& topic : options.topics) add("--topic", topic, "");
   add("--feed", options.feed, "");
+  if (options.feed_first) words.emplace_back("--feed-first");
   add(kConfirmedOption, options.confirmed, "");
   add(kProcessedOption, options.processed, "");
   add("--before", options.before, "");

@@ -12,7 +12,9 @@ namespace {
 /// Longer than the default auto.commit.interval.ms.
 constexpr Duration kAutoCommitWait = secs(7);
 /// A consumer that commits first is still processing when its last commit arrives.
-constexpr Duration kProcessingWait = secs(2);
+constexpr Duration kProcessingWait = secs(5);
+/// The longest reconnect backoff of the common clients. A batch may wait that long after an outage.
+constexpr Duration kBufferedRecordsWait = secs(10);
 constexpr Duration kFinalReportWait = millis(300);
 /// Longer than the retry backoff of the common clients.
 constexpr Duration kRetryWait = secs(5);
@@ -21,7 +23,7 @@ constexpr std::int64_t kRebalancesOfAStall = 2;
 /// The time since some counts last changed.
 class QuietTimer {
  public:
-  using Counts = std::array<std::int64_t, 3>;
+  using Counts = std::array<std::int64_t, 4>;
 
   Duration update(Time now, const Counts& counts) {
     if (counts != std::exchange(counts_, counts) || !since_) since_ = now;
@@ -33,19 +35,49 @@ class QuietTimer {
   std::optional<Time> since_;
 };
 
-bool has_consumed_all(const BedStatus& status, const ApplicationReports& reports, const RunPlan& plan, Duration quiet) {
+/// `all_handled` says that its reports or its output cover the whole feed.
+bool has_consumed_all(const BedStatus& status, bool all_handled, Duration quiet) {
   if (!status.feed_complete) return false;
-  const bool all_processed = reports.processed_distinct() >= std::ssize(plan.feed);
-  if (status.uncommitted == 0) return quiet >= (all_processed ? kFinalReportWait : kProcessingWait);
+  if (status.uncommitted == 0) return quiet >= (all_handled ? kFinalReportWait : kProcessingWait);
   // Some consumers never commit, and some commit the last offset instead of the next.
   const bool commits_no_more =
       status.traffic.commits == 0 ? status.traffic.rejected_commits == 0 : status.uncommitted <= status.feed_partitions;
-  return quiet >= kAutoCommitWait && (all_processed || (status.unfetched == 0 && commits_no_more));
+  return quiet >= kAutoCommitWait && (all_handled || (status.unfetched == 0 && commits_no_more));
+}
+
+bool has_handled_all(const BedStatus& status, const ApplicationReports& reports, const RunPlan& plan, const Baseline* baseline) {
+  const std::int64_t usual_output = baseline == nullptr ? 0 : baseline->traffic.written();
+  if (status.traffic.written() < usual_output) return false;
+  if (reports.processed_total > 0) return reports.processed_distinct() >= std::ssize(plan.feed);
+  // Repeated output can reach the usual number early, so this says nothing once the offsets are committed.
+  return usual_output > 0 && status.unfetched == 0 && status.uncommitted > 0;
+}
+
+/// Whether a confirmed id is in no topic, although the ledger does not call it lost.
+bool awaits_confirmed(const World& world, const IdCounts& confirmed) {
+  const Result<std::vector<StoredRecord>> stored = application_records(world);
+  if (!stored) return false;
+  const std::optional<std::vector<std::string>> ids =
+      stored.value().empty() ? std::vector<std::string>() : ids_of(stored.value(), confirmed);
+  const LedgerSums records = observe(world, {}).records;
+  return ids && std::ssize(ids_missing(confirmed, *ids)) > records.acked_then_lost + records.unconfirmed_lost;
 }
 
 }  // namespace
 
-ProgressOutcome await_consumer(TestBed& bed, const RunPlan& plan) {
+IdCounts await_confirmed_records(TestBed& bed) {
+  IdCounts confirmed = bed.application().reports().confirmed;
+  const auto ended = [&bed] { return !bed.application().is_running(); };
+  for (const Time began = bed.status().now; !confirmed.empty() && !ended() && bed.status().now - began < kBufferedRecordsWait;) {
+    std::optional<Cluster> copy;
+    bed.on_core([&copy](engine::Engine& engine) { copy = *engine.live_cluster(); });
+    if (!copy || !bed.problem().empty() || !awaits_confirmed(copy->world(), confirmed)) break;
+    bed.wait_until(ended, kFinalReportWait);
+  }
+  return confirmed;
+}
+
+ProgressOutcome await_consumer(TestBed& bed, const RunPlan& plan, const Baseline* baseline) {
   const BedStatus& status = bed.status();
   const ApplicationReports& reports = bed.application().reports();
   QuietTimer activity;
@@ -54,10 +86,12 @@ ProgressOutcome await_consumer(TestBed& bed, const RunPlan& plan) {
   // Records that are fetched again are no progress, so only a new minimum counts.
   std::int64_t least_unfetched = INT64_MAX;
   ProgressOutcome outcome;
-  bed.release_feed();
+  bed.feed_pace().release(1);
   bed.wait_until([&] {
-    const Duration quiet = activity.update(status.now, {reports.processed_total, status.traffic.fetched, status.traffic.commits});
-    if (!bed.application().is_running() || has_consumed_all(status, reports, plan, quiet)) return true;
+    const Duration quiet = activity.update(
+        status.now, {reports.processed_total, status.traffic.fetched, status.traffic.commits, status.traffic.written()});
+    if (!bed.application().is_running() || has_consumed_all(status, has_handled_all(status, reports, plan, baseline), quiet))
+      return true;
     if (status.traffic.commits > at_last_commit.commits) at_last_commit = status.traffic;
     if (status.feed_complete) least_unfetched = std::min(least_unfetched, status.unfetched);
     // A group waits for a dead member through no fault of the application.
@@ -69,6 +103,9 @@ ProgressOutcome await_consumer(TestBed& bed, const RunPlan& plan) {
       outcome.stall = fmt::format("no progress: {} rebalances without a commit, with {}", rebalances, left);
     } else if (stalled >= plan.timeout && !status.feed_complete) {
       outcome.doubt = fmt::format("the records of --feed could not be written to {}", plan.feed_topic);
+    } else if (stalled >= plan.timeout && status.traffic.joins == 0 && status.fetched_partitions < status.feed_partitions) {
+      outcome.doubt = fmt::format("the consumer reads {0} of the {1} partitions of {2}. Add --topic {2}:{0}",
+                                  status.fetched_partitions, status.feed_partitions, plan.feed_topic);
     } else if (stalled >= std::max(plan.timeout, kAutoCommitWait + secs(1))) {
       outcome.stall = fmt::format("no progress for {} on a healthy cluster, with {}", shown(secs(stalled.ms() / 1000)), left);
     }
@@ -82,6 +119,12 @@ ProgressOutcome await_producer(TestBed& bed, const RunPlan& plan, const Baseline
   const Time recovered = status.now;
   const auto ended = [&] { return !bed.application().is_running(); };
   const auto resumed = [&] { return status.last_written > recovered; };
+  // A job that was started again has sent its usual number of records already, and is only about to repeat them.
+  if (baseline.ends_by_itself) {
+    bed.wait_until(ended, plan.timeout);
+  } else if (status.restarted && !baseline.writes_steadily) {
+    bed.wait_until([&] { return ended() || resumed(); }, plan.timeout);
+  }
   const auto sent_all = [&] { return status.traffic.written() + status.traffic.records.failed >= baseline.traffic.written(); };
   // An application that writes a fixed number of records and then idles has nothing to resume.
   const auto finished = [&] { return !baseline.writes_steadily && sent_all(); };
@@ -100,7 +143,7 @@ ProgressOutcome await_producer(TestBed& bed, const RunPlan& plan, const Baseline
         const std::int64_t failed = status.traffic.records.failed;
         // An application that confirms its records is judged by them, so its retries need not be awaited.
         const bool may_retry = failed > 0 && (bed.application().reports().confirmed.empty() || !resumed());
-        return ended() || failures.update(status.now, {failed, 0, 0}) >= (may_retry ? kRetryWait : millis(500));
+        return ended() || failures.update(status.now, {failed}) >= (may_retry ? kRetryWait : millis(500));
       },
       plan.timeout);
   return {};

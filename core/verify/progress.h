@@ -16,8 +16,11 @@ struct ProgressOutcome {
   std::string doubt;
 };
 
-ProgressOutcome await_consumer(TestBed& bed, const RunPlan& plan);
+/// `baseline` is null for the baseline itself.
+ProgressOutcome await_consumer(TestBed& bed, const RunPlan& plan, const Baseline* baseline);
 /// `fault_began` is when the fault's first command ran.
 ProgressOutcome await_producer(TestBed& bed, const RunPlan& plan, const Baseline& baseline, Time fault_began);
+/// Gives a running application time to send the records that it has confirmed so far, and returns their ids.
+IdCounts await_confirmed_records(TestBed& bed);
 
 }  // namespace hw::verify

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "core/verify/fault_run.h"
+#include "core/verify/outputs.h"
 #include "core/verify/progress.h"
 #include "core/verify/test_bed.h"
 
@@ -16,8 +17,6 @@ namespace {
 constexpr Duration kBaselineTime = secs(3);
 constexpr Duration kBurstTime = secs(1);
 constexpr Duration kWarmUpTime = millis(300);
-/// A burst would be over before a fault could be set up, so its requests take this long to reach a broker until then.
-constexpr Duration kBurstDelay = millis(150);
 constexpr Duration kStopGrace = secs(5);
 /// The session opens this long before the fault.
 constexpr Duration kLeadIn = millis(50);
@@ -25,12 +24,21 @@ constexpr Duration kLeadIn = millis(50);
 class Run {
  public:
   Run(const RunPlan& plan, const FaultScript& script, const Baseline* baseline, TestBed& bed, RunOutcome& outcome)
-      : plan_(plan), baseline_(baseline), bed_(bed), status_(bed.status()), outcome_(outcome), fault_(script, {}) {}
+      : plan_(plan),
+        baseline_(baseline),
+        is_second_baseline_(script.name == kSecondBaseline),
+        bed_(bed),
+        status_(bed.status()),
+        outcome_(outcome),
+        fault_(script, {}, plan.timeout) {}
 
   void run() {
-    bed_.prepare(plan_.timeout);
+    bed_.prepare(plan_);
     if (!bed_.problem().empty()) return give_up(bed_.problem());
-    if (holds_burst()) set_burst_delay(cmd::ClientLink::Change::delay);
+    if (holds_first_request()) {
+      const protocol::ApiKey api = has_feed() ? protocol::ApiKey::fetch : protocol::ApiKey::produce;
+      bed_.on_core([&](engine::Engine& engine) { fault_.hold_first(engine, api); });
+    }
     if (const Status started = bed_.application().start(); !started) return give_up(started.error().text);
     if (!await_traffic()) return;
     if (baseline_ == nullptr) {
@@ -48,20 +56,17 @@ class Run {
   bool has_feed() const { return !plan_.feed_topic.empty(); }
   bool has_ended() const { return !bed_.application().is_running(); }
   bool has_crashed() const { return bed_.application().exit_status().value_or(0) != 0; }
-  bool holds_burst() const { return baseline_ != nullptr && baseline_->writes_in_a_burst && !has_feed(); }
+  /// Its traffic may be over before a fault has waited for it.
+  bool holds_first_request() const { return baseline_ != nullptr && (has_feed() ? plan_.feed_first : !baseline_->writes_steadily); }
+  bool has_left_records() const { return has_feed() && has_ended() && status_.uncommitted > 0 && !has_read_all(); }
+  bool has_read_all() const {
+    const ApplicationReports& reports = bed_.application().reports();
+    return reports.processed_total > 0 ? reports.processed_distinct() >= std::ssize(plan_.feed) : status_.unfetched == 0;
+  }
 
   void give_up(std::string reason) { outcome_.result.reason = std::move(reason); }
 
   std::string how_it_ended() const { return bed_.application().how_it_ended(); }
-
-  void set_burst_delay(cmd::ClientLink::Change change) {
-    bed_.on_core([&](engine::Engine& engine) {
-      for (const std::string& client : baseline_->producers) {
-        for (std::int32_t broker = 1; broker <= plan_.cluster.brokers; ++broker)
-          engine.perform(cmd::ClientLink{.change = change, .client = client, .broker = BrokerId{broker}, .span = kBurstDelay});
-      }
-    });
-  }
 
   std::string why_no_traffic(bool ever_connected, const std::string& fetched_topic) const {
     const std::string what = has_ended() ? "the command " + how_it_ended() : "the command ran for " + shown(plan_.timeout);
@@ -78,7 +83,9 @@ class Run {
 
   bool await_traffic() {
     const auto has_traffic = [this] {
-      return has_feed() ? status_.feed_began.has_value() : status_.traffic.records.sent > 0 || status_.traffic.produce_in_transit;
+      if (status_.holds_request) return true;
+      if (plan_.feed_first) return status_.fetched_partitions > 0;
+      return has_feed() ? status_.feed_began.has_value() : status_.traffic.records.sent > 0;
     };
     bed_.wait_until([&] { return has_traffic() || has_ended(); }, plan_.timeout);
     // With acks=0, a command can end before a broker has read its records.
@@ -87,24 +94,28 @@ class Run {
     std::string fetched_topic;
     bed_.on_core([&](engine::Engine& engine) {
       const World& world = engine.live_cluster()->world();
-      ever_connected = !world.transcripts.empty();
+      ever_connected = last_request_time(world, std::nullopt).has_value();
       for (const Consumer* consumer : Subject{}.consumers(world)) {
         if (!consumer->assigned.empty()) fetched_topic = world.meta.topic(consumer->assigned.front().tp.topic).name;
       }
     });
-    outcome_.failed_to_start = bed_.problem().empty() && (has_crashed() || !has_ended());
+    outcome_.may_work_alone = bed_.problem().empty() && (has_crashed() || !has_ended());
     give_up(bed_.problem().empty() ? why_no_traffic(ever_connected, fetched_topic) : bed_.problem());
     return false;
   }
 
   void take(const ProgressOutcome& progress) {
-    if (!progress.stall.empty()) process_.stall = progress.stall;
     doubt_ = progress.doubt;
+    if (progress.stall.empty()) return;
+    process_.stall = progress.stall;
+    bed_.on_core([this](engine::Engine& engine) { process_.last_exchange = last_exchange_text(engine.live_cluster()->world()); });
   }
 
   void watch_baseline() {
     if (has_feed()) {
-      take(await_consumer(bed_, plan_));
+      // The faults pace the feed, so an output that depends on the pace must differ between the baselines.
+      if (is_second_baseline_ && !plan_.feed_first) bed_.wait_until([this] { return has_ended(); }, kBaselineTime);
+      take(await_consumer(bed_, plan_, nullptr));
     } else {
       bed_.wait_until([this] { return has_ended(); }, kBaselineTime);
       bed_.wait_until([this] { return has_ended() || status_.last_written; }, plan_.timeout);
@@ -116,28 +127,48 @@ class Run {
     }
     const Time last_written = status_.last_written.value_or(Time{});
     Baseline& behaviour = outcome_.behaviour;
-    behaviour.writes_in_a_burst = last_written - status_.first_written.value_or(Time{}) < kBurstTime;
-    behaviour.writes_steadily = !has_ended() && !behaviour.writes_in_a_burst && status_.now - last_written < kBaselineTime / 2;
+    const bool writes_in_a_burst = last_written - status_.first_written.value_or(Time{}) < kBurstTime;
+    behaviour.writes_steadily = !has_ended() && !writes_in_a_burst && status_.now - last_written < kBaselineTime / 2;
+    behaviour.leaves_records = has_left_records();
+  }
+
+  /// Fills the consumer's queue just before its next commit.
+  void burst() {
+    FeedPace& pace = bed_.feed_pace();
+    if (!has_feed() || plan_.feed_first) return fault_.burst_began({});
+    pace.aim_at_commit(status_.now);
+    bed_.wait_until([&] { return pace.burst_is_immediate() || has_ended(); });
+    // A commit of each record would come before a queue has formed, so the held one is in the middle of the burst.
+    const double per_partition =
+        FeedPace::kBurstShare * static_cast<double>(plan_.feed.size()) / static_cast<double>(status_.feed_partitions);
+    const auto ahead = static_cast<std::int64_t>(pace.burst_is_immediate().value_or(false) ? per_partition / 2 : 0);
+    bed_.on_core([&](engine::Engine& engine) { fault_.burst_began(offsets_ahead(engine.live_cluster()->world(), ahead)); });
+  }
+
+  void kill_and_restart() {
+    process_.killed = true;
+    bed_.application().kill();
+    bed_.on_core([this](engine::Engine& engine) { fault_.killed(engine); });
+    bed_.restart_application();
+    fault_.restarted(status_.traffic);
   }
 
   void inject() {
-    if (!holds_burst()) bed_.wait_until([this] { return has_ended(); }, kWarmUpTime);
-    bool delayed = holds_burst();
+    if (!holds_first_request()) bed_.wait_until([this] { return has_ended(); }, kWarmUpTime);
     bed_.wait_until([&] {
       FaultRun::State state = FaultRun::State::over;
       // The requests of an ended process may still be on their way.
       const bool ended = has_ended() && !status_.traffic.connected;
       bed_.on_core([&](engine::Engine& engine) { state = fault_.step(engine, ended); });
-      if (delayed && (fault_.began() || state == FaultRun::State::over)) set_burst_delay(cmd::ClientLink::Change::heal);
-      delayed = delayed && !fault_.began();
-      if (state == FaultRun::State::wants_restart) {
-        process_.killed = true;
-        bed_.restart_application();
-        fault_.restarted();
-      }
+      if (state == FaultRun::State::wants_burst) burst();
+      if (state == FaultRun::State::wants_restart) kill_and_restart();
       return state == FaultRun::State::over;
     });
+    if (const std::optional<Time> began = fault_.began()) process_.outage = {*began, status_.now};
   }
+
+  /// Some applications end with status 0 on an error.
+  bool needs_restart() const { return has_crashed() || (has_left_records() && !baseline_->leaves_records && !process_.crashed); }
 
   /// An application may exit on an error, as long as it loses nothing. A supervisor would start it again.
   void recover() {
@@ -147,14 +178,19 @@ class Run {
         process_.stall = fmt::format("no progress: after its restart, the command {}", how_it_ended());
         return;
       }
-      if (has_crashed()) {
+      if (needs_restart()) {
         process_.crashed = true;
         outcome_.result.notes.push_back(fmt::format("The command {}, and was started again.", how_it_ended()));
         bed_.restart_application();
       }
-      take(has_feed() ? await_consumer(bed_, plan_)
+      if (!bed_.await_restart(plan_.timeout)) {
+        doubt_ = fmt::format("the restarted command did not connect within {}. Raise --timeout", shown(plan_.timeout));
+        outcome_.may_work_alone = true;
+        return;
+      }
+      take(has_feed() ? await_consumer(bed_, plan_, baseline_)
                       : await_producer(bed_, plan_, *baseline_, fault_.began().value_or(status_.now)));
-      if (!has_crashed() || !bed_.problem().empty()) return;
+      if (!needs_restart() || !bed_.problem().empty()) return;
     }
   }
 
@@ -170,6 +206,10 @@ class Run {
     bed_.stop_driver();
     const LedgerSums& records = status_.traffic.records;
     process_.dropped_before_stop = records.failed - records.kept_unacked;
+    IdCounts confirmed = await_confirmed_records(bed_);
+    if (!has_ended()) process_.confirmed_before_stop = std::move(confirmed);
+    process_.ended_by_itself = bed_.application().exit_status() == 0;
+    process_.unfetched = status_.unfetched;
     const bool was_silent = bed_.application().reports().processed_total == 0;
     const bool stops_within_line = !has_ended() && bed_.application().has_partial_line();
     bed_.application().ask_to_stop();
@@ -192,14 +232,16 @@ class Run {
       result.verdict = RunResult::Verdict::failed;
     } else if (!fault_.error().empty()) {
       give_up(fault_.error());
-    } else if (const std::optional<std::string> why = fault_.why_not_exercised(status_.traffic); why && result.findings.empty()) {
+    } else if (const std::optional<Need> need = fault_.unmet_need()) {
       result.verdict = RunResult::Verdict::not_exercised;
-      result.reason = *why;
+      result.reason = unmet_need_text(*need);
+    } else if (const std::optional<std::string> why = fault_.why_missed(status_.traffic); why && doubt_.empty()) {
+      outcome_.may_work_alone = true;
+      give_up(*why + ", so it did not hit. Let the application run longer, raise --timeout, or use --skip");
     } else if (!doubt_.empty()) {
       give_up(doubt_);
     } else {
-      result.verdict = why ? RunResult::Verdict::not_exercised : RunResult::Verdict::passed;
-      result.reason = why.value_or("");
+      result.pass_if_checked(plan_.guarantee);
     }
   }
 
@@ -210,14 +252,14 @@ class Run {
     const World& world = contents->tip->world();
     Baseline& behaviour = outcome_.behaviour;
     RunResult& result = outcome_.result;
-    behaviour.shape =
-        judge({world, process_, bed_.fed_records(), baseline_ == nullptr ? std::nullopt : std::optional(baseline_->shape)}, result);
+    behaviour.shape = judge({world, process_, bed_.fed_records(), baseline_ == nullptr ? nullptr : &baseline_->shape}, result);
+    behaviour.ends_by_itself = process_.ended_by_itself;
     behaviour.buffers_output = process_.buffers_output;
     behaviour.traffic = observe(world, {});
     behaviour.warnings = traffic_warnings(world, {});
-    for (const Producer* producer : Subject{}.producers(world)) behaviour.producers.push_back(producer->name);
     choose_verdict();
-    if (result.findings.empty()) return;
+    if (result.findings.empty() || is_second_baseline_) return;
+    contents->caption = opening_caption(result, plan_.guarantee);
     // Without a fault, the session opens where the traffic starts.
     const Time began = fault_.began().value_or(status_.feed_began.value_or(status_.first_written.value_or(Time{})));
     contents->open_at = std::max(Time{}, began - kLeadIn);
@@ -232,6 +274,7 @@ class Run {
 
   const RunPlan& plan_;
   const Baseline* baseline_;
+  bool is_second_baseline_;
   TestBed& bed_;
   const BedStatus& status_;
   RunOutcome& outcome_;

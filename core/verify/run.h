@@ -22,6 +22,7 @@ struct RunPlan {
   /// The topic is empty without `--feed`.
   std::string feed_topic;
   std::vector<StoredRecord> feed;
+  bool feed_first = false;
   Guarantee guarantee = Guarantee::at_least_once;
   /// How long the application may take to start, and to make progress.
   Duration timeout;
@@ -33,10 +34,11 @@ struct Baseline {
   Traffic traffic;
   RecordShape shape;
   bool buffers_output = false;
-  std::vector<std::string> producers;
   std::vector<std::string> warnings;
-  /// All its writes came in one short burst.
-  bool writes_in_a_burst = false;
+  /// It ended by itself before it had read the feed.
+  bool leaves_records = false;
+  /// It exited with status 0 before it was stopped.
+  bool ends_by_itself = false;
   /// It was still writing when it was stopped.
   bool writes_steadily = false;
 };
@@ -45,11 +47,14 @@ struct RunOutcome {
   RunResult result;
   /// It describes this run, and is of use only if that was the baseline.
   Baseline behaviour;
-  /// The application failed or timed out before it had any traffic. Other runs may have held its port or the processors.
-  bool failed_to_start = false;
+  /// The application did not start in time, or the fault missed it. Other runs may have held its port or the processors.
+  bool may_work_alone = false;
 };
 
-/// `baseline` is null for the baseline itself.
+/// The name of a second run without a fault, which shows whether the output is the same each time.
+inline constexpr std::string_view kSecondBaseline = "baseline.2";
+
+/// `baseline` is null for a run without a fault.
 RunOutcome run_fault(const RunPlan& plan, const FaultScript& script, const Baseline* baseline);
 
 }  // namespace hw::verify

@@ -20,6 +20,7 @@ constexpr std::size_t kStoredRecordsMax = 2'000'000;
 constexpr std::size_t kValueBytesSearched = 2048;
 constexpr std::size_t kRecordsSampled = 2000;
 constexpr int kJsonDepthSearched = 8;
+constexpr std::size_t kInputIdsTried = 8;
 
 Error unreadable(std::string why) { return {ErrorCode::INVALID_REQUEST, std::move(why)}; }
 
@@ -115,7 +116,8 @@ IdPlaces places_in(const StoredRecord& record) {
 Result<std::vector<StoredRecord>> application_records(const World& world) {
   std::vector<StoredRecord> records;
   for (const Partition& partition : world.meta.partitions()) {
-    if (world.meta.topic(partition.tp.topic).internal) continue;
+    const Topic& topic = world.meta.topic(partition.tp.topic);
+    if (topic.internal || topic.name.ends_with("-changelog") || topic.name.ends_with("-repartition")) continue;
     const std::string name = world.meta.name_of(partition.tp);
     const PartitionLog* log = api::log_of_leader(world, partition.tp);
     if (log == nullptr) return unreadable(fmt::format("{} has no leader or was deleted", name));
@@ -142,6 +144,45 @@ std::optional<std::vector<std::string>> ids_of(const std::vector<StoredRecord>& 
   out.reserve(records.size());
   for (const StoredRecord& record : records) out.emplace_back(places_in(record)[best->first]);
   return out;
+}
+
+std::vector<std::string> ids_missing(const IdCounts& wanted, const std::vector<std::string>& present) {
+  const std::set<std::string> found(present.begin(), present.end());
+  std::vector<std::string> missing;
+  for (const auto& [id, count] : wanted) {
+    if (!found.contains(id)) missing.push_back(id);
+  }
+  return missing;
+}
+
+std::vector<std::vector<std::string>> possible_ids(const std::vector<StoredRecord>& records) {
+  std::vector<std::vector<std::string>> ways(1);
+  std::map<std::string, std::vector<std::string>> by_place;
+  for (std::size_t i = 0; i < records.size(); ++i) {
+    ways.front().push_back(records[i].key.empty() ? records[i].value : records[i].key);
+    for (auto& [place, text] : places_in(records[i])) {
+      const bool is_whole = place.starts_with("3 field") || place.starts_with("5 column");
+      if (is_whole && (i == 0 || by_place.contains(place))) by_place[place].push_back(std::move(text));
+    }
+  }
+  for (auto& [place, ids] : by_place) {
+    if (ways.size() < kInputIdsTried && std::set(ids.begin(), ids.end()).size() == records.size()) ways.push_back(std::move(ids));
+  }
+  return ways;
+}
+
+std::vector<std::string> blocking_transactions(const World& world) {
+  std::vector<std::string> places;
+  for (const Partition& partition : world.meta.partitions()) {
+    const PartitionLog* log = api::log_of_leader(world, partition.tp);
+    if (log == nullptr || world.meta.topic(partition.tp.topic).internal) continue;
+    const Offset stable = log->last_stable_offset();
+    const std::map<Offset, const LogEntry*> committed = committed_batches(world, *log);
+    // The transaction that the final signal interrupts is the last one, and hides nothing.
+    if (stable >= log->high_watermark() || committed.lower_bound(stable) == committed.end()) continue;
+    places.push_back(fmt::format("{} at offset {}", world.meta.name_of(partition.tp), stable.v));
+  }
+  return places;
 }
 
 }  // namespace hw::verify

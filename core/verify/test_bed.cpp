@@ -11,10 +11,6 @@ namespace hw::verify {
 namespace {
 
 constexpr std::chrono::milliseconds kBedPollInterval{5};
-/// The feed starts with a burst, so that batches are large, and then spreads most records over the time that a fault takes.
-constexpr double kFeedBurstShare = 0.3;
-constexpr double kFeedPacedShare = 0.6;
-constexpr Duration kFeedPacedTime = secs(6);
 /// A consumer that starts at the latest offset must have its positions before the feed starts. Some read only a few partitions.
 constexpr Duration kWaitForOtherPartitions = secs(1);
 constexpr Duration kPauseBetweenCalls = millis(50);
@@ -64,25 +60,33 @@ void TestBed::note_traffic(const World& world) {
 
 void TestBed::step_feed(engine::Engine& engine) {
   const World& world = engine.live_cluster()->world();
-  if (!status_.feed_began) {
-    const std::size_t fetched = feed_->partitions_fetched(world);
-    if (fetched == 0) return;
-    if (!first_fetch_) first_fetch_ = status_.now;
-    if (fetched < feed_->partition_count() && status_.now - *first_fetch_ < kWaitForOtherPartitions) return;
+  const auto fetched = static_cast<std::int64_t>(feed_->partitions_fetched(world));
+  status_.fetched_partitions = std::max(status_.fetched_partitions, fetched);
+  status_.feed_partitions = static_cast<std::int64_t>(feed_->partition_count());
+  if (fetched > 0 && !first_fetch_) first_fetch_ = status_.now;
+  if (!status_.feed_began && first_fetch_ &&
+      (fetched == status_.feed_partitions || status_.now - *first_fetch_ >= kWaitForOtherPartitions))
     status_.feed_began = status_.now;
-    status_.feed_partitions = static_cast<std::int64_t>(feed_->partition_count());
-  }
-  const double paced = std::min(1.0, (status_.now - *status_.feed_began).seconds() / kFeedPacedTime.seconds());
-  const double share = feed_released_ ? 1 : kFeedBurstShare + kFeedPacedShare * paced;
-  feed_->release(std::max<std::size_t>(1, static_cast<std::size_t>(share * static_cast<double>(feed_->records().size()))));
+  if (status_.feed_began)
+    feed_pace_.update(status_.now, std::exchange(commits_seen_, status_.traffic.commits) < status_.traffic.commits);
+  if (feed_pace_.share() == 0) return;
+  feed_->release(
+      std::max<std::size_t>(1, static_cast<std::size_t>(feed_pace_.share() * static_cast<double>(feed_->records().size()))));
   feed_->step(engine);
   status_.feed_complete = feed_->is_complete();
   status_.unfetched = feed_->unfetched(world);
   status_.uncommitted = feed_->uncommitted(world);
 }
 
-void TestBed::prepare(Duration timeout) {
-  if (!preparation_) return;
+void TestBed::prepare(const RunPlan& plan) {
+  if (preparation_) run_preparation(plan.timeout);
+  if (!plan.feed_first) return;
+  feed_pace_.release(1);
+  if (!wait_until([this] { return status_.feed_complete; }, plan.timeout) && problem_.empty())
+    problem_ = fmt::format("the records of --feed could not be written to {}", plan.feed_topic);
+}
+
+void TestBed::run_preparation(Duration timeout) {
   if (const Status started = preparation_->start(); !started) problem_ = started.error().text;
   const auto ended = [this] {
     preparation_->poll();
@@ -119,6 +123,7 @@ void TestBed::poll() {
   on_core([this](engine::Engine& engine) {
     note_traffic(engine.live_cluster()->world());
     if (feed_) step_feed(engine);
+    status_.holds_request = engine.held_request() != nullptr;
     status_.has_dead_members = dead_members_.step(engine);
   });
   if (application_->has_flooded())
@@ -138,11 +143,27 @@ bool TestBed::wait_until(const std::function<bool()>& done, std::optional<Durati
 }
 
 void TestBed::restart_application() {
-  application_->kill();
+  // A consumer that starts at the latest offset skips these records.
+  if (status_.feed_began) feed_pace_.release(0.5);
   // A broker notices a closed connection only after its response, which must not count as the new process's progress.
-  wait_until([this] { return !status_.traffic.connected; }, secs(2));
+  wait_until([this] { return !status_.traffic.connected && (!feed_ || feed_->has_written_released()); }, secs(2));
   dead_members_.mark_all();
+  restarted_at_ = status_.now;
+  status_.restarted = true;
   if (const Status started = application_->start(); !started) problem_ = started.error().text;
+}
+
+bool TestBed::await_restart(Duration timeout) {
+  const std::optional<Time> since = std::exchange(restarted_at_, std::nullopt);
+  if (!since) return true;
+  const auto has_sent = [&](std::optional<protocol::ApiKey> api) {
+    std::optional<Time> last;
+    on_core([&](engine::Engine& engine) { last = last_request_time(engine.live_cluster()->world(), api); });
+    return last > since || !application_->is_running();
+  };
+  if (!wait_until([&] { return has_sent(std::nullopt); }, timeout)) return false;
+  if (feed_) wait_until([&] { return has_sent(protocol::ApiKey::fetch); }, timeout);
+  return true;
 }
 
 }  // namespace hw::verify

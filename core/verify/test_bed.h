@@ -8,6 +8,7 @@
 
 #include "core/server/core_thread.h"
 #include "core/verify/application.h"
+#include "core/verify/feed_pace.h"
 #include "core/verify/own_requests.h"
 #include "core/verify/run.h"
 
@@ -22,9 +23,11 @@ struct BedStatus {
   /// When the application was ready for the feed.
   std::optional<Time> feed_began;
   bool feed_complete = false;
-  std::int64_t feed_partitions = 0;
+  std::int64_t feed_partitions = 0, fetched_partitions = 0;
   std::int64_t unfetched = 0, uncommitted = 0;
   bool has_dead_members = false;
+  bool holds_request = false;
+  bool restarted = false;
 };
 
 class TestBed {
@@ -35,16 +38,17 @@ class TestBed {
   void on_core(const std::function<void(engine::Engine&)>& work);
   /// Polls until `done` returns true. Returns false after `timeout`, or once problem() is set.
   bool wait_until(const std::function<bool()>& done, std::optional<Duration> timeout = std::nullopt);
-  /// Runs `--before` to its end. If it fails, problem() says so.
-  void prepare(Duration timeout);
+  /// Runs `--before` to its end, and writes the feed of `--feed-first`. If either fails, problem() says so.
+  void prepare(const RunPlan& plan);
   /// Ends the calls of `--drive`.
   void stop_driver();
   /// How the last call of `--drive` ended, as a sentence. It is empty if that call succeeded.
   const std::string& driver_failure() const { return driver_failure_; }
-  /// Kills what is left of the application, removes it from its groups, and starts it again.
+  /// Removes the ended application from its groups, and starts it again. Some of the feed is written meanwhile.
   void restart_application();
-  /// The feed holds its last records back until this is called, so that there is traffic after the fault.
-  void release_feed() { feed_released_ = true; }
+  /// Waits until the restarted application has connected and, with a feed, fetched. Returns false if it has not even connected.
+  bool await_restart(Duration timeout);
+  FeedPace& feed_pace() { return feed_pace_; }
 
   Application& application() { return *application_; }
   const BedStatus& status() const { return status_; }
@@ -58,6 +62,7 @@ class TestBed {
   void note_traffic(const World& world);
   void step_feed(engine::Engine& engine);
   void step_driver();
+  void run_preparation(Duration timeout);
 
   server::CoreThread core_;
   /// It is declared after the cluster, so the application ends first.
@@ -68,7 +73,9 @@ class TestBed {
   std::string driver_failure_;
   std::optional<Feed> feed_;
   std::optional<Time> first_fetch_;
-  bool feed_released_ = false;
+  FeedPace feed_pace_;
+  std::int64_t commits_seen_ = 0;
+  std::optional<Time> restarted_at_;
   DeadMembers dead_members_;
   BedStatus status_;
   std::string problem_;

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <atomic>
 #include <filesystem>
 #include <mutex>
@@ -61,6 +60,7 @@ class Verification {
     RunOutcome first = start(0, nullptr);
     baseline_ = std::move(first.behaviour);
     report_.warnings = baseline_.warnings;
+    if (baseline_.shape.wants_reference && works(first.result)) repeat_baseline(first.result);
     finish(0, std::move(first.result));
     run_side_by_side();
     for (const std::size_t index : to_run_alone_) finish(index, start(index, &baseline_).result);
@@ -69,18 +69,34 @@ class Verification {
   }
 
  private:
-  RunOutcome start(std::size_t index, const Baseline* baseline) {
+  RunOutcome start(std::size_t index, const Baseline* baseline) { return start(index, faults_[index], baseline); }
+
+  RunOutcome start(std::size_t index, const FaultScript& fault, const Baseline* baseline) {
     if (os::was_interrupted()) return {};
     {
       const std::lock_guard guard(mutex_);
-      err_ << fmt::format("[{}/{}] running {}\n", index + 1, faults_.size(), printable(faults_[index].name)) << std::flush;
+      err_ << fmt::format("[{}/{}] running {}\n", index + 1, faults_.size(), printable(fault.name)) << std::flush;
     }
     const ChecksThrow throwing;
     try {
-      return run_fault(plan_, faults_[index], baseline);
+      return run_fault(plan_, fault, baseline);
     } catch (const std::exception& error) {
       return {.result = {.reason = fmt::format("internal error: {}", error.what())}};
     }
+  }
+
+  /// The baseline's output is a reference for the faults only as far as a second baseline repeats it.
+  void repeat_baseline(RunResult& first) {
+    if (faults_.size() == 1 && !baseline_.shape.needs_reference) return;
+    const RunOutcome second = start(0, {.name = std::string(kSecondBaseline)}, nullptr);
+    if (works(second.result)) {
+      compare_baselines(baseline_.shape, second.behaviour.shape, first);
+    } else {
+      first.gaps.push_back(
+          {.reason = "a second baseline, for comparing the output, did not work: " +
+                     (second.result.findings.empty() ? second.result.reason : second.result.findings.front().evidence)});
+    }
+    if (first.verdict == RunResult::Verdict::passed) first.pass_if_checked(plan_.guarantee);
   }
 
   void finish(std::size_t index, RunResult result) {
@@ -98,18 +114,17 @@ class Verification {
     report_.runs[index] = std::move(result);
   }
 
-  bool baseline_is_sound() const {
-    const RunResult& baseline = report_.runs.front();
-    return baseline.verdict != RunResult::Verdict::not_judged &&
-           std::ranges::count(baseline.findings, Check::no_progress, &Finding::check) == 0;
+  static bool works(const RunResult& run) {
+    return (run.verdict != RunResult::Verdict::not_judged || run.unchecked) &&
+           std::ranges::count(run.findings, Check::no_progress, &Finding::check) == 0;
   }
 
+  bool baseline_is_sound() const { return works(report_.runs.front()); }
+
   std::optional<std::string> why_not_to_run(const FaultScript& fault) const {
-    constexpr std::array<const char*, 3> kUnmet{"the application wrote no records", "the application uses no consumer group",
-                                                "the application uses no transactions"};
     if (!baseline_is_sound()) return "the application does not work in the baseline";
     for (const Need need : fault.needs) {
-      if (!baseline_.traffic.meets(need)) return kUnmet.at(static_cast<std::size_t>(need));
+      if (!baseline_.traffic.meets(need)) return std::string(unmet_need_text(need));
     }
     return std::nullopt;
   }
@@ -118,7 +133,7 @@ class Verification {
     if (const std::optional<std::string> why = why_not_to_run(faults_[index]))
       return finish(index, {.verdict = RunResult::Verdict::not_exercised, .reason = *why});
     RunOutcome outcome = start(index, &baseline_);
-    if (alone || !outcome.failed_to_start) return finish(index, std::move(outcome.result));
+    if (alone || !outcome.may_work_alone) return finish(index, std::move(outcome.result));
     const std::lock_guard guard(mutex_);
     to_run_alone_.insert(index);
   }
@@ -166,13 +181,17 @@ Status check_output_paths(const ToolOptions& options, const std::vector<FaultScr
     outputs.push_back({"--out", (std::filesystem::path(options.folder) / name).string(), scenario::OutputKind::confirmed});
   };
   add(kReportPage);
+  const auto add_logs = [&](const std::string& name) {
+    for (const char* stream : {".out", ".err"}) {
+      add(name + stream);
+      if (!options.before.empty()) add(name + ".before" + stream);
+      if (!options.drive.empty()) add(name + ".drive" + stream);
+    }
+  };
+  add_logs(std::string(kSecondBaseline));
   for (const FaultScript& fault : faults) {
     add(fault.name + ".hwsession");
-    for (const char* stream : {".out", ".err"}) {
-      add(fault.name + stream);
-      if (!options.before.empty()) add(fault.name + ".before" + stream);
-      if (!options.drive.empty()) add(fault.name + ".drive" + stream);
-    }
+    add_logs(fault.name);
   }
   outputs.push_back({"--junit", options.junit, scenario::OutputKind::junit});
   return scenario::check_outputs(outputs, inputs);

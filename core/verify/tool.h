@@ -22,6 +22,7 @@ struct ToolOptions {
   /// TOPIC or TOPIC=FILE
   std::string feed;
   std::int32_t records = 200;
+  bool feed_first = false;
   /// Regular expressions for the application's own log lines.
   std::string confirmed, processed;
   /// Shell lines.

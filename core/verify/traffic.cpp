@@ -3,11 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <optional>
 
-#include "core/cluster/apis/gate/injection_messages.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/model/resends.h"
+#include "core/cluster/world/topic_rules.h"
+#include "core/cluster/world/views.h"
+#include "core/protocol/error_response.h"
 
 namespace hw::verify {
 namespace {
@@ -15,36 +18,20 @@ namespace {
 /// Other producers may have sent the newest batches.
 constexpr std::int64_t kNewestBatchesSearched = 1000;
 
-/// A partition that a client uses.
-struct Target {
-  TopicPartition tp;
-  std::string client;
-};
-
-std::optional<Target> target_in_transit(const World& world, const Subject& subject) {
-  for (const msg::Message& message : world.messages) {
-    const auto* real = get_if<msg::WireRequest>(&message.body);
-    if (real == nullptr || message.from.kind != NodeKind::external || message.arrives <= world.now()) continue;
-    const auto connection = world.external.connections.find(message.from.id);
-    if (real->request == nullptr || real->request->api != protocol::ApiKey::produce ||
-        connection == world.external.connections.end())
-      continue;
-    const std::string client = wire::clients::name_of(connection->second);
-    if (!subject.includes(client)) continue;
-    for (const auto& named : injection::subject_of(world, *world.broker(connection->second.broker), message.body).partitions) {
-      const Topic* topic = world.meta.find(named.topic);
-      if (topic != nullptr && named.partition >= 0 && named.partition < std::ssize(topic->slots))
-        return Target{{topic->index, PartitionIndex{named.partition}}, client};
-    }
+/// A client without an id is named after its address, but a rule of `inject` matches the id.
+std::string client_id_named(const World& world, const std::string& name) {
+  for (const auto& [id, connection] : world.external.connections) {
+    if (wire::clients::name_of(connection) == name) return connection.client_id;
   }
-  return std::nullopt;
+  return name;
 }
 
 std::optional<Target> produce_target(const World& world, const Subject& subject) {
-  std::optional<Target> target = target_in_transit(world, subject);
+  std::optional<Target> target;
   world.ledger.fates().newest(kNewestBatchesSearched, [&](const BatchFate& fate) {
     const Producer& producer = world.producers[static_cast<std::size_t>(fate.producer.v)];
-    if (!target && producer.real && subject.includes(producer.name)) target = Target{fate.tp, producer.name};
+    if (!target && producer.real && subject.includes(producer.name))
+      target = Target{fate.tp, client_id_named(world, producer.name)};
   });
   return target;
 }
@@ -56,7 +43,7 @@ std::optional<Target> fetch_target(const World& world, const Subject& subject) {
     for (const ConsumedPartition& partition : consumer->assigned) {
       if (partition.position <= furthest) continue;
       furthest = partition.position;
-      target = Target{partition.tp, consumer->name};
+      target = Target{partition.tp, client_id_named(world, consumer->name)};
     }
   }
   return target;
@@ -89,7 +76,7 @@ std::string quoted_name(const std::string& name) {
 }
 
 void add_partition_variables(const World& world, const Target& target, Variables& variables) {
-  variables["client"] = quoted_name(target.client);
+  variables["client"] = quoted_name(target.client_id);
   variables["topic"] = world.meta.topic(target.tp.topic).name;
   variables["partition"] = world.meta.name_of(target.tp);
   const PartitionState& state = world.meta.state(target.tp);
@@ -99,9 +86,45 @@ void add_partition_variables(const World& world, const Target& target, Variables
   for (const BrokerId replica : state.replicas) {
     if (replica != state.leader) variables[fmt::format("follower{}", ++followers)] = std::to_string(replica.v);
   }
+  // A fault that names both followers then also works with a replication factor of 2.
+  if (followers == 1) variables["follower2"] = variables["follower1"];
+  int others = 0;
+  for (const Broker& broker : world.brokers) {
+    if (broker.id != state.leader) variables[fmt::format("other{}", ++others)] = std::to_string(broker.id.v);
+  }
+}
+
+/// The application's newest exchange that `wanted` accepts, or null.
+template <class Wanted>
+const Exchange* newest_exchange(const World& world, Wanted wanted) {
+  const Exchange* newest = nullptr;
+  for (const auto& [client, transcript] : world.transcripts) {
+    if (!Subject{}.includes(client)) continue;
+    for (const Exchange& exchange : transcript->last) {
+      if (wanted(exchange) && (newest == nullptr || exchange.asked >= newest->asked)) newest = &exchange;
+    }
+  }
+  return newest;
+}
+
+std::string exchange_text(const World& world, const Exchange& exchange) {
+  const std::array<std::string, 4> ends{
+      "has no response yet",
+      exchange.error == 0 ? "succeeded" : fmt::format("returned {}", error_name(static_cast<ErrorCode>(exchange.error))),
+      "expects no response", "ended with a closed connection"};
+  return fmt::format("{} to broker {}, {} earlier, which {}", protocol::api_name(exchange.api), exchange.broker.v,
+                     shown(millis((world.now() - exchange.asked).ms())), ends.at(static_cast<std::size_t>(exchange.end)));
 }
 
 }  // namespace
+
+const Broker* Subject::broker_asked(const World& world, const wire::Request& request) const {
+  const auto connection = world.external.connections.find(request.connection);
+  if (connection == world.external.connections.end()) return nullptr;
+  // A connection gets its client id from its first request, which may be this one.
+  const std::string id = request.client_id.value_or("");
+  return includes(id.empty() ? wire::clients::name_of(connection->second) : id) ? world.broker(connection->second.broker) : nullptr;
+}
 
 std::vector<const Producer*> Subject::producers(const World& world) const {
   std::vector<const Producer*> out;
@@ -146,14 +169,41 @@ std::int64_t Traffic::count_of(Trigger trigger) const {
 }
 
 bool Traffic::meets(Need need) const {
-  if (need == Need::produce) return records.sent > 0;
-  return need == Need::group ? joins > 0 || commits > 0 : has_transactions;
+  switch (need) {
+    case Need::produce:
+      return records.sent > 0;
+    case Need::group:
+      return joins > 0 || commits > 0;
+    case Need::transactions:
+      return has_transactions;
+    case Need::acks:
+      return expects_acks;
+    case Need::commits:
+      return commits > 0;
+    default:
+      return true;
+  }
+}
+
+bool partition_meets(const World& world, TopicPartition tp, Need need) {
+  const std::size_t replicas = world.meta.state(tp).replicas.size();
+  if (need == Need::followers) return replicas > 1;
+  return need != Need::min_isr || effective_min_isr(world, world.meta.topic(tp.topic), replicas) > 1;
+}
+
+std::string_view unmet_need_text(Need need) {
+  constexpr auto kTexts = std::to_array<std::string_view>(
+      {"the application wrote no records", "the application uses no consumer group", "the application uses no transactions",
+       "the application uses acks=0, so it gets no responses", "the application commits no offsets",
+       "the partition has only one replica", "the partition's min ISR is 1"});
+  return kTexts.at(static_cast<std::size_t>(need));
 }
 
 Traffic observe(const World& world, const Subject& subject) {
   Traffic traffic;
   for (const Producer* producer : subject.producers(world)) {
     traffic.records.add(world.ledger.sums(producer->index), +1);
+    traffic.expects_acks = traffic.expects_acks || producer->settings->acks != 0;
     if (world.ledger.resends() != nullptr) traffic.failed_attempts += world.ledger.resends()->failed_attempts(producer->index);
   }
   for (const Consumer* consumer : subject.consumers(world)) {
@@ -168,7 +218,6 @@ Traffic observe(const World& world, const Subject& subject) {
   }
   traffic.connected = std::ranges::any_of(
       world.external.connections, [&](const auto& entry) { return subject.includes(wire::clients::name_of(entry.second)); });
-  traffic.produce_in_transit = target_in_transit(world, subject).has_value();
   traffic.has_transactions = transaction_coordinator(world).has_value();
   return traffic;
 }
@@ -184,12 +233,43 @@ const coordinator::Group* coordinated_group(const World& world, const std::strin
   return nullptr;
 }
 
-Variables variables_of(const World& world, const Subject& subject) {
+std::optional<Target> target_of(const World& world, const Subject& subject, const wire::Request& request) {
+  const Broker* broker = subject.broker_asked(world, request);
+  if (broker == nullptr) return std::nullopt;
+  for (const protocol::NamedPartition& named : protocol::subject_of(request.api, request.body.get()).partitions) {
+    const Topic* topic = named.topic.empty() ? find_topic(world, *broker, named.topic_id) : world.meta.find(named.topic);
+    if (topic != nullptr && named.partition >= 0 && named.partition < std::ssize(topic->slots))
+      return Target{{topic->index, PartitionIndex{named.partition}}, request.client_id.value_or("")};
+  }
+  return std::nullopt;
+}
+
+std::optional<Target> latest_target(const World& world, const Subject& subject) {
+  const std::optional<Target> target = produce_target(world, subject);
+  return target ? target : fetch_target(world, subject);
+}
+
+std::optional<Time> last_request_time(const World& world, std::optional<protocol::ApiKey> api) {
+  const Exchange* last =
+      newest_exchange(world, [api](const Exchange& exchange) { return !api || exchange.api == static_cast<std::int16_t>(*api); });
+  return last == nullptr ? std::nullopt : std::optional(last->asked);
+}
+
+std::string last_exchange_text(const World& world) {
+  // A client's background thread sends heartbeats whatever the application does.
+  const Exchange* last =
+      newest_exchange(world, [](const Exchange& exchange) { return !protocol::api_name(exchange.api).ends_with("Heartbeat"); });
+  const Exchange* failed = newest_exchange(world, [](const Exchange& exchange) { return exchange.error != 0; });
+  if (last == nullptr) return {};
+  const std::string text = fmt::format("The client's last request was {}.", exchange_text(world, *last));
+  return failed == nullptr || failed == last ? text
+                                             : fmt::format("{} Its last failed one was {}.", text, exchange_text(world, *failed));
+}
+
+Variables variables_of(const World& world, const Subject& subject, const std::optional<Target>& target) {
   Variables variables;
   int brokers = 0;
   for (const Broker& broker : world.brokers) variables[fmt::format("broker{}", ++brokers)] = std::to_string(broker.id.v);
-  std::optional<Target> target = produce_target(world, subject);
-  if (!target) target = fetch_target(world, subject);
   if (target) add_partition_variables(world, *target, variables);
   for (const auto& [name, traffic] : subject.groups(world)) {
     BrokerId coordinator;

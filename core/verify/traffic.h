@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,8 @@ struct Subject {
   std::string client;
 
   bool includes(const std::string& client_id) const { return client.empty() ? client_id != kOwnClientId : client_id == client; }
+  /// The broker that the request is for, or null if another client sent it.
+  const Broker* broker_asked(const World& world, const wire::Request& request) const;
   std::vector<const Producer*> producers(const World& world) const;
   std::vector<const Consumer*> consumers(const World& world) const;
   std::vector<std::pair<std::string, const GroupTraffic*>> groups(const World& world) const;
@@ -36,20 +39,41 @@ struct Traffic {
   std::int64_t joins = 0;
   std::int64_t rebalances_without_progress = 0;
   bool connected = false;
-  /// A Produce request is on its way to a broker.
-  bool produce_in_transit = false;
+  /// A producer waits for responses, which it does not with acks=0.
+  bool expects_acks = false;
   bool consumes = false;
   bool has_transactions = false;
 
   /// The records that the application takes as written.
   std::int64_t written() const { return records.acked + records.unconfirmed; }
   std::int64_t count_of(Trigger trigger) const;
+  /// The needs that concern the fault's partition are always met here.
   bool meets(Need need) const;
 };
 
 Traffic observe(const World& world, const Subject& subject);
+/// Why a fault with this need does not concern the application, if the need is not met.
+std::string_view unmet_need_text(Need need);
+
+/// A partition that a client uses.
+struct Target {
+  TopicPartition tp;
+  std::string client_id;
+};
+
+/// The first partition that a request of the application names.
+std::optional<Target> target_of(const World& world, const Subject& subject, const wire::Request& request);
+/// The partition that the application wrote to last, or else one that it reads.
+std::optional<Target> latest_target(const World& world, const Subject& subject);
+/// The needs that concern the traffic are always met here.
+bool partition_meets(const World& world, TopicPartition tp, Need need);
 /// The variables of a fault that have a value now.
-Variables variables_of(const World& world, const Subject& subject);
+Variables variables_of(const World& world, const Subject& subject, const std::optional<Target>& target);
+
+/// When the application last sent a request, or one of this API.
+std::optional<Time> last_request_time(const World& world, std::optional<protocol::ApiKey> api);
+/// Sentences on the application's last request and its response, or nothing if it has sent none.
+std::string last_exchange_text(const World& world);
 
 /// The group as its coordinator has it, or null while it has none. `coordinator` may be null.
 const coordinator::Group* coordinated_group(const World& world, const std::string& group, BrokerId* coordinator);

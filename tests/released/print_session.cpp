@@ -14,7 +14,7 @@ int main(int argc, char** argv) {
     std::cerr << opened.error().text << '\n';
     return 2;
   }
-  auto& [session, timeline, warning, open_at] = opened.value();
+  auto& [session, timeline, warning, open_at, caption] = opened.value();
   if (warning) std::cerr << warning->text;
   if (!timeline) return 2;
   std::cout << "current branch " << timeline->current().v << '\n';

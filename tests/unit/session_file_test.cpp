@@ -229,7 +229,7 @@ TEST_F(SessionFiles, Version1IsMigratedWithThePresetOfItsRelease) {
     SCOPED_TRACE(name);
     const Result<OpenedSession> old = open_session(fmt::format("{}/released/0.1.0/data/{}.hwsession", tests::folder(), name));
     ASSERT_TRUE(old.ok());
-    const auto& [session, timeline, warning, open_at] = old.value();
+    const auto& [session, timeline, warning, open_at, caption] = old.value();
     EXPECT_THAT(warning ? warning->text.english() : "", testing::Not(HasSubstr("differs")));
     EXPECT_EQ(session.made_by().preset, preset);
     ASSERT_TRUE(save_session(path_, {*timeline, session.made_by(), session.cluster()}).ok());

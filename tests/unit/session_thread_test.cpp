@@ -54,13 +54,16 @@ TEST_F(SessionThread, CommandsKeepTheirOrderAroundSavingAndOpening) {
 }
 
 TEST_F(SessionThread, ASessionOpensAtTheMomentThatItNames) {
-  std::ofstream(path_) << R"({"format":"hwsession","version":2,"cluster":"cluster brokers=3","current":0,"open_at":2000000})"
-                       << '\n'
+  std::ofstream(path_) << R"({"format":"hwsession","version":2,"cluster":"cluster brokers=3","current":0,"open_at":2000000,)"
+                       << R"("caption":{"headline":"5 records lost","explanation":"Set acks=all."}})" << '\n'
                        << R"({"type":"branch","branch":0,"parent":-1,"fork":[0,0],"end":[5000000,0]})" << '\n'
                        << R"({"type":"end"})" << '\n';
   ASSERT_TRUE(answer(core_.open_session(path_)).ok);
   EXPECT_TRUE(eventually([&] { return core_.latest()->now == Time{} + secs(2); }));
   EXPECT_EQ(core_.latest()->time.end, Time{} + secs(5));
+  EXPECT_EQ(core_.latest()->opening.value_or(api::OpeningCaption{}).headline, "5 records lost");
+  core_.seek(Time{} + secs(3));
+  EXPECT_TRUE(eventually([&] { return !core_.latest()->opening; }));
 }
 
 TEST_F(SessionThread, ASessionThatCountedEachRetryOpensWithTheCorrectedReport) {

@@ -5,7 +5,9 @@
 #include "core/api/client_fault.h"
 #include "core/verify/application_reports.h"
 #include "core/verify/fault_script.h"
+#include "core/verify/feed_pace.h"
 #include "core/verify/fixes.h"
+#include "core/verify/output_summary.h"
 
 namespace hw::verify::verify_test {
 
@@ -31,6 +33,8 @@ TEST(VerifyFaults, AnErrorNamesItsLine) {
   EXPECT_THAT(error_of("# a\nkill broker $boss\n"), HasSubstr("f.hw:2: unknown variable $boss"));
   EXPECT_THAT(error_of("@await lunch\n"), HasSubstr("f.hw:1: expected one of traffic,"));
   EXPECT_THAT(error_of("@await produce count=0\n"), HasSubstr("at least 1"));
+  EXPECT_THAT(error_of("@await join hold\n"), HasSubstr("hold applies to"));
+  EXPECT_THAT(error_of("@restart drop it\n"), HasSubstr("only the word drop"));
   EXPECT_THAT(error_of("@pause\n"), HasSubstr("unknown directive"));
   EXPECT_THAT(error_of("cluster brokers=3\n"), HasSubstr("Remove this line"));
   EXPECT_THAT(error_of("kill brokre 1\n"), HasSubstr("f.hw:1: "));
@@ -98,7 +102,49 @@ TEST(VerifyFixes, NameTheSettingOfTheClientLibrary) {
   EXPECT_EQ(fix_for(Cause::retries_without_idempotence, "librdkafka 2.0.2", "kafkajs-bridge"), "Set enable.idempotence=true.");
   EXPECT_THAT(fix_for(Cause::retries_without_idempotence, "", "kafkajs"), HasSubstr("idempotent: true"));
   EXPECT_THAT(fix_for(Cause::weak_acks, "sarama v1.45", "shop"), HasSubstr("sarama.WaitForAll"));
-  EXPECT_EQ(fix_for(Cause::weak_acks, "", "shop"), "Set acks=all.");
+  EXPECT_EQ(fix_for(Cause::weak_acks, "", "shop"), "Set acks=all. The client library was not recognized, so the name is Kafka's.");
+  EXPECT_THAT(fix_for(Cause::no_transactions, "apache-kafka-java 4.4.0", "words-1-StreamThread-1-producer"),
+              HasSubstr("processing.guarantee"));
+}
+
+TEST(VerifyIds, OfAFileAreTheFieldsThatDifferInEachLine) {
+  EXPECT_THAT(possible_ids({{.value = R"({"id":"a","n":1})"}, {.value = R"({"id":"b","n":1})"}}),
+              ElementsAre(testing::_, ElementsAre("a", "b")));
+}
+
+TEST(VerifyOutput, ALossDoesNotHideBehindADuplicate) {
+  const OutputSummary reference{.records = 3, .contents = {{1, 1}, {2, 1}, {3, 1}}};
+  const OutputSummary shifted{.records = 3, .contents = {{1, 2}, {3, 1}}};
+  const OutputDifference difference = difference_of(reference, shifted, Likeness::contents);
+  EXPECT_EQ(std::tuple(difference.missing, difference.surplus, difference.replaced), std::tuple(1, 1, false));
+  EXPECT_EQ(likeness_of(reference, shifted), Likeness::number);
+  // Other values, such as sums in another order, are no evidence of a loss.
+  const OutputDifference other = difference_of(reference, {.records = 3, .contents = {{1, 1}, {4, 1}, {3, 1}}}, Likeness::contents);
+  EXPECT_EQ(std::tuple(other.missing, other.surplus, other.replaced), std::tuple(0, 0, true));
+}
+
+TEST(VerifyFeed, BurstsJustBeforeATimersNextCommit) {
+  FeedPace pace;
+  pace.update(Time{}, false);
+  pace.aim_at_commit(Time{});
+  pace.update(Time{} + secs(4), true);
+  pace.update(Time{} + secs(9), true);
+  pace.update(Time{} + secs(13), false);
+  const double before = pace.share();
+  EXPECT_EQ(pace.burst_is_immediate(), std::nullopt);
+  pace.update(Time{} + millis(13600), false);
+  pace.update(Time{} + secs(14), false);
+  EXPECT_THAT(pace.burst_is_immediate(), Optional(false));
+  EXPECT_GE(pace.share() - before, FeedPace::kBurstShare);
+  EXPECT_LT(pace.share(), 1);
+}
+
+TEST(VerifyVerdict, AGapCountsOnlyIfItConcernsTheGuarantee) {
+  RunResult run{.gaps = {{.hides_duplicates = false, .reason = "why"}}};
+  run.pass_if_checked(Guarantee::at_most_once);
+  EXPECT_EQ(run.verdict, RunResult::Verdict::passed);
+  run.pass_if_checked(Guarantee::at_least_once);
+  EXPECT_EQ(std::pair(run.verdict, run.reason), std::pair(RunResult::Verdict::not_judged, std::string("why")));
 }
 
 TEST(VerifyVerdict, ABaselineAloneDoesNotPassWhenNoFaultWasExercised) {

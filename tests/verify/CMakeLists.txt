@@ -1,6 +1,7 @@
-# `highwater verify`: its command line, and one test for each method of bugs_test.py.
+# `highwater verify`: its command line, its verdicts, and one test for each method of bugs_test.py.
 add_test(NAME verify.command COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/command_test.py)
-set(tests verify.command)
+add_test(NAME verify.verdict COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/verdict_test.py)
+set(tests verify.command verify.verdict)
 
 execute_process(COMMAND /usr/bin/python3 -c "import confluent_kafka" RESULT_VARIABLE status OUTPUT_QUIET ERROR_QUIET)
 if(status EQUAL 0)

@@ -28,6 +28,18 @@ class Bugs(unittest.TestCase):
     def test_commit_first(self):
         self.check("commit_first")
 
+    def test_rare_writes(self):
+        self.check("rare_writes")
+
+    def test_one_replica(self):
+        self.check("one_replica")
+
+    def test_worker_queue(self):
+        self.check("worker_queue")
+
+    def test_silent_filter(self):
+        self.check("silent_filter")
+
     def test_slow_batch(self):
         self.check("slow_batch")
 

@@ -25,7 +25,7 @@ def has_ended(pid):
         return True
 
 
-class Command(unittest.TestCase):
+class VerifyTest(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
@@ -48,6 +48,8 @@ class Command(unittest.TestCase):
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.01)
 
+
+class Command(VerifyTest):
     def test_a_finding_has_its_evidence_fix_session_and_reports(self):
         text = self.verify("--only lost-response,rebalance --expect exactly-once --junit j.xml", f"echo a | {PRODUCE}", status=1)
         self.assertRegex(text, r"FAIL +lost-response +3 records stored twice in orders-0 \(offsets 1\.\.3\)")
@@ -63,7 +65,9 @@ class Command(unittest.TestCase):
         cases = {case.get("name"): [child.tag for child in case] for case in ET.parse(self.folder / "j.xml").iter("testcase")}
         self.assertEqual(cases, {"baseline": [], "lost-response": ["failure"], "rebalance": ["skipped"]})
         session = self.folder / "verify-out/lost-response.hwsession"
-        self.assertGreater(json.loads(session.read_bytes().partition(b"\n")[0])["open_at"], 0)
+        header = json.loads(session.read_bytes().partition(b"\n")[0])
+        self.assertGreater(header["open_at"], 0)
+        self.assertIn("3 records stored twice", header["caption"]["headline"])
         # `link` replays a session, and warns if the result differs.
         link = subprocess.run([PROGRAM, "link", session], capture_output=True, text=True, check=True)
         self.assertEqual(link.stderr, "")
@@ -91,8 +95,11 @@ class Command(unittest.TestCase):
 
     def test_a_fault_that_never_hits_is_not_passed(self):
         text = self.verify("--only lost-response", f"echo a | {PRODUCE} -X acks=0", status=2)
-        self.assertRegex(text, r"SKIP +lost-response +not exercised")
+        self.assertRegex(text, r"SKIP +lost-response +not exercised: the application uses acks=0")
         self.assertIn("No fault could be judged", text)
+        (self.folder / "late.hw").write_text("@await produce count=2\nkill broker $leader\n")
+        text = self.verify("--fault late.hw --only late,leader-killed", f"echo a | {PRODUCE}", status=2)
+        self.assertRegex(text, r"ERROR +late +not judged: the command ended while the fault waited for a write")
 
     def test_a_fault_of_the_users_finds_dropped_records(self):
         (self.folder / "rejected.hw").write_text(
@@ -115,8 +122,8 @@ class Command(unittest.TestCase):
 
     def test_buffered_output_is_not_called_skipped(self):
         script = "exec " + CONSUME_KEYS.replace(" -u ", " -X auto.offset.reset=earliest ")
-        run = self.runs("--only app-killed-after-commit --feed orders", script, status=0)["app-killed-after-commit"]
-        self.assertEqual((run["findings"], run["counts"]["processed"]), ([], None))
+        run = self.runs("--only app-killed-after-commit --feed orders --allow-unjudged", script, status=0)["app-killed-after-commit"]
+        self.assertEqual((run["result"], run["findings"], run["counts"]["processed"]), ("not_judged", [], None))
         self.assertIn("Flush each line", run["not_checked"][0])
 
     def test_a_fault_does_not_explain_what_the_baseline_had_too(self):
@@ -125,8 +132,8 @@ class Command(unittest.TestCase):
         self.assertEqual({each["cause"] for run in runs.values() for each in run["findings"]}, {"unknown"})
 
     def test_ids_that_match_no_record_are_not_called_lost(self):
-        baseline = self.runs("--only baseline", f"echo a | {PRODUCE}; echo confirmed z", status=0)["baseline"]
-        self.assertEqual(baseline["findings"], [])
+        baseline = self.runs("--only baseline --allow-unjudged", f"echo a | {PRODUCE}; echo confirmed z", status=0)["baseline"]
+        self.assertEqual((baseline["result"], baseline["findings"]), ("not_judged", []))
         self.assertIn("The confirmed ids were not found", baseline["not_checked"][0])
 
     def test_a_command_that_does_not_work_gets_a_clear_message(self):
@@ -161,6 +168,7 @@ class Command(unittest.TestCase):
             ("--confirmed ( -- true", "--confirmed: Regular expression"),
             ("--confirmed sent -- true", "exactly one group"),
             ("--processed (a) -- true", "--processed needs --feed"),
+            ("--feed-first -- true", "--feed-first needs --feed"),
             ("--set min.insync.replicas=many -- true", "min.insync.replicas"),
         ):
             with self.subTest(words):
@@ -177,7 +185,7 @@ class Command(unittest.TestCase):
 
     def test_a_run_that_times_out_at_its_start_is_repeated(self):
         # Only the second start hangs.
-        script = f'echo >> starts; [ "$(wc -l < starts)" = 2 ] && sleep 600; echo a | {PRODUCE}'
+        script = f'echo >> starts; [ "$(wc -l < starts)" = 2 ] && sleep 600; echo a | {PRODUCE}; echo confirmed a'
         self.assertEqual(self.runs("--only lost-response --timeout 5", script, status=0)["lost-response"]["result"], "passed")
         self.assertEqual((self.folder / "starts").read_text(), "\n" * 3)
 
@@ -196,7 +204,7 @@ class Command(unittest.TestCase):
         self.assertIn("--confirmed matched no line", self.verify("--only baseline --confirmed sent:(.)", producer, status=2))
 
     def test_before_runs_first_in_each_run_and_must_succeed(self):
-        script = f"echo app $HIGHWATER_VERIFY_RUN >> order; echo a | {PRODUCE}"
+        script = f"echo app $HIGHWATER_VERIFY_RUN >> order; echo a | {PRODUCE}; echo confirmed a"
         words = ["verify", "--only", "lost-response", "--before"]
         self.run_program(*words, "echo reset $HIGHWATER_VERIFY_RUN >> order", "--", "sh", "-c", script, status=0)
         kinds, runs = zip(*map(str.split, (self.folder / "order").read_text().splitlines()), strict=True)

@@ -41,6 +41,10 @@ BUGS = {
         Bug("ignored_errors", "under-min-isr", ("dropped",), "ignored-errors"),
         Bug("no_idempotence", "lost-response", ("duplicated",), "retries-without-idempotence", EXACTLY_ONCE),
         Bug("commit_first", "app-killed-after-commit", ("skipped",), "commit-before-processing", FEED),
+        Bug("rare_writes", "leader-killed-lagging", ("lost",), "weak-acks"),
+        Bug("one_replica", "baseline", ("single-replica",), "replication-factor"),
+        Bug("worker_queue", "app-killed-after-commit", ("skipped",), "commit-before-processing", FEED),
+        Bug("silent_filter", "app-killed-after-commit", ("skipped",), "commit-before-processing", FEED),
         Bug("slow_batch", "baseline", ("no-progress",), "poll-interval-exceeded", FEED),
         Bug(
             "no_transactions", "app-killed-after-produce", ("duplicated", "processed-twice"), "no-transactions", FEED + EXACTLY_ONCE

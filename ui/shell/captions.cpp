@@ -74,6 +74,12 @@ void Captions::refresh() {
   }
   if (const std::optional<CaptionText> demo = demos_.caption()) return strip_.present(*demo, false, buttons);
 
+  if (const std::optional<api::OpeningCaption>& opening = snapshot->opening) {
+    buttons.insert(Button::proceed);
+    const QString headline = tr("Ahead in this run: %1").arg(QString::fromStdString(opening->headline));
+    return strip_.present({{headline}, {QString::fromStdString(opening->explanation)}, CaptionText::Mood::alarm}, false, buttons);
+  }
+
   const api::Caption* moment = snapshot->caption.get();
   if (moment && moment->waits) buttons.insert(Button::proceed);
   // After a single step the core describes that step, unless leaders moved: the narration says more about those.

@@ -167,6 +167,8 @@ class Opening {
     saved_.preset = printable(head.value("preset", ""));
     saved_.has_details = head.value("details", true);
     if (head.contains("open_at")) out_.open_at = Time{whole(head.at("open_at"))};
+    if (head.contains("caption"))
+      out_.caption = {printable(head.at("caption").value("headline", "")), printable(head.at("caption").value("explanation", ""))};
     if (head.contains("compression")) source_.decompress_rest();
     const Result<cmd::CreateCluster> command = cluster_of(head);
     if (!command) return command.error();

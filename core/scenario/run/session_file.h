@@ -21,6 +21,7 @@ struct OpenedSession {
   std::optional<history::Timeline> timeline;  // Empty if the inputs cannot be replayed. `warning` then has the saved run.
   std::shared_ptr<const api::SessionWarning> warning;  // Null if the replay is the saved run.
   std::optional<Time> open_at;  // The moment to show first, if it is not the end.
+  std::optional<api::OpeningCaption> caption;
 };
 /// By default, a session replays under the rules of the release that saved it.
 struct SessionRules {

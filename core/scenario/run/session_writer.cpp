@@ -37,6 +37,8 @@ class SessionWriter {
                    {"cluster", format_with_preset(contents_.made_by)},
                    {"current", current.v}};
     if (contents_.open_at) header["open_at"] = contents_.open_at->us;
+    if (contents_.caption)
+      header["caption"] = {{"headline", contents_.caption->headline}, {"explanation", contents_.caption->explanation}};
     if (Status written = file_.write(session_line(header)); !written) return written;
     // The outcomes come first and in frames of their own, so that a truncated file still has them.
     if (Status written = write_outcomes(); !written) return written;

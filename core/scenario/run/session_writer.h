@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "core/api/snapshot.h"
 #include "core/base/result.h"
 #include "core/history/timeline.h"
 
@@ -27,6 +28,8 @@ struct SessionContents {
   std::optional<Cluster> tip;
   /// The moment that the window shows first. The default is the end.
   std::optional<Time> open_at;
+  /// The caption of that moment.
+  std::optional<api::OpeningCaption> caption;
 };
 
 /// If this fails or is cancelled, the file at `path` stays as it was. An error begins with the path.

@@ -1,0 +1,98 @@
+"""`highwater verify` passes only what it has checked, and blames the application only for what it did."""
+
+import json
+import unittest
+
+import command_test
+from command_test import CONSUME_KEYS, PRODUCE
+
+EARLIEST = CONSUME_KEYS.replace(" -u ", " -u -X auto.offset.reset=earliest ")
+SILENT = EARLIEST.replace("processed %k", "%k")
+IDEMPOTENT = f"{PRODUCE} -X enable.idempotence=true"
+WRITE_BILLS = IDEMPOTENT.replace("orders", "bills")
+
+
+def findings(run):
+    return [(each["check"], each["cause"], each["count"]) for each in run["findings"]]
+
+
+class Verdict(command_test.VerifyTest):
+    def unjudged(self, options, script):
+        """Returns the reason of the last run, which must not be judged."""
+        done = self.run_program("verify", "--json", *options.split(), "--", "sh", "-c", script, status=2)
+        run = json.JSONDecoder().raw_decode(done)[0]["runs"][-1]
+        self.assertEqual(run["result"], "not_judged", run)
+        return run["reason"]
+
+    def test_a_consumer_that_reports_nothing_is_not_passed(self):
+        reason = self.unjudged("--only baseline --feed orders --feed-first", f"{SILENT} -e")
+        self.assertIn("Print `processed ID`", reason)
+
+    def test_a_consumer_that_leaves_half_of_the_feed_is_not_passed(self):
+        reason = self.unjudged("--only baseline --feed orders --feed-first", f"{EARLIEST} -c 100 -X enable.auto.commit=false")
+        self.assertIn("100 of 200 fed records neither processed nor committed", reason)
+
+    def test_a_consumer_that_stops_at_the_end_of_the_topic_gets_the_feed_first(self):
+        runs = self.runs("--only leader-killed --feed orders --feed-first", f"{EARLIEST} -e", status=0)
+        self.assertEqual({(run["result"], run["counts"]["processed"]) for run in runs.values()}, {("passed", 200)})
+
+    def test_a_commit_never_wins_the_race_with_the_kill(self):
+        options = "--only app-killed-before-commit --feed orders --expect exactly-once"
+        run = self.runs(options, f"exec {EARLIEST}", status=1)["app-killed-before-commit"]
+        self.assertEqual([each[:2] for each in findings(run)], [("processed-twice", "uncommitted-offsets")])
+
+    def test_a_late_burst_is_hit_whatever_its_client_id(self):
+        for client in ("job-$$", ""):
+            with self.subTest(client):
+                script = f"(sleep 2; seq 5) | {PRODUCE} -X acks=1 -X client.id={client} && echo confirmed 1"
+                runs = self.runs("--only leader-killed-lagging,lost-response", script, status=1)
+                self.assertIn(("lost", "weak-acks", 5), findings(runs["leader-killed-lagging"]))
+                self.assertEqual(findings(runs["lost-response"])[0][0], "duplicated")
+
+    def test_a_restarted_job_may_finish_before_it_is_judged(self):
+        script = f"(sleep 2; seq 5) | {IDEMPOTENT}"
+        run = self.runs("--only app-killed-after-produce --expect exactly-once", script, status=1)["app-killed-after-produce"]
+        self.assertEqual(findings(run), [("duplicated", "resent-after-restart", 5)])
+
+    def test_a_count_that_grows_beyond_the_baselines_fails_exactly_once(self):
+        # The counts from 1 to 20 look like the ids of the feed. After the restart, the counter goes on from its file.
+        count = f'while read -r _; do echo >> "n$HIGHWATER_VERIFY_RUN"; wc -l < "n$HIGHWATER_VERIFY_RUN" | {WRITE_BILLS}; done'
+        slow_commits = SILENT.replace("interval.ms=100", "interval.ms=2000")
+        options = "--only app-killed-before-commit --feed orders --records 20 --expect exactly-once"
+        run = self.runs(options, f"{slow_commits} | {count}", status=1)["app-killed-before-commit"]
+        self.assertRegex(run["findings"][0]["evidence"], r"too many: \d+ against 20 in the baseline")
+
+    def test_two_baselines_that_differ_are_no_reference(self):
+        script = f"{SILENT} -e | sed s/.*/x$$/ | {WRITE_BILLS}"
+        reason = self.unjudged("--only baseline --feed orders --feed-first --records 5", script)
+        self.assertIn("two baselines wrote different keys or values", reason)
+
+    def test_a_rejected_record_is_unknown_without_a_report(self):
+        (self.folder / "rejected.hw").write_text("@await produce\ninject Produce error=POLICY_VIOLATION count=1\n@await failure\n")
+        service = f"while :; do date +%N | {PRODUCE}; sleep 0.1; done"
+        self.assertIn("1 record rejected and never sent again", self.unjudged("--fault rejected.hw --only rejected", service))
+
+    def test_the_final_signal_is_not_the_applications_fault(self):
+        # Each record is confirmed a moment before it is sent, so the signal always finds one on its way.
+        service = f"n=0; while :; do n=$((n + 1)); echo confirmed $n; sleep 0.5; echo $n | {PRODUCE}; done"
+        self.assertEqual(self.runs("--only baseline", service, status=0)["baseline"]["findings"], [])
+
+    def test_a_restart_that_has_not_connected_is_not_a_stall(self):
+        script = f'[ -e "ran$HIGHWATER_VERIFY_RUN" ] && sleep 600; touch "ran$HIGHWATER_VERIFY_RUN"; exec {EARLIEST}'
+        reason = self.unjudged("--only app-killed-before-commit --feed orders --timeout 5 --jobs 1", script)
+        self.assertIn("the restarted command did not connect within 5 s", reason)
+
+    def test_a_stall_names_the_last_request_and_its_response(self):
+        (self.folder / "rejected.hw").write_text("@await produce\ninject Produce error=POLICY_VIOLATION count=1\n@await failure\n")
+        service = f"while date +%N | {PRODUCE}; do sleep 0.1; done; sleep 600"
+        run = self.runs("--fault rejected.hw --only rejected --timeout 5", service, status=1)["rejected"]
+        self.assertRegex(run["findings"][0]["explanation"], r"was Produce to broker \d, .* earlier, which returned POLICY_VIOLATION")
+
+    def test_an_open_transaction_that_blocks_readers_is_mentioned(self):
+        script = f"seq 3 | {PRODUCE} -X transactional.id=job-$$"
+        run = self.runs("--only app-killed-after-produce", script, status=0)["app-killed-after-produce"]
+        self.assertIn("An open transaction blocks read_committed consumers of orders-0 at offset 0", " ".join(run["notes"]))
+
+
+if __name__ == "__main__":
+    unittest.main()
