@@ -191,6 +191,12 @@ def run_verify(suite):
     repeat.run_suite(suite)
 
 
+def run_verify_fixes(suite):
+    sys.path.insert(0, str(HERE.parent / "verify"))
+    import library_fixes  # pylint: disable=import-outside-toplevel
+    library_fixes.run_suite(suite)
+
+
 PLAN = "produce, consume, groups, admin, transactions, brokers stopped and killed"
 SUITES = {
     "java": ("Kafka's own tools", "4.1.2", "kafka-topics, -configs, -consumer-groups, -reassign-partitions and 14 more", run_java),
@@ -218,10 +224,11 @@ SUITES = {
     "helpers": ("our test helpers", "", "pytest, go, junit, wheel: their own tests; each example green, and red when careless",
                 lambda suite: helpers.run(suite, BUILD / "helpers")),
     "verify": ("highwater verify", "", "planted bugs and their fixed twins in librdkafka, Java and KafkaJS, 10 times each", run_verify),
+    "verify-fixes": ("highwater verify's fixes", "", "each recommended fix, applied in nine client libraries", run_verify_fixes),
 }
 
 # Suites that take long: run when they are named, or with `all`.
-LONG = ("kafka-go", "librdkafka", "both", "combined", "quorum", "verify")
+LONG = ("kafka-go", "librdkafka", "both", "combined", "quorum", "verify", "verify-fixes")
 
 
 def main():
