@@ -50,7 +50,8 @@ Finding missing_output_finding(const RunEvidence& evidence, std::int64_t count, 
 void compare_baselines(RecordShape& first, const RecordShape& second, RunResult& result) {
   first.repeats = second.wants_reference ? likeness_of(first.output, second.output) : Likeness::none;
   if (first.repeats >= Likeness::ids) {
-    result.notes.emplace_back("A second baseline had the same output, so each fault's output is compared with it.");
+    if (first.needs_reference)
+      result.notes.emplace_back("A second baseline had the same output, so each fault's output is compared with it.");
     return;
   }
   const std::string differ =

@@ -69,7 +69,9 @@ std::optional<MemberDeparture> poll_overrun(const RunEvidence& evidence) {
     for (const MemberDeparture& departure : group->departures) {
       // A batch that waited for the fault's outage is not the application's mistake.
       const bool was_delayed = outage && departure.at > outage->first && departure.at - departure.poll_interval < outage->second;
-      if (departure.exceeded_poll_interval() && !was_delayed) return departure;
+      // Some libraries send heartbeats only between batches. The member is then removed, although its process lives.
+      const bool was_evicted_alive = departure.rejoined && !departure.eviction.empty();
+      if ((departure.exceeded_poll_interval() || was_evicted_alive) && !was_delayed) return departure;
     }
   }
   return std::nullopt;
@@ -77,6 +79,11 @@ std::optional<MemberDeparture> poll_overrun(const RunEvidence& evidence) {
 
 void explain_overrun(const MemberDeparture& departure, Finding& finding) {
   finding.cause = Cause::poll_interval_exceeded;
+  if (!departure.exceeded_poll_interval()) {
+    finding.explanation = fmt::format("The consumer was running but did not respond in time, as happens during a long batch ({}).",
+                                      real_groups::departure_text(departure));
+    return;
+  }
   finding.explanation =
       fmt::format("A batch took longer than max.poll.interval.ms ({} ms), so its offsets could not be committed ({}).",
                   departure.poll_interval.ms(), real_groups::departure_text(departure));
@@ -124,6 +131,8 @@ void check_skipped(const RunEvidence& evidence, const std::optional<std::vector<
   if (is_explained_by_interruption(evidence)) {
     finding.cause = Cause::commit_before_processing;
     finding.explanation = "The consumer committed their offsets first, and was interrupted before it had processed them.";
+  } else if (evidence.shape != nullptr && !evidence.shape->has_unexplained_reports) {
+    finding.explanation = "The cause is unknown. The consumer was not interrupted, so see its output for an error that it ignored.";
   }
   result.findings.push_back(consumer_finding(world, finding));
 }

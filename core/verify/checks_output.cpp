@@ -119,6 +119,8 @@ class OutputCheck {
     // For the baseline, the second one decides.
     shape_.needs_reference = shape_.wants_reference && !knows_handled;
     if (has_reference() || (evidence_.shape == nullptr && shape_.needs_reference)) return;
+    // A consumer that has fetched nothing had nothing to report.
+    if (traffic_.fetched == 0 && !result_.findings.empty()) return;
     const bool writes = traffic_.records.sent > 0;
     const auto lacks = [this](std::string limit, std::string reason) {
       result_.not_checked.insert(std::move(limit));

@@ -32,8 +32,8 @@ void FaultRun::hold(engine::Engine& engine, engine::RequestFilter filter) {
   engine.hold_requests(filter_);
 }
 
-void FaultRun::hold_first(engine::Engine& engine, protocol::ApiKey api) {
-  hold(engine, partition_requests(subject_, api));
+void FaultRun::hold_first(engine::Engine& engine, engine::RequestFilter filter) {
+  hold(engine, std::move(filter));
   holds_first_ = true;
 }
 

@@ -20,8 +20,8 @@ class FaultRun {
   FaultRun(FaultScript script, Subject subject, Duration timeout)
       : script_(std::move(script)), subject_(std::move(subject)), timeout_(timeout) {}
 
-  /// Holds the application's first Produce or Fetch for the first step, because there may be no second one.
-  void hold_first(engine::Engine& engine, protocol::ApiKey api);
+  /// Holds a request for the first step, from before the application starts.
+  void hold_first(engine::Engine& engine, engine::RequestFilter filter);
   /// Does all that is due. No more traffic can come once `application_ended` is true.
   State step(engine::Engine& engine, bool application_ended);
   /// For State::wants_burst: the burst has begun, and the next held commit must pass these offsets.

@@ -19,8 +19,11 @@ struct ClientLibrary {
   std::string_view send_result = "the result of every send";
   std::string_view manual_commit = "enable.auto.commit=false";
   std::string_view poll_interval = "Lower max.poll.records, or raise max.poll.interval.ms.";
+  /// Empty if it has no transactions.
   std::string_view transactional_id = "transactional.id";
   std::string_view earliest = "auto.offset.reset=earliest";
+  /// Its transactions do not turn idempotence on by themselves.
+  bool needs_idempotence = false;
 };
 
 constexpr auto kClientLibraries = std::to_array<ClientLibrary>({
@@ -30,26 +33,28 @@ constexpr auto kClientLibraries = std::to_array<ClientLibrary>({
     {.signs = {"apache-kafka-java", "apache-kafka-java"}, .send_result = "the Future or the Callback of every send()"},
     {.signs = {"sarama", "watermill"},
      .acks = "Set Producer.RequiredAcks = sarama.WaitForAll.",
-     .idempotence = "Set Producer.Idempotent = true and Net.MaxOpenRequests = 1.",
+     .idempotence = "Set Producer.Idempotent = true, Producer.RequiredAcks = sarama.WaitForAll and Net.MaxOpenRequests = 1.",
      .send_result = "the error of every SendMessage or Publish, or the Errors() channel",
      .manual_commit = "MarkMessage only after processing",
      .poll_interval = "Process less per claim loop, or raise Consumer.Group.Rebalance.Timeout.",
      .transactional_id = "Producer.Transaction.ID",
-     .earliest = "Consumer.Offsets.Initial = sarama.OffsetOldest"},
+     .earliest = "Consumer.Offsets.Initial = sarama.OffsetOldest",
+     .needs_idempotence = true},
     {.signs = {"kgo", "franz-go"},
      .acks = "Use kgo.RequiredAcks(kgo.AllISRAcks()).",
-     .idempotence = "Remove kgo.DisableIdempotentWrite().",
+     .idempotence = "Remove kgo.DisableIdempotentWrite(), and use kgo.RequiredAcks(kgo.AllISRAcks()).",
      .send_result = "the error in the promise of every Produce",
      .manual_commit = "kgo.DisableAutoCommit()",
      .poll_interval = "Poll fewer records with PollRecords, or raise kgo.RebalanceTimeout.",
      .transactional_id = "kgo.TransactionalID",
-     .earliest = "kgo.ConsumeResetOffset(kgo.NewOffset().AtStart())"},
+     .earliest = "kgo.ConsumeStartOffset(kgo.NewOffset().AtStart()), or ConsumeResetOffset in older versions"},
     {.signs = {"segmentio", "kafka-go"},
      .acks = "Set RequiredAcks: kafka.RequireAll.",
      .idempotence = "kafka-go's Writer is not idempotent, so consumers must tolerate this.",
      .send_result = "the error of every WriteMessages",
      .manual_commit = "FetchMessage and CommitMessages instead of ReadMessage",
      .poll_interval = "Process less at a time, or raise RebalanceTimeout.",
+     .transactional_id = "",
      .earliest = "StartOffset: kafka.FirstOffset"},
     {.signs = {"aiokafka", "faststream"},
      .acks = "Set acks=\"all\".",
@@ -71,7 +76,7 @@ constexpr auto kClientLibraries = std::to_array<ClientLibrary>({
      .acks = "Pass acks: -1 to send().",
      .idempotence = "Create the producer with idempotent: true.",
      .send_result = "the promise of every send()",
-     .manual_commit = "autoCommit: false",
+     .manual_commit = "autoCommit: false, and commitOffsets() after processing",
      .poll_interval = "Call heartbeat() while processing, or raise sessionTimeout and rebalanceTimeout.",
      .transactional_id = "transactionalId",
      .earliest = "fromBeginning: true"},
@@ -111,8 +116,10 @@ std::string fix_in(const ClientLibrary& library, Cause cause) {
     case Cause::poll_interval_exceeded:
       return std::string(library.poll_interval);
     case Cause::no_transactions:
-      return fmt::format("Set a stable {}, and commit the offsets in the transaction that writes the output.",
-                         library.transactional_id);
+      if (library.transactional_id.empty()) return "The library has no transactions, so consumers must drop repeated ids.";
+      return fmt::format("Set a stable {}, and commit the offsets in the transaction that writes the output.{}{}",
+                         library.transactional_id, library.needs_idempotence ? " " : "",
+                         library.needs_idempotence ? library.idempotence : "");
     case Cause::replication_factor:
       return "Create the topic with a replication factor of 3, or with -1 for the brokers' default.";
     case Cause::crashed:
@@ -127,11 +134,15 @@ std::optional<std::string> streams_fix(Cause cause) {
     case Cause::no_transactions:
     case Cause::uncommitted_offsets:
     case Cause::resent_after_restart:
+    case Cause::application_retries:
       return "Set processing.guarantee=exactly_once_v2.";
     case Cause::ignored_errors:
-      return "Do not let the ProductionExceptionHandler continue after a failed write.";
+      return "Leave retries and delivery.timeout.ms at their defaults, and do not let the ProductionExceptionHandler continue "
+             "after a failed write.";
     case Cause::commit_before_processing:
       return "Finish the work on a record before its processor returns.";
+    case Cause::poll_interval_exceeded:
+      return "Raise max.poll.interval.ms, or spend less time on one record.";
     case Cause::replication_factor:
       return "Set replication.factor=3, and create the output topics with 3 replicas.";
     default:
@@ -149,6 +160,11 @@ bool names_a_setting(Cause cause) {
 
 std::string fix_for(Cause cause, const std::string& software, const std::string& client_id) {
   if (const std::optional<std::string> fix = streams_fix(cause); fix && has_substring(client_id, "-StreamThread-")) return *fix;
+  // A client without an id is named after its address.
+  if (software.empty() && !client_id.empty() && client_id.find_first_not_of("0123456789.:[]") == std::string::npos &&
+      cause != Cause::unknown)
+    return fix_in(library_of("kafka-go", "").value_or(ClientLibrary{}), cause) +
+           " This assumes kafka-go, whose Writer sends no client id.";
   const std::optional<ClientLibrary> library = library_of(software, client_id);
   const std::string fix = fix_in(library.value_or(ClientLibrary{}), cause);
   return library || !names_a_setting(cause) ? fix : fix + " The client library was not recognized, so the name is Kafka's.";

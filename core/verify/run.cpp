@@ -21,12 +21,23 @@ constexpr Duration kStopGrace = secs(5);
 /// The session opens this long before the fault.
 constexpr Duration kLeadIn = millis(50);
 
+/// Selects the request that must not pass before the fault is ready, because there may be no second one like it. It may be empty.
+engine::RequestFilter first_request_of(const RunPlan& plan, const FaultScript& script, const Baseline* baseline) {
+  if (baseline == nullptr) return {};
+  if (const FaultStep& first = script.steps.front(); first.hold && first.trigger == Trigger::commit)
+    return advancing_commits({}, {});
+  if (plan.feed_first) return partition_requests({}, protocol::ApiKey::fetch);
+  return plan.feed.empty() && !baseline->writes_steadily ? partition_requests({}, protocol::ApiKey::produce)
+                                                         : engine::RequestFilter();
+}
+
 class Run {
  public:
   Run(const RunPlan& plan, const FaultScript& script, const Baseline* baseline, TestBed& bed, RunOutcome& outcome)
       : plan_(plan),
         baseline_(baseline),
         is_second_baseline_(script.name == kSecondBaseline),
+        first_request_(first_request_of(plan, script, baseline)),
         bed_(bed),
         status_(bed.status()),
         outcome_(outcome),
@@ -35,10 +46,7 @@ class Run {
   void run() {
     bed_.prepare(plan_);
     if (!bed_.problem().empty()) return give_up(bed_.problem());
-    if (holds_first_request()) {
-      const protocol::ApiKey api = has_feed() ? protocol::ApiKey::fetch : protocol::ApiKey::produce;
-      bed_.on_core([&](engine::Engine& engine) { fault_.hold_first(engine, api); });
-    }
+    if (first_request_) bed_.on_core([this](engine::Engine& engine) { fault_.hold_first(engine, first_request_); });
     if (const Status started = bed_.application().start(); !started) return give_up(started.error().text);
     if (!await_traffic()) return;
     if (baseline_ == nullptr) {
@@ -56,8 +64,6 @@ class Run {
   bool has_feed() const { return !plan_.feed_topic.empty(); }
   bool has_ended() const { return !bed_.application().is_running(); }
   bool has_crashed() const { return bed_.application().exit_status().value_or(0) != 0; }
-  /// Its traffic may be over before a fault has waited for it.
-  bool holds_first_request() const { return baseline_ != nullptr && (has_feed() ? plan_.feed_first : !baseline_->writes_steadily); }
   bool has_left_records() const { return has_feed() && has_ended() && status_.uncommitted > 0 && !has_read_all(); }
   bool has_read_all() const {
     const ApplicationReports& reports = bed_.application().reports();
@@ -154,7 +160,7 @@ class Run {
   }
 
   void inject() {
-    if (!holds_first_request()) bed_.wait_until([this] { return has_ended(); }, kWarmUpTime);
+    if (!first_request_) bed_.wait_until([this] { return has_ended(); }, kWarmUpTime);
     bed_.wait_until([&] {
       FaultRun::State state = FaultRun::State::over;
       // The requests of an ended process may still be on their way.
@@ -275,6 +281,7 @@ class Run {
   const RunPlan& plan_;
   const Baseline* baseline_;
   bool is_second_baseline_;
+  engine::RequestFilter first_request_;
   TestBed& bed_;
   const BedStatus& status_;
   RunOutcome& outcome_;

@@ -19,7 +19,7 @@ from harness import CLIENTS, install
 PROGRAMS = Path(__file__).resolve().parent / "libraries"
 BUGS = {
     **harness.BUGS,
-    "starts_at_latest": harness.Bug("starts_at_latest", "baseline", ("skipped",), "offset-reset", (*harness.FEED, "--feed-first")),
+    "starts_at_latest": harness.Bug("starts_at_latest", "app-killed-before-commit", ("skipped",), "offset-reset", harness.FEED),
 }
 
 

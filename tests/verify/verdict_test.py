@@ -41,6 +41,11 @@ class Verdict(command_test.VerifyTest):
         run = self.runs(options, f"exec {EARLIEST}", status=1)["app-killed-before-commit"]
         self.assertEqual([each[:2] for each in findings(run)], [("processed-twice", "uncommitted-offsets")])
 
+    def test_the_first_commit_is_held_however_soon_it_comes(self):
+        script = "exec " + CONSUME_KEYS.replace("interval.ms=100", "interval.ms=10")
+        run = self.runs("--only app-killed-before-commit --feed orders", script, status=1)["app-killed-before-commit"]
+        self.assertEqual([each[:2] for each in findings(run)], [("skipped", "offset-reset")])
+
     def test_a_late_burst_is_hit_whatever_its_client_id(self):
         for client in ("job-$$", ""):
             with self.subTest(client):
