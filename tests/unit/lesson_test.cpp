@@ -38,6 +38,15 @@ std::string faults(const std::string& text) {
   return scenario.ok() ? "" : scenario.error().text.english();
 }
 
+TEST(Lesson, DirectivesHaveCommentsAndAnyLetterCase) {
+  const Lesson lesson = read("@LESSON # title\n  en: One # two\n@Step\t# first\n  en: First\n@show Broker 1 # the leader\n@speed 2 # fast\n"
+                             "cluster brokers=2\n@pause ISR_shrunk # why\n  en: Look\n");
+  EXPECT_EQ(lesson.title.of("zh_TW"), "One # two");
+  EXPECT_EQ(lesson.steps.at(0).show.at(0).name, "1");
+  EXPECT_EQ(lesson.steps.at(0).speed, 2);
+  EXPECT_EQ(lesson.steps.at(0).pauses.at(0).event, EventKind::isr_shrunk);
+}
+
 TEST(Lesson, StepsHoldTheirCommandsAndQuestions) {
   const Lesson lesson = read(kHead + words("@chapter", "Chapter") + words("@take", "Remember") + kFirst + "@show broker 1, t-0, producer p, consumer c\n@speed 0.25\n" +
                              "topic create t assignment=1:0\ndescribe t\n----\nTopic: t\n\n" + kAsk + words("@reveal", "Two it is") +

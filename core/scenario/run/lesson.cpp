@@ -106,7 +106,7 @@ std::size_t LessonReader::directive(std::size_t line) {
   for (std::size_t i = end; i < lines.size() && (is_blank(lines[i]) || indentation_of(lines[i]) > indentation_of(lines[line])); ++i)
     if (!is_blank(lines[i])) end = i + 1;
   const std::string cleaned = clean_command(lines[line]);
-  const std::string_view text = cleaned;
+  const std::string_view text = trimmed(without_comment(cleaned));
   const std::size_t split = std::min(text.find_first_of(kBlanks), text.size());
   const std::string word = to_lower(text.substr(0, split));
   const std::string_view rest = trimmed(text.substr(split));
@@ -291,10 +291,10 @@ void LessonReader::read_pause(std::size_t line, std::string_view rest, std::size
   std::vector<std::string> names;
   for (const EventKindRow& row : kEventKinds) {
     names.emplace_back(row.name);
-    if (row.name == rest) pause.event = row.kind;
+    if (row.name == to_lower(rest)) pause.event = row.kind;
   }
   if (!rest.empty() && !pause.event) {
-    const std::string guess = nearest(std::string(rest), names);
+    const std::string guess = nearest(to_lower(rest), names);
     say_(line, fmt::format("'{}' is not a kind of event{}", rest,
                            guess.empty() ? fmt::format(" (expected: {})", fmt::join(names, ", ")) : fmt::format("; did you mean '{}'?", guess)));
   }
