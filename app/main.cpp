@@ -117,6 +117,8 @@ hw::Result<std::optional<hw::Time>> read_moment(const std::string& text) {
   return std::optional(hw::Time{} + span.value());
 }
 
+bool names_session(const std::string& file) { return file.ends_with(".hwsession") || hw::scenario::is_session_file(file); }
+
 hw::Result<Session> session_of(const std::string& file, std::optional<hw::Time> at) {
   if (!file.empty()) {
     hw::Result<hw::scenario::Scenario> scenario = hw::scenario::load_scenario(file);
@@ -145,11 +147,14 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", arguments.out, kind}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
-  const hw::Result<std::unique_ptr<hw::api::Host>> made = host_for_shot(arguments.file, at.value());
+  const bool is_session = names_session(arguments.file);
+  const hw::Result<std::unique_ptr<hw::api::Host>> made = is_session ? host_for_shot({}, std::nullopt) : host_for_shot(arguments.file, at.value());
   if (!made.ok()) return fail(made.error().text);
   hw::api::Host& host = *made.value();
   hw::ui::ShotOptions options;
   options.path = arguments.out;
+  if (is_session) options.session = arguments.file;
+  if (at.value()) options.at_us = at.value()->us;
   std::tie(options.width, options.height) = *size;
   options.theme = theme_of(arguments.theme);
   options.large_text = arguments.large_text;
@@ -176,7 +181,7 @@ int run_report(const ReportArguments& arguments, int& argc, char** argv) {
   if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", report_path(arguments), OutputKind::html}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
-  const bool is_session = arguments.file.ends_with(".hwsession") || hw::scenario::is_session_file(arguments.file);
+  const bool is_session = names_session(arguments.file);
   // A session is opened by the host, in the place of nothing.
   hw::Result<Session> session = is_session ? hw::Result<Session>(Session()) : session_of(arguments.file, at.value());
   if (!session.ok()) return fail(session.error().text);
@@ -229,9 +234,9 @@ CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
 }
 
 void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
-  shot.add_option("FILE", arguments.file, "Scenario file (.hw), saved replay (.hwreplay) or folder of logs. If omitted, the default cluster is used");
+  shot.add_option("FILE", arguments.file, "Scenario file (.hw), session (.hwsession), saved replay (.hwreplay) or folder of logs. If omitted, the default cluster is used");
   shot.add_option("--out", arguments.out, "Output file (.png or .svg)")->required();
-  shot.add_option("--at", arguments.at, "Virtual time of the screenshot, such as 12s (default: the end of the scenario)");
+  shot.add_option("--at", arguments.at, "Virtual time of the screenshot, such as 12s (default: the end of the scenario, or where the session opens)");
   shot.add_option("--size", arguments.size, "WIDTHxHEIGHT")->capture_default_str();
   shot.add_option("--theme", arguments.theme, "light or dark")->check(CLI::IsMember({"light", "dark"}))->capture_default_str();
   shot.add_option("--language", arguments.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));

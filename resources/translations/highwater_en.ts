@@ -1122,6 +1122,13 @@
 <context>
     <name>hw::ui::Report</name>
     <message numerus="yes">
+        <source>%1: %n change(s) of leader or ISR</source>
+        <translation>
+            <numerusform>%1: %n change of leader or ISR</numerusform>
+            <numerusform>%1: %n changes of leader or ISR</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%1: %n record(s) in %2, starting at offset %3</source>
         <translation>
             <numerusform>%1: %n record in %2, starting at offset %3</numerusform>

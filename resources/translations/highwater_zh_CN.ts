@@ -7765,6 +7765,13 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
+    <name>hw::ui::Captions</name>
+    <message>
+        <source>Ahead in this run: %1</source>
+        <translation>本次运行即将发生：%1</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::CausesPanel</name>
     <message numerus="yes">
         <source>%1 acknowledged record(s) lost</source>
@@ -10089,6 +10096,12 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>%1 from %2</source>
         <translation>%1 从 %2 起</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %n change(s) of leader or ISR</source>
+        <translation>
+            <numerusform>%1：Leader 或 ISR 变更 %n 次</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>%1: %n record(s) in %2, starting at offset %3</source>

@@ -67,11 +67,31 @@ Report::Report(std::shared_ptr<const api::Snapshot> snapshot, const EventModel& 
   if (last_ <= first_) last_ = first_ + secs(1);
 }
 
+bool Report::fold(const Event& e) {
+  const bool is_change = e.kind == EventKind::leader_changed || e.kind == EventKind::isr_shrunk || e.kind == EventKind::isr_expanded;
+  const auto topic = is_change ? findTopic(*s_, e.partition.topic) : nullptr;
+  if (!topic || !topic->internal) return false;
+  // The replicas of a restarted broker join their ISRs within moments of each other.
+  for (auto row = listed_.rbegin(); row != listed_.rend() && e.time - (*row)->time <= secs(1); ++row) {
+    if (!folded_.contains((*row)->seq) || (*row)->partition.topic != e.partition.topic) continue;
+    ++folded_[(*row)->seq];
+    return true;
+  }
+  folded_[e.seq] = 1;
+  return false;
+}
+
+QString Report::rowTitle(const Event& e) const {
+  const auto folded = folded_.find(e.seq);
+  if (folded == folded_.end() || folded->second == 1) return text::title(e);
+  return tr("%1: %n change(s) of leader or ISR", nullptr, folded->second).arg(qs(findTopic(*s_, e.partition.topic)->name));
+}
+
 void Report::collect() {
   for (int row = 0; row < events_.rowCount(); ++row) {
     const Event& e = events_.event(row);
     if (e.seq.v > s_->events || e.time > s_->now) continue;
-    if (options_.every_event || e.tone != EventTone::quiet) listed_.push_back(&e);
+    if (options_.every_event || (e.tone != EventTone::quiet && !fold(e))) listed_.push_back(&e);
   }
   if (listed_.size() > kEventsMax) {
     left_out_ = static_cast<std::int64_t>(listed_.size()) - kEventsMax;
@@ -274,7 +294,7 @@ Html Report::eventTable() const {
   for (const Event* e : listed_) {
     const Html because = text::because(*e);
     rows += tag("tr", {{"id", QStringLiteral("e%1").arg(e->seq.v)}},
-                element("td", text::clock(e->time), QStringLiteral("time")) + element("td", html::glyph(e->kind, e->tone) + text::title(*e)) +
+                element("td", text::clock(e->time), QStringLiteral("time")) + element("td", html::glyph(e->kind, e->tone) + rowTitle(*e)) +
                     element("td", e->cause.v > 0 ? eventLink(e->cause, because) : because, kDim));
   }
   const Html heads = headOf(tr("Time")) + headOf(tr("Event")) + headOf(tr("Cause"));

@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 #include <QString>
 #include <functional>
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -79,6 +80,9 @@ class Report {
   double xOf(Time time) const;
   /// Events up to the moment shown, oldest first.
   void collect();
+  /// Returns whether an earlier row stands for this change in an internal topic, which has many partitions.
+  bool fold(const Event& e);
+  QString rowTitle(const Event& e) const;
 
   std::shared_ptr<const api::Snapshot> s_;
   const EventModel& events_;
@@ -87,6 +91,7 @@ class Report {
   std::vector<ReportWhy> details_;
   std::vector<ReportCommand> commands_;
   std::vector<const Event*> listed_;   // those of the table of events
+  std::map<EventSeq, int> folded_;     // The number of events that such a row stands for.
   std::int64_t left_out_ = 0;          // older ones that found no place in it
   Time first_, last_;                  // of the timeline
 };

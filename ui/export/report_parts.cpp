@@ -4,13 +4,13 @@
 #include <QPainter>
 #include <QRegularExpression>
 #include <QResizeEvent>
-#include <QSvgGenerator>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <cmath>
 
 #include "ui/export/html.h"
 #include "ui/export/report.h"
+#include "ui/export/svg_picture.h"
 #include "ui/map/census.h"
 #include "ui/map/map_legend.h"
 #include "ui/map/map_picture.h"
@@ -177,18 +177,7 @@ Html Report::imageOf(const QImage& image, bool dark) const {
 }
 
 Html Report::pictureSvg(ClusterCanvas& canvas, bool dark) const {
-  QByteArray bytes;
-  QBuffer buffer(&bytes);
-  buffer.open(QIODevice::WriteOnly);
-  QSvgGenerator generator;
-  generator.setOutputDevice(&buffer);
-  generator.setSize(canvas.size());
-  generator.setViewBox(QRect(QPoint(), canvas.size()));
-  generator.setResolution(96);
-  QPainter painter(&generator);
-  canvas.paintScene(painter, QRectF(QPointF(), QSizeF(canvas.size())));
-  painter.end();
-  QString svg = QString::fromUtf8(bytes);
+  QString svg = svgPicture(canvas.size(), {}, [&](QPainter& painter) { canvas.paintScene(painter, QRectF(QPointF(), QSizeF(canvas.size()))); });
   // Inside of HTML a drawing needs no names of its languages, and its own names must not meet those of the other drawing.
   svg.remove(0, svg.indexOf(QLatin1Char('>'), svg.indexOf(QLatin1String("<svg"))) + 1);
   svg.truncate(svg.lastIndexOf(QLatin1String("</svg>")));

@@ -1,35 +1,16 @@
 #include "ui/export/run_report.h"
 
 #include <QApplication>
-#include <QElapsedTimer>
-#include <algorithm>
 
 #include "ui/export/report.h"
 #include "ui/export/saved_run_page.h"
+#include "ui/export/without_window.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/shared/write_output.h"
 
 namespace hw::ui {
-
-namespace {
-constexpr int kReportPatienceMs = 120000;
-
-/// Lets the core answer until it holds.
-template <class Holds>
-bool waitFor(HostBridge& bridge, Holds holds) {
-  QElapsedTimer waited;
-  waited.start();
-  while (!holds()) {
-    if (waited.elapsed() > kReportPatienceMs) return false;
-    QApplication::processEvents(QEventLoop::AllEvents, 20);
-    bridge.poll();
-  }
-  return true;
-}
-
-}  // namespace
 
 int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& options, std::string* error) {
   if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
@@ -48,14 +29,10 @@ int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& o
   };
   std::shared_ptr<const api::SessionWarning> warning;
   if (!options.session.empty()) {
-    bool answered = false;
-    std::string wrong;
-    bridge.openSession(QString::fromStdString(options.session), options.rerun, nullptr, [&](const api::CommandResult& r) {
-      answered = true;
-      if (!r.ok) wrong = r.error;
-      warning = r.session_warning;
-    });
-    if (!waitFor(bridge, [&] { return answered; })) return fail("the session could not be opened in time");
+    const std::optional<api::CommandResult> opened = openSessionAndWait(bridge, QString::fromStdString(options.session), options.rerun);
+    if (!opened) return fail("the session could not be opened in time");
+    const std::string wrong = opened->ok ? "" : opened->error.english();
+    warning = opened->session_warning;
     if (warning && options.warn) options.warn(*warning);
     if (!wrong.empty() && warning) {
       const QString path = QString::fromStdString(options.path);
@@ -69,25 +46,17 @@ int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& o
     host.go_live();
     bool at_end = false;
     bridge.ask(cmd::Topics{}, nullptr, [&](const api::CommandResult&) { at_end = true; });
-    if (!waitFor(bridge, [&] { return at_end && bridge.current()->time.live; })) return fail("the cluster could not be shown in time");
+    if (!waitForCore(bridge, [&] { return at_end && bridge.current()->time.live; })) return fail("the cluster could not be shown in time");
   }
   // An answer may come before the picture.
   const auto shown = [&] { return !bridge.current()->brokers.empty() && bridge.current()->time.recorded; };
-  if (!waitFor(bridge, shown)) return fail("the cluster could not be shown in time");
-  if (options.at_us >= 0) {
-    const Time at{options.at_us};
-    const auto there = [&] {
-      const auto s = bridge.current();
-      return s->now == std::clamp(at, s->time.begin, std::max(s->time.begin, s->time.end)) && !s->time.seeking;
-    };
-    host.seek(at);
-    if (!waitFor(bridge, there)) return fail("the moment could not be shown in time");
-  }
+  if (!waitForCore(bridge, shown)) return fail("the cluster could not be shown in time");
+  if (options.at_us >= 0 && !seekAndWait(bridge, Time{options.at_us})) return fail("the moment could not be shown in time");
   const auto complete = [&] {
     const auto s = bridge.current();
     return s->events == 0 || (events.rowCount() > 0 && events.event(events.rowCount() - 1).seq.v >= s->events);
   };
-  if (!waitFor(bridge, complete)) return fail("the cluster could not be shown in time");
+  if (!waitForCore(bridge, complete)) return fail("the cluster could not be shown in time");
   bool written = false, ok = false;
   ReportOptions how;
   how.title = QString::fromStdString(options.title);
@@ -98,7 +67,7 @@ int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& o
     ok = well;
     *error = sentence.toStdString();
   });
-  if (!waitFor(bridge, [&] { return written; })) return fail("the report could not be written in time");
+  if (!waitForCore(bridge, [&] { return written; })) return fail("the report could not be written in time");
   return ok ? 0 : 1;
 }
 

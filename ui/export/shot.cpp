@@ -5,10 +5,9 @@
 #include <QImage>
 #include <QImageWriter>
 #include <QPainter>
-#include <QSvgGenerator>
 
 #include "ui/canvas/widget/cluster_canvas.h"
-#include "ui/shared/html.h"
+#include "ui/export/svg_picture.h"
 #include "ui/shared/write_output.h"
 
 namespace hw::ui {
@@ -34,18 +33,7 @@ class Unpainted : public QObject {
   bool eventFilter(QObject*, QEvent* event) override { return event->type() == QEvent::Paint; }
 };
 
-QByteArray svg(QWidget& window, QSize size) {
-  QByteArray bytes;
-  QBuffer buffer(&bytes);
-  buffer.open(QIODevice::WriteOnly);
-  QSvgGenerator generator;
-  generator.setOutputDevice(&buffer);
-  generator.setSize(size);
-  generator.setViewBox(QRect(QPoint(), size));
-  generator.setTitle(window.windowTitle());
-  // 96 dots an inch, so that a pixel of the window is a unit of the drawing.
-  generator.setResolution(96);
-  QPainter painter(&generator);
+void paintAsShapes(QWidget& window, QPainter& painter) {
   // A canvas paints from a cached image; here it must be drawn as lines and texts.
   const auto canvases = window.findChildren<ClusterCanvas*>();
   Unpainted unpainted;
@@ -58,9 +46,10 @@ QByteArray svg(QWidget& window, QSize size) {
     painter.setClipRect(where);
     canvas->paintScene(painter, where);
   }
-  painter.end();
-  // A client's id may hold control characters, which XML forbids.
-  return Html::made(QString::fromUtf8(bytes)).toString().toUtf8();
+}
+
+QByteArray svg(QWidget& window, QSize size) {
+  return svgPicture(size, window.windowTitle(), [&](QPainter& painter) { paintAsShapes(window, painter); }).toUtf8();
 }
 
 }  // namespace

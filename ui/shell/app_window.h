@@ -28,6 +28,9 @@ struct WindowOptions {
 int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& options);
 
 struct ShotOptions {
+  /// A session file to open first, and the virtual microseconds to show of it. With -1, it opens where the window would.
+  std::string session;
+  std::int64_t at_us = -1;
   std::string path;           // .png or .svg
   int width = 1440, height = 900;
   WindowTheme theme = WindowTheme::light;

@@ -394,6 +394,17 @@ class TestExport : public QObject {
     QVERIFY2(!QRegularExpression(QStringLiteral("\\{\\d\\}")).match(told).hasMatch(), "all places are filled");
   }
 
+  void aReportFoldsTheChangesOfAnInternalTopic() {
+    open(scenario::Session::article());
+    for (const char* line : {"advance 5s", "kill broker 2", "advance 12s"}) run(line);
+    QVERIFY(becomes([this](const Snapshot& s) { return s.now >= Time{} + secs(17) && events_->rowCount() == s.events; }));
+    const QString html = report();
+    QCOMPARE(html.count(QRegularExpression(QStringLiteral("__consumer_offsets: \\d+ changes of leader or ISR"))), 1);
+    QVERIFY(!html.contains(QStringLiteral("__consumer_offsets-")));
+    QVERIFY(html.contains(QRegularExpression(QStringLiteral("test_repli-\\d: leader"))));
+    QVERIFY(report({.every_event = true}).contains(QStringLiteral("__consumer_offsets-")));
+  }
+
   void aReportIsWholeInItself() {
     openLoss();
     const QString html = report();

@@ -1,0 +1,129 @@
+// The pictures of `highwater shot`, from the real program.
+#include <sys/wait.h>
+
+#include <QPainter>
+#include <QSvgRenderer>
+#include <QTemporaryDir>
+#include <QtTest/QtTest>
+
+#include "tests/ui/window_program.h"
+#include "tests/where.h"
+#include "ui/export/svg_picture.h"
+
+namespace test_shots {
+
+/// Letters are placed a little differently by the two renderers, so squares of this size are compared by their mean colour.
+constexpr int kSquare = 16;
+constexpr int kMeanDifferenceMax = 40;
+
+QImage rendered(const QByteArray& svg, QSize size) {
+  QImage image(size, QImage::Format_RGB32);
+  image.fill(Qt::magenta);
+  QPainter painter(&image);
+  QSvgRenderer(svg).render(&painter);
+  return image;
+}
+
+/// Describes the square that differs most, if it differs too much.
+QString visibleDifference(const QImage& a, const QImage& b) {
+  const auto means = [](const QImage& image) {
+    return image.scaled(image.size() / kSquare, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
+  };
+  const QImage left = means(a);
+  const QImage right = means(b);
+  int most = kMeanDifferenceMax;
+  QString worst;
+  for (int i = 0; i < left.width() * left.height(); ++i) {
+    const QPoint at(i % left.width(), i / left.width());
+    const QColor one = left.pixelColor(at);
+    const QColor other = right.pixelColor(at);
+    const int difference =
+        std::max({std::abs(one.red() - other.red()), std::abs(one.green() - other.green()), std::abs(one.blue() - other.blue())});
+    if (difference <= most) continue;
+    most = difference;
+    worst = QStringLiteral("%1 against %2 at %3,%4").arg(one.name(), other.name()).arg(at.x() * kSquare).arg(at.y() * kSquare);
+  }
+  return worst;
+}
+
+class TestShots : public QObject {
+  Q_OBJECT
+
+  QTemporaryDir dir_;
+
+  QByteArray contents(const QString& name) const {
+    QFile file(dir_.filePath(name));
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+  }
+
+  void write(const QString& name, const QByteArray& bytes) const {
+    QFile file(dir_.filePath(name));
+    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size());
+  }
+
+  /// QProcess starts a program in a way that the thread sanitizer cannot follow.
+  int shot(const QString& arguments) const {
+    const QString line = QStringLiteral("cd '%1' && \"$HIGHWATER_PROGRAM\" shot --language en --size 1280x720 %2 2> errors");
+    const int status = std::system(line.arg(dir_.path(), arguments).toLocal8Bit().constData());
+    return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+  }
+
+ private slots:
+  void anSvgLooksLikeItsPng_data() {
+    QTest::addColumn<QString>("options");
+    for (const char* options : {"--view matrix", "--view matrix --theme dark", "--view records", "--view map", "--view tables"})
+      QTest::newRow(options) << QString::fromLatin1(options);
+  }
+
+  void anSvgLooksLikeItsPng() {
+    QFETCH(const QString, options);
+    const QString run =
+        QStringLiteral("'%1/scenarios/golden-d1-acks1-loss.hw' %2 --out ").arg(hw::tests::folder().c_str(), options);
+    QCOMPARE(shot(run + "a.png"), 0);
+    QCOMPARE(shot(run + "a.svg"), 0);
+    const QImage png(dir_.filePath("a.png"));
+    QCOMPARE(visibleDifference(png, rendered(contents("a.svg"), png.size())), QString());
+    QVERIFY(contents("a.svg").contains("</text>"));
+  }
+
+  void shapesLinesAndLettersAreCutToTheClip() {
+    const QString svg = hw::ui::svgPicture({64, 32}, {}, [](QPainter& painter) {
+      painter.fillRect(0, 0, 64, 32, Qt::white);
+      painter.translate(8, 0);
+      painter.setClipRect(-8, 0, 32, 32);
+      painter.fillRect(-8, 0, 64, 8, Qt::black);
+      painter.setPen(QPen(Qt::black, 4));
+      painter.drawLine(-8, 12, 56, 12);
+      painter.drawText(0, 30, "MMMMMMMM");
+    });
+    const QImage image = rendered(svg.toUtf8(), {64, 32});
+    QCOMPARE(image.pixelColor(30, 4), QColor(Qt::black));
+    QCOMPARE(image.pixelColor(30, 12), QColor(Qt::black));
+    QImage blank(32, 32, image.format());
+    blank.fill(Qt::white);
+    QCOMPARE(image.copy(32, 0, 32, 32), blank);
+  }
+
+  void aSessionIsShownWhereItOpensWithItsCaption() {
+    write("s.hwsession", R"({"format":"hwsession","version":2,"cluster":"cluster brokers=3","current":0,"open_at":2000000,)"
+                         R"("caption":{"headline":"5 records <b>lost","explanation":"Set acks=all."}})"
+                         "\n"
+                         R"({"type":"branch","branch":0,"parent":-1,"fork":[0,0],"end":[5000000,0]})"
+                         "\n"
+                         R"({"type":"end"})"
+                         "\n");
+    QCOMPARE(shot("s.hwsession --out s.svg"), 0);
+    QVERIFY(contents("s.svg").contains("5 records &lt;b&gt;lost"));
+    QCOMPARE(shot("s.hwsession --at 4s --out s.svg"), 0);
+    QVERIFY(contents("s.svg").contains("00:04") && !contents("s.svg").contains("5 records"));
+    write("cut.hwsession", contents("s.hwsession").left(60));
+    QCOMPARE(shot("cut.hwsession --out cut.png"), 2);
+    QVERIFY(contents("errors").contains("cut.hwsession") && !QFile::exists(dir_.filePath("cut.png")));
+  }
+};
+
+HW_WINDOW_SUITE("ui.shots", TestShots)
+
+}  // namespace test_shots
+
+#include "test_shots.moc"

@@ -1,0 +1,16 @@
+// Records what a painter draws as an SVG document. GUI thread.
+#pragma once
+
+#include <QSize>
+#include <QString>
+#include <functional>
+
+class QPainter;
+
+namespace hw::ui {
+
+/// One unit of the drawing is one pixel. Shapes are cut to their clip, so the file needs no clip paths and every viewer shows the
+/// same.
+QString svgPicture(QSize size, const QString& title, const std::function<void(QPainter&)>& paint);
+
+}  // namespace hw::ui

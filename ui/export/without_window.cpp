@@ -1,0 +1,38 @@
+#include "ui/export/without_window.h"
+
+#include <QCoreApplication>
+#include <QDeadlineTimer>
+#include <algorithm>
+#include <chrono>
+
+namespace hw::ui {
+
+bool waitForCore(HostBridge& bridge, const std::function<bool()>& holds) {
+  for (const QDeadlineTimer deadline(std::chrono::minutes(2)); !holds(); bridge.poll()) {
+    if (deadline.hasExpired()) return false;
+    QCoreApplication::processEvents(QEventLoop::AllEvents, 20);
+  }
+  return true;
+}
+
+std::optional<api::CommandResult> openSessionAndWait(HostBridge& bridge, const QString& path, bool rerun) {
+  std::optional<api::CommandResult> opened;
+  QObject context;
+  bridge.openSession(path, rerun, &context, [&opened](const api::CommandResult& result) { opened = result; });
+  // The response can come before the first snapshot of the session's cluster.
+  const auto is_shown = [&] {
+    const api::Snapshot& shown = *bridge.current();
+    return opened && (!opened->ok || (shown.cluster == opened->moment.cluster && !shown.time.seeking));
+  };
+  return waitForCore(bridge, is_shown) ? opened : std::nullopt;
+}
+
+bool seekAndWait(HostBridge& bridge, Time at) {
+  bridge.host().seek(at);
+  return waitForCore(bridge, [&] {
+    const api::Snapshot& shown = *bridge.current();
+    return shown.now == std::clamp(at, shown.time.begin, std::max(shown.time.begin, shown.time.end)) && !shown.time.seeking;
+  });
+}
+
+}  // namespace hw::ui

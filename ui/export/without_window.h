@@ -1,0 +1,18 @@
+// Waits for the core in a program that has no event loop of its own. GUI thread.
+#pragma once
+
+#include <functional>
+#include <optional>
+
+#include "ui/bridge/host_bridge.h"
+
+namespace hw::ui {
+
+/// Returns false if it does not hold within two minutes.
+bool waitForCore(HostBridge& bridge, const std::function<bool()>& holds);
+/// Nothing if the core does not respond in time.
+std::optional<api::CommandResult> openSessionAndWait(HostBridge& bridge, const QString& path, bool rerun);
+/// Shows that time of the recorded history, or the nearest one.
+bool seekAndWait(HostBridge& bridge, Time at);
+
+}  // namespace hw::ui
