@@ -21,6 +21,7 @@ constexpr const char* kHelperVariable = "HIGHWATER_VERIFY_HELPER";
 constexpr const char* kBrokersVariable = "KAFKA_BROKERS";
 constexpr std::size_t kOutputChunkBytes = std::size_t{1} << 18;
 constexpr std::int64_t kLastWordsBytes = 300;
+constexpr std::int64_t kPanicBytes = 8192;
 
 std::int64_t size_of_log(const std::string& path) {
   std::error_code error;
@@ -138,6 +139,11 @@ void Application::kill() {
 }
 
 std::string Application::last_words() const {
+  // Go prints the reason of a panic before the stacks.
+  const std::string errors =
+      '\n' + read_log(program_.error_log, std::max<std::int64_t>(0, size_of_log(program_.error_log) - kPanicBytes), kPanicBytes);
+  if (const std::size_t panic = errors.rfind("\npanic: "); panic != std::string::npos)
+    return printable(errors.substr(panic + 1, std::min<std::size_t>(errors.find('\n', panic + 1) - panic - 1, kLastWordsBytes)));
   for (const std::string& log : {program_.error_log, program_.log}) {
     const std::string tail(trim(read_log(log, std::max<std::int64_t>(0, size_of_log(log) - kLastWordsBytes), kLastWordsBytes)));
     if (!tail.empty()) return printable(tail.substr(tail.rfind('\n') + 1));

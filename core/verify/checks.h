@@ -29,6 +29,8 @@ struct RecordShape {
   bool wants_reference = false;
   /// No other check covers the records of the feed.
   bool needs_reference = false;
+  /// It also writes to the topic of the feed, so a restart may add input.
+  bool feeds_itself = false;
   OutputSummary output;
   Likeness repeats = Likeness::none;
 };

@@ -71,8 +71,10 @@ void check_against_baseline(const RunEvidence& evidence, const OutputSummary& ou
   if (evidence.fed.empty() && !evidence.process.ended_by_itself) return;
   const OutputDifference difference = difference_of(baseline.output, output, baseline.repeats);
   const auto against = [&](std::int64_t count, std::string_view what) {
-    return fmt::format("{} {}: {} against {} in the baseline", counted(static_cast<std::uint64_t>(count), "output record"), what,
-                       output.records, baseline.output.records);
+    const std::string records = fmt::format("{} {}", counted(static_cast<std::uint64_t>(count), "output record"), what);
+    // With both missing and repeated records, the totals would seem to contradict one of the two findings.
+    if (difference.missing > 0 && difference.surplus > 0) return records + ", compared with the baseline";
+    return fmt::format("{}: {} against {} in the baseline", records, output.records, baseline.output.records);
   };
   // One skipped input can stand for any number of output records, and so can one id that was stored twice.
   const std::int64_t missing = difference.missing - records_in_findings(result, {Check::lost});
@@ -90,8 +92,15 @@ void check_against_baseline(const RunEvidence& evidence, const OutputSummary& ou
     return finding.check == Check::duplicated && finding.cause != Cause::retries_without_idempotence &&
            finding.cause != Cause::application_retries;
   };
-  if (surplus > 0 && std::ranges::none_of(result.findings, counts_copies))
+  if (surplus > 0 && baseline.feeds_itself && (evidence.process.killed || evidence.process.crashed)) {
+    // Ids tell the feed from the application's own input, and have been checked then.
+    if (baseline.outputs_per_input == 0)
+      result.gaps.push_back(
+          {.hides_losses = false,
+           .reason = "the restarted application wrote to the topic of --feed again, which looks like duplicates"});
+  } else if (surplus > 0 && std::ranges::none_of(result.findings, counts_copies)) {
     result.findings.push_back(repeated_output_finding(evidence, surplus, against(surplus, "too many")));
+  }
   if (difference.replaced && baseline.needs_reference)
     result.gaps.push_back(
         {.reason = "the output has other keys or values than the baseline's. Print `processed ID`, or put the input's id "

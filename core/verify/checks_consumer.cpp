@@ -58,8 +58,10 @@ bool is_passed_over(const World& world, const StoredRecord& record, bool is_unpr
     const auto partition = group.second->partitions.find(record.tp);
     if (!group.second->fetches_known() || partition == group.second->partitions.end()) return false;
     const PartitionProgress& fetched = partition->second.fetched;
-    if (is_unprocessed && record.offset < partition->second.reset_to) return true;
-    return record.offset < fetched.frontier && fetched.visited.within({record.offset, record.offset + 1}).empty();
+    const bool is_before_reset = record.offset < partition->second.reset_to;
+    const bool is_unseen = record.offset < fetched.frontier && fetched.visited.within({record.offset, record.offset + 1}).empty();
+    // A fetch is not attributed to the group for a moment after another connection with its client id has closed.
+    return is_unprocessed ? is_before_reset || is_unseen : is_before_reset && is_unseen;
   });
 }
 

@@ -169,14 +169,15 @@ void check_replication(const RunEvidence& evidence, RunResult& result) {
        .count = records,
        .evidence =
            fmt::format("{} {} {} only one replica", one ? "topic" : "topics", fmt::join(topics, ", "), one ? "has" : "have"),
-       .explanation = "Its records are unavailable while their broker is down, and lost with its disk, even with acks=all."}));
+       .explanation =
+           "A record with one replica is unavailable while its broker is down, and lost with its disk, even with acks=all."}));
 }
 
 std::vector<std::string> traffic_warnings(const World& world, const Subject& subject) {
   std::vector<std::string> warnings;
   for (const Producer* producer : subject.producers(world)) {
     const std::string name = printable(producer->name);
-    const std::int8_t acks = producer->settings->acks;
+    const int acks = producer->settings->acks != -1 ? producer->settings->acks : weakest_acks(world, {producer->name});
     if (acks != -1) {
       warnings.push_back(fmt::format("Producer {} uses acks={}, which loses records when a leader fails. {}", name, acks,
                                      fix_for(Cause::weak_acks, producer->software, producer->name)));

@@ -38,7 +38,7 @@ class OutputCheck {
     if (traffic_.records.sent > 0 || !confirmed().empty()) check_producer();
     const bool knows_handled = check_consumer(evidence_, outputs_, result_);
     if (evidence_.shape != nullptr && result_.counts->stored) check_against_baseline(evidence_, shape_.output, result_);
-    if (!has_ids_) check_rejected();
+    check_rejected();
     if (!evidence_.fed.empty()) note_unchecked_feed(knows_handled);
     if (evidence_.shape == nullptr) check_replication(evidence_, result_);
     if (const std::vector<std::string> blocked = blocking_transactions(world_); !blocked.empty()) {
@@ -101,8 +101,16 @@ class OutputCheck {
 
   /// The brokers see that a record was rejected, but not whether the application has reported that to its caller.
   void check_rejected() {
-    const std::int64_t count = rejected_records(evidence_);
-    if (count <= 0 || outputs_ || has_reference() || std::ranges::count(result_.findings, Check::dropped, &Finding::check) > 0)
+    // The confirmed ids say nothing about the topics that have none of them.
+    std::int64_t unconfirmed = 0;
+    for (const Producer* producer : Subject{}.producers(world_)) {
+      if (world_.ledger.resends() == nullptr) break;
+      for (const DroppedRecords& dropped : world_.ledger.resends()->dropped(producer->index))
+        unconfirmed += topics_with_ids_.contains(dropped.tp.topic) ? 0 : dropped.count;
+    }
+    const std::int64_t count = std::min(rejected_records(evidence_), has_ids_ ? unconfirmed : INT64_MAX);
+    if (count <= 0 || (has_ids_ && stored_.empty()) || outputs_ || has_reference() ||
+        std::ranges::count(result_.findings, Check::dropped, &Finding::check) > 0)
       return;
     const std::string unknown =
         dropped_finding(world_, {}, count).evidence + ". Whether the application took them as written is unknown";
@@ -110,7 +118,9 @@ class OutputCheck {
     if (is_interrupted() || traffic_.has_transactions) {
       result_.notes.push_back(unknown + '.');
     } else {
-      result_.gaps.push_back({.hides_duplicates = false, .reason = unknown + ". Print `confirmed ID`, or use --confirmed"});
+      result_.gaps.push_back({.hides_duplicates = false,
+                              .reason = unknown + (has_ids_ ? ", because their topic has none of the ids that it printed"
+                                                            : ". Print `confirmed ID`, or use --confirmed")});
     }
   }
 
@@ -182,6 +192,8 @@ class OutputCheck {
   }
 
   void compare_with_input() {
+    const TopicIndex input = evidence_.fed.front().tp.topic;
+    shape_.feeds_itself = std::ranges::any_of(stored_, [input](const StoredRecord& record) { return record.tp.topic == input; });
     const auto [fed_ids, ids] = match_input();
     shape_.output = summary_of(world_, stored_, ids);
     IdCounts inputs;
@@ -216,6 +228,15 @@ class OutputCheck {
     }
     const ExtraCopies extra = extra_copies(*ids, true, [&](const std::string& id) { return confirmed().contains(id) ? 1 : 0; });
     shape_.unique_ids = extra.count == 0;
+    for (std::size_t i = 0; i < ids->size(); ++i) {
+      if (confirmed().contains((*ids)[i])) topics_with_ids_.insert(stored_[i].tp.topic);
+    }
+    for (const StoredRecord& record : stored_) {
+      if (topics_with_ids_.contains(record.tp.topic)) continue;
+      result_.not_checked.insert(
+          fmt::format("Records for {} that never reached a broker were not checked, because it has no confirmed id.",
+                      world_.meta.topic(record.tp.topic).name));
+    }
     if (!outputs_ && evidence_.shape && evidence_.shape->unique_ids) extra_ = extra;
     report_missing(ids_missing(evidence_.process.confirmed_before_stop.value_or(confirmed()), *ids));
     return true;
@@ -248,6 +269,7 @@ class OutputCheck {
   std::vector<StoredRecord> stored_;
   /// The confirmed ids were found in the records.
   bool has_ids_ = false;
+  std::set<TopicIndex> topics_with_ids_;
   OutputCounts outputs_;
   ExtraCopies extra_;
   RecordShape shape_;

@@ -13,8 +13,11 @@ namespace {
 constexpr std::array<std::string_view, 6> kAwaitedEvents{"traffic",  "a write",        "a fetch with records",
                                                          "a commit", "a failed write", "a request to join the group"};
 
+constexpr Duration kWeakWriteWait = secs(3);
+
 bool is_commit_request(const wire::Request& request) {
-  return request.api == protocol::ApiKey::offset_commit || request.api == protocol::ApiKey::txn_offset_commit;
+  return request.api == protocol::ApiKey::offset_commit || request.api == protocol::ApiKey::txn_offset_commit ||
+         request.api == protocol::ApiKey::end_txn;
 }
 
 /// Whether a held request is what the step waits for.
@@ -43,6 +46,15 @@ void FaultRun::release(engine::Engine& engine, bool drop) {
   if (std::exchange(filter_, nullptr)) engine.release_requests(drop);
 }
 
+engine::RequestFilter FaultRun::write_to_hold(const FaultStep& step, const World& world) const {
+  engine::RequestFilter any = partition_requests(subject_, protocol::ApiKey::produce);
+  const std::int16_t acks = known_acks_ != -1 ? known_acks_ : weakest_acks(world, subject_);
+  if (acks == -1 || !step.weakest) return any;
+  // Of several producers, the one that waits for least has most to lose. It may have finished, though.
+  return [any, weak = writes_with_acks(subject_, acks), until = world.now() + kWeakWriteWait](
+             const World& now, const wire::Request& request) { return now.now() < until ? weak(now, request) : any(now, request); };
+}
+
 void FaultRun::choose_hold(const FaultStep& step, engine::Engine& engine) {
   const bool held_first = std::exchange(holds_first_, false);
   if (held_first && ends_await(step, engine.held_request().get())) return;
@@ -50,11 +62,11 @@ void FaultRun::choose_hold(const FaultStep& step, engine::Engine& engine) {
   release(engine);
   // An optional wait only lets the application run on.
   if (step.count > 1 || (step.optional && !step.hold)) return;
-  if (step.trigger == Trigger::commit && step.hold) hold(engine, advancing_commits(subject_, commit_floor_));
+  if (step.trigger == Trigger::commit && step.hold) hold(engine, commits_for(script_, next_step_, subject_, commit_floor_));
   // A released write is on its way, and it may be the only one.
   const bool write_follows = former != nullptr && former->api == protocol::ApiKey::produce;
   if ((step.trigger == Trigger::produce || step.trigger == Trigger::traffic) && (step.hold || !write_follows))
-    hold(engine, partition_requests(subject_, protocol::ApiKey::produce));
+    hold(engine, write_to_hold(step, engine.live_cluster()->world()));
 }
 
 bool FaultRun::await(const FaultStep& step, engine::Engine& engine, bool application_ended) {
@@ -196,7 +208,8 @@ void FaultRun::burst_began(PartitionOffsets commit_floor) {
 
 void FaultRun::killed(engine::Engine& engine) {
   const bool drop = script_.steps.at(next_step_ - 1).drop;
-  if (const std::shared_ptr<const wire::Request> held = engine.held_request(); held && is_commit_request(*held) && !drop)
+  if (const std::shared_ptr<const wire::Request> held = engine.held_request();
+      held && held->api == protocol::ApiKey::offset_commit && !drop)
     commits_at_kill_ = observe(engine.live_cluster()->world(), subject_).commits;
   release(engine, drop);
 }

@@ -22,6 +22,8 @@ class FaultRun {
 
   /// Holds a request for the first step, from before the application starts.
   void hold_first(engine::Engine& engine, engine::RequestFilter filter);
+  /// The weakest acks of an earlier run. Their producer may not have written yet in this one.
+  void expect_acks(std::int16_t acks) { known_acks_ = acks; }
   /// Does all that is due. No more traffic can come once `application_ended` is true.
   State step(engine::Engine& engine, bool application_ended);
   /// For State::wants_burst: the burst has begun, and the next held commit must pass these offsets.
@@ -51,6 +53,7 @@ class FaultRun {
   bool run_command(const FaultStep& step, engine::Engine& engine, bool application_ended);
   bool run_step(const FaultStep& step, engine::Engine& engine, bool application_ended);
 
+  engine::RequestFilter write_to_hold(const FaultStep& step, const World& world) const;
   void choose_hold(const FaultStep& step, engine::Engine& engine);
   void hold(engine::Engine& engine, engine::RequestFilter filter);
   void release(engine::Engine& engine, bool drop = false);
@@ -61,6 +64,7 @@ class FaultRun {
   FaultScript script_;
   Subject subject_;
   Duration timeout_;
+  std::int16_t known_acks_ = -1;
   State state_ = State::injecting;
   std::size_t next_step_ = 0;
   /// A variable keeps its first value, so that `$leader` still names the broker that was killed.

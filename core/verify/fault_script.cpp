@@ -25,7 +25,8 @@ namespace hw::verify {
 namespace {
 
 constexpr std::size_t kFaultLinesMax = 10000;
-constexpr std::array<std::string_view, 7> kNeedWords{"produce", "group", "transactions", "acks", "commits", "followers", "min-isr"};
+constexpr std::array<std::string_view, 8> kNeedWords{"produce", "group",     "transactions", "acks",
+                                                     "commits", "followers", "min-isr",      "members"};
 constexpr std::array<std::string_view, 6> kTriggerWords{"traffic", "produce", "fetch", "commit", "failure", "join"};
 
 Error invalid_fault(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
@@ -50,6 +51,8 @@ Status read_await_option(const std::string& word, FaultStep& step) {
   const std::string value = word.substr(word.find('=') + 1);
   if (word == "optional") {
     step.optional = true;
+  } else if (word == "weakest") {
+    step.weakest = true;
   } else if (word == "hold") {
     step.hold = true;
   } else if (word.starts_with("timeout=")) {
@@ -61,8 +64,24 @@ Status read_await_option(const std::string& word, FaultStep& step) {
     if (error != std::errc() || end != value.data() + value.size() || step.count < 1)
       return invalid_fault("count= takes a whole number of at least 1");
   } else {
-    return invalid_fault(fmt::format("unknown option '{}' (expected: count=N, timeout=10s, optional, hold)", printable(word)));
+    return invalid_fault(
+        fmt::format("unknown option '{}' (expected: count=N, timeout=10s, optional, hold, weakest)", printable(word)));
   }
+  return Done{};
+}
+
+Status read_await(std::string word, std::istringstream& words, FaultStep step, FaultScript& script) {
+  const Result<Trigger> trigger = read_choice<Trigger>(kTriggerWords, word);
+  if (!trigger) return trigger.error();
+  step.kind = FaultStep::Kind::await;
+  step.trigger = trigger.value();
+  while (words >> word) {
+    if (Status read = read_await_option(word, step); !read) return read;
+  }
+  if (step.weakest && (step.count > 1 || step.trigger != Trigger::produce)) return invalid_fault("weakest applies to one produce");
+  if (step.hold && (step.count > 1 || step.trigger == Trigger::failure || step.trigger == Trigger::join))
+    return invalid_fault("hold applies to one produce, fetch, traffic or commit");
+  script.steps.push_back(step);
   return Done{};
 }
 
@@ -91,17 +110,7 @@ Status read_directive(const std::string& line, FaultStep step, FaultScript& scri
   if (directive != "@await")
     return invalid_fault(
         fmt::format("unknown directive '{}' (expected: @needs, @await, @release, @burst, @restart)", printable(directive)));
-  const Result<Trigger> trigger = read_choice<Trigger>(kTriggerWords, word);
-  if (!trigger) return trigger.error();
-  step.kind = FaultStep::Kind::await;
-  step.trigger = trigger.value();
-  while (words >> word) {
-    if (Status read = read_await_option(word, step); !read) return read;
-  }
-  if (step.hold && (step.count > 1 || step.trigger == Trigger::failure || step.trigger == Trigger::join))
-    return invalid_fault("hold applies to one produce, fetch, traffic or commit");
-  script.steps.push_back(step);
-  return Done{};
+  return read_await(word, words, std::move(step), script);
 }
 
 Status read_fault_command(const std::string& line, FaultStep step, FaultScript& script) {

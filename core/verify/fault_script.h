@@ -18,7 +18,7 @@ namespace hw::verify {
 inline constexpr std::string_view kBaseline = "baseline";
 
 /// What an application must do for a fault to concern it.
-enum class Need : std::uint8_t { produce, group, transactions, acks, commits, followers, min_isr };
+enum class Need : std::uint8_t { produce, group, transactions, acks, commits, followers, min_isr, members };
 /// What `@await` counts.
 enum class Trigger : std::uint8_t { traffic, produce, fetch, commit, failure, join };
 
@@ -37,6 +37,8 @@ struct FaultStep {
   bool optional = false;
   /// The awaited request stays out of the cluster until `@release`, `@restart` or the next `@await`.
   bool hold = false;
+  /// The awaited write is one of the producer with the weakest acks.
+  bool weakest = false;
   /// The held request of the killed process reaches no broker.
   bool drop = false;
 };

@@ -8,6 +8,7 @@ namespace {
 /// The feed starts with a large batch, and then spreads most records over the time that a fault takes. The rest follows the fault.
 constexpr double kFirstBatchShare = 0.3;
 constexpr double kShareDuringFault = 0.9;
+constexpr double kShareBeforeBurst = 0.55;
 constexpr Duration kFeedPacedTime = secs(6);
 /// Long enough for three commits at the default auto.commit.interval.ms.
 constexpr Duration kTrickleTime = secs(16);
@@ -20,15 +21,22 @@ double FeedPace::Ramp::at(Time now) const {
   return now - start >= length ? to : from + (to - from) * (now - start).seconds() / length.seconds();
 }
 
-void FeedPace::aim_at_commit(Time now) { trickle_ = Ramp{now, kTrickleTime, share_, kShareDuringFault - kBurstShare}; }
+void FeedPace::aim_at_commit(Time now) { trickle_ = Ramp{now, kTrickleTime, share_, kShareBeforeBurst}; }
 
 std::optional<FeedPace::Ramp> FeedPace::burst_due(Time now) const {
-  Ramp burst{now, Duration{}, share_, std::max(share_, kShareDuringFault)};
+  // A consumer that fetches rarely has most of the feed already, and gets most of the rest.
+  Ramp burst{now, Duration{}, share_, share_ + 0.8 * (1 - share_)};
   if (commits_.size() < 2) return trickle_ && now - trickle_->start >= kTrickleTime ? std::optional(burst) : std::nullopt;
   const Duration interval = commits_[1] - commits_[0];
   if (interval < kBurstLead * 2) return burst;
   burst.length = kBurstLead;
   return now >= commits_[1] + interval - kBurstLead ? std::optional(burst) : std::nullopt;
+}
+
+std::optional<double> FeedPace::share_before_commit() const {
+  if (!burst_) return std::nullopt;
+  // A consumer that commits as records come would do so before a queue has formed.
+  return burst_->length.us == 0 ? (burst_->from + burst_->to) / 2 : burst_->from;
 }
 
 void FeedPace::update(Time now, bool has_new_commit) {

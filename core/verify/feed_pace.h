@@ -18,11 +18,8 @@ class FeedPace {
   void release(double part) { share_ = part + (1 - part) * share_; }
   /// Slows the feed until the rhythm of the commits is known, and then writes a burst that ends with the next commit.
   void aim_at_commit(Time now);
-  /// Absent until the burst has begun. It is true if the consumer commits as records come, so that the burst is written at once.
-  std::optional<bool> burst_is_immediate() const { return burst_ ? std::optional(burst_->length.us == 0) : std::nullopt; }
-
-  /// The share that the burst writes.
-  static constexpr double kBurstShare = 0.35;
+  /// Absent until the burst has begun. A commit beyond this share of the feed comes while records of the burst are waiting.
+  std::optional<double> share_before_commit() const;
 
  private:
   /// A steady rise to the share `to`.

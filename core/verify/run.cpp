@@ -25,7 +25,7 @@ constexpr Duration kLeadIn = millis(50);
 engine::RequestFilter first_request_of(const RunPlan& plan, const FaultScript& script, const Baseline* baseline) {
   if (baseline == nullptr) return {};
   if (const FaultStep& first = script.steps.front(); first.hold && first.trigger == Trigger::commit)
-    return advancing_commits({}, {});
+    return commits_for(script, 0, {}, {});
   if (plan.feed_first) return partition_requests({}, protocol::ApiKey::fetch);
   return plan.feed.empty() && !baseline->writes_steadily ? partition_requests({}, protocol::ApiKey::produce)
                                                          : engine::RequestFilter();
@@ -113,8 +113,17 @@ class Run {
   void take(const ProgressOutcome& progress) {
     doubt_ = progress.doubt;
     if (progress.stall.empty()) return;
-    process_.stall = progress.stall;
-    bed_.on_core([this](engine::Engine& engine) { process_.last_exchange = last_exchange_text(engine.live_cluster()->world()); });
+    bed_.on_core([&](engine::Engine& engine) {
+      const World& world = engine.live_cluster()->world();
+      if (waits_for_transaction(world)) {
+        doubt_ =
+            "the consumer waits for an open transaction to time out (UNSTABLE_OFFSET_COMMIT). Raise --timeout above "
+            "transaction.timeout.ms";
+        return;
+      }
+      process_.stall = progress.stall;
+      process_.last_exchange = last_exchange_text(world, fault_.began().value_or(Time{}));
+    });
   }
 
   void watch_baseline() {
@@ -143,12 +152,13 @@ class Run {
     FeedPace& pace = bed_.feed_pace();
     if (!has_feed() || plan_.feed_first) return fault_.burst_began({});
     pace.aim_at_commit(status_.now);
-    bed_.wait_until([&] { return pace.burst_is_immediate() || has_ended(); });
-    // A commit of each record would come before a queue has formed, so the held one is in the middle of the burst.
-    const double per_partition =
-        FeedPace::kBurstShare * static_cast<double>(plan_.feed.size()) / static_cast<double>(status_.feed_partitions);
-    const auto ahead = static_cast<std::int64_t>(pace.burst_is_immediate().value_or(false) ? per_partition / 2 : 0);
-    bed_.on_core([&](engine::Engine& engine) { fault_.burst_began(offsets_ahead(engine.live_cluster()->world(), ahead)); });
+    bed_.wait_until([&] { return pace.share_before_commit() || has_ended(); });
+    const std::vector<StoredRecord> fed = bed_.fed_records();
+    // The last record is left out, so that a feed of a few records has one beyond the floor.
+    const auto before = static_cast<std::size_t>(pace.share_before_commit().value_or(0) * static_cast<double>(fed.size() - 1));
+    PartitionOffsets floor;
+    for (std::size_t i = 0; i < before; ++i) ++floor.try_emplace(fed[i].tp, Offset{0}).first->second.v;
+    fault_.burst_began(std::move(floor));
   }
 
   void kill_and_restart() {
@@ -160,6 +170,7 @@ class Run {
   }
 
   void inject() {
+    fault_.expect_acks(baseline_->weakest_acks);
     if (!first_request_) bed_.wait_until([this] { return has_ended(); }, kWarmUpTime);
     bed_.wait_until([&] {
       FaultRun::State state = FaultRun::State::over;
@@ -215,7 +226,7 @@ class Run {
     IdCounts confirmed = await_confirmed_records(bed_);
     if (!has_ended()) process_.confirmed_before_stop = std::move(confirmed);
     process_.ended_by_itself = bed_.application().exit_status() == 0;
-    process_.unfetched = status_.unfetched;
+    process_.unfetched = std::min(status_.unfetched, status_.uncommitted);
     const bool was_silent = bed_.application().reports().processed_total == 0;
     const bool stops_within_line = !has_ended() && bed_.application().has_partial_line();
     bed_.application().ask_to_stop();
@@ -243,7 +254,7 @@ class Run {
       result.reason = unmet_need_text(*need);
     } else if (const std::optional<std::string> why = fault_.why_missed(status_.traffic); why && doubt_.empty()) {
       outcome_.may_work_alone = true;
-      give_up(*why + ", so it did not hit. Let the application run longer, raise --timeout, or use --skip");
+      give_up(*why + ", so it did not hit. Let the application run longer, or raise --timeout");
     } else if (!doubt_.empty()) {
       give_up(doubt_);
     } else {
@@ -262,6 +273,7 @@ class Run {
     behaviour.ends_by_itself = process_.ended_by_itself;
     behaviour.buffers_output = process_.buffers_output;
     behaviour.traffic = observe(world, {});
+    behaviour.weakest_acks = weakest_acks(world, {});
     behaviour.warnings = traffic_warnings(world, {});
     choose_verdict();
     if (result.findings.empty() || is_second_baseline_) return;

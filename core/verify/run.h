@@ -34,6 +34,7 @@ struct Baseline {
   Traffic traffic;
   RecordShape shape;
   bool buffers_output = false;
+  std::int16_t weakest_acks = -1;
   std::vector<std::string> warnings;
   /// It ended by itself before it had read the feed.
   bool leaves_records = false;

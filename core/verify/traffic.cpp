@@ -107,6 +107,12 @@ const Exchange* newest_exchange(const World& world, Wanted wanted) {
   return newest;
 }
 
+const Exchange* last_offset_fetch(const World& world) {
+  return newest_exchange(world, [](const Exchange& exchange) {
+    return exchange.api == static_cast<std::int16_t>(protocol::ApiKey::offset_fetch) && exchange.end == Exchange::End::answered;
+  });
+}
+
 std::string exchange_text(const World& world, const Exchange& exchange) {
   const std::array<std::string, 4> ends{
       "has no response yet",
@@ -178,6 +184,8 @@ bool Traffic::meets(Need need) const {
       return has_transactions;
     case Need::acks:
       return expects_acks;
+    case Need::members:
+      return joins > 0;
     case Need::commits:
       return commits > 0;
     default:
@@ -191,11 +199,20 @@ bool partition_meets(const World& world, TopicPartition tp, Need need) {
   return need != Need::min_isr || effective_min_isr(world, world.meta.topic(tp.topic), replicas) > 1;
 }
 
+std::int16_t weakest_acks(const World& world, const Subject& subject) {
+  std::int16_t weakest = -1;
+  world.ledger.fates().newest(kNewestBatchesSearched, [&](const BatchFate& fate) {
+    const Producer& producer = world.producers[static_cast<std::size_t>(fate.producer.v)];
+    if (producer.real && subject.includes(producer.name) && fate.acks != -1 && weakest != 0) weakest = fate.acks == 0 ? 0 : 1;
+  });
+  return weakest;
+}
+
 std::string_view unmet_need_text(Need need) {
   constexpr auto kTexts = std::to_array<std::string_view>(
       {"the application wrote no records", "the application uses no consumer group", "the application uses no transactions",
        "the application uses acks=0, so it gets no responses", "the application commits no offsets",
-       "the partition has only one replica", "the partition's min ISR is 1"});
+       "the partition has only one replica", "the partition's min ISR is 1", "the application assigns its own partitions"});
   return kTexts.at(static_cast<std::size_t>(need));
 }
 
@@ -255,15 +272,21 @@ std::optional<Time> last_request_time(const World& world, std::optional<protocol
   return last == nullptr ? std::nullopt : std::optional(last->asked);
 }
 
-std::string last_exchange_text(const World& world) {
+std::string last_exchange_text(const World& world, Time errors_since) {
   // A client's background thread sends heartbeats whatever the application does.
   const Exchange* last =
       newest_exchange(world, [](const Exchange& exchange) { return !protocol::api_name(exchange.api).ends_with("Heartbeat"); });
-  const Exchange* failed = newest_exchange(world, [](const Exchange& exchange) { return exchange.error != 0; });
+  const Exchange* failed = newest_exchange(
+      world, [errors_since](const Exchange& exchange) { return exchange.error != 0 && exchange.asked >= errors_since; });
   if (last == nullptr) return {};
   const std::string text = fmt::format("The client's last request was {}.", exchange_text(world, *last));
   return failed == nullptr || failed == last ? text
                                              : fmt::format("{} Its last failed one was {}.", text, exchange_text(world, *failed));
+}
+
+bool waits_for_transaction(const World& world) {
+  const Exchange* last = last_offset_fetch(world);
+  return last != nullptr && static_cast<ErrorCode>(last->error) == ErrorCode::UNSTABLE_OFFSET_COMMIT;
 }
 
 Variables variables_of(const World& world, const Subject& subject, const std::optional<Target>& target) {
@@ -277,6 +300,9 @@ Variables variables_of(const World& world, const Subject& subject, const std::op
     variables["group"] = quoted_name(name);
     variables["group_coordinator"] = std::to_string(coordinator.v);
   }
+  // A consumer that assigns its own partitions has no group before its first commit, but it has asked for its offsets.
+  if (const Exchange* asked = last_offset_fetch(world); asked != nullptr && asked->error == 0)
+    variables.try_emplace("group_coordinator", std::to_string(asked->broker.v));
   if (const std::optional<BrokerId> coordinator = transaction_coordinator(world))
     variables["transaction_coordinator"] = std::to_string(coordinator->v);
   return variables;

@@ -52,6 +52,8 @@ struct Traffic {
 };
 
 Traffic observe(const World& world, const Subject& subject);
+/// Of the recent writes: 0, or else 1, or else -1 for acks=all. Several producers may share a client id.
+std::int16_t weakest_acks(const World& world, const Subject& subject);
 /// Why a fault with this need does not concern the application, if the need is not met.
 std::string_view unmet_need_text(Need need);
 
@@ -73,7 +75,9 @@ Variables variables_of(const World& world, const Subject& subject, const std::op
 /// When the application last sent a request, or one of this API.
 std::optional<Time> last_request_time(const World& world, std::optional<protocol::ApiKey> api);
 /// Sentences on the application's last request and its response, or nothing if it has sent none.
-std::string last_exchange_text(const World& world);
+std::string last_exchange_text(const World& world, Time errors_since);
+/// Whether its consumer is kept from its offsets by a transaction that is still open.
+bool waits_for_transaction(const World& world);
 
 /// The group as its coordinator has it, or null while it has none. `coordinator` may be null.
 const coordinator::Group* coordinated_group(const World& world, const std::string& group, BrokerId* coordinator);

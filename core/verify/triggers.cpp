@@ -1,9 +1,10 @@
 #include "core/verify/triggers.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/cluster/world/views.h"
-#include "core/picture/lag_picture.h"
+#include "core/protocol/generated/data.h"
 #include "core/protocol/generated/offsets.h"
 #include "core/protocol/generated/transactions.h"
 #include "core/verify/own_requests.h"
@@ -25,14 +26,6 @@ bool commits_beyond(const World& world, const Broker& broker, const Commit& comm
   return false;
 }
 
-}  // namespace
-
-engine::RequestFilter partition_requests(const Subject& subject, protocol::ApiKey api) {
-  return [subject, api](const World& world, const wire::Request& request) {
-    return request.api == api && target_of(world, subject, request).has_value();
-  };
-}
-
 engine::RequestFilter advancing_commits(const Subject& subject, PartitionOffsets floor) {
   return [subject, floor = std::move(floor)](const World& world, const wire::Request& request) {
     const Broker* broker = subject.broker_asked(world, request);
@@ -44,12 +37,41 @@ engine::RequestFilter advancing_commits(const Subject& subject, PartitionOffsets
   };
 }
 
-PartitionOffsets offsets_ahead(const World& world, std::int64_t ahead) {
-  PartitionOffsets offsets;
-  for (const Partition& partition : world.meta.partitions()) {
-    if (const PartitionLog* log = api::log_of_leader(world, partition.tp)) offsets[partition.tp] = log->high_watermark() + ahead;
-  }
-  return offsets;
+engine::RequestFilter completed_commits(const Subject& subject, PartitionOffsets floor) {
+  return [advances = advancing_commits(subject, std::move(floor)), transactions = std::set<std::string>()](
+             const World& world, const wire::Request& request) mutable {
+    if (request.api == protocol::ApiKey::end_txn) {
+      const auto& end = request.as<protocol::EndTxnRequest>();
+      return transactions.erase(end.transactional_id) > 0 && end.committed;
+    }
+    if (!advances(world, request)) return false;
+    if (request.api == protocol::ApiKey::offset_commit) return true;
+    transactions.insert(request.as<protocol::TxnOffsetCommitRequest>().transactional_id);
+    return false;
+  };
+}
+
+}  // namespace
+
+engine::RequestFilter partition_requests(const Subject& subject, protocol::ApiKey api) {
+  return [subject, api](const World& world, const wire::Request& request) {
+    return request.api == api && target_of(world, subject, request).has_value();
+  };
+}
+
+engine::RequestFilter writes_with_acks(const Subject& subject, std::int16_t acks) {
+  return
+      [is_write = partition_requests(subject, protocol::ApiKey::produce), acks](const World& world, const wire::Request& request) {
+        return is_write(world, request) && request.as<protocol::ProduceRequest>().acks == acks;
+      };
+}
+
+engine::RequestFilter commits_for(const FaultScript& script, std::size_t step, const Subject& subject, PartitionOffsets floor) {
+  const auto restart = std::ranges::find(script.steps.begin() + static_cast<std::ptrdiff_t>(step), script.steps.end(),
+                                         FaultStep::Kind::restart, &FaultStep::kind);
+  // Offsets of a transaction that never ends would keep the restarted consumer waiting.
+  if (restart != script.steps.end() && restart->drop) return advancing_commits(subject, std::move(floor));
+  return completed_commits(subject, std::move(floor));
 }
 
 }  // namespace hw::verify

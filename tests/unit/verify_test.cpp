@@ -131,11 +131,11 @@ TEST(VerifyFeed, BurstsJustBeforeATimersNextCommit) {
   pace.update(Time{} + secs(9), true);
   pace.update(Time{} + secs(13), false);
   const double before = pace.share();
-  EXPECT_EQ(pace.burst_is_immediate(), std::nullopt);
+  EXPECT_EQ(pace.share_before_commit(), std::nullopt);
   pace.update(Time{} + millis(13600), false);
   pace.update(Time{} + secs(14), false);
-  EXPECT_THAT(pace.burst_is_immediate(), Optional(false));
-  EXPECT_GE(pace.share() - before, FeedPace::kBurstShare);
+  EXPECT_THAT(pace.share_before_commit(), Optional(before));
+  EXPECT_GE(pace.share() - before, 0.35);
   EXPECT_LT(pace.share(), 1);
 }
 

@@ -40,6 +40,9 @@ class Bugs(unittest.TestCase):
     def test_silent_filter(self):
         self.check("silent_filter")
 
+    def test_new_group(self):
+        self.check("new_group")
+
     def test_slow_batch(self):
         self.check("slow_batch")
 

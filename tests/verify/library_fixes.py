@@ -19,6 +19,10 @@ from harness import CLIENTS, install
 PROGRAMS = Path(__file__).resolve().parent / "libraries"
 BUGS = {
     **harness.BUGS,
+    # A library that commits some batches after all is not stuck, but repeats the others.
+    "slow_batch": harness.Bug(
+        "slow_batch", "baseline", ("no-progress", "processed-twice"), "poll-interval-exceeded", harness.FEED + harness.EXACTLY_ONCE
+    ),
     "starts_at_latest": harness.Bug("starts_at_latest", "app-killed-before-commit", ("skipped",), "offset-reset", harness.FEED),
 }
 

@@ -77,6 +77,19 @@ class Verdict(command_test.VerifyTest):
         service = f"while :; do date +%N | {PRODUCE}; sleep 0.1; done"
         self.assertIn("1 record rejected and never sent again", self.unjudged("--fault rejected.hw --only rejected", service))
 
+    def test_the_ids_of_one_topic_do_not_vouch_for_another(self):
+        fault = "@await produce\ninject Produce error=POLICY_VIOLATION topic=bills count=1\n@await failure\n"
+        (self.folder / "rejected.hw").write_text(fault)
+        service = f"n=0; while :; do n=$((n + 1)); echo $n | {PRODUCE} && echo confirmed $n; echo x | {WRITE_BILLS}; sleep 0.1; done"
+        self.assertIn("their topic has none of the ids", self.unjudged("--fault rejected.hw --only rejected", service))
+
+    def test_the_producer_with_the_weakest_acks_is_hit(self):
+        weak = PRODUCE.replace("orders", "bills") + " -X acks=1"
+        service = f"while :; do date +%N | {PRODUCE}; sleep 0.1; done & while sleep 1; do date +%N | {weak}; done"
+        text = self.verify("--only leader-killed-lagging", service, status=1)
+        self.assertRegex(text, "acknowledged but lost in bills-0")
+        self.assertIn("uses acks=1", text)
+
     def test_the_final_signal_is_not_the_applications_fault(self):
         # Each record is confirmed a moment before it is sent, so the signal always finds one on its way.
         service = f"n=0; while :; do n=$((n + 1)); echo confirmed $n; sleep 0.5; echo $n | {PRODUCE}; done"
