@@ -17,6 +17,7 @@
 //   @choice right                exactly one is right
 //   @turn                        what the person is to do now, behind the choices or among a step's commands; the next command does it for them
 //   @pause isr_shrunk            among the commands: time pauses there and its words are shown; the event, if named, has just happened
+//   @goal no-loss                a condition of an exercise, with an optional hint; the commands below the goals are a solution
 //   @reveal                      words after the choice; the commands below run then
 #pragma once
 
@@ -29,6 +30,7 @@
 
 #include "core/api/command.h"
 #include "core/api/event.h"
+#include "core/api/lesson_goal.h"
 #include "core/base/result.h"
 
 namespace hw::scenario {
@@ -86,6 +88,12 @@ struct LessonPause {
   LessonText text;
 };
 
+struct LessonGoal {
+  std::size_t line = 0;
+  api::GoalCondition condition;
+  std::optional<LessonText> hint;
+};
+
 /// Commands are places in Scenario::steps: [begin, reveal) run when the step is shown, [reveal, end) when its question is answered and its turn
 /// was taken.
 struct LessonStep {
@@ -97,6 +105,8 @@ struct LessonStep {
   std::optional<LessonQuestion> question;
   std::optional<LessonTurn> turn;
   std::vector<LessonPause> pauses;
+  /// A step with goals is an exercise, and the commands from `reveal` on are one solution.
+  std::vector<LessonGoal> goals;
 };
 
 struct Lesson {
@@ -111,6 +121,7 @@ namespace hw::api {
 using scenario::kLessonLanguages;
 using scenario::kLessonNumbers;
 using scenario::LessonChoice;
+using scenario::LessonGoal;
 using scenario::LessonPause;
 using scenario::LessonQuestion;
 using scenario::LessonStep;

@@ -8761,6 +8761,97 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
+    <name>hw::ui::GoalList</name>
+    <message>
+        <source>A goal is broken. Find out why, and try again.</source>
+        <translation>有一项目标已违反。请找出原因，再试一次。</translation>
+    </message>
+    <message>
+        <source>All replicas are in sync</source>
+        <translation>所有副本都已同步</translation>
+    </message>
+    <message>
+        <source>Broken</source>
+        <translation>已违反</translation>
+    </message>
+    <message>
+        <source>Broker %1 has no replicas and is stopped</source>
+        <translation>broker %1 没有副本且已停止</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>Every broker has restarted</source>
+        <translation>每个 broker 都已重启</translation>
+    </message>
+    <message>
+        <source>Every partition has a leader</source>
+        <translation>每个分区都有 Leader</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>Hints</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Kept</source>
+        <translation>保持中</translation>
+    </message>
+    <message>
+        <source>No acknowledged record is lost</source>
+        <translation>没有丢失任何已确认的消息</translation>
+    </message>
+    <message>
+        <source>No partition goes offline</source>
+        <translation>没有分区离线</translation>
+    </message>
+    <message>
+        <source>No write is rejected</source>
+        <translation>没有写入被拒绝</translation>
+    </message>
+    <message>
+        <source>Result of the exercise</source>
+        <translation>练习结果</translation>
+    </message>
+    <message>
+        <source>Solved. Every goal is met.</source>
+        <translation>完成。所有目标都已达成。</translation>
+    </message>
+    <message>
+        <source>The replication factor is at least %1</source>
+        <translation>副本因子至少为 %1</translation>
+    </message>
+    <message>
+        <source>The writes of %1 are acknowledged within a second</source>
+        <translation>%1 的写入在一秒内得到确认</translation>
+    </message>
+    <message>
+        <source>To do</source>
+        <translation>未完成</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>再试一次</translation>
+    </message>
+    <message>
+        <source>Two brokers have each record before it is acknowledged</source>
+        <translation>每条消息在确认前已保存在两个 broker 上</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
+    <message>
+        <source>Writes continue if any one broker fails</source>
+        <translation>任一 broker 故障时仍可写入</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::GroupsPanel</name>
     <message>
         <source>Consumer groups</source>
@@ -9286,6 +9377,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Shortcut: Page Down</source>
         <translation>快捷键：Page Down</translation>
+    </message>
+    <message>
+        <source>Show a solution</source>
+        <translation>显示解法</translation>
     </message>
     <message>
         <source>Show me</source>

@@ -8761,6 +8761,97 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
+    <name>hw::ui::GoalList</name>
+    <message>
+        <source>A goal is broken. Find out why, and try again.</source>
+        <translation>有一項目標已違反。請找出原因，再試一次。</translation>
+    </message>
+    <message>
+        <source>All replicas are in sync</source>
+        <translation>所有副本都已同步</translation>
+    </message>
+    <message>
+        <source>Broken</source>
+        <translation>已違反</translation>
+    </message>
+    <message>
+        <source>Broker %1 has no replicas and is stopped</source>
+        <translation>broker %1 沒有副本且已停止</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>Every broker has restarted</source>
+        <translation>每個 broker 都已重新啟動</translation>
+    </message>
+    <message>
+        <source>Every partition has a leader</source>
+        <translation>每個分割區都有 Leader</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>目標</translation>
+    </message>
+    <message>
+        <source>Hints</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Kept</source>
+        <translation>維持中</translation>
+    </message>
+    <message>
+        <source>No acknowledged record is lost</source>
+        <translation>沒有遺失任何已確認的訊息</translation>
+    </message>
+    <message>
+        <source>No partition goes offline</source>
+        <translation>沒有分割區離線</translation>
+    </message>
+    <message>
+        <source>No write is rejected</source>
+        <translation>沒有寫入被拒絕</translation>
+    </message>
+    <message>
+        <source>Result of the exercise</source>
+        <translation>練習結果</translation>
+    </message>
+    <message>
+        <source>Solved. Every goal is met.</source>
+        <translation>完成。所有目標都已達成。</translation>
+    </message>
+    <message>
+        <source>The replication factor is at least %1</source>
+        <translation>副本因子至少為 %1</translation>
+    </message>
+    <message>
+        <source>The writes of %1 are acknowledged within a second</source>
+        <translation>%1 的寫入在一秒內獲得確認</translation>
+    </message>
+    <message>
+        <source>To do</source>
+        <translation>未完成</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>再試一次</translation>
+    </message>
+    <message>
+        <source>Two brokers have each record before it is acknowledged</source>
+        <translation>每筆訊息在確認前已存在兩個 broker 上</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>為什麼？</translation>
+    </message>
+    <message>
+        <source>Writes continue if any one broker fails</source>
+        <translation>任一 broker 故障時仍可寫入</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::GroupsPanel</name>
     <message>
         <source>Consumer groups</source>
@@ -9286,6 +9377,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Shortcut: Page Down</source>
         <translation>快速鍵：Page Down</translation>
+    </message>
+    <message>
+        <source>Show a solution</source>
+        <translation>顯示解法</translation>
     </message>
     <message>
         <source>Show me</source>

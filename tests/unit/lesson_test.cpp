@@ -313,6 +313,21 @@ TEST(Lessons, APauseFollowsACommandAndMayNameAnEvent) {
     EXPECT_THAT(faults(kHead + kFirst + misplaced), HasSubstr("'@pause' must directly follow the command"));
 }
 
+TEST(Lessons, GoalsComeBetweenTheSetupAndASolution) {
+  const Lesson lesson = read(kHead + kFirst + "@goal Retired 1\n" + words("@goal no-loss", "Hint") + "stop broker 1\n");
+  const LessonStep& step = lesson.steps.at(0);
+  EXPECT_EQ(std::tuple(step.reveal, step.end, step.goals.at(0).condition.number), std::tuple(1u, 2u, 1));
+  EXPECT_EQ(step.goals.at(1).hint.value().of("en"), "Hint");
+  const std::map<std::string, std::string> mistakes{{"@goal healthy\nsettle\n", "'healthy' is not a goal (expected: no-loss,"},
+                                                    {"@goal retired x\nsettle\n", "needs a whole number"},
+                                                    {"@goal writing\nsettle\n", "needs the name of a producer"},
+                                                    {"@goal no-loss\nsettle\n", "met from the start"},
+                                                    {"@goal online\n", "a solution must follow"},
+                                                    {"@goal online\nsettle\n@goal no-loss\n", "must follow each other"},
+                                                    {"@goal online\n" + kAsk + words("@reveal", "R") + "settle\n", "cannot have an @ask"}};
+  for (const auto& [text, fault] : mistakes) EXPECT_THAT(faults(kHead + kFirst + text), HasSubstr(fault));
+}
+
 TEST(Lessons, AtLeastNineteen) { EXPECT_GE(lesson_files().size(), 19u); }
 
 TEST(Lessons, EachHasAllLanguagesAndAsks) {
@@ -329,7 +344,10 @@ TEST(Lessons, EachHasAllLanguagesAndAsks) {
       const std::string where = name + ":" + std::to_string(step.line);
       expect_languages(where, step.text);
       for (const LessonPause& pause : step.pauses) expect_languages(name + ":" + std::to_string(pause.line), pause.text);
-      lets_act = lets_act || step.turn;
+      for (const LessonGoal& goal : step.goals)
+        if (goal.hint) expect_languages(name + ":" + std::to_string(goal.line), *goal.hint);
+      asks = asks || !step.goals.empty();
+      lets_act = lets_act || step.turn || !step.goals.empty();
       if (step.turn) expect_languages(where + " turn", step.turn->text);
       if (!step.question) continue;
       asks = true;

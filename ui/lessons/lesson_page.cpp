@@ -13,6 +13,7 @@
 
 #include "ui/language/language.h"
 #include "ui/lessons/choice_button.h"
+#include "ui/lessons/goal_list.h"
 #include "ui/lessons/lesson_words.h"
 #include "ui/lessons/results.h"
 #include "ui/shared/html.h"
@@ -96,6 +97,7 @@ void LessonPage::build() {
   title_ = roleLabel({}, "name", inner);
   title_->setWordWrap(true);
   words_ = richLabel(inner);
+  goals_ = new GoalList(player_, inner);
   wait_bar_ = new QProgressBar(inner);
   wait_bar_->setTextVisible(false);
   wait_bar_->setFixedHeight(scaled(4));
@@ -129,7 +131,7 @@ void LessonPage::build() {
   note_->setContentsMargins(scaled(12), scaled(6), scaled(12), scaled(6));
   note_->setWordWrap(true);
   note_->hide();
-  for (QWidget* widget : std::initializer_list<QWidget*>{title_, words_, question_, choices_box_}) box->addWidget(widget);
+  for (QWidget* widget : std::initializer_list<QWidget*>{title_, words_, goals_, question_, choices_box_}) box->addWidget(widget);
   for (QWidget* widget : std::initializer_list<QWidget*>{turn_, watch_now_, reveal_, wait_bar_, wait_label_, results_}) box->addWidget(widget);
   box->addWidget(outputs_toggle_, 0, Qt::AlignLeft);
   box->addWidget(outputs_);
@@ -284,6 +286,7 @@ void LessonPage::refresh() {
   refreshEnd();
   back_->setEnabled(player_.step() > 0);
   sayWays();
+  if (player_.exercise().outcome != explain::ExerciseState::Outcome::undecided) follow(goals_);
   if (asked && !shown_question_) follow(choices_box_);
   if (player_.revealed() && !shown_reveal_) follow(reveal_);
   if (watched && asked) follow(watch_now_);
@@ -299,7 +302,9 @@ void LessonPage::sayWays() {
   else if (player_.halted() || player_.pause() != nullptr) next = tr("Continue");
   else if (player_.running()) next = player_.real() ? tr("Waiting…") : tr("Skip ahead");
   else if (player_.phase() == LessonPlayer::Phase::asking || player_.phase() == LessonPlayer::Phase::turn) next = tr("Show me");
+  else if (player_.phase() == LessonPlayer::Phase::exercise && !player_.solved()) next = tr("Show a solution");
   else if (player_.lesson() && player_.isLast()) next = tr("Finish");
+  explore_->setVisible(player_.phase() != LessonPlayer::Phase::exercise);
   next_->setEnabled(!player_.real() || !player_.running());
   for (QWidget* pace : std::initializer_list<QWidget*>{watch_label_, watch_}) pace->setVisible(!player_.real());
   const bool asking = player_.phase() == LessonPlayer::Phase::asking && !exploring && !player_.running();

@@ -17,6 +17,7 @@ class QScrollArea;
 namespace hw::ui {
 
 class ChoiceButton;
+class GoalList;
 
 class LessonPage : public QWidget {
   Q_OBJECT
@@ -32,6 +33,7 @@ class LessonPage : public QWidget {
   QPushButton* exploreButton() const { return explore_; }
   QPushButton* leaveButton() const { return leave_; }
   const std::vector<ChoiceButton*>& choices() const { return choices_; }
+  GoalList* goals() const { return goals_; }
   QLabel* words() const { return words_; }
   QLabel* turn() const { return turn_; }
   QLabel* reveal() const { return reveal_; }
@@ -79,6 +81,7 @@ class LessonPage : public QWidget {
   QProgressBar* wait_bar_ = nullptr;
   QComboBox* watch_ = nullptr;
   QPlainTextEdit* outputs_ = nullptr;
+  GoalList* goals_ = nullptr;
   QWidget* choices_box_ = nullptr;
   std::vector<ChoiceButton*> choices_;
   int shown_step_ = -1, shown_lesson_ = 0;

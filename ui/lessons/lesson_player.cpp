@@ -39,12 +39,20 @@ LessonPlayer::LessonPlayer(HostBridge& bridge, QObject* parent) : QObject(parent
     limitForecast();
     bridge_.hideFuture(open);
   });
+  // The events of a snapshot arrive after it, and the event log takes them in its own turn.
+  connect(&bridge_, &HostBridge::snapshot, this, &LessonPlayer::followExercise);
+  connect(&bridge_, &HostBridge::events, this, &LessonPlayer::followExercise, Qt::QueuedConnection);
   connect(this, &LessonPlayer::progressed, this, &LessonPlayer::limitForecast);
 }
 
 int LessonPlayer::steps() const { return lesson_ ? static_cast<int>(lesson_->lesson.steps.size()) : 0; }
 
 const api::LessonStep& LessonPlayer::current() const { return lesson_->lesson.steps[static_cast<std::size_t>(step_)]; }
+
+LessonPlayer::Phase LessonPlayer::phaseAfterEntering() const {
+  if (!current().goals.empty()) return Phase::exercise;
+  return current().question ? Phase::asking : current().turn ? Phase::turn : Phase::done;
+}
 
 bool LessonPlayer::revealed() const {
   return lesson_ && current().question && phase_ == Phase::done;
@@ -99,12 +107,12 @@ void LessonPlayer::goTo(int step) {
   chosen_ = -1;
   outputs_.clear();
   at_ = to.begin;
-  enqueue(to.begin, to.reveal, true);
+  enqueue(to.begin, to.reveal, to.goals.empty());  // Watching the setup of an exercise would give its answer away.
   // A move in time, where that moment is recorded. It is not where a later step made a cluster of its own, whose past begins with it;
   // where somebody acted while a command ran; and while real clients hold on to their cluster. Then it is made anew.
   if (const auto moment = momentOf(at_)) here_ = *moment;
   else anew();
-  after_ = to.question ? Phase::asking : to.turn ? Phase::turn : Phase::done;
+  after_ = phaseAfterEntering();
   begin(Phase::entering);
 }
 
@@ -211,19 +219,27 @@ bool LessonPlayer::forward() {
     reveal();
     return true;
   }
+  if (phase_ == Phase::exercise && !over()) {
+    // The later steps continue from the file's solution, which a learner who has found one need not watch.
+    const bool was_solved = solved();
+    reveal();
+    if (was_solved) skip();
+    return true;
+  }
   if (isLast()) return false;
+  endExercise();
   keepResults();
   ++step_;
   chosen_ = -1;
   outputs_.clear();
-  enqueue(current().begin, current().reveal, true);
-  after_ = current().question ? Phase::asking : current().turn ? Phase::turn : Phase::done;
+  enqueue(current().begin, current().reveal, current().goals.empty());
+  after_ = phaseAfterEntering();
   begin(Phase::entering);
   return true;
 }
 
 void LessonPlayer::explore() {
-  if (!lesson_ || exploring_) return;
+  if (!lesson_ || exploring_ || phase_ == Phase::exercise) return;
   exploring_ = true;
   std::erase_if(queue_, [](const Item& item) { return item.pause != nullptr; });
   if (running()) skip();
@@ -314,6 +330,7 @@ void LessonPlayer::hold(const api::LessonPause& pause) {
 void LessonPlayer::stopAll() {
   ++run_;
   pause_ = nullptr;
+  endExercise();
   bridge_.ownHost().tell(&api::Forecasts::set_pacing, api::Pacing::automatic);
   if (wait_ == Wait::running) endWatch();
   queue_.clear();
@@ -340,6 +357,7 @@ void LessonPlayer::next() {
     if (lesson_) bridge_.setSpeed(current().speed.value_or(1));
     finished();
     if (phase_ == Phase::turn) return beginTurn();
+    if (phase_ == Phase::exercise) return beginExercise();
     emit changed();
     return;
   }
@@ -353,7 +371,10 @@ void LessonPlayer::next() {
 
 /// Time is the person's.
 void LessonPlayer::finished() {
-  if (!exploring_) return;
+  if (exploring_) handOver();
+}
+
+void LessonPlayer::handOver() {
   // Where the lesson was gone through further already, that stays as it is; what is done now is another branch.
   if (canTravel(here_)) {
     bridge_.host().seek_to(here_);

@@ -10,6 +10,7 @@
 
 #include "core/api/lesson.h"
 #include "core/api/source.h"
+#include "core/explain/goals.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/lessons/results.h"
 #include "ui/lessons/turn.h"
@@ -32,8 +33,8 @@ class LessonPlayer : public QObject {
   Q_OBJECT
  public:
   /// entering: the commands of the step run. asking: its question waits for an answer. revealing: the commands after the reveal
-  /// run. done: the step is over. turn: the person is to act, before what follows runs.
-  enum class Phase { none, entering, asking, turn, revealing, done };
+  /// run. done: the step is over. turn: the person is to act, before what follows runs. exercise: time runs, and the learner tries to meet the goals.
+  enum class Phase { none, entering, asking, turn, exercise, revealing, done };
 
   explicit LessonPlayer(HostBridge& bridge, QObject* parent = nullptr);
 
@@ -56,6 +57,13 @@ class LessonPlayer : public QObject {
   /// Time runs, the person does as they like; the way back is resumeLesson(), to where the step stood.
   void explore();
   void resumeLesson();
+
+  /// Exercises need the events of the cluster that is shown.
+  void setEventLog(std::function<explain::EventLog()> log) { event_log_ = std::move(log); }
+  /// It has no goals before the step's exercise has begun.
+  const explain::ExerciseState& exercise() const { return exercise_; }
+  /// The learner has met the goals.
+  bool solved() const;
 
   /// Waits are to take about so many seconds for the eye; 0: none is watched.
   void setWatchSeconds(double seconds) { watch_s_ = seconds; }
@@ -85,7 +93,7 @@ class LessonPlayer : public QObject {
   /// The `@pause` at which the lesson waits for forward(), or null.
   const api::LessonPause* pause() const { return pause_; }
   /// The lesson is over, with this before the eye.
-  bool over() const { return lesson_ && isLast() && phase_ == Phase::done && !exploring_; }
+  bool over() const { return lesson_ && isLast() && (phase_ == Phase::done || solved()) && !exploring_; }
   /// What became of records in this lesson so far, with those shown now.
   std::vector<LessonResult> results() const;
   const std::vector<LessonOutput>& outputs() const { return outputs_; }
@@ -142,6 +150,12 @@ class LessonPlayer : public QObject {
   std::optional<api::Moment> momentOf(std::size_t command) const;
   bool canTravel(const api::Moment& to) const;
   const Ran* recorded() const;
+  Phase phaseAfterEntering() const;
+  void handOver();
+  // exercises (lesson_exercise.cpp)
+  void beginExercise();
+  void followExercise();
+  void endExercise();
   // commands and waits (lesson_run.cpp)
   void runCommand(const Item& item);
   void rerun(const Ran& ran, bool watched);
@@ -189,6 +203,9 @@ class LessonPlayer : public QObject {
   Time from_, until_;
   std::function<void()> still_;  // waits for a picture newer than this one
   quint64 still_after_ = 0, still_cluster_ = 0;
+  std::function<explain::EventLog()> event_log_;
+  std::optional<api::Moment> exercise_start_;
+  explain::ExerciseState exercise_;
   Turn turn_;
   std::string acted_;          // the newest command of the person, in their turn,
   api::Moment acted_at_;       // and where the cluster stood after it

@@ -166,7 +166,7 @@ void LessonsPanel::sayAll() {
 }
 
 void LessonsPanel::seeEnd() {
-  if (number_ < 0 || !active() || !player_->isLast() || player_->phase() != LessonPlayer::Phase::done) return;
+  if (number_ < 0 || !active() || !player_->isLast() || (player_->phase() != LessonPlayer::Phase::done && !player_->solved())) return;
   progress_.finish(text::qs(player_->lesson()->name));
 }
 

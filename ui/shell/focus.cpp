@@ -9,6 +9,8 @@
 #include "ui/docks/what_if_panel.h"
 #include "ui/docks/why_panel.h"
 #include "ui/language/core_text.h"
+#include "ui/lessons/goal_list.h"
+#include "ui/lessons/lesson_page.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/models/event_model.h"
 #include "ui/shared/text.h"
@@ -23,6 +25,7 @@ Focus::Focus(HostBridge& bridge, ClusterCanvas& canvas, Selected& selected, Pane
     panels_.raise(panels_.inspector());
   });
   connect(&panels.lessons(), &LessonsPanel::showRequested, &selected, &Selected::choose);
+  connect(panels.lessons().page().goals(), &GoalList::whyRequested, this, &Focus::pickEvent);
   connect(&panels.events(), &EventsPanel::eventPicked, this, &Focus::pickEvent);
   connect(&panels.events(), &EventsPanel::momentPicked, this, &Focus::showMoment);
   connect(&panels.ledger(), &LedgerPanel::eventRequested, this, &Focus::pickEvent);

@@ -101,6 +101,7 @@ void Panels::build(HostBridge& bridge) {
   add(QStringLiteral("lessons"), [] { return tr("Lessons"); },
       [&](QWidget* dock) { return lessons_ = new LessonsPanel(bridge, dock, settings_); }, Qt::LeftDockWidgetArea)->hide();
   inspector_->setEvents(event_model_);
+  lessons_->player().setEventLog([this] { return event_model_->log(); });
   events->raise();
   tables->raise();
   hideAll();

@@ -20,7 +20,7 @@ namespace {
 constexpr std::string_view kBlanks = " \t";
 constexpr std::string_view kShowable = "expected: broker 0, test_repli-0, test_repli-0 1 for its replica on broker 1, producer P, consumer C, records test_repli-0";
 const std::vector<std::string> kDirectives{"@lesson", "@chapter", "@take", "@step", "@show", "@speed", "@ask", "@choice", "@turn", "@reveal",
-                                           "@pause"};
+                                           "@pause", "@goal"};
 
 std::string_view trimmed(std::string_view text) {
   const std::size_t first = text.find_first_not_of(kBlanks);
@@ -85,6 +85,32 @@ std::string_view language_tag(std::string_view line) {
   return std::all_of(tag.begin() + 3, tag.end(), letter) ? tag : std::string_view();
 }
 
+Result<api::GoalCondition> parse_goal(std::string_view text) {
+  using Argument = api::GoalSyntax::Argument;
+  const std::size_t split = std::min(text.find_first_of(kBlanks), text.size());
+  const std::string word = to_lower(text.substr(0, split));
+  const std::string_view rest = trimmed(text.substr(split));
+  const auto invalid = [](std::string why) { return Error{ErrorCode::INVALID_REQUEST, std::move(why)}; };
+  const auto syntax = std::ranges::find(api::kGoalSyntax, word, &api::GoalSyntax::word);
+  if (syntax == api::kGoalSyntax.end()) {
+    std::vector<std::string_view> words;
+    for (const api::GoalSyntax& each : api::kGoalSyntax) words.push_back(each.word);
+    return invalid(fmt::format("'{}' is not a goal (expected: {})", word, fmt::join(words, ", ")));
+  }
+  api::GoalCondition condition{.kind = static_cast<api::GoalKind>(syntax - api::kGoalSyntax.begin())};
+  if (syntax->argument == Argument::none && !rest.empty()) return invalid(fmt::format("unexpected text after '@goal {}'", word));
+  if (syntax->argument == Argument::name) {
+    condition.name = std::string(rest);
+    if (rest.empty()) return invalid(fmt::format("'@goal {}' needs the name of a producer", word));
+  }
+  if (syntax->argument == Argument::number) {
+    const auto [stop, error] = std::from_chars(rest.data(), rest.data() + rest.size(), condition.number);
+    if (error != std::errc() || stop != rest.data() + rest.size() || condition.number < 0)
+      return invalid(fmt::format("'@goal {}' needs a whole number", word));
+  }
+  return condition;
+}
+
 std::string language_list() { return fmt::format("{}", fmt::join(kLessonLanguages, ", ")); }
 
 }  // namespace
@@ -126,7 +152,7 @@ std::size_t LessonReader::directive(std::size_t line) {
     say_(line, fmt::format("'{}' appears before @lesson. A lesson must begin with @lesson", word));
     scenario_.lesson.emplace();
   }
-  if (word != "@show" && word != "@speed" && word != "@choice" && word != "@pause" && !rest.empty())
+  if (word != "@show" && word != "@speed" && word != "@choice" && word != "@pause" && word != "@goal" && !rest.empty())
     say_(line, fmt::format(
         "unexpected text after '{}'. Put the text on indented lines below, each starting with a language code", word));
   if (word == "@step") {
@@ -152,6 +178,8 @@ std::size_t LessonReader::directive(std::size_t line) {
     read_turn(line, end);
   } else if (word == "@pause") {
     read_pause(line, rest, end);
+  } else if (word == "@goal") {
+    read_goal(line, rest, end);
   } else {
     read_reveal(line, end);
   }
@@ -303,11 +331,28 @@ void LessonReader::read_pause(std::size_t line, std::string_view rest, std::size
   step.pauses.push_back(std::move(pause));
 }
 
+void LessonReader::read_goal(std::size_t line, std::string_view rest, std::size_t end) {
+  LessonStep& step = scenario_.lesson->steps.back();
+  const Result<api::GoalCondition> condition = parse_goal(rest);
+  if (!condition) return say_(line, condition.error().text.english());
+  if (!step.goals.empty() && step.reveal != scenario_.steps.size())
+    return say_(line, "the goals of a step must follow each other, before the commands of its solution");
+  if (!step.question && !step.turn) step.reveal = scenario_.steps.size();
+  step.goals.push_back({line + 1, condition.value(), end > line + 1 ? std::optional(read_text(line, "@goal", end)) : std::nullopt});
+}
+
 void LessonReader::end_step() {
   if (scenario_.lesson->steps.empty()) return;
   LessonStep& step = scenario_.lesson->steps.back();
   step.end = scenario_.steps.size();
-  if (!step.question && !step.turn) step.reveal = step.end;
+  if (!step.question && !step.turn && step.goals.empty()) step.reveal = step.end;
+  if (!step.goals.empty()) {
+    const std::size_t line = step.goals.front().line - 1;
+    const auto needs_action = [](const LessonGoal& goal) { return !api::forbids_an_event(goal.condition.kind); };
+    if (step.question || step.turn) say_(line, "a step with a @goal cannot have an @ask or a @turn. Begin another @step for it");
+    else if (std::ranges::none_of(step.goals, needs_action)) say_(line, "these goals are met from the start. Add one to reach, such as @goal online");
+    else if (step.reveal == step.end) say_(line, "the commands of a solution must follow the goals");
+  }
   if (step.turn) {
     const bool acts = step.reveal < step.end && !scenario_.steps[step.reveal].commands.empty() &&
                       cmd::sort_of(scenario_.steps[step.reveal].commands.front()) == cmd::Sort::act;

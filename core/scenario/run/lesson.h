@@ -37,6 +37,7 @@ class LessonReader {
   void read_turn(std::size_t line, std::size_t end);
   void read_reveal(std::size_t line, std::size_t end);
   void read_pause(std::size_t line, std::string_view rest, std::size_t end);
+  void read_goal(std::size_t line, std::string_view rest, std::size_t end);
   void end_step();
   LessonText read_text(std::size_t line, std::string_view directive, std::size_t end);
   void no_words(std::size_t line, std::string_view directive, std::size_t end);

@@ -107,7 +107,11 @@ class TestLessonPauses : public QObject {
   void everyLessonPausesAtWhatItTeaches_data() {
     QTest::addColumn<int>("number");
     int number = 0;
-    for (const api::LessonFile& lesson : library_.lessons()) QTest::newRow(lesson.name.c_str()) << ++number;
+    for (const api::LessonFile& lesson : library_.lessons()) {
+      ++number;
+      // In an exercise, the learner makes things happen. test_exercises.cpp plays those.
+      if (lesson.lesson.steps.back().goals.empty()) QTest::newRow(lesson.name.c_str()) << number;
+    }
   }
   void everyLessonPausesAtWhatItTeaches() {
     QFETCH(int, number);

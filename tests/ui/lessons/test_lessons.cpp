@@ -261,8 +261,9 @@ class TestLessons : public LessonWindow {
     LessonLibrary library;
     QVERIFY2(library.faults().isEmpty(), qPrintable(library.faults()));
     QVERIFY(library.lessons().size() >= 19);
+    // test_exercises.cpp plays the lessons with goals.
     for (std::size_t i = 0; i < library.lessons().size(); ++i)
-      QTest::newRow(library.lessons()[i].name.c_str()) << static_cast<int>(i);
+      if (library.lessons()[i].lesson.steps.back().goals.empty()) QTest::newRow(library.lessons()[i].name.c_str()) << static_cast<int>(i);
   }
 
   void eachLesson() {
