@@ -1,10 +1,12 @@
 // Each exercise accepts any right solution, and no wrong one.
+#include "tests/ui/lessons/lesson_window.h"
+// The header above must come before Qt's, whose keywords are ordinary names in the core.
 #include <QTextDocumentFragment>
 
-#include "tests/ui/lessons/lesson_window.h"
 #include "tests/ui/window_program.h"
 #include "ui/docks/why_panel.h"
 #include "ui/lessons/goal_list.h"
+#include "ui/models/event_model.h"
 
 namespace test_exercises {
 
@@ -103,7 +105,7 @@ class TestExercises : public LessonWindow {
     page().nextButton()->click();
     QVERIFY(idle());
     for (const char* broker : {"0", "1", "2"}) {
-      for (const std::string& line : {std::string("kill broker ") + broker, std::string("advance 15s")}) run(line.c_str());
+      for (const std::string& line : {std::string("kill broker ") + broker, std::string("advance 15s")}) run(line);
       const api::ProducerView& producer = now()->producers.front();
       QVERIFY(producer.acked_at > now()->now - secs(1) && producer.ledger.acked_then_lost == 0 && producer.ledger.failed == 0);
       for (const char* line : {"bring-back", "advance 15s"}) run(line);
