@@ -9273,6 +9273,89 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     </message>
 </context>
 <context>
+    <name>hw::ui::LessonEditor</name>
+    <message>
+        <source>Add a pause</source>
+        <translation>添加暂停</translation>
+    </message>
+    <message>
+        <source>Changes are saved to %1</source>
+        <translation>更改会保存到 %1</translation>
+    </message>
+    <message>
+        <source>Click another moment on the timeline first. This one has a pause, or is outside the lesson.</source>
+        <translation>请先在时间线上点击另一个时刻。这个时刻已有暂停，或不在课程范围内。</translation>
+    </message>
+    <message>
+        <source>Close the editor</source>
+        <translation>关闭编辑器</translation>
+    </message>
+    <message>
+        <source>Editor status</source>
+        <translation>编辑器状态</translation>
+    </message>
+    <message>
+        <source>Lesson title</source>
+        <translation>课程标题</translation>
+    </message>
+    <message>
+        <source>My lesson</source>
+        <translation>我的课程</translation>
+    </message>
+    <message>
+        <source>Not saved yet: %1</source>
+        <translation>尚未保存：%1</translation>
+    </message>
+    <message>
+        <source>Pause %1: %2</source>
+        <translation>暂停 %1：%2</translation>
+    </message>
+    <message>
+        <source>Pauses at the moment that the timeline shows</source>
+        <translation>在时间线当前显示的时刻暂停</translation>
+    </message>
+    <message>
+        <source>Play the lesson</source>
+        <translation>播放课程</translation>
+    </message>
+    <message>
+        <source>Remove the pause</source>
+        <translation>移除暂停</translation>
+    </message>
+    <message>
+        <source>Running the lesson…</source>
+        <translation>正在运行课程…</translation>
+    </message>
+    <message>
+        <source>Saved without the question of step %1. It needs a text, two answers with the right one marked, and an explanation.</source>
+        <translation>已保存，但不含步骤 %1 的问题。问题需要题目、两个选项（并标出正确答案）以及说明。</translation>
+    </message>
+    <message>
+        <source>Step %1: %2</source>
+        <translation>步骤 %1：%2</translation>
+    </message>
+    <message>
+        <source>Steps and pauses</source>
+        <translation>步骤与暂停</translation>
+    </message>
+    <message>
+        <source>Text of the step or pause</source>
+        <translation>步骤或暂停的文字</translation>
+    </message>
+    <message>
+        <source>View of the step</source>
+        <translation>步骤的视图</translation>
+    </message>
+    <message>
+        <source>View: all partitions</source>
+        <translation>视图：所有分区</translation>
+    </message>
+    <message>
+        <source>View: the records of %1</source>
+        <translation>视图：%1 的消息</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::LessonPage</name>
     <message>
         <source>%1 of %2 (cluster time)</source>
@@ -9313,6 +9396,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Delivery results</source>
         <translation>发送结果</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>Edit this lesson</source>
+        <translation>编辑这节课程</translation>
     </message>
     <message>
         <source>End this lesson</source>
@@ -9462,8 +9553,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>%1（已开始）</translation>
     </message>
     <message>
+        <source>%1 has no commands.</source>
+        <translation>%1 没有任何命令。</translation>
+    </message>
+    <message>
         <source>%1. %2</source>
         <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>A lesson can only be made from a simulated run.</source>
+        <translation>只能用模拟的运行制作课程。</translation>
     </message>
     <message>
         <source>Each lesson sets up a situation, asks you to predict the outcome, and then runs it. A lesson creates its own cluster.</source>
@@ -9474,8 +9573,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>课程</translation>
     </message>
     <message>
+        <source>Make a lesson from this run</source>
+        <translation>用本次运行制作课程</translation>
+    </message>
+    <message>
         <source>Mark all lessons as not started</source>
         <translation>将所有课程标记为未开始</translation>
+    </message>
+    <message>
+        <source>My lessons</source>
+        <translation>我的课程</translation>
     </message>
     <message>
         <source>Open a lesson from a file…</source>
@@ -9496,6 +9603,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>This lesson runs on real %1. Waits run in real time, and you cannot rewind.</source>
         <translation>此课程在真实的 %1 上运行。等待按实际时间进行，且无法回退。</translation>
+    </message>
+    <message>
+        <source>Your actions become steps, with a pause at each key moment</source>
+        <translation>你的操作会成为步骤，并在每个关键时刻暂停</translation>
     </message>
     <message>
         <source>Your changes are kept as a separate branch. The lesson resumes where it left off.</source>
@@ -10010,6 +10121,29 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>serializer</source>
         <translation>序列化器</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::QuestionForm</name>
+    <message>
+        <source>Answer %1</source>
+        <translation>选项 %1</translation>
+    </message>
+    <message>
+        <source>Answer %1 is right</source>
+        <translation>选项 %1 是正确答案</translation>
+    </message>
+    <message>
+        <source>Ask a question</source>
+        <translation>提出问题</translation>
+    </message>
+    <message>
+        <source>Explanation of the right answer</source>
+        <translation>正确答案的说明</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>问题</translation>
     </message>
 </context>
 <context>

@@ -9273,6 +9273,89 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     </message>
 </context>
 <context>
+    <name>hw::ui::LessonEditor</name>
+    <message>
+        <source>Add a pause</source>
+        <translation>新增暫停</translation>
+    </message>
+    <message>
+        <source>Changes are saved to %1</source>
+        <translation>變更會儲存到 %1</translation>
+    </message>
+    <message>
+        <source>Click another moment on the timeline first. This one has a pause, or is outside the lesson.</source>
+        <translation>請先在時間軸上點選另一個時刻。這個時刻已有暫停，或不在課程範圍內。</translation>
+    </message>
+    <message>
+        <source>Close the editor</source>
+        <translation>關閉編輯器</translation>
+    </message>
+    <message>
+        <source>Editor status</source>
+        <translation>編輯器狀態</translation>
+    </message>
+    <message>
+        <source>Lesson title</source>
+        <translation>課程標題</translation>
+    </message>
+    <message>
+        <source>My lesson</source>
+        <translation>我的課程</translation>
+    </message>
+    <message>
+        <source>Not saved yet: %1</source>
+        <translation>尚未儲存：%1</translation>
+    </message>
+    <message>
+        <source>Pause %1: %2</source>
+        <translation>暫停 %1：%2</translation>
+    </message>
+    <message>
+        <source>Pauses at the moment that the timeline shows</source>
+        <translation>在時間軸目前顯示的時刻暫停</translation>
+    </message>
+    <message>
+        <source>Play the lesson</source>
+        <translation>播放課程</translation>
+    </message>
+    <message>
+        <source>Remove the pause</source>
+        <translation>移除暫停</translation>
+    </message>
+    <message>
+        <source>Running the lesson…</source>
+        <translation>正在執行課程…</translation>
+    </message>
+    <message>
+        <source>Saved without the question of step %1. It needs a text, two answers with the right one marked, and an explanation.</source>
+        <translation>已儲存，但不含步驟 %1 的問題。問題需要題目、兩個選項（並標示正確答案）以及說明。</translation>
+    </message>
+    <message>
+        <source>Step %1: %2</source>
+        <translation>步驟 %1：%2</translation>
+    </message>
+    <message>
+        <source>Steps and pauses</source>
+        <translation>步驟與暫停</translation>
+    </message>
+    <message>
+        <source>Text of the step or pause</source>
+        <translation>步驟或暫停的文字</translation>
+    </message>
+    <message>
+        <source>View of the step</source>
+        <translation>步驟的檢視</translation>
+    </message>
+    <message>
+        <source>View: all partitions</source>
+        <translation>檢視：所有分割區</translation>
+    </message>
+    <message>
+        <source>View: the records of %1</source>
+        <translation>檢視：%1 的訊息</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::LessonPage</name>
     <message>
         <source>%1 of %2 (cluster time)</source>
@@ -9313,6 +9396,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Delivery results</source>
         <translation>傳送結果</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>編輯</translation>
+    </message>
+    <message>
+        <source>Edit this lesson</source>
+        <translation>編輯這堂課程</translation>
     </message>
     <message>
         <source>End this lesson</source>
@@ -9462,8 +9553,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>%1（已開始）</translation>
     </message>
     <message>
+        <source>%1 has no commands.</source>
+        <translation>%1 沒有任何指令。</translation>
+    </message>
+    <message>
         <source>%1. %2</source>
         <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>A lesson can only be made from a simulated run.</source>
+        <translation>只能用模擬的執行製作課程。</translation>
     </message>
     <message>
         <source>Each lesson sets up a situation, asks you to predict the outcome, and then runs it. A lesson creates its own cluster.</source>
@@ -9474,8 +9573,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>課程</translation>
     </message>
     <message>
+        <source>Make a lesson from this run</source>
+        <translation>用這次執行製作課程</translation>
+    </message>
+    <message>
         <source>Mark all lessons as not started</source>
         <translation>將所有課程標示為尚未開始</translation>
+    </message>
+    <message>
+        <source>My lessons</source>
+        <translation>我的課程</translation>
     </message>
     <message>
         <source>Open a lesson from a file…</source>
@@ -9496,6 +9603,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>This lesson runs on real %1. Waits run in real time, and you cannot rewind.</source>
         <translation>此課程在真實的 %1 上執行。等待以實際時間進行，且無法倒轉。</translation>
+    </message>
+    <message>
+        <source>Your actions become steps, with a pause at each key moment</source>
+        <translation>你的操作會成為步驟，並在每個關鍵時刻暫停</translation>
     </message>
     <message>
         <source>Your changes are kept as a separate branch. The lesson resumes where it left off.</source>
@@ -10010,6 +10121,29 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>serializer</source>
         <translation>序列化器</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::QuestionForm</name>
+    <message>
+        <source>Answer %1</source>
+        <translation>選項 %1</translation>
+    </message>
+    <message>
+        <source>Answer %1 is right</source>
+        <translation>選項 %1 是正確答案</translation>
+    </message>
+    <message>
+        <source>Ask a question</source>
+        <translation>提出問題</translation>
+    </message>
+    <message>
+        <source>Explanation of the right answer</source>
+        <translation>正確答案的說明</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>問題</translation>
     </message>
 </context>
 <context>

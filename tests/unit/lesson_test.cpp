@@ -8,6 +8,7 @@
 #include <gmock/gmock.h>
 
 #include "core/api/lesson.h"
+#include "core/api/lesson_draft.h"
 #include "core/scenario/run/play.h"
 #include "where.h"
 
@@ -326,6 +327,30 @@ TEST(Lessons, GoalsComeBetweenTheSetupAndASolution) {
                                                     {"@goal online\nsettle\n@goal no-loss\n", "must follow each other"},
                                                     {"@goal online\n" + kAsk + words("@reveal", "R") + "settle\n", "cannot have an @ask"}};
   for (const auto& [text, fault] : mistakes) EXPECT_THAT(faults(kHead + kFirst + text), HasSubstr(fault));
+}
+
+TEST(Lessons, TheEditorWritesEachOneWithoutALoss) {
+  // Lines are joined, and so are the targets of several `@show`.
+  const auto characters_of = [](std::string text) {
+    for (std::size_t at = 0; (at = text.find("@show")) != std::string::npos;) text.erase(at, 5);
+    std::map<char, int> counts;
+    for (const char c : text)
+      if (c != ' ' && c != '\n' && c != ',') ++counts[c];
+    return counts;
+  };
+  for (const auto& path : lesson_files()) {
+    const std::string source = "# A comment\n" + bytes_of(path);
+    const api::LessonFile file = api::read_lesson("a", source).value();
+    const std::string written = api::LessonDraft(file, {}, source).text();
+    const Result<api::LessonFile> again = api::read_lesson("a", written);
+    ASSERT_TRUE(again.ok()) << path << again.error().text;
+    EXPECT_EQ(api::LessonDraft(again.value(), {}, written).text(), written) << path;
+    EXPECT_EQ(characters_of(written), characters_of(source)) << path;
+    for (std::size_t i = 0; i < file.lesson.steps.size(); ++i) {
+      const LessonStep &before = file.lesson.steps[i], &after = again.value().lesson.steps.at(i);
+      EXPECT_EQ(std::tuple(before.text.in, before.begin, before.reveal, before.end), std::tuple(after.text.in, after.begin, after.reveal, after.end)) << path;
+    }
+  }
 }
 
 TEST(Lessons, AtLeastNineteen) { EXPECT_GE(lesson_files().size(), 19u); }

@@ -82,6 +82,10 @@ void LessonPage::build() {
   setRole(leave_, "link");
   position_ = roleLabel({}, "dim", this);
   head->addWidget(leave_);
+  edit_ = new QPushButton(this);
+  setRole(edit_, "link");
+  connect(edit_, &QPushButton::clicked, this, &LessonPage::editRequested);
+  head->addWidget(edit_);
   head->addStretch(1);
   head->addWidget(position_);
   all->addLayout(head);
@@ -199,10 +203,14 @@ void LessonPage::setNote(const QString& sentence) {
   if (!sentence.isEmpty() && turn_->isVisible()) QTimer::singleShot(0, this, [this] { follow(turn_); });
 }
 
+void LessonPage::setEditable(bool editable) { edit_->setVisible(editable); }
+
 QWidget* LessonPage::focusTarget() const { return next_; }
 
 void LessonPage::retranslate() {
   say(leave_, tr("‹ All lessons"), tr("End this lesson"));
+  say(edit_, tr("Edit"), tr("Edit this lesson"));
+  edit_->setAccessibleName(edit_->toolTip());
   say(back_, tr("Back"), tr("Go to the start of the previous step (Page Up)"));
   say(restart_, tr("Restart"), tr("Restart the lesson from the first step"));
   say(outputs_toggle_, tr("Tool output"), tr("Output of the commands that query the cluster in this step"));

@@ -25,6 +25,8 @@ class LessonPage : public QWidget {
   explicit LessonPage(LessonPlayer& player, QWidget* parent = nullptr);
   /// Says a sentence under the words; empty takes it away.
   void setNote(const QString& sentence);
+  /// Only the user's own files can be edited.
+  void setEditable(bool editable);
   void restyle();
   QWidget* focusTarget() const;
 
@@ -53,6 +55,7 @@ class LessonPage : public QWidget {
 
  signals:
   void leaveRequested();
+  void editRequested();
 
  private:
   void build();
@@ -73,7 +76,7 @@ class LessonPage : public QWidget {
   QLabel* pinned_question_ = nullptr;
   QScrollArea* area_ = nullptr;
   QPushButton *leave_ = nullptr, *back_ = nullptr, *next_ = nullptr, *restart_ = nullptr, *explore_ = nullptr;
-  QPushButton* outputs_toggle_ = nullptr;
+  QPushButton *outputs_toggle_ = nullptr, *edit_ = nullptr;
   QLabel *title_ = nullptr, *position_ = nullptr, *words_ = nullptr, *question_ = nullptr, *turn_ = nullptr, *reveal_ = nullptr, *watch_now_ = nullptr, *note_ = nullptr;
   QLabel *take_ = nullptr, *results_ = nullptr;  // at the end: the sentence to take home, and what became of records
   QLabel* pause_ = nullptr;

@@ -60,6 +60,7 @@ class LessonPlayer : public QObject {
 
   /// Exercises need the events of the cluster that is shown.
   void setEventLog(std::function<explain::EventLog()> log) { event_log_ = std::move(log); }
+  explain::EventLog eventLog() const { return event_log_ ? event_log_() : explain::EventLog{}; }
   /// It has no goals before the step's exercise has begun.
   const explain::ExerciseState& exercise() const { return exercise_; }
   /// The learner has met the goals.
@@ -97,6 +98,8 @@ class LessonPlayer : public QObject {
   /// What became of records in this lesson so far, with those shown now.
   std::vector<LessonResult> results() const;
   const std::vector<LessonOutput>& outputs() const { return outputs_; }
+  /// When that command of the current cluster ended.
+  std::optional<Time> timeAfter(std::size_t command) const { return ran_.at(command) ? std::optional(ran_[command]->after.at) : std::nullopt; }
   /// The line that does what the person is asked to do.
   QString turnLine() const;
 

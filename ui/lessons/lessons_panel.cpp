@@ -1,5 +1,6 @@
 #include "ui/lessons/lessons_panel.h"
 
+#include <QFile>
 #include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
@@ -9,8 +10,10 @@
 
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
+#include "ui/lessons/lesson_editor.h"
 #include "ui/lessons/lesson_page.h"
 #include "ui/lessons/lesson_words.h"
+#include "ui/lessons/own_lessons.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -19,7 +22,7 @@
 namespace hw::ui {
 
 namespace {
-constexpr int kNumber = Qt::UserRole;
+constexpr int kNumber = Qt::UserRole, kOwnPath = Qt::UserRole + 1;
 
 /// Long titles have a second line. A list view forgets the room between its items when it looks whether one is needed.
 class Titles : public QStyledItemDelegate {
@@ -34,7 +37,8 @@ class Titles : public QStyledItemDelegate {
 }  // namespace
 
 LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* settings)
-    : QWidget(parent), bridge_(bridge), progress_(settings), player_(new LessonPlayer(bridge, this)), page_(new LessonPage(*player_, this)) {
+    : QWidget(parent), bridge_(bridge), progress_(settings), player_(new LessonPlayer(bridge, this)), page_(new LessonPage(*player_, this)),
+      editor_(new LessonEditor(bridge, *player_, this)) {
   setProperty("role", "panel");
   setAttribute(Qt::WA_StyledBackground);
   auto* all = new QVBoxLayout(this);
@@ -50,9 +54,8 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
   farewell_ = new QLabel(home);
   farewell_->setWordWrap(true);
   farewell_->hide();
-  faults_ = roleLabel(library_.faults(), "error", home);
+  faults_ = roleLabel({}, "error", home);
   faults_->setWordWrap(true);
-  faults_->setVisible(!library_.faults().isEmpty());
   list_ = new QListWidget(home);
   list_->setUniformItemSizes(false);
   list_->setWordWrap(true);
@@ -65,9 +68,11 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
   for (QWidget* widget : std::initializer_list<QWidget*>{farewell_, intro_, faults_}) box->addWidget(widget);
   box->addWidget(list_, 1);
   box->addWidget(forget_, 0, Qt::AlignLeft);
-  box->addWidget(file_, 0, Qt::AlignLeft);
+  make_ = new QPushButton(home);
+  for (QPushButton* button : {make_, file_}) box->addWidget(button, 0, Qt::AlignLeft);
   stack_->addWidget(home);
   stack_->addWidget(page_);
+  stack_->addWidget(editor_);
   restyle();
 
   connect(list_, &QListWidget::itemClicked, this, &LessonsPanel::chosen);
@@ -79,6 +84,16 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
     list_->setFocus();
   });
   connect(page_, &LessonPage::leaveRequested, this, &LessonsPanel::leave);
+  connect(make_, &QPushButton::clicked, this, &LessonsPanel::makeLesson);
+  connect(page_, &LessonPage::editRequested, this, [this] {
+    const QString path = text::qs(player_->lesson()->name);
+    edit(path, path);
+  });
+  connect(editor_, &LessonEditor::closeRequested, this, &LessonsPanel::leave);
+  connect(editor_, &LessonEditor::recordsRequested, this, &LessonsPanel::showRecords);
+  connect(editor_, &LessonEditor::playRequested, this, [this] {
+    if (QString error; !openFile(QString(editor_->path()), &error)) emit complained(error);
+  });
   connect(player_, &LessonPlayer::ran, this, &LessonsPanel::ran);
   connect(player_, &LessonPlayer::complained, this, [this](const QString& sentence) {
     page_->setNote(sentence);
@@ -112,6 +127,9 @@ void LessonsPanel::retranslate() {
   intro_->setText(tr("Each lesson sets up a situation, asks you to predict the outcome, and then runs it. A lesson creates its own cluster."));
   file_->setText(tr("Open a lesson from a file…"));
   file_->setAccessibleName(file_->text());
+  make_->setText(tr("Make a lesson from this run"));
+  make_->setAccessibleName(make_->text());
+  make_->setToolTip(tr("Your actions become steps, with a pause at each key moment"));
   forget_->setText(tr("Reset progress"));
   forget_->setToolTip(tr("Mark all lessons as not started"));
   forget_->setAccessibleName(forget_->text());
@@ -119,18 +137,36 @@ void LessonsPanel::retranslate() {
   sayFarewell();
 }
 
+void LessonsPanel::addHeading(const QString& title) {
+  auto* head = new QListWidgetItem(title, list_);
+  head->setFlags(Qt::ItemIsEnabled);
+  QFont bold = font();
+  bold.setBold(true);
+  head->setFont(bold);
+}
+
+/// The user may have copied lessons into the folder meanwhile.
+void LessonsPanel::showEvent(QShowEvent* event) {
+  QWidget::showEvent(event);
+  fill();
+}
+
 void LessonsPanel::fill() {
   const int row = list_->currentRow();
   list_->clear();
   const QString language = Language::instance().name();
+  QStringList faults{library_.faults()};
+  for (const Course& course : ownCourses()) {
+    addHeading(course.title.isEmpty() ? tr("My lessons") : course.title);
+    for (const api::LessonFile& file : course.library.lessons())
+      (new QListWidgetItem(plainWords(file.lesson.title, language), list_))->setData(kOwnPath, text::qs(file.name));
+    faults << course.library.faults().section(QLatin1Char('\n'), 0, 0);
+  }
+  faults.removeAll(QString());
+  faults_->setText(faults.join(QLatin1Char('\n')));
+  faults_->setVisible(!faults.isEmpty());
   for (const LessonLibrary::Chapter& chapter : library_.chapters()) {
-    if (const QString title = plainWords(chapter.title, language); !title.isEmpty()) {
-      auto* head = new QListWidgetItem(title, list_);
-      head->setFlags(Qt::ItemIsEnabled);
-      QFont bold = font();
-      bold.setBold(true);
-      head->setFont(bold);
-    }
+    if (const QString title = plainWords(chapter.title, language); !title.isEmpty()) addHeading(title);
     for (const std::size_t number : chapter.lessons) {
       auto* item = new QListWidgetItem(tr("%1. %2").arg(number + 1).arg(plainWords(library_.lessons()[number].lesson.title, language)), list_);
       item->setData(kNumber, static_cast<int>(number));
@@ -171,6 +207,7 @@ void LessonsPanel::seeEnd() {
 }
 
 QWidget* LessonsPanel::focusTarget() {
+  if (editor_->isOpen()) return editor_;
   if (active()) return page_->focusTarget();
   return list_;
 }
@@ -187,6 +224,8 @@ bool LessonsPanel::takeLetter(int key) {
 
 void LessonsPanel::chosen(QListWidgetItem* item) {
   if (const QVariant number = item->data(kNumber); number.isValid() && !active()) start(number.toInt());
+  const QString path = item->data(kOwnPath).toString();
+  if (QString error; !path.isEmpty() && !active() && !openFile(path, &error)) emit complained(error);
 }
 
 void LessonsPanel::start(int number) {
@@ -200,7 +239,31 @@ bool LessonsPanel::openFile(const QString& path, QString* error) {
   api::LessonFile lesson;
   if (!LessonLibrary::read(path, &lesson, error)) return false;
   open(std::move(lesson));
+  page_->setEditable(!player_->real());
   return true;
+}
+
+void LessonsPanel::makeLesson() {
+  if (player_->real()) return emit complained(tr("A lesson can only be made from a simulated run."));
+  const QString run = kept_.filePath(QStringLiteral("run.hw"));
+  bridge_.saveScenario(run, this, [this, run](const api::CommandResult& result) {
+    if (result.ok) edit(run, newLessonPath());
+    else emit complained(coreSaid(result.error));
+  });
+}
+
+void LessonsPanel::edit(const QString& source, const QString& path) {
+  QFile file(source);
+  if (!file.open(QIODevice::ReadOnly)) return emit complained(QStringLiteral("%1: %2").arg(source, file.errorString()));
+  const QByteArray bytes = file.readAll();
+  Result<api::LessonFile> read = api::read_script(path.toStdString(), bytes.toStdString());
+  if (!read) return emit complained(coreSaid(read.error().text));
+  if (read.value().commands.empty()) return emit complained(tr("%1 has no commands.").arg(source));
+  open(LessonEditor::wholeRun(read.value()));
+  player_->skip();
+  // The comments of a saved scenario are about that scenario.
+  editor_->open(std::move(read.value()), path, source == path ? bytes : QByteArray());
+  stack_->setCurrentWidget(editor_);
 }
 
 /// A lesson makes clusters of its own; what a person had before is put aside as a session, with all its branches.
@@ -276,6 +339,8 @@ void LessonsPanel::open(api::LessonFile lesson) {
   if (!active()) bridge_.host().tell(&api::Sessions::rest_ports, true);
   away_ = true;
   number_ = -1;
+  editor_->shut();
+  page_->setEditable(false);
   stack_->setCurrentWidget(page_);
   player_->open(std::move(lesson));
   if (const auto source = bridge_.current()->source)
@@ -290,7 +355,8 @@ void LessonsPanel::leave() {
   to_show_ = -1;
   emit markRequested({});
   showRecords({});
-  sayAll();
+  editor_->shut();
+  fill();
   stack_->setCurrentIndex(0);
   bringBack();
   emit lanesRequested(false);
@@ -305,11 +371,11 @@ void LessonsPanel::leave() {
 }
 
 void LessonsPanel::forward() {
-  if (active()) page_->forward();
+  if (active() && !editor_->isOpen()) page_->forward();
 }
 
 void LessonsPanel::back() {
-  if (active()) page_->back();
+  if (active() && !editor_->isOpen()) page_->back();
 }
 
 // --- what a step is about -------------------------------------------------------------------------------------------------
@@ -341,7 +407,7 @@ Selection LessonsPanel::find(const api::LessonTarget& target, const api::Snapsho
 
 /// The first that a step names is selected, and all look so. Those that its commands only make are found as they come.
 void LessonsPanel::pick() {
-  if (!active()) return;
+  if (!active() || editor_->isOpen()) return;
   if (bridge_.current()->cluster != shown_cluster_) {
     shown_cluster_ = bridge_.current()->cluster;
     to_show_ = player_->step();

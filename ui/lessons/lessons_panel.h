@@ -19,6 +19,7 @@ class QStackedWidget;
 
 namespace hw::ui {
 
+class LessonEditor;
 class LessonPage;
 
 class LessonsPanel : public QWidget {
@@ -39,6 +40,7 @@ class LessonsPanel : public QWidget {
   /// What was there before a lesson is not back yet.
   bool away() const { return away_; }
   LessonPlayer& player() { return *player_; }
+  LessonEditor& editor() { return *editor_; }
   LessonPage& page() { return *page_; }
   QListWidget* list() const { return list_; }
   QLabel* farewell() const { return farewell_; }
@@ -50,6 +52,8 @@ class LessonsPanel : public QWidget {
  public slots:
   void forward();
   void back();
+  /// Opens the editor with a new lesson that repeats the run that is shown.
+  void makeLesson();
   /// Ends the lesson, shows the list, and brings back the cluster of before the lesson.
   void leave();
 
@@ -75,7 +79,12 @@ class LessonsPanel : public QWidget {
   void returned();
   void openFileRequested();
 
+ protected:
+  void showEvent(QShowEvent* event) override;
+
  private:
+  void edit(const QString& source, const QString& path);
+  void addHeading(const QString& title);
   void keepBefore();
   void bringBack();
   void restoreTime(quint64 cluster);
@@ -96,10 +105,11 @@ class LessonsPanel : public QWidget {
   LessonProgress progress_;
   LessonPlayer* player_;
   LessonPage* page_;
+  LessonEditor* editor_;
   QStackedWidget* stack_;
   QListWidget* list_;
   QLabel *intro_, *farewell_, *faults_;
-  QPushButton *file_, *forget_;
+  QPushButton *file_, *forget_, *make_;
   QTemporaryDir kept_;            // the run of before the lesson, as a session file
   QString not_kept_;              // why it could not be written
   QString reason_;                // why it is not back; empty: it is

@@ -1,0 +1,131 @@
+#include "core/api/lesson_draft.h"
+
+#include <algorithm>
+
+#include "core/base/text_lines.h"
+#include "core/scenario/words/command_text.h"
+
+namespace hw::api {
+namespace {
+
+constexpr Duration kSameMoment = secs(1);
+/// How long a new lesson runs on after its last action or pause.
+constexpr Duration kLessonTail = secs(3);
+/// A flapping follower would otherwise give a lesson of hundreds of pauses.
+constexpr std::size_t kDraftPausesMax = 30;
+
+const cmd::Advance* wait_of(const LessonCommand& command) {
+  return command.commands.size() == 1 ? get_if<cmd::Advance>(&command.commands.front()) : nullptr;
+}
+
+}  // namespace
+
+LessonDraft::LessonDraft(LessonFile file, std::vector<std::optional<Time>> ends, std::string_view source)
+    : file_(std::move(file)), ends_(std::move(ends)) {
+  ends_.resize(file_.commands.size());
+  const Result<TextLines> read = read_text_lines(file_.name, source, source.size() + 1);
+  if (!read) return;
+  bool is_output = false;
+  for (std::size_t i = 0; i < read.value().lines.size(); ++i) {
+    const std::string& line = read.value().lines[i].text;
+    is_output = !line.empty() && (is_output || line.starts_with("----"));
+    if (!is_output && line.starts_with('#')) comments_[i + 1] = line;
+  }
+}
+
+std::optional<Time> LessonDraft::time_after(std::size_t commands) const { return commands == 0 ? Time{} : ends_.at(commands - 1); }
+
+void LessonDraft::set_wait(std::size_t command, Duration span) {
+  LessonCommand& wait = file_.commands[command];
+  wait.commands = {cmd::Advance{span}};
+  wait.text = scenario::format_command(wait.commands.front());
+}
+
+void LessonDraft::shift_places(std::size_t first, std::ptrdiff_t by) {
+  const auto shift = [&](std::size_t& place) {
+    if (place >= first) place = static_cast<std::size_t>(static_cast<std::ptrdiff_t>(place) + by);
+  };
+  for (LessonStep& step : file_.lesson.steps) {
+    for (std::size_t* place : {&step.begin, &step.reveal, &step.end}) shift(*place);
+    for (LessonPause& pause : step.pauses) shift(pause.after);
+  }
+}
+
+void LessonDraft::make_steps(const std::vector<KeyMoment>& moments) {
+  std::vector<LessonCommand>& commands = file_.commands;
+  std::vector<LessonStep>& steps = file_.lesson.steps;
+  for (std::size_t i = 0; i < commands.size(); ++i) {
+    if (i == 0 || (wait_of(commands[i]) == nullptr && wait_of(commands[i - 1]) != nullptr)) steps.push_back({.begin = i});
+    steps.back().reveal = steps.back().end = i + 1;
+  }
+  std::vector<KeyMoment> groups;
+  Time group_began;
+  for (const KeyMoment& moment : moments) {
+    if (groups.empty() || moment.at - group_began > kSameMoment) {
+      groups.push_back(moment);
+      group_began = moment.at;
+    }
+    groups.back().at = moment.at;
+  }
+  groups.resize(std::min(groups.size(), kDraftPausesMax));
+  for (const KeyMoment& group : groups) {
+    if (const std::optional<PausePlace> place = add_pause(group.at)) steps[place->step].pauses[place->pause].event = group.kind;
+  }
+  const cmd::Advance* last = commands.empty() ? nullptr : wait_of(commands.back());
+  if (last == nullptr || last->span <= kLessonTail || steps.back().pauses.empty() ||
+      steps.back().pauses.back().after == commands.size())
+    return;
+  ends_.back() = time_after(commands.size() - 1).value_or(Time{}) + kLessonTail;
+  set_wait(commands.size() - 1, kLessonTail);
+}
+
+std::optional<LessonDraft::PausePlace> LessonDraft::add_pause(Time at) {
+  std::vector<LessonCommand>& commands = file_.commands;
+  for (std::size_t i = 0; i < commands.size(); ++i) {
+    const std::optional<Time> from = time_after(i);
+    const std::optional<Time> to = ends_[i];
+    if (wait_of(commands[i]) == nullptr || !from || !to || at <= *from || at > *to) continue;
+    if (at < *to) {
+      const auto offset = static_cast<std::ptrdiff_t>(i);
+      commands.insert(commands.begin() + offset, LessonCommand{.line = commands[i].line});
+      ends_.insert(ends_.begin() + offset, at);
+      shift_places(i + 1, 1);
+      set_wait(i, at - *from);
+      set_wait(i + 1, *to - at);
+    }
+    std::vector<LessonStep>& steps = file_.lesson.steps;
+    const auto step = std::ranges::find_if(steps, [i](const LessonStep& each) { return i < each.end; });
+    const auto next = std::ranges::lower_bound(step->pauses, i + 1, {}, &LessonPause::after);
+    if (next != step->pauses.end() && next->after == i + 1) return std::nullopt;
+    const PausePlace place{static_cast<std::size_t>(step - steps.begin()), static_cast<std::size_t>(next - step->pauses.begin())};
+    step->pauses.insert(next, {.after = i + 1});
+    return place;
+  }
+  return std::nullopt;
+}
+
+void LessonDraft::remove_pause(PausePlace place) {
+  LessonStep& step = file_.lesson.steps.at(place.step);
+  const std::size_t next = step.pauses.at(place.pause).after;
+  step.pauses.erase(step.pauses.begin() + static_cast<std::ptrdiff_t>(place.pause));
+  if (next == step.end || next == step.reveal) return;
+  const cmd::Advance* before = wait_of(file_.commands[next - 1]);
+  const cmd::Advance* after = wait_of(file_.commands[next]);
+  if (before == nullptr || after == nullptr) return;
+  set_wait(next, before->span + after->span);
+  file_.commands.erase(file_.commands.begin() + static_cast<std::ptrdiff_t>(next - 1));
+  ends_.erase(ends_.begin() + static_cast<std::ptrdiff_t>(next - 1));
+  shift_places(next, -1);
+}
+
+void LessonDraft::set_question(std::size_t step, std::optional<LessonQuestion> question) {
+  LessonStep& changed = file_.lesson.steps.at(step);
+  const bool was_asked = changed.question.has_value();
+  changed.question = std::move(question);
+  if (changed.turn || changed.question.has_value() == was_asked) return;
+  const bool creates_cluster =
+      changed.begin < changed.end && holds_alternative<cmd::CreateCluster>(file_.commands[changed.begin].commands.front());
+  changed.reveal = changed.question && !creates_cluster ? changed.begin : changed.end;
+}
+
+}  // namespace hw::api

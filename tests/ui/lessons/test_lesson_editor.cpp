@@ -1,0 +1,149 @@
+// A trainer makes a lesson from a run, edits it, plays it and opens it again.
+#include "tests/ui/lessons/lesson_window.h"
+// The header above must come before Qt's, whose keywords are ordinary names in the core.
+#include <QCheckBox>
+#include <QComboBox>
+#include <QGroupBox>
+#include <QLineEdit>
+#include <QStandardPaths>
+
+#include "tests/ui/window_program.h"
+#include "ui/lessons/lesson_editor.h"
+#include "ui/lessons/own_lessons.h"
+
+namespace test_lesson_editor {
+
+using namespace hw;
+using namespace hw::ui;
+using namespace hw::ui::lesson_test;
+
+class TestLessonEditor : public LessonWindow {
+  Q_OBJECT
+
+  std::unique_ptr<QTemporaryDir> data_;
+
+  template <class Widget>
+  Widget* named(const QString& name) {
+    for (Widget* widget : panel().findChildren<Widget*>()) {
+      if (widget->accessibleName() == name && widget->isVisible()) return widget;
+    }
+    qFatal("Nothing visible is named %s", qPrintable(name));
+  }
+  void click(const QString& name) { QTest::mouseClick(named<QPushButton>(name), Qt::LeftButton); }
+  void type(const QString& field, const QString& words) {
+    named<QLineEdit>(field)->selectAll();
+    QTest::keyClicks(named<QLineEdit>(field), words);
+  }
+  QListWidget& parts() { return *named<QListWidget>("Steps and pauses"); }
+  QString status() { return named<QLabel>("Editor status")->text(); }
+  bool isReady() {
+    return until([&] { return panel().editor().isReady(); });
+  }
+  QString saved() {
+    QFile file(panel().editor().path());
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+  }
+
+  void makeFailover() {
+    window_->bridge().setPaused(true);
+    for (const char* line : {"advance 8s", "kill broker 2", "advance 15s", "start broker 2", "advance 2m"}) run(line);
+    window_->panels().showLessons();
+    click("Make a lesson from this run");
+    QVERIFY(isReady());
+  }
+
+ private slots:
+  void init() {
+    data_ = std::make_unique<QTemporaryDir>();
+    qputenv("XDG_DATA_HOME", QFile::encodeName(data_->path()));
+    openArticle();
+  }
+  void cleanup() { closeAll(); }
+
+  void aRunBecomesStepsWithPausesAndCaptions() {
+    makeFailover();
+    const scenario::Lesson lesson = api::read_lesson("made", saved().toStdString()).value().lesson;
+    QCOMPARE(lesson.steps.size(), std::size_t{3});
+    QVERIFY2(QString::fromStdString(lesson.steps[1].text.of("en")).contains("Broker 2 killed"), qPrintable(saved()));
+    QCOMPARE(lesson.steps[1].pauses.size(), std::size_t{1});
+    QVERIFY2(QString::fromStdString(lesson.steps[1].pauses[0].text.of("en")).contains("2 new leaders"), qPrintable(saved()));
+    QVERIFY2(saved().trimmed().endsWith("advance 3s") && !saved().contains("zh_"), qPrintable(saved()));
+  }
+
+  void aPauseIsAddedOnTheTimelineAndRemovedAgain() {
+    makeFailover();
+    const QString before = saved();
+    window_->bridge().host().seek(Time{} + secs(12));
+    QVERIFY(until([&] { return now()->now == Time{} + secs(12); }));
+    click("Add a pause");
+    QVERIFY(isReady());
+    QVERIFY2(parts().currentItem()->text().contains("Pause 00:12") && saved().contains("advance 4s\n\n@pause\n"),
+             qPrintable(saved()));
+    click("Add a pause");
+    QVERIFY(status().contains("has a pause"));
+    click("Remove the pause");
+    QCOMPARE(saved(), before);
+  }
+
+  void aLessonWithAQuestionIsPlayedListedAndEditedAgain() {
+    makeFailover();
+    const QString path = panel().editor().path();
+    type("Lesson title", "Failover <b>");
+    parts().setCurrentItem(parts().findItems("Step 2", Qt::MatchStartsWith).at(0));
+    named<QComboBox>("View of the step")->setFocus();
+    QTest::keyClick(named<QComboBox>("View of the step"), Qt::Key_Down);
+    QTest::keyClick(named<QGroupBox>("Ask a question"), Qt::Key_Space);
+    type("Question", "Who leads next?");
+    QVERIFY2(status().contains("without the question of step 2") && !saved().contains("@ask"), qPrintable(status()));
+    type("Answer 1", "Nobody");
+    type("Answer 2", "An in-sync follower");
+    named<QCheckBox>("Answer 2 is right")->click();
+    type("Explanation of the right answer", "The controller elects it.");
+    QVERIFY2(saved().contains("@show records test_repli-0") && saved().contains("@choice right\n  en: An in-sync follower"),
+             qPrintable(saved()));
+
+    player().setWatchSeconds(0);
+    click("Play the lesson");
+    QVERIFY(idle());
+    page().forward();
+    QVERIFY(isAsked());
+    QCOMPARE(page().choices().size(), std::size_t{2});
+    QCOMPARE(now()->brokers.at(2)->state, api::BrokerState::running);
+
+    click("Edit this lesson");
+    QVERIFY(isReady());
+    QCOMPARE(panel().editor().path(), path);
+    QCOMPARE(named<QLineEdit>("Lesson title")->text(), "Failover <b>");
+    click("Close the editor");
+    QVERIFY(until([&] { return !panel().away() && now()->now == Time{} + secs(143); }));
+    QCOMPARE(panel().list()->item(0)->text(), "My lessons");
+    QCOMPARE(panel().list()->item(1)->text(), "Failover <b>");
+  }
+
+  void aTextThatIsNoValidLessonKeepsTheSavedFile() {
+    makeFailover();
+    const QString before = saved();
+    named<QPlainTextEdit>("Text of the step or pause")->setPlainText("{lots}");
+    QVERIFY2(status().contains("not a valid placeholder") && !named<QPushButton>("Play the lesson")->isEnabled(),
+             qPrintable(status()));
+    QCOMPARE(saved(), before);
+  }
+
+  void aFolderIsACourse() {
+    QVERIFY(QDir().mkpath(ownLessonsFolder() + "/Day 1"));
+    QVERIFY(QFile::copy(write("b.hw", shortLesson()), ownLessonsFolder() + "/Day 1/b.hw"));
+    QVERIFY(QFile::copy(write("c.hw", "@step\n"), ownLessonsFolder() + "/Day 1/c.hw"));
+    window_->panels().showLessons();
+    QVERIFY(until([&] { return panel().list()->item(0)->text() == "Day 1"; }));
+    QVERIFY(std::ranges::any_of(panel().findChildren<QLabel*>(),
+                                [](const QLabel* label) { return label->isVisible() && label->text().contains("c.hw:1"); }));
+    emit panel().list()->itemActivated(panel().list()->item(1));
+    QCOMPARE(player().lesson()->lesson.title.of("en"), "Short");
+  }
+};
+
+HW_WINDOW_SUITE("ui.lesson_editor", TestLessonEditor)
+
+}  // namespace test_lesson_editor
+
+#include "test_lesson_editor.moc"
