@@ -117,7 +117,10 @@ hw::Result<std::optional<hw::Time>> read_moment(const std::string& text) {
   return std::optional(hw::Time{} + span.value());
 }
 
-bool names_session(const std::string& file) { return file.ends_with(".hwsession") || hw::scenario::is_session_file(file); }
+/// A saved replay begins as a session does.
+bool names_session(const std::string& file) {
+  return !hw::replay::is_incident_path(file) && (file.ends_with(".hwsession") || hw::scenario::is_session_file(file));
+}
 
 hw::Result<Session> session_of(const std::string& file, std::optional<hw::Time> at) {
   if (!file.empty()) {
