@@ -122,7 +122,9 @@ class Command(VerifyTest):
 
     def test_buffered_output_is_not_called_skipped(self):
         script = "exec " + CONSUME_KEYS.replace(" -u ", " -X auto.offset.reset=earliest ")
-        run = self.runs("--only app-killed-after-commit --feed orders --allow-unjudged", script, status=0)["app-killed-after-commit"]
+        run = self.runs("--only app-killed-after-commit --feed orders --allow-unjudged", script, status=0)[
+            "app-killed-after-commit"
+        ]
         self.assertEqual((run["result"], run["findings"], run["counts"]["processed"]), ("not_judged", [], None))
         self.assertIn("Flush each line", run["not_checked"][0])
 

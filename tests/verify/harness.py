@@ -45,7 +45,9 @@ BUGS = {
         Bug("one_replica", "baseline", ("single-replica",), "replication-factor"),
         Bug("worker_queue", "app-killed-after-commit", ("skipped",), "commit-before-processing", FEED),
         Bug("silent_filter", "app-killed-after-commit", ("skipped",), "commit-before-processing", FEED),
-        Bug("new_group", "app-killed-after-commit", ("duplicated",), "resent-after-restart", (*FEED, "--feed-first", *EXACTLY_ONCE)),
+        Bug(
+            "new_group", "app-killed-after-commit", ("duplicated",), "resent-after-restart", (*FEED, "--feed-first", *EXACTLY_ONCE)
+        ),
         Bug("slow_batch", "baseline", ("no-progress",), "poll-interval-exceeded", FEED),
         Bug(
             "no_transactions", "app-killed-after-produce", ("duplicated", "processed-twice"), "no-transactions", FEED + EXACTLY_ONCE

@@ -80,7 +80,9 @@ class Verdict(command_test.VerifyTest):
     def test_the_ids_of_one_topic_do_not_vouch_for_another(self):
         fault = "@await produce\ninject Produce error=POLICY_VIOLATION topic=bills count=1\n@await failure\n"
         (self.folder / "rejected.hw").write_text(fault)
-        service = f"n=0; while :; do n=$((n + 1)); echo $n | {PRODUCE} && echo confirmed $n; echo x | {WRITE_BILLS}; sleep 0.1; done"
+        service = (
+            f"n=0; while :; do n=$((n + 1)); echo $n | {PRODUCE} && echo confirmed $n; echo x | {WRITE_BILLS}; sleep 0.1; done"
+        )
         self.assertIn("their topic has none of the ids", self.unjudged("--fault rejected.hw --only rejected", service))
 
     def test_the_producer_with_the_weakest_acks_is_hit(self):
@@ -104,7 +106,9 @@ class Verdict(command_test.VerifyTest):
         (self.folder / "rejected.hw").write_text("@await produce\ninject Produce error=POLICY_VIOLATION count=1\n@await failure\n")
         service = f"while date +%N | {PRODUCE}; do sleep 0.1; done; sleep 600"
         run = self.runs("--fault rejected.hw --only rejected --timeout 5", service, status=1)["rejected"]
-        self.assertRegex(run["findings"][0]["explanation"], r"was Produce to broker \d, .* earlier, which returned POLICY_VIOLATION")
+        self.assertRegex(
+            run["findings"][0]["explanation"], r"was Produce to broker \d, .* earlier, which returned POLICY_VIOLATION"
+        )
 
     def test_an_open_transaction_that_blocks_readers_is_mentioned(self):
         script = f"seq 3 | {PRODUCE} -X transactional.id=job-$$"

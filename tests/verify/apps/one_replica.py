@@ -1,8 +1,7 @@
 """A producer that creates its topic with one replica, as some frameworks do by default."""
 
-from confluent_kafka.admin import AdminClient, NewTopic
-
 import service
+from confluent_kafka.admin import AdminClient, NewTopic
 
 admin = AdminClient(service.CONNECTION)
 # After a restart, the topic exists already.
