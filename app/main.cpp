@@ -1,6 +1,8 @@
 // `highwater`: the program with its window. Options, wiring, nothing else.
 #include <charconv>
+#include <filesystem>
 #include <iostream>
+#include <map>
 #include <tuple>
 
 #include <CLI/CLI.hpp>
@@ -10,6 +12,7 @@
 #include "app/replay_command.h"
 #include "core/api/link.h"
 #include "core/base/printable.h"
+#include "core/base/strings.h"
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/run/output_paths.h"
 #include "core/scenario/run/play.h"
@@ -18,6 +21,7 @@
 #include "core/server/core_thread.h"
 #include "core/server/serve.h"
 #include "ui/export/compare_page.h"
+#include "ui/export/run_export.h"
 #include "ui/export/run_report.h"
 #include "ui/shell/app_window.h"
 
@@ -38,6 +42,10 @@ struct WindowArguments {
 struct ShotArguments {
   std::string file, at, size = "1440x900", theme = "light", language, out, select, view, partition;
   bool large_text = false, curves = false;
+};
+
+struct ExportArguments {
+  std::string file, out, at, size = "1280x720", theme = "light", language, partition;
 };
 
 struct ReportArguments {
@@ -173,6 +181,49 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   return code == 0 ? 0 : fail(error.empty() ? "could not render the screenshot" : error);
 }
 
+/// Decides where the run comes from, and returns the session that the host begins with.
+hw::Result<Session> session_for_export(const ExportArguments& arguments, hw::ui::ExportOptions& options) {
+  using Format = hw::ui::ExportOptions::Format;
+  if (hw::replay::is_incident_path(arguments.file))
+    return hw::Error{hw::ErrorCode::INVALID_REQUEST, fmt::format("{}: an incident cannot be exported. Use `highwater shot` or `highwater report`", arguments.file)};
+  if (names_session(arguments.file)) {
+    options.session = arguments.file;
+    return Session();
+  }
+  const hw::Result<std::string> text = hw::scenario::read_file_or_link(arguments.file);
+  if (!text.ok()) return text.error();
+  // A single picture shows a lesson's run, as it does a scenario's.
+  if (!hw::api::holds_lesson(text.value()) || options.format == Format::png || options.format == Format::svg) return session_of(arguments.file, options.at);
+  if (options.at) return hw::Error{hw::ErrorCode::INVALID_REQUEST, "--at: a lesson is exported whole. Use it with .png or .svg"};
+  hw::Result<hw::api::LessonFile> lesson = hw::api::read_lesson(arguments.file, text.value());
+  if (!lesson.ok()) return lesson.error();
+  options.lesson = std::move(lesson.value());
+  return Session();
+}
+
+int run_export(const ExportArguments& arguments, int& argc, char** argv) {
+  using Format = hw::ui::ExportOptions::Format;
+  static const std::map<std::string, std::pair<Format, OutputKind>> formats{{".png", {Format::png, OutputKind::png}}, {".svg", {Format::svg, OutputKind::svg}},
+                                                                            {".gif", {Format::gif, OutputKind::gif}}, {".html", {Format::html, OutputKind::html}}};
+  const auto format = formats.find(hw::to_lower(std::filesystem::path(arguments.out).extension().string()));
+  if (format == formats.end()) return fail(fmt::format("--out {}: the name must end in .png, .svg, .gif or .html", arguments.out));
+  const auto size = read_size(arguments.size);
+  if (!size) return fail(fmt::format("--size {}: expected WIDTHxHEIGHT from 320x240 to 7680x4320", arguments.size));
+  if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", arguments.out, format->second.second}}, {arguments.file}); !allowed) return fail(allowed.error().text);
+  const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
+  if (!at.ok()) return fail(at.error().text);
+  hw::ui::ExportOptions options{.path = arguments.out, .format = format->second.first, .title = std::filesystem::path(arguments.file).stem().string(), .at = at.value(),
+                                .partition = arguments.partition, .width = size->first, .height = size->second, .dark = arguments.theme == "dark", .language = arguments.language};
+  hw::Result<Session> session = session_for_export(arguments, options);
+  if (!session.ok()) return fail(session.error().text);
+  hw::server::CoreThread host(std::move(session.value()), {.paused = true, .frame = std::chrono::milliseconds(1)});
+  const std::string failure = hw::ui::runExport(host, argc, argv, options);
+  if (const int code = ended(host, 0); code != 0) return code;
+  if (!failure.empty()) return fail(failure);
+  std::cout << "Saved " << hw::printable(arguments.out) << '\n';
+  return 0;
+}
+
 std::string report_path(const ReportArguments& arguments) {
   if (!arguments.out.empty()) return arguments.out;
   const std::size_t dot = arguments.file.rfind('.');
@@ -254,6 +305,16 @@ void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
   shot.add_flag("--large-text", arguments.large_text, "Uses larger text");
 }
 
+void add_export_options(CLI::App& command, ExportArguments& arguments) {
+  command.add_option("FILE", arguments.file, "A scenario or lesson (.hw), or a session (.hwsession)")->required();
+  command.add_option("-o,--out", arguments.out, "Output file: .png or .svg for one moment, .gif for an animation, or .html for a player")->required();
+  command.add_option("--at", arguments.at, "Virtual time of the picture, or the end of the animation, such as 12s (default: the end of the run)");
+  command.add_option("--partition", arguments.partition, "Shows this partition record by record, such as orders-0");
+  command.add_option("--size", arguments.size, "WIDTHxHEIGHT")->capture_default_str();
+  command.add_option("--theme", arguments.theme, "light or dark")->check(CLI::IsMember({"light", "dark"}))->capture_default_str();
+  command.add_option("--language", arguments.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
+}
+
 void add_report_options(CLI::App& report, ReportArguments& arguments) {
   report.add_option("FILE", arguments.file, "A scenario file (.hw), a session file (.hwsession), or an incident: a saved replay (.hwreplay), a log or a folder of logs")->required();
   report.add_option("-o,--out", arguments.out, "Output HTML file (default: FILE with the extension .html)");
@@ -275,9 +336,12 @@ class QtWindow final : public hw::app::Window {
     report_command_ = app.add_subcommand("report", "Writes an HTML report of a run, with its timeline, a screenshot, tables and the "
                                                    "causes of lost records");
     add_report_options(*report_command_, report_);
+    export_command_ = app.add_subcommand("export", "Saves a run or a lesson with its captions, as a picture, a GIF or a page that plays it. Needs no display");
+    add_export_options(*export_command_, export_);
   }
   int run() override {
     if (shot_command_->parsed()) return run_shot(shot_, argc_, argv_);
+    if (export_command_->parsed()) return run_export(export_, argc_, argv_);
     if (report_command_->parsed()) return run_report(report_, argc_, argv_);
     return run_window(*this, window_, theme_->count() > 0, argc_, argv_);
   }
@@ -294,8 +358,9 @@ class QtWindow final : public hw::app::Window {
   WindowArguments window_;
   ShotArguments shot_;
   ReportArguments report_;
+  ExportArguments export_;
   CLI::Option* theme_ = nullptr;
-  CLI::App *shot_command_ = nullptr, *report_command_ = nullptr;
+  CLI::App *shot_command_ = nullptr, *report_command_ = nullptr, *export_command_ = nullptr;
 };
 
 }  // namespace

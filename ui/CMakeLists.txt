@@ -48,6 +48,8 @@ file(GLOB HW_LESSONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/lessons/*.h
 file(GLOB HW_ACCIDENTS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/accidents/*.hw)
 qt_add_resources(highwater_ui accidents PREFIX /accidents BASE ${CMAKE_SOURCE_DIR}/resources/accidents FILES ${HW_ACCIDENTS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 qt_add_resources(highwater_ui lessons PREFIX /lessons BASE ${CMAKE_SOURCE_DIR}/resources/lessons FILES ${HW_LESSONS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
+qt_add_resources(highwater_ui player PREFIX /player BASE ${CMAKE_SOURCE_DIR}/resources/player
+  FILES ${CMAKE_SOURCE_DIR}/resources/player/player.js ${CMAKE_SOURCE_DIR}/resources/player/player.css OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 
 # Translations: resources/translations/*.ts become .qm inside the program. `update_translations` brings the .ts files up to date with
 # the sources and lists what is to be translated (ui/README.md).

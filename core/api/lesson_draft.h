@@ -26,7 +26,7 @@ class LessonDraft {
   LessonFile& file() { return file_; }
   const LessonFile& file() const { return file_; }
 
-  /// For a plain scenario. Each action begins a step, and events within a second share a pause. The texts are empty.
+  /// For a plain scenario. Each action begins a step, and each moment gets a pause. The texts are empty.
   void make_steps(const std::vector<KeyMoment>& moments);
   /// The time once this many commands have run.
   std::optional<Time> time_after(std::size_t commands) const;

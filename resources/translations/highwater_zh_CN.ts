@@ -8750,6 +8750,64 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
+    <name>hw::ui::FilmPage</name>
+    <message>
+        <source>Back</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Play again</source>
+        <translation>再播放一次</translation>
+    </message>
+    <message>
+        <source>This page needs JavaScript, and a browser of 2023 or later.</source>
+        <translation>此页面需要 JavaScript，以及 2023 年或之后的浏览器。</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>right</source>
+        <translation>正确</translation>
+    </message>
+    <message>
+        <source>wrong</source>
+        <translation>错误</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::FilmRecorder</name>
+    <message>
+        <source>%1: step %2 of %3</source>
+        <translation>%1：步骤 %2／%3</translation>
+    </message>
+    <message>
+        <source>Takeaway</source>
+        <translation>要点</translation>
+    </message>
+    <message>
+        <source>The run has no partition %1.</source>
+        <translation>本次运行没有分区 %1。</translation>
+    </message>
+    <message>
+        <source>The simulation did not respond in time.</source>
+        <translation>模拟未及时响应。</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::Focus</name>
     <message>
         <source>New branch: replayed without that action</source>

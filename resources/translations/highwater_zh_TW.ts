@@ -8750,6 +8750,64 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
+    <name>hw::ui::FilmPage</name>
+    <message>
+        <source>Back</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暫停</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Play again</source>
+        <translation>再播放一次</translation>
+    </message>
+    <message>
+        <source>This page needs JavaScript, and a browser of 2023 or later.</source>
+        <translation>此頁面需要 JavaScript，以及 2023 年或之後的瀏覽器。</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>時間</translation>
+    </message>
+    <message>
+        <source>right</source>
+        <translation>正確</translation>
+    </message>
+    <message>
+        <source>wrong</source>
+        <translation>錯誤</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::FilmRecorder</name>
+    <message>
+        <source>%1: step %2 of %3</source>
+        <translation>%1：步驟 %2／%3</translation>
+    </message>
+    <message>
+        <source>Takeaway</source>
+        <translation>重點</translation>
+    </message>
+    <message>
+        <source>The run has no partition %1.</source>
+        <translation>這次執行沒有分割區 %1。</translation>
+    </message>
+    <message>
+        <source>The simulation did not respond in time.</source>
+        <translation>模擬未及時回應。</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::Focus</name>
     <message>
         <source>New branch: replayed without that action</source>

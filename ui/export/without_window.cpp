@@ -1,4 +1,5 @@
 #include "ui/export/without_window.h"
+#include "core/api/saved_run.h"
 
 #include <QCoreApplication>
 #include <QDeadlineTimer>
@@ -33,6 +34,16 @@ bool seekAndWait(HostBridge& bridge, Time at) {
     const api::Snapshot& shown = *bridge.current();
     return shown.now == std::clamp(at, shown.time.begin, std::max(shown.time.begin, shown.time.end)) && !shown.time.seeking;
   });
+}
+
+std::string showSession(HostBridge& bridge, const QString& path, std::optional<Time> at) {
+  const std::optional<api::CommandResult> opened = openSessionAndWait(bridge, path, false);
+  if (!opened) return "the session could not be opened in time";
+  // A picture has no place for the warning that it shows another run than the saved one.
+  if (opened->session_warning)
+    return opened->session_warning->text.english() + " Use `highwater report` for the run as it was saved.";
+  if (!opened->ok) return opened->error.english();
+  return !at || seekAndWait(bridge, *at) ? "" : "the moment could not be shown in time";
 }
 
 }  // namespace hw::ui

@@ -14,5 +14,7 @@ bool waitForCore(HostBridge& bridge, const std::function<bool()>& holds);
 std::optional<api::CommandResult> openSessionAndWait(HostBridge& bridge, const QString& path, bool rerun);
 /// Shows that time of the recorded history, or the nearest one.
 bool seekAndWait(HostBridge& bridge, Time at);
+/// Opens the session at `at`, or where the window would. Returns why it cannot be shown, or an empty string.
+std::string showSession(HostBridge& bridge, const QString& path, std::optional<Time> at);
 
 }  // namespace hw::ui

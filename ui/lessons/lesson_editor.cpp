@@ -12,6 +12,7 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "core/explain/key_moments.h"
 #include "ui/caption/narration.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
@@ -26,16 +27,6 @@ namespace hw::ui {
 namespace {
 
 constexpr int kPartitionsOffered = 50;
-
-std::vector<api::KeyMoment> keyMomentsOf(const explain::EventLog& log, const api::Snapshot& snapshot) {
-  std::vector<api::KeyMoment> moments;
-  for (std::size_t i = 0; i < log.size; ++i) {
-    const Event& event = log.at(i);
-    const auto topic = findTopic(snapshot, event.partition.topic);
-    if (row_of(event.kind).decisive && (!topic || !topic->internal)) moments.push_back({event.time, event.kind});
-  }
-  return moments;
-}
 
 bool hasAllEvents(const explain::EventLog& log, const api::Snapshot& snapshot) {
   return snapshot.events == 0 || log.find(EventSeq{snapshot.events}) != nullptr;
@@ -188,7 +179,7 @@ void LessonEditor::beginDraft() {
   const bool is_new = file.lesson.steps.empty();
   api::LessonDraft& draft = draft_.emplace(std::move(file), std::move(ends), source.toStdString());
   if (is_new) {
-    draft.make_steps(keyMomentsOf(player_.eventLog(), *bridge_.current()));
+    draft.make_steps(explain::key_moments_of(player_.eventLog(), *bridge_.current()));
     editedText(draft.file().lesson.title) = tr("My lesson").toStdString();
   }
   title_->setText(QString::fromStdString(editedText(draft.file().lesson.title)));

@@ -73,17 +73,6 @@ bool foundOut(const api::Snapshot& s) {
   return s.what_if && !s.what_if->rows.empty() && std::none_of(s.what_if->rows.begin(), s.what_if->rows.end(), due);
 }
 
-/// Returns why it cannot be shown, or an empty string.
-std::string showSession(HostBridge& bridge, const ShotOptions& options) {
-  if (options.session.empty()) return {};
-  const std::optional<api::CommandResult> opened = openSessionAndWait(bridge, QString::fromStdString(options.session), false);
-  if (!opened) return "the session could not be opened in time";
-  // A picture has no place for the warning that it shows another run than the saved one.
-  if (opened->session_warning) return opened->session_warning->text.english() + " Use `highwater report` for the run as it was saved.";
-  if (!opened->ok) return opened->error.english();
-  return options.at_us < 0 || seekAndWait(bridge, Time{options.at_us}) ? "" : "the moment could not be shown in time";
-}
-
 }  // namespace
 
 bool hasDisplay() {
@@ -145,7 +134,8 @@ int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options,
   window.resize(options.width, options.height);
   window.show();
   window.canvas().setReducedMotion(true);
-  if (const std::string failure = showSession(window.bridge(), options); !failure.empty()) {
+  const std::optional<Time> at = options.at_us < 0 ? std::nullopt : std::optional(Time{options.at_us});
+  if (const std::string failure = options.session.empty() ? "" : showSession(window.bridge(), QString::fromStdString(options.session), at); !failure.empty()) {
     if (error) *error = failure;
     return 1;
   }

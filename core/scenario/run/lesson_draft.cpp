@@ -8,11 +8,8 @@
 namespace hw::api {
 namespace {
 
-constexpr Duration kSameMoment = secs(1);
 /// How long a new lesson runs on after its last action or pause.
 constexpr Duration kLessonTail = secs(3);
-/// A flapping follower would otherwise give a lesson of hundreds of pauses.
-constexpr std::size_t kDraftPausesMax = 30;
 
 const cmd::Advance* wait_of(const LessonCommand& command) {
   return command.commands.size() == 1 ? get_if<cmd::Advance>(&command.commands.front()) : nullptr;
@@ -58,18 +55,8 @@ void LessonDraft::make_steps(const std::vector<KeyMoment>& moments) {
     if (i == 0 || (wait_of(commands[i]) == nullptr && wait_of(commands[i - 1]) != nullptr)) steps.push_back({.begin = i});
     steps.back().reveal = steps.back().end = i + 1;
   }
-  std::vector<KeyMoment> groups;
-  Time group_began;
   for (const KeyMoment& moment : moments) {
-    if (groups.empty() || moment.at - group_began > kSameMoment) {
-      groups.push_back(moment);
-      group_began = moment.at;
-    }
-    groups.back().at = moment.at;
-  }
-  groups.resize(std::min(groups.size(), kDraftPausesMax));
-  for (const KeyMoment& group : groups) {
-    if (const std::optional<PausePlace> place = add_pause(group.at)) steps[place->step].pauses[place->pause].event = group.kind;
+    if (const std::optional<PausePlace> place = add_pause(moment.at)) steps[place->step].pauses[place->pause].event = moment.kind;
   }
   const cmd::Advance* last = commands.empty() ? nullptr : wait_of(commands.back());
   if (last == nullptr || last->span <= kLessonTail || steps.back().pauses.empty() ||

@@ -71,6 +71,8 @@ std::optional<TextId> missing_kind(OutputKind kind, const std::string& bytes) {
       return unless_begins(R"(\x89PNG\r\n)", "console.output.kind.png"_msg);
     case OutputKind::svg:
       return unless_begins(prolog + R"(<svg\b)", "console.output.kind.svg"_msg);
+    case OutputKind::gif:
+      return unless_begins("GIF8[79]a", "console.output.kind.gif"_msg);
     case OutputKind::junit:
       return unless_begins(prolog + R"(<testsuites?\b)", "console.output.kind.junit"_msg);
     case OutputKind::reassignment_plan:

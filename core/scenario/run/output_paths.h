@@ -15,6 +15,7 @@ enum class OutputKind : std::uint8_t {
   html,
   png,
   svg,
+  gif,
   junit,
   reassignment_plan,
   certificate,

@@ -1,6 +1,8 @@
-// The pictures of `highwater shot`, from the real program.
+// The pictures of `highwater shot` and `highwater export`, from the real program.
 #include <sys/wait.h>
 
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QPainter>
 #include <QSvgRenderer>
 #include <QTemporaryDir>
@@ -62,9 +64,10 @@ class TestShots : public QObject {
   }
 
   /// QProcess starts a program in a way that the thread sanitizer cannot follow.
-  int shot(const QString& arguments) const {
-    const QString line = QStringLiteral("cd '%1' && \"$HIGHWATER_PROGRAM\" shot --language en --size 1280x720 %2 2> errors");
-    const int status = std::system(line.arg(dir_.path(), arguments).toLocal8Bit().constData());
+  int shot(const QString& arguments, const char* command = "shot") const {
+    const QString line =
+        QStringLiteral("cd '%1' && \"$HIGHWATER_PROGRAM\" %2 --language en --size 1280x720 %3 > /dev/null 2> errors");
+    const int status = std::system(line.arg(dir_.path(), command, arguments).toLocal8Bit().constData());
     return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
   }
 
@@ -84,6 +87,42 @@ class TestShots : public QObject {
     const QImage png(dir_.filePath("a.png"));
     QCOMPARE(visibleDifference(png, rendered(contents("a.svg"), png.size())), QString());
     QVERIFY(contents("a.svg").contains("</text>"));
+  }
+
+  void anExportedPictureHasItsCaption() {
+    write("r.hw",
+          "cluster brokers=3\ntopic create t assignment=0:1:2\nproducer start p topic=t rate=2/s\nadvance 3s\nkill broker "
+          "0\nadvance 12s\n");
+    for (const char* name : {"e.png", "e.svg"}) QCOMPARE(shot(QStringLiteral("r.hw --partition t-0 --out ") + name, "export"), 0);
+    const QImage png(dir_.filePath("e.png"));
+    QCOMPARE(png.size(), QSize(1280, 720));
+    QCOMPARE(visibleDifference(png, rendered(contents("e.svg"), png.size())), QString());
+    QVERIFY(contents("e.svg").contains("Broker 0 killed (SIGKILL)") && contents("e.svg").contains("High watermark"));
+  }
+
+  void aLessonBecomesOneSmallPage() {
+    QCOMPARE(shot(QStringLiteral("'%1/../resources/lessons/11-acks.hw' --out l.html").arg(hw::tests::folder().c_str()), "export"),
+             0);
+    const QByteArray page = contents("l.html");
+    QVERIFY(page.size() < 1'000'000 && !page.contains("http"));
+    const qsizetype begin = page.indexOf('>', page.indexOf("id=\"player-film\"")) + 1;
+    const QByteArray data = QByteArray::fromBase64(page.mid(begin, page.indexOf('<', begin) - begin));
+    const QJsonArray frames = QJsonDocument::fromJson(qUncompress(QByteArray(4, '\1') + data))["frames"].toArray();
+    QCOMPARE(frames.last()["headline"].toString(), "Takeaway");
+    QVERIFY(std::ranges::any_of(frames,
+                                [](const QJsonValue& frame) { return frame["rests"].toBool() && frame["question"].isObject(); }));
+  }
+
+  void aFailedExportLeavesNoFile() {
+    write("bad.hw", "@lesson\n  en: A\n@step\n  en: B\ncluster brokers=3\nadvance 1s\nkill broker 7\n");
+    write("good.hw", "cluster brokers=3\nadvance 1s\n");
+    for (const char* arguments :
+         {"bad.hw --out x.gif", "good.hw --partition t-9 --out x.gif", "missing.hw --out x.gif", "good.hw --out x.mp4"}) {
+      QCOMPARE(shot(arguments, "export"), 2);
+      QVERIFY2(contents("errors").contains("highwater: ") && !QFile::exists(dir_.filePath("x.gif")), arguments);
+    }
+    QCOMPARE(shot("good.hw --out x.gif", "export"), 0);
+    QVERIFY(contents("x.gif").startsWith("GIF89a"));
   }
 
   void shapesLinesAndLettersAreCutToTheClip() {

@@ -1,0 +1,81 @@
+#include "ui/export/film_page.h"
+
+#include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+
+#include "ui/export/svg_picture.h"
+#include "ui/shared/text.h"
+
+namespace hw::ui {
+namespace {
+
+Html playerResource(const QString& name) {
+  QFile file(QStringLiteral(":/player/") + name);
+  return Html::made(file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString());
+}
+
+}  // namespace
+
+void FilmPage::add(const FilmFrame& frame, ClusterCanvas& canvas) {
+  size_ = canvas.size();
+  QString svg = svgPicture(size_, {}, [&](QPainter& painter) { canvas.paintScene(painter, QRectF(QPointF(), size_)); });
+  svg.truncate(svg.lastIndexOf(QLatin1String("</svg>")));
+  svg.remove(0, svg.indexOf(QLatin1String("<defs")));
+  // The generator begins a group for each change of its state, whether or not it draws anything in it.
+  static const QRegularExpression empty_group(QStringLiteral("<g [^>]*>\\s*</g>\\s*"));
+  svg.remove(empty_group);
+  QJsonArray numbers;
+  for (qsizetype begin = 0, end = 0; begin >= 0; begin = end) {
+    end = svg.indexOf(QLatin1String("<g "), begin + 1);
+    const QString piece = svg.mid(begin, end < 0 ? -1 : end - begin);
+    if (!piece_numbers_.contains(piece)) {
+      piece_numbers_.insert(piece, static_cast<int>(pieces_.size()));
+      pieces_.append(piece);
+    }
+    numbers.append(piece_numbers_.value(piece));
+  }
+  QJsonObject stored{{"pieces", numbers},
+                     {"clock", text::clock(frame.at)},
+                     {"headline", frame.headline},
+                     {"explanation", frame.explanation},
+                     {"rests", frame.rests}};
+  if (const std::optional<FilmQuestion>& question = frame.question) {
+    stored["question"] = QJsonObject{{"text", question->text},
+                                     {"choices", QJsonArray::fromStringList(question->choices)},
+                                     {"right", question->right},
+                                     {"revealed", question->revealed}};
+  }
+  frames_.append(stored);
+}
+
+Html FilmPage::player() const {
+  const QJsonObject words{
+      {"play", tr("Play")}, {"pause", tr("Pause")}, {"again", tr("Play again")}, {"right", tr("right")}, {"wrong", tr("wrong")}};
+  const QJsonObject film{{"pieces", pieces_}, {"frames", frames_}, {"words", words}, {"framesPerSecond", kFilmFramesPerSecond}};
+  // qCompress puts the length before the zlib stream.
+  const QByteArray data = qCompress(QJsonDocument(film).toJson(QJsonDocument::Compact), 9).mid(4).toBase64();
+  const auto part = [](const char* name, const char* id, const Html& inner, Attributes more = {}) {
+    more.emplace_back("id", QStringLiteral("player-") + QLatin1String(id));
+    return tag(name, more, inner);
+  };
+  const Html caption =
+      part("h2", "headline", {}) + part("p", "explanation", tr("This page needs JavaScript, and a browser of 2023 or later."));
+  const Html controls = part("button", "play", tr("Play")) + part("button", "back", tr("Back")) +
+                        part("button", "next", tr("Next")) +
+                        tag("input", {{"id", "player-time"}, {"type", "range"}, {"value", "0"}, {"aria-label", tr("Time")}}) +
+                        part("time", "clock", {});
+  const Html picture = part("svg", "picture", {},
+                            {{"viewBox", QStringLiteral("0 0 %1 %2").arg(size_.width()).arg(size_.height())},
+                             {"role", "img"},
+                             {"aria-labelledby", "player-headline"}});
+  return element("style", playerResource("player.css")) +
+         tag("div", {{"id", "player"}},
+             part("div", "caption", caption, {{"aria-live", "polite"}}) + part("div", "question", {}) +
+                 part("div", "stage", picture) + part("div", "controls", controls)) +
+         part("script", "film", QString::fromLatin1(data), {{"type", "application/octet-stream"}}) +
+         element("script", playerResource("player.js"));
+}
+
+}  // namespace hw::ui

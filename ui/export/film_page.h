@@ -1,0 +1,28 @@
+// A film as one HTML file that plays it offline. The page has no renderer: it shows the canvas's own SVG. GUI thread.
+#pragma once
+
+#include <QHash>
+#include <QJsonArray>
+
+#include "ui/export/film.h"
+#include "ui/shared/html.h"
+
+namespace hw::ui {
+
+class FilmPage {
+  Q_DECLARE_TR_FUNCTIONS(hw::ui::FilmPage)
+
+ public:
+  void add(const FilmFrame& frame, ClusterCanvas& canvas);
+  /// The player with its style, script and data. A page can have one.
+  Html player() const;
+
+ private:
+  QSize size_;
+  /// Most of a picture is the same as in the frame before, so each distinct piece of SVG is stored once.
+  QJsonArray pieces_;
+  QHash<QString, int> piece_numbers_;
+  QJsonArray frames_;
+};
+
+}  // namespace hw::ui

@@ -1,0 +1,14 @@
+// A frame of a film as one picture: the caption above the canvas. GUI thread.
+#pragma once
+
+#include "ui/export/film.h"
+
+namespace hw::ui {
+
+/// The part of a picture of this size that the canvas gets.
+QSize filmCanvasSize(QSize picture);
+void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, ClusterCanvas& canvas);
+/// How long a GIF shows the frame. A pause is long enough to read its caption.
+int hundredthsOf(const FilmFrame& frame);
+
+}  // namespace hw::ui
