@@ -142,10 +142,9 @@ ExerciseState exercise_state_of(const std::vector<api::GoalCondition>& condition
     const GoalState& goal = state.goals.emplace_back(judge.state_of(condition));
     if (goal.event.v > 0 && (state.failure.v == 0 || goal.event < state.failure)) state.failure = goal.event;
   }
-  const bool knows_all_events = snapshot.events == 0 || log.find(EventSeq{snapshot.events}) != nullptr;
   if (state.failure.v > 0) {
     state.outcome = ExerciseState::Outcome::failed;
-  } else if (knows_all_events && std::ranges::count(state.goals, GoalState::Status::open, &GoalState::status) == 0) {
+  } else if (log.has_events_of(snapshot) && std::ranges::count(state.goals, GoalState::Status::open, &GoalState::status) == 0) {
     state.outcome = ExerciseState::Outcome::solved;
   }
   return state;

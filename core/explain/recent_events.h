@@ -20,6 +20,10 @@ struct EventLog {
   std::size_t position_of(EventSeq seq) const;
   /// Returns null for an event that the log does not have.
   const Event* find(EventSeq seq) const;
+  /// The events of a snapshot arrive after it.
+  bool has_events_of(const api::Snapshot& snapshot) const {
+    return snapshot.events == 0 || find(EventSeq{snapshot.events}) != nullptr;
+  }
 };
 
 struct RecentEvents {

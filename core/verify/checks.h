@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -58,6 +59,8 @@ struct ProcessHistory {
   std::string last_exchange;
   /// It still had errors when it ended for the second time.
   bool crashed_again = false;
+
+  bool was_restarted() const { return killed || crashed; }
 };
 
 struct RunEvidence {
@@ -109,6 +112,7 @@ using OutputCounts = std::optional<std::vector<std::int64_t>>;
 bool check_consumer(const RunEvidence& evidence, const OutputCounts& outputs, RunResult& result);
 /// Adds findings for the output that a run has less or more than the baseline, unless other findings account for it.
 void check_against_baseline(const RunEvidence& evidence, const OutputSummary& output, RunResult& result);
+std::int64_t records_in_findings(const RunResult& result, const std::set<Check>& checks);
 /// The records that were rejected and not sent again before the application was stopped.
 std::int64_t rejected_records(const RunEvidence& evidence);
 /// The finding for `evidence`, with the cause of an output that was written more than once.

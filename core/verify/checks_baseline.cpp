@@ -11,12 +11,6 @@
 namespace hw::verify {
 namespace {
 
-std::int64_t records_in_findings(const RunResult& result, const std::set<Check>& checks) {
-  std::int64_t records = 0;
-  for (const Finding& finding : result.findings) records += checks.contains(finding.check) ? finding.count : 0;
-  return records;
-}
-
 /// Some consumers commit the last offset instead of the next.
 bool has_committed_feed(const RunEvidence& evidence) {
   return std::ranges::all_of(evidence.fed, [&](const StoredRecord& record) {
@@ -46,6 +40,12 @@ Finding missing_output_finding(const RunEvidence& evidence, std::int64_t count, 
 }
 
 }  // namespace
+
+std::int64_t records_in_findings(const RunResult& result, const std::set<Check>& checks) {
+  std::int64_t records = 0;
+  for (const Finding& finding : result.findings) records += checks.contains(finding.check) ? finding.count : 0;
+  return records;
+}
 
 void compare_baselines(RecordShape& first, const RecordShape& second, RunResult& result) {
   first.repeats = second.wants_reference ? likeness_of(first.output, second.output) : Likeness::none;
@@ -92,7 +92,7 @@ void check_against_baseline(const RunEvidence& evidence, const OutputSummary& ou
     return finding.check == Check::duplicated && finding.cause != Cause::retries_without_idempotence &&
            finding.cause != Cause::application_retries;
   };
-  if (surplus > 0 && baseline.feeds_itself && (evidence.process.killed || evidence.process.crashed)) {
+  if (surplus > 0 && baseline.feeds_itself && evidence.process.was_restarted()) {
     // Ids tell the feed from the application's own input, and have been checked then.
     if (baseline.outputs_per_input == 0)
       result.gaps.push_back(

@@ -122,9 +122,7 @@ void check_skipped(const RunEvidence& evidence, const std::optional<std::vector<
                                pending, evidence.fed.size())});
   }
   // Output that a producer's finding already counts is not skipped as well.
-  std::int64_t explained = 0;
-  for (const Finding& finding : result.findings)
-    explained += finding.check == Check::lost || finding.check == Check::dropped ? finding.count : 0;
+  const std::int64_t explained = records_in_findings(result, {Check::lost, Check::dropped});
   if (unhandled.count <= (by_output ? explained : 0)) return;
   Finding finding{Check::skipped, Cause::unknown, unhandled.count,
                   unhandled.evidence(world, by_output ? "committed without output" : "committed but never processed"),
@@ -162,7 +160,7 @@ void check_repeated(const RunEvidence& evidence, const std::vector<std::int64_t>
 bool is_explained_by_interruption(const RunEvidence& evidence) {
   if (evidence.shape && evidence.shape->has_unexplained_reports) return false;
   const auto rebalanced = [](const auto& group) { return group.second->joins_after_fetch > 0; };
-  return evidence.process.killed || evidence.process.crashed || std::ranges::any_of(Subject{}.groups(evidence.world), rebalanced);
+  return evidence.process.was_restarted() || std::ranges::any_of(Subject{}.groups(evidence.world), rebalanced);
 }
 
 Finding consumer_finding(const World& world, Finding finding) {

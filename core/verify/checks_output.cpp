@@ -57,7 +57,6 @@ class OutputCheck {
  private:
   const IdCounts& confirmed() const { return evidence_.process.reports.confirmed; }
 
-  bool is_interrupted() const { return evidence_.process.killed || evidence_.process.crashed; }
   /// Whether this run's output is checked record by record against the baseline's.
   bool has_reference() const {
     return evidence_.shape != nullptr && evidence_.shape->repeats >= Likeness::ids && result_.counts->stored &&
@@ -115,7 +114,7 @@ class OutputCheck {
     const std::string unknown =
         dropped_finding(world_, {}, count).evidence + ". Whether the application took them as written is unknown";
     // An application that exits with an error or aborts has not ignored the failure.
-    if (is_interrupted() || traffic_.has_transactions) {
+    if (evidence_.process.was_restarted() || traffic_.has_transactions) {
       result_.notes.push_back(unknown + '.');
     } else {
       result_.gaps.push_back({.hides_duplicates = false,
@@ -142,7 +141,7 @@ class OutputCheck {
       result_.not_checked.insert(
           "The output was not compared with the input. That needs the same number of output records for each input record, with "
           "its id.");
-      if (is_interrupted() && !has_ids_)
+      if (evidence_.process.was_restarted() && !has_ids_)
         result_.gaps.push_back(
             {.reason = "the output was not compared with the input. Put the input's id into each output record"});
     } else if (evidence_.process.lost_output) {
@@ -212,7 +211,7 @@ class OutputCheck {
     for (const std::string& id : fed_ids) outputs_->push_back(copies[id]);
     extra_ = extra_copies(ids, false, [&](const std::string& id) { return inputs.contains(id) ? inputs.at(id) * ratio : 0; });
     const std::int64_t rejected = rejected_records(evidence_);
-    if (rejected > 0 && confirmed().empty() && !is_interrupted() && !traffic_.has_transactions &&
+    if (rejected > 0 && confirmed().empty() && !evidence_.process.was_restarted() && !traffic_.has_transactions &&
         std::ranges::count(*outputs_, 0) > 0)
       result_.findings.push_back(dropped_finding(world_, {}, rejected));
   }
@@ -293,7 +292,7 @@ Finding repeated_output_finding(const RunEvidence& run, std::int64_t count, std:
     finding.cause = Cause::no_transactions;
     finding.explanation =
         "The output was written, but its input's offsets were not committed with it, so the input was read again.";
-  } else if (run.process.killed || run.process.crashed) {
+  } else if (run.process.was_restarted()) {
     finding.cause = Cause::resent_after_restart;
     finding.explanation = "The application sent them again after its restart.";
   }

@@ -52,7 +52,7 @@ struct RunOutcome {
   bool may_work_alone = false;
 };
 
-/// The name of a second run without a fault, which shows whether the output is the same each time.
+/// The baseline is repeated under this name, to show whether its output is the same each time.
 inline constexpr std::string_view kSecondBaseline = "baseline.2";
 
 /// `baseline` is null for a run without a fault.

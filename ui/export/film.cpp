@@ -91,9 +91,7 @@ bool FilmRecorder::showSnapshot() {
 }
 
 bool FilmRecorder::takeNarrated(bool rests) {
-  const auto has_events = [this] {
-    return events_.log().find(EventSeq{bridge_.current()->events}) != nullptr || bridge_.current()->events == 0;
-  };
+  const auto has_events = [this] { return events_.log().has_events_of(*bridge_.current()); };
   if (!waitForCore(bridge_, has_events) || !showSnapshot()) return false;
   const std::shared_ptr<const api::Snapshot> shown = bridge_.current();
   if (!records_.empty() && canvas_.recordsShown().topic.v < 0 && shown->now == shown->time.end) {
@@ -109,8 +107,7 @@ QString FilmRecorder::recordMoment() { return takeNarrated(true) ? QString() : f
 
 QString FilmRecorder::recordRun() {
   const std::shared_ptr<const api::Snapshot> last = bridge_.current();
-  if (!waitForCore(bridge_, [&] { return last->events == 0 || events_.log().find(EventSeq{last->events}) != nullptr; }))
-    return failure_;
+  if (!waitForCore(bridge_, [&] { return events_.log().has_events_of(*last); })) return failure_;
   // Each action gets a frame, and the film rests at each key moment.
   std::map<Time, bool> stops;
   const explain::EventLog log = events_.log();

@@ -28,10 +28,6 @@ namespace {
 
 constexpr int kPartitionsOffered = 50;
 
-bool hasAllEvents(const explain::EventLog& log, const api::Snapshot& snapshot) {
-  return snapshot.events == 0 || log.find(EventSeq{snapshot.events}) != nullptr;
-}
-
 bool isComplete(const api::LessonQuestion& question) {
   return !question.text.of("").empty() && !question.reveal.of("").empty() && question.choices.size() >= 2 &&
          std::ranges::count(question.choices, true, &api::LessonChoice::right) == 1;
@@ -165,7 +161,7 @@ void LessonEditor::shut() {
 
 void LessonEditor::follow() {
   const api::Snapshot& shown = *bridge_.current();
-  if (!isOpen() || player_.running() || shown.time.seeking || !hasAllEvents(player_.eventLog(), shown)) return;
+  if (!isOpen() || player_.running() || shown.time.seeking || !player_.eventLog().has_events_of(shown)) return;
   if (opening_ && shown.now == player_.timeAfter(opening_->first.commands.size() - 1)) beginDraft();
   if (!captions_wanted_.empty() && shown.now == timeOf(captions_wanted_.back())) takeCaption();
 }
