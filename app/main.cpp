@@ -45,13 +45,16 @@ struct ShotArguments {
 };
 
 struct ExportArguments {
-  std::string file, out, at, size = "1280x720", theme = "light", language, partition;
+  std::string file, out, at, size = "1280x720", theme = "light", language, partition, view;
 };
 
 struct ReportArguments {
   std::string file, at, language, out, title;
   bool every_event = false, rerun = false;
 };
+
+/// An export waits for several snapshots in each frame, so they come quickly.
+const hw::server::CoreThread::Options kExportHost{.paused = true, .frame = std::chrono::milliseconds(1)};
 
 hw::ui::WindowTheme theme_of(const std::string& word) {
   return word == "dark" ? hw::ui::WindowTheme::dark : word == "light" ? hw::ui::WindowTheme::light : hw::ui::WindowTheme::desktop;
@@ -75,6 +78,7 @@ hw::ui::WindowOptions options_of(const WindowArguments& arguments, bool theme_gi
   options.keep_settings = !arguments.fresh;
   options.scenario = arguments.file;
   options.make_sandbox = [] { return std::make_unique<hw::server::CoreThread>(Session{}, hw::server::CoreThread::Options{.paused = true}); };
+  options.make_export_host = [] { return std::make_unique<hw::server::CoreThread>(Session{}, kExportHost); };
   options.version = HIGHWATER_VERSION;
   return options;
 }
@@ -112,7 +116,7 @@ std::optional<std::pair<int, int>> read_size(const std::string& text) {
   if (first.ec != std::errc() || first.ptr == end || *first.ptr != 'x') return std::nullopt;
   const auto second = std::from_chars(first.ptr + 1, end, height);
   if (second.ec != std::errc() || second.ptr != end) return std::nullopt;
-  if (width < 320 || height < 240 || width > 7680 || height > 4320) return std::nullopt;
+  if (!hw::ui::is_export_size(width, height)) return std::nullopt;
   return std::pair{width, height};
 }
 
@@ -192,11 +196,13 @@ hw::Result<Session> session_for_export(const ExportArguments& arguments, hw::ui:
   }
   const hw::Result<std::string> text = hw::scenario::read_file_or_link(arguments.file);
   if (!text.ok()) return text.error();
-  // A single picture shows a lesson's run, as it does a scenario's.
-  if (!hw::api::holds_lesson(text.value()) || options.format == Format::png || options.format == Format::svg) return session_of(arguments.file, options.at);
-  if (options.at) return hw::Error{hw::ErrorCode::INVALID_REQUEST, "--at: a lesson is exported whole. Use it with .png or .svg"};
+  if (!hw::api::holds_lesson(text.value())) return session_of(arguments.file, options.at);
   hw::Result<hw::api::LessonFile> lesson = hw::api::read_lesson(arguments.file, text.value());
   if (!lesson.ok()) return lesson.error();
+  // A single picture shows a lesson's run, as it does a scenario's. Only a demo's last text is the caption of its end.
+  const bool is_picture = options.format == Format::png || options.format == Format::svg;
+  if (is_picture && (options.at || !lesson.value().lesson.automatic)) return session_of(arguments.file, options.at);
+  if (options.at) return hw::Error{hw::ErrorCode::INVALID_REQUEST, "--at: a lesson is exported whole. Use it with .png or .svg"};
   options.lesson = std::move(lesson.value());
   return Session();
 }
@@ -214,9 +220,10 @@ int run_export(const ExportArguments& arguments, int& argc, char** argv) {
   if (!at.ok()) return fail(at.error().text);
   hw::ui::ExportOptions options{.path = arguments.out, .format = format->second.first, .title = std::filesystem::path(arguments.file).stem().string(), .at = at.value(),
                                 .partition = arguments.partition, .width = size->first, .height = size->second, .dark = arguments.theme == "dark", .language = arguments.language};
+  if (!arguments.view.empty()) options.map = arguments.view == "map";
   hw::Result<Session> session = session_for_export(arguments, options);
   if (!session.ok()) return fail(session.error().text);
-  hw::server::CoreThread host(std::move(session.value()), {.paused = true, .frame = std::chrono::milliseconds(1)});
+  hw::server::CoreThread host(std::move(session.value()), kExportHost);
   const std::string failure = hw::ui::runExport(host, argc, argv, options);
   if (const int code = ended(host, 0); code != 0) return code;
   if (!failure.empty()) return fail(failure);
@@ -240,7 +247,7 @@ int run_report(const ReportArguments& arguments, int& argc, char** argv) {
   hw::Result<Session> session = is_session ? hw::Result<Session>(Session()) : session_of(arguments.file, at.value());
   if (!session.ok()) return fail(session.error().text);
   session.value().show_topic_ids(true);
-  hw::server::CoreThread host(std::move(session.value()), {true, 1});
+  hw::server::CoreThread host(std::move(session.value()), kExportHost);
   hw::ui::ReportRunOptions options;
   options.path = report_path(arguments);
   options.title = arguments.title;
@@ -309,6 +316,7 @@ void add_export_options(CLI::App& command, ExportArguments& arguments) {
   command.add_option("FILE", arguments.file, "A scenario or lesson (.hw), or a session (.hwsession)")->required();
   command.add_option("-o,--out", arguments.out, "Output file: .png or .svg for one moment, .gif for an animation, or .html for a player")->required();
   command.add_option("--at", arguments.at, "Virtual time of the picture, or the end of the animation, such as 12s (default: the end of the run)");
+  command.add_option("--view", arguments.view, "map or matrix (default: depends on the cluster size)")->check(CLI::IsMember({"map", "matrix"}));
   command.add_option("--partition", arguments.partition, "Shows this partition record by record, such as orders-0");
   command.add_option("--size", arguments.size, "WIDTHxHEIGHT")->capture_default_str();
   command.add_option("--theme", arguments.theme, "light or dark")->check(CLI::IsMember({"light", "dark"}))->capture_default_str();

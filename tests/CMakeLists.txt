@@ -58,7 +58,8 @@ endforeach()
 file(GLOB_RECURSE scenarios CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/*.hw
      ${CMAKE_SOURCE_DIR}/resources/*.hw)
 # The faults of `verify` need an application. tests/verify runs them.
-list(FILTER scenarios EXCLUDE REGEX "^resources/faults/")
+# The failure scenarios need a running cluster. ui.demonstration plays them.
+list(FILTER scenarios EXCLUDE REGEX "^resources/(faults|failures)/")
 foreach(scenario ${scenarios})
   string(REGEX REPLACE "^(tests/scenarios|resources)/(.*)\\.hw$" "scenario.\\2" name ${scenario})
   # Run at the top so that a failure names the file as a person would.

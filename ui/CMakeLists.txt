@@ -48,6 +48,8 @@ file(GLOB HW_LESSONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/lessons/*.h
 file(GLOB HW_ACCIDENTS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/accidents/*.hw)
 qt_add_resources(highwater_ui accidents PREFIX /accidents BASE ${CMAKE_SOURCE_DIR}/resources/accidents FILES ${HW_ACCIDENTS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 qt_add_resources(highwater_ui lessons PREFIX /lessons BASE ${CMAKE_SOURCE_DIR}/resources/lessons FILES ${HW_LESSONS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
+file(GLOB HW_DEMOS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demos/*.hw ${CMAKE_SOURCE_DIR}/resources/failures/*.hw)
+qt_add_resources(highwater_ui demos PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${HW_DEMOS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 qt_add_resources(highwater_ui player PREFIX /player BASE ${CMAKE_SOURCE_DIR}/resources/player
   FILES ${CMAKE_SOURCE_DIR}/resources/player/player.js ${CMAKE_SOURCE_DIR}/resources/player/player.css OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 

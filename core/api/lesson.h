@@ -7,6 +7,7 @@
 //     zh_CN: 一个领导者
 //   @chapter                     under which the list shows it (may be absent)
 //   @take                        one sentence to take home, shown when the lesson is over (may be absent)
+//   @auto                        the steps follow each other by themselves, and each text is a caption: a headline, then an explanation
 //   @step                        begins a step; its words are shown while the commands below it run
 //     en: A text goes on over indented lines, and a blank line begins a paragraph. `acks=1` is set as code.
 //   @show broker 0, test_repli-0, test_repli-0 1, producer orders, consumer c1, records test_repli-0, lanes c1
@@ -40,7 +41,7 @@ inline constexpr std::array<std::string_view, 3> kLessonLanguages{"en", "zh_TW",
 
 /// Numbers that texts take from the run: "{behind t-0 2}" is how far broker 2's replica of t-0 is behind, "{lost web}" what a producer lost of its
 /// acknowledged records. Nobody types them, so they are those of the picture.
-inline constexpr std::array<std::string_view, 6> kLessonNumbers{"sent", "acknowledged", "lost", "refused", "behind", "end"};
+inline constexpr std::array<std::string_view, 10> kLessonNumbers{"sent", "acknowledged", "lost", "refused", "behind", "end", "waiting", "wait", "sole", "moved"};
 
 /// One text in each language: paragraphs, with "\n\n" between them.
 struct LessonText {
@@ -112,6 +113,7 @@ struct LessonStep {
 struct Lesson {
   LessonText title, chapter, take;  // chapter, take: empty texts when absent
   std::vector<LessonStep> steps;
+  bool automatic = false;
 };
 
 }  // namespace hw::scenario
@@ -151,5 +153,8 @@ bool holds_lesson(std::string_view text);
 Result<LessonFile> read_script(std::string name, std::string_view text);
 /// The same for a lesson. Errors: also a scenario that is none.
 Result<LessonFile> read_lesson(std::string name, std::string_view text);
+struct Snapshot;
+/// Reads a lesson that plays on a partition of a running cluster. resources/failures/README.md lists its variables.
+Result<LessonFile> read_lesson_for(const Snapshot& snapshot, TopicPartition partition, std::string name, std::string_view text);
 
 }  // namespace hw::api

@@ -20,6 +20,15 @@ const PartitionView* partition_in(const Snapshot& snapshot, TopicPartition id) {
   return topic->partitions[static_cast<std::size_t>(id.partition.v)].get();
 }
 
+const PartitionView* partition_named(const Snapshot& snapshot, std::string_view name) {
+  for (const auto& topic : snapshot.topics) {
+    if (!name.starts_with(topic->name)) continue;
+    const auto found = std::ranges::find(topic->partitions, name, &PartitionView::name);
+    if (found != topic->partitions.end()) return found->get();
+  }
+  return nullptr;
+}
+
 const ReplicaView* replica_in(const PartitionView& partition, BrokerId id) {
   for (const ReplicaView& replica : partition.replicas)
     if (replica.broker == id) return &replica;

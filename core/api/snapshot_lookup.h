@@ -11,6 +11,8 @@ namespace hw::api {
 const BrokerView* broker_in(const Snapshot& snapshot, BrokerId id);
 const TopicView* topic_in(const Snapshot& snapshot, TopicIndex index);
 const PartitionView* partition_in(const Snapshot& snapshot, TopicPartition id);
+/// `name` is such as "orders-0".
+const PartitionView* partition_named(const Snapshot& snapshot, std::string_view name);
 const ReplicaView* replica_in(const PartitionView& partition, BrokerId id);
 const ProducerView* producer_in(const Snapshot& snapshot, ProducerIndex index);
 const ConsumerView* consumer_in(const Snapshot& snapshot, ConsumerIndex index);

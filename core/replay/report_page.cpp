@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "core/base/html_text.h"
+#include "core/base/html_writer.h"
 #include "core/base/sort.h"
 #include "core/cluster/model/internal_topics.h"
 #include "core/replay/names.h"
@@ -22,17 +22,6 @@ constexpr int kLabelWidth = 190;
 constexpr int kPlotWidth = 760;
 constexpr int kLaneHeight = 22;
 
-constexpr std::string_view kPageStyle = R"css(
-:root { color-scheme: light dark; --dim: #767676; --loss: #d1342c }
-body { font: 15px/1.5 system-ui, sans-serif; max-width: 980px; margin: 2em auto; padding: 0 1em }
-h2 { font-size: 1.15em; margin: 1.4em 0 .3em } p { margin: .4em 0 } .loss { color: var(--loss) }
-time, summary, .dim { color: var(--dim) } details { font-size: .85em; margin-left: 1.5em } code { overflow-wrap: anywhere }
-table { border-collapse: collapse; font-size: .9em } td, th { padding: 2px 12px 2px 0; text-align: left; vertical-align: top }
-td:first-child { white-space: nowrap } svg { width: 100% } svg text { font-size: 12px; fill: currentColor }
-.lane { fill: #8882 } .running { fill: #3c9a5f } .starting, .shutting_down, .under_replicated { fill: #e0b341 }
-.stopped, .removed { fill: #777 } .under_min_isr { fill: #e87d2a } .fenced, .offline { fill: #d1342c } .unknown { fill: #9ab8 }
-)css";
-
 std::string spaced(std::string_view name) {
   std::string words(name);
   std::replace(words.begin(), words.end(), '_', ' ');
@@ -46,13 +35,13 @@ std::string summary_html(const Replay& replay) {
     if (std::exchange(section, statement.section) != statement.section)
       html += fmt::format("<h2>{}</h2>\n", render(api::heading_of(statement.section)));
     html += fmt::format(
-        "<p{}>{}{}</p>\n", statement.tone == EventTone::loss ? " class=loss" : "",
+        "<p{}>{}{}</p>\n", statement.tone == EventTone::loss ? " class=t-loss" : "",
         statement.at ? fmt::format("<time>{}</time> ", replay.timeline.clock_text(replay.timeline.ms_of(*statement.at))) : "",
         html_text(statement.text.english()));
     // The sections below cite the same lines.
     if (section == api::SummarySection::story || section == api::SummarySection::incidents) continue;
     for (const api::Evidence& evidence : statement.evidence)
-      html += fmt::format("<details><summary>{}</summary><code>{}</code></details>\n", html_text(evidence.place),
+      html += fmt::format("<details class=source><summary>{}</summary><code>{}</code></details>\n", html_text(evidence.place),
                           evidence.quote.empty() ? "See that place in the input." : html_text(evidence.quote));
   }
   return html;
@@ -86,11 +75,13 @@ class LaneChart {
                           bottom + 14, x + 16, bottom + 24, spaced(name));
       x += 120;
     }
-    return fmt::format(
-        "<h2>Timeline{}</h2>\n<svg viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"Brokers and partitions over time\">{}</svg>\n{}",
-        replay_.incidents.size() > 1 ? fmt::format(" of incident {}", replay_.told_incident(replay_.chosen)) : "",
+    const std::string chart = fmt::format(
+        "<svg class=chart viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"Brokers and partitions over time\">{}</svg>\n{}",
         kLabelWidth + kPlotWidth, bottom + 32, svg_,
         is_cut_ ? "<p class=dim>The chart shows only the most affected brokers and partitions.</p>\n" : "");
+    const bool has_several = replay_.incidents.size() > 1;
+    return html_section(has_several ? fmt::format("Timeline of incident {}", replay_.told_incident(replay_.chosen)) : "Timeline",
+                        chart);
   }
 
  private:
@@ -193,35 +184,31 @@ std::string events_html(const Replay& replay) {
         timeline.steps_until(replay.period_of(replay.told_incident(replay.chosen)).from - 1) - timeline.index_of(steps.front());
     steps = steps.subspan(std::min(earlier, count - kEventRowsMax), kEventRowsMax);
   }
-  std::string html = "<h2>Events</h2>\n";
+  std::string html;
   if (count > kEventRowsMax)
     html += fmt::format(
         "<p class=dim>{} of {} events, from the start of the incident on. <code>highwater replay --text</code> prints all.</p>\n",
         kEventRowsMax, count);
-  html += "<table><tr><th>Time<th>Event<th>Cause<th>Source\n";
+  std::string rows;
   for (const Step& step : steps) {
     const Event event = timeline.event(timeline.index_of(step));
-    html += fmt::format("<tr{}><td>{}<td>{}<td>{}<td class=dim>{}\n", event.tone == EventTone::loss ? " class=loss" : "",
-                        timeline.clock_text(step.ms), html_text(render(event.title, event.args)),
-                        html_text(render(event.because, event.args)),
+    rows += fmt::format("<tr{}><td class=time>{}<td>{}<td>{}<td class=dim>{}\n",
+                        event.tone == EventTone::loss ? " class=t-loss" : "", timeline.clock_text(step.ms),
+                        html_text(render(event.title, event.args)), html_text(render(event.because, event.args)),
                         html_text(timeline.incident().place_of(timeline.source_of(step))));
   }
-  return html + "</table>\n";
+  return html_section("Events", html + html_table({"Time", "Event", "Cause", "Source"}, rows));
 }
 
 }  // namespace
 
 std::string report_page(const Replay& replay, const std::string& title) {
-  const std::string heading =
-      html_text(title.empty() ? "Kafka incident of " +
-                                    wall_time_text(replay.period_of(replay.told_incident(replay.chosen)).from).substr(0, 10)
-                              : title);
-  return fmt::format(
-      "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n<meta name=viewport "
-      "content=\"width=device-width\">\n<title>{0}</title>\n"
-      "<style>{1}</style>\n<h1>{0}</h1>\n<p class=dim>Read from the cluster's logs by Highwater. Nothing here is simulated. "
-      "Times are in UTC, or as the logs have them if there is no metadata log.</p>\n{2}{3}{4}</html>\n",
-      heading, kPageStyle, summary_html(replay), LaneChart(replay).html(), events_html(replay));
+  const std::string day = wall_time_text(replay.period_of(replay.told_incident(replay.chosen)).from).substr(0, 10);
+  const std::string heading = title.empty() ? "Kafka incident of " + day : title;
+  return html_page(
+      heading, fmt::format("<main><h1>{}</h1>\n<p class=dim>Read from the cluster's logs by Highwater. Nothing here is simulated. "
+                           "Times are in UTC, or as the logs have them if there is no metadata log.</p>\n{}{}{}</main>\n",
+                           html_text(heading), summary_html(replay), LaneChart(replay).html(), events_html(replay)));
 }
 
 }  // namespace hw::replay

@@ -7,7 +7,7 @@
 #include <cmath>
 #include <filesystem>
 
-#include "core/base/html_text.h"
+#include "core/base/html_writer.h"
 #include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/sort.h"
@@ -18,15 +18,6 @@ namespace {
 
 using RunVerdict = RunResult::Verdict;
 using OrderedJson = nlohmann::ordered_json;
-
-constexpr std::string_view kVerifyPageStyle = R"css(
-:root { color-scheme: light dark }
-body { font: 15px/1.5 system-ui, sans-serif; max-width: 980px; margin: 2em auto; padding: 0 1em }
-h2 { font-size: 1.15em; margin: 1.6em 0 .3em } p { margin: .4em 0 } code { overflow-wrap: anywhere }
-table { border-collapse: collapse; width: 100% } td, th { padding: 4px 14px 4px 0; text-align: left; vertical-align: top }
-tr { border-bottom: 1px solid #8884 } td:nth-child(-n+2) { white-space: nowrap }
-.FAIL { color: #d1342c } .WARN { color: #b26a00 } .PASS { color: #2e8b57 } .SKIP, .ERROR, .dim { color: #767676 }
-)css";
 
 std::string_view verdict_name(RunVerdict verdict) {
   constexpr auto kNames = std::to_array<std::string_view>({"passed", "failed", "not_exercised", "not_judged"});
@@ -136,10 +127,10 @@ OrderedJson run_json(const RunResult& run, Guarantee guarantee) {
 }
 
 template <class Sentences>
-std::string html_section(std::string_view title, const Sentences& sentences) {
+std::string sentences_html(std::string_view title, const Sentences& sentences) {
   std::string html;
   for (const std::string& sentence : sentences) html += fmt::format("<p>{}</p>\n", html_text(sentence));
-  return html.empty() ? html : fmt::format("<h2>{}</h2>\n{}", title, html);
+  return html_section(title, html);
 }
 
 /// The logs are in the report's directory.
@@ -153,15 +144,19 @@ std::string log_links(const RunResult& run) {
   return fmt::format("<br><a href=\"{0}.out\">Standard output</a>, <a href=\"{0}.err\">standard error</a>", name);
 }
 
+std::string_view color_class(std::string_view label) {
+  return label == "PASS" ? "t-good" : label == "FAIL" ? "t-loss" : label == "WARN" ? "t-notice" : "t-dim";
+}
+
 std::string run_html(const RunResult& run, Guarantee guarantee) {
   std::string details;
   for (const std::string& line : details_of(run, guarantee)) {
     const bool is_command = line.starts_with("Repeat:") || line.starts_with("Watch:");
     details += fmt::format("<br><{0}>{1}</{0}>", is_command ? "code" : "span", html_text(line));
   }
-  return fmt::format("<tr><td class={0}><b>{0}</b><td>{1}<td><span class=dim>{2}</span><br><{3}>{4}</{3}>{5}\n", label_of(run),
-                     html_text(run.fault), html_text(run.description), run.findings.empty() ? "span" : "b",
-                     html_text(headline_of(run, guarantee)), details + log_links(run));
+  return fmt::format("<tr><td class={6}><b>{0}</b><td class=time>{1}<td><span class=dim>{2}</span><br><{3}>{4}</{3}>{5}\n",
+                     label_of(run), html_text(run.fault), html_text(run.description), run.findings.empty() ? "span" : "b",
+                     html_text(headline_of(run, guarantee)), details + log_links(run), color_class(label_of(run)));
 }
 
 }  // namespace
@@ -227,14 +222,12 @@ std::string report_html(const Report& report) {
   const std::string_view verdict = report.verdict() == RunVerdict::not_judged ? "not judged" : verdict_name(report.verdict());
   std::string rows;
   for (const RunResult& run : report.runs) rows += run_html(run, report.guarantee);
-  return printable_lines(
-      fmt::format("<!DOCTYPE html>\n<html lang=en>\n<meta charset=utf-8>\n<meta name=viewport content=\"width=device-width\">\n"
-                  "<title>Highwater verify</title>\n<style>{}</style>\n<h1 class={}>Highwater verify: "
-                  "{}</h1>\n<p><code>{}</code></p>\n<p>{}</p>\n"
-                  "<table>\n<tr><th>Result<th>Fault<th>Details\n{}</table>\n{}{}{}</html>\n",
-                  kVerifyPageStyle, label, verdict, html_text(report.command), totals_text(report), rows,
-                  html_section("Warnings", report.warnings), html_section("Limits of this run", not_checked_in(report)),
-                  html_section("Shortened broker timeouts", std::array{fmt::format("{}", fmt::join(report.shortened, ", "))})));
+  const std::string body = fmt::format(
+      "<main><h1 class={}>Highwater verify: {}</h1>\n<p><code>{}</code></p>\n<p>{}</p>\n{}{}{}{}</main>\n", color_class(label),
+      verdict, html_text(report.command), totals_text(report), html_table({"Result", "Fault", "Details"}, rows),
+      sentences_html("Warnings", report.warnings), sentences_html("Limits of this run", not_checked_in(report)),
+      sentences_html("Shortened broker timeouts", std::array{fmt::format("{}", fmt::join(report.shortened, ", "))}));
+  return printable_lines(html_page("Highwater verify", body));
 }
 
 }  // namespace hw::verify

@@ -80,7 +80,9 @@
     ArrowLeft: () => step(-1),
     PageUp: () => step(-1),
   };
-  document.addEventListener('keydown', (event) => {
+  // In a report, the keys scroll the page unless the player has the focus.
+  const player = document.getElementById('player');
+  (player.closest('main') ? player : document).addEventListener('keydown', (event) => {
     const isOwnKey = event.key === ' ' ? event.target.tagName === 'BUTTON' : event.target === part('time');
     if (isOwnKey || event.altKey || event.ctrlKey || event.metaKey || !keys[event.key]) return;
     event.preventDefault();

@@ -46,65 +46,6 @@
     </message>
 </context>
 <context>
-    <name>DemoScripts</name>
-    <message numerus="yes">
-        <source>%n leader(s) moved.</source>
-        <translation>
-            <numerusform>%n leader moved.</numerusform>
-            <numerusform>%n leaders moved.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Broker 2 is %n record(s) behind, but it is still in the ISR.</source>
-        <translation>
-            <numerusform>Broker 2 is %n record behind, but it is still in the ISR.</numerusform>
-            <numerusform>Broker 2 is %n records behind, but it is still in the ISR.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Choice 1, stay offline: %n write(s) waiting, acked records lost: %1.</source>
-        <translation>
-            <numerusform>Choice 1, stay offline: %n write waiting, acked records lost: %1.</numerusform>
-            <numerusform>Choice 1, stay offline: %n writes waiting, acked records lost: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: %n leader(s) moved. Writes waited %1. Acked records lost: %2.</source>
-        <translation>
-            <numerusform>Result: %n leader moved. Writes waited %1. Acked records lost: %2.</numerusform>
-            <numerusform>Result: %n leaders moved. Writes waited %1. Acked records lost: %2.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: %n record(s) lost: %1 with acks=0, %2 with acks=1, %3 with acks=all.</source>
-        <translation>
-            <numerusform>Result: %n record lost: %1 with acks=0, %2 with acks=1, %3 with acks=all.</numerusform>
-            <numerusform>Result: %n records lost: %1 with acks=0, %2 with acks=1, %3 with acks=all.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: staying offline lost %1 records. The unclean election lost %n acked record(s).</source>
-        <translation>
-            <numerusform>Result: staying offline lost %1 records. The unclean election lost %n acked record.</numerusform>
-            <numerusform>Result: staying offline lost %1 records. The unclean election lost %n acked records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: waiting for broker 0 lost %n acked record(s).</source>
-        <translation>
-            <numerusform>Result: waiting for broker 0 lost %n acked record.</numerusform>
-            <numerusform>Result: waiting for broker 0 lost %n acked records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The new leader lacked %n record(s), %1 of them with acks=all. That producer had no acknowledgement yet, so it sent its records again.</source>
-        <translation>
-            <numerusform>The new leader lacked %n record, %1 of them with acks=all. That producer had no acknowledgement yet, so it sent its records again.</numerusform>
-            <numerusform>The new leader lacked %n records, %1 of them with acks=all. That producer had no acknowledgement yet, so it sent its records again.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>GroupPage</name>
     <message numerus="yes">
         <source>%1 record(s)</source>
@@ -548,26 +489,6 @@
         <translation>
             <numerusform>%1: %n broker, %2</numerusform>
             <numerusform>%1: %n brokers, %2</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::AnimationDialog</name>
-    <message numerus="yes">
-        <source>%n frame(s), %1 s, %2 × %3 pixels</source>
-        <translation>
-            <numerusform>%n frame, %1 s, %2 × %3 pixels</numerusform>
-            <numerusform>%n frames, %1 s, %2 × %3 pixels</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::AnimationMaker</name>
-    <message numerus="yes">
-        <source>Saved %1: %n frame(s), %2.</source>
-        <translation>
-            <numerusform>Saved %1: %n frame, %2.</numerusform>
-            <numerusform>Saved %1: %n frames, %2.</numerusform>
         </translation>
     </message>
 </context>

@@ -784,121 +784,7 @@
     </message>
 </context>
 <context>
-    <name>DemoScripts</name>
-    <message numerus="yes">
-        <source>%n leader(s) moved.</source>
-        <translation>
-            <numerusform>%n 个 Leader 已转移。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A controlled shutdown moves the leaders first, so producers do not wait for a timeout.</source>
-        <translation>受控关闭会先转移 Leader，因此生产者不必等到超时。</translation>
-    </message>
-    <message>
-        <source>A producer retries only records that were not acknowledged.</source>
-        <translation>生产者只会重试尚未确认的消息。</translation>
-    </message>
-    <message>
-        <source>A slow follower delays acks=all until it is removed from the ISR.</source>
-        <translation>缓慢的 Follower 会拖慢 acks=all，直到它被移出 ISR。</translation>
-    </message>
-    <message>
-        <source>An in-sync replica replaces a dead leader, but only after the session timeout.</source>
-        <translation>同步副本会取代失效的 Leader，但要等会话超时之后。</translation>
-    </message>
-    <message>
-        <source>Any record that only broker 0 has will be missing from the new leader&apos;s log.</source>
-        <translation>只有 broker 0 才有的消息，都不会出现在新 Leader 的日志中。</translation>
-    </message>
-    <message>
-        <source>Both followers stop.</source>
-        <translation>两个 Follower 都停止了。</translation>
-    </message>
-    <message>
-        <source>Broker 0 is killed, and broker 1 starts.</source>
-        <translation>Broker 0 被强制终止，broker 1 启动。</translation>
-    </message>
-    <message>
-        <source>Broker 0 is the whole ISR, so it acknowledges records that no other broker has.</source>
-        <translation>ISR 只剩 broker 0，因此它确认的消息在其他 broker 上都没有。</translation>
-    </message>
-    <message>
-        <source>Broker 0 returns.</source>
-        <translation>Broker 0 回来了。</translation>
-    </message>
-    <message>
-        <source>Broker 1 is out of sync: it does not have the latest records.</source>
-        <translation>Broker 1 未同步：它没有最新的消息。</translation>
-    </message>
-    <message>
-        <source>Broker 1 is stopping.</source>
-        <translation>Broker 1 正在停止。</translation>
-    </message>
-    <message>
-        <source>Broker 2 begins a controlled shutdown.</source>
-        <translation>Broker 2 开始受控关闭。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Broker 2 is %n record(s) behind, but it is still in the ISR.</source>
-        <translation>
-            <numerusform>Broker 2 滞后 %n 条消息，但仍在 ISR 中。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Broker 2 joins the ISR when it has caught up with the leader.</source>
-        <translation>Broker 2 追上 Leader 后会加入 ISR。</translation>
-    </message>
-    <message>
-        <source>Broker 2 killed (SIGKILL). Its leaders are unreachable.</source>
-        <translation>Broker 2 被强制终止（SIGKILL）。它的 Leader 无法连接。</translation>
-    </message>
-    <message>
-        <source>Broker 2 left the ISR.</source>
-        <translation>Broker 2 已离开 ISR。</translation>
-    </message>
-    <message>
-        <source>Broker 2 shuts down. Two replicas are in sync.</source>
-        <translation>Broker 2 关闭。还有两个副本保持同步。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Choice 1, stay offline: %n write(s) waiting, acked records lost: %1.</source>
-        <translation>
-            <numerusform>选择一，保持离线：%n 次写入等待中，已确认消息丢失 %1 条。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Choice 2 is an unclean election. This time, continue to wait for broker 0 instead.</source>
-        <translation>选择二是 Unclean 选举。这一次请继续，改为等待 broker 0。</translation>
-    </message>
-    <message>
-        <source>Choice 2 is an unclean election: broker 1 leads without the latest records. Continue to see it.</source>
-        <translation>选择二是 Unclean 选举：broker 1 在缺少最新消息的情况下成为 Leader。请继续观看。</translation>
-    </message>
-    <message>
-        <source>Choice 2: an operator requests the election of broker 1.</source>
-        <translation>选择二：运维人员请求选出 broker 1。</translation>
-    </message>
-    <message>
-        <source>Demo cluster: 3 brokers, min.insync.replicas=1, one producer with acks=all. Your cluster is kept.</source>
-        <translation>演示集群：3 个 broker，min.insync.replicas=1，一个 acks=all 的生产者。你的集群会保留。</translation>
-    </message>
-    <message>
-        <source>Demo cluster: 3 brokers, producers with acks=all (no retries) and acks=1, one consumer. Your cluster is kept.</source>
-        <translation>演示集群：3 个 broker、acks=all（不重试）与 acks=1 的生产者、1 个消费者。你的集群会保留。</translation>
-    </message>
-    <message>
-        <source>Demo cluster: 3 brokers, replica.lag.time.max.ms=%1, producers with acks=all and acks=1. Your cluster is kept.</source>
-        <translation>演示集群：3 个 broker，replica.lag.time.max.ms=%1，生产者分别使用 acks=all 和 acks=1。你的集群会保留。</translation>
-    </message>
-    <message>
-        <source>Demo cluster: 3 brokers, replication factor 3, one producer with acks=all. Your cluster is kept.</source>
-        <translation>演示集群：3 个 broker，副本因子 3，一个 acks=all 的生产者。你的集群会保留。</translation>
-    </message>
-    <message>
-        <source>Demo cluster: 3 brokers, replication factor 3. Broker 0 is the leader. Your cluster is kept.</source>
-        <translation>演示集群：3 个 broker，副本因子 3。Broker 0 是 Leader。你的集群会保留。</translation>
-    </message>
+    <name>DemoList</name>
     <message>
         <source>Demo: a broker dies, and its leaders move</source>
         <translation>演示：broker 失效，它的 Leader 转移</translation>
@@ -920,10 +806,6 @@
         <translation>演示：Leader 失效时，哪些生产者会丢失消息</translation>
     </message>
     <message>
-        <source>Every record is replicated within milliseconds.</source>
-        <translation>每条消息都在几毫秒内完成复制。</translation>
-    </message>
-    <message>
         <source>Failover</source>
         <translation>故障转移</translation>
     </message>
@@ -932,24 +814,8 @@
         <translation>Follower 滞后</translation>
     </message>
     <message>
-        <source>Follower lag: a record is committed when all three in-sync replicas have it.</source>
-        <translation>Follower 滞后：三个同步副本都有某条消息时，它才会提交。</translation>
-    </message>
-    <message>
-        <source>It asks the controller to move its leaders before it stops.</source>
-        <translation>它在停止前请控制器转移它的 Leader。</translation>
-    </message>
-    <message>
-        <source>It elects the first remaining in-sync replica in each replica list. Watch the crowns.</source>
-        <translation>它会选出每个副本列表中剩下的第一个同步副本。请注意皇冠。</translation>
-    </message>
-    <message>
-        <source>It has every acknowledged record, and leads again.</source>
-        <translation>它有每一条已确认的消息，再次成为 Leader。</translation>
-    </message>
-    <message>
-        <source>It has lagged for more than %1 (replica.lag.time.max.ms), which the leader checks every %2. Watch the high watermark.</source>
-        <translation>它已滞后超过 %1（replica.lag.time.max.ms），Leader 每 %2 检查一次。请注意高水位。</translation>
+        <source>Followers lag, then the leader fails</source>
+        <translation>Follower 滞后，接着 Leader 故障</translation>
     </message>
     <message>
         <source>Lag</source>
@@ -960,134 +826,16 @@
         <translation>Leader 故障转移</translation>
     </message>
     <message>
-        <source>Leader failover: each broker leads two partitions.</source>
-        <translation>Leader 故障转移：每个 broker 是两个分区的 Leader。</translation>
-    </message>
-    <message>
         <source>Min ISR</source>
         <translation>最小 ISR</translation>
     </message>
     <message>
-        <source>Min ISR: three replicas are in sync, and min.insync.replicas=%1.</source>
-        <translation>最小 ISR：三个副本保持同步，min.insync.replicas=%1。</translation>
+        <source>The leader fails and restarts</source>
+        <translation>Leader 故障后重启</translation>
     </message>
     <message>
-        <source>New records exist only on the leader. acks=1 is acknowledged, and acks=all waits.</source>
-        <translation>新消息只存在于 Leader 上。acks=1 得到确认，acks=all 则在等待。</translation>
-    </message>
-    <message>
-        <source>Only the leader is in sync.</source>
-        <translation>只有 Leader 是同步的。</translation>
-    </message>
-    <message>
-        <source>Only the leader will be in sync, and min.insync.replicas=%1. Watch the producers and the consumer.</source>
-        <translation>只剩 Leader 保持同步，而 min.insync.replicas=%1。请观察生产者和消费者。</translation>
-    </message>
-    <message>
-        <source>Paused: a follower is about to become the leader.</source>
-        <translation>已暂停：一个 Follower 即将成为 Leader。</translation>
-    </message>
-    <message>
-        <source>Paused: broker 1 is about to leave the ISR.</source>
-        <translation>已暂停：broker 1 即将离开 ISR。</translation>
-    </message>
-    <message>
-        <source>Paused: broker 2 is about to leave the ISR.</source>
-        <translation>已暂停：broker 2 即将离开 ISR。</translation>
-    </message>
-    <message>
-        <source>Paused: the controller is about to replace broker 2&apos;s leaders.</source>
-        <translation>已暂停：控制器即将更换 broker 2 上的 Leader。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: %n leader(s) moved. Writes waited %1. Acked records lost: %2.</source>
-        <translation>
-            <numerusform>结果：%n 个 Leader 已转移。写入等待了 %1。已确认消息丢失 %2 条。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: %n record(s) lost: %1 with acks=0, %2 with acks=1, %3 with acks=all.</source>
-        <translation>
-            <numerusform>结果：丢失 %n 条消息：acks=0 有 %1 条，acks=1 有 %2 条，acks=all 有 %3 条。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Result: acks=all had %1 writes rejected and %2 accepted. acks=1 had %3 accepted.</source>
-        <translation>结果：acks=all 有 %1 次写入被拒绝、%2 次被接受。acks=1 有 %3 次被接受。</translation>
-    </message>
-    <message>
-        <source>Result: acks=all writes waited %1 for broker 2. Acked records lost: %2.</source>
-        <translation>结果：acks=all 的写入为 broker 2 等待了 %1。已确认消息丢失 %2 条。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: staying offline lost %1 records. The unclean election lost %n acked record(s).</source>
-        <translation>
-            <numerusform>结果：保持离线丢失 %1 条。Unclean 选举丢失 %n 条已确认的消息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: waiting for broker 0 lost %n acked record(s).</source>
-        <translation>
-            <numerusform>结果：等待 broker 0，丢失 %n 条已确认的消息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>That is enough for both producers.</source>
-        <translation>这对两个生产者都足够。</translation>
-    </message>
-    <message>
-        <source>That meets min.insync.replicas, so both producers and the consumer continue.</source>
-        <translation>这满足 min.insync.replicas，因此两个生产者和消费者都能继续。</translation>
-    </message>
-    <message>
-        <source>The controller notices only when the session times out (broker.session.timeout.ms). Writes wait.</source>
-        <translation>控制器要等到会话超时（broker.session.timeout.ms）才会察觉。写入只能等待。</translation>
-    </message>
-    <message>
-        <source>The controller waits for its session to time out.</source>
-        <translation>控制器正在等待它的会话超时。</translation>
-    </message>
-    <message>
-        <source>The followers keep up.</source>
-        <translation>Follower 跟得上。</translation>
-    </message>
-    <message>
-        <source>The followers stop fetching.</source>
-        <translation>Follower 停止拉取。</translation>
-    </message>
-    <message>
-        <source>The high watermark no longer waits for it. The blocked writes are acknowledged, and the consumer catches up.</source>
-        <translation>高水位不再等它。受阻的写入得到确认，消费者也追了上来。</translation>
-    </message>
-    <message>
-        <source>The high watermark waits for every ISR member. acks=all is blocked, and the consumer sees nothing new. acks=1 continues.</source>
-        <translation>高水位要等待每个 ISR 成员。acks=all 受阻，消费者读不到新消息。acks=1 照常写入。</translation>
-    </message>
-    <message>
-        <source>The lag is removed.</source>
-        <translation>滞后已解除。</translation>
-    </message>
-    <message>
-        <source>The leader is killed.</source>
-        <translation>Leader 被强制终止。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The new leader lacked %n record(s), %1 of them with acks=all. That producer had no acknowledgement yet, so it sent its records again.</source>
-        <translation>
-            <numerusform>新 Leader 缺少 %n 条消息，其中 %1 条是 acks=all 的。该生产者尚未收到确认，所以重新发送了它的消息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The new leader takes over.</source>
-        <translation>新 Leader 接手。</translation>
-    </message>
-    <message>
-        <source>The partition is offline.</source>
-        <translation>分区已离线。</translation>
-    </message>
-    <message>
-        <source>The producer refreshes its metadata and sends to the new leaders.</source>
-        <translation>生产者更新元数据，改送到新的 Leader。</translation>
+        <source>Too few replicas are in sync</source>
+        <translation>同步的副本太少</translation>
     </message>
     <message>
         <source>Try %1</source>
@@ -1124,38 +872,6 @@
     <message>
         <source>Unclean election</source>
         <translation>Unclean 选举</translation>
-    </message>
-    <message>
-        <source>Unclean election: three replicas are in sync.</source>
-        <translation>Unclean 选举：三个副本保持同步。</translation>
-    </message>
-    <message>
-        <source>Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS. acks=1 keeps writing, but consumers wait.</source>
-        <translation>低于 min ISR 时，acks=all 收到 NOT_ENOUGH_REPLICAS。acks=1 继续写入，但消费者只能等待。</translation>
-    </message>
-    <message>
-        <source>When no in-sync replica is left, you choose between an outage and data loss.</source>
-        <translation>没有任何同步副本时，只能在服务中断与数据丢失之间二选一。</translation>
-    </message>
-    <message>
-        <source>With min.insync.replicas=1, acks=all can be acknowledged by a single replica.</source>
-        <translation>min.insync.replicas=1 时，acks=all 可能只由单一副本确认。</translation>
-    </message>
-    <message>
-        <source>Writes resume, on a log without the records that only broker 0 has.</source>
-        <translation>写入恢复了，但日志中没有只存在于 broker 0 的消息。</translation>
-    </message>
-    <message>
-        <source>acks 0 / 1 / all: three producers write to one partition.</source>
-        <translation>acks 0 / 1 / all：三个生产者写入同一个分区。</translation>
-    </message>
-    <message>
-        <source>acks=0 and acks=1 lose nothing only if the followers happen to be caught up.</source>
-        <translation>只有在 Follower 刚好已追上时，acks=0 和 acks=1 才不会丢失消息。</translation>
-    </message>
-    <message>
-        <source>acks=all is rejected. acks=1 is accepted, but the high watermark stops, so the consumer does not see those records.</source>
-        <translation>acks=all 被拒绝。acks=1 被接受，但高水位停止前进，因此消费者看不到这些消息。</translation>
     </message>
 </context>
 <context>
@@ -3857,8 +3573,8 @@ Type its name to continue: %1</source>
         <translation>选举所有首选 Leader(&amp;E)</translation>
     </message>
     <message>
-        <source>&amp;Export</source>
-        <translation>导出(&amp;E)</translation>
+        <source>&amp;Export…</source>
+        <translation>导出(&amp;E)…</translation>
     </message>
     <message>
         <source>&amp;File</source>
@@ -4069,16 +3785,8 @@ Type its name to continue: %1</source>
         <translation>降到最小 ISR 以下</translation>
     </message>
     <message>
-        <source>E&amp;xport canvas as PNG or SVG…</source>
-        <translation>将画布导出为 PNG 或 SVG(&amp;X)…</translation>
-    </message>
-    <message>
-        <source>Export &amp;animation…</source>
-        <translation>导出动画(&amp;A)…</translation>
-    </message>
-    <message>
-        <source>Export &amp;report…</source>
-        <translation>导出报告(&amp;R)…</translation>
+        <source>Export a picture, a GIF, a page that plays the run, or a report</source>
+        <translation>导出图片、GIF、可播放这次运行的网页或报告</translation>
     </message>
     <message>
         <source>F&amp;ailure scenarios on this cluster</source>
@@ -4175,6 +3883,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Le&amp;gend</source>
         <translation>图例(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Leave the lesson first.</source>
+        <translation>请先离开课程。</translation>
     </message>
     <message>
         <source>Left, Page Up</source>
@@ -4345,10 +4057,6 @@ Type its name to continue: %1</source>
         <translation>另存为场景文件(&amp;C)…</translation>
     </message>
     <message>
-        <source>Save screens&amp;hot…</source>
-        <translation>保存截图(&amp;H)…</translation>
-    </message>
-    <message>
         <source>Save the session: this run, with all its branches</source>
         <translation>保存会话：这次运行和它的所有分支</translation>
     </message>
@@ -4483,112 +4191,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Zoom to &amp;fit</source>
         <translation>缩放到全部(&amp;F)</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::AnimationDialog</name>
-    <message>
-        <source> pixels</source>
-        <translation> 像素</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n frame(s), %1 s, %2 × %3 pixels</source>
-        <translation>
-            <numerusform>%n 帧，%1 秒，%2 × %3 像素</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Clock and events below the canvas</source>
-        <translation>在画布下方显示时钟和事件(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;From</source>
-        <translation>从(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Speed</source>
-        <translation>速度(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;To</source>
-        <translation>到(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Width</source>
-        <translation>宽度(&amp;W)</translation>
-    </message>
-    <message>
-        <source>C&amp;olors</source>
-        <translation>配色(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Dark</source>
-        <translation>深色</translation>
-    </message>
-    <message>
-        <source>Export animation</source>
-        <translation>导出动画</translation>
-    </message>
-    <message>
-        <source>F&amp;rame rate (fps)</source>
-        <translation>每秒帧数(&amp;R)</translation>
-    </message>
-    <message>
-        <source>GIF animation (*.gif)</source>
-        <translation>GIF 动画 (*.gif)</translation>
-    </message>
-    <message>
-        <source>Light</source>
-        <translation>浅色</translation>
-    </message>
-    <message>
-        <source>Virtual seconds per second of animation. Values below 1 give slow motion.</source>
-        <translation>每秒动画对应的虚拟秒数。小于 1 为慢动作。</translation>
-    </message>
-    <message>
-        <source>Virtual time</source>
-        <translation>虚拟时间</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::AnimationMaker</name>
-    <message>
-        <source>Cannot write %1: %2</source>
-        <translation>无法写入 %1：%2</translation>
-    </message>
-    <message>
-        <source>No animation was saved.</source>
-        <translation>未保存动画。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Saved %1: %n frame(s), %2.</source>
-        <translation>
-            <numerusform>已保存 %1：%n 帧，%2。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The animation would exceed %1 frames. Choose a shorter time range, a higher speed or a lower frame rate.</source>
-        <translation>动画将超过 %1 帧。请缩短时间范围、提高速度或降低帧率。</translation>
-    </message>
-    <message>
-        <source>The branch was switched during the export. No animation was saved.</source>
-        <translation>导出期间切换了分支，未保存动画。</translation>
-    </message>
-    <message>
-        <source>The cluster was replaced during the export. No animation was saved.</source>
-        <translation>导出期间集群被替换，未保存动画。</translation>
-    </message>
-    <message>
-        <source>The end time must be after the start time.</source>
-        <translation>结束时间必须晚于开始时间。</translation>
-    </message>
-    <message>
-        <source>There is no recorded history to replay.</source>
-        <translation>没有可重放的历史记录。</translation>
-    </message>
-    <message>
-        <source>Timed out waiting for the frame at %1. No animation was saved.</source>
-        <translation>等待 %1 的帧超时，未保存动画。</translation>
     </message>
 </context>
 <context>
@@ -8374,37 +7976,14 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
-    <name>hw::ui::DemoPlayer</name>
+    <name>hw::ui::Demos</name>
     <message>
-        <source>The demo stopped: %1</source>
-        <translation>演示已停止：%1</translation>
-    </message>
-    <message>
-        <source>the expected event is not in the forecast</source>
-        <translation>预测中没有预期的事件</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::Demonstration</name>
-    <message>
-        <source>Followers lag, then the leader fails</source>
-        <translation>Follower 滞后，接着 Leader 故障</translation>
+        <source>%1 Your cluster is kept.</source>
+        <translation>%1你的集群会保留。</translation>
     </message>
     <message>
         <source>Real clients are connected and would time out while the simulation is paused.</source>
         <translation>有真实客户端连接中，模拟暂停时它们会超时。</translation>
-    </message>
-    <message>
-        <source>The leader fails and restarts</source>
-        <translation>Leader 故障后重启</translation>
-    </message>
-    <message>
-        <source>The partition needs a running leader and a running follower.</source>
-        <translation>这个分区需要有运行中的 Leader 和 Follower。</translation>
-    </message>
-    <message>
-        <source>Too few replicas are in sync</source>
-        <translation>同步的副本太少</translation>
     </message>
 </context>
 <context>
@@ -8634,24 +8213,116 @@ Type its name to continue: %1</source>
         <translation> 秒</translation>
     </message>
     <message>
+        <source>&amp;From</source>
+        <translation>从(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Note</source>
+        <translation>说明(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Size</source>
+        <translation>尺寸(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;To</source>
+        <translation>到(&amp;T)</translation>
+    </message>
+    <message>
+        <source>A screenshot, with the panels and the buttons.</source>
+        <translation>屏幕截图，包含面板和按钮。</translation>
+    </message>
+    <message>
+        <source>Animation (GIF)</source>
+        <translation>动画（GIF）</translation>
+    </message>
+    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>Error</source>
-        <translation>错误</translation>
+        <source>Enter a size from 320x240 to 7680x4320, such as 1280x720.</source>
+        <translation>请输入 320x240 到 7680x4320 之间的尺寸，例如 1280x720。</translation>
     </message>
     <message>
-        <source>Export summary</source>
-        <translation>导出摘要</translation>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>F&amp;ormat</source>
+        <translation>格式(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Include routine &amp;events</source>
+        <translation>包含常规事件(&amp;E)</translation>
+    </message>
+    <message>
+        <source>It is one file, and works offline.</source>
+        <translation>它是单个文件，可离线使用。</translation>
+    </message>
+    <message>
+        <source>It rests at each pause.</source>
+        <translation>它会在每个暂停处停留。</translation>
+    </message>
+    <message>
+        <source>Picture (PNG)</source>
+        <translation>图片（PNG）</translation>
+    </message>
+    <message>
+        <source>Player for a browser (HTML)</source>
+        <translation>浏览器播放器（HTML）</translation>
+    </message>
+    <message>
+        <source>Plays all of “%1” with its texts.</source>
+        <translation>完整播放“%1”及其文字。</translation>
+    </message>
+    <message>
+        <source>Plays the run in this view, with its captions. Long waits are shortened.</source>
+        <translation>以当前视图播放这次运行及其说明文字。长时间的等待会缩短。</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
     </message>
     <message>
         <source>Progress</source>
         <translation>进度</translation>
     </message>
     <message>
+        <source>Report (HTML)</source>
+        <translation>报告（HTML）</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已保存 %1</translation>
+    </message>
+    <message>
         <source>Save…</source>
         <translation>保存…</translation>
+    </message>
+    <message>
+        <source>T&amp;itle</source>
+        <translation>标题(&amp;I)</translation>
+    </message>
+    <message>
+        <source>The &amp;whole window, as it is</source>
+        <translation>整个窗口的原貌(&amp;W)</translation>
+    </message>
+    <message>
+        <source>The end time must be after the start time.</source>
+        <translation>结束时间必须晚于开始时间。</translation>
+    </message>
+    <message>
+        <source>The run up to the moment shown, with its events, tables and causes.</source>
+        <translation>到当前显示时刻为止的运行，包含事件、表格和原因。</translation>
+    </message>
+    <message>
+        <source>The view at %1 with its caption, without buttons.</source>
+        <translation>%1 时的视图及其说明文字，不含按钮。</translation>
+    </message>
+    <message>
+        <source>Vector picture (SVG)</source>
+        <translation>矢量图（SVG）</translation>
     </message>
 </context>
 <context>
@@ -8667,10 +8338,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Could not save the session: %1</source>
         <translation>无法保存会话：%1</translation>
-    </message>
-    <message>
-        <source>Export canvas</source>
-        <translation>导出画布</translation>
     </message>
     <message>
         <source>HTML files (*.html)</source>
@@ -8701,10 +8368,6 @@ Type its name to continue: %1</source>
         <translation>正在打开会话文件…</translation>
     </message>
     <message>
-        <source>PNG image (*.png);;SVG image (*.svg)</source>
-        <translation>PNG 图片 (*.png);;SVG 图形 (*.svg)</translation>
-    </message>
-    <message>
         <source>Run restored</source>
         <translation>已恢复先前的运行</translation>
     </message>
@@ -8715,10 +8378,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Save comparison</source>
         <translation>保存比较</translation>
-    </message>
-    <message>
-        <source>Save screenshot</source>
-        <translation>保存截图</translation>
     </message>
     <message>
         <source>Saved %1</source>
@@ -8797,6 +8456,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Takeaway</source>
         <translation>要点</translation>
+    </message>
+    <message>
+        <source>The export was cancelled.</source>
+        <translation>已取消导出。</translation>
     </message>
     <message>
         <source>The run has no partition %1.</source>
@@ -9333,6 +8996,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::LessonEditor</name>
     <message>
+        <source>Actions on the cluster do not change this lesson. To add one, close the editor and make a new lesson.</source>
+        <translation>对集群的操作不会改变这节课。若要加入操作，请关闭编辑器并制作新的课程。</translation>
+    </message>
+    <message>
         <source>Add a pause</source>
         <translation>添加暂停</translation>
     </message>
@@ -9345,12 +9012,20 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>请先在时间线上点击另一个时刻。这个时刻已有暂停，或不在课程范围内。</translation>
     </message>
     <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
         <source>Close the editor</source>
         <translation>关闭编辑器</translation>
     </message>
     <message>
         <source>Editor status</source>
         <translation>编辑器状态</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
     </message>
     <message>
         <source>Lesson title</source>
@@ -9476,6 +9151,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>自由探索</translation>
     </message>
     <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
         <source>Finish</source>
         <translation>完成</translation>
     </message>
@@ -9522,6 +9201,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Return to this step. Your changes are kept as a branch.</source>
         <translation>返回这一步。你的更改会保留为分支。</translation>
+    </message>
+    <message>
+        <source>Save this lesson as a page that plays in a browser, or as a GIF</source>
+        <translation>将这节课保存为可在浏览器播放的网页或 GIF</translation>
     </message>
     <message>
         <source>Shortcut: Page Down</source>
@@ -9934,65 +9617,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Value</source>
         <translation>值</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::OutcomeTable</name>
-    <message>
-        <source>All three producers saw the same failure. Only acks=all lost no records.</source>
-        <translation>三个生产者遇到相同的故障，只有 acks=all 没有丢失消息。</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Even acks=all lost acknowledged records, because no replica that had them survived.</source>
-        <translation>连 acks=all 也丢失了已确认的消息，因为拥有这些消息的副本都没有存活。</translation>
-    </message>
-    <message>
-        <source>No records were lost this time.</source>
-        <translation>这次没有丢失任何消息。</translation>
-    </message>
-    <message>
-        <source>One failure, three producers: %1</source>
-        <translation>一次故障，三个生产者：%1</translation>
-    </message>
-    <message>
-        <source>Record outcomes</source>
-        <translation>消息的发送结果</translation>
-    </message>
-    <message>
-        <source>Writes with acks=all were rejected while too few replicas were in sync. The other two producers got no warning.</source>
-        <translation>同步副本不足时，acks=all 的写入被拒绝。另外两个生产者没有收到任何警告。</translation>
-    </message>
-    <message>
-        <source>acked but lost</source>
-        <translation>确认后丢失</translation>
-    </message>
-    <message>
-        <source>acknowledged</source>
-        <translation>已确认</translation>
-    </message>
-    <message>
-        <source>no acks</source>
-        <translation>不要求确认</translation>
-    </message>
-    <message>
-        <source>rejected</source>
-        <translation>被拒绝</translation>
-    </message>
-    <message>
-        <source>sent</source>
-        <translation>已发送</translation>
-    </message>
-    <message>
-        <source>unacked and lost</source>
-        <translation>未确认且丢失</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>等待中</translation>
     </message>
 </context>
 <context>
@@ -10515,6 +10139,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>分区</translation>
     </message>
     <message>
+        <source>Playback</source>
+        <translation>播放</translation>
+    </message>
+    <message>
         <source>Records acked but lost</source>
         <translation>确认后丢失的消息</translation>
     </message>
@@ -10673,41 +10301,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>under-replicated</source>
         <translation>副本不足</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::ReportDialog</name>
-    <message>
-        <source>&amp;Note</source>
-        <translation>说明(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Title</source>
-        <translation>标题(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Export report</source>
-        <translation>导出报告</translation>
-    </message>
-    <message>
-        <source>Exports the run up to the moment shown as one HTML file: commands, timeline, cluster diagram, tables and the causes of lost records.</source>
-        <translation>将截至当前显示时刻的运行过程导出为单个 HTML 文件：命令、时间轴、集群图、表格，以及消息丢失的原因。</translation>
-    </message>
-    <message>
-        <source>HTML file (*.html)</source>
-        <translation>HTML 文件 (*.html)</translation>
-    </message>
-    <message>
-        <source>Include routine &amp;events</source>
-        <translation>包含常规事件(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Introduction to the report</source>
-        <translation>报告的前言</translation>
-    </message>
-    <message>
-        <source>Report title</source>
-        <translation>报告标题</translation>
     </message>
 </context>
 <context>

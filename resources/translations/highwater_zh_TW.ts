@@ -784,121 +784,7 @@
     </message>
 </context>
 <context>
-    <name>DemoScripts</name>
-    <message numerus="yes">
-        <source>%n leader(s) moved.</source>
-        <translation>
-            <numerusform>%n 個 Leader 已轉移。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A controlled shutdown moves the leaders first, so producers do not wait for a timeout.</source>
-        <translation>受控關閉會先轉移 Leader，因此生產者不必等到逾時。</translation>
-    </message>
-    <message>
-        <source>A producer retries only records that were not acknowledged.</source>
-        <translation>生產者只會重試尚未確認的訊息。</translation>
-    </message>
-    <message>
-        <source>A slow follower delays acks=all until it is removed from the ISR.</source>
-        <translation>緩慢的 Follower 會拖慢 acks=all，直到它被移出 ISR。</translation>
-    </message>
-    <message>
-        <source>An in-sync replica replaces a dead leader, but only after the session timeout.</source>
-        <translation>同步副本會取代失效的 Leader，但要等工作階段逾時之後。</translation>
-    </message>
-    <message>
-        <source>Any record that only broker 0 has will be missing from the new leader&apos;s log.</source>
-        <translation>只有 broker 0 才有的訊息，都不會出現在新 Leader 的日誌中。</translation>
-    </message>
-    <message>
-        <source>Both followers stop.</source>
-        <translation>兩個 Follower 都停止了。</translation>
-    </message>
-    <message>
-        <source>Broker 0 is killed, and broker 1 starts.</source>
-        <translation>Broker 0 被強制終止，broker 1 啟動。</translation>
-    </message>
-    <message>
-        <source>Broker 0 is the whole ISR, so it acknowledges records that no other broker has.</source>
-        <translation>ISR 只剩 broker 0，因此它確認的訊息在其他 broker 上都沒有。</translation>
-    </message>
-    <message>
-        <source>Broker 0 returns.</source>
-        <translation>Broker 0 回來了。</translation>
-    </message>
-    <message>
-        <source>Broker 1 is out of sync: it does not have the latest records.</source>
-        <translation>Broker 1 未同步：它沒有最新的訊息。</translation>
-    </message>
-    <message>
-        <source>Broker 1 is stopping.</source>
-        <translation>Broker 1 正在停止。</translation>
-    </message>
-    <message>
-        <source>Broker 2 begins a controlled shutdown.</source>
-        <translation>Broker 2 開始受控關閉。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Broker 2 is %n record(s) behind, but it is still in the ISR.</source>
-        <translation>
-            <numerusform>Broker 2 落後 %n 則訊息，但仍在 ISR 中。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Broker 2 joins the ISR when it has caught up with the leader.</source>
-        <translation>Broker 2 追上 Leader 後會加入 ISR。</translation>
-    </message>
-    <message>
-        <source>Broker 2 killed (SIGKILL). Its leaders are unreachable.</source>
-        <translation>Broker 2 被強制終止（SIGKILL）。它的 Leader 無法連線。</translation>
-    </message>
-    <message>
-        <source>Broker 2 left the ISR.</source>
-        <translation>Broker 2 已離開 ISR。</translation>
-    </message>
-    <message>
-        <source>Broker 2 shuts down. Two replicas are in sync.</source>
-        <translation>Broker 2 關閉。還有兩個副本保持同步。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Choice 1, stay offline: %n write(s) waiting, acked records lost: %1.</source>
-        <translation>
-            <numerusform>選擇一，保持離線：%n 筆寫入等待中，已確認訊息遺失 %1 則。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Choice 2 is an unclean election. This time, continue to wait for broker 0 instead.</source>
-        <translation>選擇二是 Unclean 選舉。這一次請繼續，改為等待 broker 0。</translation>
-    </message>
-    <message>
-        <source>Choice 2 is an unclean election: broker 1 leads without the latest records. Continue to see it.</source>
-        <translation>選擇二是 Unclean 選舉：broker 1 在缺少最新訊息的情況下成為 Leader。請繼續觀看。</translation>
-    </message>
-    <message>
-        <source>Choice 2: an operator requests the election of broker 1.</source>
-        <translation>選擇二：維運人員要求選出 broker 1。</translation>
-    </message>
-    <message>
-        <source>Demo cluster: 3 brokers, min.insync.replicas=1, one producer with acks=all. Your cluster is kept.</source>
-        <translation>示範叢集：3 個 broker，min.insync.replicas=1，一個 acks=all 的生產者。你的叢集會保留。</translation>
-    </message>
-    <message>
-        <source>Demo cluster: 3 brokers, producers with acks=all (no retries) and acks=1, one consumer. Your cluster is kept.</source>
-        <translation>示範叢集：3 個 broker、acks=all（不重試）與 acks=1 的生產者、1 個消費者。你的叢集會保留。</translation>
-    </message>
-    <message>
-        <source>Demo cluster: 3 brokers, replica.lag.time.max.ms=%1, producers with acks=all and acks=1. Your cluster is kept.</source>
-        <translation>示範叢集：3 個 broker，replica.lag.time.max.ms=%1，生產者分別使用 acks=all 和 acks=1。你的叢集會保留。</translation>
-    </message>
-    <message>
-        <source>Demo cluster: 3 brokers, replication factor 3, one producer with acks=all. Your cluster is kept.</source>
-        <translation>示範叢集：3 個 broker，副本因子 3，一個 acks=all 的生產者。你的叢集會保留。</translation>
-    </message>
-    <message>
-        <source>Demo cluster: 3 brokers, replication factor 3. Broker 0 is the leader. Your cluster is kept.</source>
-        <translation>示範叢集：3 個 broker，副本因子 3。Broker 0 是 Leader。你的叢集會保留。</translation>
-    </message>
+    <name>DemoList</name>
     <message>
         <source>Demo: a broker dies, and its leaders move</source>
         <translation>示範：broker 失效，它的 Leader 轉移</translation>
@@ -920,10 +806,6 @@
         <translation>示範：Leader 失效時，哪些生產者會遺失訊息</translation>
     </message>
     <message>
-        <source>Every record is replicated within milliseconds.</source>
-        <translation>每則訊息都在幾毫秒內完成複寫。</translation>
-    </message>
-    <message>
         <source>Failover</source>
         <translation>容錯移轉</translation>
     </message>
@@ -932,24 +814,8 @@
         <translation>Follower 落後</translation>
     </message>
     <message>
-        <source>Follower lag: a record is committed when all three in-sync replicas have it.</source>
-        <translation>Follower 落後：三個同步副本都有某則訊息時，它才會提交。</translation>
-    </message>
-    <message>
-        <source>It asks the controller to move its leaders before it stops.</source>
-        <translation>它在停止前請控制器轉移它的 Leader。</translation>
-    </message>
-    <message>
-        <source>It elects the first remaining in-sync replica in each replica list. Watch the crowns.</source>
-        <translation>它會選出每份副本清單中剩下的第一個同步副本。請注意皇冠。</translation>
-    </message>
-    <message>
-        <source>It has every acknowledged record, and leads again.</source>
-        <translation>它有每一則已確認的訊息，再次成為 Leader。</translation>
-    </message>
-    <message>
-        <source>It has lagged for more than %1 (replica.lag.time.max.ms), which the leader checks every %2. Watch the high watermark.</source>
-        <translation>它已落後超過 %1（replica.lag.time.max.ms），Leader 每 %2 檢查一次。請注意高水位。</translation>
+        <source>Followers lag, then the leader fails</source>
+        <translation>Follower 落後，接著 Leader 故障</translation>
     </message>
     <message>
         <source>Lag</source>
@@ -960,134 +826,16 @@
         <translation>Leader 容錯移轉</translation>
     </message>
     <message>
-        <source>Leader failover: each broker leads two partitions.</source>
-        <translation>Leader 容錯移轉：每個 broker 是兩個分割區的 Leader。</translation>
-    </message>
-    <message>
         <source>Min ISR</source>
         <translation>最小 ISR</translation>
     </message>
     <message>
-        <source>Min ISR: three replicas are in sync, and min.insync.replicas=%1.</source>
-        <translation>最小 ISR：三個副本保持同步，min.insync.replicas=%1。</translation>
+        <source>The leader fails and restarts</source>
+        <translation>Leader 故障後重新啟動</translation>
     </message>
     <message>
-        <source>New records exist only on the leader. acks=1 is acknowledged, and acks=all waits.</source>
-        <translation>新訊息只存在於 Leader 上。acks=1 得到確認，acks=all 則在等待。</translation>
-    </message>
-    <message>
-        <source>Only the leader is in sync.</source>
-        <translation>只有 Leader 是同步的。</translation>
-    </message>
-    <message>
-        <source>Only the leader will be in sync, and min.insync.replicas=%1. Watch the producers and the consumer.</source>
-        <translation>只剩 Leader 保持同步，而 min.insync.replicas=%1。請觀察生產者和消費者。</translation>
-    </message>
-    <message>
-        <source>Paused: a follower is about to become the leader.</source>
-        <translation>已暫停：一個 Follower 即將成為 Leader。</translation>
-    </message>
-    <message>
-        <source>Paused: broker 1 is about to leave the ISR.</source>
-        <translation>已暫停：broker 1 即將離開 ISR。</translation>
-    </message>
-    <message>
-        <source>Paused: broker 2 is about to leave the ISR.</source>
-        <translation>已暫停：broker 2 即將離開 ISR。</translation>
-    </message>
-    <message>
-        <source>Paused: the controller is about to replace broker 2&apos;s leaders.</source>
-        <translation>已暫停：控制器即將更換 broker 2 上的 Leader。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: %n leader(s) moved. Writes waited %1. Acked records lost: %2.</source>
-        <translation>
-            <numerusform>結果：%n 個 Leader 已轉移。寫入等待了 %1。已確認訊息遺失 %2 則。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: %n record(s) lost: %1 with acks=0, %2 with acks=1, %3 with acks=all.</source>
-        <translation>
-            <numerusform>結果：遺失 %n 則訊息：acks=0 有 %1 則，acks=1 有 %2 則，acks=all 有 %3 則。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Result: acks=all had %1 writes rejected and %2 accepted. acks=1 had %3 accepted.</source>
-        <translation>結果：acks=all 有 %1 筆寫入被拒絕、%2 筆被接受。acks=1 有 %3 筆被接受。</translation>
-    </message>
-    <message>
-        <source>Result: acks=all writes waited %1 for broker 2. Acked records lost: %2.</source>
-        <translation>結果：acks=all 的寫入為 broker 2 等待了 %1。已確認訊息遺失 %2 則。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: staying offline lost %1 records. The unclean election lost %n acked record(s).</source>
-        <translation>
-            <numerusform>結果：保持離線遺失 %1 則。Unclean 選舉遺失 %n 則已確認的訊息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Result: waiting for broker 0 lost %n acked record(s).</source>
-        <translation>
-            <numerusform>結果：等待 broker 0，遺失 %n 則已確認的訊息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>That is enough for both producers.</source>
-        <translation>這對兩個生產者都足夠。</translation>
-    </message>
-    <message>
-        <source>That meets min.insync.replicas, so both producers and the consumer continue.</source>
-        <translation>這滿足 min.insync.replicas，因此兩個生產者和消費者都能繼續。</translation>
-    </message>
-    <message>
-        <source>The controller notices only when the session times out (broker.session.timeout.ms). Writes wait.</source>
-        <translation>控制器要等到工作階段逾時（broker.session.timeout.ms）才會察覺。寫入只能等待。</translation>
-    </message>
-    <message>
-        <source>The controller waits for its session to time out.</source>
-        <translation>控制器正在等待它的工作階段逾時。</translation>
-    </message>
-    <message>
-        <source>The followers keep up.</source>
-        <translation>Follower 跟得上。</translation>
-    </message>
-    <message>
-        <source>The followers stop fetching.</source>
-        <translation>Follower 停止抓取。</translation>
-    </message>
-    <message>
-        <source>The high watermark no longer waits for it. The blocked writes are acknowledged, and the consumer catches up.</source>
-        <translation>高水位不再等它。受阻的寫入得到確認，消費者也追了上來。</translation>
-    </message>
-    <message>
-        <source>The high watermark waits for every ISR member. acks=all is blocked, and the consumer sees nothing new. acks=1 continues.</source>
-        <translation>高水位要等待每個 ISR 成員。acks=all 受阻，消費者讀不到新訊息。acks=1 照常寫入。</translation>
-    </message>
-    <message>
-        <source>The lag is removed.</source>
-        <translation>落後已解除。</translation>
-    </message>
-    <message>
-        <source>The leader is killed.</source>
-        <translation>Leader 被強制終止。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The new leader lacked %n record(s), %1 of them with acks=all. That producer had no acknowledgement yet, so it sent its records again.</source>
-        <translation>
-            <numerusform>新 Leader 少了 %n 則訊息，其中 %1 則是 acks=all 的。該生產者尚未收到確認，所以重新送出了它的訊息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The new leader takes over.</source>
-        <translation>新 Leader 接手。</translation>
-    </message>
-    <message>
-        <source>The partition is offline.</source>
-        <translation>分割區已離線。</translation>
-    </message>
-    <message>
-        <source>The producer refreshes its metadata and sends to the new leaders.</source>
-        <translation>生產者更新中繼資料，改送到新的 Leader。</translation>
+        <source>Too few replicas are in sync</source>
+        <translation>同步的副本太少</translation>
     </message>
     <message>
         <source>Try %1</source>
@@ -1124,38 +872,6 @@
     <message>
         <source>Unclean election</source>
         <translation>Unclean 選舉</translation>
-    </message>
-    <message>
-        <source>Unclean election: three replicas are in sync.</source>
-        <translation>Unclean 選舉：三個副本保持同步。</translation>
-    </message>
-    <message>
-        <source>Under min ISR, acks=all gets NOT_ENOUGH_REPLICAS. acks=1 keeps writing, but consumers wait.</source>
-        <translation>低於 min ISR 時，acks=all 收到 NOT_ENOUGH_REPLICAS。acks=1 繼續寫入，但消費者只能等待。</translation>
-    </message>
-    <message>
-        <source>When no in-sync replica is left, you choose between an outage and data loss.</source>
-        <translation>沒有任何同步副本時，只能在服務中斷與資料遺失之間二選一。</translation>
-    </message>
-    <message>
-        <source>With min.insync.replicas=1, acks=all can be acknowledged by a single replica.</source>
-        <translation>min.insync.replicas=1 時，acks=all 可能只由單一副本確認。</translation>
-    </message>
-    <message>
-        <source>Writes resume, on a log without the records that only broker 0 has.</source>
-        <translation>寫入恢復了，但日誌中沒有只存在於 broker 0 的訊息。</translation>
-    </message>
-    <message>
-        <source>acks 0 / 1 / all: three producers write to one partition.</source>
-        <translation>acks 0 / 1 / all：三個生產者寫入同一個分割區。</translation>
-    </message>
-    <message>
-        <source>acks=0 and acks=1 lose nothing only if the followers happen to be caught up.</source>
-        <translation>只有在 Follower 剛好已追上時，acks=0 和 acks=1 才不會遺失訊息。</translation>
-    </message>
-    <message>
-        <source>acks=all is rejected. acks=1 is accepted, but the high watermark stops, so the consumer does not see those records.</source>
-        <translation>acks=all 被拒絕。acks=1 被接受，但高水位停止前進，因此消費者看不到這些訊息。</translation>
     </message>
 </context>
 <context>
@@ -3857,8 +3573,8 @@ Type its name to continue: %1</source>
         <translation>選舉所有偏好 Leader(&amp;E)</translation>
     </message>
     <message>
-        <source>&amp;Export</source>
-        <translation>匯出(&amp;E)</translation>
+        <source>&amp;Export…</source>
+        <translation>匯出(&amp;E)…</translation>
     </message>
     <message>
         <source>&amp;File</source>
@@ -4069,16 +3785,8 @@ Type its name to continue: %1</source>
         <translation>降到最小 ISR 之下</translation>
     </message>
     <message>
-        <source>E&amp;xport canvas as PNG or SVG…</source>
-        <translation>將畫布匯出為 PNG 或 SVG(&amp;X)…</translation>
-    </message>
-    <message>
-        <source>Export &amp;animation…</source>
-        <translation>匯出動畫(&amp;A)…</translation>
-    </message>
-    <message>
-        <source>Export &amp;report…</source>
-        <translation>匯出報告(&amp;R)…</translation>
+        <source>Export a picture, a GIF, a page that plays the run, or a report</source>
+        <translation>匯出圖片、GIF、可播放這次執行的網頁或報告</translation>
     </message>
     <message>
         <source>F&amp;ailure scenarios on this cluster</source>
@@ -4175,6 +3883,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Le&amp;gend</source>
         <translation>圖例(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Leave the lesson first.</source>
+        <translation>請先離開課程。</translation>
     </message>
     <message>
         <source>Left, Page Up</source>
@@ -4345,10 +4057,6 @@ Type its name to continue: %1</source>
         <translation>另存為情境檔(&amp;C)…</translation>
     </message>
     <message>
-        <source>Save screens&amp;hot…</source>
-        <translation>儲存螢幕截圖(&amp;H)…</translation>
-    </message>
-    <message>
         <source>Save the session: this run, with all its branches</source>
         <translation>儲存工作紀錄：這次執行和它的所有分支</translation>
     </message>
@@ -4483,112 +4191,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Zoom to &amp;fit</source>
         <translation>縮放至適合大小(&amp;F)</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::AnimationDialog</name>
-    <message>
-        <source> pixels</source>
-        <translation> 像素</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n frame(s), %1 s, %2 × %3 pixels</source>
-        <translation>
-            <numerusform>%n 格，%1 秒，%2 × %3 像素</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Clock and events below the canvas</source>
-        <translation>在畫布下方顯示時鐘與事件(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;From</source>
-        <translation>從(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Speed</source>
-        <translation>速度(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;To</source>
-        <translation>到(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Width</source>
-        <translation>寬度(&amp;W)</translation>
-    </message>
-    <message>
-        <source>C&amp;olors</source>
-        <translation>配色(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Dark</source>
-        <translation>深色</translation>
-    </message>
-    <message>
-        <source>Export animation</source>
-        <translation>匯出動畫</translation>
-    </message>
-    <message>
-        <source>F&amp;rame rate (fps)</source>
-        <translation>每秒格數(&amp;R)</translation>
-    </message>
-    <message>
-        <source>GIF animation (*.gif)</source>
-        <translation>GIF 動畫 (*.gif)</translation>
-    </message>
-    <message>
-        <source>Light</source>
-        <translation>淺色</translation>
-    </message>
-    <message>
-        <source>Virtual seconds per second of animation. Values below 1 give slow motion.</source>
-        <translation>每秒動畫對應的虛擬秒數。小於 1 為慢動作。</translation>
-    </message>
-    <message>
-        <source>Virtual time</source>
-        <translation>虛擬時間</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::AnimationMaker</name>
-    <message>
-        <source>Cannot write %1: %2</source>
-        <translation>無法寫入 %1：%2</translation>
-    </message>
-    <message>
-        <source>No animation was saved.</source>
-        <translation>未儲存動畫。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Saved %1: %n frame(s), %2.</source>
-        <translation>
-            <numerusform>已儲存 %1：%n 格，%2。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The animation would exceed %1 frames. Choose a shorter time range, a higher speed or a lower frame rate.</source>
-        <translation>動畫將超過 %1 格。請縮短時間範圍、提高速度或降低影格速率。</translation>
-    </message>
-    <message>
-        <source>The branch was switched during the export. No animation was saved.</source>
-        <translation>匯出期間切換了分支，未儲存動畫。</translation>
-    </message>
-    <message>
-        <source>The cluster was replaced during the export. No animation was saved.</source>
-        <translation>匯出期間叢集被替換，未儲存動畫。</translation>
-    </message>
-    <message>
-        <source>The end time must be after the start time.</source>
-        <translation>結束時間必須晚於開始時間。</translation>
-    </message>
-    <message>
-        <source>There is no recorded history to replay.</source>
-        <translation>沒有可重播的歷史紀錄。</translation>
-    </message>
-    <message>
-        <source>Timed out waiting for the frame at %1. No animation was saved.</source>
-        <translation>等待 %1 的影格逾時，未儲存動畫。</translation>
     </message>
 </context>
 <context>
@@ -8374,37 +7976,14 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
-    <name>hw::ui::DemoPlayer</name>
+    <name>hw::ui::Demos</name>
     <message>
-        <source>The demo stopped: %1</source>
-        <translation>示範已停止：%1</translation>
-    </message>
-    <message>
-        <source>the expected event is not in the forecast</source>
-        <translation>預測中沒有預期的事件</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::Demonstration</name>
-    <message>
-        <source>Followers lag, then the leader fails</source>
-        <translation>Follower 落後，接著 Leader 故障</translation>
+        <source>%1 Your cluster is kept.</source>
+        <translation>%1你的叢集會保留。</translation>
     </message>
     <message>
         <source>Real clients are connected and would time out while the simulation is paused.</source>
         <translation>有真實用戶端連線中，模擬暫停時它們會逾時。</translation>
-    </message>
-    <message>
-        <source>The leader fails and restarts</source>
-        <translation>Leader 故障後重新啟動</translation>
-    </message>
-    <message>
-        <source>The partition needs a running leader and a running follower.</source>
-        <translation>這個分割區需要有執行中的 Leader 和 Follower。</translation>
-    </message>
-    <message>
-        <source>Too few replicas are in sync</source>
-        <translation>同步的副本太少</translation>
     </message>
 </context>
 <context>
@@ -8634,24 +8213,116 @@ Type its name to continue: %1</source>
         <translation> 秒</translation>
     </message>
     <message>
+        <source>&amp;From</source>
+        <translation>從(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Note</source>
+        <translation>說明(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Size</source>
+        <translation>尺寸(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;To</source>
+        <translation>到(&amp;T)</translation>
+    </message>
+    <message>
+        <source>A screenshot, with the panels and the buttons.</source>
+        <translation>螢幕截圖，包含面板和按鈕。</translation>
+    </message>
+    <message>
+        <source>Animation (GIF)</source>
+        <translation>動畫（GIF）</translation>
+    </message>
+    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>Error</source>
-        <translation>錯誤</translation>
+        <source>Enter a size from 320x240 to 7680x4320, such as 1280x720.</source>
+        <translation>請輸入 320x240 到 7680x4320 之間的尺寸，例如 1280x720。</translation>
     </message>
     <message>
-        <source>Export summary</source>
-        <translation>匯出摘要</translation>
+        <source>Export</source>
+        <translation>匯出</translation>
+    </message>
+    <message>
+        <source>F&amp;ormat</source>
+        <translation>格式(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Include routine &amp;events</source>
+        <translation>包含例行事件(&amp;E)</translation>
+    </message>
+    <message>
+        <source>It is one file, and works offline.</source>
+        <translation>它是單一檔案，可離線使用。</translation>
+    </message>
+    <message>
+        <source>It rests at each pause.</source>
+        <translation>它會在每個暫停處停留。</translation>
+    </message>
+    <message>
+        <source>Picture (PNG)</source>
+        <translation>圖片（PNG）</translation>
+    </message>
+    <message>
+        <source>Player for a browser (HTML)</source>
+        <translation>瀏覽器播放器（HTML）</translation>
+    </message>
+    <message>
+        <source>Plays all of “%1” with its texts.</source>
+        <translation>完整播放「%1」及其文字。</translation>
+    </message>
+    <message>
+        <source>Plays the run in this view, with its captions. Long waits are shortened.</source>
+        <translation>以目前的檢視播放這次執行及其說明文字。長時間的等待會縮短。</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>預覽</translation>
     </message>
     <message>
         <source>Progress</source>
         <translation>進度</translation>
     </message>
     <message>
+        <source>Report (HTML)</source>
+        <translation>報告（HTML）</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已儲存 %1</translation>
+    </message>
+    <message>
         <source>Save…</source>
         <translation>儲存…</translation>
+    </message>
+    <message>
+        <source>T&amp;itle</source>
+        <translation>標題(&amp;I)</translation>
+    </message>
+    <message>
+        <source>The &amp;whole window, as it is</source>
+        <translation>整個視窗的原貌(&amp;W)</translation>
+    </message>
+    <message>
+        <source>The end time must be after the start time.</source>
+        <translation>結束時間必須晚於開始時間。</translation>
+    </message>
+    <message>
+        <source>The run up to the moment shown, with its events, tables and causes.</source>
+        <translation>到目前顯示時刻為止的執行，包含事件、表格和原因。</translation>
+    </message>
+    <message>
+        <source>The view at %1 with its caption, without buttons.</source>
+        <translation>%1 時的檢視及其說明文字，不含按鈕。</translation>
+    </message>
+    <message>
+        <source>Vector picture (SVG)</source>
+        <translation>向量圖（SVG）</translation>
     </message>
 </context>
 <context>
@@ -8667,10 +8338,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Could not save the session: %1</source>
         <translation>無法儲存工作紀錄：%1</translation>
-    </message>
-    <message>
-        <source>Export canvas</source>
-        <translation>匯出畫布</translation>
     </message>
     <message>
         <source>HTML files (*.html)</source>
@@ -8701,10 +8368,6 @@ Type its name to continue: %1</source>
         <translation>正在開啟工作紀錄檔…</translation>
     </message>
     <message>
-        <source>PNG image (*.png);;SVG image (*.svg)</source>
-        <translation>PNG 圖片 (*.png);;SVG 圖形 (*.svg)</translation>
-    </message>
-    <message>
         <source>Run restored</source>
         <translation>已還原先前的執行</translation>
     </message>
@@ -8715,10 +8378,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Save comparison</source>
         <translation>儲存比較</translation>
-    </message>
-    <message>
-        <source>Save screenshot</source>
-        <translation>儲存螢幕截圖</translation>
     </message>
     <message>
         <source>Saved %1</source>
@@ -8797,6 +8456,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Takeaway</source>
         <translation>重點</translation>
+    </message>
+    <message>
+        <source>The export was cancelled.</source>
+        <translation>已取消匯出。</translation>
     </message>
     <message>
         <source>The run has no partition %1.</source>
@@ -9333,6 +8996,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::LessonEditor</name>
     <message>
+        <source>Actions on the cluster do not change this lesson. To add one, close the editor and make a new lesson.</source>
+        <translation>對叢集的操作不會改變這堂課。若要加入操作，請關閉編輯器並製作新的課程。</translation>
+    </message>
+    <message>
         <source>Add a pause</source>
         <translation>新增暫停</translation>
     </message>
@@ -9345,12 +9012,20 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>請先在時間軸上點選另一個時刻。這個時刻已有暫停，或不在課程範圍內。</translation>
     </message>
     <message>
+        <source>Close</source>
+        <translation>關閉</translation>
+    </message>
+    <message>
         <source>Close the editor</source>
         <translation>關閉編輯器</translation>
     </message>
     <message>
         <source>Editor status</source>
         <translation>編輯器狀態</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>匯出…</translation>
     </message>
     <message>
         <source>Lesson title</source>
@@ -9476,6 +9151,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>自由探索</translation>
     </message>
     <message>
+        <source>Export…</source>
+        <translation>匯出…</translation>
+    </message>
+    <message>
         <source>Finish</source>
         <translation>完成</translation>
     </message>
@@ -9522,6 +9201,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Return to this step. Your changes are kept as a branch.</source>
         <translation>返回這一步。你的變更會保留為分支。</translation>
+    </message>
+    <message>
+        <source>Save this lesson as a page that plays in a browser, or as a GIF</source>
+        <translation>將這堂課儲存為可在瀏覽器播放的網頁或 GIF</translation>
     </message>
     <message>
         <source>Shortcut: Page Down</source>
@@ -9934,65 +9617,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Value</source>
         <translation>值</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::OutcomeTable</name>
-    <message>
-        <source>All three producers saw the same failure. Only acks=all lost no records.</source>
-        <translation>三個生產者遇到相同的故障，只有 acks=all 沒有遺失訊息。</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>關閉</translation>
-    </message>
-    <message>
-        <source>Even acks=all lost acknowledged records, because no replica that had them survived.</source>
-        <translation>連 acks=all 也遺失了已確認的訊息，因為擁有這些訊息的副本都沒有存活。</translation>
-    </message>
-    <message>
-        <source>No records were lost this time.</source>
-        <translation>這次沒有遺失任何訊息。</translation>
-    </message>
-    <message>
-        <source>One failure, three producers: %1</source>
-        <translation>一次故障，三個生產者：%1</translation>
-    </message>
-    <message>
-        <source>Record outcomes</source>
-        <translation>訊息的傳送結果</translation>
-    </message>
-    <message>
-        <source>Writes with acks=all were rejected while too few replicas were in sync. The other two producers got no warning.</source>
-        <translation>同步副本不足時，acks=all 的寫入被拒絕。另外兩個生產者沒有收到任何警告。</translation>
-    </message>
-    <message>
-        <source>acked but lost</source>
-        <translation>確認後遺失</translation>
-    </message>
-    <message>
-        <source>acknowledged</source>
-        <translation>已確認</translation>
-    </message>
-    <message>
-        <source>no acks</source>
-        <translation>不要求確認</translation>
-    </message>
-    <message>
-        <source>rejected</source>
-        <translation>被拒絕</translation>
-    </message>
-    <message>
-        <source>sent</source>
-        <translation>已送出</translation>
-    </message>
-    <message>
-        <source>unacked and lost</source>
-        <translation>未確認且遺失</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>等待中</translation>
     </message>
 </context>
 <context>
@@ -10515,6 +10139,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>分割區</translation>
     </message>
     <message>
+        <source>Playback</source>
+        <translation>播放</translation>
+    </message>
+    <message>
         <source>Records acked but lost</source>
         <translation>確認後遺失的訊息</translation>
     </message>
@@ -10673,41 +10301,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>under-replicated</source>
         <translation>副本不足</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::ReportDialog</name>
-    <message>
-        <source>&amp;Note</source>
-        <translation>說明(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Title</source>
-        <translation>標題(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Export report</source>
-        <translation>匯出報告</translation>
-    </message>
-    <message>
-        <source>Exports the run up to the moment shown as one HTML file: commands, timeline, cluster diagram, tables and the causes of lost records.</source>
-        <translation>將到目前顯示時間點為止的執行過程匯出為單一 HTML 檔：命令、時間軸、叢集圖、表格，以及訊息遺失的原因。</translation>
-    </message>
-    <message>
-        <source>HTML file (*.html)</source>
-        <translation>HTML 檔案 (*.html)</translation>
-    </message>
-    <message>
-        <source>Include routine &amp;events</source>
-        <translation>包含例行事件(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Introduction to the report</source>
-        <translation>報告的前言</translation>
-    </message>
-    <message>
-        <source>Report title</source>
-        <translation>報告標題</translation>
     </message>
 </context>
 <context>

@@ -83,7 +83,7 @@ def texts_of(root, name):
         return translation_texts(lint.read(root, name), TRANSLATIONS[name])
     if name in CATALOGS:
         return catalog_texts(lint.read(root, name), CATALOGS[name])
-    if name.startswith("resources/lessons/") and name.endswith(".hw"):
+    if name.startswith(("resources/lessons/", "resources/demos/", "resources/failures/")) and name.endswith(".hw"):
         return lesson_texts(lint.read(root, name))
     if name.startswith("app/") and name.endswith(lint.CPP):
         return literal_texts(lint.read(root, name))

@@ -85,8 +85,8 @@ std::vector<std::string> scenario_files() {
   const std::filesystem::path tests = hw::tests::folder();
   for (const auto& folder : {tests / "scenarios", tests.parent_path() / "resources"})
     for (const auto& file : std::filesystem::recursive_directory_iterator(folder))
-      // The faults of `verify` need a real client, and tests/verify runs them.
-      if (file.path().extension() == ".hw" && file.path().parent_path().filename() != "faults") out.push_back(file.path().string());
+      // The faults of `verify` need a real client, and tests/verify runs them. The failure scenarios need a running cluster.
+      if (file.path().extension() == ".hw" && file.path().parent_path().filename() != "faults" && file.path().parent_path().filename() != "failures") out.push_back(file.path().string());
   std::sort(out.begin(), out.end());
   return out;
 }

@@ -9,6 +9,7 @@
 
 #include "core/api/lesson.h"
 #include "core/api/lesson_draft.h"
+#include "core/explain/lesson_numbers.h"
 #include "core/scenario/run/play.h"
 #include "where.h"
 
@@ -157,7 +158,7 @@ TEST(Lesson, OneLanguageStandsInForTheOthers) {
 
 TEST(Lesson, BuiltInLessonsHaveEveryLanguage) {
   int lessons = 0;
-  for (const auto& file : std::filesystem::directory_iterator(std::filesystem::path(hw::tests::folder()).parent_path() / "resources" / "lessons")) {
+  for (const auto& file : std::filesystem::recursive_directory_iterator(std::filesystem::path(hw::tests::folder()).parent_path() / "resources")) {
     if (file.path().extension() != ".hw") continue;
     std::map<std::string, int> texts;
     std::ifstream in(file.path());
@@ -167,6 +168,32 @@ TEST(Lesson, BuiltInLessonsHaveEveryLanguage) {
     lessons += texts["en:"] > 0;
   }
   EXPECT_GT(lessons, 10);
+}
+
+TEST(Lesson, AutoBelongsToTheHeadAndSurvivesTheEditor) {
+  const Result<api::LessonFile> read = api::read_lesson("l.hw", kHead + "@Auto # a demo\n" + kFirst);
+  ASSERT_TRUE(read.ok());
+  const std::string written = api::LessonDraft(read.value(), {Time{}}, "").text();
+  EXPECT_TRUE(api::read_lesson("l.hw", written).value().lesson.automatic) << written;
+  EXPECT_FALSE(api::read_lesson("l.hw", kHead + kFirst).value().lesson.automatic);
+  EXPECT_THAT(faults(kHead + kFirst + "@auto\n"), HasSubstr("@auto must come between @lesson and the first @step"));
+}
+
+TEST(Lesson, APlaceholderWithoutEvidenceHasNoNumber) {
+  api::Snapshot before;
+  before.producers.resize(2);
+  before.producers[0].name = "a";
+  before.producers[1].name = "b";
+  before.producers[0].ledger.acked = 3;
+  api::Snapshot now = before;
+  now.producers[0].ledger.acked = 10;
+  now.producers[1].ledger.acked = 100;
+  EXPECT_EQ(explain::lesson_number("acknowledged", "a b", now, nullptr), 110);
+  EXPECT_EQ(explain::lesson_number("acknowledged", "a at pause", now, &before), 3);
+  EXPECT_EQ(explain::lesson_number("acknowledged", "a since pause", now, &before), 7);
+  for (const char* subject : {"a at pause", "a since pause", "a c", "c"})
+    EXPECT_EQ(explain::lesson_number("acknowledged", subject, now, nullptr), std::nullopt) << subject;
+  EXPECT_EQ(explain::lesson_number("moved", "orders", now, &before), std::nullopt);
 }
 
 TEST(Lesson, FaultsOfTextsNameLineAndRule) {

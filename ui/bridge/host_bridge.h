@@ -15,6 +15,9 @@
 
 namespace hw::ui {
 
+/// Makes a paused host without a cluster.
+using HostFactory = std::function<std::unique_ptr<api::Host>()>;
+
 /// Wraps a Host for the GUI thread. At most one wake-up waits in the event queue and at most one snapshot is applied each
 /// frame (16 ms), however fast the core publishes. No function waits for the core.
 class HostBridge : public QObject {

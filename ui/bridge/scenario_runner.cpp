@@ -15,14 +15,8 @@ bool ScenarioRunner::start(const QString& path, QString* error) {
     *error = tr("Cannot read %1: %2").arg(path, file.errorString());
     return false;
   }
-  return startBytes(QFileInfo(path).fileName(), file.readAll(), error);
-}
-
-bool ScenarioRunner::startText(const QString& name, const QString& text, QString* error) {
-  return startBytes(name, text.toUtf8(), error);
-}
-
-bool ScenarioRunner::startBytes(const QString& name, const QByteArray& bytes, QString* error) {
+  const QString name = QFileInfo(path).fileName();
+  const QByteArray bytes = file.readAll();
   auto read = api::read_script(name.toStdString(), std::string_view(bytes.constData(), static_cast<std::size_t>(bytes.size())));
   if (!read.ok()) {
     *error = coreSaid(read.error().text);

@@ -17,8 +17,6 @@ class ScenarioRunner : public QObject {
   explicit ScenarioRunner(HostBridge& bridge, QObject* parent = nullptr);
   /// False, with the sentence in `error`, when the file cannot be read, or a line of it.
   bool start(const QString& path, QString* error);
-  /// The same for a text that is no file.
-  bool startText(const QString& name, const QString& text, QString* error);
   /// What waits is given up; time stands where it is.
   void stop();
   bool running() const { return at_ < lines_.size(); }
@@ -31,7 +29,6 @@ class ScenarioRunner : public QObject {
   void finished(const QString& sentence, bool ok);
 
  private:
-  bool startBytes(const QString& name, const QByteArray& bytes, QString* error);
   void next();
   void end(const QString& sentence, bool ok);
 

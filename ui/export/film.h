@@ -1,4 +1,4 @@
-// Plays a run or a lesson on a canvas of its own, frame by frame. It waits for the core, so it needs a host that no window uses.
+// Plays a run or a lesson on a scene of its own, frame by frame. It waits for the core, so it needs a host that no window uses.
 // GUI thread.
 #pragma once
 
@@ -9,7 +9,7 @@
 
 #include "core/api/lesson.h"
 #include "ui/bridge/host_bridge.h"
-#include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/export/film_scene.h"
 #include "ui/models/event_model.h"
 
 namespace hw::ui {
@@ -32,24 +32,30 @@ struct FilmFrame {
 
 inline constexpr int kFilmFramesPerSecond = 4;
 
+/// It gets the part that is done, from 0 to 1, and returns false to cancel. It may be empty.
+using ExportProgress = std::function<bool(double)>;
+
 class FilmRecorder {
   Q_DECLARE_TR_FUNCTIONS(hw::ui::FilmRecorder)
 
  public:
-  using Sink = std::function<void(const FilmFrame&, ClusterCanvas&)>;
+  using Sink = std::function<void(const FilmFrame&)>;
 
-  FilmRecorder(HostBridge& bridge, const EventModel& events, QSize canvas_size, Sink sink);
+  /// `sink` is called when `scene` shows a frame.
+  FilmRecorder(HostBridge& bridge, const EventModel& events, FilmScene& scene, Sink sink, ExportProgress progress);
 
   /// Each returns why it failed, or an empty string.
   QString recordMoment();
-  QString recordRun();
+  /// Records from that time to the moment shown, and returns to it.
+  QString recordRun(Time from, std::size_t most_frames);
   QString recordLesson(const api::LessonFile& file);
   /// The partition to show record by record, unless a lesson's step names one.
-  void showRecords(std::string partition) { chosen_records_ = records_ = std::move(partition); }
+  void showRecords(std::string partition) { records_ = std::move(partition); }
 
  private:
   bool run(const std::vector<Command>& commands, bool may_fail);
   bool showSnapshot();
+  bool take(const FilmFrame& frame);
   bool takeNarrated(bool rests);
   bool takeText(const api::LessonText& text, bool rests);
   bool recordCommands(const api::LessonFile& file, const api::LessonStep& step, std::size_t begin, std::size_t end);
@@ -57,12 +63,20 @@ class FilmRecorder {
 
   HostBridge& bridge_;
   const EventModel& events_;
+  FilmScene& scene_;
   Sink sink_;
-  ClusterCanvas canvas_;
-  std::string chosen_records_, records_;
+  ExportProgress progress_;
+  double done_ = 0;
+  /// It ends the connections to the scene's canvas.
+  QObject context_;
+  std::string records_;
+  const api::LessonStep* step_ = nullptr;
+  std::shared_ptr<const api::Snapshot> at_pause_;
   /// The canvas has asked for records that the snapshot does not have yet.
   bool wants_detail_ = false;
-  QString headline_, failure_;
+  /// Without a headline, the first paragraph of each text is one.
+  QString headline_;
+  QString failure_;
   std::optional<FilmQuestion> question_;
 };
 

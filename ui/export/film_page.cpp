@@ -3,6 +3,7 @@
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QPainter>
 #include <QRegularExpression>
 
 #include "ui/export/svg_picture.h"
@@ -18,9 +19,16 @@ Html playerResource(const QString& name) {
 
 }  // namespace
 
-void FilmPage::add(const FilmFrame& frame, ClusterCanvas& canvas) {
-  size_ = canvas.size();
-  QString svg = svgPicture(size_, {}, [&](QPainter& painter) { canvas.paintScene(painter, QRectF(QPointF(), size_)); });
+void FilmPage::add(const FilmFrame& frame, FilmScene& scene) {
+  size_ = scene.size();
+  const QRectF whole(QPointF(), size_);
+  QString svg = svgPicture(size_, {}, [&](QPainter& painter) {
+    if (!scene.isDense()) return scene.paint(painter, whole);
+    QImage image(size_, QImage::Format_RGB32);
+    QPainter raster(&image);
+    scene.paint(raster, whole);
+    painter.drawImage(whole, image);
+  });
   svg.truncate(svg.lastIndexOf(QLatin1String("</svg>")));
   svg.remove(0, svg.indexOf(QLatin1String("<defs")));
   // The generator begins a group for each change of its state, whether or not it draws anything in it.
@@ -71,11 +79,12 @@ Html FilmPage::player() const {
                              {"role", "img"},
                              {"aria-labelledby", "player-headline"}});
   return element("style", playerResource("player.css")) +
-         tag("div", {{"id", "player"}},
+         tag("div", {{"id", "player"}, {"tabindex", "-1"}},
              part("div", "caption", caption, {{"aria-live", "polite"}}) + part("div", "question", {}) +
                  part("div", "stage", picture) + part("div", "controls", controls)) +
          part("script", "film", QString::fromLatin1(data), {{"type", "application/octet-stream"}}) +
-         element("script", playerResource("player.js"));
+         // A report is also well-formed XML.
+         element("script", Html::made("//<![CDATA[\n") + playerResource("player.js") + Html::made("//]]>"));
 }
 
 }  // namespace hw::ui

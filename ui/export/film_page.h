@@ -13,7 +13,7 @@ class FilmPage {
   Q_DECLARE_TR_FUNCTIONS(hw::ui::FilmPage)
 
  public:
-  void add(const FilmFrame& frame, ClusterCanvas& canvas);
+  void add(const FilmFrame& frame, FilmScene& scene);
   /// The player with its style, script and data. A page can have one.
   Html player() const;
 

@@ -34,13 +34,13 @@ void drawWhole(QPainter& painter, const QRectF& box, const QString& words, QFont
 
 QSize filmCanvasSize(QSize picture) { return picture - QSize(0, captionHeight(picture)); }
 
-void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, ClusterCanvas& canvas) {
+void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, FilmScene& scene) {
   const int band = captionHeight(picture);
   const double line = band / 4.0;
   const double pad = band / 12.0;
   painter.fillRect(QRect(QPoint(), picture), Theme::instance().color(Tone::panel));
   painter.setPen(Theme::instance().color(Tone::text));
-  QFont font = canvas.font();
+  QFont font = scene.canvas().font();
   const QRectF words(2 * pad, pad / 2, picture.width() - 4 * pad, band - pad);
   const int pixels = band * 2 / 15;
   drawWhole(painter, words.adjusted(0, line, 0, 0), explanationOf(frame), font, pixels);
@@ -48,7 +48,7 @@ void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, Cl
             pixels);
   font.setBold(true);
   drawWhole(painter, QRectF(words.topLeft(), QSizeF(words.width() - 3 * line - pad, line)), frame.headline, font, band / 6);
-  canvas.paintScene(painter, QRectF(QPointF(0, band), filmCanvasSize(picture)));
+  scene.paint(painter, QRectF(QPointF(0, band), filmCanvasSize(picture)));
 }
 
 int hundredthsOf(const FilmFrame& frame) {

@@ -7,7 +7,7 @@ namespace hw::ui {
 
 /// The part of a picture of this size that the canvas gets.
 QSize filmCanvasSize(QSize picture);
-void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, ClusterCanvas& canvas);
+void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, FilmScene& scene);
 /// How long a GIF shows the frame. A pause is long enough to read its caption.
 int hundredthsOf(const FilmFrame& frame);
 

@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/html_writer.h"
 #include "core/base/sort.h"
 #include "ui/language/language.h"
 #include "ui/shared/text.h"
-#include "ui/theme/theme_for.h"
 
 namespace hw::ui::html {
 
@@ -36,61 +36,6 @@ constexpr std::array<std::pair<Tone, const char*>, 21> kTones{{{Tone::window, "w
                                                                {Tone::loss_fill, "loss-fill"},
                                                                {Tone::quiet, "quiet"},
                                                                {Tone::high_watermark, "hw"}}};
-
-QString colours(bool dark) {
-  const ThemeFor theme(dark);
-  QString out = dark ? QStringLiteral("color-scheme:dark;") : QStringLiteral("color-scheme:light;");
-  for (const auto& [tone, name] : kTones) out += QStringLiteral("--%1:%2;").arg(QLatin1String(name), Theme::instance().color(tone).name());
-  return out;
-}
-
-const char* const kRules = R"(
-*{box-sizing:border-box}
-body{margin:0;background:var(--window);color:var(--text);font:15px/1.5 system-ui,"Noto Sans","Noto Sans CJK TC","Noto Sans CJK SC",sans-serif}
-main{max-width:1280px;margin:0 auto;padding:24px 20px 60px}
-h1{font-size:28px;line-height:1.25;margin:0 0 4px}
-h2{font-size:20px;margin:36px 0 10px;padding-top:12px;border-top:1px solid var(--border)}
-h3{font-size:16px;margin:22px 0 6px}
-p{margin:6px 0}
-a{color:var(--accent)}
-nav{display:flex;flex-wrap:wrap;gap:4px 16px;margin:14px 0}
-pre,code,.mono{font-family:ui-monospace,"DejaVu Sans Mono",monospace;font-size:13px}
-pre{background:var(--raised);border:1px solid var(--border);border-radius:6px;padding:10px 12px;overflow-x:auto;white-space:pre-wrap}
-.dim{color:var(--dim)}
-.note{white-space:pre-wrap;border-left:3px solid var(--accent);padding:2px 0 2px 12px;margin:14px 0}
-.tiles{display:flex;flex-wrap:wrap;gap:10px;margin:16px 0;padding:0;list-style:none}
-.tiles li{background:var(--panel);border:1px solid var(--border);border-radius:8px;padding:8px 14px;min-width:130px}
-.tiles b{display:block;font-size:22px;line-height:1.2}
-.wide{overflow-x:auto}
-table{border-collapse:collapse;background:var(--panel);font-size:14px;width:100%}
-th,td{border:1px solid var(--border);padding:4px 8px;text-align:left;vertical-align:top}
-th{background:var(--raised);font-weight:600}
-th[scope=row]{width:300px;font-weight:400}
-td.n,th.n{text-align:right;font-variant-numeric:tabular-nums}
-td.time{white-space:nowrap;font-variant-numeric:tabular-nums}
-td.strong{font-weight:600}
-figure{margin:10px 0;background:var(--panel);border:1px solid var(--border);border-radius:8px;overflow:hidden}
-figure svg{display:block;width:100%;height:auto}
-figcaption{padding:6px 12px;color:var(--dim);font-size:13px}
-.g{width:12px;height:12px;vertical-align:-1px;margin-right:6px;flex:none}
-.chain{list-style:none;margin:8px 0 18px;padding:0}
-.chain li{padding:3px 0 3px 14px;border-left:2px solid var(--border);margin-left:calc(14px * var(--d))}
-.chain li:first-child{border-left-color:var(--c)}
-.chain time{color:var(--dim);font-variant-numeric:tabular-nums;margin-right:8px}
-.steps{margin:6px 0 18px;padding:0;list-style:none}
-.steps li{padding:3px 0 3px 14px;border-left:2px solid var(--border)}
-.steps time{color:var(--dim);font-variant-numeric:tabular-nums;margin-right:8px}
-.role{color:var(--dim);border:1px solid var(--border);border-radius:4px;font-size:12px;padding:0 5px;margin-right:6px}
-.chain .why,.steps .why{color:var(--dim)}
-.dark{display:none}
-text.axis{fill:var(--dim);font-size:11px}
-text.name{fill:var(--text);font-size:12px}
-.lane{stroke:var(--quiet);stroke-width:2;fill:none}
-.lane.shown{stroke:var(--accent);stroke-width:3}
-.tick{stroke:var(--grid);stroke-width:1}
-.command{stroke:var(--text);stroke-width:1.6}
-.now{stroke:var(--accent);stroke-width:2;stroke-dasharray:4 3}
-)";
 
 }  // namespace
 
@@ -135,22 +80,10 @@ Html symbols() {
                                  symbol("g-notice", "circle", circle("4")) + cross + symbol("g-loss", "path", path("M0-5.4L5.4 0L0 5.4L-5.4 0Z"))));
 }
 
-QString styleSheet() {
-  QString out = QStringLiteral("\n:root{%1}\n").arg(colours(false)) + QLatin1String(kRules);
-  for (const auto& entry : kTones) out += QStringLiteral(".t-%1{color:var(--%1)}\n").arg(QLatin1String(entry.second));
-  out += QStringLiteral("@media screen and (prefers-color-scheme:dark){:root{%1}.light{display:none}.dark{display:block}}\n").arg(colours(true));
-  out += QStringLiteral("@media print{nav{display:none}main{max-width:none;padding:0}h2,h3{break-after:avoid}tr,li,figure{break-inside:avoid}"
-                        "*{print-color-adjust:exact}}\n");
-  return out;
-}
-
 QString page(const QString& title, const Html& body) {
   const Language& language = Language::instance();
   const QString tongue = language.isEnglish() ? QStringLiteral("en") : QString(language.name()).replace(QLatin1Char('_'), QLatin1Char('-'));
-  const Html head = tag("meta", {{"charset", QStringLiteral("utf-8")}}) +
-                    tag("meta", {{"name", QStringLiteral("viewport")}, {"content", QStringLiteral("width=device-width, initial-scale=1")}}) +
-                    element("title", title) + element("style", Html::made(styleSheet()));
-  return QStringLiteral("<!DOCTYPE html>\n") + tag("html", {{"lang", tongue}}, element("head", head) + element("body", symbols() + body)).toString();
+  return QString::fromStdString(html_page(Html::made(title).toString().toStdString(), (symbols() + body).toString().toStdString(), tongue.toStdString()));
 }
 
 Html table(const TableModel& model, const TableOptions& options, int* left_out) {
@@ -183,6 +116,6 @@ Html table(const TableModel& model, const TableOptions& options, int* left_out) 
   return wideTable(element("thead", element("tr", head)) + element("tbody", body));
 }
 
-Html wideTable(const Html& rows) { return element("div", element("table", rows), QStringLiteral("wide")); }
+Html wideTable(const Html& rows) { return Html::made(QString::fromStdString(html_table({}, rows.toString().toStdString()))); }
 
 }  // namespace hw::ui::html

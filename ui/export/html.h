@@ -1,4 +1,4 @@
-// What the report's pages look like: style, signs, tables. They refer to nothing outside the file. GUI thread.
+// What the report's pages look like: signs and tables. core/base/html_writer.h has the page and its style. They refer to nothing outside the file. GUI thread.
 #pragma once
 
 #include <QString>
@@ -18,8 +18,6 @@ Html glyph(EventKind kind, EventTone tone);
 QString symbolOf(EventKind kind, EventTone tone);
 /// Definitions that glyph() refers to.
 Html symbols();
-/// The style sheet: the theme's light colours, its dark ones where the reader's desktop is dark, the light ones on paper.
-QString styleSheet();
 
 struct TableOptions {
   std::function<QString(int row)> link;  // the href of a row's first cell; empty: none

@@ -9,8 +9,11 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/html_writer.h"
 #include "core/base/sort.h"
+#include "ui/export/film_page.h"
 #include "ui/export/html.h"
+#include "ui/export/without_window.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/text.h"
@@ -26,8 +29,7 @@ namespace {
 const QString kDim = QStringLiteral("dim");
 
 Html section(const char* id, const QString& title, const Html& inner) {
-  if (inner.isEmpty()) return {};
-  return tag("section", {{"id", QLatin1String(id)}}, element("h2", title) + inner);
+  return Html::made(qs(html_section(title.toStdString(), inner.toString().toStdString(), id)));
 }
 
 Html paragraph(const QString& text, const QString& css_class = {}) { return element("p", text, css_class); }
@@ -301,12 +303,13 @@ Html Report::eventTable() const {
   return out + html::wideTable(element("thead", element("tr", heads)) + element("tbody", rows));
 }
 
-QString Report::html() const {
-  const QString names[] = {tr("Setup"), tr("Timeline"), tr("Cluster"), tr("Incidents and causes"), tr("Tables"), tr("Events")};
-  const char* const ids[] = {"made", "timeline", "picture", "why", "tables", "events"};
-  const Html parts[] = {howMade(), timeline(), picture(), losses(), tables(), eventTable()};
+QString Report::html(const Html& player) const {
+  const QString names[] = {tr("Playback"), tr("Setup"), tr("Timeline"), tr("Cluster"), tr("Incidents and causes"), tr("Tables"), tr("Events")};
+  const char* const ids[] = {"playback", "made", "timeline", "picture", "why", "tables", "events"};
+  const Html parts[] = {player, howMade(), timeline(), picture(), losses(), tables(), eventTable()};
   Html links, sections;
-  for (int i = 0; i < 6; ++i) {
+  for (std::size_t i = 0; i < std::size(parts); ++i) {
+    if (parts[i].isEmpty()) continue;
     links += tag("a", {{"href", QLatin1Char('#') + QLatin1String(ids[i])}}, names[i]) + QStringLiteral(" ");
     sections += section(ids[i], names[i], parts[i]);
   }
@@ -318,59 +321,36 @@ QString Report::html() const {
 
 namespace {
 
-/// Asks the core for all that a report needs, one after the other, and writes it.
-class Writing : public std::enable_shared_from_this<Writing> {
- public:
-  Writing(HostBridge& bridge, const EventModel& events, ReportOptions options, QString path, QObject* context, std::function<void(bool, QString)> done)
-      : bridge_(bridge), events_(events), options_(std::move(options)), path_(std::move(path)), context_(context), done_(std::move(done)) {}
+/// The report is read rather than watched, so its player has few frames.
+constexpr std::size_t kReportFramesMax = 24;
 
-  void begin() {
-    // The core writes scenarios into files alone.
-    const QString file = folder_.filePath(QStringLiteral("run.hw"));
-    bridge_.saveScenario(file, context_, [self = shared_from_this(), file](const api::CommandResult& r) {
-      if (QFile written(file); r.ok && written.open(QIODevice::ReadOnly)) self->scenario_ = QString::fromUtf8(written.readAll());
-      self->snapshot_ = self->bridge_.current();
-      self->questions_ = Report::questions(*self->snapshot_);
-      self->next();
-    });
-  }
-
- private:
-  void next() {
-    if (asked_ == questions_.size()) return write();
-    bridge_.ask(questions_[asked_].second, context_, [self = shared_from_this()](const api::CommandResult& r) {
-      // What the core no longer knows is left out: the chain of events tells it all the same.
-      if (r.ok && !r.why.empty()) self->details_.push_back({self->questions_[self->asked_].first, r.why});
-      ++self->asked_;
-      self->next();
-    });
-  }
-
-  void write() {
-    const QByteArray bytes = Report(snapshot_, events_, scenario_, options_, details_).html().toUtf8();
-    const QString failure = writeOutput(path_, bytes);
-    done_(failure.isEmpty(), failure.isEmpty() ? Report::tr("Saved %1").arg(path_) : failure);
-  }
-
-  HostBridge& bridge_;
-  const EventModel& events_;
-  ReportOptions options_;
-  QString path_;
-  QObject* context_;
-  std::function<void(bool, QString)> done_;
-  QTemporaryDir folder_;
-  QString scenario_;
-  std::shared_ptr<const api::Snapshot> snapshot_;
-  std::vector<std::pair<QString, cmd::Why>> questions_;
-  std::size_t asked_ = 0;
-  std::vector<ReportWhy> details_;
-};
+QString scenarioOf(HostBridge& bridge) {
+  // The core writes scenarios into files alone.
+  const QTemporaryDir folder;
+  QFile file(folder.filePath(QStringLiteral("run.hw")));
+  const auto saved = resultOf(bridge, bridge.host().save_scenario(file.fileName().toStdString()));
+  return saved && saved->ok && file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
 
 }  // namespace
 
-void writeReport(HostBridge& bridge, const EventModel& events, const ReportOptions& options, const QString& path, QObject* context,
-                 std::function<void(bool ok, QString sentence)> done) {
-  std::make_shared<Writing>(bridge, events, options, path, context, std::move(done))->begin();
+QString writeReport(HostBridge& bridge, const EventModel& events, const ReportOptions& options, const QString& path, const FilmView& view,
+                    const ExportProgress& progress) {
+  if (QString failure = checkWritable(path); !failure.isEmpty()) return failure;
+  const QString scenario = scenarioOf(bridge);
+  const std::shared_ptr<const api::Snapshot> snapshot = bridge.current();
+  if (!waitForCore(bridge, [&] { return events.log().has_events_of(*snapshot); })) return FilmRecorder::tr("The simulation did not respond in time.");
+  std::vector<ReportWhy> details;
+  for (const auto& [heading, question] : Report::questions(*snapshot)) {
+    // What the core no longer knows is left out: the chain of events tells it all the same.
+    const auto result = resultOf(bridge, bridge.host().submit(question));
+    if (result && result->ok && !result->why.empty()) details.push_back({heading, result->why});
+  }
+  FilmPage page;
+  FilmScene scene({1240, 640}, view);
+  const auto add = [&](const FilmFrame& frame) { page.add(frame, scene); };
+  if (QString failure = FilmRecorder(bridge, events, scene, add, progress).recordRun({}, kReportFramesMax); !failure.isEmpty()) return failure;
+  return writeOutput(path, Report(snapshot, events, scenario, options, details).html(page.player()).toUtf8());
 }
 
 }  // namespace hw::ui

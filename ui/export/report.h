@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "ui/bridge/host_bridge.h"
-#include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/export/film.h"
 #include "ui/models/event_model.h"
 #include "ui/shared/html.h"
 
@@ -46,7 +46,7 @@ class Report {
          std::vector<ReportWhy> details = {});
   /// What is worth asking the core of this moment, each with its heading: every run of lost records, and the newest error of each client.
   static std::vector<std::pair<QString, cmd::Why>> questions(const api::Snapshot& snapshot);
-  QString html() const;
+  QString html(const Html& player = {}) const;
 
  private:
   struct Story {  // something bad, and how often it happened in the same way
@@ -96,9 +96,9 @@ class Report {
   Time first_, last_;                  // of the timeline
 };
 
-/// Makes the report of what the bridge's host shows and writes it beside `path`, then renames. `done` is called on the GUI thread,
-/// with a sentence, unless `context` is gone by then.
-void writeReport(HostBridge& bridge, const EventModel& events, const ReportOptions& options, const QString& path, QObject* context,
-                 std::function<void(bool ok, QString sentence)> done);
+/// Writes the report of what the bridge's host shows. Its player is recorded on that host, so no window may show it. Returns why no file
+/// was written, or an empty string.
+QString writeReport(HostBridge& bridge, const EventModel& events, const ReportOptions& options, const QString& path, const FilmView& view = {},
+                    const ExportProgress& progress = {});
 
 }  // namespace hw::ui

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ui/export/film_scene.h"
 #include "ui/export/html.h"
 #include "ui/export/report.h"
 #include "ui/export/svg_picture.h"
@@ -26,9 +27,6 @@ namespace hw::ui {
 using text::qs;
 
 namespace {
-
-// Beyond so many replicas a drawing of them is larger than a picture.
-constexpr std::size_t kDrawnMax = 2000;
 
 // The timeline, in units of its drawing.
 constexpr double kWidth = 1240, kNames = 150, kRight = 12, kLane = 30, kScale = 22, kMark = 13;
@@ -129,18 +127,17 @@ Html Report::pictureOf(bool dark) const {
   const ThemeFor theme(dark);
   if (map::suits(*s_)) return mapPng(dark);
   ClusterCanvas canvas;
-  std::size_t replicas = 0, rows = 0;
-  for (const auto& t : s_->topics) {
+  canvas.setShowButtons(false);
+  std::size_t rows = 0;
+  for (const auto& t : s_->topics)
     if (!t->internal) rows += t->partitions.size() + 1;
-    for (const auto& p : t->partitions) replicas += p->replicas.size();
-  }
   // A few rows would be lost in a large picture.
   canvas.resize(1240, static_cast<int>(std::min<std::size_t>(744, 340 + rows * 60)));
   QResizeEvent resized(canvas.size(), {});
   QCoreApplication::sendEvent(&canvas, &resized);
   canvas.setReducedMotion(true);
   canvas.apply(s_);
-  return replicas <= kDrawnMax ? pictureSvg(canvas, dark) : picturePng(canvas, dark);
+  return isDense(*s_) ? picturePng(canvas, dark) : pictureSvg(canvas, dark);
 }
 
 Html Report::picturePng(ClusterCanvas& canvas, bool dark) const {

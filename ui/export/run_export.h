@@ -11,7 +11,7 @@
 namespace hw::ui {
 
 struct ExportOptions {
-  enum class Format : std::uint8_t { png, svg, gif, html };
+  enum class Format : std::uint8_t { png, svg, gif, html, report };
 
   std::string path;
   Format format = Format::html;
@@ -21,12 +21,17 @@ struct ExportOptions {
   std::optional<api::LessonFile> lesson;
   /// The moment of a session's picture, or the end of its film.
   std::optional<Time> at;
+  Time from;
+  /// Whether to show the map. Without a choice, the size of the cluster decides.
+  std::optional<bool> map;
   /// The partition to show record by record, or empty.
   std::string partition;
   int width = 1280, height = 720;
   bool dark = false;
   std::string language;
 };
+
+inline bool is_export_size(int width, int height) { return width >= 320 && height >= 240 && width <= 7680 && height <= 4320; }
 
 /// It needs no display. Returns why no file was written, or an empty string.
 std::string runExport(api::Host& host, int& argc, char** argv, const ExportOptions& options);

@@ -52,23 +52,14 @@ int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& o
   const auto shown = [&] { return !bridge.current()->brokers.empty() && bridge.current()->time.recorded; };
   if (!waitForCore(bridge, shown)) return fail("the cluster could not be shown in time");
   if (options.at_us >= 0 && !seekAndWait(bridge, Time{options.at_us})) return fail("the moment could not be shown in time");
-  const auto complete = [&] {
-    const auto s = bridge.current();
-    return s->events == 0 || (events.rowCount() > 0 && events.event(events.rowCount() - 1).seq.v >= s->events);
-  };
-  if (!waitForCore(bridge, complete)) return fail("the cluster could not be shown in time");
-  bool written = false, ok = false;
   ReportOptions how;
   how.title = QString::fromStdString(options.title);
   how.every_event = options.every_event;
   if (warning) how.note = coreSaid(warning->text);
-  writeReport(bridge, events, how, QString::fromStdString(options.path), nullptr, [&](bool well, const QString& sentence) {
-    written = true;
-    ok = well;
-    *error = sentence.toStdString();
-  });
-  if (!waitForCore(bridge, [&] { return written; })) return fail("the report could not be written in time");
-  return ok ? 0 : 1;
+  const QString path = QString::fromStdString(options.path);
+  if (const QString failure = writeReport(bridge, events, how, path); !failure.isEmpty()) return fail(failure.toStdString());
+  *error = Report::tr("Saved %1").arg(path).toStdString();
+  return 0;
 }
 
 }  // namespace hw::ui

@@ -145,7 +145,8 @@ QString svgPicture(QSize size, const QString& title, const std::function<void(QP
   generator.setOutputDevice(&buffer);
   generator.setSize(size);
   generator.setViewBox(QRect(QPoint(), size));
-  generator.setTitle(title);
+  // Not every version of Qt escapes the title.
+  generator.setTitle(QStringLiteral("TITLE"));
   generator.setResolution(96);
   {
     QPainter out(&generator);
@@ -154,7 +155,8 @@ QString svgPicture(QSize size, const QString& title, const std::function<void(QP
     paint(painter);
   }
   // A client's id may hold control characters, which XML forbids.
-  return Html::made(QString::fromUtf8(buffer.data())).toString();
+  QString svg = Html::made(QString::fromUtf8(buffer.data())).toString();
+  return svg.replace("<title>TITLE</title>", element("title", title).toString());
 }
 
 }  // namespace hw::ui

@@ -16,12 +16,23 @@ bool waitForCore(HostBridge& bridge, const std::function<bool()>& holds) {
   return true;
 }
 
-std::optional<api::CommandResult> openSessionAndWait(HostBridge& bridge, const QString& path, bool rerun) {
+std::optional<api::CommandResult> resultOf(HostBridge& bridge, api::CommandId id) {
+  std::optional<api::CommandResult> result;
+  QObject context;
+  bridge.await(id, &context, [&result](const api::CommandResult& given) { result = given; });
+  waitForCore(bridge, [&result] { return result.has_value(); });
+  return result;
+}
+
+std::optional<api::CommandResult> openSessionAndWait(HostBridge& bridge, const QString& path, bool rerun,
+                                                     const std::function<bool()>& is_cancelled) {
   std::optional<api::CommandResult> opened;
   QObject context;
-  bridge.openSession(path, rerun, &context, [&opened](const api::CommandResult& result) { opened = result; });
+  const api::CommandId id =
+      bridge.openSession(path, rerun, &context, [&opened](const api::CommandResult& result) { opened = result; });
   // The response can come before the first snapshot of the session's cluster.
   const auto is_shown = [&] {
+    if (is_cancelled && is_cancelled()) bridge.host().tell(&api::Sessions::cancel_session, id);
     const api::Snapshot& shown = *bridge.current();
     return opened && (!opened->ok || (shown.cluster == opened->moment.cluster && !shown.time.seeking));
   };
@@ -36,8 +47,9 @@ bool seekAndWait(HostBridge& bridge, Time at) {
   });
 }
 
-std::string showSession(HostBridge& bridge, const QString& path, std::optional<Time> at) {
-  const std::optional<api::CommandResult> opened = openSessionAndWait(bridge, path, false);
+std::string showSession(HostBridge& bridge, const QString& path, std::optional<Time> at,
+                        const std::function<bool()>& is_cancelled) {
+  const std::optional<api::CommandResult> opened = openSessionAndWait(bridge, path, false, is_cancelled);
   if (!opened) return "the session could not be opened in time";
   // A picture has no place for the warning that it shows another run than the saved one.
   if (opened->session_warning)

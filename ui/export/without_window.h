@@ -10,11 +10,15 @@ namespace hw::ui {
 
 /// Returns false if it does not hold within two minutes.
 bool waitForCore(HostBridge& bridge, const std::function<bool()>& holds);
+/// Waits for a command that was just handed to the host. Nothing if the core does not respond in time.
+std::optional<api::CommandResult> resultOf(HostBridge& bridge, api::CommandId id);
 /// Nothing if the core does not respond in time.
-std::optional<api::CommandResult> openSessionAndWait(HostBridge& bridge, const QString& path, bool rerun);
+std::optional<api::CommandResult> openSessionAndWait(HostBridge& bridge, const QString& path, bool rerun,
+                                                     const std::function<bool()>& is_cancelled = {});
 /// Shows that time of the recorded history, or the nearest one.
 bool seekAndWait(HostBridge& bridge, Time at);
 /// Opens the session at `at`, or where the window would. Returns why it cannot be shown, or an empty string.
-std::string showSession(HostBridge& bridge, const QString& path, std::optional<Time> at);
+std::string showSession(HostBridge& bridge, const QString& path, std::optional<Time> at,
+                        const std::function<bool()>& is_cancelled = {});
 
 }  // namespace hw::ui

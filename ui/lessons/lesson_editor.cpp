@@ -57,6 +57,7 @@ LessonEditor::LessonEditor(HostBridge& bridge, LessonPlayer& player, QWidget* pa
   connect(add_, &QPushButton::clicked, this, &LessonEditor::addPause);
   connect(remove_, &QPushButton::clicked, this, &LessonEditor::removePause);
   connect(play_, &QPushButton::clicked, this, &LessonEditor::playRequested);
+  connect(export_, &QPushButton::clicked, this, &LessonEditor::exportRequested);
   connect(close_, &QPushButton::clicked, this, &LessonEditor::closeRequested);
   connect(title_, &QLineEdit::textEdited, this, [this](const QString& title) {
     if (draft_) editedText(draft_->file().lesson.title) = title.toStdString();
@@ -106,10 +107,12 @@ void LessonEditor::build() {
   status_ = roleLabel({}, "small", this);
   status_->setWordWrap(true);
   close_ = new QPushButton(this);
+  export_ = new QPushButton(this);
   play_ = new QPushButton(this);
   setRole(play_, "primary");
   auto* buttons = new QHBoxLayout;
   buttons->addWidget(close_);
+  buttons->addWidget(export_);
   buttons->addWidget(play_, 1);
   auto* foot = new QVBoxLayout;
   foot->setContentsMargins(scaled(12), 0, scaled(12), scaled(8));
@@ -122,11 +125,13 @@ void LessonEditor::build() {
 }
 
 void LessonEditor::retranslate() {
-  for (const auto& [button, words] : {std::pair(add_, tr("Add a pause")), std::pair(remove_, tr("Remove the pause")),
-                                      std::pair(close_, tr("Close the editor")), std::pair(play_, tr("Play the lesson"))}) {
+  for (const auto& [button, words] :
+       {std::pair(add_, tr("Add a pause")), std::pair(remove_, tr("Remove the pause")), std::pair(close_, tr("Close")),
+        std::pair(export_, tr("Export…")), std::pair(play_, tr("Play the lesson"))}) {
     button->setText(words);
     button->setAccessibleName(words);
   }
+  close_->setAccessibleName(tr("Close the editor"));
   add_->setToolTip(tr("Pauses at the moment that the timeline shows"));
   title_->setAccessibleName(tr("Lesson title"));
   title_->setPlaceholderText(title_->accessibleName());
@@ -147,7 +152,7 @@ void LessonEditor::open(api::LessonFile file, const QString& path, QByteArray so
   opening_.emplace(std::move(file), std::move(source));
   status_->setText(tr("Running the lesson…"));
   setRole(status_, "small");
-  for (QWidget* widget : std::initializer_list<QWidget*>{form_, play_}) widget->setEnabled(false);
+  for (QWidget* widget : std::initializer_list<QWidget*>{form_, export_, play_}) widget->setEnabled(false);
 }
 
 void LessonEditor::shut() {
@@ -163,6 +168,13 @@ void LessonEditor::follow() {
   const api::Snapshot& shown = *bridge_.current();
   if (!isOpen() || player_.running() || shown.time.seeking || !player_.eventLog().has_events_of(shown)) return;
   if (opening_ && shown.now == player_.timeAfter(opening_->first.commands.size() - 1)) beginDraft();
+  // An action in the past starts a branch. The lesson's moments are on its own.
+  if (draft_ && shown.cluster == end_.cluster && shown.time.branch != end_.branch) {
+    bridge_.host().seek_to(end_);
+    showPart();
+    return status_->setText(
+        tr("Actions on the cluster do not change this lesson. To add one, close the editor and make a new lesson."));
+  }
   if (!captions_wanted_.empty() && shown.now == timeOf(captions_wanted_.back())) takeCaption();
 }
 
@@ -170,6 +182,7 @@ void LessonEditor::beginDraft() {
   if (!opening_) return;
   auto [file, source] = std::move(*opening_);
   opening_.reset();
+  end_ = bridge_.current()->time.moment;
   std::vector<std::optional<Time>> ends;
   for (std::size_t i = 0; i < file.commands.size(); ++i) ends.push_back(player_.timeAfter(i));
   const bool is_new = file.lesson.steps.empty();
@@ -186,7 +199,7 @@ void LessonEditor::beginDraft() {
     return;
   }
   status_->setText(tr("Changes are saved to %1").arg(QDir::toNativeSeparators(path_)));
-  for (QWidget* widget : std::initializer_list<QWidget*>{form_, play_}) widget->setEnabled(true);
+  for (QWidget* widget : std::initializer_list<QWidget*>{form_, export_, play_}) widget->setEnabled(true);
   showPart();
 }
 
@@ -321,7 +334,7 @@ void LessonEditor::save() {
   }
   if (const QString failure = writeLesson(path_, complete.text()); !failure.isEmpty())
     problem = tr("Not saved yet: %1").arg(failure);
-  play_->setEnabled(problem.isEmpty());
+  for (QPushButton* button : {export_, play_}) button->setEnabled(problem.isEmpty());
   setRole(status_, problem.isEmpty() ? "small" : "error");
   status_->setText(problem.isEmpty() ? tr("Changes are saved to %1").arg(QDir::toNativeSeparators(path_)) : problem);
 }

@@ -38,6 +38,7 @@ class LessonEditor : public QWidget {
 
  signals:
   void playRequested();
+  void exportRequested();
   void closeRequested();
   /// The view of the selected step: that partition record by record, or the matrix for {-1,-1}.
   void recordsRequested(hw::TopicPartition partition);
@@ -83,6 +84,9 @@ class LessonEditor : public QWidget {
   QuestionForm* question_ = nullptr;
   QLabel* status_ = nullptr;
   QPushButton *add_ = nullptr, *remove_ = nullptr, *play_ = nullptr, *close_ = nullptr;
+  QPushButton* export_ = nullptr;
+  /// Where the lesson's run ends.
+  api::Moment end_;
 };
 
 }  // namespace hw::ui

@@ -86,6 +86,10 @@ void LessonPage::build() {
   setRole(edit_, "link");
   connect(edit_, &QPushButton::clicked, this, &LessonPage::editRequested);
   head->addWidget(edit_);
+  export_ = new QPushButton(this);
+  setRole(export_, "link");
+  connect(export_, &QPushButton::clicked, this, &LessonPage::exportRequested);
+  head->addWidget(export_);
   head->addStretch(1);
   head->addWidget(position_);
   all->addLayout(head);
@@ -203,7 +207,10 @@ void LessonPage::setNote(const QString& sentence) {
   if (!sentence.isEmpty() && turn_->isVisible()) QTimer::singleShot(0, this, [this] { follow(turn_); });
 }
 
-void LessonPage::setEditable(bool editable) { edit_->setVisible(editable); }
+void LessonPage::setEditable(bool editable) {
+  edit_->setVisible(editable);
+  export_->setVisible(editable);
+}
 
 QWidget* LessonPage::focusTarget() const { return next_; }
 
@@ -211,6 +218,7 @@ void LessonPage::retranslate() {
   say(leave_, tr("‹ All lessons"), tr("End this lesson"));
   say(edit_, tr("Edit"), tr("Edit this lesson"));
   edit_->setAccessibleName(edit_->toolTip());
+  say(export_, tr("Export…"), tr("Save this lesson as a page that plays in a browser, or as a GIF"));
   say(back_, tr("Back"), tr("Go to the start of the previous step (Page Up)"));
   say(restart_, tr("Restart"), tr("Restart the lesson from the first step"));
   say(outputs_toggle_, tr("Tool output"), tr("Output of the commands that query the cluster in this step"));
@@ -323,7 +331,7 @@ void LessonPage::sayWays() {
 
 void LessonPage::refreshPause() {
   const api::LessonPause* pause = player_.pause();
-  pause_->setText(pause != nullptr ? withNumbers(richWords(pause->text, Language::instance().name()), *player_.shown()) : QString());
+  pause_->setText(pause != nullptr ? withNumbers(richWords(pause->text, Language::instance().name()), *player_.shown(), player_.atPause().get()) : QString());
   pause_->setVisible(pause != nullptr);
   // The canvas does not show a rejected command, so its error is what there is to see.
   if (pause != nullptr && !player_.outputs().empty() && player_.outputs().back().failed) QTimer::singleShot(0, this, [this] { follow(outputs_); });
@@ -412,7 +420,7 @@ void LessonPage::refreshOutputs() {
 /// Words that have numbers of the run in them follow it.
 void LessonPage::sayWithNumbers() {
   for (const auto& [label, text] : {std::pair(words_, &words_text_), std::pair(reveal_, &reveal_text_)}) {
-    const QString words = withNumbers(*text, *player_.shown());
+    const QString words = withNumbers(*text, *player_.shown(), player_.atPause().get());
     if (label->text() != words) label->setText(words);
   }
 }

@@ -56,6 +56,7 @@ class LessonPage : public QWidget {
  signals:
   void leaveRequested();
   void editRequested();
+  void exportRequested();
 
  private:
   void build();
@@ -76,7 +77,7 @@ class LessonPage : public QWidget {
   QLabel* pinned_question_ = nullptr;
   QScrollArea* area_ = nullptr;
   QPushButton *leave_ = nullptr, *back_ = nullptr, *next_ = nullptr, *restart_ = nullptr, *explore_ = nullptr;
-  QPushButton *outputs_toggle_ = nullptr, *edit_ = nullptr;
+  QPushButton *outputs_toggle_ = nullptr, *edit_, *export_ = nullptr;
   QLabel *title_ = nullptr, *position_ = nullptr, *words_ = nullptr, *question_ = nullptr, *turn_ = nullptr, *reveal_ = nullptr, *watch_now_ = nullptr, *note_ = nullptr;
   QLabel *take_ = nullptr, *results_ = nullptr;  // at the end: the sentence to take home, and what became of records
   QLabel* pause_ = nullptr;

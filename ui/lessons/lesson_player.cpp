@@ -62,9 +62,11 @@ bool LessonPlayer::revealed() const {
 
 void LessonPlayer::open(api::LessonFile lesson) {
   if (!lesson_) {
-    speed_before_ = std::abs(bridge_.current()->speed);
-    KeyMoments::of(bridge_).hold(*this);  // what a lesson is about shall not pass while somebody reads
+    speed_before_ = bridge_.inSandbox() ? 1 : std::abs(bridge_.current()->speed);
+    if (!bridge_.inSandbox()) KeyMoments::of(bridge_).hold(*this);  // what a lesson is about shall not pass while somebody reads
   }
+  host_ = &bridge_.host();
+  at_pause_.reset();
   stopAll();  // The queue points into the previous lesson.
   lesson_ = std::move(lesson);
   ++opened_;
@@ -74,15 +76,18 @@ void LessonPlayer::open(api::LessonFile lesson) {
   goTo(0);
 }
 
-void LessonPlayer::close() {
+void LessonPlayer::close(bool cluster_is_replaced) {
   if (!lesson_) return;
+  const bool has_host = &bridge_.host() == host_;
+  if (cluster_is_replaced || !has_host) wait_ = Wait::none;
   const bool goes_on = wait_ == Wait::running && !bridge_.current()->paused;
   stopAll();
   if (goes_on) bridge_.setPaused(false);
   lesson_.reset();
   phase_ = Phase::none;
   exploring_ = false;
-  bridge_.setSpeed(speed_before_);
+  // Whoever plays a demo backwards has chosen a speed.
+  if (has_host && (!bridge_.inSandbox() || bridge_.current()->speed > 0)) bridge_.setSpeed(speed_before_);
   KeyMoments::of(bridge_).release(*this);
   emit changed();
 }
@@ -294,7 +299,9 @@ void LessonPlayer::proceed() {
   pause_ = nullptr;
   busy_ = true;
   // The lesson has chosen a speed for each wait, so the core must not skip them.
-  bridge_.ownHost().tell(&api::Forecasts::set_pacing, scripted_ ? api::Pacing::scripted : api::Pacing::steady);
+  bridge_.host().tell(&api::Forecasts::set_pacing, scripted_ ? api::Pacing::scripted : api::Pacing::steady);
+  // A new sandbox is paused, and has no snapshot before it has a cluster.
+  if (bridge_.inSandbox() && !bridge_.showsSandbox() && here_.cluster == 0) return next();
   // The lesson goes on from where it stands. Whoever looked back meanwhile only looked; whoever acted has a branch of their own.
   if (canTravel(here_)) {
     // What was done in one's turn is not lost: the lesson does the same.
@@ -306,6 +313,7 @@ void LessonPlayer::proceed() {
   }
   emit changed();
   still([this] {
+    if (hasLostCluster(seen_.cluster)) return;
     const bool first = !queue_.empty() && queue_.front().pause == nullptr && makesCluster(lesson_->commands[queue_.front().command]);
     if (here_.cluster != 0 && !first && (seen_.cluster != here_.cluster || (canTravel(here_) && !sameMoment(seen_, here_)))) {
       forgetFrom(0);  // somebody made another cluster, or took the lesson's branch away
@@ -317,12 +325,19 @@ void LessonPlayer::proceed() {
   });
 }
 
+bool LessonPlayer::hasLostCluster(quint64 cluster) {
+  if (here_.cluster == 0 || cluster == here_.cluster || makesCluster(lesson_->commands.front())) return false;
+  emit impossible();
+  return true;
+}
+
 void LessonPlayer::hold(const api::LessonPause& pause) {
   if (std::exchange(behind_, false)) bridge_.host().seek_to(here_);
   still([this, &pause] {
     // The learner may have begun to explore meanwhile.
     if (exploring_) return next();
     pause_ = &pause;
+    at_pause_ = bridge_.current();
     emit changed();
   });
 }
@@ -331,7 +346,7 @@ void LessonPlayer::stopAll() {
   ++run_;
   pause_ = nullptr;
   endExercise();
-  bridge_.ownHost().tell(&api::Forecasts::set_pacing, api::Pacing::automatic);
+  if (&bridge_.host() == host_) bridge_.host().tell(&api::Forecasts::set_pacing, api::Pacing::automatic);
   if (wait_ == Wait::running) endWatch();
   queue_.clear();
   busy_ = false;
@@ -350,7 +365,7 @@ void LessonPlayer::next() {
   }
   if (queue_.empty()) {
     busy_ = false;
-    bridge_.ownHost().tell(&api::Forecasts::set_pacing, api::Pacing::automatic);
+    bridge_.host().tell(&api::Forecasts::set_pacing, api::Pacing::automatic);
     phase_ = after_;
     watched_ = true;
     // Whoever lets time run now sees it run as it does, or as slowly as the step wants it.
@@ -358,6 +373,7 @@ void LessonPlayer::next() {
     finished();
     if (phase_ == Phase::turn) return beginTurn();
     if (phase_ == Phase::exercise) return beginExercise();
+    if (lesson_ && lesson_->lesson.automatic && phase_ == Phase::done && !exploring_ && forward()) return;
     emit changed();
     return;
   }

@@ -42,8 +42,8 @@ class LessonPlayer : public QObject {
   void open(api::LessonFile lesson);
   /// Grows with each lesson that is opened.
   int opened() const { return opened_; }
-  /// Time goes on as before the lesson.
-  void close();
+  /// Time goes on as before the lesson. If another cluster has replaced the lesson's, what runs on that one is left alone.
+  void close(bool cluster_is_replaced = false);
   /// Shows that step from its beginning: goes there, or where that moment is not recorded, makes what came before it without
   /// watching; then its commands run.
   void goTo(int step);
@@ -70,7 +70,7 @@ class LessonPlayer : public QObject {
   void setWatchSeconds(double seconds) { watch_s_ = seconds; }
 
   /// On real brokers: time passes as it does, and there is no way back in it.
-  bool real() const { return !api::has(*bridge_.current(), api::Capability::virtual_time); }
+  bool real() const { return !bridge_.inSandbox() && !api::has(*bridge_.current(), api::Capability::virtual_time); }
   std::shared_ptr<const api::Snapshot> shown() const { return bridge_.current(); }
   const api::LessonFile* lesson() const { return lesson_ ? &*lesson_ : nullptr; }
   int step() const { return step_; }
@@ -93,6 +93,8 @@ class LessonPlayer : public QObject {
   bool halted() const;
   /// The `@pause` at which the lesson waits for forward(), or null.
   const api::LessonPause* pause() const { return pause_; }
+  /// The snapshot of the latest `@pause`, or null.
+  std::shared_ptr<const api::Snapshot> atPause() const { return at_pause_; }
   /// The lesson is over, with this before the eye.
   bool over() const { return lesson_ && isLast() && (phase_ == Phase::done || solved()) && !exploring_; }
   /// What became of records in this lesson so far, with those shown now.
@@ -116,7 +118,8 @@ class LessonPlayer : public QObject {
   void setAside();
   /// It is the person's turn, and they did something else.
   void otherwise(const QString& line);
-  /// Real brokers cannot be the cluster that the lesson wants; complained() said why.
+  /// Real brokers cannot be the cluster that the lesson wants, and complained() said why. Or the lesson has lost a cluster that it
+  /// cannot create.
   void impossible();
   /// A command was refused where the file does not expect it. The lesson goes on.
   void complained(const QString& sentence);
@@ -177,7 +180,12 @@ class LessonPlayer : public QObject {
   double speedFor(Duration span) const;
   void keepResults();
 
+  /// Emits impossible() if the lesson plays on the user's cluster, and that is not the one with this number.
+  bool hasLostCluster(quint64 cluster);
+
   HostBridge& bridge_;
+  const api::Host* host_ = nullptr;  // The one that the lesson was opened on.
+  std::shared_ptr<const api::Snapshot> at_pause_;
   std::optional<api::LessonFile> lesson_;
   int step_ = 0;
   Phase phase_ = Phase::none, after_ = Phase::none;

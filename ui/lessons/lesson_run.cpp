@@ -94,6 +94,7 @@ void LessonPlayer::show(const LessonOutput& output) {
 /// The command is done, and was `inputs` inputs for the cluster. Where there were others, somebody acted meanwhile: that cannot be
 /// shown again as the lesson's own.
 void LessonPlayer::ended(api::Moment after, std::size_t inputs) {
+  if (hasLostCluster(after.cluster)) return;
   const bool fresh = here_.cluster == 0;
   if (fresh || (after.cluster == here_.cluster && after.inputs == here_.inputs + static_cast<std::int64_t>(inputs)))
     ran_[at_] = Ran{here_, after, printed_};
@@ -216,6 +217,7 @@ void LessonPlayer::still(std::function<void()> then) {
 }
 
 void LessonPlayer::onSnapshot(const api::Snapshot& s) {
+  if (&bridge_.host() != host_) return;
   if (still_) {
     if (!s.paused || (s.number <= still_after_ && s.cluster == still_cluster_)) return;
     std::exchange(still_, {})();

@@ -2,11 +2,13 @@
 
 #include <QRegularExpression>
 #include <QStringList>
-#include <optional>
 
+#include "core/explain/lesson_numbers.h"
+#include "ui/language/language.h"
 #include "ui/shared/html.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/controls.h"
 
@@ -69,37 +71,25 @@ QString plainWords(const api::LessonText& text, const QString& language) {
   return out;
 }
 
-namespace {
-
-std::optional<std::int64_t> numberOf(const QString& word, const QString& name, const api::Snapshot& s) {
-  for (const api::ProducerView& p : s.producers) {
-    if (text::qs(p.name) != name) continue;
-    if (word == QLatin1String("sent")) return p.ledger.sent;
-    if (word == QLatin1String("acknowledged")) return p.ledger.acked;
-    if (word == QLatin1String("lost")) return p.ledger.acked_then_lost + p.ledger.unconfirmed_lost;
-    if (word == QLatin1String("refused")) return p.ledger.failed;
-  }
-  const QString partition = name.section(QLatin1Char(' '), 0, 0);
-  const int broker = name.section(QLatin1Char(' '), 1).toInt();
-  for (const auto& t : s.topics)
-    for (const auto& p : t->partitions)
-      for (const api::ReplicaView& r : p->replicas) {
-        if (text::qs(p->name) != partition || r.broker.v != broker) continue;
-        if (word == QLatin1String("behind")) return r.behind;
-        if (word == QLatin1String("end")) return r.leo.v;
-      }
-  return std::nullopt;
-}
-
-}  // namespace
-
-QString withNumbers(QString words, const api::Snapshot& s) {
-  static const QRegularExpression place(QStringLiteral("\\{(\\w+) ([^{}]+)\\}"));
+QString withNumbers(QString words, const api::Snapshot& now, const api::Snapshot* at_pause) {
+  static const QRegularExpression place(QStringLiteral("\\{(\\w+) ([^{}]+)\\}(?=( (?:acked |acknowledged )?(?:record|write|leader)s\\b)?)"));
   for (auto found = place.match(words); found.hasMatch(); found = place.match(words)) {
-    const auto number = numberOf(found.captured(1), found.captured(2), s);
-    words.replace(found.capturedStart(), found.capturedLength(), number ? text::number(*number) : QStringLiteral("…"));
+    const auto number = explain::lesson_number(found.captured(1).toStdString(), found.captured(2).toStdString(), now, at_pause);
+    QString value = number ? text::number(*number) : QStringLiteral("…");
+    if (number && found.captured(1) == QLatin1String("wait")) {
+      const std::int64_t tenths = micros(*number).ms() / 100;
+      value = tenths == 0 ? QStringLiteral("0 s") : canvas::durationText(millis(tenths * 100));
+    }
+    // "1 records" loses its s.
+    if (number == 1 && found.capturedLength(3) > 0) words.remove(found.capturedEnd(3) - 1, 1);
+    words.replace(found.capturedStart(), found.capturedLength(), value);
   }
   return words;
+}
+
+QStringList plainParagraphs(const api::LessonText& text, const api::Snapshot& now, const api::Snapshot* at_pause) {
+  const QString words = wordsOf(text, Language::instance().name()).remove(QLatin1Char('`')).remove(QLatin1Char('*'));
+  return withNumbers(words, now, at_pause).split(QStringLiteral("\n\n"));
 }
 
 }  // namespace hw::ui

@@ -1,7 +1,7 @@
 // The words of a lesson in one language. Pure functions; any thread.
 #pragma once
 
-#include <QString>
+#include <QStringList>
 
 #include "core/api/lesson.h"
 #include "core/api/snapshot.h"
@@ -13,7 +13,9 @@ QString wordsOf(const api::LessonText& text, const QString& language);
 /// Rich text of the same: `code` in the fixed-width font, *stressed* words in bold, paragraphs.
 QString richWords(const api::LessonText& text, const QString& language);
 /// Its numbers filled in, as they are now: see api::kLessonNumbers.
-QString withNumbers(QString words, const api::Snapshot& snapshot);
+QString withNumbers(QString words, const api::Snapshot& now, const api::Snapshot* at_pause = nullptr);
+/// In the window's language, with its numbers and without marks. GUI thread.
+QStringList plainParagraphs(const api::LessonText& text, const api::Snapshot& now, const api::Snapshot* at_pause);
 /// Without the marks, for names that a screen reader says.
 QString plainWords(const api::LessonText& text, const QString& language);
 

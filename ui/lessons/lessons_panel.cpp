@@ -12,6 +12,7 @@
 #include "ui/language/language.h"
 #include "ui/lessons/lesson_editor.h"
 #include "ui/lessons/lesson_page.h"
+#include "ui/lessons/lesson_targets.h"
 #include "ui/lessons/lesson_words.h"
 #include "ui/lessons/own_lessons.h"
 #include "ui/shared/signs.h"
@@ -84,6 +85,8 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
     list_->setFocus();
   });
   connect(page_, &LessonPage::leaveRequested, this, &LessonsPanel::leave);
+  connect(page_, &LessonPage::exportRequested, this, &LessonsPanel::exportRequested);
+  connect(editor_, &LessonEditor::exportRequested, this, &LessonsPanel::exportRequested);
   connect(make_, &QPushButton::clicked, this, &LessonsPanel::makeLesson);
   connect(page_, &LessonPage::editRequested, this, [this] {
     const QString path = text::qs(player_->lesson()->name);
@@ -243,6 +246,13 @@ bool LessonsPanel::openFile(const QString& path, QString* error) {
   return true;
 }
 
+std::optional<api::LessonFile> LessonsPanel::shownLesson() const {
+  if (!editor_->isOpen()) return active() ? std::optional(*player_->lesson()) : std::nullopt;
+  api::LessonFile saved;
+  QString error;
+  return LessonLibrary::read(editor_->path(), &saved, &error) ? std::optional(std::move(saved)) : std::nullopt;
+}
+
 void LessonsPanel::makeLesson() {
   if (player_->real()) return emit complained(tr("A lesson can only be made from a simulated run."));
   const QString run = kept_.filePath(QStringLiteral("run.hw"));
@@ -380,31 +390,6 @@ void LessonsPanel::back() {
 
 // --- what a step is about -------------------------------------------------------------------------------------------------
 
-Selection LessonsPanel::find(const api::LessonTarget& target, const api::Snapshot& s) const {
-  using Kind = api::LessonTarget::Kind;
-  switch (target.kind) {
-    case Kind::broker:
-      for (const auto& broker : s.brokers)
-        if (std::to_string(broker->id.v) == target.name) return Selection::ofBroker(broker->id);
-      break;
-    case Kind::partition:
-      for (const auto& topic : s.topics)
-        for (const auto& partition : topic->partitions)
-          if (partition->name == target.name)
-            return target.broker < 0 ? Selection::ofPartition(partition->id) : Selection::ofReplica(partition->id, BrokerId{target.broker});
-      break;
-    case Kind::producer:
-      for (const auto& producer : s.producers)
-        if (producer.name == target.name) return Selection::ofProducer(producer.index);
-      break;
-    case Kind::consumer:
-      for (const auto& consumer : s.consumers)
-        if (consumer.name == target.name) return Selection::ofConsumer(consumer.index);
-      break;
-  }
-  return {};
-}
-
 /// The first that a step names is selected, and all look so. Those that its commands only make are found as they come.
 void LessonsPanel::pick() {
   if (!active() || editor_->isOpen()) return;
@@ -415,14 +400,7 @@ void LessonsPanel::pick() {
   }
   if (to_show_ < 0 || to_show_ != player_->step()) return;
   const auto& show = player_->current().show;
-  std::vector<Selection> found;
-  TopicPartition records;
-  for (const auto& target : show) {
-    const Selection thing = find(target, *bridge_.current());
-    if (thing.kind == Selection::Kind::none) continue;
-    found.push_back(thing);
-    if (target.records) records = thing.partition;
-  }
+  const auto [found, records] = targetsOf(player_->current(), *bridge_.current());
   if (found.size() == show.size()) to_show_ = -1;
   if (!show.empty() && found.size() <= shown_) return;
   shown_ = found.size();

@@ -39,6 +39,8 @@ class LessonsPanel : public QWidget {
   bool active() const { return player_->lesson() != nullptr; }
   /// What was there before a lesson is not back yet.
   bool away() const { return away_; }
+  /// The lesson that is played, or the edited one as it is saved.
+  std::optional<api::LessonFile> shownLesson() const;
   LessonPlayer& player() { return *player_; }
   LessonEditor& editor() { return *editor_; }
   LessonPage& page() { return *page_; }
@@ -78,6 +80,7 @@ class LessonsPanel : public QWidget {
   /// away() has become false, whether or not the run could be restored.
   void returned();
   void openFileRequested();
+  void exportRequested();
 
  protected:
   void showEvent(QShowEvent* event) override;
@@ -97,7 +100,6 @@ class LessonsPanel : public QWidget {
   void chosen(QListWidgetItem* item);
   void pick();
   void showRecords(TopicPartition partition);
-  Selection find(const api::LessonTarget& target, const api::Snapshot& snapshot) const;
   void retranslate();
 
   HostBridge& bridge_;

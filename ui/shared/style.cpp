@@ -228,8 +228,8 @@ QComboBox QAbstractItemView { background: @raised; border: 1px solid @panel_bord
   selection-color: @text; outline: none; }
 QCheckBox, QRadioButton { color: @text; spacing: #6#; background: transparent; }
 QCheckBox:disabled { color: @text_dim; }
-QCheckBox::indicator { width: #14#; height: #14#; border: 1px solid @text_dim; border-radius: #3#; background: @window; }
-QCheckBox::indicator:checked { background: @accent; border-color: @accent; image: url(@img_tick); }
+QCheckBox::indicator, QGroupBox::indicator { width: #14#; height: #14#; border: 1px solid @text_dim; border-radius: #3#; background: @window; }
+QCheckBox::indicator:checked, QGroupBox::indicator:checked { background: @accent; border-color: @accent; image: url(@img_tick); }
 QCheckBox::indicator:disabled { border-color: @panel_border; }
 QCheckBox:focus { color: @focus; }
 QSlider { background: transparent; min-height: #18#; }

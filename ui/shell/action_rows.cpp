@@ -13,19 +13,20 @@
 #include "ui/bridge/key_moments.h"
 #include "ui/canvas/layout/broker_menu.h"
 #include "ui/canvas/widget/cluster_canvas.h"
-#include "ui/demos/demo_player.h"
+#include "ui/caption/caption_strip.h"
+#include "ui/demos/demos.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/dialogs/keys_dialog.h"
 #include "ui/dialogs/send_record_dialog.h"
 #include "ui/docks/console_panel.h"
 #include "ui/docks/dock.h"
 #include "ui/docks/inspector/inspector_panel.h"
+#include "ui/export/export_dialog.h"
 #include "ui/language/language.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
 #include "ui/shell/actions.h"
-#include "ui/shell/demonstration.h"
 #include "ui/shell/files.h"
 #include "ui/shell/focus.h"
 #include "ui/shell/frames.h"
@@ -316,13 +317,28 @@ void Actions::addDemos() {
 }
 
 void Actions::addAccidents() {
-  const auto accident = [this](const char* id, Demonstration::Accident which) {
-    add({.id = id, .menu = InMenu::accident, .text = Demonstration::title(which),
-         .does = [this, which] { parts_.demonstration.run(which, parts_.focus.targetPartition()); }, .why_not = [this] { return whyNot(Command{cmd::KillLeader{}}); }});
+  for (const FailureScenario& scenario : failureScenarios())
+    add({.id = scenario.id, .menu = InMenu::accident, .text = scenario.title, .does = [this, scenario] { parts_.demos.start(scenario, parts_.focus.targetPartition()); },
+         .why_not = [this] { return parts_.panels.lessons().away() ? tr("Leave the lesson first.") : whyNot(Command{cmd::KillLeader{}}); }});
+}
+
+void Actions::addExports() {
+  using Format = ExportOptions::Format;
+  const auto ask = [this](std::optional<Format> format) {
+    return [this, format] {
+      const std::optional<api::LessonFile> demo = parts_.demos.lesson();
+      parts_.files.askExport({.canvas = &parts_.canvas, .shows_map = parts_.views.shown() == Views::View::map, .caption = parts_.strip.text(),
+                              .lesson = demo ? demo : parts_.panels.lessons().shownLesson(), .from = parts_.time.track()->first(), .to = parts_.time.track()->last()},
+                             format);
+    };
   };
-  accident("accident.slow_followers", Demonstration::Accident::slow_followers);
-  accident("accident.leader_dies", Demonstration::Accident::leader_dies);
-  accident("accident.below_min_isr", Demonstration::Accident::below_min_isr);
+  add({.id = "file.export", .menu = InMenu::file, .text = tr("&Export…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_E), .does = ask(std::nullopt),
+       .help = tr("Export a picture, a GIF, a page that plays the run, or a report")});
+  // The shortcuts that users gave to the entries of earlier releases keep working.
+  add({.id = "file.save_picture", .does = ask(Format::png)});
+  add({.id = "file.export_canvas", .does = ask(Format::png)});
+  add({.id = "file.export_animation", .does = ask(Format::gif)});
+  add({.id = "file.export_report", .does = ask(Format::report)});
 }
 
 void Actions::addBroker() {
@@ -370,14 +386,8 @@ void Actions::addFiles() {
        .line_before = true, .help = tr("Save the session: this run, with all its branches")});
   add({.id = "file.save_session_as", .menu = menu, .text = tr("Sa&ve session as…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
        .does = [this, replay] { replay() ? parts_.files.incidents().save() : parts_.work.saveAs(); }, .needs = anyOf<&api::HostParts::sessions, &api::HostParts::incident_files>});
-  add({.id = "file.save_scenario", .menu = InMenu::exports, .text = tr("Save as s&cenario…"), .does = [this] { parts_.files.saveAsScenario(); }});
-  add({.id = "file.save_picture", .menu = InMenu::exports, .text = tr("Save screens&hot…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_E),
-       .does = [this] { parts_.files.savePicture(); }});
-  add({.id = "file.export_canvas", .menu = InMenu::exports, .text = tr("E&xport canvas as PNG or SVG…"), .does = [this] { parts_.files.savePictureOf(parts_.views.widget()); }});
-  add({.id = "file.export_animation", .menu = InMenu::exports, .text = tr("Export &animation…"),
-       .does = [this] { parts_.files.exportAnimation(parts_.time, parts_.canvas); }, .needs = anyOf<&api::HostParts::branches>});
-  add({.id = "file.export_report", .menu = InMenu::exports, .text = tr("Export &report…"),
-       .does = [this, replay] { replay() ? parts_.files.incidents().exportReport() : parts_.files.exportReport(); }, .needs = anyOf<&api::HostParts::sessions, &api::HostParts::incident_files>});
+  add({.id = "file.save_scenario", .menu = menu, .text = tr("Save as s&cenario…"), .does = [this] { parts_.files.saveAsScenario(); }});
+  addExports();
   add({.id = "file.copy_link", .menu = InMenu::share, .text = tr("Copy the run as a lin&k"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C),
        .does = [this] { parts_.files.sharing().copyLink(); }});
   add({.id = "file.copy_scenario", .menu = InMenu::share, .text = tr("Cop&y the run as a scenario"), .does = [this] { parts_.files.sharing().copyScenario(); }});

@@ -16,7 +16,7 @@
 #include "ui/canvas/layout/legend.h"
 #include "ui/canvas/paint/paint.h"
 #include "ui/canvas/widget/cluster_canvas.h"
-#include "ui/demos/demo_player.h"
+#include "ui/demos/demos.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/dialogs/keys_dialog.h"
 #include "ui/dialogs/preferences_dialog.h"
@@ -111,7 +111,6 @@ QString Actions::titleOf(InMenu menu) const {
     case InMenu::file: return tr("&File");
     case InMenu::recent: return tr("&Recent runs");
     case InMenu::real: return tr("Real c&luster");
-    case InMenu::exports: return tr("&Export");
     case InMenu::share: return tr("S&hare");
     case InMenu::cluster: return tr("&Cluster");
     case InMenu::demos: return tr("De&mos");
@@ -183,7 +182,7 @@ void Actions::update() {
   const Selection& selected = parts_.selected.thing();
   const auto broker = selected.kind == Selection::Kind::broker ? findBroker(s, selected.broker) : nullptr;
   menuOf(InMenu::broker)->setTitle(broker ? tr("&Broker %1").arg(broker->id.v) : titleOf(InMenu::broker));
-  parts_.top.showDemo(parts_.demos.state() == DemoPlayer::State::off ? std::nullopt : std::optional(parts_.demos.demo()));
+  parts_.top.showDemo(parts_.demos.demo());
 }
 
 // --- doing them -----------------------------------------------------------------------------------------------------------

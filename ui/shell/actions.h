@@ -23,9 +23,9 @@ class QSettings;
 
 namespace hw::ui {
 
+class CaptionStrip;
 class ClusterCanvas;
-class DemoPlayer;
-class Demonstration;
+class Demos;
 class Files;
 class Focus;
 class Frames;
@@ -47,7 +47,7 @@ struct WordLine;
 
 /// Those from `language` on are the groups of the Preferences dialog, and have no menu.
 enum class InMenu {
-  none, file, recent, real, exports, share, cluster, demos, accident, broker, time, rerun, view, zoom, show, panels, tables, help,
+  none, file, recent, real, share, cluster, demos, accident, broker, time, rerun, view, zoom, show, panels, tables, help,
   language, theme, motion, frames, display
 };
 
@@ -86,11 +86,11 @@ class Actions : public QObject {
     Work& work;
     Presenter& presenter;
     Frames& frames;
-    Demonstration& demonstration;
-    DemoPlayer& demos;
+    Demos& demos;
     PanelBar& panel_bar;
     Stage& stage;
     Views& views;
+    CaptionStrip& strip;
     QSettings* settings;  // where a person's own keys are kept; null: nowhere
   };
   Actions(QMenuBar* menu, const Parts& parts);
@@ -126,6 +126,7 @@ class Actions : public QObject {
   void addHelp();
   void addCluster();
   void addDemos();
+  void addExports();
   void addAccidents();
   void addBroker();
   void addFiles();

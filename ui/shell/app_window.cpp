@@ -17,7 +17,7 @@
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
-#include "ui/demos/demo_player.h"
+#include "ui/demos/demos.h"
 #include "ui/docks/inspector/inspector_panel.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/session_keeper.h"
@@ -103,6 +103,7 @@ int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& opti
   applyStyle(app, {});
   MainWindow window(host, options.keep_settings ? &settings : nullptr);
   window.demos().setSandboxFactory(options.make_sandbox);
+  window.files().setExportHostFactory(options.make_export_host);
   if (large) window.presenter().setLargeText(true);
   if (options.full_screen)
     window.showFullScreen();

@@ -21,7 +21,7 @@ struct WindowOptions {
   std::string scenario;       // a .hw file to run once the window is open; empty: none
   std::string version;
   /// Makes a paused host without a cluster. Each demo runs on one.
-  std::function<std::unique_ptr<api::Host>()> make_sandbox;
+  std::function<std::unique_ptr<api::Host>()> make_sandbox, make_export_host;
 };
 
 /// Opens the window and runs until it is closed; the exit code. `host` must already run and must outlive the call.

@@ -3,7 +3,7 @@
 #include <QPushButton>
 
 #include "ui/bridge/host_bridge.h"
-#include "ui/demos/demo_player.h"
+#include "ui/demos/demos.h"
 #include "ui/language/language.h"
 
 namespace hw::ui {
@@ -14,18 +14,20 @@ constexpr Duration kNarrationInterval = millis(200);
 
 }  // namespace
 
-Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& events, DemoPlayer& demos, QObject* parent)
+Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& events, Demos& demos, QObject* parent)
     : QObject(parent), strip_(strip), bridge_(bridge), events_(events), demos_(demos) {
   using Button = CaptionStrip::Button;
   const auto on_click = [this](Button button, auto action) { connect(strip_.button(button), &QPushButton::clicked, this, action); };
   on_click(Button::proceed, [this] {
-    if (!demos_.proceed()) bridge_.setPaused(false);
+    if (demos_.proceed()) return;
+    demos_.stop();
+    bridge_.setPaused(false);
   });
   on_click(Button::why, [this] { emit whyRequested(narration_.subject); });
   on_click(Button::replay, [this] { demos_.replay(); });
   on_click(Button::other_setting, [this] { demos_.tryOtherSetting(); });
   on_click(Button::back, [this] { bridge_.leaveSandbox(); });
-  connect(&demos_, &DemoPlayer::changed, this, &Captions::refresh);
+  connect(&demos_, &Demos::changed, this, &Captions::refresh);
   // The events of a snapshot arrive after it.
   connect(&bridge_, &HostBridge::events, this, &Captions::narrateAgain);
   connect(&bridge_, &HostBridge::sandboxLeft, this, &Captions::narrateAgain);
@@ -60,19 +62,25 @@ void Captions::updateNarration(const api::Snapshot& snapshot) {
 
 void Captions::refresh() {
   using Button = CaptionStrip::Button;
-  using State = DemoPlayer::State;
+  using State = Demos::State;
   const std::shared_ptr<const api::Snapshot> snapshot = bridge_.current();
   updateNarration(*snapshot);
 
   std::set<Button> buttons;
   if (presenting_) buttons.insert(Button::exit_presentation);
-  if (demos_.state() != State::off) buttons.insert(Button::back);
-  if (demos_.state() == State::paused) buttons.insert(Button::proceed);
-  if (demos_.state() == State::finished || demos_.state() == State::taken_over) {
+  const std::optional<Demo> demo = demos_.demo();
+  const State state = demos_.state();
+  if (demo) buttons.insert(Button::back);
+  if (state == State::paused || (state == State::finished && !demo)) buttons.insert(Button::proceed);
+  if (demo && (state == State::finished || state == State::taken_over)) {
     buttons.insert({Button::replay, Button::other_setting});
-    strip_.nameOtherSetting(demoVariantLabel(demos_.demo(), !demos_.variant()));
+    strip_.nameOtherSetting(demoVariantLabel(*demo, !demos_.variant()));
   }
-  if (const std::optional<CaptionText> demo = demos_.caption()) return strip_.present(*demo, false, buttons);
+  const api::Caption* moment = snapshot->caption.get();
+  if (std::optional<CaptionText> scripted = demos_.caption(); scripted && (moment == nullptr || !moment->waits)) {
+    scripted->mood = std::max(scripted->mood, narration_.mood);
+    return strip_.present(*scripted, false, buttons);
+  }
 
   if (const std::optional<api::OpeningCaption>& opening = snapshot->opening) {
     buttons.insert(Button::proceed);
@@ -80,7 +88,6 @@ void Captions::refresh() {
     return strip_.present({{headline}, {QString::fromStdString(opening->explanation)}, CaptionText::Mood::alarm}, false, buttons);
   }
 
-  const api::Caption* moment = snapshot->caption.get();
   if (moment && moment->waits) buttons.insert(Button::proceed);
   // After a single step the core describes that step, unless leaders moved: the narration says more about those.
   if (moment && (moment->waits || moment->step > 0 || (snapshot->paused && changes_->leaders.empty())))

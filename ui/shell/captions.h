@@ -10,14 +10,14 @@
 
 namespace hw::ui {
 
-class DemoPlayer;
+class Demos;
 class HostBridge;
 
 class Captions : public QObject {
   Q_OBJECT
 
  public:
-  Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& events, DemoPlayer& demos, QObject* parent);
+  Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& events, Demos& demos, QObject* parent);
 
   /// Brings the strip up to date with the current snapshot.
   void refresh();
@@ -34,7 +34,7 @@ class Captions : public QObject {
   CaptionStrip& strip_;
   HostBridge& bridge_;
   const EventModel& events_;
-  DemoPlayer& demos_;
+  Demos& demos_;
   bool presenting_ = false;
   CaptionText narration_;
   std::shared_ptr<const explain::RecentChanges> changes_ = std::make_shared<explain::RecentChanges>();

@@ -20,8 +20,7 @@
 #include "ui/dialogs/saved_run_dialog.h"
 #include "ui/docks/console_panel.h"
 #include "ui/export/compare_page.h"
-#include "ui/export/dialogs.h"
-#include "ui/export/shot.h"
+#include "ui/export/export_dialog.h"
 #include "ui/language/core_text.h"
 #include "ui/lessons/lesson_library.h"
 #include "ui/lessons/lessons_panel.h"
@@ -34,7 +33,6 @@
 #include "ui/shell/session_progress.h"
 #include "ui/shell/sharing.h"
 #include "ui/shell/work.h"
-#include "ui/timebar/time_bar.h"
 
 namespace hw::ui {
 
@@ -232,27 +230,13 @@ void Files::saveAsScenario() {
   });
 }
 
-void Files::savePicture() { savePictureOf(window_); }
-
-void Files::savePictureOf(QWidget& widget) {
-  const QString path = askSavePath(&window_, &widget == &window_ ? tr("Save screenshot") : tr("Export canvas"), QStringLiteral("highwater.png"),
-                                                    tr("PNG image (*.png);;SVG image (*.svg)"));
-  if (path.isEmpty()) return;
-  QString error;
-  if (saveShot(widget, path, widget.size(), &error))
-    emit messageRequested(tr("Saved %1").arg(path));
-  else
-    showFileError(window_, error);
+void Files::askExport(ExportSource source, std::optional<ExportOptions::Format> format) {
+  auto* dialog = new ExportDialog(bridge_, std::move(source), make_export_host_, &window_);
+  if (format) dialog->setFormat(*format);
+  dialog->setAttribute(Qt::WA_DeleteOnClose);
+  connect(dialog, &ExportDialog::saved, this, &Files::messageRequested);
+  dialog->open();
 }
-
-void Files::exportAnimation(const TimeBar& time, const ClusterCanvas& canvas) {
-  const api::TimeView& t = bridge_.current()->time;
-  const Time from = std::clamp(time.track()->first(), t.begin, std::max(t.begin, t.end));
-  const Time to = std::clamp(time.track()->last(), from, std::max(from, t.end));
-  openExport(new AnimationDialog(bridge_, panels_.eventModel(), canvas, from, to, &window_));
-}
-
-void Files::exportReport() { openExport(new ReportDialog(bridge_, panels_.eventModel(), &window_)); }
 
 void Files::saveComparison() {
   const auto table = bridge_.current()->compared;
@@ -262,12 +246,6 @@ void Files::saveComparison() {
   if (path.isEmpty()) return;
   if (writeComparePage(*table, path, &error)) emit messageRequested(tr("Saved %1").arg(path));
   else showFileError(window_, error);
-}
-
-void Files::openExport(ExportDialog* dialog) {
-  dialog->setAttribute(Qt::WA_DeleteOnClose);
-  connect(dialog, &ExportDialog::saved, this, &Files::messageRequested);
-  dialog->open();
 }
 
 }  // namespace hw::ui

@@ -8,6 +8,8 @@
 #include <functional>
 
 #include "core/api/host.h"
+#include "ui/bridge/host_bridge.h"
+#include "ui/export/run_export.h"
 #include "ui/shared/selection.h"
 
 class QMainWindow;
@@ -15,15 +17,12 @@ class QSettings;
 
 namespace hw::ui {
 
-class ClusterCanvas;
-class ExportDialog;
-class HostBridge;
+struct ExportSource;
 class IncidentFiles;
 class Panels;
 class ScenarioRunner;
 class SessionKeeper;
 class Sharing;
-class TimeBar;
 class Work;
 
 class Files : public QObject {
@@ -63,12 +62,9 @@ class Files : public QObject {
   /// Starts the program once more, and reports a failure.
   void openWindow(const QStringList& arguments);
   void saveAsScenario();
-  void savePicture();
-  /// Asks for a path, and saves one part of the window as PNG or SVG.
-  void savePictureOf(QWidget& widget);
-  /// Of what the time bar shows, looking as the canvas does.
-  void exportAnimation(const TimeBar& time, const ClusterCanvas& canvas);
-  void exportReport();
+  /// Without a format, the dialog chooses one for the source.
+  void askExport(ExportSource source, std::optional<ExportOptions::Format> format);
+  void setExportHostFactory(HostFactory factory) { make_export_host_ = std::move(factory); }
   /// The newest comparison, as a page.
   void saveComparison();
 
@@ -84,7 +80,6 @@ class Files : public QObject {
   enum class Loading : std::uint8_t { own_file, copy, rerun };
   /// `folder` holds a temporary file until it has been read.
   void loadSession(const QString& path, Loading how, std::shared_ptr<QTemporaryDir> folder = nullptr);
-  void openExport(ExportDialog* dialog);
 
   HostBridge& bridge_;
   Panels& panels_;
@@ -94,6 +89,7 @@ class Files : public QObject {
   Sharing* sharing_;
   IncidentFiles* incidents_;
   Starter starter_;
+  HostFactory make_export_host_;
 };
 
 }  // namespace hw::ui

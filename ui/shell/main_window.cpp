@@ -19,7 +19,7 @@
 #include <utility>
 
 #include "core/api/source.h"
-#include "ui/demos/demo_player.h"
+#include "ui/demos/demos.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/compare_panel.h"
 #include "ui/docks/console_panel.h"
@@ -38,11 +38,9 @@
 #include "ui/shell/actions.h"
 #include "ui/shell/captions.h"
 #include "ui/shell/client_faults.h"
-#include "ui/shell/demonstration.h"
 #include "ui/shell/frames.h"
 #include "ui/shell/incident_dock.h"
 #include "ui/shell/offsets_preview.h"
-#include "ui/shell/outcome_table.h"
 #include "ui/shell/panel_bar.h"
 #include "ui/shell/source_bar.h"
 #include "ui/shell/stage.h"
@@ -102,13 +100,11 @@ void MainWindow::build() {
   auto* column = new QVBoxLayout(centre);
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(0);
-  outcome_ = new OutcomeTable(centre);
   auto* stack = new QStackedWidget(centre);
   map_ = new ClusterMap(stack);
   stack->addWidget(beside_);
   stack->addWidget(map_);
   column->addWidget(stack, 1);
-  column->addWidget(outcome_);
   plots_ = new Plots(*time_->track(), settings_, centre);
   column->addWidget(plots_);
   column->addWidget(time_);
@@ -141,15 +137,14 @@ void MainWindow::build() {
   frames_ = new Frames(*this, bridge_, settings_);
   auto* panel_bar = new PanelBar(*panels_, this);
   statusBar()->addPermanentWidget(panel_bar);
-  demos_ = new DemoPlayer(bridge_, this);
+  demos_ = new Demos(bridge_, this);
   captions_ = new Captions(*strip_, bridge_, panels_->eventModel(), *demos_, this);
   canvas_->setShowDetails(settings_ && settings_->value(QStringLiteral("window/details")).toBool());
   source_ = new SourceBar(centre);
   column->insertWidget(0, source_);
   incident_ = new IncidentDock(*this, bridge_, *files_, *panels_, *source_, *selected_);
   stage_ = new Stage(*this, bridge_, *canvas_, *presenter_, *top_, panels_->lessons());
-  demonstration_ = new Demonstration(bridge_, *canvas_, *outcome_, this);
-  actions_ = new Actions(menu(), {*this, bridge_, *canvas_, *top_, *time_, *plots_, *panels_, *focus_, *selected_, *files_, *work_, *presenter_, *frames_, *demonstration_, *demos_, *panel_bar, *stage_, *views_, settings_});
+  actions_ = new Actions(menu(), {*this, bridge_, *canvas_, *top_, *time_, *plots_, *panels_, *focus_, *selected_, *files_, *work_, *presenter_, *frames_, *demos_, *panel_bar, *stage_, *views_, *strip_, settings_});
   presenter_->setKeys([this](const QKeyEvent& key) { return actions_->press(key); });
 }
 
@@ -221,15 +216,11 @@ void MainWindow::connectAll() {
   connect(files_, &Files::selectionRequested, selected_, &Selected::choose);
   connect(work_, &Work::messageRequested, this, &MainWindow::showMessage);
   connect(actions_, &Actions::messageRequested, this, &MainWindow::showMessage);
-  connect(demonstration_, &Demonstration::messageRequested, this, &MainWindow::showMessage);
-  connect(demonstration_, &Demonstration::ran, panels_, &Panels::echo);
-  const auto makeRoom = [this] { panels_->setLookedAt(outcome_->isVisibleTo(this) || beside_->bothShown() || plots_->isOn() || demos_->caption()); };
+  const auto makeRoom = [this] { panels_->setLookedAt(beside_->bothShown() || plots_->isOn() || demos_->caption()); };
   // A panel that is opened during a demo stays.
-  connect(demos_, &DemoPlayer::changed, panels_, [this, makeRoom, was_playing = false]() mutable {
+  connect(demos_, &Demos::changed, panels_, [this, makeRoom, was_playing = false]() mutable {
     if (const bool plays = demos_->caption().has_value(); std::exchange(was_playing, plays) != plays) makeRoom();
   });
-  connect(outcome_, &OutcomeTable::opened, panels_, makeRoom);
-  connect(outcome_, &OutcomeTable::closed, panels_, makeRoom);
   connect(beside_, &SideBySide::sidesChanged, panels_, makeRoom);
   connect(plots_, &Plots::turned, panels_, makeRoom);
 }
@@ -261,6 +252,7 @@ void MainWindow::connectPanels() {
   connect(lessons, &LessonsPanel::markRequested, canvas_, &ClusterCanvas::mark);
   connect(lessons, &LessonsPanel::recordsRequested, canvas_, &ClusterCanvas::showRecords);
   connect(lessons, &LessonsPanel::lanesRequested, time_->track(), &TimeTrack::setLanesLarge);
+  connect(lessons, &LessonsPanel::exportRequested, this, [this] { actions_->run("file.export"); });
   connect(lessons, &LessonsPanel::complained, this, &MainWindow::showMessage);
 }
 
@@ -279,9 +271,11 @@ void MainWindow::connectCaptions() {
   };
   connect(stage_, &Stage::entered, this, [present] { present(true); });
   connect(stage_, &Stage::left, this, [present] { present(false); });
-  connect(demos_, &DemoPlayer::ready, views_, &Views::showRecords);
-  connect(demos_, &DemoPlayer::failed, this, &MainWindow::showMessage);
-  connect(demos_, &DemoPlayer::changed, actions_, &Actions::update);
+  connect(demos_, &Demos::recordsRequested, views_, &Views::showRecords);
+  connect(demos_, &Demos::ran, panels_, &Panels::echo);
+  connect(&panels_->lessons(), &LessonsPanel::aboutToOpen, demos_, [this] { demos_->stop(); });
+  connect(demos_, &Demos::failed, this, &MainWindow::showMessage);
+  connect(demos_, &Demos::changed, actions_, &Actions::update);
   connect(&bridge_, &HostBridge::sandboxEntered, presenter_, &Presenter::dropHint);
   connect(&bridge_, &HostBridge::sandboxEntered, last_command_, &QLabel::clear);
 }
@@ -347,7 +341,6 @@ void MainWindow::showAll() {
   source_->apply(*s);
   incident_->apply(*s);
   top_->apply(*s);
-  outcome_->apply(*s);
   // The forecast would give away the result of a demo, or the answer of a later step.
   time_->track()->setShowsForecast(!demos_->caption() && !panels_->lessons().active());
   time_->apply(s);
@@ -398,7 +391,6 @@ void MainWindow::restyle() {
   top_->restyle();
   strip_->restyle();
   time_->restyle();
-  outcome_->restyle();
   panels_->lessons().restyle();
   for (auto* table : findChildren<QTableView*>())
     if (qobject_cast<TableProxy*>(table->model())) restyleTable(table);

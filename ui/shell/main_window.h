@@ -22,11 +22,9 @@ class Actions;
 class Captions;
 class CaptionStrip;
 class ClusterMap;
-class DemoPlayer;
-class Demonstration;
+class Demos;
 class Frames;
 class IncidentDock;
-class OutcomeTable;
 class Plots;
 class Selected;
 class SideBySide;
@@ -52,15 +50,13 @@ class MainWindow : public QMainWindow {
   SideBySide& sideBySide() { return *beside_; }
   QMenuBar* menu();
   CaptionStrip& captionStrip() { return *strip_; }
-  DemoPlayer& demos() { return *demos_; }
+  Demos& demos() { return *demos_; }
   Panels& panels() { return *panels_; }
   Focus& focus() { return *focus_; }
   Files& files() { return *files_; }
   Work& work() { return *work_; }
   Presenter& presenter() { return *presenter_; }
   Frames& frames() { return *frames_; }
-  Demonstration& demonstration() { return *demonstration_; }
-  OutcomeTable& outcome() { return *outcome_; }
   Stage& stage() { return *stage_; }
   SourceBar& source() { return *source_; }
   ClusterMap& map() { return *map_; }
@@ -122,9 +118,7 @@ class MainWindow : public QMainWindow {
   Files* files_;
   Presenter* presenter_;
   Frames* frames_;
-  OutcomeTable* outcome_;
-  Demonstration* demonstration_;
-  DemoPlayer* demos_;
+  Demos* demos_;
   CaptionStrip* strip_;
   Captions* captions_;
   api::RecordsWanted canvas_records_;

@@ -10,7 +10,7 @@
 #include <optional>
 
 #include "core/api/snapshot.h"
-#include "ui/demos/demo_scripts.h"
+#include "ui/demos/demo_list.h"
 
 class QBoxLayout;
 class QMenuBar;

@@ -20,7 +20,7 @@ namespace {
 constexpr std::string_view kBlanks = " \t";
 constexpr std::string_view kShowable = "expected: broker 0, test_repli-0, test_repli-0 1 for its replica on broker 1, producer P, consumer C, records test_repli-0";
 const std::vector<std::string> kDirectives{"@lesson", "@chapter", "@take", "@step", "@show", "@speed", "@ask", "@choice", "@turn", "@reveal",
-                                           "@pause", "@goal"};
+                                           "@pause", "@goal", "@auto"};
 
 std::string_view trimmed(std::string_view text) {
   const std::size_t first = text.find_first_not_of(kBlanks);
@@ -162,6 +162,10 @@ std::size_t LessonReader::directive(std::size_t line) {
     if (std::exchange(chapter ? has_chapter_ : has_take_, true) || part_ != Part::head)
       say_(line, fmt::format("{} must appear only once, between @lesson and the first @step", word));
     (chapter ? scenario_.lesson->chapter : scenario_.lesson->take) = read_text(line, word, end);
+  } else if (word == "@auto") {
+    no_words(line, word, end);
+    if (part_ != Part::head) say_(line, "@auto must come between @lesson and the first @step");
+    scenario_.lesson->automatic = true;
   } else if (part_ == Part::head) {
     say_(line, fmt::format("'{}' must come after the first @step", word));
   } else if (word == "@show") {
@@ -368,7 +372,7 @@ void LessonReader::finish() {
   if (scenario_.steps.empty())
     return say_(first_, "this lesson has no commands. It must begin by creating a cluster (cluster brokers=3)");
   const ScenarioStep& first = scenario_.steps.front();
-  if (!first.commands.empty() && !holds_alternative<cmd::CreateCluster>(first.commands.front()))
+  if (!scenario_.continues_a_cluster && !first.commands.empty() && !holds_alternative<cmd::CreateCluster>(first.commands.front()))
     say_(first.line - 1, "a lesson must begin by creating a cluster (cluster brokers=3)");
 }
 

@@ -7,6 +7,7 @@
 #include "core/base/decode.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
+#include "core/scenario/run/lesson_variables.h"
 #include "core/scenario/run/play.h"
 
 namespace hw::api {
@@ -21,8 +22,9 @@ bool holds_lesson(std::string_view text) {
   return false;
 }
 
-Result<LessonFile> read_script(std::string name, std::string_view text) {
-  Result<scenario::Scenario> scenario = scenario::parse_scenario(std::move(name), text);
+namespace {
+
+Result<LessonFile> lesson_file_of(Result<scenario::Scenario> scenario) {
   if (!scenario.ok()) return scenario.error();
   scenario::Scenario& read = scenario.value();
   LessonFile out;
@@ -31,6 +33,16 @@ Result<LessonFile> read_script(std::string name, std::string_view text) {
   for (scenario::ScenarioStep& step : read.steps)
     out.commands.push_back(LessonCommand{step.line, std::move(step.text), std::move(step.commands), std::move(step.expected)});
   return out;
+}
+
+}  // namespace
+
+Result<LessonFile> read_script(std::string name, std::string_view text) { return lesson_file_of(scenario::parse_scenario(std::move(name), text)); }
+
+Result<LessonFile> read_lesson_for(const Snapshot& snapshot, TopicPartition partition, std::string name, std::string_view text) {
+  const Result<std::string> filled = scenario::with_lesson_variables(text, snapshot, partition);
+  if (!filled.ok()) return filled.error();
+  return lesson_file_of(scenario::parse_scenario(std::move(name), filled.value(), true));
 }
 
 Result<LessonFile> read_lesson(std::string name, std::string_view text) {

@@ -38,6 +38,7 @@ class LessonWriter {
     directive(0, "@lesson", lesson.title);
     if (!lesson.chapter.of("").empty()) directive(0, "@chapter", lesson.chapter);
     if (!lesson.take.of("").empty()) directive(0, "@take", lesson.take);
+    if (lesson.automatic) directive(0, "@auto", {});
     for (const LessonStep& each : lesson.steps) step(each);
     comments_before(SIZE_MAX);
     return std::move(out_);

@@ -47,6 +47,7 @@ struct ScenarioStep {
 };
 
 struct Scenario {
+  bool continues_a_cluster = false;  // A lesson then need not begin with `cluster`.
   std::string name;                      // as given, for messages
   std::vector<std::string> lines;        // without line ends
   std::vector<ScenarioStep> steps;
@@ -58,7 +59,7 @@ Result<std::string> read_text_file(const std::string& path);
 /// Writes a whole file beside `path` and renames it: the old one stays whole until the new one is. Errors: one sentence as above.
 Status write_text_file(const std::string& path, const std::string& text);
 /// Reads all commands of a text. Errors: one sentence `name:line: ...` for each fault, under each other.
-Result<Scenario> parse_scenario(std::string name, std::string_view text);
+Result<Scenario> parse_scenario(std::string name, std::string_view text, bool continues_a_cluster = false);
 /// The text of a file, or of a link (core/api/link.h).
 Result<std::string> read_file_or_link(const std::string& path);
 /// Reads a file or a link, and all its commands.

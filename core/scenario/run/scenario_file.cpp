@@ -145,8 +145,9 @@ Result<std::string> read_text_file(const std::string& path) {
 
 Status write_text_file(const std::string& path, const std::string& text) { return os::replace_file(path, text); }
 
-Result<Scenario> parse_scenario(std::string name, std::string_view text) {
+Result<Scenario> parse_scenario(std::string name, std::string_view text, bool continues_a_cluster) {
   Scenario scenario;
+  scenario.continues_a_cluster = continues_a_cluster;
   scenario.name = std::move(name);
   const Result<TextLines> file = read_text_lines(scenario.name, text, kMaxScenarioLines);
   if (!file.ok()) return file.error();

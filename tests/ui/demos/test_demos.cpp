@@ -1,4 +1,5 @@
 // The five demos, on a core whose clock the test turns. HIGHWATER_PICTURES=FOLDER keeps a screenshot of each pause and each result.
+#include "core/explain/outlook.h"
 #include "tests/ui/hand_window.h"
 
 #include <QPushButton>
@@ -11,7 +12,7 @@
 #include "tests/ui/window_program.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/caption/caption_strip.h"
-#include "ui/demos/demo_player.h"
+#include "ui/demos/demos.h"
 #include "ui/language/language.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/models/event_model.h"
@@ -26,7 +27,7 @@ namespace test_demos {
 using namespace hw;
 using namespace hw::ui;
 using Button = CaptionStrip::Button;
-using DemoState = DemoPlayer::State;
+using DemoState = Demos::State;
 
 namespace {
 
@@ -77,7 +78,7 @@ class TestDemos : public QObject, private HandWindow {
   /// The bridge owns it.
   tests::CoreByHand* sandbox_ = nullptr;
 
-  DemoPlayer& demos() { return window_->demos(); }
+  Demos& demos() { return window_->demos(); }
   CaptionStrip& strip() { return window_->captionStrip(); }
   QString headline() { return strip().text().headline.value(0); }
 
@@ -198,6 +199,10 @@ class TestDemos : public QObject, private HandWindow {
       QVERIFY(strip().text().explanation.value(0).startsWith("Demo cluster:"));
       QVERIFY(playsUntil(DemoState::paused, 20));
       QVERIFY(shown().paused);
+      // The partition of the last demo is offline already, and the pause offers the choice.
+      const auto coming = explain::expected_events(shown());
+      const auto decisive = std::ranges::find(coming, true, &api::Coming::decisive);
+      QVERIFY(demo == Demo::unclean_election || (decisive != coming.end() && (*decisive)->at - shown().now <= millis(1)));
       if (!variant) lookAt(QString(demoId(demo)) + "-pause");
       click(strip().button(Button::proceed));
       QVERIFY(playsUntil(DemoState::finished, 20));
@@ -232,9 +237,10 @@ class TestDemos : public QObject, private HandWindow {
     open();
     click(window_->topBar().demoButton(Demo::acks));
     playToTheEnd(1000);
-    QCOMPARE(strip().text().explanation.value(0),
-             "The new leader lacked 11 records, 1 of them with acks=all. That producer had no acknowledgement yet, so it sent its "
-             "records again.");
+    QCOMPARE(
+        strip().text().explanation.value(0),
+        "The new leader lacked 11 records. Only 10 are lost, because the acks=all producer had no acknowledgement yet and sent "
+        "its records again.");
     click(window_->topBar().demoButton(Demo::min_isr));
     playToTheEnd(1000);
     const QString explanation = strip().text().explanation.value(0);
@@ -304,6 +310,22 @@ class TestDemos : public QObject, private HandWindow {
     click(strip().button(Button::replay));
     playToTheEnd();
     QCOMPARE(headline(), expectedResult(Demo::leader_failover, false));
+  }
+
+  void leavingADemoAtAnyMomentLeavesTheUsersClusterAlone() {
+    open();
+    const std::int64_t inputs = shown().time.moment.inputs;
+    for (int polls = 0; polls < 24; ++polls) {
+      click(window_->topBar().demoButton(Demo::unclean_election));
+      for (int i = 0; i < polls; ++i) {
+        sandbox_->pass(std::chrono::seconds{5});
+        window_->bridge().poll();
+      }
+      window_->bridge().leaveSandbox();
+      pass(50);
+      QCOMPARE(shown().time.moment.inputs, inputs);
+      QVERIFY(!shown().paused && shown().speed == 1);
+    }
   }
 
   void savingDuringADemoSavesTheUsersRun() {

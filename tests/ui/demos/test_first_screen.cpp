@@ -25,6 +25,7 @@
 #include "ui/docks/dock.h"
 #include "ui/docks/events_panel.h"
 #include "ui/docks/records_panel.h"
+#include "ui/export/export_dialog.h"
 #include "ui/language/language.h"
 #include "ui/map/cluster_map.h"
 #include "ui/map/map_picture.h"
@@ -87,6 +88,10 @@ class TestFirstScreen : public QObject, private HandWindow {
     });
     typist.start(10);
     action(id)->trigger();
+    if (auto* dialog = window_->findChild<ExportDialog*>()) {
+      dialog->setFormat(name.endsWith(".svg") ? ExportOptions::Format::svg : ExportOptions::Format::png);
+      QTest::keyClick(dialog, Qt::Key_Return);
+    }
     settle();
   }
 
@@ -379,10 +384,10 @@ class TestFirstScreen : public QObject, private HandWindow {
     const QTemporaryDir folder;
     saveAs("file.save_session_as", folder.filePath("my"));
     saveAs("file.save_scenario", folder.filePath("my"));
-    saveAs("file.export_canvas", folder.filePath("my"));
-    saveAs("file.export_canvas", folder.filePath("my.svg"));
+    saveAs("file.export", folder.filePath("my"));
+    saveAs("file.export", folder.filePath("my.svg"));
     QCOMPARE(QDir(folder.path()).entryList(QDir::Files), (QStringList{"my.hw", "my.hwsession", "my.png", "my.svg"}));
-    QCOMPARE(QImage(folder.filePath("my.png")).size(), canvas().size());
+    QCOMPARE(QImage(folder.filePath("my.png")).size(), QSize(1280, 720));
   }
 
   void partialRepaintsLeaveNothingStale() {

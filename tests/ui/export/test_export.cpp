@@ -7,7 +7,7 @@
 
 #include <QAbstractSpinBox>
 #include <QBuffer>
-#include <QDialogButtonBox>
+#include <QComboBox>
 #include <QDir>
 #include <QLabel>
 #include <QLineEdit>
@@ -24,7 +24,10 @@
 
 #include "tests/ui/window_program.h"
 #include "tests/where.h"
-#include "ui/export/dialogs.h"
+#include "ui/export/export_dialog.h"
+#include "ui/demos/demo_list.h"
+#include "ui/export/html.h"
+#include "ui/lessons/lesson_library.h"
 #include "ui/shared/html.h"
 #include "ui/language/language.h"
 #include "ui/models/event_model.h"
@@ -130,31 +133,34 @@ class TestExport : public QObject {
     });
   }
   QString path(const char* name) { return dir_.filePath(QString::fromLatin1(name)); }
-  static AnimationOptions twoSeconds() {
-    AnimationOptions o;
-    o.from = Time{3000000};
-    o.to = Time{5000000};
-    o.width = 640;
-    return o;
+  std::unique_ptr<ExportDialog> dialog(ExportOptions::Format format, ExportSource source = {.from = Time{3000000}, .to = Time{5000000}}) {
+    canvas_.resize(1000, 600);
+    canvas_.apply(bridge_->current());
+    source.canvas = &canvas_;
+    const auto make_host = [] { return std::make_unique<tests::CoreByHand>(scenario::Session{}, tests::CoreByHand::Options{.paused = true}); };
+    auto made = std::make_unique<ExportDialog>(*bridge_, std::move(source), make_host, nullptr);
+    made->setFormat(format);
+    made->show();
+    return made;
   }
-  /// True and the sentence, when the animation ends well.
-  std::pair<bool, QString> film(const AnimationOptions& o, const QString& to) {
-    AnimationMaker maker(*bridge_, events_.get(), o, to);
-    QSignalSpy spy(&maker, &AnimationMaker::finished);
-    maker.start();
-    if (spy.isEmpty() && !spy.wait(60000)) return {false, QStringLiteral("it did not end")};
-    return {spy[0][0].toBool(), spy[0][1].toString()};
+  template <class Widget>
+  static Widget* field(QWidget& dialog, const QString& name) {
+    const auto all = dialog.findChildren<Widget*>();
+    return *std::ranges::find(all, name, &Widget::accessibleName);
+  }
+  /// Returns the dialog's error.
+  QString film(const QString& to) {
+    const auto made = dialog(ExportOptions::Format::gif);
+    made->write(to);
+    return made->error();
+  }
+  QByteArray bytesOf(const char* name) {
+    QFile file(path(name));
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
   }
   QString report(const ReportOptions& options = {}) {
     const QString to = path("report.html");
-    bool ended = false, ok = false;
-    QString sentence;
-    writeReport(*bridge_, *events_, options, to, this, [&](bool well, const QString& s) {
-      ended = true;
-      ok = well;
-      sentence = s;
-    });
-    if (!QTest::qWaitFor([&] { return ended; }, tests::kPatienceMs) || !ok) return QStringLiteral("no report: ") + sentence;
+    if (const QString failure = writeReport(*bridge_, *events_, options, to); !failure.isEmpty()) return QStringLiteral("no report: ") + failure;
     QFile file(to);
     if (!file.open(QIODevice::ReadOnly)) return {};
     return QString::fromUtf8(file.readAll());
@@ -220,59 +226,37 @@ class TestExport : public QObject {
     run("advance 4s");
     run("kill broker 2");
     run("advance 4s");
-    const auto [ok, sentence] = film(twoSeconds(), path("a.gif"));
-    QVERIFY2(ok, qPrintable(sentence));
-    QVERIFY2(sentence.contains(QStringLiteral("21 frames")), qPrintable(sentence));
+    QCOMPARE(film(path("a.gif")), QString());
     const Film read = readFilm(path("a.gif"));
-    QCOMPARE(read.size, twoSeconds().size());
-    QCOMPARE(read.pictures.size(), std::size_t{21});
-    for (std::size_t i = 0; i + 1 < read.delays.size(); ++i) QCOMPARE(read.delays[i], 10);
+    QCOMPARE(read.size, QSize(1280, 720));
+    QCOMPARE(read.pictures.size(), std::size_t{9});
+    for (std::size_t i = 0; i + 1 < read.delays.size(); ++i) QCOMPARE(read.delays[i], 25);
+    QVERIFY(read.delays.back() >= 200);
     QVERIFY(read.loops);
-    QCOMPARE(read.pictures[0].pixelColor(2, 2), Theme::instance().color(Tone::window));
-    // The broker dies in the middle: what stood still is not told again, and the end is not the beginning.
-    QVERIFY(read.pictures.front() != read.pictures[8]);
-    QVERIFY(read.pictures[8] != read.pictures.back());
+    QCOMPARE(read.pictures[0].pixelColor(2, 2), Theme::instance().color(Tone::panel));
+    // The broker dies in the middle, and the headline says so from then on.
+    const auto headline = [&read](std::size_t frame) { return read.pictures[frame].copy(0, 0, 900, 34); };
+    QCOMPARE(headline(0), headline(3));
+    QVERIFY(headline(3) != headline(4));
     qint64 area = 0;
     for (std::size_t i = 1; i < read.parts.size(); ++i) area += read.parts[i].width() * read.parts[i].height();
-    QVERIFY(area < 20LL * read.size.width() * read.size.height());
-    // And the window is where it was.
+    QVERIFY(area < 8LL * read.size.width() * read.size.height());
     QVERIFY(becomes([](const Snapshot& s) { return s.time.live && s.paused && s.now == Time{8000000}; }));
   }
 
   void theSameRunGivesTheSameFile() {
     open(scenario::Session::article());
     run("advance 6s");
-    QVERIFY(film(twoSeconds(), path("a.gif")).first);
-    QVERIFY(film(twoSeconds(), path("b.gif")).first);
-    QFile a(path("a.gif")), b(path("b.gif"));
-    QVERIFY(a.open(QIODevice::ReadOnly) && b.open(QIODevice::ReadOnly));
-    QVERIFY(a.readAll() == b.readAll());
-  }
-
-  void hundredthsThatDoNotDivideAreSpread() {
-    open(scenario::Session::article());
-    run("advance 6s");
-    AnimationOptions o = twoSeconds();
-    o.frames_per_second = 15;
-    o.speed = 2;
-    const auto [ok, sentence] = film(o, path("a.gif"));
-    QVERIFY2(ok, qPrintable(sentence));
-    const Film read = readFilm(path("a.gif"));
-    QCOMPARE(read.delays.size(), std::size_t{17});  // 2 s / (2/15 s) and both ends
-    int sum = 0;
-    for (int i = 0; i < 15; ++i) sum += read.delays[static_cast<std::size_t>(i)];
-    QCOMPARE(sum, 100);
+    QCOMPARE(film(path("a.gif")), QString());
+    QCOMPARE(film(path("b.gif")), QString());
+    QVERIFY(bytesOf("a.gif") == bytesOf("b.gif"));
   }
 
   void aPlayingWindowPlaysOn() {
     open(scenario::Session::article(), false);
-    QVERIFY(becomes([](const Snapshot& s) { return s.now > Time{600000}; }));
-    AnimationOptions o = twoSeconds();
-    o.from = Time{100000};
-    o.to = Time{500000};
-    const auto [ok, sentence] = film(o, path("a.gif"));
-    QVERIFY2(ok, qPrintable(sentence));
-    QVERIFY(becomes([](const Snapshot& s) { return s.time.live && !s.paused && s.now > Time{1000000}; }));
+    QVERIFY(becomes([](const Snapshot& s) { return s.now > Time{6000000}; }));
+    QCOMPARE(film(path("a.gif")), QString());
+    QVERIFY(shown().time.live && !shown().paused);
   }
 
   void whoLookedAtThePastStaysThere() {
@@ -280,76 +264,105 @@ class TestExport : public QObject {
     run("advance 6s");
     core_->seek(Time{1500000});
     QVERIFY(becomes([](const Snapshot& s) { return !s.time.live && s.now == Time{1500000}; }));
-    AnimationOptions o = twoSeconds();
-    o.to = Time{6000000};  // up to the end, where the host is live again by itself
-    const auto [ok, sentence] = film(o, path("a.gif"));
-    QVERIFY2(ok, qPrintable(sentence));
+    QCOMPARE(film(path("a.gif")), QString());
+    QCOMPARE(readFilm(path("a.gif")).pictures.size(), std::size_t{9});
     QVERIFY(becomes([](const Snapshot& s) { return !s.time.live && s.paused && s.now == Time{1500000} && !s.time.seeking; }));
   }
 
   void cancelLeavesNoFile() {
     open(scenario::Session::article());
     run("advance 6s");
-    QFile old(path("old.gif"));
+    QFile old(path("old"));
     QVERIFY(old.open(QIODevice::WriteOnly) && old.write("old") == 3);
     old.close();
-    for (const char* name : {"new.gif", "old.gif"}) {
-      AnimationMaker maker(*bridge_, events_.get(), twoSeconds(), path(name));
-      connect(&maker, &AnimationMaker::progress, &maker, [&maker](int done, int) {
-        if (done == 3) maker.cancel();
-      });
-      QSignalSpy spy(&maker, &AnimationMaker::finished);
-      maker.start();
-      QVERIFY(!spy.isEmpty() || spy.wait(30000));
-      QVERIFY(!spy[0][0].toBool());
-      QVERIFY(becomes([](const Snapshot& s) { return s.time.live && s.paused && s.now == Time{6000000}; }));
-    }
-    QCOMPARE(QDir(dir_.path()).entryList(QDir::Files | QDir::Hidden), QStringList{QStringLiteral("old.gif")});
-    QVERIFY(old.open(QIODevice::ReadOnly));
-    QCOMPARE(old.readAll(), QByteArray("old"));
+    for (const auto format : {ExportOptions::Format::gif, ExportOptions::Format::html, ExportOptions::Format::report})
+      for (const char* name : {"new", "old"}) {
+        const auto made = dialog(format);
+        auto* progress = made->findChild<QProgressBar*>();
+        connect(progress, &QProgressBar::valueChanged, this, [&](int percent) {
+          if (percent > 20 && progress->isVisible()) field<QPushButton>(*made, "Cancel")->click();
+        });
+        made->write(path(name));
+        QCOMPARE(made->error(), "The export was cancelled.");
+        QVERIFY(made->isVisible() && progress->value() < 60);
+      }
+    QCOMPARE(QDir(dir_.path()).entryList(QDir::Files | QDir::Hidden), QStringList{QStringLiteral("old")});
+    QCOMPARE(bytesOf("old"), QByteArray("old"));
   }
 
   void whatCannotBeMadeIsSaid() {
     open(scenario::Session::article());
     run("advance 6s");
-    const auto unwritable = film(twoSeconds(), path("no such folder/a.gif"));
-    QVERIFY(!unwritable.first);
-    QVERIFY2(unwritable.second.contains(path("no such folder/a.gif") + QStringLiteral(": cannot write the file")), qPrintable(unwritable.second));
-    AnimationOptions o = twoSeconds();
-    o.speed = 0.01;
-    QVERIFY(film(o, path("a.gif")).second.contains(QLocale().toString(1000) + QStringLiteral(" frames")));
-    std::swap(o.from, o.to);
-    QVERIFY(film(o, path("a.gif")).second.contains(QStringLiteral("after the start time")));
+    const QString unwritable = film(path("no such folder/a.gif"));
+    QVERIFY2(unwritable.contains(path("no such folder/a.gif") + QStringLiteral(": cannot write the file")), qPrintable(unwritable));
+    const auto backwards = dialog(ExportOptions::Format::gif, {.from = Time{5000000}, .to = Time{3000000}});
+    QVERIFY(backwards->error().contains(QStringLiteral("after the start time")));
+    QVERIFY(!field<QPushButton>(*backwards, "Save…")->isEnabled());
+    backwards->setFormat(ExportOptions::Format::png);
+    QVERIFY(field<QPushButton>(*backwards, "Save…")->isEnabled());
+    for (const char* size : {"", "wide", "100x100", "99999999999x720"}) {
+      field<QComboBox>(*backwards, "Size")->setCurrentText(size);
+      QVERIFY2(backwards->error().startsWith("Enter a size") && !field<QPushButton>(*backwards, "Save…")->isEnabled(), size);
+    }
     QVERIFY(QDir(dir_.path()).isEmpty());
   }
 
-  void theDialogSaysWhatItWillMake() {
+  void aPictureHasTheCaptionAndNoButtons() {
     open(scenario::Session::article());
+    run("lag broker 1 2s");
     run("advance 6s");
-    canvas_.resize(1000, 600);
-    AnimationDialog dialog(*bridge_, *events_, canvas_, Time{2000000}, Time{4000000}, nullptr);
-    dialog.show();
-    QStringList said;
-    for (auto* label : dialog.findChildren<QLabel*>()) said << label->text();
-    QVERIFY2(said.join(QLatin1Char('|')).contains(QStringLiteral("21 frames, 2.1 s, 960 × 610 pixels")), qPrintable(said.join(QLatin1Char('|'))));
-    for (auto* field : dialog.findChildren<QWidget*>())
-      if (field->focusPolicy() & Qt::TabFocus && field->isVisible() && !qobject_cast<QAbstractSpinBox*>(field->parent()))
-        QVERIFY2(!field->accessibleName().isEmpty(), field->metaObject()->className());
-    AnimationOptions o = dialog.options();
-    o.speed = 0.01;
-    dialog.setOptions(o);
-    auto* save = dialog.findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Save);
-    QVERIFY(!save->isEnabled());
-    QVERIFY(!dialog.error().isEmpty());
-    o.speed = 4;
-    dialog.setOptions(o);
-    QVERIFY(save->isEnabled());
-    QSignalSpy saved(&dialog, &ExportDialog::saved);
-    dialog.write(path("d.gif"));
-    QVERIFY(dialog.findChild<QProgressBar*>()->isVisible() && !save->isEnabled());
-    QVERIFY(saved.wait(30000));
-    QVERIFY(!dialog.isVisible());
-    QCOMPARE(readFilm(path("d.gif")).pictures.size(), std::size_t{6});
+    const auto picture = [this](bool shows_map) {
+      const auto made = dialog(ExportOptions::Format::svg, {.shows_map = shows_map, .caption = {{"A <headline>"}, {"Its explanation."}}});
+      for (auto* widget : made->findChildren<QWidget*>())
+        if (widget->focusPolicy() & Qt::TabFocus && widget->isVisible() && !qobject_cast<QComboBox*>(widget->parent()) && widget->accessibleName().isEmpty())
+          return QString(widget->metaObject()->className());
+      made->write(path("a.svg"));
+      return QString::fromUtf8(bytesOf("a.svg"));
+    };
+    const QString matrix = picture(false);
+    QVERIFY2(xmlError(matrix).isEmpty(), qPrintable(xmlError(matrix)));
+    for (const char* text : {"A &lt;headline&gt;", "Its explanation.", ">Broker 2<", ">Lag +2 s<", "replication factor 3"}) QVERIFY2(matrix.contains(text), text);
+    for (const char* button : {">Stop<", ">Kill<", ">Topic<", ">Unclean"}) QVERIFY2(!matrix.contains(button), button);
+    const QString map = picture(true);
+    QVERIFY(map.contains("Partitions:") && !matrix.contains("Partitions:") && !map.contains(">Matrix<"));
+    canvas_.showRecords(shown().topics[0]->partitions[0]->id);
+    const QString records = picture(false);
+    QVERIFY(records.contains(">test_repli-0<") && !records.contains(">test_repli-1<"));
+    for (const char* button : {">Stop<", ">Kill<", "Send a record"}) QVERIFY2(!records.contains(button), button);
+  }
+
+  void aDemoRestsAtItsPauseAndItsResult() {
+    open(scenario::Session::article());
+    api::LessonFile demo;
+    QString error;
+    QVERIFY(LessonLibrary::read(demoPath(Demo::acks, false), &demo, &error));
+    const auto gif = dialog(ExportOptions::Format::gif, {.lesson = demo});
+    gif->write(path("a.gif"));
+    QCOMPARE(gif->error(), QString());
+    QCOMPARE(std::ranges::count_if(readFilm(path("a.gif")).delays, [](int delay) { return delay >= 200; }), 2);
+    dialog(ExportOptions::Format::html, {.lesson = demo})->write(path("a.html"));
+    const QByteArray page = bytesOf("a.html");
+    QVERIFY2(page.size() < 1'000'000, qPrintable(QString::number(page.size())));
+    const QString data = QRegularExpression("id=\"player-film\">([^<]+)").match(QString::fromUtf8(page)).captured(1);
+    const QByteArray frames = qUncompress(QByteArray(4, '\0') + QByteArray::fromBase64(data.toLatin1()));
+    QVERIFY(frames.contains(R"("headline":"Result: 10 records lost: 5 with acks=0, 5 with acks=1, 0 with acks=all.")"));
+    QVERIFY(frames.contains("The new leader lacked 11 records."));
+    QVERIFY2(shown().now == Time{} && shown().topics[0]->name == "test_repli", "the user's cluster is not touched");
+  }
+
+  void thePagesHaveTheColorsOfTheTheme() {
+    const QString page = html::page({}, {});
+    for (const bool dark : {false, true}) {
+      const ThemeFor theme(dark);
+      int compared = 0;
+      for (int number = 0; number <= static_cast<int>(Tone::differs); ++number) {
+        const QString name = html::toneClass(static_cast<Tone>(number)).mid(2);
+        const QString rule = QStringLiteral("--%1:%2;").arg(name, Theme::instance().color(static_cast<Tone>(number)).name());
+        QVERIFY2(name.isEmpty() || page.contains(rule), qPrintable(rule));
+        compared += !name.isEmpty();
+      }
+      QCOMPARE(compared, 21);
+    }
   }
 
   // --- report -----------------------------------------------------------------------------------------------------------------
@@ -409,8 +422,9 @@ class TestExport : public QObject {
     openLoss();
     const QString html = report();
     QVERIFY(html.contains(QStringLiteral("<svg class=\"light\"")) && html.contains(QStringLiteral("<svg class=\"dark\"")));
-    for (const char* outside : {"http:", "https:", "//cdn", "@import", "<script", "<link", "file:/", "src=\"/"})
+    for (const char* outside : {"http:", "https:", "//cdn", "@import", "<script src", "<link", "file:/", "src=\"/"})
       QVERIFY2(!html.contains(QLatin1String(outside)), outside);
+    QVERIFY(html.contains(QStringLiteral("id=\"player-film\"")));
     QVERIFY(html.contains(QStringLiteral("prefers-color-scheme:dark")));
     // Both palettes are there, and the program's theme is what it was.
     QVERIFY(html.contains(Theme::instance().color(Tone::loss).name()));
@@ -556,19 +570,15 @@ class TestExport : public QObject {
 
   void theReportDialogWrites() {
     openLoss();
-    ReportDialog dialog(*bridge_, *events_, nullptr);
-    dialog.titleEdit()->setText(QStringLiteral("What happened on Friday"));
-    dialog.show();
-    QSignalSpy saved(&dialog, &ExportDialog::saved);
-    dialog.write(path("f.html"));
-    QVERIFY(saved.wait(20000));
-    QFile file(path("f.html"));
-    QVERIFY(file.open(QIODevice::ReadOnly));
-    QVERIFY(file.readAll().contains("<h1>What happened on Friday</h1>"));
-    ReportDialog bad(*bridge_, *events_, nullptr);
-    bad.show();
-    bad.write(path("no such folder/f.html"));
-    QTRY_VERIFY2_WITH_TIMEOUT(bad.error().contains(QStringLiteral("cannot write the file")), qPrintable(bad.error()), tests::kPatienceMs);
+    const auto made = dialog(ExportOptions::Format::report);
+    field<QLineEdit>(*made, "Title")->setText(QStringLiteral("What happened on Friday"));
+    QSignalSpy saved(made.get(), &ExportDialog::saved);
+    made->write(path("f.html"));
+    QVERIFY2(saved.size() == 1 && !made->isVisible(), qPrintable(made->error()));
+    QVERIFY(bytesOf("f.html").contains("<h1>What happened on Friday</h1>") && bytesOf("f.html").contains("57–161"));
+    const auto bad = dialog(ExportOptions::Format::report);
+    bad->write(path("no such folder/f.html"));
+    QVERIFY2(bad->error().contains(QStringLiteral("cannot write the file")), qPrintable(bad->error()));
   }
 };
 

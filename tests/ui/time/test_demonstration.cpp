@@ -3,10 +3,9 @@
 
 #include <QtTest/QtTest>
 
+#include "ui/demos/demos.h"
 #include "ui/docks/compare_panel.h"
 #include "ui/export/shot.h"
-#include "ui/shell/demonstration.h"
-#include "ui/shell/outcome_table.h"
 #include "ui/shell/panels.h"
 #include "ui/shell/stage.h"
 #include "ui/shell/top_bar.h"
@@ -15,6 +14,7 @@
 #include <QHelpEvent>
 #include <QToolTip>
 #include <QMenu>
+#include <QStatusBar>
 #include <QPushButton>
 
 #include "tests/ui/window_program.h"
@@ -36,42 +36,87 @@ class TestDemonstration : public QObject, private TimeWindow {
     QVERIFY(button->isVisible());
     QTest::mouseClick(button, Qt::LeftButton);
   }
-  /// The column of that heading in the row of that producer.
-  QString cell(const QString& row, const QString& column) {
-    const QStringList lines = window_->outcome().lines();
-    const qsizetype at = lines.front().split(QLatin1Char('|')).indexOf(column);
-    for (const QString& line : lines)
-      if (line.startsWith(row + QLatin1Char('|'))) return line.split(QLatin1Char('|')).value(at);
-    return {};
+  QString explained() { return window_->captionStrip().text().explanation.value(0); }
+  /// Continues at each key moment.
+  bool playsToTheEnd(const char* id) {
+    action(id)->trigger();
+    return until([&] {
+      if (waits()) clickCaption();
+      return window_->demos().state() == Demos::State::finished;
+    });
   }
 
  private slots:
   void init() { lightWindow(); }
   void cleanup() { closeAll(); }
 
-  void threeClicksToATableThatDiffers() {
+  void threeClicksToAResultThatDiffers() {
     open(true);
     core_->resume();
+    show();
     action("accident.slow_followers")->trigger();
     QVERIFY(until([&] { return waits(); }));
     QVERIFY2(said().contains(QStringLiteral("is fenced")) && said().contains(QStringLiteral("lost")), qPrintable(said()));
     window_->resize(1280, 720);
-    settle();
-    QCOMPARE(cell(QStringLiteral("acks=all"), QStringLiteral("waiting")), QStringLiteral("5"));
     clickCaption();
-    QVERIFY(until([&] { return !window_->demonstration().running(); }));
+    QVERIFY(until([&] { return window_->demos().state() == Demos::State::finished; }));
     settle();
-    QCOMPARE(cell(QStringLiteral("acks=0"), QStringLiteral("unacked and lost")), QStringLiteral("5"));
-    QCOMPARE(cell(QStringLiteral("acks=1"), QStringLiteral("acked but lost")), QStringLiteral("5"));
-    QCOMPARE(cell(QStringLiteral("acks=all"), QStringLiteral("acked but lost")), QStringLiteral("0"));
-    QCOMPARE(cell(QStringLiteral("acks=all"), QStringLiteral("acknowledged")), QStringLiteral("25"));
-    QVERIFY(window_->outcome().lesson().contains(QStringLiteral("Only acks=all")));
+    QCOMPARE(said(), "Result: 10 records lost: 5 with acks=0, 5 with acks=1, 0 with acks=all.");
+    QVERIFY2(explained().startsWith("acks=all: 25 acknowledged, 0 failed, 0 waiting."), qPrintable(explained()));
     // What is lost can still be pointed at.
     QVERIFY(!window_->canvas().controlRect(QStringLiteral("records/gone")).isEmpty());
     QVERIFY2(!shown().stops, "the switch is as it was");
-    QVERIFY(!window_->outcome().isHidden());
+    QVERIFY(!shown().paused && shown().speed == 1);
     run("cluster brokers=3");
-    QVERIFY2(window_->outcome().isHidden(), "it would speak of a cluster that is gone");
+    QVERIFY2(!said().startsWith("Result"), "it would speak of a cluster that is gone");
+  }
+
+  void eachFailureScenarioFitsTheClusterAndKeepsEarlierProducers() {
+    open(true);
+    run("cluster ids=4,5,6,7");
+    run("topic create pay-ments assignment=7:4:5:6");
+    for (const FailureScenario& scenario : failureScenarios()) {
+      QVERIFY2(playsToTheEnd(scenario.id), scenario.id);
+      settle();
+      QVERIFY2(said().startsWith("Result: ") && !(said() + explained()).contains(u'…'), qPrintable(said() + explained()));
+      QVERIFY2(shown().paused, "the cluster was paused before");
+      run("bring-back");
+      QCOMPARE(window_->demos().state(), Demos::State::off);
+      run("advance 15s");
+    }
+    QCOMPARE(shown().producers.size(), std::size_t{9});
+    QCOMPARE(shown().producers.back().name, "acks-all-3");
+    QCOMPARE(shown().producers[1].ledger.acked_then_lost, 5);
+    QCOMPARE(shown().topics[0]->partitions[0]->min_isr, 2);
+  }
+
+  void aFailureScenarioBeginsAtTheMomentShown() {
+    open(true);
+    run("advance 3s");
+    run("kill broker 0");
+    run("advance 12s");
+    core_->seek(Time{2000000});
+    QVERIFY(becomes([](const Snapshot& s) { return !s.time.live && !s.time.seeking; }));
+    QVERIFY(playsToTheEnd("accident.slow_followers"));
+    QCOMPARE(shown().now, Time{16500000});
+    QCOMPARE(shown().time.branches.size(), std::size_t{2});
+  }
+
+  void aFailureScenarioLeavesANewClusterAlone() {
+    open(true);
+    action("accident.leader_dies")->trigger();
+    QVERIFY(becomes([](const Snapshot& s) { return s.now > Time{500000}; }));
+    run("cluster brokers=3");
+    run("topic create test_repli assignment=0:1:2");
+    QCOMPARE(window_->demos().state(), Demos::State::off);
+    run("advance 5s");
+    for (const auto& broker : shown().brokers) QCOMPARE(broker->state, api::BrokerState::running);
+    QVERIFY(!shown().stops);
+    run("stop broker 1");
+    run("stop broker 2");
+    run("advance 5s");
+    action("accident.leader_dies")->trigger();
+    QCOMPARE(window_->statusBar()->currentMessage(), "The partition needs a running leader and a running follower.");
   }
 
   void aRefusalIsSeenWithinTwoSecondsOfTheClick() {

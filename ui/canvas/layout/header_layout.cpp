@@ -41,7 +41,7 @@ void crownAfterName(HeaderLayout& h, double end) {
   h.crown.moveTo(std::min(name.right() + 6, end - size), name.center().y() - size / 2);
 }
 
-void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left) {
+void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left, bool buttons) {
   const double pad = 12, button = 24 * f.controlScale();
   const double left = h.rect.left() + pad, right = h.rect.right() - pad;
   double y = h.rect.top() + 6;
@@ -49,8 +49,8 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
   // The name must never be cut short: in a narrow column it is set smaller.
   const QString name = CanvasText::tr("Broker %1").arg(b.id.v);
   const double name_end = left + f.width(FontRole::body_bold, name) + 6 + (h.crown.isNull() ? 0 : h.crown.width() + 4);
-  if (breakable(b)) h.buttons = placeBrokerButtons(b, QRectF(name_end, y + (row - button) / 2, right + 3 - name_end, button), f);
-  const double end = breakable(b) ? h.buttons.power.left() - 5 : right;
+  if (buttons) h.buttons = placeBrokerButtons(b, QRectF(name_end, y + (row - button) / 2, right + 3 - name_end, button), f);
+  const double end = buttons ? h.buttons.power.left() - 5 : right;
   const double name_room = end - left;
   const FontRole name_font = f.width(FontRole::title, name) + h.crown.width() <= name_room ? FontRole::title : FontRole::body_bold;
   h.texts.push_back(textAt(f, name_font, h.down ? Tone::offline : Tone::text, name, left, y, name_room, row));
@@ -69,8 +69,8 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
   const bool both = f.width(FontRole::small_bold, state) <= beside;
   if (both) h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, (right - left) / 2, line));
   h.texts.push_back(textAt(f, FontRole::small_bold, brokerStateTone(b), state, x, y, both ? beside : right - x, line));
-  if (!breakable(b)) return;
   y += line + 1;
+  if (!buttons) return addLagText(h.texts, lag, QRectF(left, y, right - left, line), f);
   const double slider = std::max(16 * f.controlScale(), f.height(FontRole::control));
   const QString label = CanvasText::tr("Lag");
   h.texts.push_back(textAt(f, FontRole::control, Tone::text_dim, label, left, y, 60, slider));
@@ -80,7 +80,7 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
   h.lag = QRectF(x0, y, right - value_w - 4 - x0, slider);
 }
 
-void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left) {
+void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left, bool buttons) {
   const double pad = 8, left = h.rect.left() + pad, right = h.rect.right() - pad, room = right - left;
   double y = h.rect.top() + 7;
   const double line = f.height(FontRole::body_bold), small = f.height(FontRole::small);
@@ -105,8 +105,8 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
   const double end = std::max(x, h.texts.back().rect.right() + 8);
   if (f.width(FontRole::small, leads) < right - end)
     h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, right - end, small));
-  if (!breakable(b)) return;
   y += small + 3;
+  if (!buttons) return addLagText(h.texts, lag, QRectF(left, y, room, small), f);
   const double button = std::min(22 * f.controlScale(), (room - 4) / 2);
   h.buttons = placeBrokerButtons(b, QRectF(left, y, brokerButtonsWidth(b, f) <= room ? brokerButtonsWidth(b, f) + 0.01 : 2 * button + 4, button), f);
   const QString value = QStringLiteral("+") + durationText(lag);
@@ -119,7 +119,7 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
 }  // namespace
 
 HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMode mode, const Fonts& f, Duration lag, int column,
-                          double column_step, std::optional<Duration> session_left, std::optional<Tone> crown) {
+                          double column_step, std::optional<Duration> session_left, std::optional<Tone> crown, bool buttons) {
   HeaderLayout h;
   if (crown && mode != HeaderMode::tiny) {
     h.crown = QRectF(0, 0, 14 * f.scale(), 14 * f.scale());
@@ -128,8 +128,8 @@ HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMo
   h.rect = rect;
   h.up = brokerIsUp(b);
   h.down = brokerIsDown(b);
-  if (mode == HeaderMode::full) layoutFull(h, b, f, lag, session_left);
-  if (mode == HeaderMode::compact) layoutCompact(h, b, f, lag, session_left);
+  if (mode == HeaderMode::full) layoutFull(h, b, f, lag, session_left, buttons && breakable(b));
+  if (mode == HeaderMode::compact) layoutCompact(h, b, f, lag, session_left, buttons && breakable(b));
   if (mode == HeaderMode::tiny) {
     // Every so many columns has its number, so that numbers never touch.
     const QString id = QString::number(b.id.v);
@@ -144,6 +144,12 @@ HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMo
     h.state_glyph = QRectF(rect.left(), rect.bottom() - 9, rect.width(), 7);
   }
   return h;
+}
+
+void addLagText(std::vector<TextBox>& texts, Duration lag, const QRectF& line, const Fonts& f) {
+  if (lag.us <= 0) return;
+  const QString words = QStringLiteral("%1 +%2").arg(CanvasText::tr("Lag"), durationText(lag));
+  texts.push_back(textAt(f, FontRole::small_bold, Tone::trouble, words, line.left(), line.top(), line.width(), line.height()));
 }
 
 void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right, const api::BrokerView& b, Duration limit, const Fonts& f) {

@@ -25,8 +25,10 @@ struct HeaderLayout {
 
 /// `session_left`: how long its session lasts, if it is about to be fenced or waits to register. `crown`: see above.
 HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMode mode, const Fonts& fonts, Duration shown_lag,
-                          int column, double column_step, std::optional<Duration> session_left = {}, std::optional<Tone> crown = {});
+                          int column, double column_step, std::optional<Duration> session_left = {}, std::optional<Tone> crown = {}, bool buttons = true);
 
+/// Takes the place of the slider where there are no controls.
+void addLagText(std::vector<TextBox>& texts, Duration lag, const QRectF& line, const Fonts& fonts);
 inline constexpr Duration kLagTicks[] = {secs(0), secs(1), secs(10)};
 /// Labels the ticks and the mark at `limit` below the slider, or says why lag does nothing to this broker. Labels end at `right`.
 void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right, const api::BrokerView& b, Duration limit, const Fonts& fonts);

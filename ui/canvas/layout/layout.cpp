@@ -178,7 +178,7 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   }
   y = std::ceil(y);
   l.notes_h = brokerNotesHeight(s, l.header_mode, f);
-  const double slider = !api::has(s, api::Capability::live) ? 6 : 22 * f.controlScale() + (view.presenting ? 4 : f.height(FontRole::tiny));
+  const double slider = !api::has(s, api::Capability::live) ? 6 : !view.buttons ? (l.header_mode == HeaderMode::full ? 6 + f.height(FontRole::small) : 0) : 22 * f.controlScale() + (view.presenting ? 4 : f.height(FontRole::tiny));
   l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, slider, f)) + l.notes_h);
   l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : view.show_control || !s.links.empty() ? 22 : 2);
   const double bottom = (l.legend.isEmpty() ? view.size.height() - kMargin : l.legend.top() - 4) - (l.max_scroll_x > 0 ? 7 : 0);

@@ -24,6 +24,7 @@ struct ViewState {
   bool show_control = false, show_internal = false, fold = false, sides = true;
   bool details = false;           // Adds epochs, group offsets, fetch traffic, fold sizes and zero counters.
   bool presenting = false;
+  bool buttons = true;            // An exported picture has none.
   ConsumerIndex consumer{-1};     // The selected one, whose lag the records view draws large.
   BrokerId pointed{-1};           // The broker under the pointer or the keyboard focus, whose what-if card is shown.
   std::shared_ptr<const explain::RecentChanges> changes;  // May be null.

@@ -53,7 +53,7 @@ class RecordsBuilder {
   void placeHead() {
     const double h = std::ceil(std::max(26 * f_.scale(), f_.height(FontRole::heading) + 4));
     l_.head = band(l_.area.top(), h);
-    l_.back = QRectF(l_.area.left(), l_.area.top(), h, h);
+    l_.back = QRectF(l_.area.left(), l_.area.top(), in_.view.buttons ? h : 0, h);
     double x = l_.back.right() + 8;
     l_.texts.push_back(textAt(f_, FontRole::heading, Tone::text, QString::fromStdString(p_.name), x, l_.head.top(), (l_.head.right() - x) / 2, h));
     x = l_.texts.back().rect.right() + 16;
@@ -66,7 +66,7 @@ class RecordsBuilder {
     l_.replicas = layoutReplicaList(p_, QRectF(x, std::round(l_.head.center().y() - chip / 2), l_.head.right() - x, chip), f_, l_.texts);
     if (!l_.replicas.empty()) x = l_.replicas.back().rect.right() + 14;
     l_.settings.left = l_.head.right();
-    if (const api::TopicView* topic = findTopic(in_.snapshot, p_.id.topic))
+    if (const api::TopicView* topic = findTopic(in_.snapshot, p_.id.topic); topic != nullptr && in_.view.buttons)
       l_.settings = layoutTopicControls(in_.snapshot, *topic, QRectF(x, l_.head.top(), l_.head.right() - x, h), f_);
     TextLine facts(f_, QRectF(x, l_.head.top(), l_.settings.left - x, h), l_.texts);
     const explain::PartitionStatus trouble = explain::status_of(p_);

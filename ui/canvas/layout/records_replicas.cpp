@@ -58,7 +58,7 @@ class ReplicaRowBuilder {
     const double slider = std::max(16 * fonts_.controlScale(), fonts_.height(FontRole::mono));
     const double room = row_.rect.height() - 6 - name;
     const bool can_lag = broker_ && !brokerIsDown(*broker_) && broker_->can_kill != api::WhyNot::simulation_only;
-    const bool has_slider = can_lag && room >= slider;
+    const bool has_slider = can_lag && room >= slider && (input_.view.buttons || broker_->lag.us > 0);
     const bool has_state = room - (has_slider ? slider : 0) >= line_;
     const double needed = (has_state ? line_ : 0) + (has_slider ? slider : 0);
     const double air = std::clamp((room - needed) / 4, 0.0, 8.0);
@@ -84,7 +84,7 @@ class ReplicaRowBuilder {
     }
     const double name_end = x + fonts_.width(FontRole::body_bold, name) + 7;
     const double button = std::min(22 * fonts_.controlScale(), line.height() - 2);
-    if (broker_)
+    if (broker_ && input_.view.buttons)
       row_.buttons =
           placeBrokerButtons(*broker_, QRectF(name_end, line.center().y() - button / 2, line.right() - name_end, button), fonts_);
     const double room = (row_.buttons.power.isEmpty() ? line.right() : row_.buttons.power.left() - 6) - x;
@@ -92,6 +92,7 @@ class ReplicaRowBuilder {
   }
 
   void placeSlider(const QRectF& line) {
+    if (!input_.view.buttons) return addLagText(row_.texts, broker_->lag, line, fonts_);
     row_.lag = input_.held.broker == row_.broker ? input_.held.lag : broker_->lag;
     row_.texts.push_back(
         textAt(fonts_, FontRole::control, Tone::text_dim, CanvasText::tr("Lag"), line.left(), line.top(), 60, line.height()));

@@ -107,7 +107,8 @@ RowLabel layoutRowLabel(const api::Snapshot& snapshot, const Layout& layout, int
   if (!partition) return out;
   out.rect = QRectF(layout.gutter.left(), layout.rowY(row) + layout.row_gap / 2, layout.gutter.width(), place.h - layout.row_gap);
   out.trouble = explain::status_of(*partition);
-  if (const double side = recordsButtonSide(fonts); out.rect.height() >= side - 2 && out.rect.width() > 4 * side)
+  if (const double side = recordsButtonSide(fonts);
+      layout.view.buttons && out.rect.height() >= side - 2 && out.rect.width() > 4 * side)
     out.open_records = QRectF(out.rect.left() + 2, std::round(out.rect.center().y() - side / 2), side, side);
   RowLabelBuilder(out, *partition, place.count, fonts).place();
   return out;

@@ -103,7 +103,7 @@ void addCorner(Scene& s, const Fonts& f) {
   const Layout& l = s.layout;
   if (l.header_mode == HeaderMode::tiny) return;
   const double side = 22 * f.controlScale(), line = f.height(FontRole::small);
-  if (api::has(*s.snapshot, api::Capability::simulation_commands)) {
+  if (l.view.buttons && api::has(*s.snapshot, api::Capability::simulation_commands)) {
     s.corner.push_back(textAt(f, FontRole::control, Tone::text_dim, CanvasText::tr("Topic"), l.gutter.left() + side + 1, l.headers.top() + 8, l.gutter.width() - side, side));
     s.add_topic = QRectF(l.gutter.left() + 2, l.headers.top() + 8, side + s.corner.back().rect.width() + 7, side);
     s.controls.push_back({QStringLiteral("add/topic"), ControlKind::add_topic, s.add_topic, {}});
@@ -130,7 +130,8 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
   h.texts.push_back(textAt(f, strong, Tone::text, QString::fromStdString(t.name), x, h.rect.top(), (right - x) * 0.6,
       h.rect.height()));
   x = h.texts.back().rect.right() + 14;
-  h.settings = layoutTopicControls(s, t, QRectF(x, h.rect.top(), right - x, h.rect.height()), f);
+  h.settings.left = right;
+  if (l.view.buttons) h.settings = layoutTopicControls(s, t, QRectF(x, h.rect.top(), right - x, h.rect.height()), f);
   right = h.settings.left;
   Tone tone{};
   QStringList troubles = troubleSummary(t, tone);
@@ -176,14 +177,14 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
     const api::BrokerView& b = *snap.brokers[static_cast<std::size_t>(c)];
     const Duration lag = held.broker == b.id ? held.lag : b.lag;
     const auto session_left = b.previous_session_ends ? std::max(*b.previous_session_ends - snap.now, Duration{}) : explain::time_until_fenced(snap, b.id);
-    s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, session_left, crownOf(snap, b)));
+    s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, session_left, crownOf(snap, b), view.buttons));
     HeaderLayout& header = s.headers.back();
     layoutBrokerNotes(header, b, l.notes_h, f);
     if (!view.presenting) addLagScale(header.texts, header.lag, header.rect.right() - 3, b, snap.lag_time_max, f);
     addHeaderControls(s, c);
   }
   const double add_side = 22 * f.controlScale(), add_left = l.columnX(l.columns()) - l.column_gap + 6;
-  if (api::has(snap, api::Capability::simulation_commands) && l.columns() > 0 && l.header_mode != HeaderMode::tiny && add_left + add_side < l.right.left()) {
+  if (view.buttons && api::has(snap, api::Capability::simulation_commands) && l.columns() > 0 && l.header_mode != HeaderMode::tiny && add_left + add_side < l.right.left()) {
     s.add_broker = QRectF(add_left, l.headers.top() + 8, add_side, add_side);
     s.controls.push_back({QStringLiteral("add/broker"), ControlKind::add_broker, s.add_broker, {}});
   }

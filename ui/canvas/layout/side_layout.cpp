@@ -106,7 +106,7 @@ double layoutVerdict(ProducerCard& c, const Verdict& v, double left, double righ
 
 /// The first screen has no room for another control, so only a selected producer and those of the records view have the button.
 bool offersSending(const api::Snapshot& s, const api::ProducerView& p, const ViewState& view, const Selection& selection) {
-  if (!api::has(s, api::Capability::simulation_commands) || p.real || p.one_shot) return false;
+  if (!view.buttons || !api::has(s, api::Capability::simulation_commands) || p.real || p.one_shot) return false;
   const api::TopicView* shown = findTopic(s, view.records.topic);
   return selection.client.producer == p.index || (shown && shown->name == p.topic);
 }
@@ -168,7 +168,7 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
 void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection, double bottom) {
   const double x = l.left.left(), w = l.left.width(), head = f.height(FontRole::heading) + 6;
   const double button = 22 * f.controlScale();
-  if (mayStart(s)) out.add_producer = QRectF(l.left.right() - button, l.left.top() + 1, button, button);
+  if (l.view.buttons && mayStart(s)) out.add_producer = QRectF(l.left.right() - button, l.left.top() + 1, button, button);
   out.titles.push_back(textAt(f, FontRole::heading, Tone::text_dim, CanvasText::tr("Producers"), x + 2, l.left.top(),
       w - button - 8,
                               button));
@@ -319,7 +319,7 @@ double layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, con
   const bool is_empty = l.right.width() == 0;
   const QRectF column = is_empty ? l.left.adjusted(0, l.left.height() - head, 0, 0) : l.right;
   const double x = column.left(), w = column.width();
-  if (mayStart(s)) out.add_consumer = QRectF(column.right() - button, column.top() + 1, button, button);
+  if (l.view.buttons && mayStart(s)) out.add_consumer = QRectF(column.right() - button, column.top() + 1, button, button);
   const QString title = is_empty ? CanvasText::tr("No consumers") : CanvasText::tr("Consumers");
   out.titles.push_back(textAt(f, FontRole::heading, Tone::text_dim, title, x + 2, column.top(), w - button - 8, button));
   out.died = layoutDied(s, l.view, selection, is_empty ? l.left.adjusted(0, 0, 0, -head - 6) : column, f);

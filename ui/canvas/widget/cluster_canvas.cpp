@@ -211,14 +211,6 @@ void ClusterCanvas::apply(std::shared_ptr<const api::Snapshot> s) {
   if (!d_->timer.isActive()) d_->invalidate();
 }
 
-void ClusterCanvas::applyAt(std::shared_ptr<const api::Snapshot> s, double ms) {
-  if (!s) return;
-  d_->newest = std::move(s);
-  d_->traffic.apply(*d_->newest, ms, d_->view.show_control);
-  d_->traffic.advance(ms);
-  d_->holdLogs();
-}
-
 void ClusterCanvas::select(const Selection& s) { d_->choose(s, false); }
 void ClusterCanvas::share(Selected& selected) {
   connect(this, &ClusterCanvas::selectionChanged, &selected, &Selected::choose);
@@ -317,6 +309,8 @@ void ClusterCanvas::setShowDetails(bool on) { d_->setOption(d_->view.details, on
 void ClusterCanvas::setShowControl(bool on) { d_->setOption(d_->view.show_control, on); }
 void ClusterCanvas::setShowInternal(bool on) { d_->setOption(d_->view.show_internal, on); }
 void ClusterCanvas::setFoldIdentical(bool on) { d_->setOption(d_->view.fold, on); }
+void ClusterCanvas::setShowButtons(bool on) { d_->setOption(d_->view.buttons, on); }
+std::shared_ptr<const explain::RecentChanges> ClusterCanvas::recentChanges() const { return d_->view.changes; }
 void ClusterCanvas::setShowSides(bool on) { d_->setOption(d_->view.sides, on); }
 void ClusterCanvas::setPresenting(bool on) { d_->setOption(d_->view.presenting, on); }
 bool ClusterCanvas::showDetails() const { return d_->view.details; }

@@ -31,9 +31,6 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   /// Shows this picture from the next frame on. Cheap: a frame is painted at most once each 16 ms.
   void apply(std::shared_ptr<const api::Snapshot> snapshot);
 
-  /// The same for a film: packets glide by this clock (milliseconds of the film), not by the wall's; to be painted with paintScene.
-  void applyAt(std::shared_ptr<const api::Snapshot> snapshot, double ms);
-
   void select(const Selection& selection);
   const Selection& selection() const;
   /// Scrolls, if it must, until the broker, partition or replica is in sight.
@@ -68,6 +65,7 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   /// Enlarges all but the controls, hides the legend, and draws a halo around the pointer while it moves.
   void setPresenting(bool on);
   bool showsPointerHalo() const;
+  void setShowButtons(bool on);    // on by default
   void setShowSides(bool on);      // producers and consumers; on by default
   /// Shows one partition record by record in the place of the table; {-1,-1}: the table again.
   void showRecords(TopicPartition partition);
@@ -78,6 +76,7 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   /// A bubble, and a ring around the Stop button of the last broker, of which it speaks. Goes away with the first command. Empty: none.
   void setHint(const QString& text);
 
+  std::shared_ptr<const explain::RecentChanges> recentChanges() const;
   bool showControl() const;
   bool showInternal() const;
   bool foldIdentical() const;

@@ -1,0 +1,43 @@
+// Writes the file of an export, for the dialog and for `highwater export`. GUI thread.
+#pragma once
+
+#include <QBuffer>
+
+#include "ui/export/film_page.h"
+#include "ui/export/gif_writer.h"
+#include "ui/export/report.h"
+#include "ui/export/run_export.h"
+
+namespace hw::ui {
+
+/// Collects frames in memory, so that a failed or cancelled export leaves no file.
+class ExportedFile {
+ public:
+  ExportedFile(const ExportOptions& options, QString title);
+
+  QSize sceneSize() const;
+  void add(const FilmFrame& frame, FilmScene& scene);
+  /// Returns why it failed, or an empty string.
+  QString write(const QString& path);
+
+ private:
+  ExportOptions::Format format_;
+  QSize size_;
+  QString title_;
+  QBuffer buffer_;
+  std::optional<GifWriter> gif_;
+  FilmPage page_;
+  bool is_whole_ = true;
+};
+
+/// What only the window adds to an export.
+struct WindowExport {
+  const ClusterCanvas* like = nullptr;
+  ReportOptions report;
+  ExportProgress progress;
+};
+
+/// It moves through the host's time, so no window may show that host. Returns why no file was written, or an empty string.
+QString exportRun(api::Host& host, const ExportOptions& options, const WindowExport& window = {});
+
+}  // namespace hw::ui

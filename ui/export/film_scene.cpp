@@ -1,0 +1,95 @@
+#include "ui/export/film_scene.h"
+
+#include <QCoreApplication>
+#include <QPainter>
+#include <QPushButton>
+#include <QResizeEvent>
+
+#include "ui/map/cluster_map.h"
+
+namespace hw::ui {
+namespace {
+
+constexpr int kSceneWidth = 1280;
+
+}  // namespace
+
+FilmScene::FilmScene(QSize size, FilmView view) : size_(size), view_(view) {
+  canvas_.setReducedMotion(true);
+  canvas_.setShowButtons(false);
+  if (const ClusterCanvas* like = view.like) {
+    canvas_.setShowControl(like->showControl());
+    canvas_.setShowInternal(like->showInternal());
+    canvas_.setFoldIdentical(like->foldIdentical());
+  }
+  // A slide keeps the proportions of a small window, so that its text can be read from far away.
+  setLayoutWidth(std::max(kSceneWidth, size.width() * 2 / 3));
+}
+
+FilmScene::~FilmScene() = default;
+
+void FilmScene::setLayoutWidth(int width) {
+  canvas_.resize(width, size_.height() * width / size_.width());
+  // A widget that is never shown gets no such event.
+  QResizeEvent resized(canvas_.size(), {});
+  QCoreApplication::sendEvent(&canvas_, &resized);
+}
+
+void FilmScene::show(const std::shared_ptr<const api::Snapshot>& snapshot, std::shared_ptr<const explain::RecentChanges> changes,
+                     const ShownTargets& targets) {
+  is_dense_ = ui::isDense(*snapshot);
+  canvas_.apply(snapshot);
+  if (view_.like != nullptr) {
+    canvas_.lookAs(*view_.like);
+    canvas_.setReducedMotion(true);
+    canvas_.select(view_.like->selection());
+  } else {
+    canvas_.showRecords(targets.records);
+    canvas_.mark(targets.things);
+  }
+  canvas_.setRecentChanges(changes);
+  if (canvas_.recordsShown().topic.v >= 0 || !view_.map.value_or(map::suits(*snapshot))) return map_.reset();
+  showMap(snapshot);
+  map_->picture().setRecentChanges(std::move(changes), false);
+}
+
+void FilmScene::showMap(const std::shared_ptr<const api::Snapshot>& snapshot) {
+  if (!map_) {
+    map_ = std::make_unique<ClusterMap>();
+    map_->setAttribute(Qt::WA_DontShowOnScreen);
+    map_->setAttribute(Qt::WA_QuitOnClose, false);
+    map_->setShowInternal(canvas_.showInternal());
+    // The tiles are a bitmap, which must not be enlarged.
+    map_->setFixedSize(size_.expandedTo(canvas_.size()));
+    map_->show();
+  }
+  map_->apply(snapshot);
+  map_->refreshNow();
+  QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+  // The counts are buttons too, but they carry facts.
+  for (QPushButton* button : map_->findChildren<QPushButton*>()) {
+    if (button->property("role") != QLatin1String("count")) button->hide();
+  }
+  QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+}
+
+void FilmScene::paint(QPainter& painter, const QRectF& target) {
+  if (!map_) return canvas_.paintScene(painter, target);
+  painter.save();
+  painter.setRenderHint(QPainter::SmoothPixmapTransform);
+  painter.translate(target.topLeft());
+  painter.scale(target.width() / map_->width(), target.height() / map_->height());
+  map_->render(&painter);
+  painter.restore();
+}
+
+bool isDense(const api::Snapshot& snapshot) {
+  constexpr std::size_t kDrawnReplicasMax = 2000;
+  std::size_t replicas = 0;
+  for (const auto& topic : snapshot.topics) {
+    for (const auto& partition : topic->partitions) replicas += partition->replicas.size();
+  }
+  return replicas > kDrawnReplicasMax;
+}
+
+}  // namespace hw::ui

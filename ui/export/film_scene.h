@@ -1,0 +1,50 @@
+// The cluster as an export shows it: the matrix, one partition's records or the map, without buttons. GUI thread.
+#pragma once
+
+#include <memory>
+#include <optional>
+
+#include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/lessons/lesson_targets.h"
+
+namespace hw::ui {
+
+class ClusterMap;
+
+struct FilmView {
+  /// Without a choice, the size of the cluster decides, as in the window.
+  std::optional<bool> map;
+  /// The window's canvas, whose options, zoom and partition the scene takes over. It may be null.
+  const ClusterCanvas* like = nullptr;
+};
+
+class FilmScene {
+ public:
+  /// The scene is laid out at a readable width, and scaled to `size` when it is painted.
+  FilmScene(QSize size, FilmView view);
+  ~FilmScene();
+
+  void show(const std::shared_ptr<const api::Snapshot>& snapshot, std::shared_ptr<const explain::RecentChanges> changes,
+            const ShownTargets& targets);
+  void paint(QPainter& painter, const QRectF& target);
+  QSize size() const { return size_; }
+  bool isDense() const { return is_dense_; }
+  ClusterCanvas& canvas() { return canvas_; }
+  /// Lays the canvas out at another width.
+  void setLayoutWidth(int width);
+
+ private:
+  void showMap(const std::shared_ptr<const api::Snapshot>& snapshot);
+
+  QSize size_;
+  FilmView view_;
+  bool is_dense_ = false;
+  ClusterCanvas canvas_;
+  /// It exists while the map is shown.
+  std::unique_ptr<ClusterMap> map_;
+};
+
+/// Whether a drawing of its replicas is larger than a bitmap of them.
+bool isDense(const api::Snapshot& snapshot);
+
+}  // namespace hw::ui
