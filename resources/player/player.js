@@ -50,7 +50,9 @@
     showQuestion(frame.question);
     part('time').value = position;
     part('time').setAttribute('aria-valuetext', frame.clock);
-    part('play').textContent = timer ? words.pause : position === last ? words.again : words.play;
+    const waits = !timer && frame.rests && position < last && (!frame.question || chosen.has(frame.question.text));
+    part('play').textContent = timer ? words.pause : position === last ? words.again : waits ? words.resume : words.play;
+    part('play').className = waits ? 'waits' : '';
   }
 
   function pauseAt(number) {
@@ -88,6 +90,7 @@
     event.preventDefault();
     keys[event.key]();
   });
+  part('picture').onclick = () => part('picture').classList.toggle('enlarged');
   part('play').onclick = toggle;
   part('back').onclick = keys.PageUp;
   part('next').onclick = keys.PageDown;

@@ -8273,8 +8273,8 @@ Type its name to continue: %1</source>
         <translation>浏览器播放器（HTML）</translation>
     </message>
     <message>
-        <source>Plays all of “%1” with its texts.</source>
-        <translation>完整播放“%1”及其文字。</translation>
+        <source>Plays all of &quot;%1&quot; with its texts.</source>
+        <translation>播放整个“%1”及其文字。</translation>
     </message>
     <message>
         <source>Plays the run in this view, with its captions. Long waits are shortened.</source>
@@ -8413,6 +8413,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Back</source>
         <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
     </message>
     <message>
         <source>Next</source>
@@ -9004,6 +9008,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>添加暂停</translation>
     </message>
     <message>
+        <source>At %1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
         <source>Changes are saved to %1</source>
         <translation>更改会保存到 %1</translation>
     </message>
@@ -9052,16 +9060,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>播放课程</translation>
     </message>
     <message>
+        <source>Predict what happens next.</source>
+        <translation>预测接下来会发生什么。</translation>
+    </message>
+    <message>
         <source>Remove the pause</source>
         <translation>移除暂停</translation>
     </message>
     <message>
         <source>Running the lesson…</source>
         <translation>正在运行课程…</translation>
-    </message>
-    <message>
-        <source>Saved without the question of step %1. It needs a text, two answers with the right one marked, and an explanation.</source>
-        <translation>已保存，但不含步骤 %1 的问题。问题需要题目、两个选项（并标出正确答案）以及说明。</translation>
     </message>
     <message>
         <source>Step %1: %2</source>
@@ -9074,6 +9082,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Text of the step or pause</source>
         <translation>步骤或暂停的文字</translation>
+    </message>
+    <message>
+        <source>The question of step %1 still needs a text, two answers or an explanation.</source>
+        <translation>步骤 %1 的问题还缺少题目、两个答案或解释。</translation>
     </message>
     <message>
         <source>View of the step</source>
@@ -9820,6 +9832,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>提出问题</translation>
     </message>
     <message>
+        <source>Correct</source>
+        <translation>正确</translation>
+    </message>
+    <message>
         <source>Explanation of the right answer</source>
         <translation>正确答案的说明</translation>
     </message>
@@ -10123,8 +10139,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>日志末端</translation>
     </message>
     <message>
-        <source>No acknowledged records were lost, no partitions went offline, and no producers got errors.</source>
-        <translation>没有已确认的消息丢失，没有分区离线，也没有生产者出错。</translation>
+        <source>No acknowledged records were lost, no partitions went offline, and no writes were rejected.</source>
+        <translation>没有已确认的消息丢失，没有分区离线，也没有写入被拒绝。</translation>
     </message>
     <message>
         <source>No notable events.</source>
@@ -10165,8 +10181,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>已保存 %1</translation>
     </message>
     <message>
-        <source>Scenario file: save it as run.hw, then run `highwater run.hw` to reproduce this run</source>
-        <translation>场景文件：保存为 run.hw，再运行 `highwater run.hw` 即可复现</translation>
+        <source>Scenario file: save it as run.hw, and open it in Highwater to reproduce this run</source>
+        <translation>场景文件：保存为 run.hw，再用 Highwater 打开，即可重现这次运行</translation>
     </message>
     <message>
         <source>Seed</source>

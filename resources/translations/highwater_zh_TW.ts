@@ -8273,8 +8273,8 @@ Type its name to continue: %1</source>
         <translation>瀏覽器播放器（HTML）</translation>
     </message>
     <message>
-        <source>Plays all of “%1” with its texts.</source>
-        <translation>完整播放「%1」及其文字。</translation>
+        <source>Plays all of &quot;%1&quot; with its texts.</source>
+        <translation>播放整個「%1」及其文字。</translation>
     </message>
     <message>
         <source>Plays the run in this view, with its captions. Long waits are shortened.</source>
@@ -8413,6 +8413,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Back</source>
         <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>繼續</translation>
     </message>
     <message>
         <source>Next</source>
@@ -9004,6 +9008,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>新增暫停</translation>
     </message>
     <message>
+        <source>At %1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
         <source>Changes are saved to %1</source>
         <translation>變更會儲存到 %1</translation>
     </message>
@@ -9052,16 +9060,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>播放課程</translation>
     </message>
     <message>
+        <source>Predict what happens next.</source>
+        <translation>預測接下來會發生什麼。</translation>
+    </message>
+    <message>
         <source>Remove the pause</source>
         <translation>移除暫停</translation>
     </message>
     <message>
         <source>Running the lesson…</source>
         <translation>正在執行課程…</translation>
-    </message>
-    <message>
-        <source>Saved without the question of step %1. It needs a text, two answers with the right one marked, and an explanation.</source>
-        <translation>已儲存，但不含步驟 %1 的問題。問題需要題目、兩個選項（並標示正確答案）以及說明。</translation>
     </message>
     <message>
         <source>Step %1: %2</source>
@@ -9074,6 +9082,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Text of the step or pause</source>
         <translation>步驟或暫停的文字</translation>
+    </message>
+    <message>
+        <source>The question of step %1 still needs a text, two answers or an explanation.</source>
+        <translation>步驟 %1 的問題還缺少題目、兩個答案或解說。</translation>
     </message>
     <message>
         <source>View of the step</source>
@@ -9820,6 +9832,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>提出問題</translation>
     </message>
     <message>
+        <source>Correct</source>
+        <translation>正確</translation>
+    </message>
+    <message>
         <source>Explanation of the right answer</source>
         <translation>正確答案的說明</translation>
     </message>
@@ -10123,8 +10139,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>日誌末端</translation>
     </message>
     <message>
-        <source>No acknowledged records were lost, no partitions went offline, and no producers got errors.</source>
-        <translation>沒有已確認的訊息遺失，沒有分割區離線，也沒有生產者出錯。</translation>
+        <source>No acknowledged records were lost, no partitions went offline, and no writes were rejected.</source>
+        <translation>沒有已確認的訊息遺失，沒有分割區離線，也沒有寫入被拒絕。</translation>
     </message>
     <message>
         <source>No notable events.</source>
@@ -10165,8 +10181,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>已儲存 %1</translation>
     </message>
     <message>
-        <source>Scenario file: save it as run.hw, then run `highwater run.hw` to reproduce this run</source>
-        <translation>情境檔：儲存為 run.hw，再執行 `highwater run.hw` 即可重現</translation>
+        <source>Scenario file: save it as run.hw, and open it in Highwater to reproduce this run</source>
+        <translation>情境檔：存成 run.hw，再用 Highwater 開啟，即可重現這次執行</translation>
     </message>
     <message>
         <source>Seed</source>

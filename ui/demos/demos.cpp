@@ -59,6 +59,7 @@ void Demos::start(const FailureScenario& scenario, TopicPartition partition) {
 
 void Demos::open(api::LessonFile lesson) {
   records_ = {};
+  halted_step_ = -1;
   at_start_.reset();
   player_.open(std::move(lesson));
   emit changed();
@@ -126,6 +127,7 @@ void Demos::followSnapshot() {
   if (!is_demo_ && shown.cluster != at_start_->cluster) return stop(true);
   if (isTakenOver(shown)) return stop();
   if (result_) return;
+  if (!is_demo_ && player_.halted()) halted_step_ = player_.step();
   const TopicPartition records = targetsOf(player_.current(), shown).records;
   if (std::exchange(records_, records) != records) emit recordsRequested(records);
 }

@@ -52,6 +52,8 @@ class Demos : public QObject {
   /// The lesson of the demo that plays or shows its result.
   std::optional<api::LessonFile> lesson() const;
   std::optional<CaptionText> caption() const;
+  /// A key moment has passed in this step of a failure scenario, so the step's text describes the past.
+  bool isCaptionOutdated() const { return !result_ && halted_step_ == player_.step(); }
 
  signals:
   void changed();
@@ -73,6 +75,7 @@ class Demos : public QObject {
   bool variant_ = false;
   bool is_demo_ = false;
   bool was_running_ = false;
+  int halted_step_ = -1;
   TopicPartition records_;
   /// The snapshot when the first command ran, and the one at the end. Null before that.
   std::shared_ptr<const api::Snapshot> at_start_, at_end_;

@@ -67,6 +67,7 @@ ExportDialog::ExportDialog(HostBridge& bridge, ExportSource source, HostFactory 
   preview_->setAlignment(Qt::AlignCenter);
   preview_->setAccessibleName(tr("Preview"));
   progress_->setAccessibleName(tr("Progress"));
+  progress_->setTextVisible(false);
   progress_->hide();
   auto* cancel = new QPushButton(tr("Cancel"), this);
   auto* buttons = new QHBoxLayout;
@@ -184,7 +185,7 @@ QString ExportDialog::summary() const {
   if (format() == DialogFormat::report) return tr("The run up to the moment shown, with its events, tables and causes.");
   const QString what =
       source_.lesson
-          ? tr("Plays all of “%1” with its texts.").arg(plainWords(source_.lesson->lesson.title, Language::instance().name()))
+          ? tr("Plays all of \"%1\" with its texts.").arg(plainWords(source_.lesson->lesson.title, Language::instance().name()))
           : tr("Plays the run in this view, with its captions. Long waits are shortened.");
   return what + QLatin1Char(' ') +
          (format() == DialogFormat::gif ? tr("It rests at each pause.") : tr("It is one file, and works offline."));
@@ -233,7 +234,12 @@ void ExportDialog::save() {
   const QLatin1String extension(kExtensions.at(static_cast<std::size_t>(format())));
   const QString filter =
       QStringLiteral("%1 (*.%2)").arg(format_->currentText().section(QRegularExpression(" ?[(（]"), 0, 0), extension);
-  const QString name = format() == DialogFormat::report ? QStringLiteral("report.") : QStringLiteral("highwater.");
+  QString name = format() == DialogFormat::report ? QStringLiteral("report.") : QStringLiteral("highwater.");
+  if (source_.lesson && format() != DialogFormat::report) {
+    const QString title = plainWords(source_.lesson->lesson.title, Language::instance().name()).toLower();
+    name =
+        title.split(QRegularExpression("[^\\p{L}\\p{N}]+"), Qt::SkipEmptyParts).join(QLatin1Char('-')).left(60) + QLatin1Char('.');
+  }
   if (const QString path = askSavePath(this, windowTitle(), name + extension, filter); !path.isEmpty()) write(path);
 }
 

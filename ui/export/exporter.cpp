@@ -83,9 +83,9 @@ QString exportRun(api::Host& host, const ExportOptions& options, const WindowExp
   };
   FilmRecorder recorder(bridge, events, scene, add, window.progress);
   recorder.showRecords(options.partition);
-  const QString failure = options.lesson ? recorder.recordLesson(*options.lesson)
-                          : is_film      ? recorder.recordRun(options.from, kRunFramesMax)
-                                         : recorder.recordMoment();
+  QString failure = options.lesson ? recorder.recordLesson(*options.lesson)
+                    : is_film      ? recorder.recordRun(options.from, kRunFramesMax)
+                                   : recorder.recordMoment();
   if (!failure.isEmpty()) return failure;
   if (!is_film) file.add(last, scene);
   return file.write(path);

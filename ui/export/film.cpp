@@ -148,7 +148,7 @@ bool FilmRecorder::recordCommands(const api::LessonFile& file, const api::Lesson
       const std::int64_t frames = framesFor(wait->span, step.speed);
       for (std::int64_t frame = 0; frame < frames; ++frame) {
         const Duration slice = micros(wait->span.us * (frame + 1) / frames - wait->span.us * frame / frames);
-        if (!run({cmd::Advance{slice}}, false) || !takeText(step.text, false)) return false;
+        if (!run({cmd::Advance{slice}}, false) || !takeText(*text_, false)) return false;
       }
     } else if (!run(command.commands, command.expected.has_value())) {
       return false;
@@ -156,6 +156,8 @@ bool FilmRecorder::recordCommands(const api::LessonFile& file, const api::Lesson
     const auto pause = std::ranges::find(step.pauses, i + 1, &api::LessonPause::after);
     if (pause == step.pauses.end()) continue;
     at_pause_ = bridge_.current();
+    // The step's own text describes an earlier moment.
+    text_ = &pause->text;
     if (!takeText(pause->text, true)) return false;
   }
   return true;
@@ -163,6 +165,7 @@ bool FilmRecorder::recordCommands(const api::LessonFile& file, const api::Lesson
 
 bool FilmRecorder::recordStep(const api::LessonFile& file, const api::LessonStep& step) {
   step_ = &step;
+  text_ = &step.text;
   question_.reset();
   if (!recordCommands(file, step, step.begin, step.reveal)) return false;
   if (step.question) {
@@ -177,7 +180,7 @@ bool FilmRecorder::recordStep(const api::LessonFile& file, const api::LessonStep
   if (!recordCommands(file, step, step.reveal, step.end)) return false;
   if (question_) question_->revealed = true;
   if (file.lesson.automatic && !step.question && &step != &file.lesson.steps.back()) return true;
-  return takeText(step.question ? step.question->reveal : step.text, true);
+  return takeText(step.question ? step.question->reveal : *text_, true);
 }
 
 QString FilmRecorder::recordLesson(const api::LessonFile& file) {

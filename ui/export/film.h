@@ -71,6 +71,7 @@ class FilmRecorder {
   QObject context_;
   std::string records_;
   const api::LessonStep* step_ = nullptr;
+  const api::LessonText* text_ = nullptr;
   std::shared_ptr<const api::Snapshot> at_pause_;
   /// The canvas has asked for records that the snapshot does not have yet.
   bool wants_detail_ = false;

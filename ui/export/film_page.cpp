@@ -59,8 +59,8 @@ void FilmPage::add(const FilmFrame& frame, FilmScene& scene) {
 }
 
 Html FilmPage::player() const {
-  const QJsonObject words{
-      {"play", tr("Play")}, {"pause", tr("Pause")}, {"again", tr("Play again")}, {"right", tr("right")}, {"wrong", tr("wrong")}};
+  const QJsonObject words{{"play", tr("Play")},        {"pause", tr("Pause")}, {"resume", tr("Continue")},
+                          {"again", tr("Play again")}, {"right", tr("right")}, {"wrong", tr("wrong")}};
   const QJsonObject film{{"pieces", pieces_}, {"frames", frames_}, {"words", words}, {"framesPerSecond", kFilmFramesPerSecond}};
   // qCompress puts the length before the zlib stream.
   const QByteArray data = qCompress(QJsonDocument(film).toJson(QJsonDocument::Compact), 9).mid(4).toBase64();

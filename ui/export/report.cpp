@@ -188,7 +188,7 @@ Html Report::howMade() const {
   for (const auto& c : commands_)
     given += element("tr", element("td", text::clock(c.at), QStringLiteral("time")) + element("td", element("code", c.line)));
   return out + element("h3", tr("Commands")) + html::wideTable(element("tbody", given)) +
-         element("details", element("summary", tr("Scenario file: save it as run.hw, then run `highwater run.hw` to reproduce this run")) +
+         element("details", element("summary", tr("Scenario file: save it as run.hw, and open it in Highwater to reproduce this run")) +
                                 element("pre", scenario_));
 }
 
@@ -278,7 +278,7 @@ Html Report::detailHtml(const ReportWhy& detail) const {
 
 Html Report::losses() const {
   const std::vector<Story> all = stories();
-  if (all.empty()) return paragraph(tr("No acknowledged records were lost, no partitions went offline, and no producers got errors."));
+  if (all.empty()) return paragraph(tr("No acknowledged records were lost, no partitions went offline, and no writes were rejected."));
   Html out = paragraph(tr("Each entry starts with an incident, followed by its chain of causes."), kDim);
   for (std::size_t i = 0; i < std::min<std::size_t>(all.size(), kChainsMax); ++i) out += storyHtml(all[i]);
   for (const ReportWhy& detail : details_) out += detailHtml(detail);

@@ -4,6 +4,7 @@
 #include <QPaintEngine>
 #include <QPainter>
 #include <QPainterPath>
+#include <QRegularExpression>
 #include <QSvgGenerator>
 #include <optional>
 
@@ -156,6 +157,9 @@ QString svgPicture(QSize size, const QString& title, const std::function<void(QP
   }
   // A client's id may hold control characters, which XML forbids.
   QString svg = Html::made(QString::fromUtf8(buffer.data())).toString();
+  // A reader who lacks the window's font would get one with serifs.
+  static const QRegularExpression family(QStringLiteral(R"re(font-family="(?!monospace)([^"]*)")re"));
+  svg.replace(family, QStringLiteral(R"(font-family="\1, sans-serif")"));
   return svg.replace("<title>TITLE</title>", element("title", title).toString());
 }
 

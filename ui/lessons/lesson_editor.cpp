@@ -70,6 +70,7 @@ LessonEditor::LessonEditor(HostBridge& bridge, LessonPlayer& player, QWidget* pa
     list_->currentItem()->setText(rowText(*part));
     save();
   });
+  connect(question_, &QuestionForm::clicked, this, &LessonEditor::beginQuestion, Qt::QueuedConnection);
   connect(question_, &QuestionForm::edited, this, [this] {
     if (const std::optional<Part> part = selected(); part && draft_) draft_->set_question(part->step, question_->question());
     save();
@@ -208,8 +209,10 @@ void LessonEditor::takeCaption() {
   const CaptionText caption = narrate(shown, explain::recent_events_of(player_.eventLog(), shown));
   // A step's text comes from the moment of its action, so it does not give away what follows.
   const Part part = captions_wanted_.back();
-  editedText(textOf(part)) =
-      QStringLiteral("%1\n\n%2").arg(caption.headline.value(0), caption.explanation.value(0)).trimmed().toStdString();
+  QString words = QStringLiteral("%1\n\n%2").arg(caption.headline.value(0), caption.explanation.value(0)).trimmed();
+  // It stays on the page while the step plays, so it says which moment it describes.
+  if (!part.pause && part.step > 0) words = tr("At %1: %2").arg(text::clock(shown.now).section(QLatin1Char('.'), 0, 0), words);
+  editedText(textOf(part)) = *captions_taken_.insert(words.toStdString()).first;
   captions_wanted_.pop_back();
   if (!captions_wanted_.empty()) {
     bridge_.host().seek(timeOf(captions_wanted_.back()).value_or(Time{}));
@@ -302,6 +305,16 @@ void LessonEditor::chooseView() {
   save();
 }
 
+void LessonEditor::beginQuestion() {
+  const std::optional<Part> part = selected();
+  if (!part || !question_->isChecked()) return;
+  // The question comes before the step's action, and the caption of that action would give the answer away.
+  if (part->step > 0 && captions_taken_.contains(editedText(textOf(*part)))) text_->setPlainText(tr("Predict what happens next."));
+  form_->layout()->activate();
+  form_->resize(form_->width(), std::max(form_->height(), form_->minimumSizeHint().height()));
+  findChild<QScrollArea*>()->ensureWidgetVisible(question_, 0, 0);
+}
+
 void LessonEditor::addPause() {
   if (!draft_) return;
   const std::optional<api::LessonDraft::PausePlace> place = draft_->add_pause(bridge_.current()->now);
@@ -328,9 +341,7 @@ void LessonEditor::save() {
     const std::optional<api::LessonQuestion>& question = complete.file().lesson.steps[step].question;
     if (!question || isComplete(*question)) continue;
     complete.set_question(step, std::nullopt);
-    problem =
-        tr("Saved without the question of step %1. It needs a text, two answers with the right one marked, and an explanation.")
-            .arg(step + 1);
+    problem = tr("The question of step %1 still needs a text, two answers or an explanation.").arg(step + 1);
   }
   if (const QString failure = writeLesson(path_, complete.text()); !failure.isEmpty())
     problem = tr("Not saved yet: %1").arg(failure);

@@ -4,6 +4,7 @@
 
 #include <QWidget>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "core/api/lesson_draft.h"
@@ -63,6 +64,7 @@ class LessonEditor : public QWidget {
   void showPart();
   void listViews(const api::LessonStep& step);
   void chooseView();
+  void beginQuestion();
   void addPause();
   void removePause();
   void save();
@@ -76,6 +78,7 @@ class LessonEditor : public QWidget {
   std::vector<Part> parts_;
   /// The last one is being looked at.
   std::vector<Part> captions_wanted_;
+  std::set<std::string> captions_taken_;
   QWidget* form_ = nullptr;
   QLineEdit* title_ = nullptr;
   QListWidget* list_ = nullptr;

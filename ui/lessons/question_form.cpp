@@ -53,8 +53,8 @@ void QuestionForm::addAnswer() {
   answer.right->setAutoExclusive(true);
   connect(answer.right, &QCheckBox::clicked, this, &QuestionForm::edited);
   auto* row = new QHBoxLayout;
-  row->addWidget(answer.right);
   row->addWidget(answer.text, 1);
+  row->addWidget(answer.right);
   answer_rows_->addLayout(row);
   setTabOrder(answers_.empty() ? text_ : answers_.back().text, answer.text);
   setTabOrder(answer.text, reveal_);
@@ -72,6 +72,7 @@ void QuestionForm::retranslate() {
   name(reveal_, tr("Explanation of the right answer"));
   for (std::size_t i = 0; i < answers_.size(); ++i) {
     name(answers_[i].text, tr("Answer %1").arg(i + 1));
+    answers_[i].right->setText(tr("Correct"));
     answers_[i].right->setToolTip(tr("Answer %1 is right").arg(i + 1));
     answers_[i].right->setAccessibleName(answers_[i].right->toolTip());
   }

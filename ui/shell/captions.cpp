@@ -77,7 +77,8 @@ void Captions::refresh() {
     strip_.nameOtherSetting(demoVariantLabel(*demo, !demos_.variant()));
   }
   const api::Caption* moment = snapshot->caption.get();
-  if (std::optional<CaptionText> scripted = demos_.caption(); scripted && (moment == nullptr || !moment->waits)) {
+  if (std::optional<CaptionText> scripted = demos_.caption();
+      scripted && !demos_.isCaptionOutdated() && (moment == nullptr || !moment->waits)) {
     scripted->mood = std::max(scripted->mood, narration_.mood);
     return strip_.present(*scripted, false, buttons);
   }

@@ -16,7 +16,7 @@ using LessonVariables = std::map<std::string, std::vector<std::string>>;
 /// The producers of an earlier scenario keep their names and their ledgers.
 std::string free_producer_suffix(const api::Snapshot& snapshot) {
   for (int number = 1;; ++number) {
-    const std::string suffix = number > 1 ? fmt::format("-{}", number) : "";
+    std::string suffix = number > 1 ? fmt::format("-{}", number) : "";
     const RE2 names("acks-(0|1|all)" + suffix);
     if (std::ranges::none_of(snapshot.producers, [&](const api::ProducerView& each) { return RE2::FullMatch(each.name, names); }))
       return suffix;

@@ -104,7 +104,7 @@ class Browser(unittest.TestCase):
         self.assertIn(MARKUP, self.text("explanation"))
         self.assertEqual(self.value("document.images.length"), 0)
         self.act("#player-play", "click")
-        self.wait_until(lambda: (self.text("clock"), self.text("play")) == ("00:01.000", "Play"))
+        self.wait_until(lambda: (self.text("clock"), self.text("play")) == ("00:01.000", "Continue"))
         self.act("#player-next", "click")
         self.assertEqual(self.text("question"), "Who leads next?NobodyBroker 1")
         self.act("#player-question button", "click")
@@ -113,6 +113,10 @@ class Browser(unittest.TestCase):
         self.assertEqual(self.text("explanation"), "Broker 1 was in sync.")
         self.assertLessEqual(self.value("document.documentElement.scrollWidth"), 360)
         self.keep_picture("phone.png")
+        width = "document.getElementById('player-picture').clientWidth"
+        self.assertLessEqual(self.value(width), 360)
+        self.act("#player-picture", "click")
+        self.assertGreater(self.value(width), 800)
 
     def test_keys_and_the_slider_move_through_a_run(self):
         self.export(ROOT / "resources/accidents/slow-follower.hw")

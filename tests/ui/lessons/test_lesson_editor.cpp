@@ -93,8 +93,9 @@ class TestLessonEditor : public LessonWindow {
     named<QComboBox>("View of the step")->setFocus();
     QTest::keyClick(named<QComboBox>("View of the step"), Qt::Key_Down);
     QTest::keyClick(named<QGroupBox>("Ask a question"), Qt::Key_Space);
+    QVERIFY(until([&] { return saved().contains("Predict what happens next."); }));
     type("Question", "Who leads next?");
-    QVERIFY2(status().contains("without the question of step 2") && !saved().contains("@ask"), qPrintable(status()));
+    QVERIFY2(status().contains("The question of step 2") && !saved().contains("@ask"), qPrintable(status()));
     type("Answer 1", "Nobody");
     type("Answer 2", "An in-sync follower");
     named<QCheckBox>("Answer 2 is right")->click();

@@ -59,6 +59,8 @@ class TestDemonstration : public QObject, private TimeWindow {
     QVERIFY2(said().contains(QStringLiteral("is fenced")) && said().contains(QStringLiteral("lost")), qPrintable(said()));
     window_->resize(1280, 720);
     clickCaption();
+    QVERIFY(until([&] { return !waits(); }));
+    QVERIFY2(!said().contains("The leader, broker"), qPrintable(said()));
     QVERIFY(until([&] { return window_->demos().state() == Demos::State::finished; }));
     settle();
     QCOMPARE(said(), "Result: 10 records lost: 5 with acks=0, 5 with acks=1, 0 with acks=all.");

@@ -104,11 +104,11 @@ double layoutVerdict(ProducerCard& c, const Verdict& v, double left, double righ
   return c.verdict.bottom() + 4;
 }
 
-/// The first screen has no room for another control, so only a selected producer and those of the records view have the button.
+/// The first screen has no room for another control, so only a selected producer and one or two in the records view have the button.
 bool offersSending(const api::Snapshot& s, const api::ProducerView& p, const ViewState& view, const Selection& selection) {
   if (!view.buttons || !api::has(s, api::Capability::simulation_commands) || p.real || p.one_shot) return false;
   const api::TopicView* shown = findTopic(s, view.records.topic);
-  return selection.client.producer == p.index || (shown && shown->name == p.topic);
+  return selection.client.producer == p.index || (shown && shown->name == p.topic && s.producers.size() <= 2);
 }
 
 ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double y, double w, Counters counters, bool sends, const Fonts& f) {
