@@ -46,11 +46,11 @@ void add_import_options(CLI::App& import, importer::ToolOptions& options) {
                                             "list that fails together. any=1 tries each broker and any=2 each pair, and they list "
                                             "the worst 20. Repeatable");
   import.add_option("--plan", options.plan, "Reassignment JSON file to apply before the analysis");
-  import.add_option("--goal", options.goals, "Generates a reassignment that moves as few replicas as possible: drain=3,4, "
-                                             "racks (at most one replica of a partition per rack) or rf=3. Repeatable");
+  import.add_option("--goal", options.goals, "Generates a reassignment that moves as few replicas as possible: balance, drain=3,4, "
+                                             "racks (at most one replica of a partition per rack) or rf=3. Repeatable; all goals are planned together");
   import.add_option("--plan-out", options.plan_out, "Writes the reassignment as JSON for kafka-reassign-partitions");
   import.add_option("--batch", options.batch, "Splits the reassignment into files of this many partitions")->check(CLI::Range(1, 1000000));
-  import.add_option("--out", options.out, "Writes the cluster as a scenario file (.hw) that the window can open");
+  import.add_option("--out", options.out, "Writes the cluster as a scenario file (.hw) that the window can open. It starts the plan, if there is one");
   import.add_option("--as", options.as, "Prints only the cluster, after --plan and --goal, in its original format or in the "
                                         "format of a Kafka tool")->check(CLI::IsMember({"original", "describe", "reassignment", "kcat"}));
   import.add_option("--take", options.take, "Selects the input to use when inputs conflict, by its number in the conflict report")->check(CLI::Range(1, 100000));

@@ -38,6 +38,10 @@ constexpr bool kByHand<cmd::BrokerAction> = true;
 template <>
 constexpr bool kByHand<cmd::ControllerAction> = true;
 template <>
+constexpr bool kByHand<cmd::RackAction> = true;
+template <>
+constexpr bool kByHand<cmd::RackLink> = true;
+template <>
 constexpr bool kByHand<cmd::KillLeader> = true;
 template <>
 constexpr bool kByHand<cmd::DropBelowMinIsr> = true;

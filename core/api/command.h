@@ -13,6 +13,7 @@
 #include "core/api/broker_faults.h"
 #include "core/api/command_injections.h"
 #include "core/api/command_questions.h"
+#include "core/api/command_racks.h"
 #include "core/base/choice.h"
 #include "core/base/types.h"
 
@@ -132,7 +133,6 @@ struct PreviewOffsets {
 };
 
 // --- brokers --------------------------------------------------------------------------------------------------------
-enum class BrokerVerb : std::uint8_t { stop, kill, pause, resume, start };
 struct BrokerAction {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {
@@ -429,11 +429,11 @@ struct Help {
 /// All commands, in the order of help.
 struct Commands
     : Types<CreateCluster, TopicCreate, TopicAlter, TopicReplication, TopicDelete, SetTopic, SetBroker, SetGroup, DeleteRecords, ResetOffsets, BrokerAction, ControllerAction, ControllerAdd, ControllerRemove,
-            ZookeeperStop, ZookeeperStart, BrokerAdd, BrokerRemove,
+            ZookeeperStop, ZookeeperStart, RackAction, BrokerAdd, BrokerRemove, RollingRestart, Balance,
             KillLeader, Drain, BringBack, DropBelowMinIsr, LagBroker, SlowDisk, SlowController, DiskSize, FailDisk, Bandwidth,
-            LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, ClientLink, ReplicaFreeze, ReplicaSlow, DropPacket, HoldPacket, Inject, Injections, Uninject,
+            LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, RackLink, ClientLink, ReplicaFreeze, ReplicaSlow, DropPacket, HoldPacket, Inject, Injections, Uninject,
             Produce, ProducerStart, ProducerSet, ProducerSend, ProducerCommit, ProducerAbort, ProducerStop, ConsumerStart, ConsumerSet, ConsumerStop, Elect, Reassign,
-            ReassignList, Advance, Listen, Settle, Step, WaitFor, Describe, Topics, Offsets, Log, Groups, Ledger, Events, Why, WhatIf, Future, Brokers, LogDirs, Health, Quorum, Configs,
+            ReassignList, ReassignPlan, Advance, Listen, Settle, Step, WaitFor, Describe, Topics, Offsets, Log, Groups, Ledger, Events, Why, WhatIf, Future, Brokers, LogDirs, Health, Quorum, Configs,
             Packet, Transcript, Record, Transactions, Find, PreviewOffsets, Unlock, Lock, Help> {};
 using Command = Choice<Commands>;
 

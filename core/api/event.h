@@ -51,7 +51,9 @@ enum class EventKind : std::uint8_t {
   log_dir,             // a log directory went offline, came back or was replaced
   processing,          // a consumer overran its poll interval, or processes records again, skips them or is blocked
   injected,            // an injection rule was added, hit or removed
-  offsets_expired
+  offsets_expired,
+  rack_state,          // all nodes of a rack were stopped, killed or started
+  operation            // a rolling restart or a balancing began, changed or ended
 };
 
 /// What goes for all events of a kind.
@@ -102,12 +104,14 @@ inline constexpr std::array kEventKinds = std::to_array<EventKindRow>({
     {EventKind::processing, "processing", "event.kind.processing"_msg, false, false, true},
     {EventKind::injected, "injected", "event.kind.injected"_msg},
     {EventKind::offsets_expired, "offsets_expired", "event.kind.offsets_expired"_msg, false, false, true},
+    {EventKind::rack_state, "rack_state", "event.kind.rack_state"_msg},
+    {EventKind::operation, "operation", "event.kind.operation"_msg},
 });
 constexpr const EventKindRow& row_of(EventKind kind) { return kEventKinds[static_cast<std::size_t>(kind)]; }
 static_assert([] {
   for (std::size_t i = 0; i < kEventKinds.size(); ++i)
     if (kEventKinds[i].kind != static_cast<EventKind>(i)) return false;
-  return kEventKinds.back().kind == EventKind::offsets_expired;
+  return kEventKinds.back().kind == EventKind::operation;
 }(), "each kind has its row");
 
 /// Tells how loud the window draws an event.

@@ -19,7 +19,7 @@ struct ImportWanted {
   std::string token_command;       // A shell command that prints an OAUTHBEARER token. It never comes from a file.
   std::size_t take = 0;            // of texts that differ the one that counts: Imported::Choice::number; 0: nobody chose
   bool as_meant = false;           // racks without a comment or a blank that became a part of them
-  std::vector<std::string> goals;  // of a reassignment, each after the one before: "drain=3,4", "racks", "rf=3"
+  std::vector<std::string> goals;  // of a reassignment, planned together: "balance", "drain=3,4", "racks", "rf=3"
   std::size_t batch = 0;           // partitions in each file of it; 0: one file
   std::int64_t throttle_bytes_per_s = 0;  // what the reassignment may copy; 0: as much as it can
   bool open = false;               // the cluster takes the place of what is there

@@ -3,6 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "core/base/json.h"
+
 namespace hw::api {
 
 void ReplicaPlanner::add_broker(BrokerId id, std::string rack, bool eligible) {
@@ -77,6 +82,26 @@ void ReplicaPlanner::spread_over_racks(Replicas& replicas) {
     const BrokerId target = best_broker(replicas, replicas[i]);
     if (target != kNoBroker && rack_mates(replicas, target, replicas[i]) < mates) replace(replicas, i);
   }
+}
+
+std::string rack_meeting_min_isr(const std::vector<std::string>& racks_of_replicas, std::int64_t min_isr) {
+  for (const std::string& rack : racks_of_replicas) {
+    const std::int64_t replicas = std::ranges::count(racks_of_replicas, rack);
+    if (min_isr > 1 && replicas >= min_isr && replicas < std::ssize(racks_of_replicas)) return rack;
+  }
+  return {};
+}
+
+std::string reassignment_json(const std::vector<cmd::Reassign>& moves, std::size_t from, std::size_t most) {
+  std::string out = "{\"version\":1,\"partitions\":[";
+  for (std::size_t i = from; i < moves.size() && i - from < most; ++i) {
+    const std::vector<std::string> dirs(moves[i].replicas.size(), "\"any\"");
+    std::vector<std::int32_t> ids;
+    for (const BrokerId id : moves[i].replicas) ids.push_back(id.v);
+    out += fmt::format("{}{{\"topic\":{},\"partition\":{},\"replicas\":[{}],\"log_dirs\":[{}]}}", i == from ? "" : ",", json_text(nlohmann::json(moves[i].partition.topic)),
+                       moves[i].partition.partition, fmt::join(ids, ","), fmt::join(dirs, ","));
+  }
+  return out + "]}";
 }
 
 }  // namespace hw::api

@@ -1,4 +1,4 @@
-// Chooses the brokers of a reassignment. `import --goal` and `topic alter NAME replication=N` both use it.
+// Chooses the brokers of a reassignment, for `import --goal`, `balance`, `reassign plan` and `topic alter NAME replication=N`.
 #pragma once
 
 #include <cstdint>
@@ -7,9 +7,19 @@
 #include <string>
 #include <vector>
 
-#include "core/base/types.h"
+#include "core/api/command.h"
 
 namespace hw::api {
+
+struct PlannedPartition {
+  /// Topics are numbered from 0.
+  std::size_t topic = 0;
+  bool internal = false;
+  /// The brokers that have a copy now. Moving a replica that is not among them costs nothing.
+  std::vector<BrokerId> before;
+  std::vector<BrokerId> replicas;
+  bool movable = true;
+};
 
 /// A new replica goes to the rack that its partition uses least, and there to the broker with the fewest replicas. The same calls
 /// give the same result.
@@ -28,6 +38,9 @@ class ReplicaPlanner {
   bool resize(Replicas& replicas, std::size_t replication_factor, const std::function<bool(BrokerId)>& out_of_sync);
   /// Moves followers that share a rack to racks that the partition uses less.
   void spread_over_racks(Replicas& replicas);
+  /// Evens out the replicas and the preferred leaders of the eligible brokers. It moves only from the fullest brokers to the
+  /// emptiest, and never puts more replicas of a partition into one rack. Call it last.
+  void balance(std::vector<PlannedPartition>& partitions) const;
 
  private:
   /// Counts the replicas, other than `except`, in the rack of `broker`.
@@ -39,5 +52,12 @@ class ReplicaPlanner {
   /// The number of replicas on each eligible broker.
   std::map<BrokerId, std::int64_t> load_;
 };
+
+/// A rack whose replicas of one partition can acknowledge a record by themselves, although other racks have replicas too. It is
+/// empty if there is none, and if min ISR is 1, which asks for no second copy anywhere.
+std::string rack_meeting_min_isr(const std::vector<std::string>& racks_of_replicas, std::int64_t min_isr);
+
+/// As kafka-reassign-partitions reads it, from the move `from` on, at most `most` of them.
+std::string reassignment_json(const std::vector<cmd::Reassign>& moves, std::size_t from = 0, std::size_t most = SIZE_MAX);
 
 }  // namespace hw::api

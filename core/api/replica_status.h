@@ -19,7 +19,11 @@ enum class ReplicaStatus : std::uint8_t {
   /// It is offline, and has not been removed from the ISR.
   offline_in_isr,
   out_of_sync,
-  offline
+  offline,
+  /// Its broker runs, but the controller does not hear from it.
+  fenced,
+  /// It is fenced, and still acts as the leader.
+  stale_leader
 };
 
 /// The fault that holds a follower back. If there are several, it is the first in this list that can make it lag.

@@ -14,6 +14,7 @@
 #include "core/api/if_died.h"
 #include "core/api/incident_views.h"
 #include "core/api/ledger_view.h"
+#include "core/api/rack_links.h"
 #include "core/api/replica_status.h"
 #include "core/base/types.h"
 
@@ -56,7 +57,9 @@ enum class WhyNot : std::uint8_t {
   is_voter,              // add: it votes already
   last_voter,            // remove: nobody would be left who votes
   fixed_voters,          // add, remove: they cannot change here
-  nobody_decides         // add, remove: no controller leads
+  nobody_decides,        // add, remove: no controller leads
+  rack_runs,             // start rack: all of its nodes run
+  rack_down              // stop rack, kill rack: none of its nodes runs
 };
 
 /// What the death of a broker or rack would come to, found by letting it die in a copy of the cluster (core/history/what_if.h).
@@ -111,6 +114,8 @@ struct ControllerView {
   std::int64_t snapshot = 0;         // up to there it has one; 0: none
   bool loading = false;              // it fetches one, since the log does not go back to where it was
   Duration disk_delay;
+  std::string rack;                  // That of its broker if it is part of one. Empty if it has none.
+  bool reaches_majority = true;      // It runs, and can exchange messages with a majority of the voters.
   std::string directory;             // directory.id; empty where voters are fixed
   WhyNot can_stop{}, can_kill{}, can_pause{}, can_resume{}, can_start{}, can_join{}, can_remove{};
   bool operator==(const ControllerView&) const = default;
@@ -165,6 +170,8 @@ struct ReplicaView {
   bool throttled = false;            // A replication throttle applies to it while it catches up.
   bool role_known = true;            // False in a replay whose logs do not say whether it leads or is in sync.
   Replication replication;           // Of a follower.
+  bool fenced = false;               // Its broker runs, and is fenced.
+  bool stale_leader = false;         // Its fenced broker has not learned that it lost the leadership.
 
   /// Every view shows this status. It is defined in core/explain/replica_status.cpp.
   ReplicaStatus status() const;
@@ -259,6 +266,8 @@ struct ProducerView {
   std::shared_ptr<const SentRecordView> single;       // Set if `produce` made it for exactly one record.
   bool duplicates_known = true;                       // False if some retries of a real client could not be told from new records.
   Duration longest_ack_wait;                          // Of a simulated producer, from the creation of a batch.
+  Duration ack_latency;                               // The recent mean of that time. Zero if it is not known.
+  std::string rack;                                   // client.rack
 
   /// Without sequences, only the reordering that retries cause can be seen, so a count of 0 says nothing.
   bool order_known() const { return !real || idempotent || ledger.out_of_order > 0; }
@@ -296,6 +305,7 @@ struct ConsumerView {
   std::optional<PollLoopView> poll_loop;  // Set for a simulated member of a consumer group.
   std::shared_ptr<const LingeringMemberView> lingering;  // Set if it has stopped and the coordinator still counts it as a member.
   std::shared_ptr<const StalledReadsView> stalled;       // Set if it has read up to a high watermark that does not advance.
+  std::string rack;                 // client.rack
 };
 
 /// What GroupView::state says in Kafka's words.
@@ -367,7 +377,17 @@ struct LinkView {
   Duration delay, jitter;
   double loss = 0;
   bool cut = false;
+  EventSeq event{0};  // The newest event about it. Only a simulation knows it.
+  LinkFaults faults() const { return {delay, jitter, loss, cut}; }
   bool operator==(const LinkView&) const = default;
+};
+
+/// A rolling restart or a balancing in progress.
+struct OperationView {
+  std::int32_t done = 0, total = 0;  // Brokers or partitions.
+  BrokerId broker{-1};               // The broker whose turn it is. -1 while the first one waits.
+  bool waits_for_isr = false;
+  std::optional<std::int64_t> throttle_bytes_per_s;
 };
 
 struct ListenerView {
@@ -461,6 +481,7 @@ struct Snapshot {
   std::int64_t lag_messages_max = -1; // replica.lag.max.messages (preset 0.8), else -1
   std::vector<std::shared_ptr<const BrokerView>> brokers;   // by id
   std::vector<ControllerView> controllers;                  // where there are several; a simulation's
+  std::vector<ControllerView> controller_processes;         // Those of a lab that have racks. Only their processes are known.
   std::int32_t controller = -1;       // of those, or of the brokers where there is ZooKeeper, who decides; -1: nobody does
   std::int32_t failures_tolerated = 0;  // Any set of this many voters can fail without losing the quorum. -1: it is lost.
   std::optional<ZookeeperView> zookeeper;
@@ -469,7 +490,9 @@ struct Snapshot {
   std::vector<ConsumerView> consumers;
   std::vector<GroupView> groups;
   std::vector<PacketView> packets;    // on their way, and those that arrived since the last snapshot; at most 400
-  std::vector<LinkView> links;
+  std::vector<LinkView> links;        // Sorted by their ends.
+  std::vector<Isolation> isolations;
+  std::optional<OperationView> rolling_restart, balancing;
   std::vector<InjectionView> injections;
   std::vector<LostCount> lost;        // by partition, rising; only those that miss some
   std::vector<ListenerView> listeners;

@@ -54,6 +54,7 @@ int importance_of(const Note& note) {
     case EventKind::leader_none:
     case EventKind::leader_unclean:
       return 9;
+    case EventKind::rack_state:
     case EventKind::broker_state:
       return note.is_action ? 8 : 2;
     case EventKind::leader_changed:

@@ -145,7 +145,7 @@ Answer answer(const Command& question, const remote::Seen& seen, const Course& c
   if (const auto* q = get_if<cmd::Describe>(&question)) topic = q->topic;
   else if (const auto* c = get_if<cmd::Configs>(&question); c != nullptr && c->entity == "topic" && !c->name.empty()) topic = c->name;
   else if (!holds_alternative<cmd::Topics>(question) && !holds_alternative<cmd::WhatIf>(question) && !holds_alternative<cmd::Brokers>(question) &&
-           !holds_alternative<cmd::ReassignList>(question) && !holds_alternative<cmd::Configs>(question))
+           !holds_alternative<cmd::ReassignList>(question) && !holds_alternative<cmd::ReassignPlan>(question) && !holds_alternative<cmd::Configs>(question))
     return refused(question, "attach.error.information_unavailable"_msg);
   // What depends on nothing but the state is read off a copy of it, in the words of Kafka's tools.
   Result<scenario::Session> copy = copy_of(seen, topic);

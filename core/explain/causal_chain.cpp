@@ -193,7 +193,7 @@ CausalChain most_serious_chain(const RecentEvents& recent) {
 }
 
 const Event& outcome_of(const Event& action, const RecentEvents& recent) {
-  if (action.kind != EventKind::reassignment) return action;
+  if (action.kind != EventKind::reassignment && action.kind != EventKind::operation) return action;
   const Event* latest = recent.latest([&](const Event& event) { return event.kind == action.kind && event.cause == action.seq; });
   return latest != nullptr ? *latest : action;
 }

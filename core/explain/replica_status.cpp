@@ -9,6 +9,8 @@ namespace hw::api {
 ReplicaStatus ReplicaView::status() const {
   if (!online || dir_offline) {
     if (leader) return ReplicaStatus::unreachable_leader;
+    if (stale_leader) return ReplicaStatus::stale_leader;
+    if (fenced && !in_isr) return ReplicaStatus::fenced;
     return in_isr ? ReplicaStatus::offline_in_isr : ReplicaStatus::offline;
   }
   if (leader) return ReplicaStatus::leader;

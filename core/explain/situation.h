@@ -3,6 +3,7 @@
 
 #include "core/explain/incident.h"
 #include "core/explain/outage.h"
+#include "core/explain/racks.h"
 #include "core/explain/stall.h"
 
 namespace hw::explain {
@@ -18,6 +19,8 @@ struct Situation {
   Outage outage;
   UnderReplication under_replication;
   Stall stall;
+  /// A split matters more than anything else.
+  Split split;
   /// Whether the stall matters more than the chain.
   bool stall_comes_first = false;
   /// The chain's election to explain: an unclean one, or else that of the first partition. It may be null.

@@ -159,6 +159,7 @@ Stall stall_of_producer(const api::Snapshot& snapshot) {
 
 bool Fault::was_set_by(const Event& event) const {
   const auto* about = event.knows<fact::Link>();
+  if (link != nullptr && link->event == event.seq) return true;
   if (link != nullptr) return about != nullptr && std::minmax(about->from, about->to) == std::minmax(link->from, link->to);
   if (kind == ReplicaFault::none || about != nullptr || event.broker != broker) return false;
   if (kind == ReplicaFault::broker_down) return event.kind == EventKind::broker_state;

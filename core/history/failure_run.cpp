@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "core/cluster/quorum/quorum.h"
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/cluster/zookeeper/zookeeper.h"
@@ -48,12 +49,8 @@ bool stays_as_it_is(const World& world, Slot slot) {
   });
 }
 
-bool has_link_fault(const World& world) {
-  return std::ranges::any_of(world.links.faults(), [](const auto& link) { return !link.second.healthy(); });
-}
-
 bool is_steady(const World& world, const std::vector<Slot>& slots) {
-  return is_quiet(world) && !has_link_fault(world) &&
+  return is_quiet(world) && !causes::has_link_fault(world) &&
          std::ranges::all_of(slots, [&world](Slot slot) { return stays_as_it_is(world, slot); });
 }
 
@@ -68,7 +65,7 @@ bool needs_traffic(const World& world) {
   const auto has_fault = [](const Broker& broker) {
     return broker.faults.any() || std::ranges::any_of(broker.replicas, [](const Replica& r) { return r.frozen || r.slow.us > 0; });
   };
-  return has_link_fault(world) || std::ranges::any_of(world.brokers, has_fault);
+  return causes::has_link_fault(world) || std::ranges::any_of(world.brokers, has_fault);
 }
 
 bool works(const World& world, BrokerId id) { return world.broker(id) != nullptr && world.broker(id)->working(); }
@@ -85,9 +82,13 @@ PartitionOutcome outcome_in(const World& world, Slot slot) {
   const PartitionState& state = partition.now();
   // Without a controller, a dead broker stays the leader.
   if (!works(world, state.leader)) return {};
+  const auto follows = [&](BrokerId id) {
+    const bool is_cut_off = !world.rack_links.rules.empty() && is_cut(world, node(id), node(state.leader));
+    return works(world, id) && !is_cut_off;
+  };
   return {state.leader,
           std::ssize(state.isr) - effective_min_isr(world, world.meta.topic(partition.tp.topic), state.replicas.size()),
-          !std::ranges::all_of(state.isr, [&world](BrokerId id) { return works(world, id); })};
+          !std::ranges::all_of(state.isr, follows)};
 }
 
 /// Compares what the leaders held at the start, according to the ledger of `base`, with the log of the leader in `copy`.
@@ -114,6 +115,8 @@ FailureRun::FailureRun(Cluster& base, const FailedNodes& nodes, std::optional<bo
   const bool with_traffic = needs_traffic(*base_);
   if (with_traffic) copy.cluster = unwatched(base);
   World& world = copy.cluster.world();
+  // An operator would stop at a failure.
+  world.operations = {};
   if (unclean) {
     world.unclean_default = *unclean;
     for (Topic& topic : world.meta.topics()) topic.config.unclean = *unclean;
@@ -126,9 +129,13 @@ FailureRun::FailureRun(Cluster& base, const FailedNodes& nodes, std::optional<bo
   const auto kill = [&](const Command& command) {
     if (const Result<Outcome> killed = copy.cluster.execute(command); !killed) status_ = killed.error();
   };
-  for (const BrokerId id : nodes.brokers)
-    if (world.broker(id)->process_alive()) kill(cmd::BrokerAction{cmd::BrokerVerb::kill, id, 0});
-  for (const std::int32_t id : nodes.controllers) kill(cmd::ControllerAction{cmd::BrokerVerb::kill, id});
+  if (nodes.isolated_rack.empty()) {
+    for (const BrokerId id : nodes.brokers)
+      if (world.broker(id)->process_alive()) kill(cmd::BrokerAction{cmd::BrokerVerb::kill, id, 0});
+    for (const std::int32_t id : nodes.controllers) kill(cmd::ControllerAction{cmd::BrokerVerb::kill, id});
+  } else {
+    kill(cmd::RackLink::isolate({.rack = nodes.isolated_rack}));
+  }
   failed_.emplace(started(std::move(copy.cluster)));
 }
 

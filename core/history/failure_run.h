@@ -13,6 +13,8 @@ namespace hw::history {
 struct FailedNodes {
   std::vector<BrokerId> brokers;
   std::vector<std::int32_t> controllers;
+  /// If it is set, the nodes are those of this rack, and are cut off instead of killed.
+  std::string isolated_rack = {};
 };
 
 /// What the failure changes in one partition. Each flag is set only if it would not be set without the failure.

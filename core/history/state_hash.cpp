@@ -16,12 +16,12 @@ class Hash : public ValueHash<Hash> {
   /// Messages and timers as they will run: neither where they lie nor how they are numbered counts.
   void struct_(const State& s) {
     const auto& [preset, seed, config, static_settings, min_isr_default, unclean_default, timers, links, random, inputs, messages, free_places,
-                 held, next_corr, next_batch, next_producer_id, meta, controller, quorum, zookeeper, brokers, producers, produce_names, consumers, external, injections, cause, outside,
+                 held, next_corr, next_batch, next_producer_id, meta, controller, quorum, zookeeper, brokers, producers, produce_names, consumers, external, injections, rack_links, operations, cause, outside,
                  link_events, link_faults, heal_event, clients_still, disk_losses, bandwidth_limited] = s;
     (void)messages, (void)free_places, (void)produce_names, (void)bandwidth_limited;
     all(preset, seed, config, static_settings, min_isr_default, unclean_default, links, random, inputs, next_corr, next_batch, next_producer_id,
         meta, controller, quorum, zookeeper, brokers, producers, consumers, external, cause, outside, link_events, link_faults, heal_event, clients_still, disk_losses);
-    add(injections);
+    all(injections, rack_links, operations);
     const auto add_message = [&](MessagePlace place) { add(s.messages[static_cast<std::size_t>(place.v)]); };
     add(timers.now());
     number(timers.size());
@@ -148,7 +148,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(EpochEnd, epoch, end)
   HW_FIELDS(EpochEntry, epoch, start)
   HW_FIELDS(Event, seq, time, kind, tone, cause, other_causes, outside, broker, partition, client, count, title, because, args, facts, reason)
-  HW_FIELDS(ExternalConnection, broker, peer, client_id, software, producer, consumer, event, requests)
+  HW_FIELDS(ExternalConnection, broker, peer, client_id, software, producer, consumer, event, requests, rack)
   HW_FIELDS(FetchSession, id, epoch, by_topic_id, last_used, parts)
   HW_FIELDS(FetchSessionPart, part, name, topic_id, partition, high_watermark, log_start, error)
   HW_FIELDS(FetchSessions, by_id, next_id)
@@ -177,13 +177,13 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(Producer, index, name, topic, running, one_shot, real, software, connections, started, given, settings, net,
             partitions, active, random, next_number, made, pace_from, paced, sticky, sticky_bytes, buffered, producer_id,
             producer_epoch, init_not_before, transaction, last_error, last_error_text, last_error_at, event, error_event, told_acked,
-            told_failed, longest_ack_wait, acked_at, failures, wake)
+            told_failed, longest_ack_wait, ack_latency, acked_at, failures, wake)
   HW_FIELDS(ProducerBatch, id, numbers, size_bytes, memory, created, closed, settings, sealed, sequence_reset, attempts, not_before,
             tried_epoch, tried, last_error, last_text)
   HW_FIELDS(ProducerPartition, waiting, flying, producer_id, producer_epoch, next_sequence, last_acked, unresolved, reported,
             reported_failure, reported_at)
   HW_FIELDS(ProducerSettings, acks, batch_size, buffer_memory, max_request_size, linger, retries, retry_backoff, retry_backoff_max, request_timeout,
-            delivery_timeout, max_block, metadata_max_age, idempotence, max_in_flight, round_robin, transactional_id, transaction_timeout, rate,
+            delivery_timeout, max_block, metadata_max_age, idempotence, max_in_flight, round_robin, transactional_id, transaction_timeout, rack, rate,
             partition, key_mode, tombstones, serializer, record_size, count, commit_every, recipe, value_text)
   HW_FIELDS(ProducerState, epoch, recent, transaction_start, last_marker, coordinator_epoch, last, last_record)
   HW_FIELDS(ProducerState::Sent, first_seq, last_seq, base)
@@ -412,6 +412,15 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(ReplicationQuota, samples, rate)
   HW_FIELDS(ReplicationQuotas, leader, follower, second, windows, window)
   HW_FIELDS(BrokerFaults, lag, disk_delay, disk_size, bandwidth, failed_disks)
+  HW_FIELDS(AckLatency, mean, since, sum, batches)
+  HW_FIELDS(api::RackLinks, rules, members)
+  HW_FIELDS(api::RackRule, from, to, faults, since, event)
+  HW_FIELDS(api::LinkFaults, delay, jitter, loss, cut)
+  HW_FIELDS(cmd::LinkEnd, rack, node)
+  HW_FIELDS(Operations, restart, balance, is_polling)
+  HW_FIELDS(RestartProgress, order, begun, generation, waits_for_isr, event)
+  HW_FIELDS(BalanceProgress, moves, done, begun, skipped, throttle_bytes_per_s, event)
+  HW_FIELDS(PartitionMove, slot, from, to)
   HW_FIELDS(FaultPeriod, event, until)
   HW_FIELDS(FaultPeriods, recent)
   HW_FIELDS(Broker, id, rack, state, paused_from, state_since, generation, clean_shutdown, start_again, lose_on_start, state_event, fault_event,

@@ -24,7 +24,7 @@ bool is_counted_kind(EventKind kind) {
 bool deserves_note(const Event& event) {
   // Real clients connect and join all the time.
   if (event.kind == EventKind::connection || event.kind == EventKind::group_member) return event.tone >= EventTone::trouble;
-  if (event.kind == EventKind::broker_fenced) return true;
+  if (event.kind == EventKind::broker_fenced || event.kind == EventKind::operation) return true;
   if (event.outside || is_counted_kind(event.kind) || event.kind == EventKind::group_rebalance) return true;
   const auto* refusal = event.knows<fact::Refusal>();
   return event.tone >= EventTone::trouble || (refusal != nullptr && refusal->error == ErrorCode::NOT_ENOUGH_REPLICAS);
@@ -90,6 +90,8 @@ void NoteTaker::thin_out() {
 }
 
 void NoteTaker::take(const Event& event) {
+  if (event.kind == EventKind::rack_state) rack_action_ = event.seq;
+  if (event.cause == rack_action_ && (event.kind == EventKind::broker_state || event.kind == EventKind::controller)) return;
   if (!deserves_note(event) || is_repeat(event) || joins_recent_note(event)) return;
   Note note{event.time, event.kind, event.tone, event.outside, Text(event.title, event.args), short_label(event), {}, {}};
   const bool of_group = event.kind == EventKind::group_rebalance || event.kind == EventKind::group_member;

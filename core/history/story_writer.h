@@ -123,6 +123,8 @@ class NoteTaker {
   void thin_out();
 
   PublishedList<Note> notes_;
+  /// The note of an action on a rack stands for the changes of its nodes.
+  EventSeq rack_action_{-1};
   /// When each kind of event that repeats itself last came, by kind and subject.
   std::map<std::pair<EventKind, std::string>, Time> last_seen_;
 };

@@ -29,18 +29,4 @@ UserAction action_from(const Timeline& timeline, BranchId branch, Place place) {
   return action;
 }
 
-bool continues_rack_action(const World& world, const Entry& previous, const Entry& next) {
-  const auto broker_action = [](const Entry& entry) -> const cmd::BrokerAction* {
-    const auto* command = get_if<Command>(&entry.input);
-    const auto* action = command != nullptr ? get_if<cmd::BrokerAction>(command) : nullptr;
-    return action != nullptr && action->broker ? action : nullptr;
-  };
-  const cmd::BrokerAction* first = broker_action(previous);
-  const cmd::BrokerAction* second = broker_action(next);
-  if (first == nullptr || second == nullptr || first->verb != second->verb || place_after(previous) != next.before) return false;
-  const Broker* one = world.broker(*first->broker);
-  const Broker* other = world.broker(*second->broker);
-  return one != nullptr && other != nullptr && !one->rack.empty() && one->rack == other->rack;
-}
-
 }  // namespace hw::history

@@ -1,4 +1,4 @@
-// The commands that one user action sent, such as the kill of each broker in a rack. Undo and redo pass them together. Core thread.
+// The commands that one user action sent, such as the cut of a link in both directions. Undo and redo pass them together. Core thread.
 #pragma once
 
 #include <vector>
@@ -16,9 +16,5 @@ UserAction action_before(const Timeline& timeline, BranchId branch, Place place)
 UserAction action_from(const Timeline& timeline, BranchId branch, Place place);
 /// Where the run stands once it has taken this input.
 Place place_after(const Entry& entry);
-
-/// A session file does not store Entry::continues, so it is inferred for racks. True if `next` applies the verb of `previous` to
-/// another broker of the same rack, at the same instant.
-bool continues_rack_action(const World& world, const Entry& previous, const Entry& next);
 
 }  // namespace hw::history

@@ -185,6 +185,11 @@ EventSeq kept_away(const Loss& loss) {
   EventSeq out{0};
   if (loss.election() == nullptr) return out;
   const BrokerId heir = loss.election()->to;
+  // An event about the links of a rack does not name them.
+  std::vector<EventSeq> of_rack;
+  for (const auto& [link, periods] : loss.world.link_faults)
+    for (const FaultPeriod& period : periods.recent)
+      if (link.first == node(heir) || link.second == node(heir)) of_rack.push_back(period.event);
   for (const auto& e : loss.world.events) {
     if (e->time > loss.run.acked_last || e->seq >= loss.cut->seq) break;
     const bool of_broker = e->broker == heir;
@@ -192,7 +197,7 @@ EventSeq kept_away(const Loss& loss) {
     const bool of_link = link != nullptr && (link->from == node(heir) || link->to == node(heir));
     const bool of_replica = e->kind == EventKind::replica_fault && e->partition == loss.run.tp;
     if (of_broker && (e->kind == EventKind::broker_state || e->kind == EventKind::network_fault || of_replica)) out = e->seq;
-    if (of_link) out = e->seq;
+    if (of_link || std::ranges::count(of_rack, e->seq) > 0) out = e->seq;
   }
   // That it came up, or that a fault was taken away, kept it from nothing.
   return out.v > 0 && loss.world.event(out)->tone == EventTone::good ? EventSeq{0} : out;

@@ -8,19 +8,21 @@
 
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
+#include "core/importer/plan.h"
 
 namespace hw::importer {
 namespace {
 
 class Adviser {
  public:
-  explicit Adviser(const Layout& layout) : layout_(layout) {}
+  Adviser(const Layout& before, const Layout& layout) : before_(before), layout_(layout) {}
 
   std::vector<Advice> all() {
     for (const LayoutTopic& t : layout_.topics) look_at(t);
     look_at_ids();
     look_at_balance();
     look_at_plan();
+    if (found_.contains(Advice::About::plan_leaders)) found_.erase(Advice::About::leaders);
     std::vector<Advice> out;
     for (auto& [about, advice] : found_) out.push_back(std::move(advice));
     return out;
@@ -44,17 +46,20 @@ class Adviser {
       else if (least == rf && rf > 1)
         add(Advice::About::min_isr_is_rf, name, hw::Text::of("import.advice.min_isr_equals_replication_factor"_msg, rf));
       if (internal && rf == 1) add(Advice::About::internal_rf, name, "import.advice.internal_topic_single_replica"_msg);
-      look_at_racks(name, p);
+      look_at_racks(name, p, least);
     }
   }
 
-  void look_at_racks(const Place& name, const LayoutPartition& p) {
-    std::set<std::string> racks;
+  void look_at_racks(const Place& name, const LayoutPartition& p, std::int64_t min_isr) {
+    std::vector<std::string> of_replicas;
     for (const BrokerId id : p.replicas) {
       const LayoutBroker* b = layout_.broker(id);
       if (b == nullptr || b->rack.empty()) return;  // not known is not the same
-      racks.insert(b->rack);
+      of_replicas.push_back(b->rack);
     }
+    const std::set<std::string> racks(of_replicas.begin(), of_replicas.end());
+    if (const std::string rack = api::rack_meeting_min_isr(of_replicas, min_isr); !rack.empty())
+      add(Advice::About::min_isr_in_one_rack, name, hw::Text::of("import.advice.min_isr_in_one_rack"_msg, rack, min_isr));
     if (racks_of_all() < 2 || p.replicas.size() < 2) return;
     if (racks.size() == 1)
       add(Advice::About::one_rack, name, hw::Text::of("import.advice.single_rack"_msg, *racks.begin()));
@@ -75,24 +80,32 @@ class Adviser {
   /// Brokers that came back under other numbers find nothing of what they had.
   void look_at_ids() {
     std::vector<BrokerId> alive, gone;
-    std::set<BrokerId> placed;
-    for (const LayoutTopic& t : layout_.topics)
-      for (const LayoutPartition& p : t.partitions) placed.insert(p.replicas.begin(), p.replicas.end());
     for (const LayoutBroker& b : layout_.brokers) {
-      if (placed.contains(b.id) != b.down) return;
+      if (hosts_.contains(b.id) != b.down) return;
       (b.down ? gone : alive).push_back(b.id);
     }
     if (alive.empty() || gone.empty()) return;
     add(Advice::About::other_ids, place_of(gone.front()), hw::Text::of("import.advice.broker_ids_changed"_msg, hw::join(alive), hw::join(gone)));
   }
 
+  /// A broker that the plan empties is meant to have nothing.
+  bool is_drained(BrokerId id) const { return hosts_before_.contains(id) && !hosts_.contains(id); }
+
+  static std::set<BrokerId> hosts_in(const Layout& layout) {
+    std::set<BrokerId> hosts;
+    for (const LayoutTopic& t : layout.topics)
+      for (const LayoutPartition& p : t.partitions) hosts.insert(p.replicas.begin(), p.replicas.end());
+    return hosts;
+  }
+
   void look_at_balance() {
     std::map<BrokerId, std::int64_t> leaders, replicas;
     for (const LayoutBroker& b : layout_.brokers)
-      if (!b.down) leaders[b.id] = replicas[b.id] = 0;
+      if (!b.down && !is_drained(b.id)) leaders[b.id] = replicas[b.id] = 0;
     for (const LayoutTopic& t : layout_.topics)
       for (const LayoutPartition& p : t.partitions) {
-        if (p.leader && p.leader->v >= 0) ++leaders[*p.leader];
+        // A plan's leaders take over at the next preferred election.
+        if (p.leader && p.leader->v >= 0) ++leaders[layout_.plan.empty() ? *p.leader : p.replicas.front()];
         for (const BrokerId id : p.replicas)
           if (replicas.contains(id)) ++replicas[id];
       }
@@ -107,8 +120,8 @@ class Adviser {
     if (targets.empty()) return;
     std::map<BrokerId, std::int64_t> before, after;
     for (const LayoutBroker& b : layout_.brokers)
-      if (!b.down) after[b.id] = 0;
-    for (const LayoutTopic& t : layout_.topics)
+      if (!b.down && !is_drained(b.id)) after[b.id] = 0;
+    for (const LayoutTopic& t : before_.topics)
       for (std::size_t i = 0; i < t.partitions.size(); ++i) {
         const LayoutPartition& p = t.partitions[i];
         if (p.replicas.empty()) continue;
@@ -142,13 +155,17 @@ class Adviser {
     add(about, place_of(most->first), hw::Text::of(text, most->first.v, most->second, least->first.v, least->second, static_cast<std::int64_t>(mean + 0.5)));
   }
 
+  const Layout& before_;
   const Layout& layout_;
+  const std::set<BrokerId> hosts_before_ = hosts_in(before_), hosts_ = hosts_in(layout_);
   std::map<Advice::About, Advice> found_;
   std::size_t racks_ = 0;
 };
 
 }  // namespace
 
-std::vector<Advice> advice_on(const Layout& layout) { return Adviser(layout).all(); }
+std::vector<Advice> advice_on(const Layout& layout) {
+  return layout.plan.empty() ? Adviser(layout, layout).all() : Adviser(layout, after(layout, layout.plan)).all();
+}
 
 }  // namespace hw::importer

@@ -9,13 +9,13 @@
 namespace hw::importer {
 
 struct Advice {
-  enum class About : std::uint8_t { other_ids, plan_blocks_writes, plan_leaders, rf_below_min_isr, min_isr_is_rf, one_rack, two_in_a_rack, internal_rf, leaders, replicas, growth } about = About::growth;
+  enum class About : std::uint8_t { other_ids, plan_blocks_writes, plan_leaders, rf_below_min_isr, min_isr_is_rf, one_rack, two_in_a_rack, min_isr_in_one_rack, internal_rf, leaders, replicas, growth } about = About::growth;
   hw::Text text;          // with its reason
   Place place;            // an example; nothing: about the whole
   std::size_t count = 1;  // partitions that it is true of
 };
 
-/// Worst first.
+/// About the cluster after its plan, and about the way there. Worst first.
 std::vector<Advice> advice_on(const Layout& layout);
 
 }  // namespace hw::importer

@@ -24,28 +24,43 @@ class Planner {
   }
 
   Plan plan() {
-    for (const LayoutTopic& t : layout_.topics)
-      for (std::size_t i = 0; i < t.partitions.size(); ++i) look_at(t, i);
+    std::vector<api::PlannedPartition> partitions;
+    for (std::size_t topic = 0; topic < layout_.topics.size(); ++topic) {
+      const LayoutTopic& t = layout_.topics[topic];
+      for (std::size_t i = 0; i < t.partitions.size(); ++i) {
+        api::PlannedPartition& p = partitions.emplace_back(api::PlannedPartition{topic, t.name.starts_with("__"), t.partitions[i].target(), t.partitions[i].target()});
+        const TextId obstacle = place(p.replicas, t.partitions[i]);
+        if (obstacle.empty()) continue;
+        out_.impossible.push_back({place_of(t.name, static_cast<std::int32_t>(i)), obstacle});
+        p.replicas = p.before;
+        p.movable = false;
+      }
+    }
+    if (goal_.balance) placement_.balance(partitions);
+    auto planned = partitions.begin();
+    for (const LayoutTopic& t : layout_.topics) {
+      for (std::size_t i = 0; i < t.partitions.size(); ++i, ++planned) {
+        if (planned->replicas == planned->before) continue;
+        out_.copies += std::ssize(without(planned->replicas, planned->before));
+        out_.moves.push_back({{t.name, static_cast<std::int32_t>(i)}, std::move(planned->replicas), {}, {}});
+      }
+    }
     return std::move(out_);
   }
 
  private:
-  void look_at(const LayoutTopic& t, std::size_t i) {
-    std::vector<BrokerId> now = t.partitions[i].target();
+  /// Meets the goals that concern one partition. Returns what prevents that, or an empty id.
+  TextId place(std::vector<BrokerId>& now, const LayoutPartition& p) {
     const std::vector<BrokerId> before = now;
-    const auto stuck = [&](TextId why) { out_.impossible.push_back({place_of(t.name, static_cast<std::int32_t>(i)), why}); };
-    if (!drain(now) || !resize(now, t.partitions[i])) return stuck("import.plan.no_broker_available"_msg);
+    // A replica that is dropped anyway needs no copy on another broker.
+    for (const BrokerId id : goal_.drain)
+      if (goal_.replicas && std::ssize(now) > *goal_.replicas) std::erase(now, id);
+    if (!drain(now) || !resize(now, p)) return "import.plan.no_broker_available"_msg;
     if (goal_.spread) placement_.spread_over_racks(now);
-    if (now == before) return;
-    const auto copies = static_cast<std::int64_t>(without(now, before).size());
-    const std::optional<BrokerId>& leader = t.partitions[i].leader;
-    if (copies > 0 && leader && leader->v < 0) return stuck("import.plan.no_leader"_msg);
-    if (std::any_of(now.begin(), now.end(), [&](BrokerId id) { return layout_.broker(id)->down; })) return stuck("import.plan.keeps_down_broker"_msg);
-    out_.copies += copies;
-    cmd::Reassign move;
-    move.partition = {t.name, static_cast<std::int32_t>(i)};
-    move.replicas = std::move(now);
-    out_.moves.push_back(std::move(move));
+    if (now == before && !goal_.balance) return {};
+    if ((goal_.balance || !without(now, before).empty()) && p.leader && p.leader->v < 0) return "import.plan.no_leader"_msg;
+    const bool keeps_down_broker = std::any_of(now.begin(), now.end(), [&](BrokerId id) { return layout_.broker(id)->down; });
+    return keeps_down_broker ? "import.plan.keeps_down_broker"_msg : TextId{};
   }
 
   bool drain(std::vector<BrokerId>& replicas) {
@@ -107,19 +122,22 @@ std::vector<BrokerId> without(const std::vector<BrokerId>& list, const std::vect
   return out;
 }
 
-Result<Goal> read_goal(const std::string& text) {
-  Goal out;
-  const auto refuse = [&] { return Error{ErrorCode::INVALID_REQUEST, fmt::format("'{}' is not a valid goal (expected: drain=3,4, racks or rf=3)", text)}; };
+Result<Goal> read_goal(const std::string& text, Goal out) {
+  const auto refuse = [&] { return Error{ErrorCode::INVALID_REQUEST, fmt::format("'{}' is not a valid goal (expected: balance, drain=3,4, racks or rf=3)", text)}; };
   if (text == "racks") {
     out.spread = true;
+  } else if (text == "balance") {
+    out.balance = true;
   } else if (text.starts_with("rf=")) {
     std::int64_t number = 0;
     if (!read_number(std::string_view(text).substr(3), number) || number < 1 || number > 1000) return refuse();
+    if (out.replicas.value_or(number) != number) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("import.plan.conflicting_goals"_msg, number, *out.replicas)};
     out.replicas = number;
   } else if (text.starts_with("drain=")) {
     const auto ids = read_ids(std::string_view(text).substr(6));
     if (!ids || ids->empty()) return refuse();
-    out.drain = *ids;
+    out.drain.insert(out.drain.end(), ids->begin(), ids->end());
+    std::sort(out.drain.begin(), out.drain.end());
   } else {
     return refuse();
   }
@@ -141,29 +159,28 @@ Layout after(Layout layout, const std::vector<cmd::Reassign>& moves) {
 }
 
 Result<std::vector<Plan::Stuck>> add_goals(Layout& layout, const std::vector<std::string>& goals) {
-  std::vector<Plan::Stuck> out;
-  if (goals.empty()) return out;
-  Layout now = after(layout, layout.plan);
-  std::map<std::pair<std::string, std::int32_t>, std::size_t> places;  // in the plan: a partition that two goals move is moved once
-  for (std::size_t i = 0; i < layout.plan.size(); ++i) places[{layout.plan[i].partition.topic, layout.plan[i].partition.partition}] = i;
+  if (goals.empty()) return std::vector<Plan::Stuck>();
+  Goal goal;
   for (const std::string& text : goals) {
-    const Result<Goal> goal = read_goal(text);
-    if (!goal.ok()) return goal.error();
-    for (const BrokerId id : goal.value().drain)
-      if (layout.broker(id) == nullptr) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("broker.error.no_such_broker"_msg, id.v)};
-    if (const auto unknown = std::find_if(layout.brokers.begin(), layout.brokers.end(), [](const LayoutBroker& b) { return b.rack.empty() && !b.down; });
-        goal.value().spread && unknown != layout.brokers.end())
-      return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("import.plan.rack_unknown"_msg, unknown->id.v)};
-    Plan plan = plan_for(now, goal.value());
-    out.insert(out.end(), std::make_move_iterator(plan.impossible.begin()), std::make_move_iterator(plan.impossible.end()));
-    now = after(std::move(now), plan.moves);
-    for (cmd::Reassign& move : plan.moves) {
-      const auto [it, fresh] = places.try_emplace({move.partition.topic, move.partition.partition}, layout.plan.size());
-      if (fresh) layout.plan.push_back(std::move(move));
-      else layout.plan[it->second] = std::move(move);
-    }
+    Result<Goal> more = read_goal(text, std::move(goal));
+    if (!more.ok()) return more.error();
+    goal = std::move(more.value());
   }
-  return out;
+  for (const BrokerId id : goal.drain)
+    if (layout.broker(id) == nullptr) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("broker.error.no_such_broker"_msg, id.v)};
+  const auto is_known = [](const LayoutBroker& b) { return !b.rack.empty(); };
+  const bool needs_racks = goal.spread || (goal.balance && std::any_of(layout.brokers.begin(), layout.brokers.end(), is_known));
+  for (const LayoutBroker& b : layout.brokers)
+    if (needs_racks && !is_known(b) && !b.down) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("import.plan.rack_unknown"_msg, b.id.v)};
+  std::map<std::pair<std::string, std::int32_t>, std::size_t> places;  // in the plan: a partition that it moves already is moved once
+  for (std::size_t i = 0; i < layout.plan.size(); ++i) places[{layout.plan[i].partition.topic, layout.plan[i].partition.partition}] = i;
+  Plan plan = plan_for(after(layout, layout.plan), goal);
+  for (cmd::Reassign& move : plan.moves) {
+    const auto [it, fresh] = places.try_emplace({move.partition.topic, move.partition.partition}, layout.plan.size());
+    if (fresh) layout.plan.push_back(std::move(move));
+    else layout.plan[it->second] = std::move(move);
+  }
+  return std::move(plan.impossible);
 }
 
 std::string numbered(const std::string& path, std::size_t n) {
@@ -196,16 +213,6 @@ void tell_plan(const Layout& layout, const api::ImportWanted& wanted, api::Impor
     part.commands = fmt::format("cat > {} <<'JSON'\n{}\nJSON\n{}\n{}\n", file, part.json, tool.execute(file, from == 0 ? "" : numbered("plan.json", from / batch)), tool.wait_for(file));
     out.plan.parts.push_back(std::move(part));
   }
-}
-
-std::string reassignment_json(const std::vector<cmd::Reassign>& moves, std::size_t from, std::size_t most) {
-  std::string out = "{\"version\":1,\"partitions\":[";
-  for (std::size_t i = from; i < moves.size() && i - from < most; ++i) {
-    const std::vector<std::string> dirs(moves[i].replicas.size(), "\"any\"");
-    out += fmt::format("{}{{\"topic\":{},\"partition\":{},\"replicas\":[{}],\"log_dirs\":[{}]}}", i == from ? "" : ",", json_text(nlohmann::json(moves[i].partition.topic)),
-                       moves[i].partition.partition, hw::join(moves[i].replicas), fmt::join(dirs, ","));
-  }
-  return out + "]}";
 }
 
 std::string metadata_json(const Layout& layout) {

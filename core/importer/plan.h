@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/api/replica_planner.h"
 #include "core/base/result.h"
 #include "core/api/imported.h"
 #include "core/importer/layout.h"
@@ -16,9 +17,10 @@ struct Goal {
   std::vector<BrokerId> drain;            // hold nothing afterwards
   bool spread = false;                    // no two copies in one rack where another rack has none
   std::optional<std::int64_t> replicas;   // so many of each partition
+  bool balance = false;                   // even numbers of replicas and of preferred leaders
 };
-/// "drain=3,4", "racks", "rf=3". Errors: a sentence with what there is.
-Result<Goal> read_goal(const std::string& text);
+/// Adds "balance", "drain=3,4", "racks" or "rf=3" to a goal. Errors: a sentence with what there is.
+Result<Goal> read_goal(const std::string& text, Goal out = {});
 
 /// Those of the list that the others do not have, in its order.
 std::vector<BrokerId> without(const std::vector<BrokerId>& list, const std::vector<BrokerId>& others);
@@ -36,7 +38,7 @@ struct Plan {
 Plan plan_for(const Layout& layout, const Goal& goal);
 /// The layout after it: who leads stays where it has a copy, and those that got one are in sync.
 Layout after(Layout layout, const std::vector<cmd::Reassign>& moves);
-/// Adds to the layout's plan what each goal takes; one begins where those before it end. Says what is impossible. Errors: as read_goal.
+/// Adds to the layout's plan what the goals take together, whatever their order. Says what is impossible. Errors: as read_goal.
 Result<std::vector<Plan::Stuck>> add_goals(Layout& layout, const std::vector<std::string>& goals);
 /// The layout's plan for people: its size, its files of at most `batch` partitions (0: one), and who has what before and after. `wanted` says how
 /// the cluster is reached.
@@ -44,8 +46,7 @@ void tell_plan(const Layout& layout, const api::ImportWanted& wanted, api::Impor
 /// "plan.json", 2 -> "plan-2.json"
 std::string numbered(const std::string& path, std::size_t n);
 
-/// As kafka-reassign-partitions reads it, from the move `from` on, at most `most` of them.
-std::string reassignment_json(const std::vector<cmd::Reassign>& moves, std::size_t from = 0, std::size_t most = SIZE_MAX);
+using api::reassignment_json;
 /// As kcat -L -J writes it.
 std::string metadata_json(const Layout& layout);
 

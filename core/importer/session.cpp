@@ -67,7 +67,6 @@ Looked look(const api::ImportWanted& wanted) {
     told.remarks.push_back({kind_of(r.kind), r.line.number == 0 && r.line.file.empty() ? shown(r.about) : shown(r.line), r.text, r.about});
     told.complete = told.complete && !r.is_damage();
   }
-  for (const Advice& a : advice_on(out.layout)) told.remarks.push_back({Kind::advice, shown(a.place), a.text, a.place});
   const std::vector<Remark> refusals = plan_refusals(out.found, out.layout);
   for (const Remark& r : refusals) add_about(r.about, Kind::error, r.text, told.plan.impossible);
   if (!refusals.empty()) out.layout.plan.clear();
@@ -77,6 +76,7 @@ Looked look(const api::ImportWanted& wanted) {
     for (const Plan::Stuck& one : stuck.value()) add_about(one.partition, Kind::warning, one.why, told.plan.impossible);
   if (wanted.throttle_bytes_per_s > 0)
     for (cmd::Reassign& one : out.layout.plan) one.throttle_bytes_per_s = wanted.throttle_bytes_per_s;
+  for (const Advice& a : advice_on(out.layout)) told.remarks.push_back({Kind::advice, shown(a.place), a.text, a.place});
   tell_plan(out.layout, wanted, told);
   if (!told.complete && !wanted.goals.empty()) {
     told.plan.parts.clear();

@@ -120,7 +120,7 @@ class Tool {
       return kFaulty;
     }
     if (const int fault = make_plan(); fault != 0) return fault;
-    if (!is_quiet()) out_ << told_plan(layout_) << told(advice_on(layout_));
+    if (!is_quiet()) print_plan();
     if (!options_.plan_out.empty() && !write_plan(complete)) return kFaulty;
     const Layout then = is_planned() ? after(layout_, layout_.plan) : layout_;
     Result<scenario::Session> session = session_of(then);
@@ -131,6 +131,13 @@ class Tool {
   }
 
   bool is_planned() const { return !options_.plan.empty() || !options_.goals.empty(); }
+
+  void print_plan() {
+    const std::string advice = told(advice_on(layout_));
+    const bool has_no_moves = !options_.goals.empty() && layout_.plan.empty() && !goal_missed_ && options_.plan_out.empty();
+    if (has_no_moves) out_ << "No replica needs to move.\n";
+    out_ << told_plan(layout_) << (layout_.plan.empty() || advice.empty() ? "" : "With this plan:\n") << advice;
+  }
 
   int make_plan() {
     // Losses without it would be the answer to another question.
@@ -183,6 +190,8 @@ class Tool {
     }
     std::string text = complete ? "" : "# Incomplete: part of the imported input was damaged or was not read.\n";
     for (const Command& command : commands_of(layout_)) text += scenario::format_with_preset(command) + '\n';
+    if (!layout_.plan.empty()) text += "# The plan starts here.\n";
+    for (const cmd::Reassign& move : layout_.plan) text += scenario::format_command(move) + '\n';
     return succeeded(os::replace_file(options_.out, text));
   }
 

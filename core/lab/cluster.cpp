@@ -151,6 +151,7 @@ Status LabCluster::take_ports() {
   for (BrokerId id{kFirstControllerId}; std::ssize(dedicated) < options_.controllers; ++id.v)
     if (!nodes_.contains(id)) dedicated.push_back(id);
   if (options_.combined) dedicated.clear();
+  options_.controller_ids = dedicated;
   for (const BrokerId id : dedicated) {
     const Result<HeldPort> port = HeldPort::take(0);
     if (!port.ok()) return port.error();
@@ -185,7 +186,8 @@ Result<std::string> LabCluster::voters_for(BrokerId id) {
   std::string out;
   for (const auto& [other, its] : options_.combined ? nodes_ : controllers_) {
     Result<std::uint16_t> way = its.controller.port();
-    if (other != id && nodes_.contains(id)) way = links_.open(node(id), options_.combined ? node(other) : kControllerNode, its.controller.port());
+    const auto end_of = [this](BrokerId one) { return nodes_.contains(one) ? node(one) : controller_node(one.v); };
+    if (other != id) way = links_.open(end_of(id), end_of(other), its.controller.port());
     if (!way.ok()) return way.error();
     out += fmt::format("{}{}@127.0.0.1:{}", out.empty() ? "" : ",", other.v, way.value());
   }
@@ -212,8 +214,7 @@ std::string LabCluster::properties_of(BrokerId id, const Node& node, const std::
   };
   lines["listeners"] = listeners_of(node, node.internal.port());
   if (options_.combined) lines["listeners"] += fmt::format(",CONTROLLER://127.0.0.1:{}", node.controller.port());
-  const auto rank = static_cast<std::size_t>(std::find(options_.brokers.begin(), options_.brokers.end(), id) - options_.brokers.begin());
-  if (rank < options_.racks.size() && !options_.racks[rank].empty()) lines["broker.rack"] = options_.racks[rank];
+  if (!rack_of(id).empty()) lines["broker.rack"] = rack_of(id);
   if (node.login)
     lines.merge(std::map<std::string, std::string>{
         {"listener.name.login.ssl.keystore.type", "PEM"},
@@ -258,8 +259,10 @@ Status LabCluster::write_files() {
   for (const auto& [id, its] : controllers_) {
     if (!done.ok()) return done;
     const std::string name = std::to_string(id.v);
+    const Result<std::string> voters = voters_for(id);
+    if (!voters.ok()) return voters.error();
     done = put(name, text + fmt::format("process.roles=controller\nnode.id={}\ncontroller.quorum.voters={}\nlisteners=CONTROLLER://127.0.0.1:{}\n"
-                                        "controller.listener.names=CONTROLLER\nlog.dirs={}\n", name, voters_for(id).value(), its.controller.port(), path(name, "data")));
+                                        "controller.listener.names=CONTROLLER\nlog.dirs={}\n", name, voters.value(), its.controller.port(), path(name, "data")));
   }
   return done;
 }
@@ -331,6 +334,12 @@ std::vector<BrokerId> LabCluster::controllers() const {
   std::vector<BrokerId> out;
   for (const auto& [id, node] : controllers_) out.push_back(id);
   return out;
+}
+
+std::string LabCluster::rack_of(BrokerId id) const {
+  const std::vector<BrokerId>& ids = nodes_.contains(id) ? options_.brokers : options_.controller_ids;
+  const std::vector<std::string>& racks = nodes_.contains(id) ? options_.racks : options_.controller_racks;
+  return racks.empty() ? std::string() : racks[static_cast<std::size_t>(std::find(ids.begin(), ids.end(), id) - ids.begin()) % racks.size()];
 }
 
 std::vector<remote::Address> LabCluster::addresses() const {

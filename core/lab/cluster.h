@@ -24,6 +24,7 @@ struct ClusterOptions {
   bool combined = false;           // each broker is a controller too; else controllers stand apart
   std::int32_t controllers = 1;    // so many, with the ids that a simulation gives them
   std::vector<BrokerId> controller_ids;  // The node ids of the dedicated controllers. If there are any, `controllers` is their number.
+  std::vector<std::string> controller_racks;  // Of the dedicated controllers, in turn.
   std::string folder;              // for data and logs; empty: one that goes with the cluster
   std::uint16_t port = 9092;       // of the first broker for clients, then the next free ones; 0: any
   std::string login;               // USER:PASSWORD; each broker has one more port, with TLS, where this user logs in by SCRAM. Empty: no such port
@@ -52,6 +53,8 @@ class LabCluster {
   std::vector<BrokerId> brokers() const;
   /// Those that stand apart. Brokers and controllers share one range of node ids, and state(), can() and act() take either.
   std::vector<BrokerId> controllers() const;
+  /// Empty if the node has none.
+  std::string rack_of(BrokerId id) const;
   /// Where clients find the brokers.
   std::vector<remote::Address> addresses() const;
   remote::Address address(BrokerId id) const;

@@ -14,6 +14,7 @@
 #include "core/cluster/world/world.h"
 #include "core/lab/allowed_settings.h"
 #include "core/lab/consumers.h"
+#include "core/lab/lab_racks.h"
 #include "core/lab/producers.h"
 #include "core/lab/shared.h"
 
@@ -47,7 +48,7 @@ Text sentence_of(WhyNot why, BrokerId id, bool of_controller = false) {
 
 class LabHands final : public attach::Hands {
  public:
-  explicit LabHands(std::unique_ptr<LabCluster> cluster) : cluster_(std::move(cluster)) {}
+  explicit LabHands(std::unique_ptr<LabCluster> cluster) : cluster_(std::move(cluster)), racks_(*cluster_) {}
 
   void add_to(api::Snapshot& picture) override {
     for (auto& known : picture.brokers) {
@@ -65,9 +66,11 @@ class LabHands final : public attach::Hands {
     }
     const auto faults = cluster_->links().faults();
     for (const auto& [way, fault] : faults) picture.links.push_back({way.first, way.second, fault.delay, fault.jitter, fault.loss, fault.cut});
+    now_ = picture.now;
+    racks_.add_to(picture);
     if (producers_) producers_->add_to(picture);
     if (consumers_) consumers_->add_to(picture);
-    const bool well = faults.empty() && controllers_run() && std::all_of(picture.brokers.begin(), picture.brokers.end(), [](const auto& b) { return b->lag.us == 0 && b->state == BrokerState::running; });
+    const bool well = !racks_.has_link_fault() && controllers_run() && std::all_of(picture.brokers.begin(), picture.brokers.end(), [](const auto& b) { return b->lag.us == 0 && b->state == BrokerState::running; });
     picture.can_bring_back = well ? WhyNot::nothing_to_do : WhyNot::possible;
     std::map<TopicIndex, Controlled> before;
     before.swap(controlled_);
@@ -80,10 +83,11 @@ class LabHands final : public attach::Hands {
   }
 
   awaitable<Said> carry_out(Command command, const remote::Seen& seen) override {
-    if (!producers_) producers_ = std::make_unique<Producers>(seen);
+    if (!producers_) producers_ = std::make_unique<Producers>(seen, racks_);
     if (!consumers_) consumers_ = std::make_unique<Consumers>(seen);
     if (const auto* c = get_if<cmd::BrokerAction>(&command)) co_return co_await act(*c);
     if (const auto* c = get_if<cmd::ControllerAction>(&command)) co_return co_await act(*c, seen);
+    if (const auto* c = get_if<cmd::RackAction>(&command)) co_return co_await act(*c);
     if (const auto* c = get_if<cmd::BringBack>(&command)) co_return co_await bring_back(*c);
     if (const auto* c = get_if<cmd::Produce>(&command)) co_return co_await producers_->produce(*c);
     if (const auto* c = get_if<cmd::ProducerStart>(&command)) co_return co_await producers_->start(*c);
@@ -133,6 +137,8 @@ class LabHands final : public attach::Hands {
   Status known(NodeId n) const {
     if (n == kControllerNode && !cluster_->combined()) return Done{};
     if (n.kind == NodeKind::controller && cluster_->combined()) return refuse("lab.error.combined_mode"_msg);
+    if (n.kind == NodeKind::controller)
+      return contains(cluster_->controllers(), BrokerId{controller_id_of(n)}) ? Status(Done{}) : refuse(Text::of("quorum.error.unknown_controller"_msg, controller_id_of(n)));
     if (n.kind != NodeKind::broker) return refuse("lab.error.link_not_proxied"_msg);
     if (has(BrokerId{n.id})) return Done{};
     return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, Text::of("broker.error.not_found"_msg, n.id, join(cluster_->brokers()))};
@@ -183,6 +189,20 @@ class LabHands final : public attach::Hands {
     co_return co_await to_controller(c.verb, id);
   }
 
+  awaitable<Said> act(cmd::RackAction c) {
+    const Result<std::vector<BrokerId>> nodes = racks_.nodes_in(c.rack);
+    if (!nodes.ok()) co_return nodes.error();
+    bool any = false;
+    for (const BrokerId id : nodes.value()) {
+      while (c.verb == BrokerVerb::start && cluster_->state(id) == BrokerState::shutting_down) co_await pause(kSoon);
+      if (cluster_->can(c.verb, id) != WhyNot::possible) continue;
+      if (const Status done = cluster_->act(c.verb, id); !done.ok()) co_return done.error();
+      any = true;
+    }
+    if (any) co_return std::string();
+    co_return refuse(Text::of(c.verb == BrokerVerb::start ? "rack.error.all_running"_msg : "rack.error.none_running"_msg, c.rack));
+  }
+
   awaitable<Said> to_controller(BrokerVerb verb, BrokerId id) {
     while (verb == BrokerVerb::start && cluster_->state(id) == BrokerState::shutting_down) co_await pause(kSoon);
     if (const WhyNot why = cluster_->can(verb, id); why != WhyNot::possible) co_return refuse(sentence_of(why, id, true));
@@ -198,13 +218,13 @@ class LabHands final : public attach::Hands {
   /// A fault may keep one that runs out of the cluster for ever.
   bool is_settled(BrokerId id, bool alive) {
     const BrokerState now = cluster_->state(id);
-    if (now == BrokerState::running) return alive || !cluster_->links().faults().empty();
+    if (now == BrokerState::running) return alive || racks_.has_link_fault();
     return now != BrokerState::starting && now != BrokerState::shutting_down && !alive;
   }
 
   /// Whether every replica that can be in the ISR is there. With a fault one may never be.
   bool is_in_step(const remote::Seen& seen) {
-    if (!cluster_->links().faults().empty()) return true;
+    if (racks_.has_link_fault()) return true;
     const auto runs = [&](BrokerId id) { return has(id) && cluster_->state(id) == BrokerState::running && cluster_->links().lag(id).us == 0; };
     return std::all_of(seen.topics.begin(), seen.topics.end(), [&](const auto& topic) {
       return std::all_of(topic.second->partitions.begin(), topic.second->partitions.end(), [&](const remote::SeenPartition& p) {
@@ -230,7 +250,7 @@ class LabHands final : public attach::Hands {
   }
 
   awaitable<Said> bring_back(cmd::BringBack) {
-    cluster_->links().heal();
+    racks_.heal_all(true);
     for (const BrokerId id : cluster_->controllers()) {
       (void)co_await to_controller(BrokerVerb::resume, id);
       (void)co_await to_controller(BrokerVerb::start, id);
@@ -272,8 +292,14 @@ class LabHands final : public attach::Hands {
     if (const auto* c = get_if<cmd::LinkCut>(&command)) return link(c->from, c->to, [](Fault& f) { f.cut = true; });
     if (const auto* c = get_if<cmd::Heal>(&command)) {
       if (c->link) return link(c->link->first, c->link->second, [](Fault& f) { f = {}; });
-      cluster_->links().heal();
+      racks_.heal_all(false);
       return std::string();
+    }
+    if (const auto* c = get_if<cmd::RackLink>(&command)) {
+      for (const std::optional<NodeId>& end : {c->from.node, c->to.node})
+        if (const Status there = end ? known(*end) : Done{}; !there.ok()) return there.error();
+      const Status done = racks_.change_links(*c, now_);
+      return done.ok() ? Said(std::string()) : Said(done.error());
     }
     if (const auto* c = get_if<cmd::ProducerStop>(&command)) return producers_->stop(c->name);
     if (const auto* c = get_if<cmd::ProducerSet>(&command)) return producers_->set(*c);
@@ -313,6 +339,8 @@ class LabHands final : public attach::Hands {
     std::shared_ptr<const api::TopicView> from, view;
   };
   std::unique_ptr<LabCluster> cluster_;
+  LabRacks racks_;
+  Time now_;  // of the newest picture
   std::unique_ptr<Producers> producers_;
   std::unique_ptr<Consumers> consumers_;
   std::map<TopicIndex, Controlled> controlled_;

@@ -87,6 +87,7 @@ Producers::ProducerRef Producers::begin(const std::string& name, const std::stri
     p->index = ProducerIndex{static_cast<std::int32_t>(producers_.size())};
     p->common = std::make_shared<Sending>();
     p->common->producer = name;
+    p->common->address_in_rack = [&racks = racks_, index = p->index](const std::string& rack, BrokerId broker) { return racks.address_for(index, rack, broker); };
     producers_.push_back(p);
   }
   p->topic = topic;

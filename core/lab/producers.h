@@ -14,6 +14,7 @@
 #include "core/api/command.h"
 #include "core/api/snapshot.h"
 #include "core/base/result.h"
+#include "core/lab/lab_racks.h"
 #include "core/lab/sender.h"
 #include "core/remote/seen.h"
 
@@ -25,7 +26,7 @@ Result<ProducerSettings> read_settings(const cmd::Settings& given);
 class Producers {
  public:
   /// `seen`: the newest state, also later; it outlives this.
-  explicit Producers(const remote::Seen& seen) : seen_(seen) {}
+  Producers(const remote::Seen& seen, LabRacks& racks) : seen_(seen), racks_(racks) {}
 
   /// "acknowledged 10, failed 0", when each is answered.
   boost::asio::awaitable<Result<std::string>> produce(cmd::Produce command);
@@ -67,6 +68,7 @@ class Producers {
   static api::LedgerView sums_of(const Producer& p);
 
   const remote::Seen& seen_;
+  LabRacks& racks_;
   std::vector<ProducerRef> producers_;  // by ProducerIndex
   std::map<std::tuple<std::string, std::int32_t>, std::shared_ptr<ReadLog>> logs_;  // by the topic's id
 };

@@ -161,7 +161,7 @@ struct Proxies::Impl {
     piece.came = Clock::now();
     piece.end = bytes.empty();
     piece.luck = static_cast<double>(random.below(1001)) / 1000;
-    const double loss = fault_of(stream.way).loss;
+    const double loss = fault_on(stream.way).loss;
     for (int times = 0; times < kSentAgainMost && random.chance(loss); ++times) piece.again = piece.again + millis(200) * (std::int64_t{1} << times);
     stream.held_bytes += bytes.size();
     piece.bytes = std::move(bytes);
@@ -190,9 +190,16 @@ struct Proxies::Impl {
     return found == faults.end() ? Fault{} : found->second;
   }
 
+  /// A fault of the link to `controller` applies to the link to each controller.
+  Fault fault_on(const Way& way) const {
+    const auto any = [](NodeId end) { return end.kind == NodeKind::controller ? kControllerNode : end; };
+    const Fault own = fault_of(way), shared = fault_of({any(way.first), any(way.second)});
+    return {std::max(own.delay, shared.delay), std::max(own.jitter, shared.jitter), std::max(own.loss, shared.loss), own.cut || shared.cut};
+  }
+
   /// When it arrives; max: not as things are.
   Clock::time_point due(const Stream& stream, const Piece& piece) const {
-    const Fault fault = fault_of(stream.way);
+    const Fault fault = fault_on(stream.way);
     if (fault.cut) return Clock::time_point::max();
     Duration late = fault.delay + piece.again + Duration{static_cast<std::int64_t>(piece.luck * static_cast<double>(fault.jitter.us))};
     const std::lock_guard lock(mutex);

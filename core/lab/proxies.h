@@ -7,19 +7,15 @@
 #include <optional>
 #include <utility>
 
+#include "core/api/rack_links.h"
 #include "core/base/result.h"
 #include "core/base/types.h"
 
 namespace hw::lab {
 
-/// What bytes meet on their way from one node to another. Their order is kept.
-struct Fault {
-  Duration delay;
-  Duration jitter;  // up to that much more, by chance, for what is read in one go
-  double loss = 0;  // 0..1: sent again after 200 ms, then twice as long each time, as TCP does
-  bool cut = false; // they wait until it is healed
-  bool operator==(const Fault&) const = default;
-};
+/// What bytes meet on their way from one node to another. Their order is kept. What is lost is sent again after 200 ms, then
+/// twice as long each time, as TCP does. At a cut they wait until it is healed.
+using Fault = api::LinkFaults;
 /// From, to.
 using Way = std::pair<NodeId, NodeId>;
 

@@ -129,7 +129,10 @@ awaitable<Error> Sender::reach_leader() {
   remote::Connection::Options options;
   options.timeout_ms = common_->settings->request_timeout.ms();
   options.client_id = "highwater-" + common_->producer;
-  leader_ = std::make_unique<remote::Connection>(loop, broker->second.told, options);
+  const std::string& rack = common_->settings->rack;
+  const Result<remote::Address> address = rack.empty() ? broker->second.told : common_->address_in_rack(rack, now);
+  if (!address.ok()) co_return address.error();
+  leader_ = std::make_unique<remote::Connection>(loop, address.value(), options);
   leader_id_ = now;
   co_return kWell;
 }

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -26,6 +27,8 @@ struct Sending {
   Clock::time_point last_error_at;
   std::map<std::string, std::int64_t> failures;  // records by what is told of them
   std::optional<Clock::time_point> acked_at;
+  /// Where a producer with a client.rack connects to a broker.
+  std::function<Result<remote::Address>(const std::string& rack, BrokerId broker)> address_in_rack;
 };
 
 /// With acks=all and enable.idempotence what is sent again stands in the log once; as a producer with max.in.flight.requests.per.connection=1.

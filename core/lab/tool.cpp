@@ -24,7 +24,6 @@ namespace {
 
 /// The lab runs either dedicated controllers or one controller in every broker.
 Status assign_voters(const cmd::CreateCluster& command, ClusterOptions& cluster) {
-  if (!command.controller_racks.empty()) return refuse("lab.error.controller_racks"_msg);
   const std::vector<BrokerId>& voters = command.voters;
   if (voters.empty()) return Done{};
   for (const BrokerId id : voters)
@@ -61,6 +60,7 @@ Result<ClusterOptions> options_for(const cmd::CreateCluster& command) {
   if (const Status assigned = assign_voters(command, out); !assigned) return assigned.error();
   out.brokers = command.ids;
   out.racks = command.racks;
+  if (command.controllers > 0 || !command.voters.empty()) out.controller_racks = command.controller_racks;
   for (const auto& [name, value] : command.settings)
     if (!name.starts_with("highwater.")) out.settings[name] = value;  // those are of the simulation
   return out;

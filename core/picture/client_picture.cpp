@@ -67,6 +67,7 @@ ProducerView producer_picture(const World& world, const Producer& p) {
   if (p.one_shot && p.settings->count == 1) v.single = single_record_picture(p);
   v.acked_at = p.acked_at;
   v.longest_ack_wait = p.longest_ack_wait;
+  v.ack_latency = p.ack_latency.mean;
   v.ledger = ledger_picture(world.ledger.sums(p.index));
   v.duplicates_known = world.ledger.resends() == nullptr || !world.ledger.resends()->is_uncertain(p.index);
   return v;
@@ -189,6 +190,7 @@ GroupView group_picture(const World& world, const coordinator::Group& g, BrokerI
 
 void show_settings(const ProducerSettings& s, ProducerView& v) {
   v.acks = acks_of(s.acks);
+  v.rack = s.rack;
   v.rate_per_s = s.rate;
   v.batch_size = s.batch_size;
   v.linger_ms = s.linger.ms();
@@ -251,6 +253,7 @@ std::vector<ConsumerView> consumer_pictures(const World& world) {
     v.lag = c.lag();
     v.last_error = shown(c.last_error);
     v.share = c.settings.share;
+    v.rack = c.settings.rack;
     if (v.share) fill_share(world, c, v);
     for (const ConsumedPartition& p : c.assigned) {
       v.assigned.push_back(AssignedPartition{p.tp, world.meta.name_of(p.tp), p.position, p.committed, p.high_watermark, p.lag(), held_at(world, p.tp)});

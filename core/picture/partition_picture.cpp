@@ -195,6 +195,7 @@ ReplicaView replica_picture(const World& world, const std::vector<Standing>& sta
   r.leader = id == s.leader;
   const Standing* st = standing(world, standings, id);
   r.online = st != nullptr && st->online;
+  r.fenced = st != nullptr && st->state == BrokerState::running && st->registration == Registration::fenced;
   r.in_isr = contains(s.isr, id);
   r.in_elr = contains(s.elr, id);
   r.adding = contains(s.adding, id);
@@ -212,6 +213,8 @@ ReplicaView replica_picture(const World& world, const std::vector<Standing>& sta
   const PartitionLog& log = replica->log;
   r.dir_offline = broker->is_offline(*replica);
   r.online = r.online && !r.dir_offline;
+  r.fenced = r.fenced && !r.dir_offline;
+  r.stale_leader = r.fenced && !r.leader && replica->role == Replica::Role::leader;
   r.throttled = r.online && !r.in_isr && throttles::applies(world, replica->tp, id);
   r.frozen = replica->frozen;
   r.slow = replica->slow;

@@ -5,6 +5,7 @@
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/replica/log_dirs.h"
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/picture/client_picture.h"
@@ -67,6 +68,8 @@ std::vector<ControllerView> controller_pictures(const World& world) {
     v.snapshot = c.snapshots.empty() ? 0 : c.snapshots.back().end;
     v.loading = c.loads > 0;
     v.disk_delay = c.disk_delay;
+    v.rack = c.combined ? world.broker(v.inside)->rack : c.rack;
+    v.reaches_majority = quorum::reaches_majority(world, c);
     if (!fixed) v.directory = controllers::directory_id(world, c.id).text();
     fill_controls(v);
     for (WhyNot* why : {&v.can_stop, &v.can_kill, &v.can_pause, &v.can_start}) {
@@ -99,9 +102,22 @@ std::optional<ZookeeperView> zookeeper_picture(const World& world) {
 
 std::vector<LinkView> link_pictures(const World& world) {
   std::vector<LinkView> out;
-  for (const auto& [key, fault] : world.links.faults())
-    if (!fault.healthy()) out.push_back(LinkView{key.first, key.second, fault.delay, fault.jitter, fault.loss, fault.cut});
+  for (const auto& [key, fault] : world.links.faults()) {
+    if (fault.healthy()) continue;
+    const auto event = world.link_events.find(key);
+    out.push_back({key.first, key.second, fault.delay, fault.jitter, fault.loss, fault.cut, event == world.link_events.end() ? EventSeq{0} : event->second});
+  }
   return out;
+}
+
+void show_operations(const Operations& operations, Snapshot& out) {
+  if (const auto& restart = operations.restart) {
+    const auto begun = static_cast<std::int32_t>(restart->begun);
+    out.rolling_restart = {std::max(0, begun - 1), static_cast<std::int32_t>(restart->order.size()),
+                           begun > 0 ? restart->order[restart->begun - 1] : kNoBroker, restart->waits_for_isr, {}};
+  }
+  if (const auto& balance = operations.balance)
+    out.balancing = {static_cast<std::int32_t>(balance->done), static_cast<std::int32_t>(balance->moves.size()), kNoBroker, false, balance->throttle_bytes_per_s};
 }
 
 std::vector<LogDirView> log_dir_pictures(const Broker& broker) {
@@ -181,8 +197,11 @@ void SnapshotBuilder::read_links(const World& world) {
   if (before == links_) return;
   std::set<BrokerId> ends;
   const auto add_missing = [&ends](const std::vector<LinkView>& links, const std::vector<LinkView>& others) {
-    for (const LinkView& link : links)
-      if (link.from.kind == NodeKind::broker && std::ranges::find(others, link) == others.end()) ends.insert(BrokerId{link.from.id});
+    const auto ends_of = [](const LinkView& link) { return std::pair(link.from, link.to); };
+    for (const LinkView& link : links) {
+      const auto other = std::ranges::lower_bound(others, ends_of(link), {}, ends_of);
+      if (link.from.kind == NodeKind::broker && (other == others.end() || *other != link)) ends.insert(BrokerId{link.from.id});
+    }
   };
   add_missing(before, links_);
   add_missing(links_, before);
@@ -354,9 +373,7 @@ WhyNot SnapshotBuilder::can_bring_back(const World& world) const {
   for (const ControllerNode& c : world.quorum.controllers)
     if (!c.left && (c.state != ProcessState::running || c.disk_delay.us > 0)) return WhyNot::possible;
   if (world.zookeeper.exists && !world.zookeeper.runs) return WhyNot::possible;
-  for (const auto& [key, fault] : world.links.faults())
-    if (!fault.healthy()) return WhyNot::possible;
-  return WhyNot::nothing_to_do;
+  return causes::has_link_fault(world) ? WhyNot::possible : WhyNot::nothing_to_do;
 }
 
 std::size_t SnapshotBuilder::first_new_arrival(const World& world) {
@@ -416,6 +433,8 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->groups = group_pictures(world);
   out->packets = packet_pictures(world, first_new_arrival(world), kPacketsMax, detail.records.partition);
   out->links = links_;
+  out->isolations = world.rack_links.isolations();
+  show_operations(world.operations, *out);
   for (const InjectionRule& rule : world.injections.rules)
     out->injections.push_back({rule.id, scenario::format_command(rule.command), rule.command.client.value_or(""), rule.hits, rule.active()});
   for (const auto& [tp, records] : world.ledger.lost_now()) out->lost.push_back({tp, records});

@@ -75,6 +75,23 @@ BENCHMARK(growth)
     ->Unit(benchmark::kMillisecond)
     ->Iterations(1);
 
+/// Plans and starts the balancing of 10,000 partitions, after the cluster has grown from 50 or 99 brokers to 100.
+void Balance(benchmark::State& state) {
+  hw::cmd::CreateCluster how{.ids = {}, .racks = {"a", "b", "c"}};
+  for (std::int32_t id = 0; id < state.range(0); ++id) how.ids.emplace_back(id);
+  hw::Cluster grown = hw::Cluster::create(how).value();
+  for (int topic = 0; topic < 100; ++topic) (void)grown.execute(hw::cmd::TopicCreate{.name = "t" + std::to_string(topic), .partitions = 100, .replication = 3});
+  for (auto id = static_cast<std::int32_t>(state.range(0)); id < 100; ++id) (void)grown.execute(hw::cmd::BrokerAdd{hw::BrokerId{id}, how.racks[static_cast<std::size_t>(id % 3)]});
+  grown.advance_to(grown.now() + hw::secs(10));
+  for (auto _ : state) {
+    state.PauseTiming();
+    hw::Cluster cluster = grown;
+    state.ResumeTiming();
+    state.SetLabel(cluster.execute(hw::cmd::Balance{}).value().output);
+  }
+}
+BENCHMARK(Balance)->Arg(50)->Arg(99)->Iterations(3)->Unit(benchmark::kMillisecond);
+
 }  // namespace
 
 BENCHMARK_MAIN();

@@ -126,6 +126,12 @@ def run_quorum(suite):
         assert "enable.idempotence=false" in said, "this seed loses no majority any more"
 
 
+def run_stretched(suite):
+    for file in sorted(HERE.glob("stretched-*.hw")):
+        with suite.case(file.stem.replace("-", " ")):
+            on_both("play", "--both", file, libs=install.kafka(BUILD / "kafka-newer", NEWER))
+
+
 def run_both(suite):
     """The scenarios of tests/scenarios that real brokers can follow, on them and on a simulation at once."""
     libs = install.kafka(BUILD / "kafka")
@@ -207,6 +213,7 @@ SUITES = {
     "lab": ("Apache Kafka, in the lab", "4.1.2", "seen by attach, also over TLS with SCRAM; stopped, killed, paused, slow, cut, and of two minds", run_lab),
     "combined": ("Apache Kafka, brokers that are controllers", "4.1.2", "groups and slow links beside a simulation", run_combined),
     "quorum": ("Apache Kafka, three controllers", NEWER, "random acts beside a simulation", run_quorum),
+    "stretched": ("Apache Kafka in racks", NEWER, "an isolated site, a killed zone and a lost site beside a simulation", run_stretched),
     "both": ("Apache Kafka beside a simulation", "4.1.2", "the article's scenarios and what was recorded of topics, failures and min ISR", run_both),
     "answers": ("Kafka's answers", "4.1.2, 4.4.0", "whole answers of every API in every version, field by field", answers.run),
     "kafka-go": ("kafka-go", kafka_go.VERSION, "its own tests of package kafka",
@@ -228,7 +235,7 @@ SUITES = {
 }
 
 # Suites that take long: run when they are named, or with `all`.
-LONG = ("kafka-go", "librdkafka", "both", "combined", "quorum", "verify", "verify-fixes")
+LONG = ("kafka-go", "librdkafka", "both", "combined", "quorum", "stretched", "verify", "verify-fixes")
 
 
 def main():

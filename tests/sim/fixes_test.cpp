@@ -31,7 +31,7 @@ std::vector<std::string> matches_in(const std::string& text, const char* pattern
 Sequence with_fix(Sequence sequence, const std::string& sentence) {
   const auto drop = [&sequence](const char* words) {
     for (Action& action : sequence.actions)
-      std::erase_if(action.commands, [words](const std::string& command) { return command.find(words) != std::string::npos; });
+      if (action.command.find(words) != std::string::npos) action.command.clear();
   };
   if (sentence.starts_with("Use acks=all"))
     sequence.setup[3] = std::regex_replace(sequence.setup[3], std::regex("acks=1"), "acks=all");

@@ -14,49 +14,56 @@
 namespace hw::tests::experiment {
 namespace {
 
-using Commands = std::vector<std::string>;
+using Lines = std::vector<std::string>;
 
 /// {0} and {1} are two brokers, {2} is a number from 1 to 3, and {3} and {4} are two controllers. Brokers 0 and 1 share a rack.
-std::vector<Commands> action_patterns(bool has_quorum) {
-  std::vector<Commands> patterns{{"kill broker {0}"},
-                                 {"kill broker {0}"},
-                                 {"stop broker {0}"},
-                                 {"start broker {0}"},
-                                 {"start broker {0}"},
-                                 {"pause broker {0}"},
-                                 {"resume broker {0}"},
-                                 {"kill broker 0", "kill broker 1"},
-                                 {"start broker 0", "start broker 1"},
-                                 {"lag broker {0} 20s"},
-                                 {"lag broker {0} 0s"},
-                                 {"cut {0}<->{1}"},
-                                 {"jitter {0}->{1} 3s"},
-                                 {"cut {0}<->controller"},
-                                 {"heal"},
-                                 {"freeze replica t-0 {0}"},
-                                 {"elect preferred t"},
-                                 {"elect unclean t"},
-                                 {"set topic t unclean.leader.election.enable=true"},
-                                 {"set topic t min.insync.replicas={2}"}};
+Lines action_patterns(bool has_quorum) {
+  Lines patterns{"kill broker {0}",
+                                 "kill broker {0}",
+                                 "stop broker {0}",
+                                 "start broker {0}",
+                                 "start broker {0}",
+                                 "pause broker {0}",
+                                 "resume broker {0}",
+                                 "kill rack a",
+                                 "start rack a",
+                                 "lag broker {0} 20s",
+                                 "lag broker {0} 0s",
+                                 "cut {0}<->{1}",
+                                 "jitter {0}->{1} 3s",
+                                 "cut {0}<->controller",
+                                 "heal",
+                                 "isolate rack a",
+                                 "isolate rack b",
+                                 "isolate broker {0}",
+                                 "heal rack a",
+                                 "heal rack b",
+                                 "cut rack:a<->rack:b",
+                                 "delay rack:a<->rack:b 40ms",
+                                 "freeze replica t-0 {0}",
+                                 "elect preferred t",
+                                 "elect unclean t",
+                                 "set topic t unclean.leader.election.enable=true",
+                                 "set topic t min.insync.replicas={2}"};
   if (has_quorum)
-    patterns.insert(patterns.end(), {{"kill controller {3}"},
-                                     {"kill controller {3}"},
-                                     {"pause controller {3}"},
-                                     {"start controller {3}"},
-                                     {"cut controller-{3}<->controller-{4}"}});
+    patterns.insert(patterns.end(), {"kill controller {3}",
+                                     "kill controller {3}",
+                                     "pause controller {3}",
+                                     "start controller {3}",
+                                     "cut controller-{3}<->controller-{4}"});
   return patterns;
 }
 
 /// Offline partitions and unclean elections need several failures in a row, which the full list rarely gives.
-std::vector<Commands> outage_patterns() {
-  return {{"kill broker 0", "kill broker 1"},
-          {"stop broker 0", "stop broker 1"},
-          {"kill broker 2"},
-          {"stop broker 2"},
-          {"start broker {0}"},
-          {"start broker 0", "start broker 1"},
-          {"elect unclean t"},
-          {"set topic t unclean.leader.election.enable=true"}};
+Lines outage_patterns() {
+  return {"kill rack a",
+          "stop rack a",
+          "kill broker 2",
+          "stop broker 2",
+          "start broker {0}",
+          "start rack a",
+          "elect unclean t",
+          "set topic t unclean.leader.election.enable=true"};
 }
 
 }  // namespace
@@ -64,30 +71,29 @@ std::vector<Commands> outage_patterns() {
 std::string Sequence::script() const {
   std::string text = fmt::format("{}", fmt::join(setup, "; "));
   for (const Action& action : actions)
-    text += fmt::format("; {}; advance {}s", fmt::join(action.commands, "; "), action.seconds_after);
+    text += fmt::format("; {}; advance {}s", action.command, action.seconds_after);
   return text;
 }
 
 Sequence sequence_of(std::uint64_t seed) {
   std::mt19937_64 random(seed);
   const auto pick = [&]<class T>(const std::vector<T>& from) { return from[random() % from.size()]; };
-  const std::string preset = pick(Commands{"4.4", "4.4", "3.9", "2.8"});
+  const std::string preset = pick(Lines{"4.4", "4.4", "3.9", "2.8"});
   const bool has_quorum = preset != "2.8" && random() % 2 == 0;
   Sequence out{seed};
   out.setup = {fmt::format("cluster brokers=3 racks=a,a,b preset={} seed={}{} replica.lag.time.max.ms=10000 "
                            "leader.imbalance.check.interval.seconds=60",
-                           preset, seed, has_quorum ? " controllers=3" : ""),
+                           preset, seed, has_quorum ? " controllers=3 controller-racks=a,b,witness" : ""),
                fmt::format("topic create t assignment=0:1:2,1:2:0 min.insync.replicas={}", 1 + random() % 2),
                "producer start p topic=t rate=2/s key=sequence acks=all", "producer start q topic=t rate=2/s key=sequence acks=1",
                "advance 5s"};
   const bool has_outage = seed % 5 == 0;
-  const std::vector<Commands> patterns = has_outage ? outage_patterns() : action_patterns(has_quorum);
+  const Lines patterns = has_outage ? outage_patterns() : action_patterns(has_quorum);
   for (std::uint64_t left = has_outage ? 6 : 2 + random() % 5; left > 0; --left) {
     const std::uint64_t first = random() % 3;
     const std::uint64_t second = (first + 1 + random() % 2) % 3;
     Action action{pick(patterns), pick(std::vector{1, 3, 12, 25})};
-    for (std::string& command : action.commands)
-      command = fmt::format(fmt::runtime(command), first, second, first + 1, 101 + first, 101 + second);
+    action.command = fmt::format(fmt::runtime(action.command), first, second, first + 1, 101 + first, 101 + second);
     out.actions.push_back(std::move(action));
   }
   return out;
@@ -114,10 +120,8 @@ Run run_of(const Sequence& sequence, const RunOptions& options) {
   run.first_action = cluster.now();
   for (std::size_t i = 0; i < sequence.actions.size(); ++i) {
     const std::size_t before = run.world().events.size();
-    for (const std::string& command : sequence.actions[i].commands) {
-      const bool skipped = options.left_out.contains(i) || (options.original && options.original->rejected.contains({i, command}));
-      if (!skipped && !execute(cluster, command)) run.rejected.emplace(i, command);
-    }
+    const bool skipped = sequence.actions[i].command.empty() || options.left_out.contains(i) || (options.original && options.original->rejected.contains(i));
+    if (!skipped && !execute(cluster, sequence.actions[i].command)) run.rejected.insert(i);
     for (std::size_t at = before; at < run.world().events.size(); ++at) run.action_of[run.world().events[at]->seq] = i;
     const Time until = cluster.now() + secs(sequence.actions[i].seconds_after);
     if (options.wait) options.wait(run, until);

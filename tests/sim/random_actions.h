@@ -14,8 +14,8 @@
 namespace hw::tests::experiment {
 
 struct Action {
-  /// An action on a rack has several commands.
-  std::vector<std::string> commands;
+  /// If it is empty, only the time passes.
+  std::string command;
   int seconds_after = 0;
 };
 
@@ -39,8 +39,8 @@ struct Run {
   scenario::Session session;
   /// The action that emitted an event while it was executed.
   std::map<EventSeq, std::size_t> action_of;
-  /// Commands that were rejected, such as the second of two kills, by action.
-  std::set<std::pair<std::size_t, std::string>> rejected;
+  /// Those that were rejected, such as the second of two kills.
+  Actions rejected;
   Time first_action;
 
   const World& world() const { return session.cluster().world(); }

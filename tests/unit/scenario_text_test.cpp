@@ -182,6 +182,26 @@ class Draw {
     c.verb = static_cast<cmd::BrokerVerb>(number(4));
     if (coin() || c.verb == cmd::BrokerVerb::resume || c.verb == cmd::BrokerVerb::start) c.controller = static_cast<std::int32_t>(number(200));
   }
+  void draw(cmd::RackAction& c) { c = {coin() ? cmd::BrokerVerb::start : coin() ? cmd::BrokerVerb::kill : cmd::BrokerVerb::stop, "r" + name()}; }
+  void draw(cmd::RackLink& c) {
+    using Change = cmd::RackLink::Change;
+    const cmd::LinkEnd rack{.rack = "r" + name()}, one_broker{.node = node(broker())};
+    c = {static_cast<Change>(number(4)), rack, coin() ? cmd::LinkEnd{.rack = "west-2"} : cmd::LinkEnd{.node = node_id()}, coin()};
+    if (coin()) std::swap(c.from, c.to);
+    if (c.change == Change::delay || c.change == Change::jitter) c.span = span();
+    if (c.change == Change::loss) c.fraction = 0.25;
+    c.only_cut = c.change == Change::heal && coin();
+    if (coin()) c = (coin() ? cmd::RackLink::isolate : cmd::RackLink::reconnect)(coin() ? rack : one_broker);
+  }
+  void draw(cmd::RollingRestart& c) { c = coin() ? cmd::RollingRestart{.cancel = true} : cmd::RollingRestart{.waits_for_isr = coin()}; }
+  void draw(cmd::Balance& c) {
+    c.cancel = coin();
+    if (!c.cancel && coin()) c.throttle_bytes_per_s = number(INT32_MAX) + 1;
+  }
+  void draw(cmd::ReassignPlan& c) {
+    if (coin()) c.brokers = brokers();
+    if (coin()) c.topics = {"orders", "t-1"};
+  }
   void draw(cmd::ControllerAdd& c) { c = {static_cast<std::int32_t>(number(200)), coin() ? "voter" : "observer"}; }
   void draw(cmd::DeleteRecords& c) {
     c.partition = partition();

@@ -59,6 +59,7 @@ CaptionStrip::CaptionStrip(QWidget* outlook, QWidget* parent)
     lower->addWidget(each);
   }
   setRole(button(Button::proceed), "primary");
+  setRole(button(Button::balance), "primary");
   auto* rows = new QVBoxLayout(this);
   rows->setContentsMargins(scaled(16), scaled(3), scaled(10), scaled(3));
   rows->setSpacing(0);
@@ -69,6 +70,10 @@ CaptionStrip::CaptionStrip(QWidget* outlook, QWidget* parent)
     setAccessibleName(tr("Caption"));
     button(Button::proceed)->setText(tr("Continue"));
     button(Button::proceed)->setToolTip(tr("Continue (Space)"));
+    button(Button::balance)->setText(tr("Balance"));
+    button(Button::balance)->setToolTip(tr("Spreads replicas and leaders evenly, with the fewest moves"));
+    button(Button::throttle)->setText(tr("Throttle"));
+    button(Button::cancel_operation)->setText(tr("Cancel"));
     button(Button::why)->setText(tr("Why?"));
     button(Button::replay)->setText(tr("Replay"));
     button(Button::back)->setText(tr("Back to my cluster"));

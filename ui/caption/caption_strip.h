@@ -16,7 +16,7 @@ class CaptionStrip : public QWidget {
   Q_OBJECT
 
  public:
-  enum class Button : std::uint8_t { proceed, why, replay, other_setting, back, exit_presentation };
+  enum class Button : std::uint8_t { proceed, balance, throttle, cancel_operation, why, replay, other_setting, back, exit_presentation };
 
   /// `outlook` is the line that says what comes next. The strip becomes its parent.
   CaptionStrip(QWidget* outlook, QWidget* parent);
@@ -43,7 +43,7 @@ class CaptionStrip : public QWidget {
   QLabel* headline_;
   QLabel* explanation_;
   QWidget* outlook_;
-  std::array<QPushButton*, 6> buttons_{};
+  std::array<QPushButton*, 9> buttons_{};
 };
 
 }  // namespace hw::ui

@@ -8,6 +8,7 @@
 #include "core/explain/situation.h"
 #include "ui/caption/cause_words.h"
 #include "ui/caption/outage.h"
+#include "ui/caption/split_words.h"
 #include "ui/caption/stalls.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
@@ -39,7 +40,14 @@ class Narrator {
 
   CaptionText text() const {
     if (snapshot_.brokers.empty()) return {{tr("No brokers are known yet.")}, {}};
-    return now_.stall_comes_first ? stallCaption() : chainCaption();
+    if (now_.split.exists()) return splitCaption();
+    CaptionText out = now_.stall_comes_first ? stallCaption() : chainCaption();
+    if (const QString operation = operationSentence(snapshot_); !operation.isEmpty()) {
+      out.headline = shortenedForms({operation, lossHeadline(), outageHeadline(now_.outage)});
+      if (!now_.chain.roots.empty() && now_.chain.roots.back()->kind != EventKind::operation)
+        out.explanation = shortenedForms(QStringList{rootSentences(now_.chain, recent_, snapshot_, nullptr)} + chainExplanation());
+    }
+    return out;
   }
 
   static CaptionText text(const api::Caption& caption, const api::Snapshot& snapshot) {
@@ -57,6 +65,23 @@ class Narrator {
   }
 
  private:
+  QString lossHeadline() const { return now_.loss.lost > 0 ? tr("%n record(s) lost.", nullptr, text::plural(now_.loss.lost)) : QString(); }
+
+  CaptionText splitCaption() const {
+    explain::CausalChain others = now_.chain;
+    std::erase_if(others.roots, [](const Event* root) { return root->kind == EventKind::network_fault; });
+    // With other causes in the headline, a loss would read as theirs.
+    const bool has_other_causes = others.roots.size() == now_.chain.roots.size();
+    const QString causes = has_other_causes ? rootSentences(others, recent_, snapshot_, nullptr) : QString();
+    const QStringList rest{quorumSentence(now_.split), outageHeadline(now_.outage)};
+    CaptionText out{.mood = std::max(mood(), CaptionText::Mood::notice), .subject = now_.subject};
+    if (now_.split.committing < now_.split.partitions) out.mood = CaptionText::Mood::alarm;
+    out.headline = shortenedForms(QStringList{splitSentence(now_.split), causes, lossHeadline()} + rest);
+    out.explanation = shortenedForms(splitConsequences(now_.split) + QStringList{now_.stall.producer != nullptr ? stallHeadline(now_.stall, snapshot_) : QString(),
+                                                                                 soleCopySentence(snapshot_), earlierLoss(), operationSentence(snapshot_)});
+    return out;
+  }
+
   CaptionText stallCaption() const {
     QStringList explanation = QStringList{faultSentence(now_.stall.fault, snapshot_)} + stallConsequences(now_.stall, snapshot_);
     explanation.insert(std::min<qsizetype>(explanation.size(), 3), underReplicationSentence(now_, snapshot_));
@@ -67,7 +92,7 @@ class Narrator {
   CaptionText chainCaption() const {
     const QString causes = rootSentences(now_.chain, recent_, snapshot_, now_.incident.event);
     const QString incident = incidentHeadline();
-    const QString lost = now_.loss.lost > 0 ? tr("%n record(s) lost.", nullptr, text::plural(now_.loss.lost)) : QString();
+    const QString lost = lossHeadline();
     const QString outage = outageHeadline(now_.outage);
     const QString isr = now_.changes.leaders.empty() && now_.outage.from_chain == 0 ? isrChanges() : QString();
     // An outage with another cause comes after the chain's own effects.

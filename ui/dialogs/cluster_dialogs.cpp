@@ -11,6 +11,8 @@
 #include "core/explain/replication_factor.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/dialogs/dialogs.h"
+#include "ui/dialogs/layout_form.h"
+#include "ui/dialogs/layout_preview.h"
 #include "ui/shared/broker_words.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -22,9 +24,6 @@
 namespace hw::ui {
 
 namespace {
-
-constexpr int kMaxBrokers = 1000;
-constexpr int kMaxRacks = 26;  // They are named a to z.
 
 QSpinBox* spin(int min, int max, int value, QWidget* parent) {
   auto* s = new QSpinBox(parent);
@@ -51,17 +50,10 @@ QString freeName(const QString& base, const QStringList& taken) {
 // --- a new cluster ----------------------------------------------------------------------------------------------------
 
 NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDialog(tr("New cluster"), tr("Create"), b, parent) {
-  broker_count_ = spin(1, kMaxBrokers, 3, this);
-  broker_count_->setButtonSymbols(QAbstractSpinBox::PlusMinus);
-  addField(tr("Broker co&unt"), broker_count_, tr("Broker ids start at 0"));
-  rack_count_ = spin(0, kMaxRacks, 0, this);
-  rack_count_->setButtonSymbols(QAbstractSpinBox::PlusMinus);
-  addField(tr("R&ack count"), rack_count_, tr("Brokers are assigned to the racks in turn"));
-  ids_ = new QLineEdit(QStringLiteral("0,1,2"), this);
-  addField(tr("&Broker ids"), ids_, tr("Separated by commas"));
-  racks_ = new QLineEdit(this);
-  racks_->setPlaceholderText(tr("none, or one per broker: a,b,c"));
-  addField(tr("&Racks"), racks_);
+  racks_ = new LayoutForm(this);
+  addWide(racks_);
+  picture_ = new LayoutPreview(this);
+  addBeside(picture_);
   preset_ = new QComboBox(this);
   preset_->addItem(tr("4.4: KRaft, ELR, acks=all by default"), QStringLiteral("4.4"));
   preset_->addItem(tr("4.1: a reassignment waits for all its replicas"), QStringLiteral("4.1"));
@@ -70,15 +62,20 @@ NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDial
   preset_->addItem(tr("0.11: leader epochs, unclean election off"), QStringLiteral("0.11"));
   preset_->addItem(tr("0.8: replica.lag.max.messages, unclean election on"), QStringLiteral("0.8"));
   addField(tr("&Preset"), preset_, tr("The Kafka version to simulate"));
+  article_ = new QCheckBox(tr("Include topic test_repli (6 partitions), a producer and a consumer"), this);
+  article_->setChecked(true);
+  article_->setAccessibleName(article_->text());
+  addWide(article_);
+  auto* more = new QCheckBox(tr("More options"), this);
+  more->setAccessibleName(more->text());
+  addWide(more);
+  first_id_ = spin(0, 1000000, 0, this);
+  addField(tr("First &broker id"), first_id_);
   seed_ = spin(0, 2147483647, 1, this);
   addField(tr("&Seed"), seed_, tr("The same seed and the same commands give the same run"));
   auto* settings = new SettingsEdit(api::SettingOf::broker, QStringLiteral("broker.session.timeout.ms=9000\nreplica.lag.time.max.ms=30000"), this);
   settings_ = settings->lines();
   addField(tr("S&ettings"), settings, tr("Settings for all brokers, one key=value per line"));
-  article_ = new QCheckBox(tr("Include topic test_repli (6 partitions), a producer and a consumer"), this);
-  article_->setChecked(true);
-  article_->setAccessibleName(article_->text());
-  addWide(article_);
   key_ = new QComboBox(this);
   key_->addItem(tr("sequential: spread over all partitions"), QStringLiteral("sequence"));
   key_->addItem(tr("none: each batch goes to one partition"), QStringLiteral("none"));
@@ -86,57 +83,58 @@ NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDial
   key_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);  // its long lines would squeeze the names of the fields
   key_->setMinimumContentsLength(24);
   addField(tr("Record &keys"), key_, tr("A record's key determines its partition"));
-  connect(broker_count_, &QSpinBox::valueChanged, this, [this](int count) {
-    QStringList ids;
-    for (int id = 0; id < count; ++id) ids << QString::number(id);
-    ids_->setText(ids.join(QLatin1Char(',')));
-  });
-  connect(rack_count_, &QSpinBox::valueChanged, this, [this](int count) {
-    QStringList racks;
-    for (int rack = 0; rack < count; ++rack) racks << QChar(u'a' + rack);
-    racks_->setText(racks.join(QLatin1Char(',')));
-  });
+  const auto show_more = [this, settings](bool shown) {
+    for (QWidget* field : std::initializer_list<QWidget*>{first_id_, seed_, settings, key_}) showField(field, shown);
+  };
+  show_more(false);
+  connect(more, &QCheckBox::toggled, this, show_more);
   connect(article_, &QCheckBox::toggled, key_, &QWidget::setEnabled);
   connect(key_, &QComboBox::currentIndexChanged, this, &NewClusterDialog::preview);
   connect(preset_, &QComboBox::currentIndexChanged, settings, [this, settings] { settings->setPreset(preset_->currentData().toString().toStdString()); });
-  for (auto* e : {ids_, racks_}) connect(e, &QLineEdit::textChanged, this, &NewClusterDialog::preview);
-  connect(preset_, &QComboBox::currentIndexChanged, this, &NewClusterDialog::preview);
-  connect(seed_, &QSpinBox::valueChanged, this, &NewClusterDialog::preview);
-  connect(settings_, &QPlainTextEdit::textChanged, this, &NewClusterDialog::preview);
+  connect(racks_, &LayoutForm::changed, this, &NewClusterDialog::showLayout);
+  connect(preset_, &QComboBox::currentIndexChanged, this, &NewClusterDialog::showLayout);
+  for (QSpinBox* box : {first_id_, seed_}) connect(box, &QSpinBox::valueChanged, this, &NewClusterDialog::showLayout);
+  connect(settings_, &QPlainTextEdit::textChanged, this, &NewClusterDialog::showLayout);
   connect(article_, &QCheckBox::toggled, this, &NewClusterDialog::preview);
+  showLayout();
+}
+
+void NewClusterDialog::showLayout() {
   preview();
+  // What a layout survives depends on a topic, so the preview always has one.
+  picture_->preview(problem().isEmpty() ? commands(true) : std::vector<Command>());
 }
 
 QString NewClusterDialog::problem() const {
-  std::vector<BrokerId> ids;
-  if (!parseIds(ids_->text(), &ids) || ids.empty()) return tr("Broker ids must be non-negative integers separated by commas, such as 0,1,2.");
-  const auto racks = racks_->text().split(QLatin1Char(','), Qt::SkipEmptyParts);
-  if (static_cast<std::size_t>(racks.size()) > ids.size())
-    return tr("There are more racks (%2) than brokers (%1). Each rack needs at least one broker.").arg(ids.size()).arg(racks.size());
   cmd::Settings settings;
-  QString error;
-  return parseSettings(settings_->toPlainText(), &settings, &error) ? QString() : error;
+  QString error = racks_->problem();
+  if (error.isEmpty()) parseSettings(settings_->toPlainText(), &settings, &error);
+  return error;
 }
 
-std::vector<Command> NewClusterDialog::commands() const {
+std::vector<Command> NewClusterDialog::commands() const { return commands(article_->isChecked()); }
+
+std::vector<Command> NewClusterDialog::commands(bool with_topic) const {
+  const api::RackLayout& layout = racks_->racks();
   cmd::CreateCluster c;
-  c.ids.clear();
-  parseIds(ids_->text(), &c.ids);
-  for (const auto& rack : racks_->text().split(QLatin1Char(','), Qt::SkipEmptyParts)) c.racks.push_back(rack.trimmed().toStdString());
   c.preset = preset_->currentData().toString().toStdString();
   c.seed = static_cast<std::uint64_t>(seed_->value());
   QString ignored;
   parseSettings(settings_->toPlainText(), &c.settings, &ignored);
-  std::vector<Command> out{c};
-  if (article_->isChecked()) {
-    cmd::TopicCreate t;
-    t.name = "test_repli";
-    t.partitions = 6;
-    t.replication = std::min<std::int64_t>(3, static_cast<std::int64_t>(c.ids.size()));
-    out.emplace_back(t);
-    out.emplace_back(cmd::ProducerStart{"orders", "test_repli", {{"rate", "10/s"}, {"key", key_->currentData().toString().toStdString()}}});
-    out.emplace_back(cmd::ConsumerStart{"c1", "g1", {"test_repli"}, {}});
-  }
+  std::vector<Command> out = api::commands_of(layout, c, BrokerId{first_id_->value()});
+  if (!with_topic) return out;
+  c = get<cmd::CreateCluster>(out.front());
+  cmd::TopicCreate t;
+  t.name = "test_repli";
+  t.partitions = 6;
+  t.replication = std::min<std::int64_t>(layout.replication_factor, std::ssize(c.ids));
+  if (layout.min_isr > 1) t.settings[setting::kMinIsr] = std::to_string(layout.min_isr);
+  out.emplace_back(t);
+  const cmd::Settings in_rack = c.racks.empty() ? cmd::Settings() : cmd::Settings{{"client.rack", c.racks.front()}};
+  cmd::ProducerStart producer{"orders", t.name, in_rack};
+  producer.settings.insert({{"rate", "10/s"}, {"key", key_->currentData().toString().toStdString()}});
+  out.emplace_back(producer);
+  out.emplace_back(cmd::ConsumerStart{"c1", "g1", {t.name}, in_rack});
   return out;
 }
 

@@ -23,7 +23,10 @@ CommandDialog::CommandDialog(const QString& title, const QString& okText, HostBr
   form_->setHorizontalSpacing(scaled(12));
   form_->setVerticalSpacing(scaled(8));
   form_->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-  box->addLayout(form_);
+  columns_ = new QHBoxLayout;
+  columns_->setSpacing(scaled(16));
+  columns_->addLayout(form_, 1);
+  box->addLayout(columns_);
   line_ = roleLabel({}, "code", this);
   line_->setFont(Theme::instance().mono());
   line_->setWordWrap(true);
@@ -62,6 +65,10 @@ void CommandDialog::addField(const QString& label, QWidget* field, const QString
 }
 
 void CommandDialog::addWide(QWidget* widget) { form_->addRow(widget); }
+
+void CommandDialog::addBeside(QWidget* widget) { columns_->addWidget(widget); }
+
+void CommandDialog::showField(QWidget* field, bool shown) { form_->setRowVisible(field, shown); }
 
 void CommandDialog::preview() {
   showError({});

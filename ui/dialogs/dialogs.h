@@ -12,6 +12,7 @@ class QCheckBox;
 class QComboBox;
 class QDialogButtonBox;
 class QFormLayout;
+class QHBoxLayout;
 class QLabel;
 class QLineEdit;
 class QPlainTextEdit;
@@ -20,6 +21,8 @@ class QVBoxLayout;
 
 namespace hw::ui {
 
+class LayoutForm;
+class LayoutPreview;
 class ProducerForm;
 
 /// A dialog with a form, the command it would send, and room for the error of the answer.
@@ -46,6 +49,10 @@ class CommandDialog : public QDialog {
   virtual bool waitsForResult() const { return true; }
   void addField(const QString& label, QWidget* field, const QString& tip = {});
   void addWide(QWidget* widget);
+  /// Puts it right of the form.
+  void addBeside(QWidget* widget);
+  /// Shows or hides the row of a field.
+  void showField(QWidget* field, bool shown);
   /// Shows the command line again; call when a field changed.
   void preview();
   /// Keeps room for this many lines of the command, so that the buttons stay in place while the user types.
@@ -57,6 +64,7 @@ class CommandDialog : public QDialog {
   void showError(const QString& text);
   HostBridge& bridge_;
   QFormLayout* form_;
+  QHBoxLayout* columns_;
   QLabel* error_;
   QLabel* line_;
   QDialogButtonBox* buttons_;
@@ -73,10 +81,12 @@ class NewClusterDialog : public CommandDialog {
   QString problem() const override;
 
  private:
-  QSpinBox *broker_count_, *rack_count_;
-  QLineEdit *ids_, *racks_;
+  std::vector<Command> commands(bool with_topic) const;
+  void showLayout();
+  LayoutForm* racks_;
+  LayoutPreview* picture_;
   QComboBox *preset_, *key_;
-  QSpinBox* seed_;
+  QSpinBox *first_id_, *seed_;
   QPlainTextEdit* settings_;
   QCheckBox* article_;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/overloaded.h"
+#include "core/explain/racks.h"
 #include "ui/shared/text.h"
 
 namespace hw::ui {
@@ -43,6 +44,15 @@ std::optional<bool> seen(const Command& wanted, BrokerId leader, const api::Snap
             [&](const cmd::ControllerAction& c) {
               for (const api::ControllerView& v : now.controllers)
                 if (v.id == c.controller.value_or(-1)) out = isIn(v.state, c.verb);
+            },
+            [&](const cmd::RackAction& c) {
+              out = std::ranges::all_of(now.brokers, [&](const auto& b) { return b->rack != c.rack || isIn(b->state, c.verb); }) &&
+                    std::ranges::all_of(now.controllers, [&](const api::ControllerView& v) { return v.rack != c.rack || isIn(v.state, c.verb); });
+            },
+            [&](const cmd::RackLink& c) {
+              const explain::Racks racks = explain::racks_of(now);
+              if (const explain::Rack* rack = racks.find(c.from.rack); rack != nullptr && c.to.is_outside())
+                out = rack->isolated == (c.change == cmd::RackLink::Change::cut);
             },
             [&](const cmd::ZookeeperStop&) {
               if (now.zookeeper) out = !now.zookeeper->runs;

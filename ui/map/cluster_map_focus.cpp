@@ -10,6 +10,7 @@
 #include "core/explain/client_targets.h"
 #include "ui/canvas/layout/broker_menu.h"
 #include "ui/canvas/layout/layout.h"
+#include "ui/canvas/layout/rack_menu.h"
 #include "ui/canvas/layout/replica_list.h"
 #include "ui/canvas/widget/entry_menu.h"
 #include "ui/map/broker_bar.h"

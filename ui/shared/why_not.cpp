@@ -33,6 +33,8 @@ QString whyNotText(api::WhyNot why) {
     case W::is_voter: return canvas::CanvasText::tr("This controller is already a voter.");
     case W::last_voter: return canvas::CanvasText::tr("The last voter cannot be removed.");
     case W::fixed_voters: return canvas::CanvasText::tr("This cluster has a static controller quorum (kraft.version 0), so its voters cannot change.");
+    case W::rack_runs: return canvas::CanvasText::tr("Every broker and controller in this rack is running.");
+    case W::rack_down: return canvas::CanvasText::tr("No broker or controller in this rack is running.");
     case W::nobody_decides: return canvas::CanvasText::tr("There is no active controller to make this change.");
     case W::nothing_to_do: return canvas::CanvasText::tr("All brokers are up and there are no faults.");
   }

@@ -98,6 +98,8 @@ ReplicaState replicaState(const api::ReplicaView& r) {
     case api::ReplicaStatus::leader: return ReplicaState::leader;
     case api::ReplicaStatus::in_sync:
     case api::ReplicaStatus::lagging: return ReplicaState::in_sync;
+    case api::ReplicaStatus::fenced:
+    case api::ReplicaStatus::stale_leader:
     case api::ReplicaStatus::out_of_sync: return ReplicaState::out_of_sync;
     default: return ReplicaState::offline;
   }
@@ -120,6 +122,8 @@ QString replicaStatusWord(api::ReplicaStatus status) {
     case api::ReplicaStatus::offline_in_isr: return CanvasText::tr("offline, still in the ISR");
     case api::ReplicaStatus::out_of_sync: return CanvasText::tr("out of sync");
     case api::ReplicaStatus::offline: return CanvasText::tr("offline");
+    case api::ReplicaStatus::fenced: return CanvasText::tr("out of the ISR, on a fenced broker");
+    case api::ReplicaStatus::stale_leader: return CanvasText::tr("fenced, but thinks that it leads");
     case api::ReplicaStatus::unknown: break;
   }
   return CanvasText::tr("unknown");

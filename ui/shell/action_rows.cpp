@@ -276,6 +276,13 @@ void Actions::addCluster() {
        .does = [this] { (new SendRecordDialog(parts_.selected.thing(), parts_.canvas.recordsShown(), parts_.bridge, &parts_.window))->open(); }, .needs = anyOf<&api::HostParts::sessions>});
   add({.id = "cluster.add_broker", .menu = menu, .text = tr("A&dd a broker"), .does = [this] { parts_.bridge.submit(canvas::newBroker(*parts_.bridge.current())); },
        .why_not = [this] { return whyNot(Command{cmd::BrokerAdd{}}); }});
+  const auto operation = [this](const char* id, const QString& text, Command command, std::optional<api::OperationView> api::Snapshot::*running) {
+    add({.id = id, .menu = InMenu::maintenance, .text = text, .does = [this, command] { parts_.bridge.submit(command); },
+         .why_not = [this, command, running] { return (*parts_.bridge.current()).*running ? tr("It is already in progress.") : whyNot(command); }});
+  };
+  operation("cluster.balance", tr("&Balance replicas and leaders"), cmd::Balance{}, &api::Snapshot::balancing);
+  operation("cluster.rolling_restart", tr("&Rolling restart"), cmd::RollingRestart{}, &api::Snapshot::rolling_restart);
+  operation("cluster.rolling_restart_without_wait", tr("Rolling restart &without waiting for ISRs"), cmd::RollingRestart{.waits_for_isr = false}, &api::Snapshot::rolling_restart);
   const auto reason = [this](api::WhyNot api::PartitionView::*why) {
     const auto partition = findPartition(*parts_.bridge.current(), parts_.focus.targetPartition());
     return partition ? text::reason((*partition).*why) : tr("There is no topic yet.");
@@ -299,7 +306,7 @@ void Actions::addCluster() {
   addDemos();
   addAccidents();
   addBroker();
-  add({.id = "cluster.elect_preferred", .menu = menu, .text = tr("&Elect all preferred leaders"),
+  add({.id = "cluster.elect_preferred", .menu = InMenu::maintenance, .text = tr("&Elect all preferred leaders"),
        .does = [this] { parts_.bridge.submit(cmd::Elect{cmd::ElectionKind::preferred, std::nullopt, std::nullopt}); },
        .why_not = [this] { return whyNot(Command{cmd::Elect{}}); }});
   add({.id = "cluster.heal", .menu = menu, .text = tr("&Heal all links"), .does = [this] { parts_.bridge.submit(cmd::Heal{}); },

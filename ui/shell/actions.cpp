@@ -113,6 +113,7 @@ QString Actions::titleOf(InMenu menu) const {
     case InMenu::real: return tr("Real c&luster");
     case InMenu::share: return tr("S&hare");
     case InMenu::cluster: return tr("&Cluster");
+    case InMenu::maintenance: return tr("Maint&enance");
     case InMenu::demos: return tr("De&mos");
     case InMenu::accident: return tr("F&ailure scenarios on this cluster");
     case InMenu::broker: return tr("Selected &broker");

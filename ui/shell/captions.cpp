@@ -1,8 +1,12 @@
 #include "ui/shell/captions.h"
 
+#include <QMenu>
 #include <QPushButton>
 
+#include "core/api/source.h"
+#include "core/explain/racks.h"
 #include "ui/bridge/host_bridge.h"
+#include "ui/canvas/widget/entry_menu.h"
 #include "ui/demos/demos.h"
 #include "ui/language/language.h"
 
@@ -24,6 +28,11 @@ Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& ev
     bridge_.setPaused(false);
   });
   on_click(Button::why, [this] { emit whyRequested(narration_.subject); });
+  on_click(Button::balance, [this] { bridge_.submit(cmd::Balance{}); });
+  on_click(Button::throttle, [this] { openThrottleMenu(); });
+  on_click(Button::cancel_operation, [this] {
+    bridge_.submit(bridge_.current()->balancing ? Command{cmd::Balance{.cancel = true}} : Command{cmd::RollingRestart{.cancel = true}});
+  });
   on_click(Button::replay, [this] { demos_.replay(); });
   on_click(Button::other_setting, [this] { demos_.tryOtherSetting(); });
   on_click(Button::back, [this] { bridge_.leaveSandbox(); });
@@ -37,6 +46,26 @@ Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& ev
 void Captions::setPresenting(bool presenting) {
   presenting_ = presenting;
   refresh();
+}
+
+void Captions::openThrottleMenu() {
+  const std::optional<api::OperationView> balancing = bridge_.current()->balancing;
+  if (!balancing) return;
+  std::vector<canvas::MenuEntry> entries;
+  for (const std::int64_t bytes : {0, 1 << 20, 100 << 10, 10 << 10, 1 << 10}) {
+    const cmd::Balance command{.throttle_bytes_per_s = bytes > 0 ? std::optional(bytes) : std::nullopt};
+    entries.push_back({.text = bytes > 0 ? tr("%1 per second").arg(QString::fromStdString(shown(ByteCount{bytes}))) : tr("No throttle"),
+                       .command = command,
+                       .checked = command.throttle_bytes_per_s == balancing->throttle_bytes_per_s});
+  }
+  auto* menu = new QMenu(&strip_);
+  menu->setAttribute(Qt::WA_DeleteOnClose);
+  canvas::fillMenu(menu, entries, [this](const std::vector<Command>& commands) {
+    // Once it has ended, the same command would start another one.
+    if (bridge_.current()->balancing) bridge_.submit(commands.front());
+  });
+  const QPushButton* button = strip_.button(CaptionStrip::Button::throttle);
+  menu->popup(button->mapToGlobal(button->rect().bottomLeft()));
 }
 
 void Captions::narrateAgain() {
@@ -53,6 +82,8 @@ void Captions::updateNarration(const api::Snapshot& snapshot) {
   narrated_at_ = snapshot.now;
   const explain::RecentEvents recent = explain::recent_events_of(events_.log(), snapshot);
   narration_ = narrate(snapshot, recent);
+  const BrokerId empty = api::has(snapshot, api::Capability::simulation_commands) ? explain::empty_broker_of(snapshot) : kNoBroker;
+  offers_balance_ = empty != kNoBroker && std::ranges::count(recent.actions, empty, &Event::broker) > 0;
   if (!log_changed) return;
   if (explain::RecentChanges changes = explain::changes_of(recent.all); changes != *changes_) {
     changes_ = std::make_shared<explain::RecentChanges>(std::move(changes));
@@ -89,6 +120,9 @@ void Captions::refresh() {
     return strip_.present({{headline}, {QString::fromStdString(opening->explanation)}, CaptionText::Mood::alarm}, false, buttons);
   }
 
+  if (offers_balance_) buttons.insert(Button::balance);
+  if (snapshot->balancing) buttons.insert(Button::throttle);
+  if (snapshot->balancing || snapshot->rolling_restart) buttons.insert(Button::cancel_operation);
   if (moment && moment->waits) buttons.insert(Button::proceed);
   // After a single step the core describes that step, unless leaders moved: the narration says more about those.
   if (moment && (moment->waits || moment->step > 0 || (snapshot->paused && changes_->leaders.empty())))

@@ -28,6 +28,7 @@ class Captions : public QObject {
   void whyRequested(hw::EventSeq event);
 
  private:
+  void openThrottleMenu();
   void narrateAgain();
   void updateNarration(const api::Snapshot& snapshot);
 
@@ -36,6 +37,8 @@ class Captions : public QObject {
   const EventModel& events_;
   Demos& demos_;
   bool presenting_ = false;
+  /// The last action added a broker, which is still empty.
+  bool offers_balance_ = false;
   CaptionText narration_;
   std::shared_ptr<const explain::RecentChanges> changes_ = std::make_shared<explain::RecentChanges>();
   /// The cluster, branch and event count that `narration_` describes. It is empty when that is out of date.

@@ -180,6 +180,7 @@ void acknowledge(World& world, Producer& p, std::int32_t partition, const Produc
   p.told_acked += batch.sealed->count;
   p.acked_at = world.now();
   if (batch.settings->acks != 0) p.longest_ack_wait = std::max(p.longest_ack_wait, world.now() - batch.created);
+  if (batch.settings->acks != 0) p.ack_latency.add(world.now() - batch.created, world.now());
   release(p, batch);
 }
 

@@ -38,6 +38,7 @@ struct ExternalConnection {
   ConsumerIndex consumer{-1};
   EventSeq event{0};                      // its connecting: cause of what it asks for
   RequestQueue<std::shared_ptr<const wire::Request>> requests;
+  std::string rack;                       // The client.rack of its fetches. No other request has one.
 };
 
 /// What the answer to a Produce needs beside the cluster's own.

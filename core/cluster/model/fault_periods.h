@@ -20,9 +20,11 @@ struct FaultPeriods {
   /// Oldest first.
   std::vector<FaultPeriod> recent;
 
-  /// `holds` says whether there is a fault after this event.
-  void note(EventSeq event, bool holds, Time now) {
-    if (!holds) {
+  bool holds() const { return !recent.empty() && recent.back().until == kNever; }
+
+  /// `goes_on` says whether there is a fault after this event.
+  void note(EventSeq event, bool goes_on, Time now) {
+    if (!goes_on) {
       for (FaultPeriod& period : recent) period.until = std::min(period.until, now);
       return;
     }

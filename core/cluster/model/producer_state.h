@@ -63,6 +63,20 @@ struct ProducerTransaction {
   std::int64_t commits = 0, aborts = 0;
 };
 
+/// The mean time from the creation of a batch to its acknowledgement, over about a second.
+struct AckLatency {
+  Duration mean;
+  Time since;
+  Duration sum;
+  std::int64_t batches = 0;
+
+  void add(Duration latency, Time now) {
+    sum = sum + latency;
+    ++batches;
+    if (mean.us == 0 || now - since >= secs(1)) *this = {sum / batches, now, {}, 0};
+  }
+};
+
 struct Producer {
   /// Whether anybody can tell that its records stand in another order than they were made in: a log keeps the sequences of an idempotent
   /// producer in order, and the records of the simulated ones have numbers.
@@ -103,6 +117,7 @@ struct Producer {
   EventSeq error_event{0};              // newest event about an error of it
   std::int64_t told_acked = 0, told_failed = 0;          // records, since it was started
   Duration longest_ack_wait;            // From the creation of a batch to its acknowledgement.
+  AckLatency ack_latency;
   std::optional<Time> acked_at;         // the newest answer that took records as written
   std::map<std::string, std::int64_t> failures;          // "NAME text" -> records, since it was started
   Time wake = kNever;                   // the timer that counts

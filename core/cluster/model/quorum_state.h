@@ -63,7 +63,7 @@ struct ControllerNode {
   std::vector<QuorumSnapshot> snapshots;
   std::int64_t loads = 0;           // the end of a snapshot that it fetches; 0: none
   Time fetched;                     // when it asked last
-  std::string rack;                 // The rack of a dedicated controller, which only what-if uses.
+  std::string rack;                 // The rack of a dedicated controller.
 };
 
 struct Quorum {

@@ -29,6 +29,7 @@ struct Delivery : OfCluster {
 struct FenceCheck : OfCluster {};    // the controller looks whose session is over
 struct Rebalance : OfCluster {};     // its periodic preferred election
 struct UncleanCheck : OfCluster {};  // its periodic unclean election
+struct OperationCheck : OfCluster {};  // A rolling restart or a balancing looks whether it can go on.
 struct ControllerTurn : OfCluster {  // of one of several
   std::int32_t place = 0;
 };
@@ -104,7 +105,7 @@ enum class Lane : std::uint8_t { request, answer, fetch, fetched };
 struct Packing {
   enum class Kind : std::uint8_t {
     fence_check, rebalance, unclean_check, producer_turn, consumer_turn, fetch_wait, fetcher_wake, fetcher_timeout, produce_timeout,
-    alter_timeout, delete_timeout, of_transactions, of_groups, controller_turn, of_shares, of_process,  // and one more for each Task
+    alter_timeout, delete_timeout, of_transactions, of_groups, controller_turn, of_shares, operation_check, of_process,  // and one more for each Task
     late_delivery = 254, delivery = 255
   };
 
@@ -149,6 +150,7 @@ inline Timer controller_turn(std::int32_t place) { return Packing::make(Packing:
 inline Timer fence_check() { return Packing::make(Packing::Kind::fence_check); }
 inline Timer rebalance() { return Packing::make(Packing::Kind::rebalance); }
 inline Timer unclean_check() { return Packing::make(Packing::Kind::unclean_check); }
+inline Timer operation_check() { return Packing::make(Packing::Kind::operation_check); }
 inline Timer producer_turn(ProducerIndex client) { return Packing::make(Packing::Kind::producer_turn, client.v); }
 inline Timer consumer_turn(ConsumerIndex client) { return Packing::make(Packing::Kind::consumer_turn, client.v); }
 inline Timer of_process(std::int32_t place, std::int64_t generation, Task task) {
@@ -183,6 +185,7 @@ void visit(On&& on, const Timer& t) {
     case Kind::fence_check: return on(timer::FenceCheck{});
     case Kind::rebalance: return on(timer::Rebalance{});
     case Kind::unclean_check: return on(timer::UncleanCheck{});
+    case Kind::operation_check: return on(timer::OperationCheck{});
     case Kind::producer_turn: return on(timer::ProducerTurn{{}, ProducerIndex{broker.broker}});
     case Kind::consumer_turn: return on(timer::ConsumerTurn{{}, ConsumerIndex{broker.broker}});
     case Kind::fetch_wait: return on(timer::FetchWait{broker, about});

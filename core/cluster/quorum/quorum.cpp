@@ -343,6 +343,15 @@ bool can_elect(const World& world, const std::vector<std::int32_t>& without) {
   return world.quorum.controllers.empty() || reach_in(world, without).elects(0);
 }
 
+bool reaches_majority(const World& world, const ControllerNode& controller) {
+  const msg::QuorumLog& log = controllers::newest_log(world);
+  const auto is_reached = [&](const ControllerNode& other) {
+    const bool is_linked = &other == &controller || (!is_cut(world, node(controller), node(other)) && !is_cut(world, node(other), node(controller)));
+    return runs(other) && votes(log, other.id) && is_linked;
+  };
+  return runs(controller) && std::cmp_greater_equal(std::ranges::count_if(world.quorum.controllers, is_reached), majority(log));
+}
+
 std::int32_t failures_tolerated(const World& world) {
   if (world.quorum.controllers.empty()) return 0;
   const Reach reach = reach_in(world, {});

@@ -28,6 +28,8 @@ void on_timer(World& world, timer::UncleanCheck);
 Status can_decide(const World& world);
 /// Whether enough voters are running and connected to elect a leader. The voters in `without` count as down.
 bool can_elect(const World& world, const std::vector<std::int32_t>& without = {});
+/// Whether the controller runs and can exchange messages with a majority of the voters.
+bool reaches_majority(const World& world, const ControllerNode& controller);
 /// The largest number of voters of which any can fail while can_elect() stays true. It is -1 if that is false already.
 std::int32_t failures_tolerated(const World& world);
 /// What was asked by hand has been carried out: its record is with all who hear the leader.

@@ -35,6 +35,7 @@ struct ProducerSettings {
   bool round_robin = false;                    // without a key: before 2.4 each record goes to the next partition
   std::string transactional_id;                // transactional.id
   Duration transaction_timeout;                // transaction.timeout.ms
+  std::string rack;                            // client.rack
   // Highwater's own
   double rate = 0;                             // rate: records a second
   std::optional<std::int32_t> partition;       // partition: all records go there

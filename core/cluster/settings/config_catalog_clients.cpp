@@ -175,6 +175,7 @@ constexpr ConfigDef kProducerConfigs[] = {
      .other = "16384", .write_producer = into<&P::batch_size>},
     {.name = "buffer.memory", .type = T::int64, .standard = "33554432", .min = 0, .about = "The total bytes that the producer can buffer before sending.",
      .write_producer = into<&P::buffer_memory>},
+    {.name = "client.rack", .type = T::text, .standard = "", .about = "The producer's rack, whose links it shares.", .write_producer = into<&P::rack>},
     {.name = "commit.every.ms", .type = T::int64, .standard = "1000", .min = 0, .about = "The time after which a transaction is committed. 0 commits only on `producer commit`.",
      .other = "5000", .write_producer = into<&P::commit_every>},
     {.name = "count", .type = T::int64, .min = 1, .about = "The number of records after which the producer stops.", .write_producer = into<&P::count>},

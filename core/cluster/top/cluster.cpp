@@ -20,6 +20,7 @@
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/settings/former_rules.h"
+#include "core/cluster/top/operations.h"
 #include "core/cluster/top/settled.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
@@ -232,6 +233,7 @@ void Cluster::run(const Timer& due) {
             [&](const timer::FenceCheck& t) { of_controller(t); },
             [&](const timer::Rebalance& t) { of_controller(t); },
             [&](const timer::UncleanCheck& t) { of_controller(t); },
+            [&](const timer::OperationCheck&) { operations::on_timer(world_); },
         },
         due);
 }

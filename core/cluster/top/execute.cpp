@@ -22,7 +22,9 @@
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/top/cluster.h"
 #include "core/cluster/top/named.h"
+#include "core/cluster/top/operations.h"
 #include "core/cluster/top/packet_faults.h"
+#include "core/cluster/top/racks.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/injected.h"
@@ -47,7 +49,7 @@ constexpr bool kIsOneOf = (std::is_same_v<C, Any> || ...);
 /// What a controller decides.
 bool is_decided(const Command& command) {
   return visit([]<class C>(const C&) {
-    return kIsOneOf<C, cmd::TopicCreate, cmd::TopicDelete, cmd::TopicAlter, cmd::TopicReplication, cmd::SetTopic, cmd::SetBroker, cmd::SetGroup, cmd::BrokerRemove, cmd::Drain, cmd::Elect, cmd::Reassign>;
+    return kIsOneOf<C, cmd::TopicCreate, cmd::TopicDelete, cmd::TopicAlter, cmd::TopicReplication, cmd::SetTopic, cmd::SetBroker, cmd::SetGroup, cmd::BrokerRemove, cmd::Drain, cmd::Balance, cmd::Elect, cmd::Reassign>;
   }, command);
 }
 
@@ -63,23 +65,6 @@ Status check_node(World& world, NodeId n) {
   Result<Broker*> b = broker::find(world, BrokerId{n.id});
   if (!b) return b.error();
   return Done{};
-}
-
-// What lay at a cut flows again (TCP sends it once more).
-void release_held(World& world) {
-  std::vector<MessagePlace> held;
-  held.swap(world.held);
-  for (const MessagePlace place : held) {
-    msg::Message& m = world.message(place);
-    std::optional<Time> arrives = arrival(world, m.from, m.to);
-    if (!arrives) {
-      world.held.push_back(place);
-      continue;
-    }
-    m.held = false;
-    m.arrives = *arrives;
-    deliver_at(world, m, place, *arrives);
-  }
 }
 
 EventSeq tell_fault(World& world, EventKind kind, TextId title, Texts args, BrokerId broker = kNoBroker,
@@ -150,6 +135,9 @@ class Execute {
       if (one.combined && one.id == id) return (*this)(cmd::BrokerAction{c.verb, BrokerId{id}, 0});
     return from(quorum::act(world_, c.controller, c.verb));
   }
+  Ok operator()(const cmd::RackAction& c) { return from(racks::act(world_, c)); }
+  Ok operator()(const cmd::RollingRestart& c) { return from(operations::restart(world_, c)); }
+  Ok operator()(const cmd::Balance& c) { return said_by(operations::balance(world_, c)); }
   Ok operator()(const cmd::ZookeeperStop&) { return from(zookeeper::act(world_, false)); }
   Ok operator()(const cmd::ZookeeperStart&) { return from(zookeeper::act(world_, true)); }
   Ok operator()(const cmd::ControllerAdd& c) { return from(quorum::add(world_, c.controller, c.as != "observer")); }
@@ -205,6 +193,7 @@ class Execute {
     CauseScope scope(world_, seq);
     world_.links.heal_all();
     causes::note_healed_links(world_);
+    racks::restore_distances(world_);
     (void)injection::remove(world_, {});
     for (Broker& b : world_.brokers) {
       if (!belongs(world_, b)) continue;
@@ -258,6 +247,11 @@ class Execute {
   Ok operator()(const cmd::Inject& c) { return said_by(injection::add(world_, c)); }
   Ok operator()(const cmd::Uninject& c) { return from(injection::remove(world_, c)); }
   Ok operator()(const cmd::ClientLink& c);
+  Ok operator()(const cmd::RackLink& c) {
+    for (const std::optional<NodeId>& end : {c.from.node, c.to.node})
+      if (Status fine = end ? check_node(world_, *end) : Done{}; !fine) return fine.error();
+    return said_by(racks::change_links(world_, c));
+  }
   Ok operator()(const cmd::SlowController& c) { return from(quorum::slow_disk(world_, c.controller, c.delay)); }
   Ok operator()(const cmd::LinkDelay& c) {
     if (c.delay.us < 0 || c.delay > kFaultMax) return refuse("link.error.delay_range"_msg);
@@ -284,6 +278,7 @@ class Execute {
       report_link_change(world_, a, b, "link.healed"_msg, {node_name(world_, a), node_name(world_, b)});
     } else {
       world_.links.heal_all();
+      world_.rack_links.rules.clear();
       world_.heal_event = tell_fault(world_, EventKind::network_fault, "link.all_healed"_msg, {});
       causes::note_healed_links(world_);
     }
@@ -432,6 +427,7 @@ Result<Outcome> Cluster::execute(const Command& command) {
   Result<Outcome> out = [&] {
     OutsideScope outside(world_);
     Result<Outcome> done = visit(Execute(world_), command);
+    if (done.ok()) racks::follow_members(world_);
     if (done.ok() && is_of_controller) quorum::decided(world_);
     if (done.ok() && !world_.quorum.controllers.empty()) quorum::follow_brokers(world_);
     zookeeper::follow_brokers(world_);
@@ -453,6 +449,7 @@ void Cluster::take(const external::Input& input) {
   finish_moment();
   world_.cause = EventSeq{0};
   external::apply(world_, input);
+  racks::follow_members(world_);
   ++world_.inputs;
   if (checking_) check_touched();
   finish_moment();

@@ -31,6 +31,22 @@ void wake_between(World& world, NodeId a, NodeId b) {
   idle::wake(world, *world.broker(BrokerId{b.id}), BrokerId{a.id});
 }
 
+void release_held(World& world) {
+  std::vector<MessagePlace> held;
+  held.swap(world.held);
+  for (const MessagePlace place : held) {
+    msg::Message& m = world.message(place);
+    std::optional<Time> arrives = arrival(world, m.from, m.to);
+    if (!arrives) {
+      world.held.push_back(place);
+      continue;
+    }
+    m.held = false;
+    m.arrives = *arrives;
+    deliver_at(world, m, place, *arrives);
+  }
+}
+
 void report_link_change(World& world, NodeId from, NodeId to, TextId title, Texts args) {
   Event event;
   event.kind = EventKind::network_fault;

@@ -65,6 +65,7 @@ bool awaits_reconciliation(const World& world, const Consumer& c) {
 }  // namespace
 
 bool is_settled(const World& world, Time busy_after) {
+  if (world.operations.restart || world.operations.balance) return false;
   for (const ControllerNode& c : world.quorum.controllers)
     if (c.state == ProcessState::starting) return false;
   // Without a majority nothing is decided, however long one waits; without a leader it soon is.

@@ -110,8 +110,12 @@ EventSeq link(const World& world, NodeId a, NodeId b) {
 
 bool link_is_faulty(const World& world, NodeId a, NodeId b) {
   for (const sim::Links::Key& key : {sim::Links::Key{a, b}, sim::Links::Key{b, a}})
-    if (auto it = world.links.faults().find(key); it != world.links.faults().end() && !it->second.healthy()) return true;
+    if (auto it = world.link_faults.find(key); it != world.link_faults.end() && it->second.holds()) return true;
   return false;
+}
+
+bool has_link_fault(const World& world) {
+  return std::ranges::any_of(world.link_faults, [](const auto& link) { return link.second.holds(); });
 }
 
 namespace {

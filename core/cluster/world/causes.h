@@ -36,8 +36,9 @@ void note_healed_links(World& world);
 
 /// The newest event about the way between two nodes, in either direction; 0 if it never had a fault.
 EventSeq link(const World& world, NodeId a, NodeId b);
-/// Whether a fault lies on the way between two nodes now.
+/// Whether a fault lies on the way between two nodes now, or on any link. The distance between two racks is no fault.
 bool link_is_faulty(const World& world, NodeId a, NodeId b);
+bool has_link_fault(const World& world);
 /// Every outage and link fault that has kept the broker's heartbeats from the controller.
 Causes silence(const World& world, const Broker& broker);
 /// The newest event about the broker's log directories.

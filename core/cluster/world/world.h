@@ -12,6 +12,7 @@
 
 #include "core/api/command.h"
 #include "core/api/event.h"
+#include "core/api/rack_links.h"
 #include "core/base/random.h"
 #include "core/cluster/model/broker_state.h"
 #include "core/cluster/model/consumer_state.h"
@@ -20,6 +21,7 @@
 #include "core/cluster/model/ledger.h"
 #include "core/cluster/model/messages.h"
 #include "core/cluster/model/metadata.h"
+#include "core/cluster/model/operation_state.h"
 #include "core/cluster/model/producer_state.h"
 #include "core/cluster/model/quorum_state.h"
 #include "core/cluster/model/timer.h"
@@ -90,6 +92,8 @@ struct State {
   std::vector<Consumer> consumers;          // by ConsumerIndex
   External external;                        // connections of real clients
   InjectionState injections;
+  api::RackLinks rack_links;
+  Operations operations;
   // causes of what comes next
   EventSeq cause{0};                        // of what is being done now
   bool outside = false;                     // what is being done now is an act from outside

@@ -34,6 +34,8 @@ Result<std::string> list_offsets(const World& world, const std::string& topic);
 Result<std::string> describe_configs(const World& world, const cmd::Configs& what);
 /// kafka-reassign-partitions --list
 std::string list_reassignments(const World& world);
+/// As kafka-reassign-partitions --generate, but only with the partitions that change.
+Result<std::string> show_reassignment_plan(const World& world, const cmd::ReassignPlan& scope);
 /// kafka-consumer-groups --describe [--members --verbose | --state]; without a group a table of all of them, with the partition of
 /// __consumer_offsets each hangs on.
 Result<std::string> describe_groups(const World& world, const cmd::Groups& what);

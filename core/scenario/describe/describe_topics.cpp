@@ -4,11 +4,13 @@
 #include <fmt/format.h>
 
 #include "core/api/answers.h"
+#include "core/api/replica_planner.h"
 #include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/base/sort.h"
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/controller/controller.h"
+#include "core/cluster/top/operations.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/scenario/describe/describe.h"
@@ -275,6 +277,20 @@ std::string list_reassignments(const World& world) {
   if (out.empty()) return "No partition reassignments found.";
   drop_last_newline(out);
   return "Current partition reassignments:\n" + out;
+}
+
+Result<std::string> show_reassignment_plan(const World& world, const cmd::ReassignPlan& scope) {
+  const Result<std::vector<PartitionMove>> moves = operations::plan_balance(world, scope);
+  if (!moves) return moves.error();
+  if (moves.value().empty()) return english("console.balance.nothing_to_move"_msg);
+  std::vector<cmd::Reassign> current, proposed;
+  for (const PartitionMove& move : moves.value()) {
+    const TopicPartition tp = world.meta.partition(move.slot).tp;
+    current.push_back({{world.meta.topic(tp.topic).name, tp.partition.v}, move.from, {}, {}});
+    proposed.push_back({current.back().partition, move.to, {}, {}});
+  }
+  return fmt::format("Current partition replica assignment\n{}\n\nProposed partition reassignment configuration\n{}",
+                     api::reassignment_json(current), api::reassignment_json(proposed));
 }
 
 }  // namespace hw::scenario

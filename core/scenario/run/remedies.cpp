@@ -11,6 +11,7 @@
 #include "core/base/sort.h"
 #include "core/base/words.h"
 #include "core/cluster/quorum/quorum.h"
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/cluster/world/topic_rules.h"
@@ -112,8 +113,9 @@ void RemedySearch::choose_acts(const Fared& left_alone) {
     ++down;
     lines.push_back(fmt::format("{} controller {}", c.state == ProcessState::paused ? "resume" : "start", c.id));
   }
-  const auto faulty = [](const auto& link) { return !link.second.healthy(); };
-  if (std::any_of(world.links.faults().begin(), world.links.faults().end(), faulty)) lines.emplace_back("heal");
+  const std::vector<api::Isolation> isolations = world.rack_links.isolations();
+  for (const api::Isolation& isolation : isolations) lines.push_back(format_command(cmd::RackLink::reconnect(isolation.end)));
+  if (isolations.size() != 1 && causes::has_link_fault(world)) lines.emplace_back("heal");
   std::set<std::string> offline;
   std::map<std::string, std::size_t> refusing;  // and the fewest in sync of its partitions
   each_partition(world, [&](const Partition& p, Standing standing) {

@@ -74,6 +74,7 @@ struct Answering {
   }
   Answer operator()(const cmd::PreviewOffsets& c) const { return refusal(c, Error{ErrorCode::INVALID_REQUEST, "group.error.reset_offsets_simulated"_msg}); }
   Answer operator()(const cmd::ReassignList&) const { return answered(list_reassignments(world)); }
+  Answer operator()(const cmd::ReassignPlan& c) const { return answered(c, show_reassignment_plan(world, c)); }
 
   template <class Other>
     requires(Other::sort != cmd::Sort::question)

@@ -15,7 +15,6 @@
 #include "core/base/words.h"
 #include "core/cluster/apis/gate/frames.h"
 #include "core/cluster/settings/former_rules.h"
-#include "core/history/user_action.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session_outcome.h"
 #include "core/scenario/run/session_stream.h"
@@ -258,10 +257,7 @@ class Opening {
     } else {
       history::apply(cluster_, what.value());
     }
-    history::Entry entry{at, std::move(what.value())};
-    const auto& journal = out_.timeline->branch(out_.timeline->current()).journal;
-    const bool continues = !journal.empty() && history::continues_rack_action(cluster_.world(), journal.back(), entry);
-    out_.timeline->record(at, std::move(entry.input), continues);
+    out_.timeline->record(at, std::move(what.value()));
     out_.timeline->raise_journal_limit();
     return Done{};
   }

@@ -67,7 +67,23 @@ std::string write(const cmd::Inject& command);
 std::string write(const cmd::Uninject& command);
 std::string write(const cmd::ClientLink& command);
 std::string write(const cmd::WaitFor& command);
+// These are read and written in parse_racks.cpp.
+void read(Reader&, Commands&, As<cmd::RackAction>);
+void read(Reader&, Commands&, As<cmd::RackLink>);
+void read(Reader&, Commands&, As<cmd::RollingRestart>);
+void read(Reader&, Commands&, As<cmd::Balance>);
+void read(Reader&, Commands&, As<cmd::ReassignPlan>);
+std::string write(const cmd::RackAction& command);
+std::string write(const cmd::RackLink& command);
+std::string write(const cmd::RollingRestart& command);
+std::string write(const cmd::Balance& command);
+std::string write(const cmd::ReassignPlan& command);
 }  // namespace by_hand
+
+/// Whether the text begins with `rack:`.
+bool is_rack_end(std::string_view text);
+/// Reads a link that has a rack at one end or both, and the rest of the line.
+void read_rack_link(Reader& reader, Commands& out, cmd::RackLink::Change change);
 
 /// The words of `describe`'s filters, in the order of cmd::DescribeFilter; the first is empty.
 const std::vector<std::string_view>& filter_words();

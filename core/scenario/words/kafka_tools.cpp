@@ -290,12 +290,31 @@ std::vector<cmd::Reassign> read_plan(const std::string& text, PastedOptions& cal
   return out;
 }
 
+/// {"version":1,"topics":[{"topic":"t"}]}
+std::vector<std::string> read_topics_to_move(const std::string& text) {
+  if (!text.starts_with('{')) throw ParseFault{"files cannot be read here: pass the topics inline with --topics-to-move-json-file '{...}'"};
+  const nlohmann::json list = parse_json(text);
+  const auto is_topic = [](const nlohmann::json& one) { return one.is_object() && one.contains("topic") && one["topic"].is_string(); };
+  if (!list.is_object() || !list.contains("topics") || !list["topics"].is_array() || list["topics"].empty() ||
+      !std::all_of(list["topics"].begin(), list["topics"].end(), is_topic))
+    throw ParseFault{R"(the topics are not JSON of the form {"version":1,"topics":[{"topic":...}]})"};
+  std::vector<std::string> out;
+  for (const nlohmann::json& one : list["topics"]) out.push_back(one["topic"].get<std::string>());
+  return out;
+}
+
 Commands reassign(const std::vector<Word>& words, PastedOptions& call) {
-  const Options options("kafka-reassign-partitions", words, {"execute", "cancel", "list", "verify", "additional"},
-                        {"reassignment-json", "reassignment-json-file", "throttle", "bootstrap-server"}, call);
+  const Options options("kafka-reassign-partitions", words, {"generate", "execute", "cancel", "list", "verify", "additional"},
+                        {"reassignment-json", "reassignment-json-file", "throttle", "bootstrap-server", "topics-to-move-json-file", "broker-list"}, call);
   call.additional = options.has("additional");
-  const std::string action = options.action({"execute", "cancel", "list", "verify"},
-                                            "Command must include exactly one action: --execute, --cancel, --list or --verify");
+  const std::string action = options.action({"generate", "execute", "cancel", "list", "verify"},
+                                            "Command must include exactly one action: --generate, --execute, --cancel, --list or --verify");
+  if (action == "generate") {
+    options.exclude(action, {"reassignment-json", "reassignment-json-file", "throttle"});
+    const std::optional<std::string> topics = options.value("topics-to-move-json-file");
+    return {cmd::ReassignPlan{read_brokers(options.required("broker-list")), topics ? read_topics_to_move(*topics) : std::vector<std::string>()}};
+  }
+  options.exclude(action, {"topics-to-move-json-file", "broker-list"});
   if (action == "list" || action == "verify") return {cmd::ReassignList{}};
   std::optional<std::string> plan_text = options.value("reassignment-json");
   if (const auto file = options.value("reassignment-json-file")) {

@@ -84,7 +84,7 @@ bool read_inject_option(const std::string& key, const std::string& value, cmd::I
 /// A word that is no node of the cluster is a client id, unless it looks like a misspelt node.
 bool is_client_id(const std::string& end) {
   const std::string lower = to_lower(end);
-  for (const std::string_view prefix : {"controller", "producer:", "consumer:", "external:", "-"}) {
+  for (const std::string_view prefix : {"controller", "producer:", "consumer:", "external:", "rack:", "-"}) {
     if (lower.starts_with(prefix) && (prefix != "controller" || lower.size() == prefix.size() || lower[prefix.size()] == '-'))
       return false;
   }
@@ -193,10 +193,13 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::ClientLink> /*type*/) 
   while (!reader.first().is_in_any_case(link_change_word(link.change)))
     link.change = static_cast<LinkChange>(static_cast<int>(link.change) + 1);
   const std::string text = reader.at_end() ? "" : reader.peek()->text;
+  const std::size_t first = text.find("->");
+  const bool ends_at_rack = first != std::string::npos && is_rack_end(text.substr(first + 2)) && !text.starts_with(kClientPrefix);
+  if (is_rack_end(text) || ends_at_rack) return read_rack_link(reader, out, link.change);
   // A client id may contain an arrow itself, so the arrow next to the broker's id counts.
   const std::size_t last = text.rfind("->");
   const bool broker_last = last != std::string::npos && !is_client_id(text.substr(last + 2));
-  const std::size_t arrow = broker_last ? last : text.find("->");
+  const std::size_t arrow = broker_last ? last : first;
   if (arrow == std::string::npos || arrow == 0) return read_link_between_nodes(reader, out, link.change);
   const bool both = text[arrow - 1] == '<';
   const std::string from = text.substr(0, arrow - (both ? 1 : 0));

@@ -193,7 +193,7 @@ NodeId read_node(std::string_view typed) {
   }
   if (!all_digits(text) && !text.starts_with('-'))
     throw ParseFault{fmt::format("'{}' is not a link endpoint (expected: a broker id, controller, controller-101, zookeeper, "
-                                 "producer:N, consumer:N or external:N)", typed)};
+                                 "producer:N, consumer:N, external:N or rack:NAME)", typed)};
   return node(read_broker(text));
 }
 

@@ -182,6 +182,13 @@ std::string reassign_line(const std::vector<cmd::Reassign>& moves) {
   return out;
 }
 
+std::string tool_text(const cmd::ReassignPlan& c) {
+  std::string topics;
+  for (const std::string& topic : c.topics) topics += fmt::format(R"({}{{"topic":"{}"}})", topics.empty() ? "" : ",", topic);
+  return tool("reassign-partitions") + " --generate --broker-list " + (c.brokers.empty() ? "<all brokers>" : format_brokers(c.brokers)) +
+         " --topics-to-move-json-file " + (topics.empty() ? "<all topics>" : "<(echo " + shell(R"({"version":1,"topics":[)" + topics + "]}") + ')');
+}
+
 std::string tool_text(const cmd::Describe& c) {
   constexpr std::string_view filters[] = {"", " --under-replicated-partitions", " --under-min-isr-partitions",
                                           " --at-min-isr-partitions",
@@ -276,6 +283,7 @@ std::string line_of(const Command& command) {
           [](const cmd::ConsumerStart& c) { return tool_text(c); },
           [](const cmd::Elect& c) { return tool_text(c); },
           [](const cmd::Reassign& c) { return reassign_line({c}); },
+          [](const cmd::ReassignPlan& c) { return tool_text(c); },
           [](const cmd::Describe& c) { return tool_text(c); },
           [](const cmd::Groups& c) { return tool_text(c); },
           [](const cmd::Configs& c) { return tool_text(c); },

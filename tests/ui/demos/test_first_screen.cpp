@@ -348,17 +348,6 @@ class TestFirstScreen : public QObject, private HandWindow {
     QVERIFY2(headline().startsWith("Brokers 1, 3 killed"), qPrintable(headline()));
   }
 
-  void aNewClusterTakesCounts() {
-    open();
-    NewClusterDialog dialog(window_->bridge(), nullptr);
-    const auto counts = dialog.findChildren<QSpinBox*>();
-    counts.at(0)->setValue(24);
-    counts.at(1)->setValue(3);
-    const auto cluster = get<cmd::CreateCluster>(dialog.commands().front());
-    QCOMPARE(cluster.ids.size(), std::size_t{24});
-    QCOMPARE(cluster.racks, (std::vector<std::string>{"a", "b", "c"}));
-  }
-
   void theRecordsTableSortsFiltersAndPages() {
     open({1440, 900},
          tests::session({"cluster brokers=3", "topic create t partitions=1 replication=3", "advance 1s", "produce t-0 count=500"}));

@@ -13,6 +13,7 @@
 #include "painted_texts.h"
 #include "tests/ui/window_program.h"
 #include "ui/canvas/layout/broker_menu.h"
+#include "ui/canvas/layout/rack_menu.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/docks/inspector/inspector_panel.h"
 #include "ui/language/language.h"

@@ -229,12 +229,14 @@ class TestDialogs : public QObject {
     tests::CoreByHand core(test::calm(), {.paused = true});
     HostBridge bridge(core);
     NewClusterDialog dialog(bridge, nullptr);
-    named<QLineEdit>(&dialog, "Broker ids")->setText("1, 2,3");
-    named<QLineEdit>(&dialog, "Racks")->setText("a,b,c,d");
+    named<QSpinBox>(&dialog, "First broker id")->setValue(1);
+    named<QSpinBox>(&dialog, "Brokers in rack 1")->setValue(1);
+    for (int i = 0; i < 2; ++i) named<QPushButton>(&dialog, "Add a rack")->click();
+    named<QLineEdit>(&dialog, "Name of rack 3")->setText("a");
     dialog.show();
     dialog.send();
-    QVERIFY(dialog.error().contains("more racks (4) than brokers (3)"));
-    named<QLineEdit>(&dialog, "Racks")->setText("a,b,c");
+    QVERIFY(dialog.error().contains("Two racks have the name a"));
+    named<QLineEdit>(&dialog, "Name of rack 3")->setText("c");
     named<QPlainTextEdit>(&dialog, "Settings")->setPlainText("broken");
     dialog.send();
     QVERIFY(dialog.error().contains("line 1"));

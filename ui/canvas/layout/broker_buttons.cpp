@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ui/canvas/layout/rack_band.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -44,6 +45,7 @@ std::vector<Control> brokerButtonControls(const api::BrokerView& broker, const B
 }
 
 QString brokerButtonWord(const Control& button) {
+  if (isRackControl(button)) return rackButtonWord(button);
   if (button.kind == ControlKind::kill) return CanvasText::tr("Kill");
   if (button.kind == ControlKind::pause) return CanvasText::tr("Resume");
   return button.on ? CanvasText::tr("Stop") : CanvasText::tr("Start");

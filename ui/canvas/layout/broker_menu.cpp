@@ -4,7 +4,6 @@
 #include <limits>
 #include <map>
 
-#include "core/api/source.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/why_not.h"
@@ -40,28 +39,6 @@ MenuEntry failDiskMenu(const api::BrokerView& broker) {
                              .command = cmd::FailDisk{broker.id, dir.path},
                              .why_not = dir.offline ? CanvasText::tr("The log directory is already offline.") : QString()});
   return menu;
-}
-
-MenuEntry rackMenu(const api::Snapshot& snapshot, const std::string& rack) {
-  const auto for_each_broker = [&](const QString& text, cmd::BrokerVerb verb, api::WhyNot api::BrokerView::*allowed) {
-    MenuEntry entry{.text = text, .why_not = whyNotText(api::can_do(snapshot.source.get(), cmd::BrokerAction{verb, BrokerId{0}}))};
-    if (!entry.why_not.isEmpty()) return entry;
-    for (const auto& broker : snapshot.brokers) {
-      if (broker->rack != rack || (*broker).*allowed != api::WhyNot::possible) continue;
-      const Command command = cmd::BrokerAction{verb, broker->id};
-      if (entry.command) {
-        entry.further.push_back(command);
-      } else {
-        entry.command = command;
-      }
-    }
-    if (!entry.command) entry.why_not = CanvasText::tr("This does not apply to any broker in this rack.");
-    return entry;
-  };
-  return {.text = CanvasText::tr("Rack %1").arg(QString::fromStdString(rack)),
-          .children = {for_each_broker(CanvasText::tr("Stop the rack"), cmd::BrokerVerb::stop, &api::BrokerView::can_stop),
-                       for_each_broker(CanvasText::tr("Kill the rack"), cmd::BrokerVerb::kill, &api::BrokerView::can_kill),
-                       for_each_broker(CanvasText::tr("Start the rack"), cmd::BrokerVerb::start, &api::BrokerView::can_start)}};
 }
 
 Command newBroker(const api::Snapshot& snapshot) {

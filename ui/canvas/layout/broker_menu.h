@@ -9,8 +9,6 @@ namespace hw::ui::canvas {
 std::vector<MenuEntry> brokerFaultMenus(const api::BrokerView& broker);
 /// Fails the broker's log directory. It is a submenu if the broker has several.
 MenuEntry failDiskMenu(const api::BrokerView& broker);
-/// A submenu that stops, kills or starts every broker of a rack.
-MenuEntry rackMenu(const api::Snapshot& snapshot, const std::string& rack);
 /// Adds a broker with the lowest free id above the others, in the rack that has the fewest brokers.
 Command newBroker(const api::Snapshot& snapshot);
 

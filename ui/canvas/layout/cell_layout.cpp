@@ -40,7 +40,7 @@ void placeBand(CellLayout& out, const api::ReplicaView& r, const QRectF& band) {
 /// A leader keeps its crown until another is elected, dead or not.
 void placeStateSign(CellLayout& out, const api::ReplicaView& r, const QRectF& where) {
   const bool no_answer = givesNoAnswer(r);
-  out.glyphs.push_back({no_answer ? Icon::crown : out.lagging ? Icon::hourglass : stateIcon(out.state), where, stateTone(out, r)});
+  out.glyphs.push_back({no_answer || r.stale_leader ? Icon::crown : out.lagging ? Icon::hourglass : stateIcon(out.state), where, stateTone(out, r)});
 }
 
 QStringList endTexts(const api::ReplicaView& r) {

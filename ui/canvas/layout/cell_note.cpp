@@ -54,6 +54,9 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
   if (givesNoAnswer(replica)) return {CanvasText::tr("Leader, unreachable"), CanvasText::tr("Unreachable"), CanvasText::tr("Down")};
   if (replica.status() == api::ReplicaStatus::offline_in_isr)
     return {CanvasText::tr("Offline, still in the ISR"), CanvasText::tr("Offline, in ISR"), CanvasText::tr("Offline")};
+  if (replica.status() == api::ReplicaStatus::stale_leader)
+    return {CanvasText::tr("Thinks that it leads"), CanvasText::tr("Stale leader"), CanvasText::tr("Stale")};
+  if (replica.status() == api::ReplicaStatus::fenced) return {CanvasText::tr("Fenced, out of the ISR"), CanvasText::tr("Fenced")};
   if (note.waits_to_register) return {CanvasText::tr("Waiting to register"), CanvasText::tr("Starting")};
   QString state;
   switch (replicaState(replica)) {

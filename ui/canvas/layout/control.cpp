@@ -5,6 +5,7 @@
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/legend.h"
 #include "ui/canvas/layout/menu.h"
+#include "ui/canvas/layout/rack_band.h"
 #include "ui/canvas/layout/records_words.h"
 #include "ui/canvas/layout/replica_list.h"
 #include "ui/canvas/layout/side_layout.h"
@@ -152,6 +153,10 @@ QString controlName(const api::Snapshot& s, const Control& c) {
     case ControlKind::send_record: return CanvasText::tr("Send a record with the topic and acks of %1").arg(nodeWord(node(c.target.client.producer), s));
     case ControlKind::add_consumer: return CanvasText::tr("Start another consumer");
     case ControlKind::controller: return selectionTitle(s, c.target);
+    case ControlKind::rack:
+    case ControlKind::rack_isolate:
+    case ControlKind::rack_kill:
+    case ControlKind::rack_link: return rackControlName(s, c);
     case ControlKind::records_back: return CanvasText::tr("Back to all partitions");
     case ControlKind::records_row:
     case ControlKind::records_shares:
@@ -164,6 +169,7 @@ QString controlName(const api::Snapshot& s, const Control& c) {
 Html controlTip(const api::Snapshot& s, const Control& c) {
   const Html name = controlName(s, c);
   if (!c.enabled()) return name + lineBreak() + whyNotText(c.why);
+  if (isRackControl(c)) return name + lineBreak() + rackControlHelp(c);
   switch (c.kind) {
     case ControlKind::broker: {
       const auto* v = findBroker(s, c.target.broker);

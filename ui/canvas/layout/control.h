@@ -12,7 +12,7 @@ namespace hw::ui::canvas {
 
 enum class ControlKind {
   broker, power, kill, pause, lag, topic, partition, cell, producer, acks, consumer, group, died, add_producer, add_consumer,
-  add_broker, add_topic, replication, min_isr, unclean, send_record, open_records,
+  add_broker, add_topic, replication, min_isr, unclean, send_record, rack, rack_isolate, rack_kill, rack_link, open_records,
   controller, heartbeat, records_row, records_shares, records_head, records_gone, records_back
 };
 

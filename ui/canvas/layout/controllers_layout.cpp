@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/api/source.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -156,6 +157,53 @@ ControllersLayout layoutQuorum(const api::Snapshot& s, const QRectF& lane, const
   return out;
 }
 
+/// Of a real cluster, only the process is known.
+QString textInRack(const api::Snapshot& s, const api::ControllerView& c) {
+  if (!api::has(s, api::Capability::internals) && isAlive(c)) return QString::number(c.id);
+  return isAlive(c) && !c.reaches_majority ? CanvasText::tr("%1 has no majority").arg(c.id) : headText(c);
+}
+
+/// Returns the room that is left.
+QRectF addControllersOfRack(ControllersLayout& out, const api::Snapshot& s, const explain::Rack& rack, QRectF room, const Fonts& f) {
+  constexpr double kPadding = 6;
+  const auto crown_of = [](const api::ControllerView& c) { return isAlive(c) && c.role == api::ControllerRole::leader ? kCrown - 2 : 0; };
+  const auto text_of = [&s](const api::ControllerView& c, int form) {
+    return form == 0 ? CanvasText::tr("Controller %1").arg(textInRack(s, c)) : form == 1 ? textInRack(s, c) : QString::number(c.id);
+  };
+  const auto width_of = [&](const api::ControllerView& c, int form) { return f.width(FontRole::small_bold, text_of(c, form)) + crown_of(c) + 2 * kPadding; };
+  int form = 0;
+  for (; form < 2; ++form) {
+    double wanted = 0;
+    for (const api::ControllerView* c : rack.controllers) wanted += width_of(*c, form) + 4;
+    if (wanted <= room.width()) break;
+  }
+  for (const api::ControllerView* c : rack.controllers) {
+    const QRectF rect(room.left(), room.top() + 2, width_of(*c, form), room.height() - 4);
+    if (rect.right() > room.right()) break;
+    ControllerBox& box = out.boxes.emplace_back(ControllerBox{.id = c->id, .rect = rect, .alive = isAlive(*c), .voter = c->voter});
+    if (crown_of(*c) > 0) box.crown = QRectF(rect.left() + kPadding - 1, rect.center().y() - 7, 14, 14);
+    const Tone tone = box.alive && !c->reaches_majority ? Tone::trouble : toneOf(*c);
+    box.text = textAt(f, FontRole::small_bold, tone, text_of(*c, form), rect.left() + kPadding + crown_of(*c), rect.top(), rect.width(), rect.height());
+    room.setLeft(rect.right() + 4);
+  }
+  return room;
+}
+
+void addControllersOfRacks(ControllersLayout& out, const api::Snapshot& s, const explain::Racks& racks, const Fonts& f) {
+  QRectF widest;
+  for (std::size_t i = 0; i < racks.all.size(); ++i) {
+    const QRectF left = addControllersOfRack(out, s, racks.all[i], out.racks.boxes[i].controllers, f);
+    // Beside a controller that is cut off, it would read as that controller's view.
+    const bool has_quorum = std::ranges::any_of(racks.all[i].controllers, &api::ControllerView::reaches_majority);
+    if (left.width() > widest.width() && (has_quorum || s.failures_tolerated < 0)) widest = left;
+  }
+  if (s.controllers.empty()) return;
+  const LaneVerdict verdict = laneVerdict(s);
+  const QString text = f.first(FontRole::small_bold, verdict.words, widest.width());
+  if (!text.isEmpty() && f.width(FontRole::small_bold, text) <= widest.width())
+    out.texts.push_back(textEndingAt(f, FontRole::small_bold, verdict.tone, text, widest.right(), widest.top(), widest.width(), widest.height()));
+}
+
 QStringList heartbeatTexts(const api::Snapshot& s, const api::BrokerView& b, const explain::Heartbeat& heartbeat) {
   using State = explain::Heartbeat::State;
   if (heartbeat.state == State::arriving) return {CanvasText::tr("heartbeat")};
@@ -166,7 +214,7 @@ QStringList heartbeatTexts(const api::Snapshot& s, const api::BrokerView& b, con
 }
 
 void addHeartbeat(ControllersLayout& out, const api::Snapshot& s, const Layout& l, int column, const Fonts& f) {
-  const api::BrokerView& b = *s.brokers[static_cast<std::size_t>(column)];
+  const api::BrokerView& b = l.brokerAt(column);
   const explain::Heartbeat heartbeat = explain::heartbeat_of(s, b);
   const QRectF room(l.columnX(column), l.heartbeats.top(), l.column_w, l.heartbeats.height());
   if (room.left() < l.headers.left() || room.right() > l.headers.right()) return;
@@ -185,8 +233,11 @@ void addHeartbeat(ControllersLayout& out, const api::Snapshot& s, const Layout& 
 }  // namespace
 
 ControllersLayout layoutControllers(const api::Snapshot& s, const Layout& l, const Fonts& f) {
-  const QRectF lane(QPointF(l.strip.left() + kBetween, l.strip.top() + 2), l.heartbeats.topRight());
-  ControllersLayout out = s.zookeeper ? layoutZookeeper(s, lane, f) : layoutQuorum(s, lane, f);
+  const QRectF lane(QPointF(l.strip.left() + kBetween, l.strip.top() + 2), l.rack_band.topRight());
+  const bool in_racks = racksHoldControllers(s, *l.racks);
+  ControllersLayout out = s.zookeeper ? layoutZookeeper(s, lane, f) : in_racks ? ControllersLayout() : layoutQuorum(s, lane, f);
+  out.racks = layoutRackBand(s, l, f);
+  if (in_racks) addControllersOfRacks(out, s, *l.racks, f);
   if (l.heartbeats.isEmpty()) return out;
   const bool alone = out.boxes.empty();
   out.texts.push_back(textAt(f, alone ? FontRole::body_bold : FontRole::small, alone ? Tone::text : Tone::text_dim, alone ? CanvasText::tr("Controller") : CanvasText::tr("Broker sessions"),

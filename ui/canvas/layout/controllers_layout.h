@@ -1,4 +1,4 @@
-// The strip above the brokers: the controller, a quorum or ZooKeeper, and each broker's heartbeat. Pure geometry.
+// The strip above the brokers: the controller, a quorum or ZooKeeper, the racks, and each broker's heartbeat. Pure geometry.
 #pragma once
 
 #include <QLineF>
@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/explain/heartbeats.h"
-#include "ui/canvas/layout/layout.h"
+#include "ui/canvas/layout/rack_band.h"
 
 namespace hw::ui::canvas {
 
@@ -28,6 +28,7 @@ struct HeartbeatMark {
 };
 
 struct ControllersLayout {
+  RackBand racks;
   std::vector<ControllerBox> boxes;
   std::vector<HeartbeatMark> heartbeats;
   std::vector<TextBox> texts;

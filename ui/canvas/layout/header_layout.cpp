@@ -17,6 +17,8 @@ constexpr double kKnob = 8;  // the knob's radius: the track ends that far insid
 /// "Killed · fenced in 7.3 s" or "Starting · old session ends in 7.3 s", as much of it as there is room for.
 QString stateText(const api::BrokerView& b, std::optional<Duration> session_left, const Fonts& f, double room) {
   const QString state = brokerStateWord(b);
+  const QString fenced = CanvasText::tr("Running, but fenced");
+  if (b.state == api::BrokerState::running && b.registration == api::Registration::fenced && f.width(FontRole::small_bold, fenced) <= room) return fenced;
   if (!session_left) return state;
   const QString left = coming::left(*session_left);
   const QString soon = (b.previous_session_ends ? CanvasText::tr("old session ends in %1") : CanvasText::tr("fenced in %1")).arg(left);

@@ -1,5 +1,6 @@
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/broker_notes.h"
+#include "ui/canvas/layout/rack_band.h"
 #include "ui/canvas/layout/row_label.h"
 #include "ui/shared/words.h"
 #include "core/api/source.h"
@@ -142,7 +143,7 @@ std::uint64_t foldKey(const api::PartitionView& p) {
     mix(static_cast<std::uint64_t>(r.broker.v) + 11);
     mix((r.leader ? 1u : 0u) + (r.online ? 2u : 0u) + (r.in_isr ? 4u : 0u) + (r.in_elr ? 8u : 0u) + (r.adding ? 16u : 0u) +
         (r.removing ? 32u : 0u) + (r.frozen ? 64u : 0u) + (r.divergent_from.v >= 0 ? 128u : 0u) + (r.slow.us > 0 ? 256u : 0u) +
-        (r.dir_offline ? 512u : 0u) + (r.throttled ? 1024u : 0u) + (r.replication.lagging ? 2048u : 0u));
+        (r.dir_offline ? 512u : 0u) + (r.throttled ? 1024u : 0u) + (r.replication.lagging ? 2048u : 0u) + (r.fenced ? 4096u : 0u) + (r.stale_leader ? 8192u : 0u));
   }
   return h;
 }
@@ -152,12 +153,16 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   l.view = view;
   // Logs do not show clients, so a replay gives their room to the brokers.
   if (!api::has(s, api::Capability::live)) l.view.sides = false;
-  for (std::size_t i = 0; i < s.brokers.size(); ++i) l.column_of.emplace(s.brokers[i]->id.v, static_cast<int>(i));
+  l.racks = std::make_shared<const explain::Racks>(explain::racks_of(s));
+  for (const explain::Rack& rack : l.racks->all) l.brokers.insert(l.brokers.end(), rack.brokers.begin(), rack.brokers.end());
+  for (const auto& b : s.brokers)
+    if (b->rack.empty() || l.racks->all.empty()) l.brokers.push_back(b.get());
+  for (std::size_t i = 0; i < l.brokers.size(); ++i) l.column_of.emplace(l.brokers[i]->id.v, static_cast<int>(i));
   buildRows(l, s);
   placeSides(l, s, f);
   // The gutter holds "Partition 12" and its replicas; crowded tables have only a number there.
   const bool crowded = l.rows.size() > 70;
-  const double gutter = crowded ? 56 * f.scale() : std::ceil(rowLabelWidth(s, f)) + 6;
+  const double gutter = std::max(crowded ? 56 * f.scale() : std::ceil(rowLabelWidth(s, f)) + 6, rackGutterWidth(*l.racks, f));
   double x0 = l.left.right() + l.left_lane + gutter;
   double x1 = l.right.left() - l.right_lane - 12;
   placeColumns(l, f, x0, x1);
@@ -169,18 +174,20 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
     y = l.heading.bottom() + 5;
   }
   // A line for each of several controllers, and a small one below that tells of its log.
-  const double quorum = std::ceil((s.zookeeper ? 32 : s.controllers.empty() ? 0 : 46) * f.scale());
+  const double quorum = std::ceil((s.zookeeper ? 32 : s.controllers.empty() || racksHoldControllers(s, *l.racks) ? 0 : 46) * f.scale());
+  const double racks = rackBandHeight(s, *l.racks, f);
   const double heartbeats = api::has(s, api::Capability::internals) ? std::ceil(25 * f.scale()) : 0;
-  if (quorum + heartbeats > 0) {
-    l.strip = QRectF(l.left.right() + l.left_lane, std::ceil(y), x1 - l.left.right() - l.left_lane, quorum + heartbeats);
-    l.heartbeats = l.strip.adjusted(0, quorum, 0, 0);
-    y = l.strip.bottom() + (view.show_control ? 18 : 9);
+  if (quorum + racks + heartbeats > 0) {
+    l.strip = QRectF(l.left.right() + l.left_lane, std::ceil(y), x1 - l.left.right() - l.left_lane, quorum + racks + heartbeats);
+    l.rack_band = l.strip.adjusted(0, quorum, 0, -heartbeats);
+    l.heartbeats = l.strip.adjusted(0, quorum + racks, 0, 0);
+    y = l.strip.bottom() + (view.show_control ? 18 : racks > 0 ? 4 : 9);
   }
   y = std::ceil(y);
   l.notes_h = brokerNotesHeight(s, l.header_mode, f);
   const double slider = !api::has(s, api::Capability::live) ? 6 : !view.buttons ? (l.header_mode == HeaderMode::full ? 6 + f.height(FontRole::small) : 0) : 22 * f.controlScale() + (view.presenting ? 4 : f.height(FontRole::tiny));
   l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, slider, f)) + l.notes_h);
-  l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : view.show_control || !s.links.empty() ? 22 : 2);
+  l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : view.show_control || !l.racks->other_links.empty() ? 22 : 2);
   const double bottom = (l.legend.isEmpty() ? view.size.height() - kMargin : l.legend.top() - 4) - (l.max_scroll_x > 0 ? 7 : 0);
   l.rows_area = QRectF(l.headers.left(), l.bus.bottom(), l.headers.width(), std::max(40.0, bottom - l.bus.bottom()));
   l.gutter = QRectF(l.left.right() + l.left_lane, l.rows_area.top(), gutter - 6, l.rows_area.height());

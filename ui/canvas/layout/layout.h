@@ -8,6 +8,7 @@
 
 #include "core/api/snapshot.h"
 #include "core/api/snapshot_lookup.h"
+#include "core/explain/racks.h"
 #include "core/explain/recent_events.h"
 #include "ui/canvas/layout/fonts.h"
 
@@ -51,7 +52,10 @@ struct Layout {
   QRectF left, right;      // side columns: producers, consumers. Without consumers, the right one has no width.
   QRectF heading;          // The heading of the only topic, above the brokers. Several topics have theirs among the rows.
   QRectF strip;            // The controller or the quorum. It is empty if the source reports neither.
+  QRectF rack_band;        // The racks, between the controllers and the heartbeats. It is empty unless there are several.
   QRectF heartbeats;       // The lowest line of the strip.
+  std::shared_ptr<const explain::Racks> racks;  // Never null. It points into the snapshot.
+  std::vector<const api::BrokerView*> brokers;  // By column. Those of a rack are together.
   QRectF headers;          // the band of broker headers
   QRectF bus;              // the gap below them, where messages travel that belong to no partition
   QRectF rows_area;        // clip of the cells, without gutter
@@ -71,6 +75,7 @@ struct Layout {
   std::unordered_map<int, int> column_of, topic_of;  // broker id -> column, topic index -> position
 
   int columns() const { return static_cast<int>(column_of.size()); }
+  const api::BrokerView& brokerAt(int column) const { return *brokers[static_cast<std::size_t>(column)]; }
   double columnX(int column) const { return column_x0 + column * (column_w + column_gap); }
   QRectF headerRect(int column) const { return {columnX(column), headers.top(), column_w, headers.height()}; }
   double rowY(int row) const { return rows_area.top() - view.scroll_y + rows[static_cast<std::size_t>(row)].y; }

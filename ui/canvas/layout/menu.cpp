@@ -10,6 +10,7 @@
 #include "ui/canvas/layout/client_menu.h"
 #include "ui/canvas/layout/controllers_layout.h"
 #include "ui/canvas/layout/layout.h"
+#include "ui/canvas/layout/rack_menu.h"
 #include "ui/shared/why_not.h"
 #include "ui/shared/words.h"
 
@@ -55,9 +56,10 @@ Entries brokerMenu(const api::Snapshot& s, const api::BrokerView& b) {
     if (o->id != b.id && cuts.size() < 20) addCuts(cuts, s, node(b.id), node(o->id));
   addCuts(cuts, s, node(b.id), kControllerNode);
   if (s.zookeeper) addCuts(cuts, s, node(b.id), kZookeeperNode);
+  e.push_back(isolationEntry(s, b.id));
   e.push_back(submenu(CanvasText::tr("Cut link in one direction"), std::move(cuts)));
   e.push_back(separator());
-  if (!b.rack.empty()) e.push_back(rackMenu(s, b.rack));
+  if (MenuEntry rack = rackMenu(s, b.rack); !rack.children.empty()) e.push_back(std::move(rack));
   e.push_back(entry(CanvasText::tr("Add a broker"), newBroker(s)));
   e.push_back(entryUnless(CanvasText::tr("Remove this broker"), cmd::BrokerRemove{b.id}, b.replicas > 0 || !brokerIsDown(b),
       b.replicas > 0 ? CanvasText::tr("Reassign its replicas first.") : CanvasText::tr("Stop it first.")));

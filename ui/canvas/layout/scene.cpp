@@ -14,7 +14,7 @@ namespace hw::ui::canvas {
 namespace {
 
 void addHeaderControls(Scene& s, int column) {
-  const api::BrokerView& b = *s.snapshot->brokers[static_cast<std::size_t>(column)];
+  const api::BrokerView& b = s.layout.brokerAt(column);
   const HeaderLayout& h = s.headers[static_cast<std::size_t>(column)];
   const QString base = QStringLiteral("broker/%1").arg(b.id.v);
   const Selection target = Selection::ofBroker(b.id);
@@ -52,7 +52,7 @@ void addRowControls(Scene& s, int row) {
     s.controls.push_back({QStringLiteral("partition/%1/records").arg(name), ControlKind::open_records, button, Selection::ofPartition(p->id)});
   const auto [a, b] = l.visibleColumns();
   for (int c = a; c < b; ++c) {
-    const BrokerId id = s.snapshot->brokers[static_cast<std::size_t>(c)]->id;
+    const BrokerId id = s.layout.brokerAt(c).id;
     if (!findReplica(*p, id)) continue;
     s.controls.push_back({QStringLiteral("cell/%1/%2").arg(name).arg(id.v), ControlKind::cell, l.cellRect(row, c),
                           Selection::ofReplica(p->id, id)});
@@ -174,7 +174,7 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
   s.layout.view.consumer = selection.client.consumer;
   const Layout& l = s.layout;
   for (int c = 0; c < l.columns(); ++c) {
-    const api::BrokerView& b = *snap.brokers[static_cast<std::size_t>(c)];
+    const api::BrokerView& b = l.brokerAt(c);
     const Duration lag = held.broker == b.id ? held.lag : b.lag;
     const auto session_left = b.previous_session_ends ? std::max(*b.previous_session_ends - snap.now, Duration{}) : explain::time_until_fenced(snap, b.id);
     s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, session_left, crownOf(snap, b), view.buttons));
@@ -189,10 +189,11 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
     s.controls.push_back({QStringLiteral("add/broker"), ControlKind::add_broker, s.add_broker, {}});
   }
   s.controllers = layoutControllers(snap, l, f);
+  s.controls.insert(s.controls.end(), s.controllers.racks.controls.begin(), s.controllers.racks.controls.end());
   for (const HeartbeatMark& mark : s.controllers.heartbeats)
     s.controls.push_back({QStringLiteral("heartbeat/%1").arg(mark.broker.v), ControlKind::heartbeat, mark.rect, Selection::ofBroker(mark.broker)});
   for (const ControllerBox& box : s.controllers.boxes)
-    s.controls.push_back({QStringLiteral("controller/%1").arg(box.id), ControlKind::controller, box.rect, snap.zookeeper ? Selection::ofZookeeper() : Selection::ofController(box.id)});
+    if (snap.controller_processes.empty()) s.controls.push_back({QStringLiteral("controller/%1").arg(box.id), ControlKind::controller, box.rect, snap.zookeeper ? Selection::ofZookeeper() : Selection::ofController(box.id)});
   s.sides = layoutSides(snap, l, f, selection);
   s.layout.view.left_scroll = std::min(s.layout.view.left_scroll, s.sides.max_left_scroll);
   s.layout.view.right_scroll = std::min(s.layout.view.right_scroll, s.sides.max_right_scroll);

@@ -111,7 +111,7 @@ bool offersSending(const api::Snapshot& s, const api::ProducerView& p, const Vie
   return selection.client.producer == p.index || (shown && shown->name == p.topic && s.producers.size() <= 2);
 }
 
-ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double y, double w, Counters counters, bool sends, const Fonts& f) {
+ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double y, double w, Counters counters, bool sends, bool with_latency, const Fonts& f) {
   const api::ProducerView& p = s.producers[static_cast<std::size_t>(index)];
   ProducerCard c;
   c.index = index;
@@ -145,13 +145,17 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
     c.texts.push_back(fitting(f, l.labels, loud, loud ? Tone::loss : Tone::text_dim, left, y, value.rect.left() - 4 - left, h));
     y += h;
   }
-  // What a stall has cost stays on the card when it is over.
-  if (counters != Counters::fewest && hasStalled(p)) {
-    const QString wait = durationText(millis(p.longest_ack_wait.ms() / 100 * 100));
-    c.texts.push_back(textEndingAt(f, FontRole::small_bold, Tone::notice, wait, right, y, w / 2, line));
-    c.texts.push_back(fitting(f, {CanvasText::tr("Longest wait for ack"), CanvasText::tr("Longest wait")}, false, Tone::text_dim, left, y, c.texts.back().rect.left() - 4 - left, line));
+  const auto addLine = [&](const QStringList& labels, const QString& value, FontRole font, Tone tone) {
+    c.texts.push_back(textEndingAt(f, font, tone, value, right, y, w / 2, line));
+    c.texts.push_back(fitting(f, labels, false, Tone::text_dim, left, y, c.texts.back().rect.left() - 4 - left, line));
     y += line;
-  }
+  };
+  if (!p.rack.empty()) addLine({CanvasText::tr("Rack")}, QString::fromStdString(p.rack), FontRole::small, Tone::text);
+  if (with_latency && p.running && p.acks != api::Acks::none && p.ack_latency.us > 0 && !waitsTooLong(s, p))
+    addLine({CanvasText::tr("Ack latency")}, durationText(millis((p.ack_latency.us + 500) / 1000)), FontRole::mono, Tone::text);
+  // What a stall has cost stays on the card when it is over.
+  if (counters != Counters::fewest && hasStalled(p))
+    addLine({CanvasText::tr("Longest wait for ack"), CanvasText::tr("Longest wait")}, durationText(millis(p.longest_ack_wait.ms() / 100 * 100)), FontRole::small_bold, Tone::notice);
   ClientNotes notes(c.texts, c.indicators, f, {left, y}, right - left);
   notes.addSingleRecord(p);
   notes.addInjected(s, p.name);
@@ -178,7 +182,8 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
     double y = out.left_clip.top() + 2 - scroll;
     for (int i = 0; i < static_cast<int>(s.producers.size()); ++i) {
       const bool sends = offersSending(s, s.producers[static_cast<std::size_t>(i)], l.view, selection);
-      out.producers.push_back(layoutProducer(s, i, x, y, w, counters, sends, f));
+      const bool with_latency = !l.racks->all.empty() || l.view.details || selection.client.producer == s.producers[static_cast<std::size_t>(i)].index;
+      out.producers.push_back(layoutProducer(s, i, x, y, w, counters, sends, with_latency, f));
       y = out.producers.back().rect.bottom() + 10;
     }
     return y - 10 + scroll - out.left_clip.top();

@@ -30,7 +30,12 @@ bool isControlPacket(const api::PacketView& p) {
 bool isShown(const api::PacketView& p, const api::Snapshot& snapshot, bool show_control) {
   if (show_control) return true;
   if (isControlPacket(p)) return false;
-  const auto carries = [&](const api::LinkView& link) { return link.from == p.from && link.to == p.to; };
+  const auto carries = [&](const api::LinkView& link) {
+    if (link.from != p.from || link.to != p.to) return false;
+    // The line between two racks shows that delay.
+    const api::BrokerView *from = findBroker(snapshot, BrokerId{p.from.id}), *to = findBroker(snapshot, BrokerId{p.to.id});
+    return from == nullptr || to == nullptr || from->rack == to->rack;
+  };
   return !isIdlePacket(p) || std::ranges::any_of(snapshot.links, carries);
 }
 

@@ -96,8 +96,8 @@ void paintColumnPanel(QPainter& p, const api::BrokerView& b, const QRectF& rect,
 void paintBrokerButton(QPainter& p, const Fonts& f, const Control& c, const Control* hovered, const Control* pressed) {
   const bool hot = hovered && hovered->id == c.id && c.enabled(), down = pressed && pressed->id == c.id && c.enabled();
   // Start and Resume are filled: they are the way back.
-  const bool filled = c.enabled() && (c.kind == ControlKind::pause || (c.kind == ControlKind::power && !c.on));
-  Tone tone = !c.enabled() ? Tone::quiet : filled ? Tone::accent : c.kind == ControlKind::kill ? Tone::loss : Tone::text;
+  const bool filled = c.enabled() && (c.kind == ControlKind::pause || (c.kind == ControlKind::power && !c.on) || (isRackControl(c) && c.on));
+  Tone tone = !c.enabled() ? Tone::quiet : filled ? Tone::accent : c.kind == ControlKind::kill || c.kind == ControlKind::rack_kill ? Tone::loss : Tone::text;
   const QColor ink = toneColor(tone);
   p.setRenderHint(QPainter::Antialiasing);
   if (!c.enabled()) {

@@ -7,6 +7,7 @@
 
 #include "ui/canvas/paint/icons.h"
 #include "ui/canvas/paint/paint_packets.h"
+#include "ui/canvas/paint/paint_racks.h"
 
 namespace hw::ui::canvas {
 
@@ -51,7 +52,7 @@ std::vector<LinkLine> linksOf(const Scene& s, const Selection& selection) {
     const bool selected = (selection.kind == Kind::link && joins(selection.from, selection.to)) || (selection.kind == Kind::partition && selection.partition == p.id) ||
                           (selection.kind == Kind::producer && from == node(selection.client.producer)) ||
                           (selection.kind == Kind::consumer && from == node(selection.client.consumer));
-    const bool cut = std::ranges::any_of(s.snapshot->links, [&](const api::LinkView& link) { return link.cut && joins(link.from, link.to); });
+    const bool cut = std::ranges::any_of(s.layout.racks->other_links, [&](const api::LinkView& link) { return link.cut && joins(link.from, link.to); });
     if (selected || cut || s.layout.view.details) out.push_back({from, to, p.id, selected, cut, out_of_sync});
   };
   for (int row = a; row < b; ++row) {
@@ -120,7 +121,7 @@ void paintFaults(QPainter& p, const Fonts& f, const Scene& s, Router& router) {
   p.setClipRect(s.layout.strip.isEmpty() ? s.layout.bus.adjusted(0, -2, 0, 2) : s.layout.bus.united(s.layout.strip));
   p.setRenderHint(QPainter::Antialiasing);
   const auto eachFault = [&](auto paint) {
-    for (const api::LinkView& k : s.snapshot->links)
+    for (const api::LinkView& k : s.layout.racks->other_links)
       if (const Route* r = router.route(k.from, k.to, {})) paint(k, *r, toneColor(k.cut ? Tone::loss : Tone::trouble));
   };
   eachFault([&](const api::LinkView& k, const Route& r, const QColor& color) {
@@ -175,17 +176,18 @@ void paintHeartbeat(QPainter& p, const HeartbeatMark& mark) {
 }  // namespace
 
 PieceLook lookOfControllers(const ControllersLayout& lane) {
-  PieceLook look(lane.texts);
+  PieceLook look(lane.texts, lookOfRackBand(lane.racks).sum());
   for (const ControllerBox& box : lane.boxes) look.add(PieceLook(box.rect, box.crown, box.alive, box.voter, box.text, box.log).sum());
   for (const HeartbeatMark& mark : lane.heartbeats) look.add(PieceLook(mark.glyph, mark.state, mark.silence, mark.beats).sum());
   return look;
 }
 
-void paintControllers(QPainter& p, const Fonts& f, const ControllersLayout& lane, const QRectF& strip) {
+void paintControllers(QPainter& p, const Fonts& f, const ControllersLayout& lane, const QRectF& strip, const Control* hovered, const Control* pressed) {
   p.setRenderHint(QPainter::Antialiasing);
   p.setPen(QPen(toneColor(Tone::panel_border), 1.2));
   p.setBrush(toneColor(Tone::panel));
-  p.drawRoundedRect(strip.adjusted(0.6, 0.6, -0.6, -0.6), 10, 10);
+  if (lane.racks.boxes.empty()) p.drawRoundedRect(strip.adjusted(0.6, 0.6, -0.6, -0.6), 10, 10);
+  paintRackBand(p, f, lane.racks, hovered, pressed);
   for (const ControllerBox& box : lane.boxes) {
     const bool leads = !box.crown.isEmpty();
     QPen pen(toneColor(leads ? Tone::leader : Tone::panel_border), leads ? 2 : 1.2);

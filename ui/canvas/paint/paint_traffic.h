@@ -21,7 +21,7 @@ void paintLinks(QPainter& p, const Scene& s, Router& router, const std::vector<L
 std::uint64_t linksKey(const Scene& s, const std::vector<LinkLine>& links);
 /// The faults of links, told by sign and text on the bus below the headers.
 void paintFaults(QPainter& p, const Fonts& f, const Scene& s, Router& router);
-void paintControllers(QPainter& p, const Fonts& f, const ControllersLayout& lane, const QRectF& strip);
+void paintControllers(QPainter& p, const Fonts& f, const ControllersLayout& lane, const QRectF& strip, const Control* hovered, const Control* pressed);
 PieceLook lookOfControllers(const ControllersLayout& lane);
 
 }  // namespace hw::ui::canvas

@@ -20,7 +20,7 @@ std::uint64_t marksOf(const PartitionDifference* d) {
 void paintPanels(QPainter& p, const Scene& s, const Selection& selection) {
   const auto [a, b] = s.layout.visibleColumns();
   for (int c = a; c < b; ++c) {
-    const api::BrokerView& v = *s.snapshot->brokers[static_cast<std::size_t>(c)];
+    const api::BrokerView& v = s.layout.brokerAt(c);
     const bool chosen = selection.kind == Selection::Kind::broker && selection.broker == v.id;
     paintColumnPanel(p, v, panelRect(s, c), s.layout.header_mode, chosen);
   }
@@ -118,6 +118,7 @@ RowCache::Frame RowCache::frameOf(const Scene& s, const Selection& selection) {
   f.brokers.push_back(static_cast<int>(l.rows.size()));
   // A fault changes the look of a follower before it changes its partition.
   f.brokers.push_back(static_cast<int>(s.snapshot->links.size()));
+  f.brokers.push_back(static_cast<int>(std::ranges::count_if(s.snapshot->links, &api::LinkView::cut)));
   for (const auto& b : s.snapshot->brokers) f.faults.push_back(*b);
   return f;
 }

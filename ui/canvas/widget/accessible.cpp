@@ -143,6 +143,10 @@ class ControlAccessible : public QAccessibleInterface,
       case ControlKind::add_producer:
       case ControlKind::send_record:
       case ControlKind::add_consumer:
+      case ControlKind::rack:
+      case ControlKind::rack_isolate:
+      case ControlKind::rack_kill:
+      case ControlKind::rack_link:
       case ControlKind::records_back: return QAccessible::Button;
       case ControlKind::replication:
       case ControlKind::min_isr:

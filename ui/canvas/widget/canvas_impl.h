@@ -173,6 +173,7 @@ struct CanvasImpl {
   void choose(const Selection& s, bool tell = true);
   bool isChosen(const Selection& s) const { return s == selection || std::find(marked.begin(), marked.end(), s) != marked.end(); }
   void activateControl(const canvas::Control& c, QPointF at);
+  void openRackMenu(const canvas::Control& control, QPoint global);
   void activateBroker(const canvas::Control& c);
   void sendLag(BrokerId broker, Duration lag, bool final);
   const canvas::Control* hit(QPointF at);

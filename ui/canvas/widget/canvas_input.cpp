@@ -78,6 +78,15 @@ void CanvasImpl::activateControl(const Control& c, QPointF at) {
     case ControlKind::replication:
       if (!c.on) send(cmd::TopicReplication{partitionName(*snapshot, c.target.partition).topic, c.value, {}});
       break;
+    case ControlKind::rack:
+    case ControlKind::rack_link: openRackMenu(c, q->mapToGlobal(c.rect.bottomLeft().toPoint())); break;
+    case ControlKind::rack_isolate:
+    case ControlKind::rack_kill: {
+      const std::string rack = scene.layout.racks->all[static_cast<std::size_t>(c.value)].name;
+      if (c.kind == ControlKind::rack_kill) send(cmd::RackAction{c.on ? cmd::BrokerVerb::start : cmd::BrokerVerb::kill, rack});
+      else send(c.on ? cmd::RackLink::reconnect({.rack = rack}) : cmd::RackLink::isolate({.rack = rack}));
+      break;
+    }
     case ControlKind::add_topic: emit q->createTopicRequested(); break;
     case ControlKind::open_records: setRecords(c.target.partition); break;
     case ControlKind::add_broker: send(newBroker(*snapshot)); break;
@@ -155,7 +164,7 @@ Selection CanvasImpl::hitThing(QPointF at) {
       found = Selection::ofLink(k.from, k.to);
     }
   }
-  for (const api::LinkView& k : snapshot->links) {
+  for (const api::LinkView& k : l.racks->other_links) {
     const Route* r = router->route(k.from, k.to, {});
     if (r && r->distanceTo(at) < std::max(best, 10.0)) found = Selection::ofLink(k.from, k.to);
   }
@@ -179,8 +188,8 @@ void ClusterCanvas::mousePressEvent(QMouseEvent* e) {
     if (l.level == Level::far) {
       const int row = l.rowAt(at.y()), col = l.columnAt(at.x());
       const auto* p = row >= 0 ? partitionOf(*d_->snapshot, l.rows[static_cast<std::size_t>(row)]) : nullptr;
-      if (p && col >= 0 && findReplica(*p, d_->snapshot->brokers[static_cast<std::size_t>(col)]->id))
-        s = Selection::ofReplica(p->id, d_->snapshot->brokers[static_cast<std::size_t>(col)]->id);
+      if (p && col >= 0 && findReplica(*p, d_->scene.layout.brokerAt(col).id))
+        s = Selection::ofReplica(p->id, d_->scene.layout.brokerAt(col).id);
       else if (p) s = Selection::ofPartition(p->id);
     }
     return d_->choose(s);

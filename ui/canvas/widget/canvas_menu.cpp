@@ -10,6 +10,7 @@
 #include "core/api/source.h"
 #include "ui/canvas/layout/client_menu.h"
 #include "ui/canvas/layout/menu.h"
+#include "ui/canvas/layout/rack_menu.h"
 #include "ui/canvas/layout/records_words.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
@@ -75,7 +76,7 @@ Html CanvasImpl::tipAt(QPointF at) {
   const int row = scene.layout.rowAt(at.y()), col = scene.layout.columnAt(at.x());
   if (scene.layout.level == Level::far && row >= 0 && col >= 0) {
     const auto* p = partitionOf(*snapshot, scene.layout.rows[static_cast<std::size_t>(row)]);
-    const auto* r = p ? findReplica(*p, snapshot->brokers[static_cast<std::size_t>(col)]->id) : nullptr;
+    const auto* r = p ? findReplica(*p, scene.layout.brokerAt(col).id) : nullptr;
     if (r) return tipOf({QString(), ControlKind::cell, {}, Selection::ofReplica(p->id, r->broker)});
     if (p) return tipOf({QString(), ControlKind::partition, {}, Selection::ofPartition(p->id)});
   }
@@ -152,6 +153,16 @@ QMenu* ClusterCanvas::makeMenu(const Selection& of) {
   return menu;
 }
 
+void CanvasImpl::openRackMenu(const Control& control, QPoint global) {
+  const explain::Racks& racks = *scene.layout.racks;
+  const auto position = static_cast<std::size_t>(control.value);
+  auto* menu = new QMenu(q);
+  menu->setAttribute(Qt::WA_DeleteOnClose);
+  fillMenu(menu, control.kind == ControlKind::rack_link ? rackLinkMenu(*scene.snapshot, racks, racks.links[position]) : rackMenu(*scene.snapshot, racks.all[position].name).children,
+           [this](const std::vector<Command>& commands) { send(commands.front()); });
+  menu->popup(global);
+}
+
 void ClusterCanvas::openMenu(const Selection& of, QPoint global) {
   QMenu* menu = makeMenu(of);
   menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -176,20 +187,22 @@ void ClusterCanvas::contextMenuEvent(QContextMenuEvent* e) {
     if (c) {
       s = c->target;
       global = mapToGlobal(d_->scene.visibleRect(*c).center().toPoint());
+      if (isRackControl(*c)) return d_->openRackMenu(*c, global);
     } else {
       s = d_->selection;
     }
   } else {
     s = d_->hitThing(e->pos());
     const Control* c = d_->scene.at(e->pos());
+    if (c && isRackControl(*c)) return d_->openRackMenu(*c, global);
     if (s.kind == Selection::Kind::none && c) s = c->target;
     const int row = d_->scene.layout.rowAt(e->pos().y()), col = d_->scene.layout.columnAt(e->pos().x());
     const auto* p = s.kind == Selection::Kind::none && row >= 0
         ? partitionOf(*d_->snapshot, d_->scene.layout.rows[static_cast<std::size_t>(row)]) : nullptr;
     if (p) {
       s = Selection::ofPartition(p->id);
-      if (col >= 0 && findReplica(*p, d_->snapshot->brokers[static_cast<std::size_t>(col)]->id))
-        s = Selection::ofReplica(p->id, d_->snapshot->brokers[static_cast<std::size_t>(col)]->id);
+      if (col >= 0 && findReplica(*p, d_->scene.layout.brokerAt(col).id))
+        s = Selection::ofReplica(p->id, d_->scene.layout.brokerAt(col).id);
     }
   }
   if (s.kind != Selection::Kind::none) d_->choose(s);

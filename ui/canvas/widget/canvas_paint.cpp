@@ -62,7 +62,8 @@ void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
     paintCells(p, fonts, scene, a, b);
   }
   if (!l.strip.isEmpty())
-    piece(p, live, Piece::controllers, 0, controllersArea(), lookOfControllers(scene.controllers), [&](QPainter& painter) { paintControllers(painter, fonts, scene.controllers, l.strip); });
+    piece(p, live, Piece::controllers, 0, controllersArea(), PieceLook(lookOfControllers(scene.controllers).sum(), touchOf({})),
+          [&](QPainter& painter) { paintControllers(painter, fonts, scene.controllers, l.strip, scene.find(hovered), scene.find(pressed)); });
 
   if (!l.heading.isEmpty()) paintTopicHeadings(p, live);
   p.save();
@@ -186,7 +187,7 @@ void CanvasImpl::paintHeaders(QPainter& p, bool live) {
   const Control* down = scene.find(pressed);
   const auto [ca, cb] = l.visibleColumns();
   for (int c = ca; c < cb; ++c) {
-    const api::BrokerView& b = *snapshot->brokers[static_cast<std::size_t>(c)];
+    const api::BrokerView& b = scene.layout.brokerAt(c);
     const HeaderLayout& h = scene.headers[static_cast<std::size_t>(c)];
     const Duration lag = held.broker == b.id ? held.lag : b.lag;
     const auto paint_it = [&](QPainter& painter) { paintHeader(painter, fonts, b, h, l.header_mode, lag, snapshot->lag_time_max, hot, down); };
@@ -308,7 +309,7 @@ QRectF CanvasImpl::hintRect() const {
 
 BrokerId CanvasImpl::dropTarget() const {
   const int col = scene.layout.columnAt(drag.at.x());
-  return col < 0 ? BrokerId{-1} : snapshot->brokers[static_cast<std::size_t>(col)]->id;
+  return col < 0 ? BrokerId{-1} : scene.layout.brokerAt(col).id;
 }
 
 void CanvasImpl::paintDrag(QPainter& p) {

@@ -86,7 +86,7 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   void paintScene(QPainter& painter, QRectF target);
 
   /// Where a control is, in widget coordinates; empty when it is not in view. For tests and screen readers. Ids:
-  /// "broker/2", "broker/2/power|kill|lag", "broker/2/pause" (while paused), "heartbeat/2", "add/broker|topic", "topic/NAME", "topic/NAME/min_isr|replication/2",
+  /// "broker/2", "broker/2/power|kill|lag", "broker/2/pause" (while paused), "heartbeat/2", "rack/NAME[/isolate|/kill]", "rack-link/A/B", "add/broker|topic", "topic/NAME", "topic/NAME/min_isr|replication/2",
   /// "topic/NAME/unclean", "crown/NAME-0" and "copy/NAME-0/2" (while they travel), "heir/NAME-0/2", "partition/NAME-0[/records]", "cell/NAME-0/2", "producer/P",
   /// "producer/P/acks/0|1|all", "consumer/C", "group/G", "died", "packet/123", "add/producer", "add/consumer", "hint", "caption". With one partition's
   /// records in sight: "records/2" (a broker's row), "records/back", "records/head", "records/gone".

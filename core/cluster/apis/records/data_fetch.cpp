@@ -171,6 +171,7 @@ static void fetch(World& world, Broker& broker, const Caller& caller) {
   own.max_bytes = std::min<std::int64_t>(std::max(request.max_bytes, 0), own.max_bytes);
   own.min_bytes = std::min<std::int64_t>(request.min_bytes, own.max_bytes);
   own.rack = request.rack_id;
+  connection->rack = request.rack_id;
   own.any_replica = caller.version() >= 11;
   own.read_committed = context.committed;
   bool failed_any = false;

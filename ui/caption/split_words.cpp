@@ -1,0 +1,91 @@
+#include "ui/caption/split_words.h"
+
+#include <QCoreApplication>
+
+#include "ui/caption/cause_words.h"
+#include "ui/shared/coming.h"
+#include "ui/shared/text.h"
+
+namespace hw::ui {
+namespace {
+
+class SplitText {
+  Q_DECLARE_TR_FUNCTIONS(Narrator)
+};
+
+QString racksInCaption(const std::vector<std::string>& racks) {
+  QStringList names;
+  for (const std::string& rack : racks) names << text::qs(rack);
+  const QString last = names.takeLast();
+  if (names.isEmpty()) return SplitText::tr("rack %1").arg(last);
+  return SplitText::tr("racks %1 and %2").arg(names.join(SplitText::tr("%1, %2").arg(QString(), QString())), last);
+}
+
+QString writesSentence(const explain::Split& split) {
+  if (split.partitions == 0) return {};
+  if (split.committing == 0) return SplitText::tr("No partition commits acks=all writes.");
+  const QString which = split.committing == split.partitions
+                            ? SplitText::tr("every partition")
+                            : SplitText::tr("%1 of %n partition(s)", nullptr, split.partitions).arg(split.committing);
+  if (split.committing_racks.empty()) return SplitText::tr("Writes with acks=all continue on %1.").arg(which);
+  return SplitText::tr("Writes with acks=all continue on %1, led from %2.").arg(which, racksInCaption(split.committing_racks));
+}
+
+QString staleLeaderSentence(const explain::Split& split) {
+  if (split.stale_partition == nullptr) return {};
+  const QString broker = QString::number(split.stale_leader.v);
+  const QString partition = text::qs(split.stale_partition->name);
+  if (split.stale_leaders == 1) return SplitText::tr("Broker %1 still thinks that it leads %2.").arg(broker, partition);
+  return SplitText::tr("%n old leader(s) still think that they lead, such as broker %1 for %2.", nullptr, split.stale_leaders)
+      .arg(broker, partition);
+}
+
+}  // namespace
+
+QString splitSentence(const explain::Split& split) {
+  QStringList sentences;
+  const auto add_isolated = [&sentences](const QString& who, std::size_t count) {
+    sentences << coming::begun((count == 1 ? SplitText::tr("%1 is cut off.") : SplitText::tr("%1 are cut off.")).arg(who));
+  };
+  if (!split.isolated_racks.empty()) add_isolated(racksInCaption(split.isolated_racks), split.isolated_racks.size());
+  if (!split.isolated_brokers.empty()) add_isolated(brokersInCaption(split.isolated_brokers), split.isolated_brokers.size());
+  if (split.cuts.size() > 1) sentences << SplitText::tr("%n link(s) between racks are cut.", nullptr, static_cast<int>(split.cuts.size()));
+  if (split.cuts.size() == 1)
+    sentences << SplitText::tr("The link between %1 is cut.").arg(racksInCaption({split.cuts.front().first, split.cuts.front().second}));
+  return sentences.join(QLatin1Char(' '));
+}
+
+QString quorumSentence(const explain::Split& split) {
+  if (split.quorum_lost) return SplitText::tr("No side has the controller quorum.");
+  if (split.quorum_racks.empty()) return {};
+  if (split.quorum_everywhere) return SplitText::tr("Every controller still reaches a majority.");
+  return SplitText::tr("The controller quorum is in %1.").arg(racksInCaption(split.quorum_racks));
+}
+
+QStringList splitConsequences(const explain::Split& split) {
+  return {writesSentence(split), staleLeaderSentence(split),
+          split.only_acks_1 > 0 ? SplitText::tr("Only acks=1 and acks=0 continue on %n partition(s).", nullptr, split.only_acks_1) : QString()};
+}
+
+QString operationSentence(const api::Snapshot& snapshot) {
+  QStringList sentences;
+  if (const std::optional<api::OperationView>& restart = snapshot.rolling_restart) {
+    if (restart->broker == kNoBroker) {
+      sentences << SplitText::tr("The rolling restart waits for full ISRs before it begins.");
+    } else {
+      sentences << (restart->waits_for_isr ? SplitText::tr("Rolling restart: broker %1 (%2 of %3), then a wait for full ISRs.")
+                                           : SplitText::tr("Rolling restart: broker %1 (%2 of %3), without a wait for the ISRs."))
+                       .arg(restart->broker.v)
+                       .arg(restart->done + 1)
+                       .arg(restart->total);
+    }
+  }
+  if (const std::optional<api::OperationView>& balancing = snapshot.balancing) {
+    sentences << SplitText::tr("Balancing: %1 of %n partition(s) done.", nullptr, balancing->total).arg(balancing->done);
+    if (const std::optional<std::int64_t> throttle = balancing->throttle_bytes_per_s)
+      sentences << SplitText::tr("The copy is throttled to %1 per second.").arg(text::qs(shown(ByteCount{*throttle})));
+  }
+  return sentences.join(QLatin1Char(' '));
+}
+
+}  // namespace hw::ui

@@ -1,0 +1,156 @@
+#include "ui/dialogs/layout_form.h"
+
+#include <QButtonGroup>
+#include <QGridLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QRadioButton>
+#include <QSpinBox>
+#include <set>
+
+#include "ui/shared/style.h"
+#include "ui/shared/text.h"
+#include "ui/widgets/controls.h"
+
+namespace hw::ui {
+namespace {
+
+/// Each rack adds a row and a column to the table.
+constexpr std::size_t kLayoutRacksMax = 5;
+constexpr int kFirstDelayColumn = 3;
+
+}  // namespace
+
+LayoutForm::LayoutForm(QWidget* parent) : QWidget(parent) {
+  auto* presets = new QHBoxLayout;
+  auto* group = new QButtonGroup(this);
+  // In the order of api::LayoutPreset.
+  for (const QString& name : {tr("One rack"), tr("Three zones"), tr("Two sites"), tr("Two sites with a witness"), tr("Three regions")}) {
+    auto* button = new QRadioButton(name, this);
+    button->setAccessibleName(name);
+    group->addButton(button, presets->count());
+    presets->addWidget(button);
+  }
+  presets->addStretch(1);
+  auto* rows = new QVBoxLayout(this);
+  rows->setContentsMargins({});
+  rows->addLayout(presets);
+  group->button(0)->setChecked(true);
+  connect(group, &QButtonGroup::idClicked, this, [this](int id) { choose(static_cast<api::LayoutPreset>(id)); });
+  choose(api::LayoutPreset::one_rack);
+}
+
+void LayoutForm::choose(api::LayoutPreset preset) {
+  layout_ = api::layout_of(preset);
+  rebuildTable();
+}
+
+void LayoutForm::addRack() {
+  const auto free_name = [this] {
+    std::string name = "a";
+    while (std::ranges::count(layout_.racks, name, &api::RackLayout::Rack::name) > 0) ++name.front();
+    return name;
+  };
+  if (layout_.racks.front().name.empty()) layout_.racks.front().name = free_name();
+  layout_.racks.push_back({free_name(), 1, 0});
+  rebuildTable();
+}
+
+QSpinBox* LayoutForm::countBox(int& value, int least, int most, const QString& name) {
+  auto* box = new QSpinBox(table_);
+  box->setRange(least, most);
+  box->setValue(value);
+  box->setButtonSymbols(QAbstractSpinBox::PlusMinus);
+  box->setAccessibleName(name);
+  connect(box, &QSpinBox::valueChanged, this, [this, &value](int now) {
+    value = now;
+    emit changed();
+  });
+  return box;
+}
+
+void LayoutForm::addRackRow(QGridLayout& grid, std::size_t rack) {
+  const int row = static_cast<int>(rack) + 1;
+  auto* name = new QLineEdit(text::qs(layout_.racks[rack].name), table_);
+  name->setPlaceholderText(tr("no name"));
+  name->setAccessibleName(tr("Name of rack %1").arg(row));
+  name->setFixedWidth(scaled(110));
+  grid.addWidget(name, row, 0);
+  grid.addWidget(countBox(layout_.racks[rack].brokers, 0, 1000, tr("Brokers in rack %1").arg(row)), row, 1);
+  QSpinBox* controllers = countBox(layout_.racks[rack].controllers, 0, 9, tr("Controllers in rack %1").arg(row));
+  controllers->setToolTip(tr("Without any, the cluster has one controller that never fails."));
+  grid.addWidget(controllers, row, 2);
+  for (std::size_t other = 0; other < rack; ++other) {
+    auto* delay = new QSpinBox(table_);
+    delay->setRange(0, 999);
+    delay->setSuffix(QStringLiteral(" ms"));
+    delay->setButtonSymbols(QAbstractSpinBox::PlusMinus);
+    delay->setValue(static_cast<int>(layout_.delays[{other, rack}].ms()));
+    delay->setAccessibleName(tr("One-way delay between racks %1 and %2").arg(other + 1).arg(row));
+    delay->setToolTip(delay->accessibleName());
+    connect(delay, &QSpinBox::valueChanged, this, [this, other, rack](int ms) {
+      layout_.delays[{other, rack}] = millis(ms);
+      emit changed();
+    });
+    grid.addWidget(delay, row, kFirstDelayColumn + static_cast<int>(other));
+  }
+  QLabel* heading = nullptr;
+  if (rack + 1 < layout_.racks.size()) {
+    heading = roleLabel(tr("Delay to %1").arg(name->text()), "dim", table_);
+    grid.addWidget(heading, 0, kFirstDelayColumn + static_cast<int>(rack));
+  }
+  connect(name, &QLineEdit::textChanged, this, [this, rack, heading](const QString& typed) {
+    layout_.racks[rack].name = typed.trimmed().toStdString();
+    if (heading != nullptr) heading->setText(tr("Delay to %1").arg(typed));
+    emit changed();
+  });
+}
+
+void LayoutForm::rebuildTable() {
+  if (table_ != nullptr) {
+    // Its boxes refer to the racks as they were, and its button may be what was clicked.
+    for (QObject* child : table_->children()) child->blockSignals(true);
+    table_->setParent(nullptr);
+    table_->deleteLater();
+  }
+  table_ = new QWidget(this);
+  auto* grid = new QGridLayout(table_);
+  grid->setContentsMargins({});
+  grid->setVerticalSpacing(scaled(4));
+  for (int column = 0; const QString& heading : {tr("Rack"), tr("Brokers"), tr("Controllers")})
+    grid->addWidget(roleLabel(heading, "dim", table_), 0, column++);
+  for (std::size_t rack = 0; rack < layout_.racks.size(); ++rack) addRackRow(*grid, rack);
+  const int columns = grid->columnCount();
+  grid->setColumnStretch(columns, 1);
+
+  auto* add = new QPushButton(tr("Add a rack"), table_);
+  add->setAccessibleName(add->text());
+  add->setAutoDefault(false);
+  add->setEnabled(layout_.racks.size() < kLayoutRacksMax);
+  connect(add, &QPushButton::clicked, this, &LayoutForm::addRack);
+  auto* last = new QHBoxLayout;
+  last->addWidget(add);
+  last->addStretch(1);
+  last->addWidget(new QLabel(tr("Replication factor"), table_));
+  last->addWidget(countBox(layout_.replication_factor, 1, 12, tr("Replication factor")));
+  last->addWidget(new QLabel(tr("Min ISR"), table_));
+  last->addWidget(countBox(layout_.min_isr, 1, 12, tr("Min ISR")));
+  grid->addLayout(last, grid->rowCount(), 0, 1, columns + 1);
+  layout()->addWidget(table_);
+  emit changed();
+}
+
+QString LayoutForm::problem() const {
+  std::set<std::string> names;
+  int brokers = 0;
+  for (const api::RackLayout::Rack& rack : layout_.racks) {
+    brokers += rack.brokers;
+    if (rack.name.empty() && layout_.racks.size() > 1) return tr("Each rack needs a name.");
+    if (rack.name.find_first_of(",<>") != std::string::npos) return tr("A rack's name cannot contain a comma, < or >.");
+    if (!names.insert(rack.name).second) return tr("Two racks have the name %1.").arg(text::qs(rack.name));
+  }
+  return brokers == 0 ? tr("A cluster needs at least one broker.") : QString();
+}
+
+}  // namespace hw::ui
