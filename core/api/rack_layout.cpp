@@ -6,7 +6,8 @@ namespace hw::api {
 
 RackLayout layout_of(LayoutPreset preset) {
   const auto three_delays = [](std::int64_t first_second, std::int64_t first_third, std::int64_t second_third) {
-    return decltype(RackLayout::delays){{{0, 1}, millis(first_second)}, {{0, 2}, millis(first_third)}, {{1, 2}, millis(second_third)}};
+    return decltype(RackLayout::delays){
+        {{0, 1}, millis(first_second)}, {{0, 2}, millis(first_third)}, {{1, 2}, millis(second_third)}};
   };
   switch (preset) {
     case LayoutPreset::three_zones:

@@ -108,7 +108,8 @@ std::vector<RackLinks::Edit> RackLinks::set_members(RackMembers now, const Curre
   return edits;
 }
 
-std::vector<RackLinks::Edit> RackLinks::apply(const cmd::RackLink& command, Time now, EventSeq event, const CurrentFaults& current) {
+std::vector<RackLinks::Edit> RackLinks::apply(const cmd::RackLink& command, Time now, EventSeq event,
+                                              const CurrentFaults& current) {
   std::vector<RackRule> directions{{command.from, command.to, {}, now, event}};
   if (command.both) directions.push_back({command.to, command.from, {}, now, event});
   update_rules(rules, command, directions);

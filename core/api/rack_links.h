@@ -17,7 +17,7 @@ struct LinkFaults {
   bool cut = false;
 
   /// A short delay is how far two racks are apart. It explains no failure, and `bring-back` keeps it.
-  bool is_only_distance() const { return !cut && loss == 0 && delay + jitter < secs(1); }
+  bool is_only_distance() const { return !cut && loss == 0 && delay + jitter <= millis(250); }
   bool operator==(const LinkFaults&) const = default;
 };
 

@@ -44,7 +44,9 @@ class Balancer {
     std::vector<std::size_t> with_copy;
   };
 
-  static bool has(const std::vector<std::size_t>& brokers, std::size_t one) { return std::ranges::find(brokers, one) != brokers.end(); }
+  static bool has(const std::vector<std::size_t>& brokers, std::size_t one) {
+    return std::ranges::find(brokers, one) != brokers.end();
+  }
 
   /// Returns eligible_ if all are skipped.
   std::size_t lowest(const std::vector<int>& counts, const std::vector<bool>& skipped) const {
@@ -56,7 +58,9 @@ class Balancer {
 
   std::ptrdiff_t rack_mates(const Placement& partition, std::size_t broker, std::size_t except) const {
     const int rack = racks_[broker];
-    return rack < 0 ? 0 : std::ranges::count_if(partition.brokers, [&](std::size_t one) { return one != except && racks_[one] == rack; });
+    return rack < 0
+               ? 0
+               : std::ranges::count_if(partition.brokers, [&](std::size_t one) { return one != except && racks_[one] == rack; });
   }
 
   bool move_replicas() {
@@ -180,7 +184,8 @@ void ReplicaPlanner::balance(std::vector<PlannedPartition>& partitions) const {
     }
     balancer.run();
     for (std::size_t i = 0; i < added.size(); ++i)
-      std::ranges::transform(balancer.brokers_of(i), added[i]->replicas.begin(), [&ids](std::size_t broker) { return ids[broker]; });
+      std::ranges::transform(balancer.brokers_of(i), added[i]->replicas.begin(),
+                             [&ids](std::size_t broker) { return ids[broker]; });
   }
 }
 

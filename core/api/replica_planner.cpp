@@ -98,8 +98,9 @@ std::string reassignment_json(const std::vector<cmd::Reassign>& moves, std::size
     const std::vector<std::string> dirs(moves[i].replicas.size(), "\"any\"");
     std::vector<std::int32_t> ids;
     for (const BrokerId id : moves[i].replicas) ids.push_back(id.v);
-    out += fmt::format("{}{{\"topic\":{},\"partition\":{},\"replicas\":[{}],\"log_dirs\":[{}]}}", i == from ? "" : ",", json_text(nlohmann::json(moves[i].partition.topic)),
-                       moves[i].partition.partition, fmt::join(ids, ","), fmt::join(dirs, ","));
+    out += fmt::format("{}{{\"topic\":{},\"partition\":{},\"replicas\":[{}],\"log_dirs\":[{}]}}", i == from ? "" : ",",
+                       json_text(nlohmann::json(moves[i].partition.topic)), moves[i].partition.partition, fmt::join(ids, ","),
+                       fmt::join(dirs, ","));
   }
   return out + "]}";
 }

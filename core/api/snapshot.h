@@ -16,6 +16,7 @@
 #include "core/api/ledger_view.h"
 #include "core/api/rack_links.h"
 #include "core/api/replica_status.h"
+#include "core/api/time_view.h"
 #include "core/base/types.h"
 
 namespace hw::api {
@@ -172,6 +173,7 @@ struct ReplicaView {
   Replication replication;           // Of a follower.
   bool fenced = false;               // Its broker runs, and is fenced.
   bool stale_leader = false;         // Its fenced broker has not learned that it lost the leadership.
+  bool stale_commits = false;        // That leader still reaches all of the ISR that it knows, so it commits writes.
 
   /// Every view shows this status. It is defined in core/explain/replica_status.cpp.
   ReplicaStatus status() const;
@@ -378,6 +380,7 @@ struct LinkView {
   double loss = 0;
   bool cut = false;
   EventSeq event{0};  // The newest event about it. Only a simulation knows it.
+  bool is_distance = false;  // It is only the delay between two racks, which explains no failure.
   LinkFaults faults() const { return {delay, jitter, loss, cut}; }
   bool operator==(const LinkView&) const = default;
 };
@@ -395,58 +398,6 @@ struct ListenerView {
   std::string address;  // "127.0.0.1:9092"
   std::string state;    // "listening", "silent" (its process hangs), "refusing" (it does not run), or why it cannot listen
   bool listening = false;
-};
-
-/// An event as the time bar marks it; only those worth a mark.
-struct Mark {
-  Time at;
-  EventSeq seq;
-  EventKind kind = EventKind::command;
-  EventTone tone = EventTone::quiet;
-};
-
-struct Sample;  // metrics.h
-
-/// One course of events. A branch leaves another where somebody acted in its past.
-struct BranchView {
-  BranchId id{-1}, parent{-1};
-  std::string name;                     // as a person named it; empty: by its first command
-  std::string first_command;            // text of the command that made it; empty for the first branch
-  Time fork, begin, end;                // leaves its parent; can be shown from; as far as it has come
-  EventSeq first_event{1};              // its own events begin there
-  std::shared_ptr<const std::vector<Mark>> marks;  // its own, rising; never null
-  std::shared_ptr<const std::vector<Sample>> metrics;  // its own, rising; never null
-};
-
-/// A moment of a branch, told from others of the same instant: so many inputs (commands, what real clients did) were taken. branch -1:
-/// nothing is recorded.
-struct Moment {
-  std::uint64_t cluster = 0;  // as in Snapshot
-  BranchId branch{-1};
-  Time at;
-  std::int64_t inputs = 0;
-  bool operator==(const Moment&) const = default;
-};
-
-/// What a session file says about its run, such as a finding of `verify`. It is in English.
-struct OpeningCaption {
-  std::string headline, explanation;
-};
-
-/// Which moment of which branch the picture shows, and where one can go from there.
-struct TimeView {
-  bool recorded = false;                // false: nothing is recorded, and the rest says nothing
-  bool live = true;                     // the newest state of the branch that goes on; false: the past is shown
-  bool real_clients = false;            // are connected: they live on while the past is shown, and it cannot be acted on
-  bool seeking = false;                 // on the way to a moment that was asked for
-  BranchId branch{0};                   // shown
-  Moment moment;                        // shown; see Host::seek_to
-  BranchId beside{-1};                  // compared with; see Snapshot::beside. -1: none
-  Time begin, end;                      // of the branch shown
-  std::vector<BranchView> branches;     // in the order in which they were made
-  std::string undo, redo;               // the commands that undo() and redo() would pass; empty: none
-  std::shared_ptr<const history::Story> story;  // The timeline's lanes for the branch shown, with its ancestors' part. It may be null.
-  std::int64_t acts = 0;                // what a person has done to this run, since it began or was opened; lines of scenarios do not count
 };
 
 struct SourceView;     // source.h

@@ -91,7 +91,8 @@ std::vector<RackLink> links_between(const api::Snapshot& snapshot, std::size_t r
 void find_isolated_racks(const api::Snapshot& snapshot, Racks& racks) {
   for (std::size_t i = 0; i < racks.all.size(); ++i) {
     Rack& rack = racks.all[i];
-    rack.isolated = std::ranges::all_of(racks.links, [i](const RackLink& link) { return link.faults.cut || (link.first != i && link.second != i); });
+    rack.isolated = std::ranges::all_of(
+        racks.links, [i](const RackLink& link) { return link.faults.cut || (link.first != i && link.second != i); });
     for (const api::Isolation& isolation : snapshot.isolations)
       if (rack.isolated && isolation.end.rack == rack.name) rack.isolated_since = isolation.since;
   }
@@ -114,8 +115,10 @@ std::set<BrokerId> find_isolated_brokers(const api::Snapshot& snapshot, const Ra
 }
 
 std::vector<api::LinkView> unexplained_links(const api::Snapshot& snapshot, const Racks& racks, RackOfNode nodes) {
-  for (const api::ProducerView& producer : snapshot.producers) nodes[node(producer.index)] = position_of_rack(racks.all, producer.rack);
-  for (const api::ConsumerView& consumer : snapshot.consumers) nodes[node(consumer.index)] = position_of_rack(racks.all, consumer.rack);
+  for (const api::ProducerView& producer : snapshot.producers)
+    nodes[node(producer.index)] = position_of_rack(racks.all, producer.rack);
+  for (const api::ConsumerView& consumer : snapshot.consumers)
+    nodes[node(consumer.index)] = position_of_rack(racks.all, consumer.rack);
   const std::size_t none = racks.all.size();
   const auto rack_of = [&](NodeId id) { return nodes.contains(id) ? nodes.at(id) : none; };
   const auto is_isolated = [&](NodeId id, std::size_t rack, std::size_t other_rack) {
@@ -160,13 +163,15 @@ void add_partition_writes(const api::Snapshot& snapshot, const api::PartitionVie
     split.stale_leader = replica.broker;
   }
   const api::ReplicaView* leader = api::replica_in(partition, partition.leader);
+  const auto stale = std::ranges::find_if(partition.replicas, &api::ReplicaView::stale_commits);
+  if (stale != partition.replicas.end()) ++split.stale_committing;
   if (leader == nullptr || !leader->online) return;
   const auto blocks_commits = [](const api::ReplicaView& replica) {
     const api::ReplicaFault fault = replica.replication.fault;
     return replica.in_isr && (!replica.online || fault == api::ReplicaFault::link_cut || fault == api::ReplicaFault::frozen);
   };
   if (partition.under_min_isr || std::ranges::any_of(partition.replicas, blocks_commits)) {
-    ++split.only_acks_1;
+    split.only_acks_1 += static_cast<int>(stale == partition.replicas.end());
     return;
   }
   ++split.committing;
@@ -207,8 +212,9 @@ Split split_of(const api::Snapshot& snapshot) {
   }
   if (!split.exists()) return split;
   add_quorum(snapshot, split);
-  api::for_each_user_partition(
-      snapshot, [&](const api::TopicView&, const api::PartitionView& partition) { add_partition_writes(snapshot, partition, split); });
+  api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
+    add_partition_writes(snapshot, partition, split);
+  });
   return split;
 }
 

@@ -63,6 +63,8 @@ struct Split {
   std::vector<std::string> committing_racks;
   /// The other partitions whose leader still accepts acks=1 writes.
   int only_acks_1 = 0;
+  /// The partitions in which a fenced leader commits for the clients on its side, because its whole ISR is there.
+  int stale_committing = 0;
   /// The replicas that still act as leaders, and the first of them.
   int stale_leaders = 0;
   const api::PartitionView* stale_partition = nullptr;

@@ -82,7 +82,10 @@ const Event* subject_of(const Situation& now, const api::Snapshot& snapshot, con
 }  // namespace
 
 Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent) {
-  Situation now{.chain = most_serious_chain(recent), .incident = incident_of(snapshot, recent), .stall = stall_of(snapshot), .split = split_of(snapshot)};
+  Situation now{.chain = most_serious_chain(recent),
+                .incident = incident_of(snapshot, recent),
+                .stall = stall_of(snapshot),
+                .split = split_of(snapshot)};
   now.outage = outage_of(snapshot, now.chain, recent);
   prefer_cause_of_outage(now, snapshot, recent);
   drop_unrelated_incident_or_chain(now, snapshot, recent);

@@ -45,7 +45,7 @@ bool writes_to(const api::ProducerView& producer, const api::TopicView& topic, c
 Fault link_fault(NodeId a, NodeId b, BrokerId broker, const api::Snapshot& snapshot) {
   Fault fault;
   for (const api::LinkView& link : snapshot.links) {
-    if (std::minmax(link.from, link.to) != std::minmax(a, b) || fault.kind == ReplicaFault::link_cut) continue;
+    if (std::minmax(link.from, link.to) != std::minmax(a, b) || fault.kind == ReplicaFault::link_cut || link.is_distance) continue;
     if (link.cut || fault.link == nullptr) fault = {link.cut ? ReplicaFault::link_cut : ReplicaFault::link_slow, broker, {}, &link};
   }
   return fault;

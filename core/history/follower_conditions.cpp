@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/cluster/world/causes.h"
 #include "core/explain/replica_status.h"
 
 namespace hw::history {
@@ -9,7 +10,7 @@ namespace {
 
 void add_link(const World& world, NodeId from, NodeId to, explain::FollowerConditions& conditions) {
   const auto link = world.links.faults().find({from, to});
-  if (link == world.links.faults().end() || link->second.healthy()) return;
+  if (link == world.links.faults().end() || link->second.healthy() || !causes::link_is_faulty(world, from, to)) return;
   conditions.link_faulty = true;
   conditions.link_cut = conditions.link_cut || link->second.cut;
   conditions.link_delay = conditions.link_delay + link->second.delay + link->second.jitter;

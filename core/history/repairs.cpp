@@ -124,7 +124,8 @@ bool has_link_fault(const World& world, ProducerIndex producer, const std::vecto
     const auto [from, to] = link.first;
     // Any broker that does not hear from the controller may send clients to a former leader.
     const bool spreads_stale_metadata = from.kind == NodeKind::controller && to.kind == NodeKind::broker && !is_repaired(to);
-    return causes::link_is_faulty(world, from, to) && !link.second.healthy() && (spreads_stale_metadata || (matters(from) && matters(to)));
+    return causes::link_is_faulty(world, from, to) && !link.second.healthy() &&
+           (spreads_stale_metadata || (matters(from) && matters(to)));
   });
 }
 

@@ -419,7 +419,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(cmd::LinkEnd, rack, node)
   HW_FIELDS(Operations, restart, balance, is_polling)
   HW_FIELDS(RestartProgress, order, begun, generation, waits_for_isr, event)
-  HW_FIELDS(BalanceProgress, moves, done, begun, skipped, throttle_bytes_per_s, event)
+  HW_FIELDS(BalanceProgress, moves, done, begun, counted, skipped, throttle_bytes_per_s, event)
   HW_FIELDS(PartitionMove, slot, from, to)
   HW_FIELDS(FaultPeriod, event, until)
   HW_FIELDS(FaultPeriods, recent)

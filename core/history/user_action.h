@@ -1,4 +1,5 @@
-// The commands that one user action sent, such as the cut of a link in both directions. Undo and redo pass them together. Core thread.
+// The commands that one user action sent, such as the cut of a link in both directions. Undo and redo pass them together. Core
+// thread.
 #pragma once
 
 #include <vector>

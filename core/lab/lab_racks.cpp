@@ -40,7 +40,8 @@ void LabRacks::heal_all(bool keeps_distances) {
 }
 
 bool LabRacks::has_link_fault() const {
-  return std::ranges::any_of(cluster_.links().faults(), [this](const auto& link) { return links_.rules.empty() || !link.second.is_only_distance(); });
+  return std::ranges::any_of(cluster_.links().faults(),
+                             [this](const auto& link) { return links_.rules.empty() || !link.second.is_only_distance(); });
 }
 
 Result<remote::Address> LabRacks::address_for(ProducerIndex producer, const std::string& rack, BrokerId broker) {
@@ -63,15 +64,15 @@ void LabRacks::add_to(api::Snapshot& snapshot) const {
     if (rack.empty()) continue;
     const auto can = [&](cmd::BrokerVerb verb) { return cluster_.can(verb, id); };
     snapshot.controller_processes.push_back({.id = id.v,
-                                    .state = cluster_.state(id),
-                                    .rack = rack,
-                                    .can_stop = can(cmd::BrokerVerb::stop),
-                                    .can_kill = can(cmd::BrokerVerb::kill),
-                                    .can_pause = can(cmd::BrokerVerb::pause),
-                                    .can_resume = can(cmd::BrokerVerb::resume),
-                                    .can_start = can(cmd::BrokerVerb::start),
-                                    .can_join = api::WhyNot::simulation_only,
-                                    .can_remove = api::WhyNot::simulation_only});
+                                             .state = cluster_.state(id),
+                                             .rack = rack,
+                                             .can_stop = can(cmd::BrokerVerb::stop),
+                                             .can_kill = can(cmd::BrokerVerb::kill),
+                                             .can_pause = can(cmd::BrokerVerb::pause),
+                                             .can_resume = can(cmd::BrokerVerb::resume),
+                                             .can_start = can(cmd::BrokerVerb::start),
+                                             .can_join = api::WhyNot::simulation_only,
+                                             .can_remove = api::WhyNot::simulation_only});
   }
 }
 

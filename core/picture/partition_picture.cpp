@@ -188,6 +188,15 @@ std::optional<Time> appended_at(const PartitionLog& leader, std::int64_t behind)
   return entry == nullptr ? std::nullopt : std::optional(entry->appended);
 }
 
+bool commits_with_own_isr(const World& world, BrokerId id, const Replica& leader, const PartitionState& s) {
+  const auto follows = [&](BrokerId member) {
+    const Replica* follower = replica_on(world, member, leader.slot);
+    return member == id || (follower != nullptr && world.broker(member)->working() && follower->leader == id && !follower->frozen &&
+                            !is_cut(world, node(id), node(member)) && !is_cut(world, node(member), node(id)));
+  };
+  return std::ssize(leader.isr) >= effective_min_isr(world, world.meta.topic(leader.tp.topic), s.replicas.size()) && std::ranges::all_of(leader.isr, follows);
+}
+
 ReplicaView replica_picture(const World& world, const std::vector<Standing>& standings, const PartitionState& s, BrokerId id,
                             Slot slot, const Broker* leading, const Replica* leader, bool detail, bool& undecided) {
   ReplicaView r;
@@ -215,6 +224,7 @@ ReplicaView replica_picture(const World& world, const std::vector<Standing>& sta
   r.online = r.online && !r.dir_offline;
   r.fenced = r.fenced && !r.dir_offline;
   r.stale_leader = r.fenced && !r.leader && replica->role == Replica::Role::leader;
+  r.stale_commits = r.stale_leader && commits_with_own_isr(world, id, *replica, s);
   r.throttled = r.online && !r.in_isr && throttles::applies(world, replica->tp, id);
   r.frozen = replica->frozen;
   r.slow = replica->slow;

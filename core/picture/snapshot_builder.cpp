@@ -106,6 +106,7 @@ std::vector<LinkView> link_pictures(const World& world) {
     if (fault.healthy()) continue;
     const auto event = world.link_events.find(key);
     out.push_back({key.first, key.second, fault.delay, fault.jitter, fault.loss, fault.cut, event == world.link_events.end() ? EventSeq{0} : event->second});
+    out.back().is_distance = !world.rack_links.rules.empty() && !causes::link_is_faulty(world, key.first, key.second);
   }
   return out;
 }
@@ -117,7 +118,7 @@ void show_operations(const Operations& operations, Snapshot& out) {
                            begun > 0 ? restart->order[restart->begun - 1] : kNoBroker, restart->waits_for_isr, {}};
   }
   if (const auto& balance = operations.balance)
-    out.balancing = {static_cast<std::int32_t>(balance->done), static_cast<std::int32_t>(balance->moves.size()), kNoBroker, false, balance->throttle_bytes_per_s};
+    out.balancing = {static_cast<std::int32_t>(std::min(balance->done, balance->counted)), static_cast<std::int32_t>(balance->counted), kNoBroker, false, balance->throttle_bytes_per_s};
 }
 
 std::vector<LogDirView> log_dir_pictures(const Broker& broker) {

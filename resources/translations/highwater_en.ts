@@ -86,6 +86,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%1 of %n partition(s)</source>
+        <translation>
+            <numerusform>%1 of %n partition</numerusform>
+            <numerusform>%1 of %n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n acknowledged record(s) exist on one broker only.</source>
         <translation>
             <numerusform>%n acknowledged record exists on one broker only.</numerusform>
@@ -128,6 +135,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n link(s) between racks are cut.</source>
+        <translation>
+            <numerusform>%n link between racks are cut.</numerusform>
+            <numerusform>%n links between racks are cut.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n more</source>
         <translation>
             <numerusform>%n more</numerusform>
@@ -153,6 +167,13 @@
         <translation>
             <numerusform>%n new replica not in sync yet.</numerusform>
             <numerusform>%n new replicas not in sync yet.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n old leader(s) still think that they lead, such as broker %1 for %2.</source>
+        <translation>
+            <numerusform>%n old leader still think that they lead, such as broker %1 for %2.</numerusform>
+            <numerusform>%n old leaders still think that they lead, such as broker %1 for %2.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -219,6 +240,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Balancing: %1 of %n partition(s) done.</source>
+        <translation>
+            <numerusform>Balancing: %1 of %n partition done.</numerusform>
+            <numerusform>Balancing: %1 of %n partitions done.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Broker %1 is %n record(s) behind, so %2 cannot commit them.</source>
         <translation>
             <numerusform>Broker %1 is %n record behind, so %2 cannot commit it.</numerusform>
@@ -237,6 +265,20 @@
         <translation>
             <numerusform>Of %n lost record: %1.</numerusform>
             <numerusform>Of %n lost records: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>On %n partition(s), a fenced leader still commits acks=all writes for the clients on its side.</source>
+        <translation>
+            <numerusform>On %n partition, a fenced leader still commits acks=all writes for the clients on its side.</numerusform>
+            <numerusform>On %n partitions, a fenced leader still commits acks=all writes for the clients on its side.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only acks=1 and acks=0 continue on %n partition(s).</source>
+        <translation>
+            <numerusform>Only acks=1 and acks=0 continue on %n partition.</numerusform>
+            <numerusform>Only acks=1 and acks=0 continue on %n partitions.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1037,6 +1079,30 @@
         <translation>
             <numerusform>%n replica to create</numerusform>
             <numerusform>%n replicas to create</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::LayoutPreview</name>
+    <message numerus="yes">
+        <source>%n partition(s) offline</source>
+        <translation>
+            <numerusform>%n partition offline</numerusform>
+            <numerusform>%n partitions offline</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) writable only inside the rack</source>
+        <translation>
+            <numerusform>%n partition writable only inside the rack</numerusform>
+            <numerusform>%n partitions writable only inside the rack</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>acks=all stops on %n partition(s)</source>
+        <translation>
+            <numerusform>acks=all stops on %n partition</numerusform>
+            <numerusform>acks=all stops on %n partitions</numerusform>
         </translation>
     </message>
 </context>

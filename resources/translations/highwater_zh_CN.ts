@@ -1549,6 +1549,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%1 acknowledged and lost</source>
         <translation>%1 条已确认却丢失</translation>
     </message>
+    <message>
+        <source>%1 are cut off.</source>
+        <translation>%1 已断网。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off.</source>
+        <translation>%1 已断网。</translation>
+    </message>
     <message numerus="yes">
         <source>%1 joined the ISR of %n partition(s).</source>
         <translation>
@@ -1588,6 +1596,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>%1 lost with acks=0</source>
         <translation>%1 条以 acks=0 发送而丢失</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n partition(s)</source>
+        <translation>
+            <numerusform>%n 个分区中的 %1 个</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1 on broker %2</source>
@@ -1686,6 +1700,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n link(s) between racks are cut.</source>
+        <translation>
+            <numerusform>机架之间有 %n 条链路被切断。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n more</source>
         <translation>
             <numerusform>另外 %n 个</numerusform>
@@ -1707,6 +1727,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n new replica(s) not in sync yet.</source>
         <translation>
             <numerusform>%n 个新副本尚未同步。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n old leader(s) still think that they lead, such as broker %1 for %2.</source>
+        <translation>
+            <numerusform>有 %n 个旧 Leader 仍以为自己在领导，例如 %2 的 broker %1。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1792,6 +1818,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Leader 自动再均衡。</translation>
     </message>
     <message numerus="yes">
+        <source>Balancing: %1 of %n partition(s) done.</source>
+        <translation>
+            <numerusform>均衡中：%n 个分区已完成 %1 个。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Broker %1 is %n record(s) behind, so %2 cannot commit them.</source>
         <translation>
             <numerusform>Broker %1 滞后 %n 条消息，因此 %2 无法提交这些消息。</numerusform>
@@ -1808,6 +1840,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Broker %1 is the preferred leader of %3, because it is first in the list %2.</source>
         <translation>Broker %1 排在副本列表 %2 的第一位，所以是 %3 的首选 Leader。</translation>
+    </message>
+    <message>
+        <source>Broker %1 still thinks that it leads %2.</source>
+        <translation>Broker %1 仍以为自己是 %2 的 Leader。</translation>
     </message>
     <message>
         <source>Broker %1 was still in the ISR of %3, so it was elected when it returned.</source>
@@ -1850,6 +1886,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1 仍在 ISR 中，每次提交都得等待。</translation>
     </message>
     <message>
+        <source>Every controller still reaches a majority.</source>
+        <translation>每个控制器仍连得上过半的投票者。</translation>
+    </message>
+    <message>
         <source>Every replica is in the ISR.</source>
         <translation>每个副本都在 ISR 中。</translation>
     </message>
@@ -1885,6 +1925,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>No leader is elected until the sessions of %1 time out.</source>
         <translation>%1 的会话超时后，才会选出新的 Leader。</translation>
     </message>
+    <message>
+        <source>No partition commits acks=all writes.</source>
+        <translation>没有任何分区能提交 acks=all 的写入。</translation>
+    </message>
+    <message>
+        <source>No side has the controller quorum.</source>
+        <translation>没有任何一方拥有过半的控制器。</translation>
+    </message>
     <message numerus="yes">
         <source>Of %n divergent record(s): %1.</source>
         <translation>
@@ -1895,6 +1943,18 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>Of %n lost record(s): %1.</source>
         <translation>
             <numerusform>%n 条丢失消息中：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>On %n partition(s), a fenced leader still commits acks=all writes for the clients on its side.</source>
+        <translation>
+            <numerusform>在 %n 个分区上，已隔离的 Leader 仍为同一侧的客户端提交 acks=all 的写入。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only acks=1 and acks=0 continue on %n partition(s).</source>
+        <translation>
+            <numerusform>有 %n 个分区只能继续 acks=1 和 acks=0 的写入。</numerusform>
         </translation>
     </message>
     <message>
@@ -1934,6 +1994,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Records arrive faster than its consumers process them.</source>
         <translation>消息到达的速度超过消费者的处理速度。</translation>
+    </message>
+    <message>
+        <source>Rolling restart: broker %1 (%2 of %3), then a wait for full ISRs.</source>
+        <translation>滚动重启：broker %1（第 %2 个，共 %3 个），之后等待 ISR 补齐。</translation>
+    </message>
+    <message>
+        <source>Rolling restart: broker %1 (%2 of %3), without a wait for the ISRs.</source>
+        <translation>滚动重启：broker %1（第 %2 个，共 %3 个），不等待 ISR。</translation>
     </message>
     <message>
         <source>Start it with an empty disk, or bring all back.</source>
@@ -1982,12 +2050,24 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>控制器尚未选出新的 Leader。</translation>
     </message>
     <message>
+        <source>The controller quorum is in %1.</source>
+        <translation>过半的控制器在%1。</translation>
+    </message>
+    <message>
+        <source>The copy is throttled to %1 per second.</source>
+        <translation>复制限速为每秒 %1。</translation>
+    </message>
+    <message>
         <source>The high watermark waits for every ISR member.</source>
         <translation>高水位要等待每个 ISR 成员。</translation>
     </message>
     <message>
         <source>The lag of group %1 is growing.</source>
         <translation>组 %1 的滞后持续增加。</translation>
+    </message>
+    <message>
+        <source>The link between %1 is cut.</source>
+        <translation>%1 之间的链路被切断。</translation>
     </message>
     <message>
         <source>The link from %1 to %2 is cut.</source>
@@ -2024,6 +2104,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The replica on broker %1 is frozen.</source>
         <translation>Broker %1 上的副本已冻结。</translation>
+    </message>
+    <message>
+        <source>The rolling restart waits for full ISRs before it begins.</source>
+        <translation>滚动重启要等 ISR 补齐才会开始。</translation>
     </message>
     <message>
         <source>The session of %1 timed out after %2.</source>
@@ -2076,6 +2160,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>若没有其他操作，%1后：%2</translation>
     </message>
     <message>
+        <source>Writes with acks=all can commit on %1, led from %2.</source>
+        <translation>%1都能提交 acks=all 的写入，Leader 位于%2。</translation>
+    </message>
+    <message>
+        <source>Writes with acks=all can commit on %1.</source>
+        <translation>%1都能提交 acks=all 的写入。</translation>
+    </message>
+    <message>
         <source>acks=1 continues.</source>
         <translation>acks=1 照常写入。</translation>
     </message>
@@ -2102,6 +2194,18 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>brokers %1</source>
         <translation>broker %1</translation>
+    </message>
+    <message>
+        <source>every partition</source>
+        <translation>每个分区</translation>
+    </message>
+    <message>
+        <source>rack %1</source>
+        <translation>机架 %1</translation>
+    </message>
+    <message>
+        <source>racks %1 and %2</source>
+        <translation>机架 %1 和 %2</translation>
     </message>
 </context>
 <context>
@@ -3553,6 +3657,10 @@ Type its name to continue: %1</source>
         <translation>关于 Highwater(&amp;A)</translation>
     </message>
     <message>
+        <source>&amp;Balance replicas and leaders</source>
+        <translation>均衡副本和 Leader(&amp;B)</translation>
+    </message>
+    <message>
         <source>&amp;Bring all back</source>
         <translation>全部恢复(&amp;B)</translation>
     </message>
@@ -3659,6 +3767,10 @@ Type its name to continue: %1</source>
     <message>
         <source>&amp;Resume</source>
         <translation>恢复(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Rolling restart</source>
+        <translation>滚动重启(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Save session</source>
@@ -3869,6 +3981,10 @@ Type its name to continue: %1</source>
         <translation>在时间轴：选择分支并切换过去</translation>
     </message>
     <message>
+        <source>It is already in progress.</source>
+        <translation>已在进行中。</translation>
+    </message>
+    <message>
         <source>Kill the leader now</source>
         <translation>立即强制终止 Leader</translation>
     </message>
@@ -3895,6 +4011,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Light</source>
         <translation>浅色</translation>
+    </message>
+    <message>
+        <source>Maint&amp;enance</source>
+        <translation>维护(&amp;E)</translation>
     </message>
     <message>
         <source>Menu</source>
@@ -4035,6 +4155,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Right, Page Down</source>
         <translation>右方向键、Page Down</translation>
+    </message>
+    <message>
+        <source>Rolling restart &amp;without waiting for ISRs</source>
+        <translation>滚动重启，不等待 ISR(&amp;W)</translation>
     </message>
     <message>
         <source>S&amp;hare</source>
@@ -4361,6 +4485,10 @@ Type its name to continue: %1</source>
         <translation>%1，持续 %2</translation>
     </message>
     <message>
+        <source>%1 has no majority</source>
+        <translation>%1 连不上过半成员</translation>
+    </message>
+    <message>
         <source>%1 internal</source>
         <translation>%1 条内部消息</translation>
     </message>
@@ -4489,6 +4617,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 writes to %2</source>
         <translation>%1 写入 %2</translation>
+    </message>
+    <message>
+        <source>%1% loss</source>
+        <translation>丢包 %1%</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -4689,6 +4821,10 @@ Type its name to continue: %1</source>
         <translation>超过标记（%1，replica.lag.time.max.ms）时，它的 Follower 会离开 ISR。</translation>
     </message>
     <message>
+        <source>Ack latency</source>
+        <translation>确认延迟</translation>
+    </message>
+    <message>
         <source>Acked</source>
         <translation>已确认</translation>
     </message>
@@ -4837,6 +4973,10 @@ Type its name to continue: %1</source>
         <translation>取消副本重分配</translation>
     </message>
     <message>
+        <source>Click for the rack&apos;s actions and links.</source>
+        <translation>点击可显示机架的操作和链路。</translation>
+    </message>
+    <message>
         <source>Click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
         <translation>点击可显示数据包的字段。右键单击可延迟或丢弃数据包。</translation>
     </message>
@@ -4887,6 +5027,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Controller</source>
         <translation>控制器</translation>
+    </message>
+    <message>
+        <source>Controller %1</source>
+        <translation>控制器 %1</translation>
     </message>
     <message>
         <source>Controller %1: %2</source>
@@ -4941,6 +5085,14 @@ Type its name to continue: %1</source>
         <translation>单向切断链路</translation>
     </message>
     <message>
+        <source>Cut the link</source>
+        <translation>切断链路</translation>
+    </message>
+    <message>
+        <source>Cuts every link to the outside. The rack&apos;s processes keep running.</source>
+        <translation>切断所有对外链路。机架里的进程继续运行。</translation>
+    </message>
+    <message>
         <source>Delay</source>
         <translation>延迟</translation>
     </message>
@@ -4951,6 +5103,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Delay by 1 s</source>
         <translation>延迟 1 秒</translation>
+    </message>
+    <message>
+        <source>Delay of %1</source>
+        <translation>延迟 %1</translation>
     </message>
     <message>
         <source>Delay the link to</source>
@@ -5059,6 +5215,10 @@ Type its name to continue: %1</source>
         <translation>每个 broker 都已有这个分区的副本。</translation>
     </message>
     <message>
+        <source>Every broker and controller in this rack is running.</source>
+        <translation>这个机架里的 broker 和控制器都在运行。</translation>
+    </message>
+    <message>
         <source>Every in-sync replica has the record, so consumers can read it.</source>
         <translation>每个同步副本都有这条消息，因此消费者可以读取。</translation>
     </message>
@@ -5089,6 +5249,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Fenced</source>
         <translation>已隔离</translation>
+    </message>
+    <message>
+        <source>Fenced, out of the ISR</source>
+        <translation>已隔离，不在 ISR</translation>
     </message>
     <message>
         <source>Fetch (consumer)</source>
@@ -5219,6 +5383,22 @@ Type its name to continue: %1</source>
         <translation>注入的故障：%1</translation>
     </message>
     <message>
+        <source>Isolate</source>
+        <translation>断网</translation>
+    </message>
+    <message>
+        <source>Isolate (cut all of its links)</source>
+        <translation>断网（切断它的所有链路）</translation>
+    </message>
+    <message>
+        <source>Isolate rack %1</source>
+        <translation>让机架 %1 断网</translation>
+    </message>
+    <message>
+        <source>Isolate the rack</source>
+        <translation>让机架断网</translation>
+    </message>
+    <message>
         <source>It then elects new leaders from the ISRs.</source>
         <translation>然后它从各 ISR 中选出新的 Leader。</translation>
     </message>
@@ -5257,6 +5437,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Kill broker %1</source>
         <translation>强制终止 broker %1</translation>
+    </message>
+    <message>
+        <source>Kill rack %1</source>
+        <translation>强制终止机架 %1</translation>
     </message>
     <message>
         <source>Kill the controller (broker %1)</source>
@@ -5357,6 +5541,14 @@ Type its name to continue: %1</source>
         <translation>链路 %1 – %2</translation>
     </message>
     <message>
+        <source>Link between racks %1 and %2: %3</source>
+        <translation>机架 %1 和 %2 之间的链路：%3</translation>
+    </message>
+    <message>
+        <source>Link to rack %1</source>
+        <translation>通往机架 %1 的链路</translation>
+    </message>
+    <message>
         <source>Log directory %1: %2</source>
         <translation>日志目录 %1：%2</translation>
     </message>
@@ -5435,6 +5627,10 @@ Type its name to continue: %1</source>
     <message>
         <source>No acks requested</source>
         <translation>不要求确认</translation>
+    </message>
+    <message>
+        <source>No broker or controller in this rack is running.</source>
+        <translation>这个机架里没有运行中的 broker 或控制器。</translation>
     </message>
     <message>
         <source>No consumers</source>
@@ -5661,6 +5857,10 @@ Type its name to continue: %1</source>
         <translation>副本</translation>
     </message>
     <message>
+        <source>Rack</source>
+        <translation>机架</translation>
+    </message>
+    <message>
         <source>Rack %1</source>
         <translation>机架 %1</translation>
     </message>
@@ -5675,6 +5875,18 @@ Type its name to continue: %1</source>
     <message>
         <source>Reassigns every partition. New replicas go to other racks first, and copy the leader&apos;s log.</source>
         <translation>重分配每个分区。新副本优先放到其他机架，并复制 Leader 的日志。</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>恢复连接</translation>
+    </message>
+    <message>
+        <source>Reconnect rack %1</source>
+        <translation>恢复机架 %1 的连接</translation>
+    </message>
+    <message>
+        <source>Reconnect the rack</source>
+        <translation>恢复机架的连接</translation>
     </message>
     <message>
         <source>Records above the high watermark: %1</source>
@@ -5703,6 +5915,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Remove this broker</source>
         <translation>移除这个 broker</translation>
+    </message>
+    <message>
+        <source>Removes the cuts, and keeps the delays.</source>
+        <translation>恢复被切断的链路，并保留延迟。</translation>
     </message>
     <message>
         <source>Replicas</source>
@@ -5741,6 +5957,10 @@ Type its name to continue: %1</source>
         <translation>以指定协议重启</translation>
     </message>
     <message>
+        <source>Restore the link</source>
+        <translation>恢复链路</translation>
+    </message>
+    <message>
         <source>Resume</source>
         <translation>恢复</translation>
     </message>
@@ -5771,6 +5991,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Run until it arrives</source>
         <translation>运行到数据包到达</translation>
+    </message>
+    <message>
+        <source>Running, but fenced</source>
+        <translation>运行中，但已隔离</translation>
     </message>
     <message>
         <source>Scroll the brokers</source>
@@ -5857,6 +6081,14 @@ Type its name to continue: %1</source>
         <translation>减慢拉取</translation>
     </message>
     <message>
+        <source>Stale</source>
+        <translation>过时</translation>
+    </message>
+    <message>
+        <source>Stale leader</source>
+        <translation>过时的 Leader</translation>
+    </message>
+    <message>
         <source>Start</source>
         <translation>启动</translation>
     </message>
@@ -5883,6 +6115,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Start broker %1</source>
         <translation>启动 broker %1</translation>
+    </message>
+    <message>
+        <source>Start rack %1</source>
+        <translation>启动机架 %1</translation>
     </message>
     <message>
         <source>Start the rack</source>
@@ -6003,6 +6239,10 @@ Type its name to continue: %1</source>
     <message>
         <source>The coordinator removes a member only when its heartbeats have been missing for the session timeout.</source>
         <translation>协调器要等到心跳中断达会话超时，才会移除成员。</translation>
+    </message>
+    <message>
+        <source>The delay is one way. Click to change it, or to cut the link.</source>
+        <translation>这是单向延迟。点击可更改延迟或切断链路。</translation>
     </message>
     <message>
         <source>The follower is still in the ISR, but is at least 1 s behind or held back that long. acks=all waits for it.</source>
@@ -6157,8 +6397,16 @@ Type its name to continue: %1</source>
         <translation>这些位移低于日志起始位移，消息已被保留策略或 DeleteRecords 删除。</translation>
     </message>
     <message>
+        <source>Thinks that it leads</source>
+        <translation>以为自己是 Leader</translation>
+    </message>
+    <message>
         <source>This action is not available on a real cluster. Try it in a simulation (File &gt; Real cluster &gt; Simulate this cluster).</source>
         <translation>真实集群无法使用这个操作。请在模拟中尝试（文件 &gt; 真实集群 &gt; 模拟这个集群）。</translation>
+    </message>
+    <message>
+        <source>This applies to the rack&apos;s brokers and controllers.</source>
+        <translation>这会作用于机架里的 broker 和控制器。</translation>
     </message>
     <message>
         <source>This client has not received an error.</source>
@@ -6175,10 +6423,6 @@ Type its name to continue: %1</source>
     <message>
         <source>This controller is not a voter. Stop it to remove it from the cluster.</source>
         <translation>这个控制器不是投票者。停止后即可从集群移除。</translation>
-    </message>
-    <message>
-        <source>This does not apply to any broker in this rack.</source>
-        <translation>不适用于这个机架中的任何 broker。</translation>
     </message>
     <message>
         <source>This is a real client. Configure it in its own application.</source>
@@ -6653,6 +6897,10 @@ Type its name to continue: %1</source>
         <translation>已完成（在起始位移之前）</translation>
     </message>
     <message>
+        <source>down</source>
+        <translation>已停机</translation>
+    </message>
+    <message>
         <source>drop it on another broker</source>
         <translation>放到另一个 broker 上</translation>
     </message>
@@ -6687,6 +6935,10 @@ Type its name to continue: %1</source>
     <message>
         <source>fenced in %1</source>
         <translation>%1后隔离</translation>
+    </message>
+    <message>
+        <source>fenced, but thinks that it leads</source>
+        <translation>已隔离，但以为自己是 Leader</translation>
     </message>
     <message>
         <source>fetch delay %1</source>
@@ -6791,6 +7043,18 @@ Type its name to continue: %1</source>
     <message>
         <source>internal topic offline</source>
         <translation>内部主题离线</translation>
+    </message>
+    <message>
+        <source>isolated</source>
+        <translation>已断网</translation>
+    </message>
+    <message>
+        <source>isolated for %1</source>
+        <translation>已断网 %1</translation>
+    </message>
+    <message>
+        <source>jitter %1</source>
+        <translation>抖动 %1  {1?}</translation>
     </message>
     <message>
         <source>jitter %1 </source>
@@ -6963,6 +7227,10 @@ Type its name to continue: %1</source>
         <translation>没有协调器</translation>
     </message>
     <message>
+        <source>no delay</source>
+        <translation>无延迟</translation>
+    </message>
+    <message>
         <source>no leader</source>
         <translation>没有 Leader</translation>
     </message>
@@ -7089,6 +7357,10 @@ Type its name to continue: %1</source>
     <message>
         <source>out of sync</source>
         <translation>未同步</translation>
+    </message>
+    <message>
+        <source>out of the ISR, on a fenced broker</source>
+        <translation>不在 ISR，所在的 broker 已隔离</translation>
     </message>
     <message>
         <source>overtaken in %1</source>
@@ -7338,6 +7610,14 @@ Type its name to continue: %1</source>
         <translation>回到我的集群</translation>
     </message>
     <message>
+        <source>Balance</source>
+        <translation>均衡</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
         <source>Caption</source>
         <translation>说明栏</translation>
     </message>
@@ -7358,6 +7638,14 @@ Type its name to continue: %1</source>
         <translation>重播</translation>
     </message>
     <message>
+        <source>Spreads replicas and leaders evenly, with the fewest moves</source>
+        <translation>以最少的迁移，平均分布副本和 Leader</translation>
+    </message>
+    <message>
+        <source>Throttle</source>
+        <translation>限速</translation>
+    </message>
+    <message>
         <source>Try another setting</source>
         <translation>试试其他设置</translation>
     </message>
@@ -7369,8 +7657,16 @@ Type its name to continue: %1</source>
 <context>
     <name>hw::ui::Captions</name>
     <message>
+        <source>%1 per second</source>
+        <translation>每秒 %1</translation>
+    </message>
+    <message>
         <source>Ahead in this run: %1</source>
         <translation>本次运行即将发生：%1</translation>
+    </message>
+    <message>
+        <source>No throttle</source>
+        <translation>不限速</translation>
     </message>
 </context>
 <context>
@@ -8822,6 +9118,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>复制命令(&amp;N)</translation>
     </message>
     <message>
+        <source>Even out replicas and leaders</source>
+        <translation>均衡副本和 Leader</translation>
+    </message>
+    <message>
         <source>Leaders</source>
         <translation>Leader 数</translation>
     </message>
@@ -8968,6 +9268,162 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Shortcut</source>
         <translation>快捷键</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::LayoutForm</name>
+    <message>
+        <source>A cluster needs at least one broker.</source>
+        <translation>集群至少需要一个 broker。</translation>
+    </message>
+    <message>
+        <source>A rack&apos;s name cannot contain a comma, &lt; or &gt;.</source>
+        <translation>机架名称不能包含逗号、&lt; 或 &gt;。</translation>
+    </message>
+    <message>
+        <source>Add a rack</source>
+        <translation>添加机架</translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Brokers in rack %1</source>
+        <translation>第 %1 个机架的 broker 数</translation>
+    </message>
+    <message>
+        <source>Controllers</source>
+        <translation>控制器</translation>
+    </message>
+    <message>
+        <source>Controllers in rack %1</source>
+        <translation>第 %1 个机架的控制器数</translation>
+    </message>
+    <message>
+        <source>Delay to %1</source>
+        <translation>到 %1 的延迟</translation>
+    </message>
+    <message>
+        <source>Each rack needs a name.</source>
+        <translation>每个机架都需要名称。</translation>
+    </message>
+    <message>
+        <source>Min ISR</source>
+        <translation>最小 ISR</translation>
+    </message>
+    <message>
+        <source>Name of rack %1</source>
+        <translation>第 %1 个机架的名称</translation>
+    </message>
+    <message>
+        <source>One rack</source>
+        <translation>单个机架</translation>
+    </message>
+    <message>
+        <source>One-way delay between racks %1 and %2</source>
+        <translation>第 %1 和第 %2 个机架之间的单向延迟</translation>
+    </message>
+    <message>
+        <source>Rack</source>
+        <translation>机架</translation>
+    </message>
+    <message>
+        <source>Replication factor</source>
+        <translation>副本因子</translation>
+    </message>
+    <message>
+        <source>Three regions</source>
+        <translation>三个地域</translation>
+    </message>
+    <message>
+        <source>Three zones</source>
+        <translation>三个可用区</translation>
+    </message>
+    <message>
+        <source>Two racks have the name %1.</source>
+        <translation>有两个机架都叫 %1。</translation>
+    </message>
+    <message>
+        <source>Two sites</source>
+        <translation>两个站点</translation>
+    </message>
+    <message>
+        <source>Two sites with a witness</source>
+        <translation>两个站点加见证站点</translation>
+    </message>
+    <message>
+        <source>Without any, the cluster has one controller that never fails.</source>
+        <translation>都不设置时，集群会有一个永不故障的控制器。</translation>
+    </message>
+    <message>
+        <source>no name</source>
+        <translation>未命名</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::LayoutPreview</name>
+    <message numerus="yes">
+        <source>%n partition(s) offline</source>
+        <translation>
+            <numerusform>%n 个分区离线</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) writable only inside the rack</source>
+        <translation>
+            <numerusform>%n 个分区只能从机架内写入</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All brokers are in one rack, so its loss stops the cluster.</source>
+        <translation>所有 broker 都在同一个机架，该机架故障时集群就会停止。</translation>
+    </message>
+    <message>
+        <source>If it is isolated</source>
+        <translation>如果它断网</translation>
+    </message>
+    <message>
+        <source>If it is lost</source>
+        <translation>如果它故障</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
+    </message>
+    <message>
+        <source>Quorum lost</source>
+        <translation>控制器不过半</translation>
+    </message>
+    <message>
+        <source>Rack</source>
+        <translation>机架</translation>
+    </message>
+    <message>
+        <source>Rack %1 alone satisfies min ISR, so an acknowledged record may exist only there.</source>
+        <translation>仅机架 %1 就满足最小 ISR，所以已确认的消息可能只存在那里。</translation>
+    </message>
+    <message>
+        <source>Survives</source>
+        <translation>可以承受</translation>
+    </message>
+    <message>
+        <source>There is no preview for more than %1 brokers.</source>
+        <translation>超过 %1 个 broker 时没有预览。</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>What the layout survives</source>
+        <translation>这个布局能承受的故障</translation>
+    </message>
+    <message numerus="yes">
+        <source>acks=all stops on %n partition(s)</source>
+        <translation>
+            <numerusform>%n 个分区无法以 acks=all 写入</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9453,16 +9909,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::NewClusterDialog</name>
     <message>
-        <source>&amp;Broker ids</source>
-        <translation>&amp;Broker 编号</translation>
-    </message>
-    <message>
         <source>&amp;Preset</source>
         <translation>版本预设(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Racks</source>
-        <translation>机架(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Seed</source>
@@ -9501,36 +9949,24 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>消息的键决定它的分区</translation>
     </message>
     <message>
-        <source>Broker co&amp;unt</source>
-        <translation>Broker 数量(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Broker ids must be non-negative integers separated by commas, such as 0,1,2.</source>
-        <translation>broker 编号必须是用逗号分隔的非负整数，例如 0,1,2。</translation>
-    </message>
-    <message>
-        <source>Broker ids start at 0</source>
-        <translation>Broker 从 0 开始编号</translation>
-    </message>
-    <message>
-        <source>Brokers are assigned to the racks in turn</source>
-        <translation>Broker 会轮流分配到各机架</translation>
-    </message>
-    <message>
         <source>Create</source>
         <translation>创建</translation>
+    </message>
+    <message>
+        <source>First &amp;broker id</source>
+        <translation>第一个 broker ID(&amp;B)</translation>
     </message>
     <message>
         <source>Include topic test_repli (6 partitions), a producer and a consumer</source>
         <translation>附带主题 test_repli（6 个分区）、一个生产者与一个消费者</translation>
     </message>
     <message>
-        <source>New cluster</source>
-        <translation>新建集群</translation>
+        <source>More options</source>
+        <translation>更多选项</translation>
     </message>
     <message>
-        <source>R&amp;ack count</source>
-        <translation>机架数量(&amp;A)</translation>
+        <source>New cluster</source>
+        <translation>新建集群</translation>
     </message>
     <message>
         <source>Record &amp;keys</source>
@@ -9539,10 +9975,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>S&amp;ettings</source>
         <translation>设置(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Separated by commas</source>
-        <translation>用逗号分隔</translation>
     </message>
     <message>
         <source>Settings for all brokers, one key=value per line</source>
@@ -9555,14 +9987,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>The same seed and the same commands give the same run</source>
         <translation>相同的种子和命令会产生相同的运行结果</translation>
-    </message>
-    <message>
-        <source>There are more racks (%2) than brokers (%1). Each rack needs at least one broker.</source>
-        <translation>机架（%2 个）比 broker（%1 个）多。每个机架至少要有一个 broker。</translation>
-    </message>
-    <message>
-        <source>none, or one per broker: a,b,c</source>
-        <translation>无，或每个 broker 一个：a,b,c</translation>
     </message>
     <message>
         <source>none: each batch goes to one partition</source>

@@ -1549,6 +1549,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%1 acknowledged and lost</source>
         <translation>%1 則已確認卻遺失</translation>
     </message>
+    <message>
+        <source>%1 are cut off.</source>
+        <translation>%1 已斷網。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off.</source>
+        <translation>%1 已斷網。</translation>
+    </message>
     <message numerus="yes">
         <source>%1 joined the ISR of %n partition(s).</source>
         <translation>
@@ -1588,6 +1596,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>%1 lost with acks=0</source>
         <translation>%1 則以 acks=0 傳送而遺失</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n partition(s)</source>
+        <translation>
+            <numerusform>%n 個分割區中的 %1 個</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1 on broker %2</source>
@@ -1686,6 +1700,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n link(s) between racks are cut.</source>
+        <translation>
+            <numerusform>機架之間有 %n 條鏈路被切斷。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n more</source>
         <translation>
             <numerusform>另外 %n 個</numerusform>
@@ -1707,6 +1727,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n new replica(s) not in sync yet.</source>
         <translation>
             <numerusform>%n 個新副本尚未同步。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n old leader(s) still think that they lead, such as broker %1 for %2.</source>
+        <translation>
+            <numerusform>有 %n 個舊 Leader 仍以為自己在領導，例如 %2 的 broker %1。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1792,6 +1818,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>自動重新平衡 Leader。</translation>
     </message>
     <message numerus="yes">
+        <source>Balancing: %1 of %n partition(s) done.</source>
+        <translation>
+            <numerusform>平衡中：%n 個分割區已完成 %1 個。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Broker %1 is %n record(s) behind, so %2 cannot commit them.</source>
         <translation>
             <numerusform>Broker %1 落後 %n 則訊息，因此 %2 無法提交這些訊息。</numerusform>
@@ -1808,6 +1840,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Broker %1 is the preferred leader of %3, because it is first in the list %2.</source>
         <translation>Broker %1 排在副本清單 %2 的第一位，所以是 %3 的偏好 Leader。</translation>
+    </message>
+    <message>
+        <source>Broker %1 still thinks that it leads %2.</source>
+        <translation>Broker %1 仍以為自己是 %2 的 Leader。</translation>
     </message>
     <message>
         <source>Broker %1 was still in the ISR of %3, so it was elected when it returned.</source>
@@ -1850,6 +1886,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1 仍在 ISR 中，每次提交都得等待。</translation>
     </message>
     <message>
+        <source>Every controller still reaches a majority.</source>
+        <translation>每個控制器仍連得上過半的投票者。</translation>
+    </message>
+    <message>
         <source>Every replica is in the ISR.</source>
         <translation>每個副本都在 ISR 中。</translation>
     </message>
@@ -1885,6 +1925,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>No leader is elected until the sessions of %1 time out.</source>
         <translation>%1 的工作階段逾時後，才會選出新的 Leader。</translation>
     </message>
+    <message>
+        <source>No partition commits acks=all writes.</source>
+        <translation>沒有任何分割區能提交 acks=all 的寫入。</translation>
+    </message>
+    <message>
+        <source>No side has the controller quorum.</source>
+        <translation>沒有任何一方擁有過半的控制器。</translation>
+    </message>
     <message numerus="yes">
         <source>Of %n divergent record(s): %1.</source>
         <translation>
@@ -1895,6 +1943,18 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>Of %n lost record(s): %1.</source>
         <translation>
             <numerusform>%n 則遺失訊息中：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>On %n partition(s), a fenced leader still commits acks=all writes for the clients on its side.</source>
+        <translation>
+            <numerusform>在 %n 個分割區上，已隔離的 Leader 仍為同一側的用戶端提交 acks=all 的寫入。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Only acks=1 and acks=0 continue on %n partition(s).</source>
+        <translation>
+            <numerusform>有 %n 個分割區只能繼續 acks=1 和 acks=0 的寫入。</numerusform>
         </translation>
     </message>
     <message>
@@ -1934,6 +1994,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Records arrive faster than its consumers process them.</source>
         <translation>訊息到達的速度超過消費者的處理速度。</translation>
+    </message>
+    <message>
+        <source>Rolling restart: broker %1 (%2 of %3), then a wait for full ISRs.</source>
+        <translation>滾動重啟：broker %1（第 %2 個，共 %3 個），之後等待 ISR 補齊。</translation>
+    </message>
+    <message>
+        <source>Rolling restart: broker %1 (%2 of %3), without a wait for the ISRs.</source>
+        <translation>滾動重啟：broker %1（第 %2 個，共 %3 個），不等待 ISR。</translation>
     </message>
     <message>
         <source>Start it with an empty disk, or bring all back.</source>
@@ -1982,12 +2050,24 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>控制器尚未選出新的 Leader。</translation>
     </message>
     <message>
+        <source>The controller quorum is in %1.</source>
+        <translation>過半的控制器在%1。</translation>
+    </message>
+    <message>
+        <source>The copy is throttled to %1 per second.</source>
+        <translation>複寫限速為每秒 %1。</translation>
+    </message>
+    <message>
         <source>The high watermark waits for every ISR member.</source>
         <translation>高水位要等待每個 ISR 成員。</translation>
     </message>
     <message>
         <source>The lag of group %1 is growing.</source>
         <translation>群組 %1 的落後持續增加。</translation>
+    </message>
+    <message>
+        <source>The link between %1 is cut.</source>
+        <translation>%1 之間的鏈路被切斷。</translation>
     </message>
     <message>
         <source>The link from %1 to %2 is cut.</source>
@@ -2024,6 +2104,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The replica on broker %1 is frozen.</source>
         <translation>Broker %1 上的副本已停住。</translation>
+    </message>
+    <message>
+        <source>The rolling restart waits for full ISRs before it begins.</source>
+        <translation>滾動重啟要等 ISR 補齊才會開始。</translation>
     </message>
     <message>
         <source>The session of %1 timed out after %2.</source>
@@ -2076,6 +2160,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>若沒有其他動作，%1後：%2</translation>
     </message>
     <message>
+        <source>Writes with acks=all can commit on %1, led from %2.</source>
+        <translation>%1都能提交 acks=all 的寫入，Leader 位於%2。</translation>
+    </message>
+    <message>
+        <source>Writes with acks=all can commit on %1.</source>
+        <translation>%1都能提交 acks=all 的寫入。</translation>
+    </message>
+    <message>
         <source>acks=1 continues.</source>
         <translation>acks=1 照常寫入。</translation>
     </message>
@@ -2102,6 +2194,18 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>brokers %1</source>
         <translation>broker %1</translation>
+    </message>
+    <message>
+        <source>every partition</source>
+        <translation>每個分割區</translation>
+    </message>
+    <message>
+        <source>rack %1</source>
+        <translation>機架 %1</translation>
+    </message>
+    <message>
+        <source>racks %1 and %2</source>
+        <translation>機架 %1 和 %2</translation>
     </message>
 </context>
 <context>
@@ -3553,6 +3657,10 @@ Type its name to continue: %1</source>
         <translation>關於 Highwater(&amp;A)</translation>
     </message>
     <message>
+        <source>&amp;Balance replicas and leaders</source>
+        <translation>平衡副本和 Leader(&amp;B)</translation>
+    </message>
+    <message>
         <source>&amp;Bring all back</source>
         <translation>全部恢復(&amp;B)</translation>
     </message>
@@ -3659,6 +3767,10 @@ Type its name to continue: %1</source>
     <message>
         <source>&amp;Resume</source>
         <translation>解凍(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Rolling restart</source>
+        <translation>滾動重啟(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Save session</source>
@@ -3869,6 +3981,10 @@ Type its name to continue: %1</source>
         <translation>在時間軸：選取分支並切換過去</translation>
     </message>
     <message>
+        <source>It is already in progress.</source>
+        <translation>已在進行中。</translation>
+    </message>
+    <message>
         <source>Kill the leader now</source>
         <translation>立即強制終止 Leader</translation>
     </message>
@@ -3895,6 +4011,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Light</source>
         <translation>淺色</translation>
+    </message>
+    <message>
+        <source>Maint&amp;enance</source>
+        <translation>維護(&amp;E)</translation>
     </message>
     <message>
         <source>Menu</source>
@@ -4035,6 +4155,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Right, Page Down</source>
         <translation>右方向鍵、Page Down</translation>
+    </message>
+    <message>
+        <source>Rolling restart &amp;without waiting for ISRs</source>
+        <translation>滾動重啟，不等待 ISR(&amp;W)</translation>
     </message>
     <message>
         <source>S&amp;hare</source>
@@ -4361,6 +4485,10 @@ Type its name to continue: %1</source>
         <translation>%1，持續 %2</translation>
     </message>
     <message>
+        <source>%1 has no majority</source>
+        <translation>%1 連不上過半成員</translation>
+    </message>
+    <message>
         <source>%1 internal</source>
         <translation>%1 則內部訊息</translation>
     </message>
@@ -4489,6 +4617,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 writes to %2</source>
         <translation>%1 寫入 %2</translation>
+    </message>
+    <message>
+        <source>%1% loss</source>
+        <translation>封包遺失 %1%</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -4689,6 +4821,10 @@ Type its name to continue: %1</source>
         <translation>超過標記（%1，replica.lag.time.max.ms）時，它的 Follower 會離開 ISR。</translation>
     </message>
     <message>
+        <source>Ack latency</source>
+        <translation>確認延遲</translation>
+    </message>
+    <message>
         <source>Acked</source>
         <translation>已確認</translation>
     </message>
@@ -4837,6 +4973,10 @@ Type its name to continue: %1</source>
         <translation>取消副本重新指派</translation>
     </message>
     <message>
+        <source>Click for the rack&apos;s actions and links.</source>
+        <translation>按一下可顯示機架的操作和鏈路。</translation>
+    </message>
+    <message>
         <source>Click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
         <translation>點一下可顯示封包的欄位。按右鍵可延遲或丟棄封包。</translation>
     </message>
@@ -4887,6 +5027,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Controller</source>
         <translation>控制器</translation>
+    </message>
+    <message>
+        <source>Controller %1</source>
+        <translation>控制器 %1</translation>
     </message>
     <message>
         <source>Controller %1: %2</source>
@@ -4941,6 +5085,14 @@ Type its name to continue: %1</source>
         <translation>單向切斷鏈路</translation>
     </message>
     <message>
+        <source>Cut the link</source>
+        <translation>切斷鏈路</translation>
+    </message>
+    <message>
+        <source>Cuts every link to the outside. The rack&apos;s processes keep running.</source>
+        <translation>切斷所有對外鏈路。機架裡的處理程序繼續執行。</translation>
+    </message>
+    <message>
         <source>Delay</source>
         <translation>延遲</translation>
     </message>
@@ -4951,6 +5103,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Delay by 1 s</source>
         <translation>延遲 1 秒</translation>
+    </message>
+    <message>
+        <source>Delay of %1</source>
+        <translation>延遲 %1</translation>
     </message>
     <message>
         <source>Delay the link to</source>
@@ -5059,6 +5215,10 @@ Type its name to continue: %1</source>
         <translation>每個 broker 都已有這個分割區的副本。</translation>
     </message>
     <message>
+        <source>Every broker and controller in this rack is running.</source>
+        <translation>這個機架裡的 broker 和控制器都在執行。</translation>
+    </message>
+    <message>
         <source>Every in-sync replica has the record, so consumers can read it.</source>
         <translation>每個同步副本都有這則訊息，因此消費者可以讀取。</translation>
     </message>
@@ -5089,6 +5249,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Fenced</source>
         <translation>已隔離</translation>
+    </message>
+    <message>
+        <source>Fenced, out of the ISR</source>
+        <translation>已隔離，不在 ISR</translation>
     </message>
     <message>
         <source>Fetch (consumer)</source>
@@ -5219,6 +5383,22 @@ Type its name to continue: %1</source>
         <translation>注入的故障：%1</translation>
     </message>
     <message>
+        <source>Isolate</source>
+        <translation>斷網</translation>
+    </message>
+    <message>
+        <source>Isolate (cut all of its links)</source>
+        <translation>斷網（切斷它的所有鏈路）</translation>
+    </message>
+    <message>
+        <source>Isolate rack %1</source>
+        <translation>讓機架 %1 斷網</translation>
+    </message>
+    <message>
+        <source>Isolate the rack</source>
+        <translation>讓機架斷網</translation>
+    </message>
+    <message>
         <source>It then elects new leaders from the ISRs.</source>
         <translation>接著它從各 ISR 選出新的 Leader。</translation>
     </message>
@@ -5257,6 +5437,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Kill broker %1</source>
         <translation>強制終止 broker %1</translation>
+    </message>
+    <message>
+        <source>Kill rack %1</source>
+        <translation>強制終止機架 %1</translation>
     </message>
     <message>
         <source>Kill the controller (broker %1)</source>
@@ -5357,6 +5541,14 @@ Type its name to continue: %1</source>
         <translation>鏈路 %1 – %2</translation>
     </message>
     <message>
+        <source>Link between racks %1 and %2: %3</source>
+        <translation>機架 %1 和 %2 之間的鏈路：%3</translation>
+    </message>
+    <message>
+        <source>Link to rack %1</source>
+        <translation>通往機架 %1 的鏈路</translation>
+    </message>
+    <message>
         <source>Log directory %1: %2</source>
         <translation>日誌目錄 %1：%2</translation>
     </message>
@@ -5435,6 +5627,10 @@ Type its name to continue: %1</source>
     <message>
         <source>No acks requested</source>
         <translation>不要求確認</translation>
+    </message>
+    <message>
+        <source>No broker or controller in this rack is running.</source>
+        <translation>這個機架裡沒有執行中的 broker 或控制器。</translation>
     </message>
     <message>
         <source>No consumers</source>
@@ -5661,6 +5857,10 @@ Type its name to continue: %1</source>
         <translation>副本</translation>
     </message>
     <message>
+        <source>Rack</source>
+        <translation>機架</translation>
+    </message>
+    <message>
         <source>Rack %1</source>
         <translation>機架 %1</translation>
     </message>
@@ -5675,6 +5875,18 @@ Type its name to continue: %1</source>
     <message>
         <source>Reassigns every partition. New replicas go to other racks first, and copy the leader&apos;s log.</source>
         <translation>重新指派每個分割區。新副本優先放到其他機架，並複製 Leader 的日誌。</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>恢復連線</translation>
+    </message>
+    <message>
+        <source>Reconnect rack %1</source>
+        <translation>恢復機架 %1 的連線</translation>
+    </message>
+    <message>
+        <source>Reconnect the rack</source>
+        <translation>恢復機架的連線</translation>
     </message>
     <message>
         <source>Records above the high watermark: %1</source>
@@ -5703,6 +5915,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Remove this broker</source>
         <translation>移除這個 broker</translation>
+    </message>
+    <message>
+        <source>Removes the cuts, and keeps the delays.</source>
+        <translation>恢復被切斷的鏈路，並保留延遲。</translation>
     </message>
     <message>
         <source>Replicas</source>
@@ -5741,6 +5957,10 @@ Type its name to continue: %1</source>
         <translation>以指定協定重新啟動</translation>
     </message>
     <message>
+        <source>Restore the link</source>
+        <translation>恢復鏈路</translation>
+    </message>
+    <message>
         <source>Resume</source>
         <translation>解凍</translation>
     </message>
@@ -5771,6 +5991,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Run until it arrives</source>
         <translation>執行到封包抵達</translation>
+    </message>
+    <message>
+        <source>Running, but fenced</source>
+        <translation>執行中，但已隔離</translation>
     </message>
     <message>
         <source>Scroll the brokers</source>
@@ -5857,6 +6081,14 @@ Type its name to continue: %1</source>
         <translation>放慢抓取</translation>
     </message>
     <message>
+        <source>Stale</source>
+        <translation>過時</translation>
+    </message>
+    <message>
+        <source>Stale leader</source>
+        <translation>過時的 Leader</translation>
+    </message>
+    <message>
         <source>Start</source>
         <translation>啟動</translation>
     </message>
@@ -5883,6 +6115,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Start broker %1</source>
         <translation>啟動 broker %1</translation>
+    </message>
+    <message>
+        <source>Start rack %1</source>
+        <translation>啟動機架 %1</translation>
     </message>
     <message>
         <source>Start the rack</source>
@@ -6003,6 +6239,10 @@ Type its name to continue: %1</source>
     <message>
         <source>The coordinator removes a member only when its heartbeats have been missing for the session timeout.</source>
         <translation>協調器要等到心跳中斷達工作階段逾時，才會移除成員。</translation>
+    </message>
+    <message>
+        <source>The delay is one way. Click to change it, or to cut the link.</source>
+        <translation>這是單向延遲。按一下可變更延遲或切斷鏈路。</translation>
     </message>
     <message>
         <source>The follower is still in the ISR, but is at least 1 s behind or held back that long. acks=all waits for it.</source>
@@ -6157,8 +6397,16 @@ Type its name to continue: %1</source>
         <translation>這些位移低於日誌起始位移，訊息已被保留策略或 DeleteRecords 刪除。</translation>
     </message>
     <message>
+        <source>Thinks that it leads</source>
+        <translation>以為自己是 Leader</translation>
+    </message>
+    <message>
         <source>This action is not available on a real cluster. Try it in a simulation (File &gt; Real cluster &gt; Simulate this cluster).</source>
         <translation>真實叢集無法使用這個動作。請在模擬中嘗試（檔案 &gt; 真實叢集 &gt; 模擬這個叢集）。</translation>
+    </message>
+    <message>
+        <source>This applies to the rack&apos;s brokers and controllers.</source>
+        <translation>這會作用於機架裡的 broker 和控制器。</translation>
     </message>
     <message>
         <source>This client has not received an error.</source>
@@ -6175,10 +6423,6 @@ Type its name to continue: %1</source>
     <message>
         <source>This controller is not a voter. Stop it to remove it from the cluster.</source>
         <translation>這個控制器不是投票者。停止後即可從叢集移除。</translation>
-    </message>
-    <message>
-        <source>This does not apply to any broker in this rack.</source>
-        <translation>不適用於這個機架中的任何 broker。</translation>
     </message>
     <message>
         <source>This is a real client. Configure it in its own application.</source>
@@ -6653,6 +6897,10 @@ Type its name to continue: %1</source>
         <translation>已完成（在起始位移之前）</translation>
     </message>
     <message>
+        <source>down</source>
+        <translation>已停機</translation>
+    </message>
+    <message>
         <source>drop it on another broker</source>
         <translation>放到另一個 broker 上</translation>
     </message>
@@ -6687,6 +6935,10 @@ Type its name to continue: %1</source>
     <message>
         <source>fenced in %1</source>
         <translation>%1後隔離</translation>
+    </message>
+    <message>
+        <source>fenced, but thinks that it leads</source>
+        <translation>已隔離，但以為自己是 Leader</translation>
     </message>
     <message>
         <source>fetch delay %1</source>
@@ -6791,6 +7043,18 @@ Type its name to continue: %1</source>
     <message>
         <source>internal topic offline</source>
         <translation>內部主題離線</translation>
+    </message>
+    <message>
+        <source>isolated</source>
+        <translation>已斷網</translation>
+    </message>
+    <message>
+        <source>isolated for %1</source>
+        <translation>已斷網 %1</translation>
+    </message>
+    <message>
+        <source>jitter %1</source>
+        <translation>抖動 %1  {1?}</translation>
     </message>
     <message>
         <source>jitter %1 </source>
@@ -6963,6 +7227,10 @@ Type its name to continue: %1</source>
         <translation>沒有協調器</translation>
     </message>
     <message>
+        <source>no delay</source>
+        <translation>無延遲</translation>
+    </message>
+    <message>
         <source>no leader</source>
         <translation>沒有 Leader</translation>
     </message>
@@ -7089,6 +7357,10 @@ Type its name to continue: %1</source>
     <message>
         <source>out of sync</source>
         <translation>未同步</translation>
+    </message>
+    <message>
+        <source>out of the ISR, on a fenced broker</source>
+        <translation>不在 ISR，所在的 broker 已隔離</translation>
     </message>
     <message>
         <source>overtaken in %1</source>
@@ -7338,6 +7610,14 @@ Type its name to continue: %1</source>
         <translation>回到我的叢集</translation>
     </message>
     <message>
+        <source>Balance</source>
+        <translation>平衡</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
         <source>Caption</source>
         <translation>說明列</translation>
     </message>
@@ -7358,6 +7638,14 @@ Type its name to continue: %1</source>
         <translation>重播</translation>
     </message>
     <message>
+        <source>Spreads replicas and leaders evenly, with the fewest moves</source>
+        <translation>以最少的搬移，平均分布副本和 Leader</translation>
+    </message>
+    <message>
+        <source>Throttle</source>
+        <translation>限速</translation>
+    </message>
+    <message>
         <source>Try another setting</source>
         <translation>試試其他設定</translation>
     </message>
@@ -7369,8 +7657,16 @@ Type its name to continue: %1</source>
 <context>
     <name>hw::ui::Captions</name>
     <message>
+        <source>%1 per second</source>
+        <translation>每秒 %1</translation>
+    </message>
+    <message>
         <source>Ahead in this run: %1</source>
         <translation>這次執行即將發生：%1</translation>
+    </message>
+    <message>
+        <source>No throttle</source>
+        <translation>不限速</translation>
     </message>
 </context>
 <context>
@@ -8822,6 +9118,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>複製命令(&amp;N)</translation>
     </message>
     <message>
+        <source>Even out replicas and leaders</source>
+        <translation>平衡副本和 Leader</translation>
+    </message>
+    <message>
         <source>Leaders</source>
         <translation>Leader 數</translation>
     </message>
@@ -8968,6 +9268,162 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Shortcut</source>
         <translation>快速鍵</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::LayoutForm</name>
+    <message>
+        <source>A cluster needs at least one broker.</source>
+        <translation>叢集至少需要一個 broker。</translation>
+    </message>
+    <message>
+        <source>A rack&apos;s name cannot contain a comma, &lt; or &gt;.</source>
+        <translation>機架名稱不能包含逗號、&lt; 或 &gt;。</translation>
+    </message>
+    <message>
+        <source>Add a rack</source>
+        <translation>新增機架</translation>
+    </message>
+    <message>
+        <source>Brokers</source>
+        <translation>Broker</translation>
+    </message>
+    <message>
+        <source>Brokers in rack %1</source>
+        <translation>第 %1 個機架的 broker 數</translation>
+    </message>
+    <message>
+        <source>Controllers</source>
+        <translation>控制器</translation>
+    </message>
+    <message>
+        <source>Controllers in rack %1</source>
+        <translation>第 %1 個機架的控制器數</translation>
+    </message>
+    <message>
+        <source>Delay to %1</source>
+        <translation>到 %1 的延遲</translation>
+    </message>
+    <message>
+        <source>Each rack needs a name.</source>
+        <translation>每個機架都需要名稱。</translation>
+    </message>
+    <message>
+        <source>Min ISR</source>
+        <translation>最小 ISR</translation>
+    </message>
+    <message>
+        <source>Name of rack %1</source>
+        <translation>第 %1 個機架的名稱</translation>
+    </message>
+    <message>
+        <source>One rack</source>
+        <translation>單一機架</translation>
+    </message>
+    <message>
+        <source>One-way delay between racks %1 and %2</source>
+        <translation>第 %1 和第 %2 個機架之間的單向延遲</translation>
+    </message>
+    <message>
+        <source>Rack</source>
+        <translation>機架</translation>
+    </message>
+    <message>
+        <source>Replication factor</source>
+        <translation>副本因子</translation>
+    </message>
+    <message>
+        <source>Three regions</source>
+        <translation>三個地區</translation>
+    </message>
+    <message>
+        <source>Three zones</source>
+        <translation>三個可用區</translation>
+    </message>
+    <message>
+        <source>Two racks have the name %1.</source>
+        <translation>有兩個機架都叫 %1。</translation>
+    </message>
+    <message>
+        <source>Two sites</source>
+        <translation>兩個站點</translation>
+    </message>
+    <message>
+        <source>Two sites with a witness</source>
+        <translation>兩個站點加見證站點</translation>
+    </message>
+    <message>
+        <source>Without any, the cluster has one controller that never fails.</source>
+        <translation>都不設定時，叢集會有一個永不故障的控制器。</translation>
+    </message>
+    <message>
+        <source>no name</source>
+        <translation>未命名</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::LayoutPreview</name>
+    <message numerus="yes">
+        <source>%n partition(s) offline</source>
+        <translation>
+            <numerusform>%n 個分割區離線</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) writable only inside the rack</source>
+        <translation>
+            <numerusform>%n 個分割區只能從機架內寫入</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All brokers are in one rack, so its loss stops the cluster.</source>
+        <translation>所有 broker 都在同一個機架，該機架故障時叢集就會停擺。</translation>
+    </message>
+    <message>
+        <source>If it is isolated</source>
+        <translation>如果它斷網</translation>
+    </message>
+    <message>
+        <source>If it is lost</source>
+        <translation>如果它故障</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>預覽</translation>
+    </message>
+    <message>
+        <source>Quorum lost</source>
+        <translation>控制器不過半</translation>
+    </message>
+    <message>
+        <source>Rack</source>
+        <translation>機架</translation>
+    </message>
+    <message>
+        <source>Rack %1 alone satisfies min ISR, so an acknowledged record may exist only there.</source>
+        <translation>光是機架 %1 就滿足最小 ISR，所以已確認的訊息可能只存在那裡。</translation>
+    </message>
+    <message>
+        <source>Survives</source>
+        <translation>可以承受</translation>
+    </message>
+    <message>
+        <source>There is no preview for more than %1 brokers.</source>
+        <translation>超過 %1 個 broker 時沒有預覽。</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>What the layout survives</source>
+        <translation>這個配置能承受的故障</translation>
+    </message>
+    <message numerus="yes">
+        <source>acks=all stops on %n partition(s)</source>
+        <translation>
+            <numerusform>%n 個分割區無法以 acks=all 寫入</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9453,16 +9909,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::NewClusterDialog</name>
     <message>
-        <source>&amp;Broker ids</source>
-        <translation>&amp;Broker 編號</translation>
-    </message>
-    <message>
         <source>&amp;Preset</source>
         <translation>版本預設組(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Racks</source>
-        <translation>機架(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Seed</source>
@@ -9501,36 +9949,24 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>訊息的鍵決定它的分割區</translation>
     </message>
     <message>
-        <source>Broker co&amp;unt</source>
-        <translation>Broker 數量(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Broker ids must be non-negative integers separated by commas, such as 0,1,2.</source>
-        <translation>broker 編號必須是以逗號分隔的非負整數，例如 0,1,2。</translation>
-    </message>
-    <message>
-        <source>Broker ids start at 0</source>
-        <translation>Broker 從 0 開始編號</translation>
-    </message>
-    <message>
-        <source>Brokers are assigned to the racks in turn</source>
-        <translation>Broker 會輪流分配到各機架</translation>
-    </message>
-    <message>
         <source>Create</source>
         <translation>建立</translation>
+    </message>
+    <message>
+        <source>First &amp;broker id</source>
+        <translation>第一個 broker ID(&amp;B)</translation>
     </message>
     <message>
         <source>Include topic test_repli (6 partitions), a producer and a consumer</source>
         <translation>附帶主題 test_repli（6 個分割區）、一個生產者與一個消費者</translation>
     </message>
     <message>
-        <source>New cluster</source>
-        <translation>新增叢集</translation>
+        <source>More options</source>
+        <translation>更多選項</translation>
     </message>
     <message>
-        <source>R&amp;ack count</source>
-        <translation>機架數量(&amp;A)</translation>
+        <source>New cluster</source>
+        <translation>新增叢集</translation>
     </message>
     <message>
         <source>Record &amp;keys</source>
@@ -9539,10 +9975,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>S&amp;ettings</source>
         <translation>設定(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Separated by commas</source>
-        <translation>以逗號分隔</translation>
     </message>
     <message>
         <source>Settings for all brokers, one key=value per line</source>
@@ -9555,14 +9987,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>The same seed and the same commands give the same run</source>
         <translation>相同的種子和命令會產生相同的執行結果</translation>
-    </message>
-    <message>
-        <source>There are more racks (%2) than brokers (%1). Each rack needs at least one broker.</source>
-        <translation>機架（%2 個）比 broker（%1 個）多。每個機架至少要有一個 broker。</translation>
-    </message>
-    <message>
-        <source>none, or one per broker: a,b,c</source>
-        <translation>無，或每個 broker 一個：a,b,c</translation>
     </message>
     <message>
         <source>none: each batch goes to one partition</source>

@@ -141,7 +141,7 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
             "{core/verify/plan.cpp kFeedLinesMax count} lines of {core/verify/plan.cpp kFeedLineBytesMax bytes}",
         ),
         ("File for `verify --fault`", "{core/verify/fault_script.cpp kFaultLinesMax count} lines"),
-        ("Exported animation", "{ui/export/animation.h kFramesMax count} frames"),
+        ("GIF or player of a run", "{ui/export/exporter.cpp kRunFramesMax count} frames"),
         (
             "HTML report",
             "{ui/export/report.h kEventsMax count} events and {ui/export/report.h kReplicasMax count} replicas",

@@ -22,15 +22,19 @@ Cluster cluster_after(const std::vector<Action>& actions, const std::vector<std:
   return run.session.cluster();
 }
 
-/// Whether a producer in that rack gets an acks=all record acknowledged within two seconds.
+/// Whether a producer in that rack gets an acks=all record acknowledged. It may try unreachable brokers first.
 bool commits(Cluster cluster, int partition, const std::string& rack) {
-  execute(cluster, fmt::format("producer start probe topic=t partition={} count=1 client.rack={}", partition, rack));
-  cluster.advance_to(cluster.now() + secs(2));
+  execute(
+      cluster,
+      fmt::format("producer start probe topic=t partition={} count=1 enable.idempotence=false max.block.ms=120000 client.rack={}",
+                  partition, rack));
+  cluster.advance_to(cluster.now() + secs(110));
   return cluster.world().producers.back().told_acked == 1;
 }
 
 TEST(Racks, AnActionIsOneEventAndOneLabel) {
-  for (const char* command : {"kill rack west", "stop rack west", "isolate rack west", "isolate broker 2", "cut rack:east<->rack:west"}) {
+  for (const char* command :
+       {"kill rack west", "stop rack west", "isolate rack west", "isolate broker 2", "cut rack:east<->rack:west"}) {
     Cluster cluster = cluster_after({});
     const std::size_t before = cluster.world().events.size();
     ASSERT_TRUE(execute(cluster, command));
@@ -52,7 +56,8 @@ TEST(Racks, AKillIncludesTheControllers) {
 }
 
 TEST(Racks, ALinkCoversNodesThatComeOrMoveLater) {
-  Cluster cluster = cluster_after({{"cut rack:east<->rack:west"}, {"broker add 4 rack=west"}, {"producer start p topic=t client.rack=east"}});
+  Cluster cluster =
+      cluster_after({{"cut rack:east<->rack:west"}, {"broker add 4 rack=west"}, {"producer start p topic=t client.rack=east"}});
   const NodeId producer = node(ProducerIndex{0});
   const auto is_cut_from = [&cluster](NodeId from, int broker) { return is_cut(cluster.world(), from, node(BrokerId{broker})); };
   EXPECT_TRUE(is_cut_from(node(BrokerId{4}), 0) && is_cut_from(producer, 4));
@@ -88,9 +93,15 @@ TEST(Racks, ACutOfSingleLinksIsNoIsolation) {
 }
 
 TEST(Racks, TheWritesThatASplitLetsContinueAreAcknowledged) {
-  const std::vector<std::string> faults{"isolate rack east",  "isolate rack west",         "isolate rack witness",
-                                        "kill rack witness",  "cut rack:east<->rack:west", "cut rack:east<->rack:witness",
-                                        "kill broker 1",      "stop broker 3",             "set topic t min.insync.replicas=3"};
+  const std::vector<std::string> faults{"isolate rack east",
+                                        "isolate rack west",
+                                        "isolate rack witness",
+                                        "kill rack witness",
+                                        "cut rack:east<->rack:west",
+                                        "cut rack:east<->rack:witness",
+                                        "kill broker 1",
+                                        "stop broker 3",
+                                        "set topic t min.insync.replicas=3"};
   std::set<int> counts;
   for (const std::string& first : faults) {
     for (const std::string& second : faults) {
@@ -100,8 +111,9 @@ TEST(Racks, TheWritesThatASplitLetsContinueAreAcknowledged) {
       if (!split.exists()) continue;
       int committing = 0;
       for (const int partition : {0, 1})
-        committing += static_cast<int>(commits(run.session.cluster(), partition, "east") || commits(run.session.cluster(), partition, "west"));
-      EXPECT_EQ(split.committing, committing) << first << "; " << second;
+        committing += static_cast<int>(commits(run.session.cluster(), partition, "east") ||
+                                       commits(run.session.cluster(), partition, "west"));
+      EXPECT_EQ(split.committing + split.stale_committing, committing) << first << "; " << second;
       Cluster copy = run.session.cluster();
       EXPECT_EQ(split.quorum_lost, !execute(copy, "set topic t retention.ms=1000000")) << first << "; " << second;
       counts.insert(committing);
@@ -116,7 +128,8 @@ TEST(Racks, ALayoutSurvivesWhatItsPreviewSays) {
   for (const Preset preset : {Preset::three_zones, Preset::two_sites, Preset::two_sites_with_witness, Preset::three_regions}) {
     const api::RackLayout layout = api::layout_of(preset);
     std::vector<Command> commands = api::commands_of(layout, {}, BrokerId{0});
-    commands.emplace_back(cmd::TopicCreate{.name = "t", .partitions = 2, .replication = layout.replication_factor, .settings = {{"min.insync.replicas", "2"}}});
+    commands.emplace_back(cmd::TopicCreate{
+        .name = "t", .partitions = 2, .replication = layout.replication_factor, .settings = {{"min.insync.replicas", "2"}}});
     scenario::Session session;
     ASSERT_TRUE(session.execute(commands).ok);
     session.cluster().advance_to(Time{} + secs(2));
@@ -138,11 +151,18 @@ TEST(Racks, ALayoutSurvivesWhatItsPreviewSays) {
   EXPECT_EQ(fatal, 2);
 }
 
+TEST(Racks, TheQuorumElectsALeaderAfterEveryRackWasAlone) {
+  const std::vector<std::string> setup{"cluster brokers=3 racks=a,a,b preset=3.9 seed=53 controllers=3 controller-racks=a,b,c",
+                                       "advance 5s"};
+  EXPECT_GE(cluster_after({{"isolate rack a", 43}, {"isolate rack b", 25}, {"heal", 10}}, setup).world().quorum.active, 0);
+}
+
 TEST(RollingRestart, OnlyTheWaitKeepsEveryPartitionAtMinIsr) {
   for (const char* options : {"preset=4.4", "combined=3", "preset=2.8"}) {
     for (const bool waits : {true, false}) {
-      Cluster cluster = cluster_after({{waits ? "rolling-restart" : "rolling-restart wait=none"}},
-                                      {fmt::format("cluster brokers=3 {}", options), "topic create t partitions=3 replication=3", "advance 3s"});
+      Cluster cluster =
+          cluster_after({{waits ? "rolling-restart" : "rolling-restart wait=none"}},
+                        {fmt::format("cluster brokers=3 {}", options), "topic create t partitions=3 replication=3", "advance 3s"});
       std::size_t smallest = 3;
       while (cluster.world().operations.restart && cluster.now() < Time{} + secs(600)) {
         cluster.next_moment();
@@ -167,8 +187,12 @@ TEST(RollingRestart, WaitsForABrokerThatIsDownAndCanBeCancelled) {
 }
 
 TEST(Balancing, AThrottleSlowsItAndACancelLeavesWholePartitions) {
-  const std::vector<std::string> setup{"cluster brokers=3 controllers=3", "topic create t partitions=12 replication=3", "advance 1s",
-                                       "produce t count=600 record.size=1000", "broker add 3", "settle"};
+  const std::vector<std::string> setup{"cluster brokers=3 controllers=3",
+                                       "topic create t partitions=12 replication=3",
+                                       "advance 1s",
+                                       "produce t count=600 record.size=1000",
+                                       "broker add 3",
+                                       "settle"};
   const auto snapshot = snapshot_of(cluster_after({{"balance", 15}}, setup));
   EXPECT_FALSE(snapshot->balancing);
   for (const auto& broker : snapshot->brokers) EXPECT_EQ(std::pair(broker->replicas, broker->leads), std::pair(9, 3));

@@ -19,59 +19,60 @@ using Lines = std::vector<std::string>;
 /// {0} and {1} are two brokers, {2} is a number from 1 to 3, and {3} and {4} are two controllers. Brokers 0 and 1 share a rack.
 Lines action_patterns(bool has_quorum) {
   Lines patterns{"kill broker {0}",
-                                 "kill broker {0}",
-                                 "stop broker {0}",
-                                 "start broker {0}",
-                                 "start broker {0}",
-                                 "pause broker {0}",
-                                 "resume broker {0}",
-                                 "kill rack a",
-                                 "start rack a",
-                                 "lag broker {0} 20s",
-                                 "lag broker {0} 0s",
-                                 "cut {0}<->{1}",
-                                 "jitter {0}->{1} 3s",
-                                 "cut {0}<->controller",
-                                 "heal",
-                                 "isolate rack a",
-                                 "isolate rack b",
-                                 "isolate broker {0}",
-                                 "heal rack a",
-                                 "heal rack b",
-                                 "cut rack:a<->rack:b",
-                                 "delay rack:a<->rack:b 40ms",
-                                 "freeze replica t-0 {0}",
-                                 "elect preferred t",
-                                 "elect unclean t",
-                                 "set topic t unclean.leader.election.enable=true",
-                                 "set topic t min.insync.replicas={2}"};
+                 "kill broker {0}",
+                 "stop broker {0}",
+                 "start broker {0}",
+                 "start broker {0}",
+                 "pause broker {0}",
+                 "resume broker {0}",
+                 "kill rack a",
+                 "start rack a",
+                 "lag broker {0} 20s",
+                 "lag broker {0} 0s",
+                 "cut {0}<->{1}",
+                 "jitter {0}->{1} 3s",
+                 "cut {0}<->controller",
+                 "heal",
+                 "isolate rack a",
+                 "isolate rack b",
+                 "isolate broker {0}",
+                 "heal rack a",
+                 "heal rack b",
+                 "cut rack:a<->rack:b",
+                 "delay rack:a<->rack:b 40ms",
+                 "freeze replica t-0 {0}",
+                 "elect preferred t",
+                 "elect unclean t",
+                 "set topic t unclean.leader.election.enable=true",
+                 "set topic t min.insync.replicas={2}"};
   if (has_quorum)
-    patterns.insert(patterns.end(), {"kill controller {3}",
-                                     "kill controller {3}",
-                                     "pause controller {3}",
-                                     "start controller {3}",
+    patterns.insert(patterns.end(), {"kill controller {3}", "kill controller {3}", "pause controller {3}", "start controller {3}",
                                      "cut controller-{3}<->controller-{4}"});
   return patterns;
 }
 
 /// Offline partitions and unclean elections need several failures in a row, which the full list rarely gives.
 Lines outage_patterns() {
-  return {"kill rack a",
-          "stop rack a",
-          "kill broker 2",
-          "stop broker 2",
-          "start broker {0}",
-          "start rack a",
-          "elect unclean t",
-          "set topic t unclean.leader.election.enable=true"};
+  return {"kill rack a",      "stop rack a",  "kill broker 2",   "stop broker 2",
+          "start broker {0}", "start rack a", "elect unclean t", "set topic t unclean.leader.election.enable=true"};
+}
+
+/// What an action on rack a does to each of its nodes. It passes over one that is already in that state.
+Lines parts_of(const std::string& command, const Cluster& cluster) {
+  const std::string verb = command.substr(0, command.find(" rack a"));
+  if (verb != "stop" && verb != "kill" && verb != "start") return {command};
+  Lines parts{verb + " broker 0", verb + " broker 1"};
+  if (!cluster.world().quorum.controllers.empty()) parts.push_back(verb + " controller 101");
+  Cluster copy = cluster;
+  std::erase_if(parts, [&copy](const std::string& part) { return !execute(copy, part); });
+  return parts;
 }
 
 }  // namespace
 
 std::string Sequence::script() const {
   std::string text = fmt::format("{}", fmt::join(setup, "; "));
-  for (const Action& action : actions)
-    text += fmt::format("; {}; advance {}s", action.command, action.seconds_after);
+  for (const Action& action : actions) text += fmt::format("; {}; advance {}s", action.command, action.seconds_after);
   return text;
 }
 
@@ -120,8 +121,14 @@ Run run_of(const Sequence& sequence, const RunOptions& options) {
   run.first_action = cluster.now();
   for (std::size_t i = 0; i < sequence.actions.size(); ++i) {
     const std::size_t before = run.world().events.size();
-    const bool skipped = sequence.actions[i].command.empty() || options.left_out.contains(i) || (options.original && options.original->rejected.contains(i));
-    if (!skipped && !execute(cluster, sequence.actions[i].command)) run.rejected.insert(i);
+    const std::string& command = sequence.actions[i].command;
+    run.done.push_back(command.empty() || options.left_out.contains(i) ? Lines() : parts_of(command, cluster));
+    if (options.original == nullptr) {
+      if (!command.empty() && !options.left_out.contains(i) && !execute(cluster, command)) run.rejected.insert(i);
+    } else if (!options.left_out.contains(i) && !command.empty() && !options.original->rejected.contains(i)) {
+      const Lines& parts = options.original->done[i];
+      for (const std::string& part : parts == run.done.back() ? Lines{command} : parts) execute(cluster, part);
+    }
     for (std::size_t at = before; at < run.world().events.size(); ++at) run.action_of[run.world().events[at]->seq] = i;
     const Time until = cluster.now() + secs(sequence.actions[i].seconds_after);
     if (options.wait) options.wait(run, until);

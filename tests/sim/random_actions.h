@@ -41,6 +41,8 @@ struct Run {
   std::map<EventSeq, std::size_t> action_of;
   /// Those that were rejected, such as the second of two kills.
   Actions rejected;
+  /// Each action as commands for single nodes, without those that did not apply.
+  std::vector<std::vector<std::string>> done;
   Time first_action;
 
   const World& world() const { return session.cluster().world(); }

@@ -129,7 +129,7 @@ TEST(LabSettings, VotersAreEitherAllBrokersOrDedicatedControllers) {
   for (const char* line : {"cluster ids=1,2,3 voters=1", "cluster ids=1,2 voters=1,2,9", "cluster ids=1 voters=7,7"}) {
     EXPECT_THAT(options_of(line).error().text.english(), HasSubstr("voters=")) << line;
   }
-  EXPECT_THAT(options_of("cluster ids=1 voters=7 controller-racks=a").error().text.english(), HasSubstr("controller-racks="));
+  EXPECT_THAT(options_of("cluster ids=1 voters=7 controller-racks=a").value().controller_racks, ElementsAre("a"));
 }
 
 class LabFolder : public testing::Test {

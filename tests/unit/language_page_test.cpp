@@ -51,7 +51,7 @@ TEST(Completion, KnowsEveryWordAndWhatFollowsIt) {
   EXPECT_THAT(next_words("w"), IsSupersetOf({"why", "what-if"}));
   EXPECT_THAT(next_words("kafka"), Contains("kafka-topics.sh"));
   EXPECT_EQ(next_words("why "), (std::vector<std::string>{"error", "event", "leader", "lost"}));
-  EXPECT_EQ(next_words("kill "), (std::vector<std::string>{"all", "broker", "controller", "leader"}));
+  EXPECT_EQ(next_words("kill "), (std::vector<std::string>{"all", "broker", "controller", "leader", "rack"}));
   EXPECT_EQ(next_words("describe "), (std::vector<std::string>{"at-min-isr", "unavailable", "under-min-isr", "under-replicated"}));
   EXPECT_EQ(next_words("describe orders "), next_words("describe "));
   EXPECT_EQ(next_words("settle "), std::vector<std::string>{"limit="});

@@ -458,10 +458,10 @@ TEST(CommandText, Durations) {
 }
 
 TEST(CommandText, SlipsAreNamedWithWhatWasExpected) {
-  EXPECT_EQ(error_of("stop broke 2"), "unknown word 'broke' after 'stop' (expected: broker N, all, controller, zookeeper); did you mean 'broker'?");
+  EXPECT_EQ(error_of("stop broke 2"), "unknown word 'broke' after 'stop' (expected: broker N, all, controller, zookeeper, rack NAME); did you mean 'broker'?");
   EXPECT_EQ(error_of("stpo broker 2"), "unknown command 'stpo'; did you mean 'stop'?");
   EXPECT_EQ(error_of("make coffee"), "unknown command 'make' (`help` lists the commands)");
-  EXPECT_THAT(error_of("stop"), HasSubstr("the line ends after 'stop' (expected: broker N, all, controller, zookeeper)"));
+  EXPECT_THAT(error_of("stop"), HasSubstr("the line ends after 'stop' (expected: broker N, all, controller, zookeeper, rack NAME)"));
   EXPECT_EQ(error_of("stop broker two"), "broker: 'two' is not a whole number");
   EXPECT_THAT(error_of("stop broker -1"), HasSubstr("broker: -1 is out of range"));
   EXPECT_EQ(error_of("stop broker 1,1"), "broker 1 is given twice");

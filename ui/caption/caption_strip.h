@@ -16,7 +16,17 @@ class CaptionStrip : public QWidget {
   Q_OBJECT
 
  public:
-  enum class Button : std::uint8_t { proceed, balance, throttle, cancel_operation, why, replay, other_setting, back, exit_presentation };
+  enum class Button : std::uint8_t {
+    proceed,
+    balance,
+    throttle,
+    cancel_operation,
+    why,
+    replay,
+    other_setting,
+    back,
+    exit_presentation
+  };
 
   /// `outlook` is the line that says what comes next. The strip becomes its parent.
   CaptionStrip(QWidget* outlook, QWidget* parent);

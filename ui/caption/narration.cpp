@@ -65,7 +65,9 @@ class Narrator {
   }
 
  private:
-  QString lossHeadline() const { return now_.loss.lost > 0 ? tr("%n record(s) lost.", nullptr, text::plural(now_.loss.lost)) : QString(); }
+  QString lossHeadline() const {
+    return now_.loss.lost > 0 ? tr("%n record(s) lost.", nullptr, text::plural(now_.loss.lost)) : QString();
+  }
 
   CaptionText splitCaption() const {
     explain::CausalChain others = now_.chain;
@@ -77,8 +79,9 @@ class Narrator {
     CaptionText out{.mood = std::max(mood(), CaptionText::Mood::notice), .subject = now_.subject};
     if (now_.split.committing < now_.split.partitions) out.mood = CaptionText::Mood::alarm;
     out.headline = shortenedForms(QStringList{splitSentence(now_.split), causes, lossHeadline()} + rest);
-    out.explanation = shortenedForms(splitConsequences(now_.split) + QStringList{now_.stall.producer != nullptr ? stallHeadline(now_.stall, snapshot_) : QString(),
-                                                                                 soleCopySentence(snapshot_), earlierLoss(), operationSentence(snapshot_)});
+    out.explanation = shortenedForms(splitConsequences(now_.split) +
+                                     QStringList{now_.stall.producer != nullptr ? stallHeadline(now_.stall, snapshot_) : QString(),
+                                                 soleCopySentence(snapshot_), earlierLoss(), operationSentence(snapshot_)});
     return out;
   }
 

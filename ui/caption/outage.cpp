@@ -17,7 +17,9 @@ class OutageText {
 
 /// Says when the broker went down, if there is only one and the headline does not name it.
 QString otherBrokerDown(const std::set<BrokerId>& ids, const explain::Situation& now, const api::Snapshot& snapshot) {
-  const auto names_it = [&ids](const Event* root) { return root->kind == EventKind::rack_state || (root->kind == EventKind::broker_state && ids.contains(root->broker)); };
+  const auto names_it = [&ids](const Event* root) {
+    return root->kind == EventKind::rack_state || (root->kind == EventKind::broker_state && ids.contains(root->broker));
+  };
   if (ids.size() != 1 || (!now.stall_comes_first && std::ranges::any_of(now.chain.roots, names_it))) return {};
   return downSentence(*ids.begin(), snapshot);
 }

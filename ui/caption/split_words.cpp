@@ -23,12 +23,12 @@ QString racksInCaption(const std::vector<std::string>& racks) {
 
 QString writesSentence(const explain::Split& split) {
   if (split.partitions == 0) return {};
-  if (split.committing == 0) return SplitText::tr("No partition commits acks=all writes.");
+  if (split.committing == 0) return split.stale_committing > 0 ? QString() : SplitText::tr("No partition commits acks=all writes.");
   const QString which = split.committing == split.partitions
                             ? SplitText::tr("every partition")
                             : SplitText::tr("%1 of %n partition(s)", nullptr, split.partitions).arg(split.committing);
-  if (split.committing_racks.empty()) return SplitText::tr("Writes with acks=all continue on %1.").arg(which);
-  return SplitText::tr("Writes with acks=all continue on %1, led from %2.").arg(which, racksInCaption(split.committing_racks));
+  if (split.committing_racks.empty()) return SplitText::tr("Writes with acks=all can commit on %1.").arg(which);
+  return SplitText::tr("Writes with acks=all can commit on %1, led from %2.").arg(which, racksInCaption(split.committing_racks));
 }
 
 QString staleLeaderSentence(const explain::Split& split) {
@@ -49,9 +49,11 @@ QString splitSentence(const explain::Split& split) {
   };
   if (!split.isolated_racks.empty()) add_isolated(racksInCaption(split.isolated_racks), split.isolated_racks.size());
   if (!split.isolated_brokers.empty()) add_isolated(brokersInCaption(split.isolated_brokers), split.isolated_brokers.size());
-  if (split.cuts.size() > 1) sentences << SplitText::tr("%n link(s) between racks are cut.", nullptr, static_cast<int>(split.cuts.size()));
+  if (split.cuts.size() > 1)
+    sentences << SplitText::tr("%n link(s) between racks are cut.", nullptr, static_cast<int>(split.cuts.size()));
   if (split.cuts.size() == 1)
-    sentences << SplitText::tr("The link between %1 is cut.").arg(racksInCaption({split.cuts.front().first, split.cuts.front().second}));
+    sentences
+        << SplitText::tr("The link between %1 is cut.").arg(racksInCaption({split.cuts.front().first, split.cuts.front().second}));
   return sentences.join(QLatin1Char(' '));
 }
 
@@ -63,8 +65,14 @@ QString quorumSentence(const explain::Split& split) {
 }
 
 QStringList splitConsequences(const explain::Split& split) {
-  return {writesSentence(split), staleLeaderSentence(split),
-          split.only_acks_1 > 0 ? SplitText::tr("Only acks=1 and acks=0 continue on %n partition(s).", nullptr, split.only_acks_1) : QString()};
+  const int stale = split.stale_committing;
+  return {writesSentence(split),
+          stale > 0
+              ? SplitText::tr("On %n partition(s), a fenced leader still commits acks=all writes for the clients on its side.",
+                              nullptr, stale)
+              : staleLeaderSentence(split),
+          split.only_acks_1 > 0 ? SplitText::tr("Only acks=1 and acks=0 continue on %n partition(s).", nullptr, split.only_acks_1)
+                                : QString()};
 }
 
 QString operationSentence(const api::Snapshot& snapshot) {

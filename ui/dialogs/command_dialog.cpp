@@ -66,7 +66,10 @@ void CommandDialog::addField(const QString& label, QWidget* field, const QString
 
 void CommandDialog::addWide(QWidget* widget) { form_->addRow(widget); }
 
-void CommandDialog::addBeside(QWidget* widget) { columns_->addWidget(widget); }
+void CommandDialog::addBeside(QWidget* widget) {
+  columns_->addWidget(widget);
+  layout()->setSizeConstraint(QLayout::SetMinimumSize);
+}
 
 void CommandDialog::showField(QWidget* field, bool shown) { form_->setRowVisible(field, shown); }
 

@@ -39,6 +39,7 @@ void ImportPlan::buildGoals() {
   drain_->setPlaceholderText(QStringLiteral("3, 4"));
   drain_->setValidator(new QRegularExpressionValidator(QRegularExpression(QStringLiteral("[0-9, ]*")), drain_));
   spread_ = new QCheckBox(tr("A&t most one replica per rack"), this);
+  balance_ = new QCheckBox(tr("Even out replicas and leaders"), this);
   replicas_ = new QSpinBox(this);
   replicas_->setRange(0, 1000);
   replicas_->setSpecialValueText(tr("current"));
@@ -61,10 +62,11 @@ void ImportPlan::buildGoals() {
   add(tr("Replication &factor:"), replicas_, 0, 2);
   grid->addWidget(spread_, 1, 0, 1, 2);
   add(tr("Part&itions per batch:"), batch_, 1, 2);
+  grid->addWidget(balance_, 2, 0, 1, 2);
   add(tr("Thr&ottle:"), throttle_, 2, 2);
   grid->setColumnStretch(1, 1);
   connect(drain_, &QLineEdit::textChanged, this, &ImportPlan::changed);
-  connect(spread_, &QCheckBox::toggled, this, &ImportPlan::changed);
+  for (QCheckBox* box : {spread_, balance_}) connect(box, &QCheckBox::toggled, this, &ImportPlan::changed);
   for (QSpinBox* box : {replicas_, batch_, throttle_}) connect(box, &QSpinBox::valueChanged, this, &ImportPlan::changed);
 }
 
@@ -114,6 +116,7 @@ void ImportPlan::ask(api::ImportWanted& wanted) const {
   if (replicas_->value() > 0) wanted.goals.push_back("rf=" + std::to_string(replicas_->value()));
   if (drain_->text().contains(QRegularExpression(QStringLiteral("[0-9]")))) wanted.goals.push_back("drain=" + drain_->text().toStdString());
   if (spread_->isChecked()) wanted.goals.emplace_back("racks");
+  if (balance_->isChecked()) wanted.goals.emplace_back("balance");
   wanted.batch = static_cast<std::size_t>(batch_->value());
   wanted.throttle_bytes_per_s = std::int64_t{throttle_->value()} * 1000 * 1000;
 }

@@ -39,6 +39,7 @@ class ImportPlan : public QWidget {
 
   QLineEdit* drain_;
   QCheckBox* spread_;
+  QCheckBox* balance_;
   QSpinBox *replicas_, *batch_, *throttle_;
   QLabel* sum_;
   QTreeWidget* brokers_;

@@ -23,16 +23,17 @@ constexpr int kFirstDelayColumn = 3;
 }  // namespace
 
 LayoutForm::LayoutForm(QWidget* parent) : QWidget(parent) {
-  auto* presets = new QHBoxLayout;
+  auto* presets = new QGridLayout;
   auto* group = new QButtonGroup(this);
   // In the order of api::LayoutPreset.
-  for (const QString& name : {tr("One rack"), tr("Three zones"), tr("Two sites"), tr("Two sites with a witness"), tr("Three regions")}) {
+  for (const QString& name :
+       {tr("One rack"), tr("Three zones"), tr("Two sites"), tr("Two sites with a witness"), tr("Three regions")}) {
     auto* button = new QRadioButton(name, this);
     button->setAccessibleName(name);
-    group->addButton(button, presets->count());
-    presets->addWidget(button);
+    const int id = presets->count();
+    group->addButton(button, id);
+    presets->addWidget(button, id / 3, id % 3);
   }
-  presets->addStretch(1);
   auto* rows = new QVBoxLayout(this);
   rows->setContentsMargins({});
   rows->addLayout(presets);
@@ -130,10 +131,12 @@ void LayoutForm::rebuildTable() {
   add->setEnabled(layout_.racks.size() < kLayoutRacksMax);
   connect(add, &QPushButton::clicked, this, &LayoutForm::addRack);
   auto* last = new QHBoxLayout;
+  last->setSpacing(scaled(6));
   last->addWidget(add);
   last->addStretch(1);
   last->addWidget(new QLabel(tr("Replication factor"), table_));
   last->addWidget(countBox(layout_.replication_factor, 1, 12, tr("Replication factor")));
+  last->addSpacing(scaled(8));
   last->addWidget(new QLabel(tr("Min ISR"), table_));
   last->addWidget(countBox(layout_.min_isr, 1, 12, tr("Min ISR")));
   grid->addLayout(last, grid->rowCount(), 0, 1, columns + 1);

@@ -18,7 +18,7 @@ namespace {
 
 /// The preview runs on the GUI thread, and its time grows with the square of the brokers.
 constexpr std::size_t kPreviewBrokersMax = 30;
-constexpr QSize kPreviewSize(600, 300);
+constexpr QSize kPreviewSize(560, 300);
 
 QString outcomeText(const api::RackOutcome& outcome) {
   if (!outcome.known) return LayoutPreview::tr("Unknown");
@@ -26,7 +26,8 @@ QString outcomeText(const api::RackOutcome& outcome) {
   if (outcome.quorum_lost) parts << LayoutPreview::tr("Quorum lost");
   if (outcome.offline > 0) parts << LayoutPreview::tr("%n partition(s) offline", nullptr, outcome.offline);
   if (outcome.without_writes > 0) parts << LayoutPreview::tr("acks=all stops on %n partition(s)", nullptr, outcome.without_writes);
-  if (outcome.only_inside > 0) parts << LayoutPreview::tr("%n partition(s) writable only inside the rack", nullptr, outcome.only_inside);
+  if (outcome.only_inside > 0)
+    parts << LayoutPreview::tr("%n partition(s) writable only inside the rack", nullptr, outcome.only_inside);
   return parts.isEmpty() ? QStringLiteral("✓ ") + LayoutPreview::tr("Survives")
                          : QStringLiteral("✗ ") + parts.join(QStringLiteral(" · "));
 }
@@ -51,7 +52,7 @@ QPixmap pictureOf(const std::shared_ptr<const api::Snapshot>& snapshot, QSize si
   canvas.setReducedMotion(true);
   canvas.setShowButtons(false);
   canvas.setShowSides(false);
-  canvas.resize(size * 1.5);
+  canvas.resize(size * 1.6);
   // A widget that is never shown gets no such event.
   QResizeEvent resized(canvas.size(), {});
   QCoreApplication::sendEvent(&canvas, &resized);

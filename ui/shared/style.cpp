@@ -230,6 +230,8 @@ QCheckBox, QRadioButton { color: @text; spacing: #6#; background: transparent; }
 QCheckBox:disabled { color: @text_dim; }
 QCheckBox::indicator, QGroupBox::indicator { width: #14#; height: #14#; border: 1px solid @text_dim; border-radius: #3#; background: @window; }
 QCheckBox::indicator:checked, QGroupBox::indicator:checked { background: @accent; border-color: @accent; image: url(@img_tick); }
+QRadioButton::indicator { width: #12#; height: #12#; border: 1px solid @text_dim; border-radius: #7#; background: @window; }
+QRadioButton::indicator:checked { background: @accent; border-color: @accent; }
 QCheckBox::indicator:disabled { border-color: @panel_border; }
 QCheckBox:focus { color: @focus; }
 QSlider { background: transparent; min-height: #18#; }

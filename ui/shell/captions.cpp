@@ -31,7 +31,8 @@ Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& ev
   on_click(Button::balance, [this] { bridge_.submit(cmd::Balance{}); });
   on_click(Button::throttle, [this] { openThrottleMenu(); });
   on_click(Button::cancel_operation, [this] {
-    bridge_.submit(bridge_.current()->balancing ? Command{cmd::Balance{.cancel = true}} : Command{cmd::RollingRestart{.cancel = true}});
+    bridge_.submit(bridge_.current()->balancing ? Command{cmd::Balance{.cancel = true}}
+                                                : Command{cmd::RollingRestart{.cancel = true}});
   });
   on_click(Button::replay, [this] { demos_.replay(); });
   on_click(Button::other_setting, [this] { demos_.tryOtherSetting(); });
@@ -54,9 +55,10 @@ void Captions::openThrottleMenu() {
   std::vector<canvas::MenuEntry> entries;
   for (const std::int64_t bytes : {0, 1 << 20, 100 << 10, 10 << 10, 1 << 10}) {
     const cmd::Balance command{.throttle_bytes_per_s = bytes > 0 ? std::optional(bytes) : std::nullopt};
-    entries.push_back({.text = bytes > 0 ? tr("%1 per second").arg(QString::fromStdString(shown(ByteCount{bytes}))) : tr("No throttle"),
-                       .command = command,
-                       .checked = command.throttle_bytes_per_s == balancing->throttle_bytes_per_s});
+    entries.push_back(
+        {.text = bytes > 0 ? tr("%1 per second").arg(QString::fromStdString(shown(ByteCount{bytes}))) : tr("No throttle"),
+         .command = command,
+         .checked = command.throttle_bytes_per_s == balancing->throttle_bytes_per_s});
   }
   auto* menu = new QMenu(&strip_);
   menu->setAttribute(Qt::WA_DeleteOnClose);

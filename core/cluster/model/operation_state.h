@@ -29,6 +29,8 @@ struct BalanceProgress {
   std::vector<PartitionMove> moves;
   std::size_t done = 0;
   std::size_t begun = 0;
+  /// The moves of user topics come first. If there are none, this counts those of internal topics.
+  std::size_t counted = 0;
   /// The partitions that changed before their turn, or whose move the controller refused.
   std::int64_t skipped = 0;
   std::optional<std::int64_t> throttle_bytes_per_s;

@@ -4,6 +4,7 @@
 
 #include "core/base/sort.h"
 #include "core/cluster/quorum/quorum_parts.h"
+#include "core/cluster/settings/former_rules.h"
 
 namespace hw::quorum {
 namespace {
@@ -154,8 +155,14 @@ void on_patience_over(World& world, ControllerNode& c) {
 
 void on_vote(World& world, ControllerNode& c, const msg::Message& m, const msg::Vote& vote) {
   const std::int32_t from = controller_id_of(m.from);
-  if (vote.epoch > c.epoch && !vote.pre) enter(world, c, vote.epoch);
   const bool has_all = std::tuple(vote.last_epoch, vote.end) >= std::tuple(last_epoch(c.log), c.log.end);
+  if (vote.epoch > c.epoch && !vote.pre) {
+    // A voter without a leader keeps its election timer (QuorumState.transitionToUnattached), so that its own turn comes.
+    const bool keeps_timer = !has_all && c.role != QuorumRole::follower && c.role != QuorumRole::leader && !world.preset.has(FormerRule::refused_vote_resets_timer);
+    const Duration left = c.patience - world.now();
+    enter(world, c, vote.epoch);
+    if (keeps_timer) wait(world, c, left);
+  }
   const bool hears_leader = c.role == QuorumRole::follower && c.hears && world.now() < c.patience;
   bool granted = has_all && vote.epoch >= c.epoch;
   if (vote.pre) {

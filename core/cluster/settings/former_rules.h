@@ -30,6 +30,7 @@ enum class FormerRule : std::uint8_t {
   writes_during_isr_update,
   lag_outlasts_fault,
   no_fetch_before_registration,
+  refused_vote_resets_timer,
   count
 };
 
@@ -82,6 +83,8 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
      "When a broker's lag is lowered, a fetch response that is already delayed keeps its whole delay"},
     {FormerRule::no_fetch_before_registration, "no-fetch-before-registration", "0.4",
      "With KRaft, a restarted broker does not replicate while it waits for its previous session to end"},
+    {FormerRule::refused_vote_resets_timer, "refused-vote-resets-timer", "0.4",
+     "A controller that refuses a vote restarts its election timer, so a candidate with an old log can prevent every election"},
 });
 
 static_assert(

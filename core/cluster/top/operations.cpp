@@ -83,8 +83,8 @@ std::span<const PartitionMove> running_moves(const BalanceProgress& balance) {
 }
 
 void start_batch(World& world, BalanceProgress& balance) {
-  const std::size_t size = (balance.moves.size() + kBalanceBatches - 1) / kBalanceBatches;
-  balance.begun = std::min(balance.moves.size(), balance.done + size);
+  const std::size_t size = (balance.counted + kBalanceBatches - 1) / kBalanceBatches;
+  balance.begun = balance.done < balance.counted ? std::min(balance.counted, balance.done + size) : balance.moves.size();
   for (const PartitionMove& move : running_moves(balance)) {
     const Partition& partition = world.meta.partition(move.slot);
     if (!partition.deleted && partition.now().replicas == move.from)
@@ -112,7 +112,7 @@ bool continue_balance(World& world, BalanceProgress& balance) {
   balance.done = balance.begun;
   if (balance.done < balance.moves.size()) return true;
   report_step(world, EventTone::good, balance.skipped > 0 ? "balance.complete_in_part"_msg : "balance.complete"_msg,
-              {std::to_string(std::ssize(balance.moves) - balance.skipped), std::to_string(balance.skipped)});
+              {std::to_string(balance.skipped)});
   world.operations.balance.reset();
   return true;
 }
@@ -125,7 +125,7 @@ std::string cancel_balance(World& world, const BalanceProgress& balance) {
     if (const Status cancelled = controller::reassign(world, {name_of_slot(world, move.slot), {}, {}, {}}); !cancelled)
       output += cancelled.error().text.english() + '\n';
   }
-  output += english("console.balance.cancelled"_msg, balance.done, balance.moves.size());
+  output += english("console.balance.cancelled"_msg, std::min(balance.done, balance.counted), balance.counted);
   world.operations.balance.reset();
   return output;
 }
@@ -220,16 +220,22 @@ Result<std::string> balance(World& world, const cmd::Balance& command) {
   Result<std::vector<PartitionMove>> plan = plan_balance(world, {});
   if (!plan) return plan.error();
   if (plan.value().empty()) return english("console.balance.nothing_to_move"_msg);
+  BalanceProgress& begun =
+      balance.emplace(BalanceProgress{.moves = std::move(plan.value()), .throttle_bytes_per_s = command.throttle_bytes_per_s});
+  const auto is_of_user = [&world](const PartitionMove& move) {
+    return !world.meta.topic(world.meta.partition(move.slot).tp.topic).internal;
+  };
+  const std::size_t internal = std::ranges::stable_partition(begun.moves, is_of_user).size();
+  begun.counted = internal == begun.moves.size() ? internal : begun.moves.size() - internal;
   std::int64_t copies = 0;
-  for (const PartitionMove& move : plan.value())
+  for (const PartitionMove& move : std::span(begun.moves).first(begun.counted))
     copies += std::ranges::count_if(move.to, [&move](BrokerId id) { return !contains(move.from, id); });
-  const Texts counts{std::to_string(plan.value().size()), std::to_string(copies)};
-  BalanceProgress& begun = balance.emplace(BalanceProgress{.moves = std::move(plan.value()),
-                                                           .throttle_bytes_per_s = command.throttle_bytes_per_s,
-                                                           .event = report_step(world, EventTone::notice, "balance.started"_msg, counts)});
+  const Text title(begun.counted < begun.moves.size() ? "balance.started_with_internal"_msg : "balance.started"_msg,
+                   {std::to_string(begun.counted), std::to_string(copies), std::to_string(internal)});
+  begun.event = report_step(world, EventTone::notice, title.id(), title.args());
   continue_balance(world, begun);
   poll_later(world);
-  return Text("balance.started"_msg, counts).english() + '.';
+  return title.english() + '.';
 }
 
 void on_timer(World& world) {

@@ -90,7 +90,8 @@ Event event_of_link(const World& world, const cmd::RackLink& command) {
   if (command.to.is_outside()) {
     const std::optional<NodeId> broker = command.from.node;
     if (broker) event.broker = BrokerId{broker->id};
-    event.title = broker ? (cuts ? "broker.isolated"_msg : "broker.reconnected"_msg) : (cuts ? "rack.isolated"_msg : "rack.reconnected"_msg);
+    event.title =
+        broker ? (cuts ? "broker.isolated"_msg : "broker.reconnected"_msg) : (cuts ? "rack.isolated"_msg : "rack.reconnected"_msg);
     event.args = {broker ? std::to_string(broker->id) : command.from.rack};
     return event;
   }
@@ -125,10 +126,12 @@ Status act(World& world, const cmd::RackAction& command) {
   const bool starts = command.verb == cmd::BrokerVerb::start;
   const bool kills = command.verb == cmd::BrokerVerb::kill;
   if (brokers.empty() && controllers.empty())
-    return Error{ErrorCode::INVALID_REQUEST, Text::of(starts ? "rack.error.all_running"_msg : "rack.error.none_running"_msg, command.rack)};
+    return Error{ErrorCode::INVALID_REQUEST,
+                 Text::of(starts ? "rack.error.all_running"_msg : "rack.error.none_running"_msg, command.rack)};
   const TextId title = starts ? "rack.started"_msg : kills ? "rack.killed"_msg : "rack.stopped"_msg;
   const EventTone tone = kills ? EventTone::loss : EventTone::notice;
-  const CauseScope scope(world, report(world, {.kind = EventKind::rack_state, .tone = tone, .title = title, .args = {command.rack}}));
+  const CauseScope scope(world,
+                         report(world, {.kind = EventKind::rack_state, .tone = tone, .title = title, .args = {command.rack}}));
   for (Broker* broker : brokers) (void)broker::act(world, *broker, command.verb, 0);
   for (const std::int32_t id : controllers) (void)quorum::act(world, id, command.verb);
   return Done{};

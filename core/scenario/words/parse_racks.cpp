@@ -18,7 +18,9 @@ cmd::LinkEnd read_link_end(const std::string& text) {
   return {.rack = text.substr(kRackPrefix.size())};
 }
 
-std::string link_end_text(const cmd::LinkEnd& end) { return end.node ? format_node(*end.node) : std::string(kRackPrefix) + end.rack; }
+std::string link_end_text(const cmd::LinkEnd& end) {
+  return end.node ? format_node(*end.node) : std::string(kRackPrefix) + end.rack;
+}
 
 std::string read_rack_name(Reader& reader) {
   std::string rack = reader.name("the rack's name");
@@ -74,7 +76,8 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::RackLink> /*type*/) {
 
 std::string by_hand::write(const cmd::RackLink& command) {
   if (command.to.is_outside()) {
-    const std::string end = command.from.node ? "broker " + format_node(*command.from.node) : "rack " + in_quotes(command.from.rack);
+    const std::string end =
+        command.from.node ? "broker " + format_node(*command.from.node) : "rack " + in_quotes(command.from.rack);
     return (command.change == RackChange::cut ? "isolate " : "heal ") + end;
   }
   const std::string_view form = cmd::RackLink::rows[static_cast<std::size_t>(command.change)].forms;
@@ -87,7 +90,8 @@ std::string by_hand::write(const cmd::RackLink& command) {
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::RackAction> /*type*/) {
   cmd::RackAction action;
-  while (!reader.first().is_in_any_case(verb_word(action.verb))) action.verb = static_cast<cmd::BrokerVerb>(static_cast<int>(action.verb) + 1);
+  while (!reader.first().is_in_any_case(verb_word(action.verb)))
+    action.verb = static_cast<cmd::BrokerVerb>(static_cast<int>(action.verb) + 1);
   reader.keyword({"rack NAME"});
   action.rack = read_rack_name(reader);
   reader.finish();

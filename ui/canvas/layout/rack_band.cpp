@@ -29,7 +29,9 @@ std::size_t racksWithoutBrokers(const explain::Racks& racks) {
 }
 
 /// The racks without brokers come last in the list, and first in the picture.
-std::size_t placeOfRack(const explain::Racks& racks, std::size_t rack) { return (rack + racksWithoutBrokers(racks)) % racks.all.size(); }
+std::size_t placeOfRack(const explain::Racks& racks, std::size_t rack) {
+  return (rack + racksWithoutBrokers(racks)) % racks.all.size();
+}
 
 std::vector<LinkLane> linkLanes(const api::Snapshot& snapshot, const explain::Racks& racks) {
   std::vector<LinkLane> lanes;
@@ -44,7 +46,9 @@ std::vector<LinkLane> linkLanes(const api::Snapshot& snapshot, const explain::Ra
   }
   std::ranges::stable_sort(lanes, {}, [](const LinkLane& one) { return one.right - one.left; });
   for (auto one = lanes.begin(); one != lanes.end(); ++one) {
-    const auto is_in_the_way = [&](const LinkLane& other) { return other.lane == one->lane && other.left < one->right && one->left < other.right; };
+    const auto is_in_the_way = [&](const LinkLane& other) {
+      return other.lane == one->lane && other.left < one->right && one->left < other.right;
+    };
     while (std::any_of(lanes.begin(), one, is_in_the_way)) ++one->lane;
   }
   std::erase_if(lanes, [](const LinkLane& one) { return one.lane >= kLinkLanesMax; });
@@ -72,7 +76,8 @@ QRectF rectOfRack(const Layout& layout, std::size_t position, double top) {
     return {layout.rack_band.left() + width * static_cast<double>(placeOfRack(racks, position)), top, width - 4, bottom - top};
   }
   const double left = std::max(layout.columnX(layout.columnOf(rack.brokers.front()->id)), layout.headers.left());
-  const double right = std::min(layout.columnX(layout.columnOf(rack.brokers.back()->id)) + layout.column_w, layout.rack_band.right());
+  const double right =
+      std::min(layout.columnX(layout.columnOf(rack.brokers.back()->id)) + layout.column_w, layout.rack_band.right());
   return right - left < 2 * kRackPadding ? QRectF() : QRectF(left, top, right - left, bottom - top);
 }
 
@@ -87,9 +92,11 @@ bool placeRackButton(RackBand& band, Control button, QRectF& row, double kept, c
   return true;
 }
 
-void addRackBox(RackBand& band, const api::Snapshot& snapshot, const Layout& layout, std::size_t position, double top, const Fonts& fonts) {
+void addRackBox(RackBand& band, const api::Snapshot& snapshot, const Layout& layout, std::size_t position, double top,
+                const Fonts& fonts) {
   const explain::Rack& rack = layout.racks->all[position];
-  RackBox& box = band.boxes.emplace_back(RackBox{rectOfRack(layout, position, top), rack.isolated, rack.can_kill == api::WhyNot::rack_down, {}});
+  RackBox& box = band.boxes.emplace_back(
+      RackBox{rectOfRack(layout, position, top), rack.isolated, rack.can_kill == api::WhyNot::rack_down, {}});
   if (box.rect.isEmpty()) return;
   const QString name = QString::fromStdString(rack.name);
   const QString id = QStringLiteral("rack/") + name;
@@ -103,11 +110,13 @@ void addRackBox(RackBand& band, const api::Snapshot& snapshot, const Layout& lay
     const Control kill{id + QStringLiteral("/kill"), ControlKind::rack_kill, {}, {}, value, box.down};
     const double name_width = fonts.width(FontRole::body_bold, name) + 4;
     const double isolate_width = fonts.width(FontRole::control_bold, rackButtonWord(isolate)) + 19;
-    if (!placeRackButton(band, kill, row, name_width + isolate_width, fonts)) placeRackButton(band, kill, box.controllers, 48, fonts);
+    if (!placeRackButton(band, kill, row, name_width + isolate_width, fonts))
+      placeRackButton(band, kill, box.controllers, 48, fonts);
     placeRackButton(band, isolate, row, name_width, fonts);
   }
   const QString shown = fonts.first(FontRole::body_bold, {CanvasText::tr("Rack %1").arg(name), name}, row.width());
-  band.texts.push_back(textAt(fonts, FontRole::body_bold, box.down ? Tone::offline : Tone::text, shown, row.left(), row.top(), row.width(), row.height()));
+  band.texts.push_back(textAt(fonts, FontRole::body_bold, box.down ? Tone::offline : Tone::text, shown, row.left(), row.top(),
+                              row.width(), row.height()));
   band.controls[title].rect = band.texts.back().rect;
   row.setLeft(band.texts.back().rect.right() + 8);
   QStringList states{box.down ? CanvasText::tr("down") : CanvasText::tr("isolated")};
@@ -151,7 +160,8 @@ bool racksHoldControllers(const api::Snapshot& snapshot, const explain::Racks& r
 
 double rackBandHeight(const api::Snapshot& snapshot, const explain::Racks& racks, const Fonts& fonts) {
   if (racks.all.empty()) return 0;
-  return lanesHeight(linkLanes(snapshot, racks), fonts) + rackRowHeight(fonts) * (racksHoldControllers(snapshot, racks) ? 2 : 1) + 4;
+  return lanesHeight(linkLanes(snapshot, racks), fonts) + rackRowHeight(fonts) * (racksHoldControllers(snapshot, racks) ? 2 : 1) +
+         4;
 }
 
 double rackGutterWidth(const explain::Racks& racks, const Fonts& fonts) {

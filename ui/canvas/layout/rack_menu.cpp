@@ -29,13 +29,16 @@ std::vector<MenuEntry> rackLinkMenu(const api::Snapshot& snapshot, const explain
   }
   const bool cut = link.faults.cut;
   if (entries.empty()) {
-    entries.push_back(rackEntry(snapshot, cut ? CanvasText::tr("Restore the link") : CanvasText::tr("Cut the link"),
-                                cmd::RackLink{.change = cut ? Change::heal : Change::cut, .from = first, .to = second, .only_cut = cut}));
+    entries.push_back(
+        rackEntry(snapshot, cut ? CanvasText::tr("Restore the link") : CanvasText::tr("Cut the link"),
+                  cmd::RackLink{.change = cut ? Change::heal : Change::cut, .from = first, .to = second, .only_cut = cut}));
   }
   entries.emplace_back();
-  for (const Duration delay : std::set{Duration{}, millis(2), millis(10), millis(40), millis(100), millis(500), link.faults.delay}) {
+  for (const Duration delay :
+       std::set{Duration{}, millis(2), millis(10), millis(40), millis(100), millis(500), link.faults.delay}) {
     const QString text = delay.us == 0 ? CanvasText::tr("No delay") : CanvasText::tr("Delay of %1").arg(durationText(delay));
-    entries.push_back(rackEntry(snapshot, text, cmd::RackLink{.change = Change::delay, .from = first, .to = second, .span = delay}));
+    entries.push_back(
+        rackEntry(snapshot, text, cmd::RackLink{.change = Change::delay, .from = first, .to = second, .span = delay}));
     entries.back().checked = delay == link.faults.delay;
   }
   MenuEntry losses{.text = CanvasText::tr("Packet loss")};
@@ -54,12 +57,12 @@ MenuEntry rackMenu(const api::Snapshot& snapshot, const std::string& name) {
   const explain::Rack* rack = racks.find(name);
   if (rack == nullptr) return menu;
   using Verb = cmd::BrokerVerb;
-  menu.children = {
-      rackEntry(snapshot, CanvasText::tr("Stop the rack"), cmd::RackAction{Verb::stop, name}, rack->can_stop),
-      rackEntry(snapshot, CanvasText::tr("Kill the rack"), cmd::RackAction{Verb::kill, name}, rack->can_kill),
-      rackEntry(snapshot, CanvasText::tr("Start the rack"), cmd::RackAction{Verb::start, name}, rack->can_start),
-      rack->isolated ? rackEntry(snapshot, CanvasText::tr("Reconnect the rack"), cmd::RackLink::reconnect({.rack = name}))
-                     : rackEntry(snapshot, CanvasText::tr("Isolate the rack"), cmd::RackLink::isolate({.rack = name}))};
+  menu.children = {rackEntry(snapshot, CanvasText::tr("Stop the rack"), cmd::RackAction{Verb::stop, name}, rack->can_stop),
+                   rackEntry(snapshot, CanvasText::tr("Kill the rack"), cmd::RackAction{Verb::kill, name}, rack->can_kill),
+                   rackEntry(snapshot, CanvasText::tr("Start the rack"), cmd::RackAction{Verb::start, name}, rack->can_start),
+                   rack->isolated
+                       ? rackEntry(snapshot, CanvasText::tr("Reconnect the rack"), cmd::RackLink::reconnect({.rack = name}))
+                       : rackEntry(snapshot, CanvasText::tr("Isolate the rack"), cmd::RackLink::isolate({.rack = name}))};
   if (!api::has(snapshot, api::Capability::processes)) return menu;
   for (const explain::RackLink& link : racks.links) {
     const std::string& first = racks.all[link.first].name;

@@ -179,6 +179,8 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
     const auto session_left = b.previous_session_ends ? std::max(*b.previous_session_ends - snap.now, Duration{}) : explain::time_until_fenced(snap, b.id);
     s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, session_left, crownOf(snap, b), view.buttons));
     HeaderLayout& header = s.headers.back();
+    // The band above names the rack.
+    if (!l.racks->all.empty()) std::erase_if(header.texts, [rack = CanvasText::tr("rack %1").arg(QString::fromStdString(b.rack))](const TextBox& t) { return t.text == rack; });
     layoutBrokerNotes(header, b, l.notes_h, f);
     if (!view.presenting) addLagScale(header.texts, header.lag, header.rect.right() - 3, b, snap.lag_time_max, f);
     addHeaderControls(s, c);

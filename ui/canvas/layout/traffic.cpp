@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/api/records.h"
+#include "core/explain/racks.h"
 #include "ui/canvas/layout/layout.h"
 
 namespace hw::ui::canvas {
@@ -27,16 +28,13 @@ bool isControlPacket(const api::PacketView& p) {
 }
 
 /// An empty fetch belongs to no row. It is worth showing only on a faulty link, where it shows the delay.
-bool isShown(const api::PacketView& p, const api::Snapshot& snapshot, bool show_control) {
+bool isShown(const api::PacketView& p, const api::Snapshot& snapshot, const std::vector<api::LinkView>& drawn_links, bool show_control) {
   if (show_control) return true;
   if (isControlPacket(p)) return false;
-  const auto carries = [&](const api::LinkView& link) {
-    if (link.from != p.from || link.to != p.to) return false;
-    // The line between two racks shows that delay.
-    const api::BrokerView *from = findBroker(snapshot, BrokerId{p.from.id}), *to = findBroker(snapshot, BrokerId{p.to.id});
-    return from == nullptr || to == nullptr || from->rack == to->rack;
-  };
-  return !isIdlePacket(p) || std::ranges::any_of(snapshot.links, carries);
+  // The line between two racks stands for everything that waits at it.
+  const bool waits_between_racks = p.held && p.records == 0 && drawn_links.size() < snapshot.links.size();
+  const auto carries = [&](const api::LinkView& link) { return link.from == p.from && link.to == p.to; };
+  return !(isIdlePacket(p) || waits_between_racks) || std::ranges::any_of(drawn_links, carries);
 }
 
 /// A jump in time brings messages that arrived long before the moment shown.
@@ -109,9 +107,10 @@ void Traffic::apply(const api::Snapshot& snapshot, double real_ms, bool show_con
   if (back) return settle(snapshot, show_control);
 
   for (Track& track : tracks_) track.gone = true;
+  const std::vector<api::LinkView> drawn_links = explain::racks_of(snapshot).other_links;
   const auto each_new = [&](auto wanted, auto take) {
     for (const api::PacketView& packet : snapshot.packets) {
-      if (!wanted(packet.kind) || !isShown(packet, snapshot, show_control) || isStale(packet, snapshot)) continue;
+      if (!wanted(packet.kind) || !isShown(packet, snapshot, drawn_links, show_control) || isStale(packet, snapshot)) continue;
       for (const api::PacketPart& part : partsOf(packet)) {
         if (isOutOfView(part, snapshot)) continue;
         if (!refresh(packet, part)) take(trackOf(packet, part, real_ms));
@@ -400,8 +399,9 @@ std::vector<LogHold> Traffic::holds() const {
 
 /// Backwards, nothing sets out. Every message is where it was at that moment.
 void Traffic::settle(const api::Snapshot& snapshot, bool show_control) {
+  const std::vector<api::LinkView> drawn_links = explain::racks_of(snapshot).other_links;
   for (const api::PacketView& packet : snapshot.packets) {
-    if (packet.delivered || !isShown(packet, snapshot, show_control)) continue;
+    if (packet.delivered || !isShown(packet, snapshot, drawn_links, show_control)) continue;
     seen_.emplace(packet.id.v, applied_);
     for (const api::PacketPart& part : partsOf(packet)) {
       Track track = trackOf(packet, part, real_ms_ - kGlideMs);

@@ -26,7 +26,8 @@ void paintRackBand(QPainter& painter, const Fonts& fonts, const RackBand& band, 
   }
   for (const RackBox& box : band.boxes) {
     if (box.rect.isEmpty()) continue;
-    painter.setPen(QPen(toneColor(box.isolated ? Tone::loss : Tone::quiet), box.isolated ? 1.8 : 1.2, box.down ? Qt::DashLine : Qt::SolidLine));
+    painter.setPen(QPen(toneColor(box.isolated ? Tone::loss : Tone::quiet), box.isolated ? 1.8 : 1.2,
+                        box.down ? Qt::DashLine : Qt::SolidLine));
     painter.setBrush(toneColor(box.down ? Tone::offline_fill : box.isolated ? Tone::loss_fill : Tone::panel));
     painter.drawRoundedRect(box.rect.adjusted(0.6, 0.6, -0.6, -0.6), 10, 10);
   }

@@ -1,0 +1,159 @@
+// Stretched and growing clusters, by mouse.
+#include "tests/ui/time/time_window.h"
+
+#include <QLabel>
+#include <QMenu>
+#include <QPushButton>
+#include <QRadioButton>
+
+#include "tests/ui/window_program.h"
+#include "ui/canvas/layout/scene.h"
+#include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/caption/caption_strip.h"
+#include "ui/dialogs/dialogs.h"
+
+namespace test_racks {
+
+using namespace hw;
+using namespace hw::ui;
+
+class TestRacks : public QObject, private TimeWindow {
+  Q_OBJECT
+
+  ClusterCanvas& matrix() { return *window_->findChild<ClusterCanvas*>(); }
+  QString caption() {
+    settle();
+    return window_->captionStrip().text().headline.value(0) + ' ' + window_->captionStrip().text().explanation.value(0);
+  }
+  void clickControl(const char* id) {
+    settle();
+    QVERIFY2(!matrix().controlRect(id).isEmpty(), id);
+    QTest::mouseClick(&matrix(), Qt::LeftButton, {}, matrix().controlRect(id).center().toPoint());
+    settle();
+  }
+  void chooseFromMenu(const QString& text) {
+    auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+    QVERIFY(menu);
+    const QList<QAction*> entries = menu->actions();
+    const auto entry = std::ranges::find(entries, text, &QAction::text);
+    QVERIFY2(entry != entries.end(), qPrintable(text));
+    (*entry)->trigger();
+    menu->close();
+    settle();
+  }
+  QPushButton& captionButton(CaptionStrip::Button which) {
+    settle();
+    return *window_->captionStrip().button(which);
+  }
+  template <class Widget>
+  static Widget& named(const QWidget& parent, const QString& name) {
+    const QList<Widget*> all = parent.findChildren<Widget*>();
+    return **std::ranges::find(all, name, &QWidget::accessibleName);
+  }
+  /// Set HIGHWATER_PICTURES to a folder to look at the pictures.
+  static void keepPicture(QWidget& widget, const char* name) {
+    if (qEnvironmentVariableIsSet("HIGHWATER_PICTURES"))
+      widget.grab().save(qEnvironmentVariable("HIGHWATER_PICTURES") + '/' + name);
+  }
+
+ private slots:
+  void init() {
+    lightWindow();
+    with_panels_ = false;
+    start(scenario::Session::article(), {}, {1280, 720});
+  }
+  void cleanup() { closeAll(); }
+
+  void twoSitesAreBuiltAndSplitInFiveClicks() {
+    // The menu and its entry are the first two.
+    action("file.new_cluster")->trigger();
+    const QPointer dialog = window_->findChild<NewClusterDialog*>();
+    const QLabel& survival = named<QLabel>(*dialog, "What the layout survives");
+    named<QRadioButton>(*dialog, "Two sites").click();
+    QTRY_VERIFY2(survival.text().contains("Quorum lost"), qPrintable(survival.text()));
+    keepPicture(*dialog, "two-sites.png");
+    named<QRadioButton>(*dialog, "Two sites with a witness").click();
+    QTRY_COMPARE(survival.text().count("Survives"), 6);
+    QVERIFY(survival.text().contains("alone satisfies min ISR"));
+    QVERIFY(survival.isVisible() && dialog->rect().contains(survival.mapTo(dialog, survival.rect().bottomRight())));
+    QVERIFY2(dialog->height() <= 720 && dialog->width() <= 1280, "it fits a small screen");
+    keepPicture(*dialog, "witness.png");
+    named<QPushButton>(*dialog, "Create").click();
+    QVERIFY(
+        until([&] { return shown().consumers.size() == 1 && shown().controllers.size() == 3 && shown().now > Time{} + secs(5); }));
+    QVERIFY2(shown().producers.front().ack_latency >= millis(80), "acks=all waits for a round trip to the other site");
+    QVERIFY2(caption().contains("All replicas are in sync."), qPrintable(caption()));
+    keepPicture(*window_, "stretched.png");
+
+    clickControl("rack/west/isolate");
+    QVERIFY(until([&] { return caption().contains("still think"); }));
+    QVERIFY2(caption().startsWith("Rack west is cut off. The controller quorum is in racks east and witness."),
+             qPrintable(caption()));
+    QCOMPARE(matrix().controlName("rack/west/isolate"), "Reconnect rack west");
+    QCOMPARE(shown().time.undo, std::string("isolate rack west"));
+    keepPicture(*window_, "split.png");
+    clickControl("rack/west/isolate");
+    QVERIFY(until([&] { return shown().topics.front()->partitions.front()->isr.size() == 4; }));
+
+    clickControl("rack-link/east/west");
+    chooseFromMenu("Delay of 100 ms");
+    QCOMPARE(matrix().controlName("rack-link/east/west"), "Link between racks east and west: 100 ms");
+    clickControl("rack-link/east/west");
+    chooseFromMenu("Cut the link");
+    QVERIFY2(caption().startsWith("The link between racks east and west is cut."), qPrintable(caption()));
+    clickControl("rack/witness/kill");
+    QCOMPARE(matrix().controlName("rack/witness/kill"), "Start rack witness");
+    QVERIFY2(caption().contains("No side has the controller quorum."), qPrintable(caption()));
+  }
+
+  void threeRacksOfThreeAreGroupedWithoutOverlaps() {
+    start(tests::session({"cluster brokers=9 racks=a,b,c controllers=3 controller-racks=a,b,c",
+                          "topic create t partitions=6 replication=3", "consumer start c group=g topic=t",
+                          "delay rack:a<->rack:c 40ms", "isolate rack b", "advance 15s"}),
+          {.paused = true}, {1280, 720});
+    const canvas::Scene scene =
+        canvas::makeScene(window_->bridge().current(), {.size = matrix().size()}, canvas::Fonts(matrix().font()), {}, {});
+    std::string racks;
+    for (const api::BrokerView* broker : scene.layout.brokers) racks += broker->rack;
+    QCOMPARE(racks, std::string("aaabbbccc"));
+    const canvas::RackBand& band = scene.controllers.racks;
+    QCOMPARE(std::tuple(band.lines.size(), band.controls.size(), scene.controllers.boxes.size()), std::tuple(3UL, 12UL, 3UL));
+    std::vector<QRectF> rects;
+    for (const canvas::Control& control : band.controls) rects.push_back(control.rect);
+    for (const canvas::ControllerBox& box : scene.controllers.boxes) rects.push_back(box.rect);
+    for (const QRectF& rect : rects)
+      QCOMPARE(std::ranges::count_if(rects, [&](const QRectF& other) { return other.intersects(rect); }), 1);
+    QCOMPARE(scene.layout.max_scroll_x + scene.layout.max_scroll_y, 0.0);
+  }
+
+  void aNewBrokerIsFilledWithOneClick() {
+    using Button = CaptionStrip::Button;
+    QVERIFY(captionButton(Button::balance).isHidden());
+    clickControl("add/broker");
+    QVERIFY(until([&] { return captionButton(Button::balance).isVisible(); }));
+    captionButton(Button::balance).click();
+    QVERIFY2(caption().startsWith("Balancing: 0 of"), qPrintable(caption()));
+    captionButton(Button::throttle).click();
+    chooseFromMenu("1 MB per second");
+    QVERIFY(until([&] { return caption().contains("throttled to 1 MB") && shown().balancing->done > 0; }));
+    keepPicture(*window_, "balancing.png");
+    QVERIFY(until([&] { return !shown().balancing; }));
+    QVERIFY2(shown().brokers.back()->replicas == 4 && shown().brokers.back()->leads == 1, qPrintable(caption()));
+    QVERIFY2(caption().startsWith("Balancing complete"), qPrintable(caption()));
+  }
+
+  void aRollingRestartShowsItsProgressAndIsCancelled() {
+    action("cluster.rolling_restart")->trigger();
+    QVERIFY(until([&] { return caption().startsWith("Rolling restart: broker 1 (2 of 3)"); }));
+    keepPicture(*window_, "rolling.png");
+    captionButton(CaptionStrip::Button::cancel_operation).click();
+    pass(30000);
+    QVERIFY(!shown().rolling_restart && shown().brokers.back()->state_since == Time{});
+  }
+};
+
+HW_WINDOW_SUITE("ui.racks", TestRacks)
+
+}  // namespace test_racks
+
+#include "test_racks.moc"
