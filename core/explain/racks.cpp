@@ -212,6 +212,11 @@ Split split_of(const api::Snapshot& snapshot) {
   }
   if (!split.exists()) return split;
   add_quorum(snapshot, split);
+  const auto producer = std::ranges::find_if(snapshot.producers, [&racks](const api::ProducerView& each) {
+    const Rack* rack = racks.find(each.rack);
+    return each.running && rack != nullptr && rack->isolated_since;
+  });
+  if (producer != snapshot.producers.end()) split.isolated_producer = &*producer;
   api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
     add_partition_writes(snapshot, partition, split);
   });

@@ -69,6 +69,8 @@ struct Split {
   int stale_leaders = 0;
   const api::PartitionView* stale_partition = nullptr;
   BrokerId stale_leader = kNoBroker;
+  /// The first running producer in an isolated rack.
+  const api::ProducerView* isolated_producer = nullptr;
 
   bool exists() const { return !isolated_racks.empty() || !isolated_brokers.empty() || !cuts.empty(); }
 };

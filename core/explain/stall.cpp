@@ -152,6 +152,7 @@ Stall stall_of_producer(const api::Snapshot& snapshot) {
     if (stall.fault.kind == ReplicaFault::none && writes_to(*longest, topic, partition))
       stall.fault = fault_on_path(*longest, partition, snapshot);
   });
+  stall.producer_is_slow = stall.fault.kind == ReplicaFault::none && is_acknowledged_steadily(*longest, snapshot.now);
   return stall;
 }
 
@@ -165,6 +166,12 @@ bool Fault::was_set_by(const Event& event) const {
   if (kind == ReplicaFault::broker_down) return event.kind == EventKind::broker_state;
   if (kind == ReplicaFault::log_dir_offline) return event.kind == EventKind::log_dir;
   return event.kind == EventKind::network_fault || event.kind == EventKind::replica_fault;
+}
+
+bool is_acknowledged_steadily(const api::ProducerView& producer, Time now) {
+  const Duration wait = time_overdue(producer, now);
+  if (producer.ack_latency.us == 0 || wait < kLagLimit) return producer.ack_latency.us > 0;
+  return now - producer.acked_at.value_or(Time{}) < kLagLimit && wait < producer.ack_latency + producer.ack_latency + kLagLimit;
 }
 
 Stall stall_of(const api::Snapshot& snapshot) {

@@ -34,6 +34,8 @@ struct Stall {
 
   /// The follower fetches often enough to stay in the ISR, so records are committed late rather than not at all.
   bool only_delays = false;
+  /// The producer gets its acknowledgements, and waits no longer than they usually take.
+  bool producer_is_slow = false;
   bool acks_all_waits = false;
   bool acks_all_timed_out = false;
   bool acks_1_continues = false;
@@ -43,6 +45,9 @@ struct Stall {
 
   bool exists() const { return replica != nullptr || producer != nullptr; }
 };
+
+/// Whether the producer's ack latency describes the present.
+bool is_acknowledged_steadily(const api::ProducerView& producer, Time now);
 
 Stall stall_of(const api::Snapshot& snapshot);
 /// Returns null if the log does not have the event that set the fault.

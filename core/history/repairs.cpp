@@ -56,6 +56,12 @@ FixPlan plan_of(const World& world, const PartitionState& state, const WhyStep& 
   }
 }
 
+bool is_isolated(const World& world, const Broker& broker) {
+  return std::ranges::any_of(world.rack_links.isolations(), [&broker](const api::Isolation& isolation) {
+    return isolation.end.node ? *isolation.end.node == node(broker.id) : isolation.end.rack == broker.rack;
+  });
+}
+
 std::vector<BrokerId> needed_brokers(const World& world, const Partition& partition, const FixPlan& plan, FixScope scope) {
   const PartitionState& state = partition.now();
   std::vector<BrokerId> needed = plan.brokers;
@@ -70,7 +76,8 @@ std::vector<BrokerId> needed_brokers(const World& world, const Partition& partit
     std::ranges::for_each(brokers_to_elect(world, state), need);
   }
   // A leader that has crashed is replaced before it can register again, so any member of the ISR may end up as the last one.
-  const bool leader_is_down = state.leader.v >= 0 && !world.broker(state.leader)->working();
+  const bool leader_is_down =
+      state.leader.v >= 0 && (!world.broker(state.leader)->working() || is_isolated(world, *world.broker(state.leader)));
   if (plan.needs_isr || leader_is_down) std::ranges::for_each(state.isr, need);
   if (leader_is_down && state.isr.size() == 1) std::ranges::for_each(state.elr, need);
   const int min_isr = effective_min_isr(world, world.meta.topic(partition.tp.topic), state.replicas.size());
@@ -178,7 +185,8 @@ void add_broker_repairs(const World& world, Slot slot, const Broker& broker, con
   const std::string restore = restore_command(broker);
   if (restore == kRepairEverything || !covered || !plan.restores_processes) add_once(restore, commands);
   // A leader does not fetch, but only the preferred one stays the leader.
-  const bool stays_leader = broker.id == state.leader && broker.id == state.replicas.front() && restore.empty();
+  const bool stays_leader =
+      broker.id == state.leader && broker.id == state.replicas.front() && restore.empty() && !is_isolated(world, broker);
   if (plan.needs_isr && !stays_leader && (!covered || !plan.removes_slowdowns)) add_slowdowns(world, broker, slot, commands);
 }
 
@@ -201,7 +209,9 @@ void add_further_repairs(const World& world, const Producer& producer, FixScope 
   std::vector<std::string> commands;
   add_controllers(world, commands);
   for (const BrokerId broker : needed) add_broker_repairs(world, slot, *world.broker(broker), plan, commands);
-  if (scope != FixScope::links && has_link_fault(world, producer.index, needed, plan)) commands.emplace_back("heal");
+  // An isolation also cuts the links to clients, which the fixes for a follower do not name.
+  if (scope != FixScope::links && (!world.rack_links.isolations().empty() || has_link_fault(world, producer.index, needed, plan)))
+    commands.emplace_back("heal");
   if (state.leader.v < 0 && scope != FixScope::unclean_election && brokers_to_elect(world, state).empty())
     commands.push_back("elect unclean " + world.meta.name_of(id));
   const Topic& topic = world.meta.topic(id.topic);

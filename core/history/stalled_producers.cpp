@@ -31,17 +31,30 @@ bool is_stalled(const Producer& producer, Time now) {
   return fails || has_overdue_record(producer, now);
 }
 
-bool accepts_writes(const World& world, const Producer& producer, Slot slot) {
+bool accepts_writes_at(const World& world, const Producer& producer, Slot slot, const Broker* leader,
+                       const std::vector<BrokerId>& isr) {
   const Partition& partition = world.meta.partition(slot);
-  const PartitionState& state = partition.now();
-  const Broker* leader = world.broker(state.leader);
-  if (leader == nullptr || !leader->working() || is_cut(world, producer.net.self, node(state.leader))) return false;
+  if (leader == nullptr || !leader->working() || is_cut(world, producer.net.self, node(leader->id))) return false;
   if (producer.settings->acks != -1) return true;
-  if (std::ssize(state.isr) < effective_min_isr(world, world.meta.topic(partition.tp.topic), state.replicas.size())) return false;
-  return std::ranges::none_of(state.isr, [&](BrokerId id) {
+  if (std::ssize(isr) < effective_min_isr(world, world.meta.topic(partition.tp.topic), partition.now().replicas.size()))
+    return false;
+  return std::ranges::none_of(isr, [&](BrokerId id) {
     const Broker& member = *world.broker(id);
-    return id != state.leader && replication_in(world, member, member.replica(slot), leader, leader->replica(slot)).lagging;
+    return id != leader->id && replication_in(world, member, member.replica(slot), leader, leader->replica(slot)).lagging;
   });
+}
+
+/// A leader that is cut off from the controller goes on with the ISR that it knows.
+bool accepts_writes(const World& world, const Producer& producer, Slot slot) {
+  const PartitionState& state = world.meta.partition(slot).now();
+  const auto is_stale_leader = [&](BrokerId id) {
+    const Broker* broker = world.broker(id);
+    const Replica* replica = broker->replica(slot);
+    return id != state.leader && replica != nullptr && replica->role == Replica::Role::leader &&
+           accepts_writes_at(world, producer, slot, broker, replica->isr);
+  };
+  return accepts_writes_at(world, producer, slot, world.broker(state.leader), state.isr) ||
+         std::ranges::any_of(state.replicas, is_stale_leader);
 }
 
 /// One acknowledgement proves little while a slow follower or another partition will stall the producer again.

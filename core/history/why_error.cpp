@@ -97,7 +97,7 @@ bool does_not_try_again(const World&, const ToldError& told) {
 bool fails_during_failover(const World& world, const ToldError& told) {
   const ProducerSettings* settings = settings_of(told);
   const PartitionState* state = state_of(world, told);
-  if (state == nullptr || !quorum::can_elect(world) || (settings != nullptr && settings->delivery_timeout > world.config.session_timeout)) return false;
+  if (state == nullptr || !quorum::can_elect(world) || !world.rack_links.isolations().empty() || (settings != nullptr && settings->delivery_timeout > world.config.session_timeout)) return false;
   const WhySteps chain = chain_of(world, told.producer->error_event);
   const auto actions = std::ranges::count_if(chain, &WhyStep::is_action);
   const auto is_crash = [&world](const WhyStep& step) { return step.is_action && world.event(step.event)->reason == EventReason::killed; };

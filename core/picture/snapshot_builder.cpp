@@ -5,6 +5,7 @@
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/replica/log_dirs.h"
+#include "core/cluster/top/operations.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
@@ -111,14 +112,14 @@ std::vector<LinkView> link_pictures(const World& world) {
   return out;
 }
 
-void show_operations(const Operations& operations, Snapshot& out) {
-  if (const auto& restart = operations.restart) {
+void show_operations(const World& world, Snapshot& out) {
+  if (const auto& restart = world.operations.restart) {
     const auto begun = static_cast<std::int32_t>(restart->begun);
     out.rolling_restart = {std::max(0, begun - 1), static_cast<std::int32_t>(restart->order.size()),
                            begun > 0 ? restart->order[restart->begun - 1] : kNoBroker, restart->waits_for_isr, {}};
   }
-  if (const auto& balance = operations.balance)
-    out.balancing = {static_cast<std::int32_t>(std::min(balance->done, balance->counted)), static_cast<std::int32_t>(balance->counted), kNoBroker, false, balance->throttle_bytes_per_s};
+  if (const auto& balance = world.operations.balance)
+    out.balancing = {static_cast<std::int32_t>(operations::moved_partitions(world, *balance)), static_cast<std::int32_t>(balance->counted), kNoBroker, false, balance->throttle_bytes_per_s};
 }
 
 std::vector<LogDirView> log_dir_pictures(const Broker& broker) {
@@ -435,7 +436,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->packets = packet_pictures(world, first_new_arrival(world), kPacketsMax, detail.records.partition);
   out->links = links_;
   out->isolations = world.rack_links.isolations();
-  show_operations(world.operations, *out);
+  show_operations(world, *out);
   for (const InjectionRule& rule : world.injections.rules)
     out->injections.push_back({rule.id, scenario::format_command(rule.command), rule.command.client.value_or(""), rule.hits, rule.active()});
   for (const auto& [tp, records] : world.ledger.lost_now()) out->lost.push_back({tp, records});

@@ -170,13 +170,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n old leader(s) still think that they lead, such as broker %1 for %2.</source>
-        <translation>
-            <numerusform>%n old leader still think that they lead, such as broker %1 for %2.</numerusform>
-            <numerusform>%n old leaders still think that they lead, such as broker %1 for %2.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n partition(s)</source>
         <translation>
             <numerusform>%n partition</numerusform>
@@ -195,6 +188,13 @@
         <translation>
             <numerusform>%n partition reassigned.</numerusform>
             <numerusform>%n partitions reassigned.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) still have an old leader, such as broker %1, which thinks that it leads %2.</source>
+        <translation>
+            <numerusform>%n partition still has an old leader, such as broker %1, which thinks that it leads %2.</numerusform>
+            <numerusform>%n partitions still have an old leader, such as broker %1, which thinks that it leads %2.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -275,10 +275,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Only acks=1 and acks=0 continue on %n partition(s).</source>
+        <source>On %n partition(s), only acks=1 and acks=0 continue, for clients that reach the leader.</source>
         <translation>
-            <numerusform>Only acks=1 and acks=0 continue on %n partition.</numerusform>
-            <numerusform>Only acks=1 and acks=0 continue on %n partitions.</numerusform>
+            <numerusform>On %n partition, only acks=1 and acks=0 continue, for clients that reach the leader.</numerusform>
+            <numerusform>On %n partitions, only acks=1 and acks=0 continue, for clients that reach the leader.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -1730,12 +1730,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n old leader(s) still think that they lead, such as broker %1 for %2.</source>
-        <translation>
-            <numerusform>有 %n 個舊 Leader 仍以為自己在領導，例如 %2 的 broker %1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n partition(s)</source>
         <translation>
             <numerusform>%n 個分割區</numerusform>
@@ -1751,6 +1745,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n partition(s) reassigned.</source>
         <translation>
             <numerusform>%n 個分割區已重新指派。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) still have an old leader, such as broker %1, which thinks that it leads %2.</source>
+        <translation>
+            <numerusform>%n 個分割區仍有舊 Leader，例如 broker %1 仍以為自己是 %2 的 Leader。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1952,9 +1952,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>Only acks=1 and acks=0 continue on %n partition(s).</source>
+        <source>On %n partition(s), only acks=1 and acks=0 continue, for clients that reach the leader.</source>
         <translation>
-            <numerusform>有 %n 個分割區只能繼續 acks=1 和 acks=0 的寫入。</numerusform>
+            <numerusform>在 %n 個分割區上，只有 acks=1 和 acks=0 能繼續，且用戶端須能連上 Leader。</numerusform>
         </translation>
     </message>
     <message>
@@ -1968,6 +1968,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Producer %1 has finished.</source>
         <translation>生產者 %1 已結束。</translation>
+    </message>
+    <message>
+        <source>Producer %1 is cut off with rack %2.</source>
+        <translation>生產者 %1 隨機架 %2 一起斷網。</translation>
+    </message>
+    <message>
+        <source>Producer %1 is slow: an acknowledgement takes %2.</source>
+        <translation>生產者 %1 變慢：每次確認需要 %2。</translation>
     </message>
     <message numerus="yes">
         <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
@@ -9388,6 +9396,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>如果它故障</translation>
     </message>
     <message>
+        <source>One rack alone, such as %1, satisfies min ISR, so an acknowledged record may exist only there.</source>
+        <translation>單一機架（例如 %1）就能滿足 min ISR，因此已確認的記錄可能只存在於該處。</translation>
+    </message>
+    <message>
         <source>Preview</source>
         <translation>預覽</translation>
     </message>
@@ -9398,10 +9410,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Rack</source>
         <translation>機架</translation>
-    </message>
-    <message>
-        <source>Rack %1 alone satisfies min ISR, so an acknowledged record may exist only there.</source>
-        <translation>光是機架 %1 就滿足最小 ISR，所以已確認的訊息可能只存在那裡。</translation>
     </message>
     <message>
         <source>Survives</source>

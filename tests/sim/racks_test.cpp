@@ -6,6 +6,7 @@
 
 #include "core/api/rack_layout.h"
 #include "core/api/snapshot_lookup.h"
+#include "core/explain/stall.h"
 #include "core/history/story_writer.h"
 #include "tests/sim/random_actions.h"
 
@@ -157,6 +158,14 @@ TEST(Racks, TheQuorumElectsALeaderAfterEveryRackWasAlone) {
   EXPECT_GE(cluster_after({{"isolate rack a", 43}, {"isolate rack b", 25}, {"heal", 10}}, setup).world().quorum.active, 0);
 }
 
+TEST(Racks, CandidatesThatHaveLostManyElectionsDoNotStayInStep) {
+  const Sequence sequence = sequence_of(3604);
+  Cluster cluster = run_of(sequence).session.cluster();
+  execute(cluster, "heal");
+  cluster.advance_to(cluster.now() + secs(60));
+  EXPECT_GE(cluster.world().quorum.active, 0) << sequence.script();
+}
+
 TEST(RollingRestart, OnlyTheWaitKeepsEveryPartitionAtMinIsr) {
   for (const char* options : {"preset=4.4", "combined=3", "preset=2.8"}) {
     for (const bool waits : {true, false}) {
@@ -184,6 +193,37 @@ TEST(RollingRestart, WaitsForABrokerThatIsDownAndCanBeCancelled) {
   EXPECT_TRUE(execute(cluster, "rolling-restart cancel") && execute(cluster, "start broker 3"));
   cluster.advance_to(cluster.now() + secs(30));
   EXPECT_TRUE(cluster.world().broker(BrokerId{0})->outages.recent.empty());
+}
+
+TEST(Racks, AProducerAcrossALongLinkIsSlowAndNotStalled) {
+  Cluster cluster = cluster_after({{"delay rack:east<->rack:west 200ms", 1}, {"producer start p topic=t client.rack=east", 20}});
+  int slow = 0;
+  for (int i = 0; i < 50; ++i) {
+    cluster.advance_to(cluster.now() + millis(100));
+    const auto snapshot = snapshot_of(cluster);
+    const explain::Stall stall = explain::stall_of(*snapshot);
+    EXPECT_EQ(stall.producer_is_slow, stall.producer != nullptr);
+    slow += static_cast<int>(stall.producer_is_slow);
+  }
+  EXPECT_GT(slow, 0);
+  execute(cluster, "isolate rack east");
+  cluster.advance_to(cluster.now() + secs(5));
+  const auto snapshot = snapshot_of(cluster);
+  EXPECT_FALSE(explain::is_acknowledged_steadily(snapshot->producers.front(), snapshot->now));
+  EXPECT_EQ(explain::split_of(*snapshot).isolated_producer, snapshot->producers.data());
+}
+
+TEST(Balancing, APartitionCountsAsSoonAsItHasMoved) {
+  Cluster cluster =
+      cluster_after({{"balance", 0}}, {"cluster brokers=3", "topic create t partitions=4 replication=3", "broker add 3", "settle"});
+  for (int i = 0; i < 100 && snapshot_of(cluster)->balancing; ++i, cluster.advance_to(cluster.now() + millis(50))) {
+    const BalanceProgress& balance = *cluster.world().operations.balance;
+    const auto has_moved = [&](const PartitionMove& move) {
+      return cluster.world().meta.partition(move.slot).now().replicas == move.to;
+    };
+    EXPECT_EQ(snapshot_of(cluster)->balancing->done, std::ranges::count_if(balance.moves, has_moved));
+  }
+  EXPECT_EQ(snapshot_of(cluster)->brokers.back()->replicas, 3);
 }
 
 TEST(Balancing, AThrottleSlowsItAndACancelLeavesWholePartitions) {

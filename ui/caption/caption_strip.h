@@ -18,10 +18,11 @@ class CaptionStrip : public QWidget {
  public:
   enum class Button : std::uint8_t {
     proceed,
+    // It comes and goes, and must not move the buttons to its right.
+    why,
     balance,
     throttle,
     cancel_operation,
-    why,
     replay,
     other_setting,
     back,

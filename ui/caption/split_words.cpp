@@ -36,7 +36,8 @@ QString staleLeaderSentence(const explain::Split& split) {
   const QString broker = QString::number(split.stale_leader.v);
   const QString partition = text::qs(split.stale_partition->name);
   if (split.stale_leaders == 1) return SplitText::tr("Broker %1 still thinks that it leads %2.").arg(broker, partition);
-  return SplitText::tr("%n old leader(s) still think that they lead, such as broker %1 for %2.", nullptr, split.stale_leaders)
+  return SplitText::tr("%n partition(s) still have an old leader, such as broker %1, which thinks that it leads %2.", nullptr,
+                       split.stale_leaders)
       .arg(broker, partition);
 }
 
@@ -66,13 +67,19 @@ QString quorumSentence(const explain::Split& split) {
 
 QStringList splitConsequences(const explain::Split& split) {
   const int stale = split.stale_committing;
+  const api::ProducerView* producer = split.isolated_producer;
   return {writesSentence(split),
+          producer == nullptr
+              ? QString()
+              : SplitText::tr("Producer %1 is cut off with rack %2.").arg(text::qs(producer->name), text::qs(producer->rack)),
           stale > 0
               ? SplitText::tr("On %n partition(s), a fenced leader still commits acks=all writes for the clients on its side.",
                               nullptr, stale)
               : staleLeaderSentence(split),
-          split.only_acks_1 > 0 ? SplitText::tr("Only acks=1 and acks=0 continue on %n partition(s).", nullptr, split.only_acks_1)
-                                : QString()};
+          split.only_acks_1 > 0
+              ? SplitText::tr("On %n partition(s), only acks=1 and acks=0 continue, for clients that reach the leader.", nullptr,
+                              split.only_acks_1)
+              : QString()};
 }
 
 QString operationSentence(const api::Snapshot& snapshot) {

@@ -57,6 +57,9 @@ QString newReplicaSentence(const explain::Slowness& slowness) {
 
 QString stallHeadline(const explain::Stall& stall, const api::Snapshot& snapshot) {
   if (const api::ProducerView* producer = stall.producer) {
+    if (stall.producer_is_slow)
+      return StallText::tr("Producer %1 is slow: an acknowledgement takes %2.")
+          .arg(text::qs(producer->name), durationText(millis(producer->ack_latency.ms() / 100 * 100)));
     const Duration wait = snapshot.now - producer->waits_since.value_or(snapshot.now);
     return StallText::tr("Producer %1 is stalled: %n record(s) waiting, for up to %2.", nullptr, text::plural(producer->unanswered))
         .arg(text::qs(producer->name), durationText(secs(wait.ms() / 1000)));

@@ -42,8 +42,9 @@ Html survivalText(const api::ClusterPreview& preview) {
     rows += element("tr", cell(text::qs(rack.rack)) + cell(outcomeText(rack.killed)) + cell(outcomeText(rack.isolated)));
   Html out = element("table", rows);
   if (!preview.rack_meeting_min_isr.empty())
-    out += element("p", LayoutPreview::tr("Rack %1 alone satisfies min ISR, so an acknowledged record may exist only there.")
-                            .arg(text::qs(preview.rack_meeting_min_isr)));
+    out += element(
+        "p", LayoutPreview::tr("One rack alone, such as %1, satisfies min ISR, so an acknowledged record may exist only there.")
+                 .arg(text::qs(preview.rack_meeting_min_isr)));
   return out;
 }
 

@@ -81,7 +81,11 @@ void stand(World& world, ControllerNode& c) {
 /// Before KIP-996: who cannot win any more leaves the others some time, longer each time (binaryExponentialElectionBackoffMs).
 void back_off(World& world, ControllerNode& c) {
   const std::uint64_t most = std::uint64_t{2} << std::min(20, c.lost - 1);
-  wait(world, c, std::min(world.config.quorum.backoff_max, millis(100) * static_cast<std::int64_t>(world.quorum.random.below(most))));
+  Duration span = std::min(world.config.quorum.backoff_max, millis(100) * static_cast<std::int64_t>(world.quorum.random.below(most)));
+  // By now every candidate waits for the maximum. Real timers drift apart, and exact ones would split the vote for ever.
+  if (c.lost > 10 && !world.preset.has(FormerRule::refused_vote_resets_timer))
+    span = span + millis(static_cast<std::int64_t>(world.quorum.random.below(20)));
+  wait(world, c, span);
 }
 
 }  // namespace

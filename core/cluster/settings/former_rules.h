@@ -84,7 +84,8 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
     {FormerRule::no_fetch_before_registration, "no-fetch-before-registration", "0.4",
      "With KRaft, a restarted broker does not replicate while it waits for its previous session to end"},
     {FormerRule::refused_vote_resets_timer, "refused-vote-resets-timer", "0.4",
-     "A controller that refuses a vote restarts its election timer, so a candidate with an old log can prevent every election"},
+     "A controller that refuses a vote restarts its election timer, and timers never drift, so candidates can prevent every "
+     "election"},
 });
 
 static_assert(

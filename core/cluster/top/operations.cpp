@@ -119,13 +119,14 @@ bool continue_balance(World& world, BalanceProgress& balance) {
 
 std::string cancel_balance(World& world, const BalanceProgress& balance) {
   const CauseScope scope(world, report_step(world, EventTone::notice, "balance.cancelled"_msg));
+  const std::size_t moved = moved_partitions(world, balance);
   std::string output;
   for (const PartitionMove& move : running_moves(balance)) {
     if (!is_reassigning(world.meta.partition(move.slot))) continue;
     if (const Status cancelled = controller::reassign(world, {name_of_slot(world, move.slot), {}, {}, {}}); !cancelled)
       output += cancelled.error().text.english() + '\n';
   }
-  output += english("console.balance.cancelled"_msg, std::min(balance.done, balance.counted), balance.counted);
+  output += english("console.balance.cancelled"_msg, moved, balance.counted);
   world.operations.balance.reset();
   return output;
 }
@@ -142,6 +143,15 @@ void throttle_balance(World& world, BalanceProgress& balance, std::optional<std:
 }
 
 }  // namespace
+
+std::size_t moved_partitions(const World& world, const BalanceProgress& balance) {
+  const auto is_complete = [&world](const PartitionMove& move) {
+    const Partition& partition = world.meta.partition(move.slot);
+    return !partition.deleted && !is_reassigning(partition) && partition.now().replicas == move.to;
+  };
+  const auto in_batch = static_cast<std::size_t>(std::ranges::count_if(running_moves(balance), is_complete));
+  return std::min(balance.done + in_batch, balance.counted);
+}
 
 Status restart(World& world, const cmd::RollingRestart& command) {
   std::optional<RestartProgress>& restart = world.operations.restart;

@@ -11,6 +11,7 @@ namespace hw::operations {
 Status restart(World& world, const cmd::RollingRestart& command);
 /// Starts, throttles or cancels a balancing. Returns the command's output.
 Result<std::string> balance(World& world, const cmd::Balance& command);
+std::size_t moved_partitions(const World& world, const BalanceProgress& balance);
 /// Takes the next step of each operation that is ready for it.
 void on_timer(World& world);
 

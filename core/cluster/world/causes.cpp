@@ -175,6 +175,16 @@ EventSeq return_of(const World& world, const Broker& broker) {
 
 namespace {
 
+/// Without the controller, a replica does not learn of a new leader epoch.
+Causes missed_epoch(const World& world, Slot slot, const Broker& broker, Time since) {
+  const Replica* replica = broker.replica(slot);
+  if (replica == nullptr || replica->epoch >= world.meta.partition(slot).now().leader_epoch) return {};
+  Causes out = controller_link_faults(world, broker, since);
+  out.add(link_faults_since(world, node(broker.id), kControllerNode, since));
+  if (world.zookeeper.controller.v >= 0) out.add(link_faults_since(world, node(broker.id), node(world.zookeeper.controller), since));
+  return out;
+}
+
 /// The faults that have kept a follower from fetching.
 Causes faults_of_follower(const World& world, Slot slot, BrokerId leader, const Broker& follower, Time since) {
   const Replica* r = follower.replica(slot);
@@ -184,12 +194,7 @@ Causes faults_of_follower(const World& world, Slot slot, BrokerId leader, const 
   if (const auto it = follower.replica_faults.find(slot); it != follower.replica_faults.end()) out.add(held_since(it->second, since));
   out.add(held_since(follower.slowdowns, since));
   if (const Broker* sender = world.broker(leader); sender != nullptr && sender->faults.bandwidth.v > 0) out.add(sender->fault_event);
-  // Without the controller, it does not learn of a new leader epoch.
-  if (r != nullptr && r->epoch < world.meta.partition(slot).now().leader_epoch) {
-    out.add(controller_link_faults(world, follower, since));
-    out.add(link_faults_since(world, node(follower.id), kControllerNode, since));
-    if (world.zookeeper.controller.v >= 0) out.add(link_faults_since(world, node(follower.id), node(world.zookeeper.controller), since));
-  }
+  out.add(missed_epoch(world, slot, follower, since));
   return out;
 }
 
@@ -258,7 +263,9 @@ Causes joining(const World& world, const Partition& partition, Slot slot, Broker
   Causes out = catching_up(world, partition, slot, leader, follower);
   const Broker* b = world.broker(follower);
   // A slow follower can catch up now and then. The fault that made it leave is then also why it joins.
-  if (b != nullptr && held_since(b->slowdowns, kNever).has(out.first())) out.add(held_since(b->slowdowns, kNever));
+  if (b != nullptr) out.add(held_since(b->slowdowns, kNever));
+  // A second `heal` would end the same faults a moment later.
+  if (out.first() == world.heal_event) out.add(link_faults_since(world, node(leader), node(follower), world.now() - world.config.lag_time_max));
   return out;
 }
 
@@ -373,7 +380,13 @@ Causes produce_error(const World& world, const Producer& p, TopicPartition tp, B
   const Topic& topic = world.meta.topic(tp.topic);
   const EventSeq changed = newest(partition.isr_event, partition.leader_event);
   if (error == ErrorCode::NOT_ENOUGH_REPLICAS || error == ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND) return small_isr(world, partition, slot);
-  if (error == ErrorCode::NOT_LEADER_OR_FOLLOWER && partition.leader_event.v > 0) return new_leader(world, partition, broker);
+  if (error == ErrorCode::NOT_LEADER_OR_FOLLOWER && partition.leader_event.v > 0) {
+    Causes out = new_leader(world, partition, broker);
+    if (asked != nullptr) out.add(missed_epoch(world, slot, *asked, world.now()));
+    return out;
+  }
+  // An earlier batch may still wait at the former leader.
+  if (error == ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER && partition.leader_event > topic.event) stalled.add(partition.leader_event);
   // A leader that is cut off from the controller waits for the ISR that it knows.
   const Replica* led = asked == nullptr ? nullptr : asked->replica(slot);
   const bool believes = led != nullptr && led->role == Replica::Role::leader;

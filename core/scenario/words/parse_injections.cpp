@@ -210,7 +210,8 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::ClientLink> /*type*/) 
   if (link.client.starts_with(kClientPrefix)) link.client.erase(0, kClientPrefix.size());
   const std::string& broker = link.from_client ? to : from;
   if (broker.empty() || broker.find_first_not_of("0123456789") != std::string::npos) {
-    throw ParseFault{fmt::format("'{}' is not a link: the other end of a client id must be a broker id, as in app->1", text)};
+    throw ParseFault{fmt::format("'{}' is not a link: the other end of a client id must be a broker id, as in app->1{}", text,
+                                 is_client_id(from) && is_client_id(to) ? " (for racks, write rack:east<->rack:west)" : "")};
   }
   link.broker = read_broker(broker);
   reader.next("a link");

@@ -44,7 +44,8 @@ void read_rack_link(Reader& reader, Commands& out, cmd::RackLink::Change change)
   const bool both = has_substring(text, "<->");
   const std::string_view arrow = both ? "<->" : "->";
   const std::size_t at = text.find(arrow);
-  if (at == std::string::npos) throw ParseFault{fmt::format("'{}' is not a link (for example, rack:east<->rack:west)", text)};
+  if (at == std::string::npos)
+    throw ParseFault{fmt::format("'{}' is not a link (for example, rack:east<->rack:west, without spaces)", text)};
   cmd::RackLink link{change, read_link_end(text.substr(0, at)), read_link_end(text.substr(at + arrow.size())), both};
   if (link.from == link.to) throw ParseFault{fmt::format("'{}' links a rack to itself", text)};
   if (change == RackChange::delay || change == RackChange::jitter)
@@ -65,7 +66,9 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::RackLink> /*type*/) {
   const bool isolates = reader.first().is_in_any_case("isolate");
   if (!isolates && reader.peek() != nullptr && is_rack_end(reader.peek()->text)) return read(reader, out, As<cmd::ClientLink>{});
   cmd::LinkEnd end;
-  if (reader.keyword({"rack NAME", "broker N"}) == 0) {
+  if (reader.peek() != nullptr && is_rack_end(reader.peek()->text)) {
+    end = read_link_end(reader.name("a rack"));
+  } else if (reader.keyword({"rack NAME", "broker N"}) == 0) {
     end.rack = read_rack_name(reader);
   } else {
     end.node = node(read_broker(reader.next("a broker id").text));

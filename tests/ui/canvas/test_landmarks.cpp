@@ -164,6 +164,12 @@ class TestLandmarks : public QObject {
 
   void aFoldOfTheDefaultClusterHasItsSizeAtEveryHeight() {
     const auto snapshot = fake::healthy(3, 6);
+    // The default cluster has no racks, whose band would take some of the height.
+    for (auto& broker : snapshot->brokers) {
+      auto without_rack = std::make_shared<api::BrokerView>(*broker);
+      without_rack->rack.clear();
+      broker = std::move(without_rack);
+    }
     int folds = 0;
     for (int height = 478; height <= 900; height += 4) {
       ViewState view;

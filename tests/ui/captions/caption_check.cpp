@@ -435,6 +435,9 @@ class CaptionChecker {
     });
     rule("stalled producer", R"(Producer (\S+) is stalled: # records? waiting, for up to .*)",
          [this](const Words& w) { return producerNamed(now_, w[0].toStdString())->unanswered == w[1].toInt(); });
+    rule("slow producer", R"(Producer (\S+) is slow: an acknowledgement takes .*)", [this](const Words& w) {
+      return now_.now - producerNamed(now_, w[0].toStdString())->acked_at.value_or(Time{}) < secs(1);
+    });
     rule("producer error", R"(Producer (\S+) got (\w+))",
          [this](const Words& w) { return producerNamed(now_, w[0].toStdString())->last_error == w[1].toStdString(); });
     rule("slow member", "Each commit waits for IDS, which the ISR still includes", [this](const Words& w) {

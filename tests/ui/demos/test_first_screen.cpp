@@ -345,7 +345,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     QCOMPARE(shown().brokers.size(), std::size_t{4});
     choose(1, "Kill the rack");
     for (const auto& broker : shown().brokers) QCOMPARE(broker->state == api::BrokerState::killed, broker->rack == "b");
-    QVERIFY2(headline().startsWith("Brokers 1, 3 killed"), qPrintable(headline()));
+    QVERIFY2(headline().startsWith("Rack b killed"), qPrintable(headline()));
   }
 
   void theRecordsTableSortsFiltersAndPages() {

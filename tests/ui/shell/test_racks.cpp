@@ -74,7 +74,7 @@ class TestRacks : public QObject, private TimeWindow {
     keepPicture(*dialog, "two-sites.png");
     named<QRadioButton>(*dialog, "Two sites with a witness").click();
     QTRY_COMPARE(survival.text().count("Survives"), 6);
-    QVERIFY(survival.text().contains("alone satisfies min ISR"));
+    QVERIFY(survival.text().contains("satisfies min ISR"));
     QVERIFY(survival.isVisible() && dialog->rect().contains(survival.mapTo(dialog, survival.rect().bottomRight())));
     QVERIFY2(dialog->height() <= 720 && dialog->width() <= 1280, "it fits a small screen");
     keepPicture(*dialog, "witness.png");
@@ -86,7 +86,7 @@ class TestRacks : public QObject, private TimeWindow {
     keepPicture(*window_, "stretched.png");
 
     clickControl("rack/west/isolate");
-    QVERIFY(until([&] { return caption().contains("still think"); }));
+    QVERIFY(until([&] { return caption().contains("that it leads"); }));
     QVERIFY2(caption().startsWith("Rack west is cut off. The controller quorum is in racks east and witness."),
              qPrintable(caption()));
     QCOMPARE(matrix().controlName("rack/west/isolate"), "Reconnect rack west");

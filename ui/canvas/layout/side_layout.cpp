@@ -1,4 +1,5 @@
 #include "ui/canvas/layout/side_layout.h"
+#include "core/explain/stall.h"
 #include "ui/canvas/layout/verdict.h"
 
 #include <algorithm>
@@ -151,7 +152,7 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
     y += line;
   };
   if (!p.rack.empty()) addLine({CanvasText::tr("Rack")}, QString::fromStdString(p.rack), FontRole::small, Tone::text);
-  if (with_latency && p.running && p.acks != api::Acks::none && p.ack_latency.us > 0 && !waitsTooLong(s, p))
+  if (with_latency && p.running && p.acks != api::Acks::none && explain::is_acknowledged_steadily(p, s.now))
     addLine({CanvasText::tr("Ack latency")}, durationText(millis((p.ack_latency.us + 500) / 1000)), FontRole::mono, Tone::text);
   // What a stall has cost stays on the card when it is over.
   if (counters != Counters::fewest && hasStalled(p))

@@ -24,7 +24,7 @@ QString tokenText(const Track& track, const Journey& journey) {
   if (track.packet.error != 0 || track.packet.kind == PacketKind::disconnect) return CanvasText::tr("error");
   if (track.packet.kind == PacketKind::produce_answer) return CanvasText::tr("ack");
   if (track.retry) return CanvasText::tr("retry");
-  if (track.packet.records > 1 || track.packet.kind == PacketKind::produce)
+  if (track.packet.records > 1 || track.packet.kind == PacketKind::produce || journey.part.first.v < 0)
     return CanvasText::tr("%n record(s)", nullptr, pluralOf(track.packet.records));
   return CanvasText::tr("offset %1").arg(journey.part.first.v);
 }
