@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -42,6 +43,7 @@ struct Remark {
   Line line;
   hw::Text text;
   Place about{};
+  bool hides_settings = false;  // What was not read may decide any loss.
 
   /// Whether something in the input was damaged or not read. No result is an all-clear then.
   bool is_damage() const { return kind == Kind::missing || kind == Kind::error; }
@@ -137,6 +139,9 @@ struct Found {
   std::vector<Account> accounts;
   std::string strimzi_cluster;  // The name in the first Strimzi resource. A namespace may hold several clusters.
   std::vector<Remark> remarks;
+  std::vector<std::string> given_files;   // All that the user has named. A Compose file may refer to them.
+  std::set<std::string> included_files;   // Those that were read as a part of a Compose file, and not by themselves.
+  std::string helm_values;                // Those of all files so far, merged, as YAML.
 };
 
 }  // namespace hw::importer

@@ -103,6 +103,11 @@ void set_broker_setting(BrokerAccount& broker, const std::string& key, const std
   if (!is_secret_key(key)) broker.settings[key] = value;
 }
 
+void add_unknown_settings(Found& found, const Line& line, hw::Text why) {
+  add_damage(found, line, std::move(why));
+  found.remarks.back().hides_settings = true;
+}
+
 bool decides_verdict(std::string_view key) {
   static constexpr std::array<std::string_view, 7> kKeys = {
       setting::kMinIsr, setting::kUncleanElection, "broker.id", "node.id", "broker.rack",

@@ -43,6 +43,8 @@ Account& account_for(Found& found, Format format, const Line& line);
 Account& add_account(Found& found, Format format, const Line& line);
 /// Records that something relevant was not read.
 void add_damage(Found& found, const Line& line, hw::Text why, Place about = {});
+/// The same for something that may hold any broker setting.
+void add_unknown_settings(Found& found, const Line& line, hw::Text why);
 /// Splits a line at blanks.
 std::vector<std::string> columns_of(std::string_view line);
 /// Whether the ISR is a subset of the replicas and contains the leader, as in everything that Kafka prints.

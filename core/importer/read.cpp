@@ -205,4 +205,12 @@ void read_file(const std::string& path, Found& found) {
   read_stream(in, path, found);
 }
 
+void read_files(const std::vector<std::string>& paths, std::istream* in, Found& found) {
+  found.given_files = paths;
+  for (const std::string& path : paths) path == "-" && in != nullptr ? read_stream(*in, "", found) : read_file(path, found);
+  const auto is_included = [&found](const auto& each) { return found.included_files.contains(each.line.file); };
+  std::erase_if(found.accounts, is_included);
+  std::erase_if(found.remarks, is_included);
+}
+
 }  // namespace hw::importer

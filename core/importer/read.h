@@ -15,5 +15,7 @@ void read_text(std::string_view text, const std::string& file, Found& found);
 void read_stream(std::istream& in, const std::string& file, Found& found);
 /// As read_stream; a file that cannot be read is an error among the remarks.
 void read_file(const std::string& path, Found& found);
+/// Reads the files of one cluster in their order. One may refer to another. "-" stands for `in`, if that is not null.
+void read_files(const std::vector<std::string>& paths, std::istream* in, Found& found);
 
 }  // namespace hw::importer

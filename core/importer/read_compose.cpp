@@ -6,6 +6,7 @@
 
 #include "core/base/strings.h"
 #include "core/cluster/settings/config.h"
+#include "core/importer/compose_files.h"
 #include "core/importer/pieces.h"
 #include "core/importer/yaml_nodes.h"
 
@@ -65,13 +66,25 @@ cmd::Settings broker_settings_of(const std::string& service, const std::string& 
     }
   }
   if (!is_known && ignores_decisive) {
-    add_damage(found, line, hw::Text::of("import.compose.mixed_prefixes"_msg, service, ignored));
+    add_unknown_settings(found, line, hw::Text::of("import.compose.mixed_prefixes"_msg, service, ignored));
   } else if (is_known && !ignored.empty()) {
     const std::string prefix = is_bitnami ? "KAFKA_CFG_" : "KAFKA_";
     found.remarks.push_back(
         {Remark::Kind::warning, line, hw::Text::of("import.compose.ignored_variables"_msg, service, image, ignored, prefix)});
   }
   return out;
+}
+
+/// Apache's image applies the variables to a mounted file, and Bitnami's ignores them then.
+cmd::Settings with_mounted(std::optional<cmd::Settings> mounted, cmd::Settings from_variables, const std::string& image) {
+  if (!mounted) return from_variables;
+  // The id still says which broker the service is.
+  if (has_substring(image, "bitnami"))
+    std::erase_if(from_variables, [&mounted](const auto& each) {
+      return (each.first != "node.id" && each.first != "broker.id") || mounted->contains(each.first);
+    });
+  from_variables.merge(*mounted);
+  return from_variables;
 }
 
 bool is_kafka_service(const YAML::Node& service, const std::string& image, const cmd::Settings& variables) {
@@ -90,7 +103,7 @@ void resolve_variables(const std::string& service, cmd::Settings& settings, cons
     // A variable in a voter's host name does not matter.
     if (key == "controller.quorum.voters" && !RE2::PartialMatch(value, R"((?:^|,)[^,@]*\$)")) continue;
     if (value.find('$') != std::string::npos) {
-      add_damage(found, line, hw::Text::of("import.compose.variable"_msg, service, key));
+      add_unknown_settings(found, line, hw::Text::of("import.compose.variable"_msg, service, key));
     } else {
       found.remarks.push_back(
           {Remark::Kind::assumption, line, hw::Text::of("import.assumption.compose_default"_msg, service, key, value)});
@@ -110,13 +123,20 @@ bool read_compose(const YAML::Node& document, const Line& line, Found& found) {
     const Line place{line.file, line.number + entry.first.Mark().line};
     const std::string image = text_of(child_of(entry.second, {"image"}));
     cmd::Settings variables = environment_of(entry.second);
+    ComposeService service(entry.second, name, place, found);
+    const std::size_t remarks = found.remarks.size();
+    variables.merge(service.variables_from_files());
     std::erase_if(variables, [](const auto& variable) { return !variable.first.starts_with("KAFKA_"); });
-    if (!is_kafka_service(entry.second, image, variables)) continue;
-    cmd::Settings settings = broker_settings_of(name, image, variables, place, found);
-    const bool has_id = settings.contains("node.id") || settings.contains("broker.id");
-    if (!child_of(entry.second, {"env_file"}).IsNull() || !child_of(entry.second, {"extends"}).IsNull()) {
-      add_damage(found, place, hw::Text::of("import.compose.other_file"_msg, name));
+    if (!is_kafka_service(entry.second, image, variables)) {
+      // The files of other services do not matter.
+      found.remarks.resize(remarks);
+      continue;
     }
+    cmd::Settings settings = service.overrides();
+    settings.merge(with_mounted(service.mounted_settings(image), broker_settings_of(name, image, variables, place, found), image));
+    const bool has_id = settings.contains("node.id") || settings.contains("broker.id");
+    if (!child_of(entry.second, {"extends"}).IsNull())
+      add_unknown_settings(found, place, hw::Text::of("import.compose.other_file"_msg, name));
     resolve_variables(name, settings, place, found);
     BrokerAccount broker;
     const std::string id = !has_id ? "" : settings[settings.contains("node.id") ? "node.id" : "broker.id"];

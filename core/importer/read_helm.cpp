@@ -41,6 +41,27 @@ bool is_bitnami_chart(const YAML::Node& values, bool is_named_kafka) {
   return has_roles ? is_named_kafka || has_image || has_settings || has_own_keys : has_settings && (has_image || has_own_keys);
 }
 
+/// Maps are merged key by key, null removes a key, and any other value replaces the earlier one.
+YAML::Node merged_values(const YAML::Node& earlier, const YAML::Node& later) {
+  if (!later.IsMap()) return YAML::Clone(later);
+  YAML::Node merged(YAML::NodeType::Map);
+  cmd::Settings keys = entries_of(later);
+  for (const auto& [key, text] : entries_of(earlier))
+    if (!keys.contains(key)) merged[key] = merged_values({}, child_of(earlier, {key.c_str()}));
+  for (const auto& [key, text] : keys)
+    if (const YAML::Node value = child_of(later, {key.c_str()}); !value.IsNull())
+      merged[key] = merged_values(child_of(earlier, {key.c_str()}), value);
+  return merged;
+}
+
+/// A later file need not look like the chart's values by itself.
+bool overrides_chart(const YAML::Node& values, const YAML::Node& earlier) {
+  return std::ranges::any_of(entries_of(values), [&earlier](const auto& entry) {
+    return !child_of(earlier, {entry.first.c_str()}).IsNull() ||
+           RE2::FullMatch(entry.first, "controller|broker|kraft|provisioning|listeners|extraConfig(?:Yaml)?|overrideConfiguration");
+  });
+}
+
 class ChartReader {
  public:
   ChartReader(const YAML::Node& values, Line line, Found& found) : values_(values), line_(std::move(line)), found_(found) {}
@@ -60,7 +81,7 @@ class ChartReader {
   }
 
  private:
-  void refuse(const std::string& key) { add_damage(found_, line_, hw::Text::of("import.helm.not_read"_msg, key)); }
+  void refuse(const std::string& key) { add_unknown_settings(found_, line_, hw::Text::of("import.helm.not_read"_msg, key)); }
 
   /// Reports the keys that replace server.properties, or that change a decisive setting in a way that is not modelled.
   void report_other_sources(const YAML::Node& scope, const std::string& prefix) {
@@ -83,6 +104,9 @@ class ChartReader {
   }
 
   void add_settings(const YAML::Node& node, const std::string& name, cmd::Settings& settings) {
+    // The chart merges this value as a map, and drops text without an error.
+    if (name.ends_with("overrideConfiguration") && !text_of(node).empty())
+      return found_.remarks.push_back({Remark::Kind::warning, line_, hw::Text::of("import.helm.text_ignored"_msg, name)});
     cmd::Settings given = entries_of(node);
     // A line without a separator is the rest of a wrapped value, or a template that may expand to any setting.
     bool is_understood = !node.IsSequence();
@@ -119,7 +143,7 @@ class ChartReader {
     };
     // Version 32 replaced the other two keys, so no version reads both.
     if (is_used("overrideConfiguration") && (is_used("extraConfig") || is_used("extraConfigYaml")))
-      add_damage(found_, line_, hw::Text::of("import.helm.two_versions"_msg, role));
+      add_unknown_settings(found_, line_, hw::Text::of("import.helm.two_versions"_msg, role));
     const std::int64_t first = number_at(child_of(scope, {"minId"}), role + ".minId", default_first_id, INT32_MAX - kChartNodesMax);
     for (std::int64_t id = first; id < first + pool.replicas; ++id) {
       BrokerAccount& node = account_.brokers.emplace_back();
@@ -166,8 +190,21 @@ class ChartReader {
 bool read_helm_values(const YAML::Node& document, const Line& line, Found& found) {
   const YAML::Node subchart = child_of(document, {"kafka"});
   const YAML::Node values = subchart.IsMap() ? subchart : document;
-  if (!is_bitnami_chart(values, subchart.IsMap())) return false;
-  ChartReader(values, line, found).read();
+  const auto account = std::ranges::find(found.accounts, Format::helm_values, &Account::format);
+  const bool is_first = account == found.accounts.end();
+  const YAML::Node earlier = YAML::Load(found.helm_values);
+  const YAML::Node merged = merged_values(earlier, values);
+  if (is_first ? !is_bitnami_chart(values, subchart.IsMap()) : !overrides_chart(values, earlier) || !is_bitnami_chart(merged, true))
+    return false;
+  const Line first = is_first ? line : account->line;
+  if (!is_first) {
+    found.accounts.erase(account);
+    std::erase_if(found.remarks,
+                  [&first](const Remark& each) { return each.line.file == first.file && each.line.number == first.number; });
+    found.remarks.push_back({Remark::Kind::assumption, line, hw::Text::of("import.assumption.helm_override"_msg, shown(first))});
+  }
+  found.helm_values = YAML::Dump(merged);
+  ChartReader(merged, first, found).read();
   return true;
 }
 

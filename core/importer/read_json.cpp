@@ -1,5 +1,6 @@
 // JSON documents anywhere in a text: kcat -L -J, reassignments and all that --generate prints, kafka-log-dirs, Strimzi's topics.
 #include <algorithm>
+#include <array>
 #include <map>
 
 #include <fmt/format.h>
@@ -160,13 +161,20 @@ Json parse_document(std::string text) {
   return parse_json_or_throw(text);
 }
 
+/// A log line in JSON can have a `broker` too, but not as an object.
+bool may_be_helm_values(const Json& doc) {
+  const auto has_map = [&doc](const char* key) { return doc.contains(key) && doc.at(key).is_object(); };
+  return std::ranges::any_of(std::array{"kafka", "controller", "broker", "kraft", "provisioning", "extraConfigYaml", "overrideConfiguration"}, has_map) ||
+         doc.contains("extraConfig");
+}
+
 bool take(const Json& doc, const Line& line, bool is_plan, Found& found) {
   if (!doc.is_object()) return false;
   if (doc.contains("brokers") && doc.contains("topics")) found.accounts.push_back(metadata(doc, line, found));
   // A topic inside kcat's output has "partitions" too, and is no reassignment.
   else if (doc.contains("partitions") && doc.at("partitions").is_array() && !doc.contains("topic")) found.accounts.push_back(assignment(doc, line, is_plan, found));
   else if (doc.contains("brokers") && doc.contains("version")) found.accounts.push_back(log_dirs(doc, line, found));
-  else return doc.contains("kind") && read_resources(json_text(doc), line, found);
+  else return (doc.contains("kind") || may_be_helm_values(doc)) && read_resources(json_text(doc), line, found);
   return true;
 }
 

@@ -52,8 +52,9 @@ void add_about(const Place& place, Kind kind, hw::Text text, std::vector<api::Im
 
 Looked look(const api::ImportWanted& wanted) {
   Looked out;
+  out.found.given_files = wanted.files;
   if (!wanted.text.empty() || (wanted.files.empty() && wanted.from.empty())) read_text(wanted.text, "", out.found);
-  for (const std::string& file : wanted.files) read_file(file, out.found);
+  read_files(wanted.files, nullptr, out.found);
   if (!wanted.from.empty())
     if (const Status asked = read_cluster(wanted.from, wanted.config, out.found, wanted.token_command); !asked) out.found.remarks.push_back({Remark::Kind::error, {}, asked.error().text});
   out.layout = join(out.found, {wanted.take, wanted.as_meant});

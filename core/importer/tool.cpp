@@ -75,10 +75,7 @@ class Tool {
   }
 
   void read() {
-    for (const std::string& file : options_.files) {
-      if (file == "-") read_stream(in_, "", found_);
-      else read_file(file, found_);
-    }
+    read_files(options_.files, &in_, found_);
     if (options_.plan.empty()) return;
     Found plan;
     read_file(options_.plan, plan);
@@ -223,6 +220,7 @@ class Tool {
   int lose_all(Cluster& cluster, bool complete) {
     if (options_.lose.empty()) return 0;
     if (layout_.topics.empty()) return fail("--lose: the input describes no topics. Add the output of kafka-topics --describe");
+    if (std::ranges::any_of(remarks_, &Remark::hides_settings)) return fail("--lose: no loss was simulated, because settings that decide the result are unknown");
     cluster.advance_to(cluster.now() + secs(2));  // every broker has its replicas
     std::string report;
     for (const std::string& what : options_.lose) {

@@ -23,7 +23,11 @@ std::vector<YAML::Node> merged_maps(const YAML::Node& map) {
 
 YAML::Node entry_of(const YAML::Node& map, const char* key) {
   if (!map || !map.IsMap()) return {};
-  if (map[key]) return map[key];
+  // Helm takes the last of two equal keys, and yaml-cpp's operator[] the first.
+  std::optional<YAML::Node> last;
+  for (const auto& entry : map)
+    if (entry.first.IsScalar() && entry.first.Scalar() == key) last.emplace(entry.second);
+  if (last) return *last;
   for (const YAML::Node& merged : merged_maps(map)) {
     if (YAML::Node inherited = entry_of(merged, key); !inherited.IsNull()) return inherited;
   }

@@ -33,7 +33,8 @@ inline constexpr std::int64_t kAliasedNodesMax = 100000;
 Status check_document(const YAML::Node& document, std::string_view text, std::int64_t& allowance);
 
 bool read_compose(const YAML::Node& document, const Line& line, Found& found);
-/// Reads the values of Bitnami's Kafka chart, also as a subchart named `kafka`. Returns false for any other document.
+/// Reads the values of Bitnami's Kafka chart, also as a subchart named `kafka`. They override the values that were read before, as
+/// with several -f options. Returns false for any other document.
 bool read_helm_values(const YAML::Node& document, const Line& line, Found& found);
 /// Reads a Kafka or KafkaNodePool resource.
 bool read_strimzi_cluster(const YAML::Node& resource, const Line& line, Found& found);
