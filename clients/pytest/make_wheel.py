@@ -4,7 +4,6 @@ Runs on Debian, with binutils and the packages of wheel-tools.txt. With SOURCE_D
 """
 
 import argparse
-import json
 import os
 import pathlib
 import re
@@ -48,14 +47,18 @@ def plain_wheel(program, work):
     return only(work / "plain")
 
 
+def package_of(library):
+    """dpkg knows some libraries under /lib and others under /usr/lib, so only the file's name is searched."""
+    name = re.sub(r"-[0-9a-f]{8}(?=\.so)", "", library.name)
+    found = subprocess.run(["dpkg-query", "--search", f"*/{name}"], capture_output=True, text=True, check=False).stdout
+    if not found:
+        sys.exit(f"{name} is not from a Debian package, so its copyright file would be missing.")
+    return found.partition(":")[0]
+
+
 def add_copyrights(unpacked):
-    """auditwheel has noted the Debian package of each library that it took in."""
     info = only(unpacked, "*.dist-info")
-    noted = [part for file in info.glob("sboms/*.json") for part in json.loads(file.read_text())["components"]]
-    packages = [part["name"] for part in noted if part["purl"].startswith("pkg:deb/")]
-    libraries = sorted(path.name for path in unpacked.glob("*.libs/*"))
-    if len(packages) != len(libraries):
-        sys.exit(f"Not all of {libraries} are from Debian's packages (found: {packages}), so a copyright file would be missing.")
+    packages = sorted({package_of(library) for library in unpacked.glob("*.libs/*")})
     (info / "licenses" / "highwater").mkdir(parents=True)
     shutil.copyfile(NOTICES, info / "licenses" / "highwater" / "copyright")
     for package in packages:

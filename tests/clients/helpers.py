@@ -198,7 +198,7 @@ def run_wheel(suite, build):
         assert code == 0 and {"libc"} <= outside <= {"libc", "libm", "libgcc_s", "libstdc++", "libz"}, text
     with suite.case("wheel: each library has its copyright file"), zipfile.ZipFile(wheel) as packed:
         names = "\n".join(packed.namelist())
-        libraries = re.findall(r"\.libs/(lib[^-]+)", names.replace("libcrypto", "libssl"))  # one package has both
+        libraries = re.findall(r"\.libs/(lib[^-]+)", re.sub("libicu[a-z]+", "libicu", names.replace("libcrypto", "libssl")))  # a package can have two
         assert libraries and "/Apache-2.0" in names, names
         assert all(re.search(rf"/licenses/{re.escape(name)}[^/]*/copyright", names) for name in libraries), names
     with suite.case("wheel: made again, later and elsewhere, it has the same bytes"):
