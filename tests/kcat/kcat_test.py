@@ -296,8 +296,8 @@ class Kcat(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             path = pathlib.Path(folder, "listens.hw")
             path.write_text("cluster brokers=3 seed=1 broker.session.timeout.ms=1000 broker.heartbeat.interval.ms=200\n"
-                            "topic create t assignment=0:1:2 min.insync.replicas=2\nlisten 0\nadvance 4s\nkill broker 0\n"
-                            "advance 5s\ndescribe t\noffsets t\n", encoding="utf-8")
+                            "topic create t assignment=0:1:2 min.insync.replicas=2\nlisten 0\nwait offset t-0 50\nkill broker 0\n"
+                            "wait offset t-0 70\nadvance 1s\ndescribe t\noffsets t\n", encoding="utf-8")
             with subprocess.Popen([SERVER, "play", str(path)], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as play:
                 seen = ""
                 while "bootstrap.servers=" not in seen:
@@ -306,7 +306,7 @@ class Kcat(unittest.TestCase):
                     seen += line
                 self.bootstrap = seen.rpartition("bootstrap.servers=")[2].strip()
                 self.kcat(self, "-P", "-t", "t", "-X", "linger.ms=0", text="".join(f"{i}\n" for i in range(50)))
-                time.sleep(5)  # broker 0 is killed meanwhile
+                self.assertTrue(wait_until(lambda: "leader 1," in self.kcat(self, "-L", "-t", "t"), 30))
                 self.kcat(self, "-P", "-t", "t", "-X", "linger.ms=0", text="".join(f"{i}\n" for i in range(50, 70)))
                 seen += play.stdout.read()
                 self.assertEqual(play.wait(60), 0, seen)

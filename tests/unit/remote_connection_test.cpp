@@ -191,12 +191,12 @@ TEST(RemoteConnection, ABrokerBeforeKip219HasWaitedAlready) {
 }
 
 TEST(RemoteConnection, ASessionIsRenewedBeforeTheNextRequestAndIsNotCounted) {
-  Server server(broker({.session_lifetime_ms = 200}));
+  // Its renewal is due from the moment that it begins.
+  Server server(broker({.session_lifetime_ms = 1}));
   Result<Client> client =
       connect(server, fixtures::load("security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=a\nsasl.password=b"));
   ASSERT_TRUE(client.ok()) << error_of(client);
   const std::int64_t asked = client.value().connection().asked();
-  std::this_thread::sleep_for(milliseconds(200));
   EXPECT_EQ(error_of(metadata(client)), "no error");
   EXPECT_EQ(error_of(metadata(client)), "no error");
   const std::string plain("\0a\0b", 4);
