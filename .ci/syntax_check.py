@@ -1,12 +1,13 @@
 """Compiles every unit of a CMake preset with -fsyntax-only: syntax_check.py PRESET
 
-This shows that the sources fit a standard library for which Debian has no Qt or other libraries to link with.
+This shows that the sources fit a standard library or a system for which Debian has no Qt or other libraries to link with.
 """
 
 import concurrent.futures
 import json
 import os
 import shlex
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -14,6 +15,25 @@ from pathlib import Path
 from tidy import cmake
 
 ROOT = Path(__file__).resolve().parents[1]
+MINGW = "x86_64-w64-mingw32-g++-posix"
+# MinGW must not see glibc's headers, which are in the same folders as these.
+LIBRARY_HEADERS = (
+    "boost",
+    "fmt",
+    "nlohmann",
+    "re2",
+    "yaml-cpp",
+    "openssl",
+    "CLI",
+    "isa-l*",
+    "lz4*",
+    "zstd*",
+    "snappy*",
+    "zlib.h",
+    "zconf.h",
+    "archive*",
+    "gif_lib.h",
+)
 
 
 def is_precompiled_header(entry: dict[str, str]) -> bool:
@@ -23,6 +43,23 @@ def is_precompiled_header(entry: dict[str, str]) -> bool:
 def is_resource(entry: dict[str, str]) -> bool:
     """These units are generated, and hold only data."""
     return Path(entry["file"]).name.startswith(("qrc_", "embedded_"))
+
+
+def for_mingw(entries: list[dict[str, str]], build: Path) -> list[dict[str, str]]:
+    folder = build / "libraries"
+    shutil.rmtree(folder, ignore_errors=True)
+    for number, system in enumerate((Path("/usr/include"), *Path("/usr/include").glob("*-linux-gnu"))):
+        (folder / str(number)).mkdir(parents=True)
+        for path in (path for pattern in LIBRARY_HEADERS for path in system.glob(pattern)):
+            (folder / str(number) / path.name).symlink_to(path)
+    compiler = [MINGW, *(f"-isystem{each}" for each in sorted(folder.iterdir()))]
+
+    def converted(command: str) -> str:
+        words = shlex.split(command)
+        first = next(number for number, word in enumerate(words) if word.startswith("-"))
+        return shlex.join([*compiler, *(word for word in words[first:] if word != "-fPIC")])
+
+    return [entry | {"command": converted(entry["command"])} for entry in entries]
 
 
 def check(entry: dict[str, str]) -> str:
@@ -41,6 +78,8 @@ def main() -> int:
     for info in build.rglob("AutoRcc_*_Info.json"):
         cmake(ROOT, "-E", "cmake_autorcc", str(info), "Release")
     entries = json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))
+    if preset == "mingw":
+        entries = for_mingw(entries, build)
     headers = [entry for entry in entries if is_precompiled_header(entry)]
     units = [entry for entry in entries if not is_precompiled_header(entry) and not is_resource(entry)]
     failed = 0

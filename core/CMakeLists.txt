@@ -46,8 +46,8 @@ hw_part(core_cold ${from} COLD UNITS
   "attach"
   "verify"
   "system|scenario/(describe|words/(command_text|format|kafka_tools|offset|parse|tool_line|topic))|history/(why|repairs|stuck)|api/(.*_text|answers|output|saved_run|child_process)"
-  "importer/(advice|commands|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)|scenario/run/([^sw]|scenario_file|session_link|session_outcome)"
-  "replay/(bundle|clock_steps|events|failed_starts|host|moments|narrative|other_clusters|outputs|player|questions|read_describe|replay_file|report_page|simulation|statements|summary|tool)")
+  "importer/(advice|com[mp]|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)|scenario/run/([^sw]|scenario_file|session_link|session_outcome)"
+  "replay/(bundle|clock_steps|controller_gaps|events|failed_starts|host|impact|moments|narrative|other_clusters|outputs|player|questions|read_describe|replay_file|report_page|simulation|statements|summary|tool)")
 hw_part(core_hot ${from} UNITS
   "cluster/(model|settings|world)"
   "cluster/(apis|clients)"

@@ -66,14 +66,14 @@ void Travel::turned(Text because, EventSeq events_from, bool forgotten) {
 }
 
 /// Leaves the newest state, which stands still meanwhile unless real clients use it.
-bool Travel::enter_past(Time near) {
+bool Travel::enter_past(Time moment) {
   if (past_) return true;
   if (!timeline_ || !has_cluster()) return false;
   timeline_->moved(session_.cluster());
   pace_.stop_at.reset();
   Pace live = pace_;
   live.anchor(wall(), session_.cluster().now());
-  past_.emplace(Past{timeline_->replay(timeline_->current(), near), std::nullopt, wall(), false, std::nullopt, {}, live});
+  past_.emplace(Past{timeline_->replay(timeline_->current(), moment), std::nullopt, wall(), false, std::nullopt, {}, live});
   show_anew();
   return true;
 }

@@ -143,7 +143,7 @@ class Travel {
   bool run_live(Time target, Clock::time_point deadline);
   bool run_until(Time target, Clock::time_point deadline, bool before_inputs);
   bool can_travel();
-  bool enter_past(Time near);
+  bool enter_past(Time moment);
   void leave_past();
   bool past_is_over() const;
   void leave_past_at_its_end();

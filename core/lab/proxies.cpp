@@ -75,8 +75,8 @@ struct Proxies::Impl {
 
   struct Link {
     Link(tcp::socket from, tcp::socket to, Way way)
-        : near(std::move(from)), far(std::move(to)), there(near.get_executor(), way), back(near.get_executor(), {way.second, way.first}) {}
-    tcp::socket near, far;
+        : accepted(std::move(from)), upstream(std::move(to)), there(accepted.get_executor(), way), back(accepted.get_executor(), {way.second, way.first}) {}
+    tcp::socket accepted, upstream;
     Stream there, back;
   };
 
@@ -117,29 +117,29 @@ struct Proxies::Impl {
     }
   }
 
-  awaitable<void> join(tcp::socket near, std::optional<NodeId> from, NodeId to, std::uint16_t port) {
+  awaitable<void> join(tcp::socket accepted, std::optional<NodeId> from, NodeId to, std::uint16_t port) {
     std::string first;
     Caller caller;
     if (!from) {
-      first = co_await first_request(near);
+      first = co_await first_request(accepted);
       if (first.size() >= 4 + kRequestHeader)
         if (const std::size_t size = big_endian(first, 12, 2); 4 + kRequestHeader + size <= first.size()) caller = caller_of(first.substr(4 + kRequestHeader, size));
       from = caller.broker == kNoBroker ? kStranger : node(caller.broker);
     }
-    tcp::socket far(loop);
-    const auto [error] = co_await far.async_connect({asio::ip::address_v4::loopback(), port}, kAwait);
+    tcp::socket upstream(loop);
+    const auto [error] = co_await upstream.async_connect({asio::ip::address_v4::loopback(), port}, kAwait);
     if (error) co_return;  // nobody is there: closed, as far as a proxy can say so
     error_code ignored;
-    for (tcp::socket* s : {&near, &far}) s->set_option(tcp::no_delay(true), ignored);
-    const auto link = std::make_shared<Link>(std::move(near), std::move(far), Way{*from, to});
+    for (tcp::socket* s : {&accepted, &upstream}) s->set_option(tcp::no_delay(true), ignored);
+    const auto link = std::make_shared<Link>(std::move(accepted), std::move(upstream), Way{*from, to});
     // As in the simulation, a lag delays the responses. With delayed requests, a waiting fetch would still get the next record at once.
     if (caller.fetches) link->back.fetcher = caller.broker;
     links.insert(link);
     if (!first.empty()) add(link->there, std::move(first));
-    spawn(read(link, link->near, link->there));
-    spawn(read(link, link->far, link->back));
-    spawn(write(link, link->back, link->near));
-    co_await write(link, link->there, link->far);
+    spawn(read(link, link->accepted, link->there));
+    spawn(read(link, link->upstream, link->back));
+    spawn(write(link, link->back, link->accepted));
+    co_await write(link, link->there, link->upstream);
   }
 
   /// A whole frame, or what came before the connection ended.
@@ -176,7 +176,7 @@ struct Proxies::Impl {
       const auto [error, count] = co_await from.async_read_some(asio::buffer(bytes), kAwait);
       if (error) break;
       add(stream, bytes.substr(0, count));
-      while (stream.held_bytes > kHeldMost && link->far.is_open()) {
+      while (stream.held_bytes > kHeldMost && link->upstream.is_open()) {
         stream.room.expires_at(Clock::time_point::max());
         co_await stream.room.async_wait(kAwait);
       }
@@ -225,8 +225,8 @@ struct Proxies::Impl {
     }
     // Kafka's connections end at both ends at once.
     error_code ignored;
-    link->near.close(ignored);
-    link->far.close(ignored);
+    link->accepted.close(ignored);
+    link->upstream.close(ignored);
     stream.room.cancel();
     if (!links.erase(link)) co_return;
     // The other way has nobody to bring anything to.

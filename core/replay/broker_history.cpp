@@ -162,13 +162,31 @@ class BrokerJoiner {
     if (!metadata_.covers(line.ms, line.status == BrokerStatus::unknown ? kSilenceMs : 0)) return change_status(line);
     if (line.happening == BrokerHappening::unclean_restart && status_of(line.node) == BrokerStatus::starting)
       return change_status(line);
-    if (line.happening <= BrokerHappening::status_change) return;
+    if (line.happening == BrokerHappening::status_change) return add_unrecorded_shutdown(line);
+    if (line.happening == BrokerHappening::initial) return;
     BrokerChange* last = last_change(line.node);
     if (last == nullptr || last->status != line.status || line.ms - last->ms > kSameChangeMs)
       return add_cause(recorded_[line.node], line);
     last->happening = line.happening;
     last->source = line.source;
     last->cause = line.cause;
+  }
+
+  /// A broker that leads nothing is fenced at once, so the metadata log has no record of its controlled shutdown.
+  void add_unrecorded_shutdown(const BrokerChange& line) {
+    if (line.status != BrokerStatus::shutting_down && line.status != BrokerStatus::stopped) return;
+    const auto is_plain_fencing = [](const BrokerChange* change) {
+      return change != nullptr && change->status == BrokerStatus::fenced && change->happening == BrokerHappening::status_change;
+    };
+    BrokerChange* last = last_change(line.node);
+    if (is_plain_fencing(last) && line.ms - last->ms < kCoverageSlackMs) last->status = BrokerStatus::stopped;
+    const std::vector<BrokerChange*>& recorded = recorded_[line.node];
+    const auto next = std::ranges::partition_point(recorded, [&line](const BrokerChange* change) { return change->ms <= line.ms; });
+    if (status_of(line.node) != BrokerStatus::running || next == recorded.end() || !is_plain_fencing(*next) ||
+        (*next)->ms - line.ms > kShutdownMs)
+      return;
+    (*next)->status = BrokerStatus::stopped;
+    if (line.status == BrokerStatus::shutting_down) add(line, false);
   }
 
   void change_status(BrokerChange line) {
@@ -215,7 +233,8 @@ class BrokerJoiner {
       add({end->first.second, end->second, listed.node, BrokerHappening::status_change, BrokerStatus::stopped});
     last = last_change(listed.node);
     if ((last->status == BrokerStatus::stopped || last->status == BrokerStatus::fenced) && last->ms < latest_end) {
-      add_missing_start(listed);
+      // The only broker becomes the controller whenever it starts, so its own log would show an earlier start.
+      if (controller != listed.node || incident_.brokers.size() > 1) add_missing_start(listed);
       listed.happening = BrokerHappening::status_change;
     }
     take_line(listed);
@@ -291,6 +310,22 @@ void drop_explained_silences(std::vector<BrokerChange>& changes, const Coverage&
   std::erase_if(changes, [](const BrokerChange& change) { return change.node < 0; });
 }
 
+/// A process that is fenced and does not come back has failed after its last line.
+void add_last_lines(Collected& collected) {
+  const Coverage coverage(collected.incident);
+  std::map<std::int32_t, std::vector<UnixMs>> log_ends;
+  for (const BrokerObservation& line : collected.broker_observations)
+    if (line.change.happening == BrokerHappening::status_change && line.change.status == BrokerStatus::unknown)
+      log_ends[line.change.node].push_back(line.change.ms);
+  for (BrokerChange& change : collected.incident.broker_changes) {
+    if (change.status != BrokerStatus::fenced || collected.incident.has_uncertain_times()) continue;
+    const BrokerChange* before = coverage.change_at(change.node, change.ms - 1);
+    const std::vector<UnixMs>& ends = log_ends[change.node];
+    const auto after = std::ranges::upper_bound(ends, change.ms);
+    if (after != ends.begin() && before != nullptr && *(after - 1) >= before->ms) change.last_line_ms = *(after - 1);
+  }
+}
+
 /// A line just before the metadata log begins and its first record can tell of the same start.
 void drop_repeats(std::vector<BrokerChange>& changes) {
   std::map<std::int32_t, BrokerStatus> statuses;
@@ -319,6 +354,7 @@ void join_broker_lines(Collected& collected, const MetadataCoverage& metadata) {
   joiner.finish();
   drop_explained_silences(collected.incident.broker_changes, Coverage(collected.incident));
   drop_repeats(collected.incident.broker_changes);
+  add_last_lines(collected);
 }
 
 }  // namespace hw::replay

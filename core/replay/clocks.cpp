@@ -47,8 +47,8 @@ std::optional<std::int64_t> offset_from(std::vector<ClockSample> samples) {
     best_count = to - from;
     best = from[best_count / 2].offset_ms;
   }
-  const auto near = std::ranges::count_if(samples, [](const ClockSample& s) { return std::abs(s.offset_ms) <= kToleranceMs; });
-  if (near > 0 && near >= best_count) return 0;
+  const auto agreeing = std::ranges::count_if(samples, [](const ClockSample& s) { return std::abs(s.offset_ms) <= kToleranceMs; });
+  if (agreeing > 0 && agreeing >= best_count) return 0;
   const std::int64_t offset = best.value_or(samples[samples.size() / 2].offset_ms);
   if (nearest_zone(offset) != 0 && std::abs(offset - nearest_zone(offset)) <= (best ? kToleranceMs : kZoneToleranceMs))
     return nearest_zone(offset);

@@ -124,6 +124,8 @@ struct Observation {
     rejected_write,
     replica_offline,
     fetcher_failed,
+    /// The fetcher is about to give up a partition whose leader has a newer epoch. That is routine.
+    awaits_epoch,
   };
 
   PartitionState state;
@@ -143,6 +145,7 @@ struct Observation {
   /// Whether the line was written when the state began. A follower outside the ISR may have been down or paused until then.
   bool is_prompt(const BrokerLists& lists) const {
     if (kind == Kind::follower_start) return is_creation();
+    if (state.seen_late) return false;
     return kind != Kind::registration || state.partition_epoch == 0 || lists.has(state.isr, writer);
   }
 };
@@ -196,6 +199,9 @@ struct LogMark {
     empty_log_dir,
     became_active,
     resigned,
+    /// A KRaft controller knows no leader of the quorum, or names in `node` the leader of `quorum_epoch`.
+    no_quorum_leader,
+    quorum_leader,
     cluster_id,
     topic_deleted,
   };
@@ -209,6 +215,8 @@ struct LogMark {
   std::int32_t id = -1;
   ExitCause cause = ExitCause::unknown;
   bool start_fails = false;
+  std::int32_t node = -1;
+  std::int32_t quorum_epoch = -1;
 
   bool is_start() const { return kind <= Kind::broker_start; }
   bool is_error() const { return kind >= Kind::start_error && kind <= Kind::fatal_fault; }

@@ -29,7 +29,7 @@ std::vector<Period> uncovered(Period whole, std::span<const Period> periods) {
   return out;
 }
 
-Coverage::Coverage(const Incident& incident) {
+Coverage::Coverage(const Incident& incident) : has_one_broker_(incident.brokers.size() == 1) {
   for (const CoveredPeriod& covered : incident.coverage) {
     periods_[{covered.log, covered.node}].push_back(covered.period);
     if (covered.log == LogKind::metadata_log || covered.log == LogKind::active_controller) watched_.push_back(covered.period);
@@ -37,8 +37,14 @@ Coverage::Coverage(const Incident& incident) {
   }
   for (auto& [key, periods] : periods_) periods = merged(std::move(periods));
   watched_ = merged(std::move(watched_));
-  for (const BrokerChange& change : incident.broker_changes)
+  bool is_in_gap = false;
+  for (const BrokerChange& change : incident.broker_changes) {
     if (change.sets_status()) changes_[change.node].push_back(change);
+    if (change.happening == BrokerHappening::no_controller && !std::exchange(is_in_gap, true))
+      controller_gaps_.push_back({change.ms, std::max(change.ms, end_)});
+    if (change.happening == BrokerHappening::became_controller && std::exchange(is_in_gap, false))
+      controller_gaps_.back().to = change.ms;
+  }
 }
 
 bool Coverage::has(std::span<const Period> periods, Period part) {
@@ -74,6 +80,10 @@ bool Coverage::is_known_down(std::int32_t broker, UnixMs ms) const {
   const BrokerChange* change = change_at(broker, ms);
   if (change == nullptr || !is_down(change->status)) return false;
   if (change->ms == ms || is_watched_throughout({change->ms, ms})) return true;
+  // The only broker becomes the controller whenever it starts.
+  if (has_one_broker_ && change->status == BrokerStatus::stopped && !periods(LogKind::active_controller, broker).empty() &&
+      periods(LogKind::active_controller, broker).back().from >= ms && periods(LogKind::server_log, broker).empty())
+    return true;
   // A broker that is unfenced without a restart does not log that.
   const std::span<const BrokerChange> later = changes(broker, {ms, INT64_MAX});
   const bool restarts =

@@ -30,6 +30,9 @@ class Coverage {
   std::span<const Period> watched() const { return watched_; }
   bool is_watched(UnixMs ms) const { return has(watched_, {ms, ms}); }
   bool is_watched_throughout(Period period) const { return has(watched_, period); }
+  /// The times without an active controller, oldest first. The last may end with the inputs.
+  std::span<const Period> controller_gaps() const { return controller_gaps_; }
+  bool lacks_controller(UnixMs ms) const { return has(controller_gaps_, {ms, ms}); }
   /// The time of the last line or record.
   UnixMs end() const { return end_; }
 
@@ -46,7 +49,9 @@ class Coverage {
 
   std::map<std::pair<LogKind, std::int32_t>, std::vector<Period>> periods_;
   std::vector<Period> watched_;
+  std::vector<Period> controller_gaps_;
   std::map<std::int32_t, std::vector<BrokerChange>> changes_;
+  bool has_one_broker_ = false;
   UnixMs end_ = 0;
 };
 

@@ -15,6 +15,8 @@ struct BrokerWording {
 BrokerWording broker_wording(const BrokerChange& change) {
   if (change.happening == BrokerHappening::became_controller)
     return {EventKind::controller, EventTone::notice, "attach.controller.changed"_msg};
+  if (change.happening == BrokerHappening::no_controller)
+    return {EventKind::controller, EventTone::loss, "replay.broker.no_controller"_msg};
   if (change.happening == BrokerHappening::log_dir_failure)
     return {EventKind::log_dir, EventTone::trouble, "replay.broker.log_dir_failed"_msg};
   if (change.happening == BrokerHappening::halted)
@@ -45,7 +47,7 @@ Text number_or_unknown(std::int64_t number) { return number < 0 ? Text("replay.u
 void word_broker(Event& event, const BrokerChange& change) {
   event.title = broker_wording(change).title;
   event.args.emplace_back(std::to_string(change.node));
-  if (change.happening != BrokerHappening::became_controller) event.broker = BrokerId{change.node};
+  if (change.happening < BrokerHappening::became_controller) event.broker = BrokerId{change.node};
   if (change.happening == BrokerHappening::session_timeout) event.because = "replay.cause.session_timeout"_msg;
   if (change.happening == BrokerHappening::unclean_restart) event.because = "replay.cause.unclean_restart"_msg;
   if (change.happening == BrokerHappening::halted) event.because = "replay.cause.log_dir"_msg;

@@ -158,6 +158,8 @@ enum class BrokerHappening : std::uint8_t {
   failed_start,
   log_dir_failure,
   became_controller,
+  /// There is no active controller from then until the next `became_controller`.
+  no_controller,
 };
 
 /// Why a process ended itself. Exceptions are recognized and not quoted, because their messages can hold secrets.
@@ -178,12 +180,14 @@ enum class ExitCause : std::uint8_t {
 struct BrokerChange {
   UnixMs ms = 0;
   Source source;
-  /// A dedicated controller appears only with `became_controller`.
+  /// A dedicated controller appears only with `became_controller` and `no_controller`.
   std::int32_t node = -1;
   BrokerHappening happening = BrokerHappening::status_change;
-  /// It does not apply to `log_dir_failure` and `became_controller`.
+  /// It does not apply to `log_dir_failure` and the happenings after it.
   BrokerStatus status = BrokerStatus::unknown;
   ExitCause cause = ExitCause::unknown;
+  /// For a fencing: the last line of the process that ended, or -1.
+  UnixMs last_line_ms = -1;
 
   bool sets_status() const { return happening < BrokerHappening::log_dir_failure; }
 };

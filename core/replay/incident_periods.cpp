@@ -14,6 +14,10 @@ constexpr std::int64_t kCatchUpMs = 6 * kHourMs;
 
 /// From a broker's failure until it runs again, if it does.
 Period downtime_from(const Timeline& timeline, const Step& step) {
+  if (step.kind == Step::Kind::broker && timeline.broker_change(step).happening == BrokerHappening::no_controller) {
+    const auto gap = std::ranges::lower_bound(timeline.coverage().controller_gaps(), step.ms, {}, &Period::to);
+    return {step.ms, gap->to};
+  }
   if (step.kind != Step::Kind::broker || !timeline.broker_change(step).sets_status()) return {step.ms, step.ms};
   Period period{step.ms, step.ms};
   for (const BrokerChange& change : timeline.coverage().changes(timeline.broker_change(step).node, {step.ms, INT64_MAX})) {
@@ -26,11 +30,14 @@ Period downtime_from(const Timeline& timeline, const Step& step) {
 void add_step(IncidentPeriod& incident, const Timeline& timeline, const Step& step) {
   incident.has_loss = incident.has_loss || step.kind == Step::Kind::loss;
   if (step.kind == Step::Kind::leader && timeline.state_of(step).unclean) incident.has_unclean_election = true;
-  if (step.kind == Step::Kind::truncation &&
-      timeline.incident().truncations[static_cast<std::size_t>(step.index)].evidence != CommitEvidence::clean_elections)
-    incident.may_have_loss = true;
+  if (step.kind == Step::Kind::truncation) {
+    const CommitEvidence evidence = timeline.incident().truncations[static_cast<std::size_t>(step.index)].evidence;
+    (evidence == CommitEvidence::clean_elections ? incident.has_uncommitted_loss : incident.may_have_loss) = true;
+  }
   if (step.kind != Step::Kind::broker) return;
   const BrokerChange& change = timeline.broker_change(step);
+  if (change.happening == BrokerHappening::no_controller)
+    incident.longest_outage_ms = std::max(incident.longest_outage_ms, downtime_from(timeline, step).length());
   incident.has_crash = incident.has_crash || change.status == BrokerStatus::fenced ||
                        change.happening == BrokerHappening::unclean_restart || change.happening == BrokerHappening::halted;
 }
@@ -45,8 +52,10 @@ void add_episodes(std::vector<IncidentPeriod>& incidents, const std::vector<Epis
         episode.condition == Episode::Condition::under_replicated && !episode.is_open && episode.to - found->period.to < kCatchUpMs;
     if (catches_up && (found + 1 == incidents.end() || episode.to < (found + 1)->period.from))
       found->period.to = std::max(found->period.to, episode.to);
+    if (episode.condition == Episode::Condition::under_min_isr)
+      found->longest_under_min_isr_ms = std::max(found->longest_under_min_isr_ms, episode.period().length());
     if (episode.condition != Episode::Condition::offline) continue;
-    found->longest_offline_ms = std::max(found->longest_offline_ms, episode.period().length());
+    found->longest_outage_ms = std::max(found->longest_outage_ms, episode.period().length());
     auto& partitions = offline[static_cast<std::size_t>(found - incidents.begin())];
     partitions.emplace(episode.topic, episode.partition);
     found->offline_partitions = partitions.size();
@@ -58,7 +67,16 @@ void add_episodes(std::vector<IncidentPeriod>& incidents, const std::vector<Epis
 const Step* first_failure(const Timeline& timeline, Period period) {
   const std::span<const Step> steps = timeline.steps_in(period);
   const auto first = std::ranges::find_if(steps, [&timeline](const Step& step) { return timeline.is_failure(step); });
-  return first == steps.end() ? nullptr : &*first;
+  if (first == steps.end()) return nullptr;
+  // A broker that is fenced later may have failed before.
+  const Step* earliest = &*first;
+  for (const Step& step : std::span(first, steps.end())) {
+    const Silence* silence = timeline.silence_of(step);
+    if (silence == nullptr || !timeline.is_failure(step)) continue;
+    const bool explains_gap = earliest->event_kind == EventKind::controller && silence->onset <= earliest->ms;
+    if (explains_gap || silence->latest_failure <= timeline.onset_of(*earliest)) earliest = &step;
+  }
+  return earliest;
 }
 
 std::vector<IncidentPeriod> incident_periods_of(const Timeline& timeline, const std::vector<Episode>& episodes) {

@@ -182,12 +182,24 @@ class StateInference {
     return state_.partition_epoch >= 0 && covers(LogKind::state_change_log, leader, ms) && incident_.is_kraft();
   }
 
+  /// An idle leader logs nothing. With KRaft, each follower logs any change of the partition, and one of them logs none.
+  bool is_idle(UnixMs ms) const {
+    const bool is_healthy = !state_.partial_replicas && incident_.lists[state_.isr].size() == replicas().size();
+    if (next_ != nullptr || !is_healthy || !incident_.is_kraft() || coverage_.lacks_controller(ms) || logged_.is_recorded)
+      return false;
+    const auto has_changed = [&](BrokerId broker) { return !coverage_.changes(broker.v, {logged_.last_ms, kLatestTime}).empty(); };
+    return std::ranges::none_of(replicas(), has_changed) && std::ranges::any_of(replicas(), [&](BrokerId broker) {
+             return covers(LogKind::server_log, broker.v, ms) && covers(LogKind::state_change_log, broker.v, logged_.last_ms);
+           });
+  }
+
   Inference while_led(UnixMs ms, Inference before) const {
     // A KRaft broker takes up its old roles while it starts, but serves nothing until it is unfenced.
     const bool is_starting = coverage_.status_at(state_.leader, ms) == BrokerStatus::starting;
     if (before == Inference::offline && is_starting && coverage_.is_known_down(state_.leader, ms)) return before;
     if (logged_.is_recorded && coverage_.covers(LogKind::metadata_log, -1, ms)) return Inference::as_logged;
     if (const BrokerChange* fall = fall_before(ms)) return after_fall(*fall, ms, before);
+    if (is_idle(ms)) return Inference::as_logged;
     if (leader_may_be_dead(ms)) return Inference::unknown;
     if (isr_is_closed() || is_in_metadata(ms) || (ms <= logged_.last_ms && state_.partition_epoch >= 0) || ms == led_since(ms))
       return Inference::as_logged;

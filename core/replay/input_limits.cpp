@@ -60,7 +60,7 @@ std::vector<Period> InputLimits::without_server_log(std::int32_t broker, Period 
   const std::span<const Period> logged = coverage_.periods(LogKind::server_log, broker);
   std::vector<Period> holes = uncovered(period, logged);
   std::erase_if(holes, [&](const Period& hole) {
-    if (!logged.empty() && (hole.length() <= kCoverageSlackMs || is_calm(hole))) return true;
+    if (!logged.empty() && (hole.length() <= kCoverageSlackMs || is_calm(hole) || is_idle(broker, hole))) return true;
     const auto is_up = [](const BrokerChange& change) { return !is_down(change.status); };
     const Period inner{std::min(hole.from + kCoverageSlackMs, hole.to), hole.to};
     return coverage_.is_known_down(broker, inner.from) && coverage_.is_known_down(broker, inner.to) &&
@@ -76,14 +76,25 @@ std::vector<Period> InputLimits::without_server_log(std::int32_t broker, Period 
   return holes;
 }
 
-bool InputLimits::is_calm(Period period) const {
+bool InputLimits::has_episode(Period period) const {
   const Period settled{std::min(period.from + kCoverageSlackMs, period.to), period.to};
+  return std::ranges::any_of(episodes_, [&settled](const Episode& episode) { return episode.period().overlaps(settled); });
+}
+
+bool InputLimits::is_calm(Period period) const {
   const auto is_election = [](const Step& step) { return step.kind == Step::Kind::leader; };
   const auto is_long = [](const Period& part) { return part.length() > kCoverageSlackMs; };
   return std::ranges::none_of(uncovered(period, coverage_.periods(LogKind::metadata_log, -1)), is_long) &&
          coverage_.covers(LogKind::metadata_log, -1, period.from) &&
-         std::ranges::none_of(timeline_.steps_in({period.from - kCoverageSlackMs, period.to}), is_election) &&
-         std::ranges::none_of(episodes_, [&settled](const Episode& episode) { return episode.period().overlaps(settled); });
+         std::ranges::none_of(timeline_.steps_in({period.from - kCoverageSlackMs, period.to}), is_election) && !has_episode(period);
+}
+
+bool InputLimits::is_idle(std::int32_t broker, Period period) const {
+  const auto is_news = [this](const Step& step) { return step.kind == Step::Kind::leader || timeline_.is_failure(step); };
+  // A partition that no other log vouches for has an episode in which it is unknown.
+  return period.from >= coverage_.periods(LogKind::server_log, broker).back().to && incident_.brokers.size() > 1 &&
+         coverage_.status_at(broker, period.from) == BrokerStatus::running && coverage_.changes(broker, period).empty() &&
+         std::ranges::none_of(timeline_.steps_in({period.from + 1, period.to}), is_news) && !has_episode(period);
 }
 
 void InputLimits::add_server_logs(const std::vector<Period>& periods, Texts& limits) const {
@@ -194,7 +205,8 @@ Texts InputLimits::of(Knowledge knowledge, Period period) const {
     const std::size_t before = limits.size();
     add_server_logs(unrecorded, limits);
     if (recorded.empty()) add_state_change_logs(limits);
-    if (!recorded.empty() && limits.size() > before) {
+    const auto is_gap = [this](const Period& part) { return coverage_.lacks_controller(part.from + part.length() / 2); };
+    if (!recorded.empty() && limits.size() > before && !std::ranges::all_of(unrecorded, is_gap)) {
       const Period silence = *std::ranges::max_element(unrecorded, {}, &Period::length);
       limits.insert(
           limits.begin() + static_cast<std::ptrdiff_t>(before),

@@ -32,6 +32,9 @@ class InputLimits {
   std::vector<Period> without_server_log(std::int32_t broker, Period period) const;
   /// Whether the metadata log shows that every replica was in sync under the same leader, so that none had a reason to truncate.
   bool is_calm(Period period) const;
+  /// Whether the period follows the broker's last line, and the other logs show nothing that it would have logged.
+  bool is_idle(std::int32_t broker, Period period) const;
+  bool has_episode(Period period) const;
   void add_server_logs(const std::vector<Period>& periods, Texts& limits) const;
   void add_state_change_logs(Texts& limits) const;
   void add_partitions(Period period, Texts& limits) const;

@@ -1,9 +1,8 @@
 #include "core/replay/input_stream.h"
 
-#include <zlib.h>
-
 #include <algorithm>
 #include <cerrno>
+#include <cstdio>
 #include <cstring>
 #include <memory>
 #include <utility>
@@ -47,23 +46,23 @@ std::string_view plain_text(std::string_view line, std::string& scratch) {
 }
 
 Result<InputStream> InputStream::open(const std::string& path, ReadProgress& progress) {
-  // zlib passes data through that is not gzip.
-  gzFile opened = path == "-" ? gzdopen(0, "rb") : gzopen(path.c_str(), "rb");
+  std::FILE* const opened = path == "-" ? stdin : std::fopen(path.c_str(), "rb");  // NOLINT(cppcoreguidelines-owning-memory)
   if (opened == nullptr) return Error{ErrorCode::INVALID_REQUEST, std::strerror(errno)};
-  gzbuffer(opened, kPieceBytes / 4);
-  return InputStream([file = std::shared_ptr<gzFile_s>(opened, gzclose), &progress, reported = std::int64_t{0}](
-                         char* buffer, std::size_t size, std::string& failure) mutable -> std::size_t {
+  const auto close = [](std::FILE* file) {
+    return file == stdin ? 0 : std::fclose(file);
+  };  // NOLINT(cppcoreguidelines-owning-memory)
+  return InputStream([file = std::shared_ptr<std::FILE>(opened, close), &progress](char* buffer, std::size_t size,
+                                                                                   std::string& failure) -> std::size_t {
     if (progress.cancelled) return 0;
-    const int count = gzread(file.get(), buffer, static_cast<unsigned>(size));
-    const std::int64_t on_disk = std::max<std::int64_t>(gzoffset(file.get()), reported);
-    progress.bytes_read += on_disk - std::exchange(reported, on_disk);
-    if (count > 0) return static_cast<std::size_t>(count);
-    int code = Z_OK;
-    const std::string_view message = gzerror(file.get(), &code);
-    // zlib puts the path before its message.
-    if (code != Z_OK) failure = trim(message.substr(message.rfind(':') + 1));
-    return 0;
+    const std::size_t count = std::fread(buffer, 1, size, file.get());
+    progress.bytes_read += static_cast<std::int64_t>(count);
+    if (std::ferror(file.get()) != 0) failure = std::strerror(errno);
+    return count;
   });
+}
+
+void InputStream::skip_to_end() {
+  while (!peek(kPieceBytes).empty()) skip(peek(kPieceBytes).size());
 }
 
 bool InputStream::read_more() {

@@ -1,4 +1,4 @@
-// Reads a file, a pipe or bytes in pieces, and unpacks gzip. It never writes. One thread, except for ReadProgress.
+// Reads a file, a pipe or bytes in pieces. It never writes. One thread, except for ReadProgress.
 #pragma once
 
 #include <atomic>
@@ -40,7 +40,9 @@ class InputStream {
   std::string_view peek(std::size_t count);
   /// `count` is at most what peek() returned.
   void skip(std::size_t count);
-  /// The number of unpacked bytes that were consumed.
+  /// A checksum at the end is verified only if it is reached.
+  void skip_to_end();
+  /// The number of bytes that were consumed.
   std::int64_t position() const { return position_; }
 
   /// Prepares next_line() for UTF-16 and for files whose lines end with CR alone.

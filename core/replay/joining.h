@@ -29,6 +29,8 @@ struct MetadataCoverage {
   /// When each broker registered, by broker and broker epoch.
   std::map<std::pair<std::int32_t, std::int64_t>, UnixMs> registrations;
   std::optional<UnixMs> caps_min_isr_from;
+  /// The times without a record that end with a new controller, in a log whose idle controller writes records.
+  std::vector<Period> silences_before_elections;
 
   bool covers(UnixMs ms, std::int64_t length = 0) const {
     return std::ranges::any_of(periods, [=](const Period& period) { return period.has(ms) && period.has(ms + length); });
@@ -58,6 +60,9 @@ void add_coverage(Collected& collected, const MetadataCoverage& metadata);
 
 /// Adds what the logs say about brokers.
 void join_broker_lines(Collected& collected, const MetadataCoverage& metadata);
+
+/// Adds the times without an active controller to the changes of the brokers.
+void add_controller_gaps(Collected& collected, const MetadataCoverage& metadata);
 
 /// Adds what the logs say about topics, partitions and settings, and frees the lines. It uses the declarations below.
 void join_partition_lines(Collected& collected, const MetadataCoverage& metadata);

@@ -27,14 +27,19 @@ constexpr auto kLoggerFields = std::to_array<std::string_view>({"logger_name", "
 constexpr auto kErrorFields = std::to_array<std::string_view>(
     {"exception.exception_message", "thrown.message", "error.message", "stack_trace", "exception", "throwable"});
 constexpr auto kStreamFields =
-    std::to_array<std::string_view>({"logstreamname", "@logstream", "logstream", "kubernetes.pod_name", "pod", "container_name",
-                                     "source_host", "hostname", "_hostname", "host.name", "host"});
+    std::to_array<std::string_view>({"logstreamname", "@logstream", "logstream", "kubernetes.pod_name", "resource.labels.pod_name",
+                                     "pod", "container_name", "source_host", "hostname", "_hostname", "host.name", "host"});
 
 // Docker's json-file can hold a JSON layout, and an export can hold both.
 constexpr int kWrappersMax = 3;
 constexpr int kJsonDepthMax = 4;
 constexpr std::size_t kCsvRowBytesMax = std::size_t{1} << 20;
 constexpr std::size_t kJsonPrefixMax = 200;
+// A part has 16,384 bytes, less those of a character that the split would cut.
+constexpr std::size_t kDockerPartBytesMin = 16380;
+constexpr std::size_t kJoinedLineBytesMax = std::size_t{16} << 20;
+// A spreadsheet can have a title above its header.
+constexpr std::int64_t kCsvHeaderLineMax = 5;
 
 std::string_view first_field(const LogExport::Fields& fields, FieldNames names) {
   for (const std::string_view name : names)
@@ -78,15 +83,44 @@ std::optional<UnixMs> event_time(const LogExport::Fields& fields) {
 
 }  // namespace
 
+bool LogExport::join_parts(std::string& text, bool is_part) {
+  if (!is_part && parts_.empty()) return true;
+  parts_ += text;
+  if (is_part && parts_.size() < kJoinedLineBytesMax) return false;
+  if (is_part) report_damage_(in_.line_number());
+  text = std::exchange(parts_, {});
+  return true;
+}
+
+bool LogExport::join_runtime_parts(std::string_view& line) {
+  // The log files of containerd and CRI-O have a time, the stream, and P for a part or F for the last one.
+  const std::size_t at = line.substr(0, kJsonPrefixMax).find(" std");
+  const std::string_view tag = at == std::string_view::npos ? "" : line.substr(at, std::string_view(" stdout P ").size());
+  const bool is_part = tag == " stdout P " || tag == " stderr P ";
+  if (!is_part && (parts_.empty() || !tag.ends_with(" F "))) return true;
+  joined_ = parts_.empty() ? line : line.substr(at + tag.size());
+  if (!join_parts(joined_, is_part)) return false;
+  line = joined_;
+  return true;
+}
+
 void LogExport::add_event(const Fields& fields, std::string_view outer_stream, std::int64_t number, int depth) {
   const std::string_view own_stream = first_field(fields, kStreamFields);
   const std::string stream(outer_stream.empty() ? own_stream : outer_stream);
   std::string text(plain_text(first_field(fields, kMessageFields), scratch_));
+  // Docker splits a line at 16 KB, and only the last part ends with a line break.
+  if (fields.contains("log") && fields.contains("time")) {
+    const bool is_part = fields.at("log").size() >= kDockerPartBytesMin && !text.ends_with('\n');
+    if (!join_parts(text, is_part)) return;
+  }
   if (depth < kWrappersMax && text.starts_with("{\"") && take_json(text, stream, depth + 1)) return;
   const std::string_view level = first_field(fields, kLevelFields);
   const std::optional<UnixMs> ms = level.empty() ? std::nullopt : event_time(fields);
-  if (ms && !read_log_line(text.substr(0, text.find('\n')))) {
-    const std::string_view logger = first_field(fields, kLoggerFields);
+  const std::string_view logger = first_field(fields, kLoggerFields);
+  const bool is_log_line = ms && read_log_line(text.substr(0, text.find('\n')));
+  has_whole_lines_ = has_whole_lines_ || is_log_line || fields.contains("textpayload");
+  // A service that wraps each line gives a time and a level to those of an exception too.
+  if (ms && !is_log_line && (!has_whole_lines_ || !logger.empty())) {
     text = fmt::format("[{}] {} {}{}{}\n{}", wall_time_text(*ms), level, logger, logger.empty() ? "" : " - ", text,
                        first_field(fields, kErrorFields));
   }
@@ -115,12 +149,16 @@ bool LogExport::take_indented_json(std::string_view line) {
   if (line == "{" || line == "]") {
     if (has_message(open_event_)) add_event(open_event_, {}, message_line_, 1);
     open_event_.clear();
+    open_object_.clear();
   }
+  if (line == "}") open_object_.clear();
+  if (line.starts_with('"') && line.ends_with('{')) open_object_ = to_lower(line.substr(1, line.find('"', 1) - 1));
   if (!line.starts_with('"')) return !line.starts_with("{\"");
   const bool had_message = has_message(open_event_);
   std::vector<Fields> none;
   const nlohmann::json member = parse_json(fmt::format("{{{}}}", line));
   flatten(member, {}, 0, open_event_, none);
+  if (!open_object_.empty() && !member.is_discarded()) flatten(member, open_object_, 0, open_event_, none);
   if (!had_message) message_line_ = in_.line_number();
   if (member.is_discarded() && !line.ends_with('{') && !line.ends_with('[') && has_substring(line, "\":"))
     report_damage_(in_.line_number());
@@ -150,6 +188,7 @@ std::optional<ExportedLine> LogExport::next() {
   while (pending_.empty()) {
     std::optional<std::string_view> line = in_.next_log_line();
     if (!line) break;
+    if (!join_runtime_parts(*line)) continue;
     if (!has_begun_ && !trim(*line).empty() && read_first_line(*line)) continue;
     if ((!columns_.empty() && take_csv(*line)) || (is_indented_ && take_indented_json(*line))) continue;
     // Docker Compose and kubectl put their prefix before a JSON line too.
@@ -159,6 +198,7 @@ std::optional<ExportedLine> LogExport::next() {
     if (brace > 0 || trim(*line).ends_with('}')) return ExportedLine{*line, {}, in_.line_number()};
     report_damage_(in_.line_number());
   }
+  if (pending_.empty() && !std::exchange(parts_, {}).empty()) report_damage_(in_.line_number());
   if (pending_.empty() && has_message(open_event_)) add_event(std::exchange(open_event_, {}), {}, message_line_, 1);
   if (pending_.empty()) return std::nullopt;
   current_ = std::move(pending_.front());
@@ -178,6 +218,7 @@ bool LogExport::read_first_line(std::string_view& line) {
     separator_ = separator;
     return true;
   }
+  has_begun_ = in_.line_number() >= kCsvHeaderLineMax;
   return false;
 }
 

@@ -44,6 +44,9 @@ class LogExport {
 
   /// Finds the format. Returns whether the line is the header of a CSV file.
   bool read_first_line(std::string_view& line);
+  /// Each returns whether the line is whole now, and keeps it otherwise.
+  bool join_parts(std::string& text, bool is_part);
+  bool join_runtime_parts(std::string_view& line);
   /// Each returns whether the line was of its format.
   bool take_json(std::string_view line, std::string_view prefix, int depth);
   bool take_indented_json(std::string_view line);
@@ -56,10 +59,16 @@ class LogExport {
   Pending current_;
   std::string scratch_;
   bool has_begun_ = false;
+  /// The events hold lines in Kafka's layout, and not only their messages.
+  bool has_whole_lines_ = false;
   std::vector<std::string> columns_;
   char separator_ = ',';
   bool is_indented_ = false;
   Fields open_event_;
+  /// The key of the object within that event whose members are being read.
+  std::string open_object_;
+  std::string parts_;
+  std::string joined_;
   std::int64_t message_line_ = 0;
 };
 

@@ -37,17 +37,19 @@ std::map<std::int32_t, std::int64_t> epoch_ends(const Collected& collected) {
   return ends;
 }
 
-void add_silences(const FileFacts& file, bool shows_idle_controller, std::vector<Period>& silences) {
+void add_silences(const FileFacts& file, bool shows_idle_controller, std::vector<Period>& silences,
+                  std::vector<Period>& before_elections) {
   for (const Period& silence : file.silences) {
     // The old controller ended at some time before the new one's first record.
     const bool ends_with_election = std::ranges::count(file.epoch_starts, silence.to, &EpochStart::ms) > 0;
     if ((shows_idle_controller && silence.length() > kSilenceMs) || ends_with_election) silences.push_back(silence);
+    if (shows_idle_controller && ends_with_election) before_elections.push_back(silence);
   }
 }
 
 /// Adds a gap record for each run of offsets that no file has, and returns the time of the last batch. `silences` gets the times
 /// without batches.
-std::optional<UnixMs> add_gaps(Collected& collected, std::vector<Period>& silences) {
+std::optional<UnixMs> add_gaps(Collected& collected, std::vector<Period>& silences, std::vector<Period>& before_elections) {
   std::vector<OffsetRange> ranges;
   // Before Kafka 3.3, or with metadata.max.idle.interval.ms=0, an idle controller writes nothing.
   const bool shows_idle_controller = std::ranges::any_of(
@@ -55,7 +57,7 @@ std::optional<UnixMs> add_gaps(Collected& collected, std::vector<Period>& silenc
   for (const FileFacts& file : collected.files) {
     if (file.rejected) continue;
     ranges.insert(ranges.end(), file.ranges.begin(), file.ranges.end());
-    add_silences(file, shows_idle_controller, silences);
+    add_silences(file, shows_idle_controller, silences, before_elections);
   }
   if (ranges.empty()) return std::nullopt;
   stable_sort(ranges, [](const auto& a, const auto& b) { return std::tie(a.first, a.end) < std::tie(b.first, b.end); });
@@ -316,8 +318,10 @@ class MetadataHistory {
 
 MetadataCoverage apply_metadata(Collected& collected) {
   std::vector<Period> silences;
-  const std::optional<UnixMs> last_batch_ms = add_gaps(collected, silences);
+  std::vector<Period> before_elections;
+  const std::optional<UnixMs> last_batch_ms = add_gaps(collected, silences, before_elections);
   MetadataHistory history(collected);
+  history.coverage.silences_before_elections = merged(std::move(before_elections), -1);
   for (const MetadataRecord* record : records_in_order(collected)) history.take(*record);
   history.drop_open_transaction();
   collected.records.clear();

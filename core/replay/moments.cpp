@@ -147,7 +147,8 @@ std::map<std::int32_t, BrokerStatus> broker_statuses(const Incident& incident, U
 std::int32_t controller_at(const Incident& incident, UnixMs ms) {
   std::int32_t node = -1;
   for (const BrokerChange& change : incident.broker_changes)
-    if (change.ms <= ms && change.happening == BrokerHappening::became_controller) node = change.node;
+    if (change.ms <= ms && change.happening >= BrokerHappening::became_controller)
+      node = change.happening == BrokerHappening::no_controller ? -1 : change.node;
   return node;
 }
 
@@ -199,7 +200,10 @@ std::shared_ptr<api::Snapshot> SnapshotPainter::paint(const Timeline& timeline, 
     }
     shared = std::move(topic);
   }
-  const std::map<std::int32_t, BrokerStatus> statuses = broker_statuses(incident, ms);
+  std::map<std::int32_t, BrokerStatus> statuses = broker_statuses(incident, ms);
+  for (const Silence& silence : timeline.silences())
+    if (silence.period.from < ms && ms < silence.period.to && statuses[silence.broker] == BrokerStatus::running)
+      statuses[silence.broker] = BrokerStatus::unknown;
   for (std::shared_ptr<const api::BrokerView>& shared : snapshot->brokers) {
     auto broker = std::make_shared<api::BrokerView>(*shared);
     // Damaged input can name a leader that is no known broker.

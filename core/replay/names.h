@@ -12,7 +12,7 @@ inline constexpr auto kStatusNames =
     std::to_array<std::string_view>({"unknown", "starting", "running", "shutting_down", "stopped", "fenced", "removed"});
 inline constexpr auto kHappeningNames =
     std::to_array<std::string_view>({"initial", "status_change", "session_timeout", "unclean_restart", "halted", "failed_start",
-                                     "log_dir_failure", "became_controller"});
+                                     "log_dir_failure", "became_controller", "no_controller"});
 inline constexpr auto kExitCauseNames = std::to_array<std::string_view>(
     {"unknown", "fatal_fault", "log_dir_locked", "log_dir_unformatted", "other_cluster_id", "other_broker_id", "cannot_bind",
      "id_in_zookeeper", "no_zookeeper", "no_controller", "invalid_config"});

@@ -1,4 +1,4 @@
-// Tells one incident in a few sentences. Each rests on the same steps and episodes as the sections after it.
+// Tells the course of one incident in a few sentences. Each rests on the same steps and episodes as the sections after it.
 #include <algorithm>
 #include <set>
 
@@ -16,8 +16,6 @@ constexpr std::size_t kGroupsTold = 3;
 constexpr std::int64_t kOneMomentMs = 1000;
 // A broker halts right after its last log directory has failed.
 constexpr std::int64_t kHaltMs = 30000;
-// This is the longer of the two default session timeouts.
-constexpr std::int64_t kLongestSessionMs = 18000;
 
 TopicPartition partition_of(const Step& step) { return {TopicIndex{step.topic}, PartitionIndex{step.partition}}; }
 
@@ -30,8 +28,7 @@ class Narrator {
     const auto first = std::ssize(out_.list);
     tell_failures();
     tell_symptoms();
-    tell_episodes(Episode::Condition::offline);
-    tell_episodes(Episode::Condition::under_min_isr);
+    tell_reassignments();
     tell_unclean_elections();
     tell_shorter_leader();
     tell_recovery();
@@ -41,7 +38,6 @@ class Narrator {
     };
     std::stable_sort(out_.list.begin() + first, out_.list.end(),
                      [&order](const api::Statement& a, const api::Statement& b) { return order(a) < order(b); });
-    tell_loss();
   }
 
  private:
@@ -72,15 +68,25 @@ class Narrator {
                : Text::of("replay.story.while_down"_msg, text, list_text(down), down.size());
   }
 
-  /// A broker crashed at most a session timeout before it was fenced.
-  Text fencing_text(const BrokerChange& change) const {
-    const Period now{change.ms - 1, change.ms};
-    if (!restarts_uncleanly(change)) return while_others_down(Text::of("replay.story.fenced"_msg, change.node), now, change.node);
-    const std::int32_t timeout = incident_.static_setting_at(Setting::session_timeout_ms, change.ms);
-    const Period crash{change.ms - (timeout < 0 ? kLongestSessionMs : timeout), change.ms};
-    const bool is_plain = incident_.has_uncertain_times() || down_during(crash, change.node) == down_during(now, change.node);
-    return while_others_down(Text::of(is_plain ? "replay.story.crashed"_msg : "replay.story.crashed_and_fenced"_msg, change.node),
-                             now, change.node);
+  /// The sentence stands at the onset of the silence.
+  Text fencing_text(const BrokerChange& change, const Silence* silence) const {
+    if (silence == nullptr)
+      return text_about(change, restarts_uncleanly(change) ? "replay.story.crashed"_msg : "replay.story.fenced"_msg);
+    const Text failure = Text::of(silence->is_crash ? "replay.story.crashed"_msg : "replay.story.fell_silent"_msg, change.node);
+    if (silence->onset == change.ms) {
+      const bool is_plain = incident_.has_uncertain_times() ||
+                            down_during(silence->period, change.node) == down_during({change.ms - 1, change.ms}, change.node);
+      return text_about(change, !silence->is_crash ? "replay.story.fenced"_msg
+                                : is_plain         ? "replay.story.crashed"_msg
+                                                   : "replay.story.crashed_and_fenced"_msg);
+    }
+    if (silence->onset == silence->period.from && silence->latest_failure > silence->onset) {
+      const Text text = Text::of("replay.story.between"_msg, failure, timeline_.clock_text(silence->latest_failure));
+      return while_others_down(text, {silence->onset, silence->latest_failure}, change.node);
+    }
+    return Text::of(silence->lacks_controller ? "replay.story.fenced_late"_msg : "replay.story.fenced_after"_msg,
+                    while_others_down(failure, {silence->onset, silence->latest_failure}, change.node),
+                    span_text(change.ms - silence->onset), timeline_.clock_text(change.ms));
   }
 
   /// Whether the sentence about this change, which may be null, has told that the broker's process ended.
@@ -94,7 +100,8 @@ class Narrator {
   }
 
   /// It is empty for a change that is no failure, or that another sentence tells.
-  Text failure_text(const BrokerChange& change) const {
+  Text failure_text(const Step& step) const {
+    const BrokerChange& change = timeline_.broker_change(step);
     const BrokerChange* before = coverage_.change_at(change.node, change.ms - 1);
     const BrokerChange* next = timeline_.next_change(change);
     switch (change.happening) {
@@ -112,15 +119,16 @@ class Narrator {
       case BrokerHappening::unclean_restart:
         return tells_of_end(before) ? Text() : Text::of("replay.story.unclean_start"_msg, change.node);
       case BrokerHappening::became_controller:
+      case BrokerHappening::no_controller:
         return {};
       default:
-        return status_text(change, before, next);
+        return status_text(change, before, next, timeline_.silence_of(step));
     }
   }
 
-  Text status_text(const BrokerChange& change, const BrokerChange* before, const BrokerChange* next) const {
+  Text status_text(const BrokerChange& change, const BrokerChange* before, const BrokerChange* next, const Silence* silence) const {
     const bool ended_earlier = before != nullptr && before->status == BrokerStatus::unknown && tells_of_end(before);
-    if (change.status == BrokerStatus::fenced) return ended_earlier ? Text() : fencing_text(change);
+    if (change.status == BrokerStatus::fenced) return ended_earlier ? Text() : fencing_text(change, silence);
     if (change.status == BrokerStatus::starting && before != nullptr && before->status == BrokerStatus::running)
       return Text::of("replay.story.restarted"_msg, change.node);
     const bool began_earlier = before != nullptr && before->status == BrokerStatus::shutting_down;
@@ -138,12 +146,14 @@ class Narrator {
     std::size_t count = 0;
     std::vector<const Step*> shrinks;
     for (const Step& step : timeline_.steps_in(period_)) {
-      if (step.kind == Step::Kind::isr && step.cause < 0 && !timeline_.state_of(step).unclean && timeline_.is_failure(step))
+      if (step.kind == Step::Kind::isr && step.cause < 0 && !timeline_.state_of(step).unclean && timeline_.is_failure(step) &&
+          !drops_silent_broker(step))
         shrinks.push_back(&step);
-      const Text text = step.kind == Step::Kind::broker ? failure_text(timeline_.broker_change(step)) : Text();
+      const Text text = step.kind == Step::Kind::broker ? failure_text(step) : Text();
       if (text.empty()) continue;
       failed_.emplace(timeline_.broker_change(step).node, step.ms);
-      if (++count <= kFailuresTold) out_.add_about(kStory, EventTone::trouble, sentence(text), step);
+      if (++count <= kFailuresTold)
+        out_.set_time(out_.add_about(kStory, EventTone::trouble, sentence(text), step), timeline_.onset_of(step));
       if (count == kFailuresTold + 1) more_ = &step;
     }
     if (more_ != nullptr)
@@ -155,8 +165,43 @@ class Narrator {
       tell_shrinks({std::exchange(first, last), last});
     }
     if (failed_.size() > 1 && incident_.has_uncertain_times())
-      out_.add(kStory, EventTone::notice, Text::of("replay.summary.other_failure_first"_msg, "replay.limit.clocks"_msg)).limits = {
-          "replay.limit.clocks"_msg};
+      out_.add_limited(kStory, {"replay.limit.clocks"_msg}, "replay.summary.because"_msg, "replay.summary.because_again"_msg,
+                       "replay.summary.other_failure_first"_msg);
+  }
+
+  /// A leader can drop a dead follower for its lag before the controller has fenced it.
+  bool drops_silent_broker(const Step& shrink) const {
+    return std::ranges::any_of(timeline_.silences(), [&](const Silence& silence) {
+      return silence.period.has(shrink.ms) && incident_.lists.has(timeline_.state_before(shrink).isr, silence.broker) &&
+             !incident_.lists.has(timeline_.state_of(shrink).isr, silence.broker);
+    });
+  }
+
+  /// Names the reassignments that were running when a broker failed.
+  void tell_reassignments() {
+    std::vector<TopicPartition> moving;
+    std::vector<TopicPartition> stalled;
+    std::set<BrokerId> awaited;
+    for (std::int32_t topic = 0; topic < std::ssize(incident_.topics); ++topic) {
+      for (std::int32_t number = 0; const std::vector<PartitionState>& states : timeline_.topic(topic).partitions) {
+        const TopicPartition partition{TopicIndex{topic}, PartitionIndex{number++}};
+        if (const PartitionState* state = state_at(states, period_.from); state != nullptr && state->adding != kEmptyList)
+          moving.push_back(partition);
+        for (const auto& [failed, since] : failed_) {
+          const PartitionState* state = state_at(states, since);
+          if (state == nullptr || !incident_.lists.has(state->adding, failed)) continue;
+          stalled.push_back(partition);
+          awaited.emplace(failed);
+        }
+      }
+    }
+    if (!stalled.empty()) {
+      out_.add(
+          kStory, EventTone::notice,
+          Text::of("replay.story.reassignment_stalled"_msg, out_.names_of(stalled), list_text({awaited.begin(), awaited.end()})));
+    } else if (!moving.empty()) {
+      out_.add(kStory, EventTone::notice, Text::of("replay.story.reassignment"_msg, out_.names_of(moving)));
+    }
   }
 
   /// Those that no broker's failure explains.
@@ -211,21 +256,6 @@ class Narrator {
     }
   }
 
-  void tell_episodes(Episode::Condition condition) {
-    std::vector<EpisodeGroup> groups = out_.groups_of(condition, period_, true);
-    out_.sort_by_harm(groups);
-    for (std::size_t i = 0; i < std::min(groups.size(), kGroupsTold); ++i) out_.add_group(kStory, groups[i]);
-    std::vector<TopicPartition> others;
-    for (std::size_t i = kGroupsTold; i < groups.size(); ++i)
-      for (const Episode* episode : groups[i].episodes)
-        others.push_back({TopicIndex{episode->topic}, PartitionIndex{episode->partition}});
-    const bool is_offline = condition == Episode::Condition::offline;
-    if (!others.empty())
-      out_.add(
-          kStory, EventTone::notice,
-          Text::of(is_offline ? "replay.story.more_offline"_msg : "replay.story.more_under_min_isr"_msg, out_.names_of(others)));
-  }
-
   /// Whether the value that the controller used is known, and is off.
   bool forbids_unclean_election(const TopicHistory& topic, UnixMs ms) const {
     if (incident_.setting_at(topic, Setting::unclean_election, ms) != 0) return false;
@@ -249,14 +279,17 @@ class Narrator {
       const bool is_last_known = incident_.lists.has(timeline_.state_before(step).last_known_elr, leader);
       return is_last_known ? "replay.story.unclean.last_known"_msg : "replay.story.unclean.unknown"_msg;
     }
-    return forbids_unclean_election(topic, step.ms) ? "replay.story.unclean.requested"_msg : "replay.story.unclean.unknown"_msg;
+    // The last leader may be among the states that are missing.
+    const bool is_whole =
+        std::none_of(states.rend() - step.index - 1, led, [](const PartitionState& state) { return state.after_gap; });
+    return is_whole && forbids_unclean_election(topic, step.ms) ? "replay.story.unclean.requested"_msg
+                                                                : "replay.story.unclean.unknown"_msg;
   }
 
   void tell_unclean_elections() {
     std::vector<std::pair<std::pair<std::int32_t, Text>, std::vector<const Step*>>> groups;
     for (const Step& step : timeline_.steps_in(period_)) {
       if (step.kind != Step::Kind::leader || !timeline_.state_of(step).unclean) continue;
-      at_risk_.push_back(partition_of(step));
       const std::pair key(timeline_.state_of(step).leader, why_unclean(step));
       auto group = std::ranges::find_if(groups, [&key](const auto& each) { return each.first == key; });
       if (group == groups.end() && groups.size() >= kGroupsTold) continue;
@@ -350,37 +383,6 @@ class Narrator {
     return true;
   }
 
-  void tell_loss() {
-    std::vector<TopicPartition> lost;
-    std::map<std::int64_t, std::int64_t> offsets;
-    bool is_whole = true;
-    for (const Truncation& truncation : incident_.truncations) {
-      if (!period_.has(truncation.ms) || truncation.evidence == CommitEvidence::clean_elections) continue;
-      const bool is_lost = truncation.committed_end > truncation.first;
-      (is_lost ? lost : at_risk_).push_back({TopicIndex{truncation.topic}, PartitionIndex{truncation.partition}});
-      if (is_lost) offsets[truncation.first] = std::max(offsets[truncation.first], truncation.committed_end);
-      is_whole = is_whole && (!is_lost || truncation.committed_end == truncation.end);
-    }
-    std::erase_if(at_risk_, [known = std::set(lost.begin(), lost.end())](const TopicPartition& tp) { return known.contains(tp); });
-    const Texts limits = out_.limits.of(Knowledge::truncations, period_);
-    if (!lost.empty()) {
-      const bool is_one_range = is_whole && offsets.size() == 1 && std::ranges::count(lost, lost.front()) == std::ssize(lost);
-      out_.add(kStory, EventTone::loss,
-               Text::of(is_one_range ? "replay.story.lost_range"_msg : "replay.story.lost"_msg, out_.names_of(lost),
-                        offset_range_text(offsets.begin()->first, offsets.begin()->second)));
-    }
-    if (!at_risk_.empty()) out_.add(kStory, EventTone::trouble, Text::of("replay.story.may_be_lost"_msg, out_.names_of(at_risk_)));
-    if (!lost.empty() || !at_risk_.empty()) return;
-    const bool has_crash = std::ranges::any_of(incident_.broker_changes, [this](const BrokerChange& change) {
-      return period_.has(change.ms) && change.happening == BrokerHappening::unclean_restart;
-    });
-    if (limits.empty())
-      out_.add(kStory, has_crash ? EventTone::notice : EventTone::good,
-               has_crash ? "replay.story.unflushed"_msg : "replay.story.nothing_truncated"_msg);
-    else
-      out_.add(kStory, EventTone::notice, Text::of("replay.story.loss_unknown"_msg, limits.front())).limits = limits;
-  }
-
   Statements& out_;
   const Timeline& timeline_;
   const Incident& incident_;
@@ -389,8 +391,6 @@ class Narrator {
   /// The time of each broker's first failure.
   std::map<std::int32_t, UnixMs> failed_;
   const Step* more_ = nullptr;
-  /// The partitions with an unclean election, or with a truncation of records that may have been committed.
-  std::vector<TopicPartition> at_risk_;
 };
 
 }  // namespace

@@ -49,6 +49,10 @@ class NodeLineReader {
       add_change(line_.writer, BrokerStatus::fenced, BrokerHappening::session_timeout);
     if (component == "Broker" && message_.starts_with("Handling LeaderAndIsr request"))
       collected_.file(line_.file).has_zookeeper = true;
+    if (component == "RaftManager" && (has_substring(message_, " due to fetch timeout") ||
+                                       message_.starts_with("Did not receive fetch request from the majority")))
+      add_mark(LogMark::Kind::no_quorum_leader).source = line_.quote(collected_, false);
+    if (component == "QuorumController") read_quorum_leader();
     if (component == "Controller" || component == "QuorumController") return read_controller();
     if (component == "KafkaServer" || component == "BrokerServer" || component == "BrokerLifecycleManager" ||
         line_.tag.starts_with("Kafka Server "))
@@ -133,6 +137,18 @@ class NodeLineReader {
       add_registration(*leading_int(rest), long_after(rest, "Broker epoch will become "));
     if (const std::int32_t broker = int_after(registration, "brokerId=").value_or(-1); broker >= 0)
       add_registration(broker, long_after(registration, "brokerEpoch="));
+  }
+
+  void read_quorum_leader() {
+    const bool becomes_active = message_.starts_with("Becoming the active controller");
+    if (!becomes_active && !message_.starts_with("In the new epoch ") && !message_.starts_with("Renouncing the leadership")) return;
+    // The writer of a part of a log may not be known yet, but its tag has it.
+    const std::int32_t leader =
+        int_after(becomes_active ? line_.tag : message_, becomes_active ? " id=" : "the leader is ").value_or(-1);
+    LogMark& mark = add_mark(leader < 0 ? LogMark::Kind::no_quorum_leader : LogMark::Kind::quorum_leader);
+    mark.source = line_.quote(collected_, false);
+    mark.node = leader;
+    if (!message_.starts_with("Renouncing")) mark.quorum_epoch = int_after(message_, " epoch ").value_or(-1);
   }
 
   void read_live_brokers() {

@@ -170,8 +170,12 @@ std::optional<PartitionLine> read_broker_line(std::string_view rest, BrokerLists
 }
 
 std::optional<PartitionLine> read_controller_line(std::string_view rest, BrokerLists& lists) {
-  if (skip_prefix(rest, "Replayed PartitionRecord for new partition ") || skip_prefix(rest, "Created partition "))
-    return read_registration(rest, lists);
+  if (skip_prefix(rest, "Replayed PartitionRecord for new partition ") || skip_prefix(rest, "Created partition ")) {
+    std::optional<PartitionLine> line = read_registration(rest, lists);
+    // A partition that is not new comes from a snapshot, which a controller loads long after it was written.
+    if (line) line->observation.state.seen_late = line->observation.state.partition_epoch > 0;
+    return line;
+  }
   // Kafka 4 repeats this line for every change while the leader is recovering.
   if (skip_prefix(rest, "UNCLEAN partition change for ") && has_substring(rest, " leader: ") && !has_substring(rest, "-> -1"))
     return read_unclean_change(rest, lists);
@@ -222,6 +226,7 @@ std::optional<PartitionLine> read_truncation_line(const LogLine& line, BrokerLis
   }
   if (skip_prefix(rest, "Partition ") && has_substring(rest, " marked as failed"))
     return LineFields(rest, rest, LineKind::fetcher_failed, lists).line;
+  if (has_substring(rest, " has an older epoch (")) return LineFields(rest, rest, LineKind::awaits_epoch, lists).line;
   if (!skip_prefix(rest, "Truncating ")) return std::nullopt;
   if (has_substring(rest, " with TruncationState(") && skip_prefix(rest, "partition ")) {
     LineFields fields(rest, rest, LineKind::fetcher_truncation, lists);

@@ -168,7 +168,7 @@ void remove_replica(std::vector<PartitionState>& states, const Observation& dele
 void note_time(LoggedState& logged, const PartitionState& state, const Observation& line) {
   if (line.kind == SeenKind::leader_start) logged.leader_starts.emplace_back(line.state.ms, line.state.source);
   // A controller that starts repeats the first state of each partition, and a leader epoch can have several ISRs.
-  const bool is_replayed = line.kind == SeenKind::registration && line.is_creation();
+  const bool is_replayed = line.kind == SeenKind::registration && (line.is_creation() || line.state.seen_late);
   if (!is_replayed && (line.state.partition_epoch >= 0 || state.leader == kNoLeader))
     logged.last_ms = std::max(logged.last_ms, line.state.ms);
 }

@@ -26,19 +26,30 @@ namespace fs = std::filesystem;
 constexpr std::size_t kHeadBytes = std::size_t{64} << 10;
 constexpr std::size_t kDescribeBytesMax = std::size_t{128} << 20;
 constexpr std::size_t kFilesMax = 20000;
-// A bundle of all nodes can hold one of each node, with compressed files in it.
-constexpr int kBundleDepthMax = 3;
+// Compression counts as a level. A bundle can hold itself, so there must be a limit.
+constexpr int kBundleDepthMax = 12;
 
-/// A log directory also holds data partitions, indexes and small files of Kafka's own.
-bool may_be_input(const fs::path& path, bool is_on_disk) {
+/// A log directory also holds data partitions. A copy of the metadata log can have a folder that is named like one of them.
+bool may_be_data_segment(const fs::path& path) {
   const std::string name = path.filename().string();
   const std::string folder = path.parent_path().filename().string();
   const bool is_segment = name.size() > 20 && std::all_of(name.begin(), name.begin() + 20, is_digit);
-  const bool in_partition = folder.find('-') != std::string::npos &&
-                            (is_digit(folder.back()) || folder.ends_with("-delete") || folder.ends_with("-future"));
+  return is_segment && name.find(".checkpoint") == std::string::npos && folder.find('-') != std::string::npos &&
+         (is_digit(folder.back()) || folder.ends_with("-delete") || folder.ends_with("-future")) &&
+         folder != "__cluster_metadata-0";
+}
+
+bool is_data_segment_on_disk(const fs::path& path) {
   std::error_code ignored;
-  const bool is_beside_data = !is_on_disk || fs::exists(path.parent_path() / "leader-epoch-checkpoint", ignored);
-  if (is_segment && in_partition && is_beside_data && folder != "__cluster_metadata-0") return false;
+  if (!may_be_data_segment(path) || !fs::exists(path.parent_path() / "leader-epoch-checkpoint", ignored)) return false;
+  ReadProgress uncounted;
+  Result<InputStream> in = InputStream::open(path.string(), uncounted);
+  return in && !begins_with_metadata(in.value().peek(kHeadBytes));
+}
+
+/// A log directory also holds indexes and small files of Kafka's own.
+bool may_be_input(const fs::path& path) {
+  const std::string name = path.filename().string();
   for (const std::string_view ending : {"index", ".snapshot", "-checkpoint", "bootstrap.checkpoint", "partition.metadata",
                                         "quorum-state", ".properties", ".part", ".hwreplay", ".html", ".hw", ".md"})
     if (name.ends_with(ending)) return false;
@@ -50,7 +61,7 @@ std::vector<std::string> files_below(const std::string& folder) {
   std::error_code error;
   for (fs::recursive_directory_iterator it(folder, error), end; !error && it != end && files.size() <= kFilesMax;
        it.increment(error))
-    if (std::error_code ignored; it->is_regular_file(ignored) && may_be_input(it->path(), true))
+    if (std::error_code ignored; it->is_regular_file(ignored) && may_be_input(it->path()) && !is_data_segment_on_disk(it->path()))
       files.push_back(it->path().string());
   std::sort(files.begin(), files.end());
   // Opening the folder as a file reports that it was not listed in full.
@@ -97,10 +108,15 @@ class IncidentReader {
  public:
   /// Reads one file or bundle. A file that the user did not name may be anything.
   void read(InputStream& in, const std::string& name, const std::string& folder, bool was_named, int depth = 0) {
-    if (depth < kBundleDepthMax && is_packed(in.peek(kHeadBytes))) return read_bundle(in, name, folder, was_named, depth);
+    if (is_packed(in.peek(kHeadBytes))) {
+      if (depth < kBundleDepthMax) return read_bundle(in, name, folder, was_named, depth);
+      const Text cause = Text::of("replay.input.nested_too_deep"_msg, kBundleDepthMax);
+      return collected_.add_damage(Text::of("replay.input.cannot_open"_msg, printable(name), cause));
+    }
     const std::int32_t file = collected_.add_file(printable(name), InputKind::metadata_log);
     collected_.file(file).folder = folder;
     const bool is_known = read_by_content(in, file);
+    if (is_known) in.skip_to_end();
     if (!in.failure().empty())
       collected_.add_damage(Text::of("replay.input.ends_early"_msg, collected_.file_name(file), in.position(), in.failure()));
     if (!is_known && in.failure().empty()) {
@@ -126,6 +142,7 @@ class IncidentReader {
     separate_failed_starts(collected_);
     add_coverage(collected_, metadata);
     join_broker_lines(collected_, metadata);
+    add_controller_gaps(collected_, metadata);
     join_partition_lines(collected_, metadata);
     for (const auto& [file, text] : described_) read_describe(text, file, collected_);
     complete_brokers();
@@ -140,9 +157,11 @@ class IncidentReader {
       const fs::path path = (fs::path(name) / fs::path(entry_name).relative_path()).lexically_normal();
       const std::string entry_folder = (fs::path(folder) / path.parent_path()).string();
       if (path.filename() == "meta.properties") bundled_cluster_ids_[entry_folder] = cluster_id_in(entry);
-      if (may_be_input(path, false) && collected_.files.size() <= kFilesMax)
+      if (may_be_data_segment(path) && !begins_with_metadata(entry.peek(kHeadBytes))) return;
+      if (may_be_input(path) && collected_.files.size() <= kFilesMax)
         read(entry, path.generic_string(), entry_folder, false, depth + 1);
     });
+    if (failure.empty()) in.skip_to_end();
     const Text cause = !in.failure().empty()                 ? Text(in.failure())
                        : collected_.files.size() > kFilesMax ? Text("replay.input.folder_not_listed"_msg)
                                                              : Text(failure);

@@ -22,6 +22,7 @@ constexpr std::int16_t kSnapshotHeaderControl = 3;
 constexpr std::int16_t kSnapshotFooterControl = 4;
 // Kafka 4.4 has the types up to this one, except for three numbers that it never used.
 constexpr std::uint32_t kLastRecordType = 29;
+constexpr std::uint32_t kVersionsMax = 10;
 
 class SegmentReader {
  public:
@@ -158,6 +159,25 @@ bool looks_like_segment(std::string_view head) {
   if (head.size() <= kMagicAt || head[kMagicAt] != 2) return false;
   const std::int32_t length = protocol::Reader(head.substr(8)).int32();
   return length >= static_cast<std::int32_t>(protocol::kBatchHeaderBytes - protocol::kBatchPrefixBytes) && length <= kBatchBytesMax;
+}
+
+bool begins_with_metadata(std::string_view head) {
+  if (!looks_like_segment(head)) return false;
+  const std::string_view bytes =
+      head.substr(0, protocol::kBatchPrefixBytes + static_cast<std::size_t>(protocol::Reader(head.substr(8)).int32()));
+  const Result<protocol::BatchHeader> header = protocol::read_batch_header(bytes);
+  if (!header || header.value().producer_id >= 0) return false;
+  bool is_metadata = true;
+  const Status walked =
+      protocol::each_record({header.value(), bytes}, protocol::kUnpackedMax, [&](const protocol::RecordView& record) {
+        // The control records of a data partition have a producer id.
+        if (header.value().is_control()) return;
+        protocol::Reader value(record.value.value_or(""));
+        const bool is_framed =
+            value.unsigned_varint() == 1 && value.unsigned_varint() <= kLastRecordType && value.unsigned_varint() < kVersionsMax;
+        is_metadata = is_metadata && is_framed && !value.failed() && !record.key;
+      });
+  return walked && is_metadata;
 }
 
 void read_metadata_log(InputStream& in, std::int32_t file, Collected& collected) { SegmentReader(in, file, collected).read(); }

@@ -11,6 +11,8 @@ namespace hw::replay {
 
 /// Whether the bytes begin like a record batch.
 bool looks_like_segment(std::string_view head);
+/// Whether the first record is one of the metadata log, and not of a data partition.
+bool begins_with_metadata(std::string_view head);
 /// A segment or a snapshot of __cluster_metadata-0. A snapshot's file name holds its end offset.
 void read_metadata_log(InputStream& in, std::int32_t file, Collected& collected);
 

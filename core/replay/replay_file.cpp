@@ -83,6 +83,7 @@ class ReplayFileWriter {
               {"status", name_in(kStatusNames, change.status)},
               {"source", source(change.source)}};
     if (change.cause != ExitCause::unknown) line["cause"] = name_in(kExitCauseNames, change.cause);
+    if (change.last_line_ms >= 0) line["last_line"] = change.last_line_ms;
     put(line);
   }
 
@@ -270,7 +271,9 @@ class ReplayFileReader {
                               small(line.at("node"), 0),
                               named<BrokerHappening>(kHappeningNames, line, "happening"),
                               named<BrokerStatus>(kStatusNames, line, "status"),
-                              line.contains("cause") ? named<ExitCause>(kExitCauseNames, line, "cause") : ExitCause::unknown};
+                              line.contains("cause") ? named<ExitCause>(kExitCauseNames, line, "cause") : ExitCause::unknown,
+                              line.contains("last_line") ? time(line.at("last_line")) : -1};
+    require(change.last_line_ms <= change.ms);
     require(incident.broker_changes.empty() || incident.broker_changes.back().ms <= change.ms);
     incident.broker_changes.push_back(change);
   }
@@ -337,7 +340,7 @@ Incident read_replay_file(InputStream& in, const std::string& name) {
   json version;
   try {
     version = parse_json_or_throw(in.next_line().value_or("")).at("version");
-    if (version != 1 && version != kReplayFileVersion)
+    if (version != 1 && version != 2 && version != kReplayFileVersion)
       problem = Text::of("replay.file.other_version"_msg, name, printable(json_text(version)));
     while (problem.empty()) {
       const std::optional<std::string_view> line = in.next_line();

@@ -16,8 +16,6 @@
 namespace hw::replay {
 namespace {
 
-constexpr std::int64_t kDefaultSessionTimeoutMs = 9000;
-constexpr std::int64_t kDefaultZookeeperTimeoutMs = 18000;
 // A simulated broker is unfenced this long after its start.
 constexpr std::int64_t kStartupMs = 1000;
 // The producers run this long before anything fails.
@@ -37,14 +35,13 @@ struct TimedCommand {
 class ScenarioWriter {
  public:
   ScenarioWriter(const Timeline& timeline, UnixMs fork) : timeline_(timeline), incident_(timeline.incident()), fork_(fork) {
-    const std::int32_t logged = incident_.static_setting_at(Setting::session_timeout_ms, fork);
-    const std::int64_t usual = incident_.is_kraft() ? kDefaultSessionTimeoutMs : kDefaultZookeeperTimeoutMs;
-    session_timeout_ms_ = logged < 0 ? usual : logged;
+    session_timeout_ms_ = session_timeout_at(incident_, fork);
     start_ = fork - session_timeout_ms_ - kWarmUpMs;
   }
 
   Result<std::string> write() {
     add_brokers();
+    add_voters();
     for (const TopicHistory& topic : incident_.topics)
       if (exists_at(topic, fork_) && !topic.name.starts_with("__")) add_topic(topic);
     if (layout_.topics.empty())
@@ -78,6 +75,16 @@ class ScenarioWriter {
     layout_.settings["broker.session.timeout.ms"] = std::to_string(session_timeout_ms_);
     if (const std::int32_t lag = incident_.static_setting_at(Setting::lag_time_max_ms, fork_); lag >= 0)
       layout_.settings["replica.lag.time.max.ms"] = std::to_string(lag);
+  }
+
+  /// Logs do not list the voters, but three brokers of which one is the controller are nearly always combined nodes.
+  void add_voters() {
+    const std::span<const Period> gaps = timeline_.coverage().controller_gaps();
+    if (gaps.empty() || gaps.back().to < fork_ || layout_.brokers.size() < 2) return;
+    if (layout_.brokers.size() != 3 || !incident_.brokers.contains(controller_at(incident_, gaps.back().from - 1)))
+      return void(assumptions_.insert("The time without an active controller is not repeated."));
+    assumptions_.insert("The three brokers are assumed to be the voters of the controller quorum.");
+    for (const importer::LayoutBroker& broker : layout_.brokers) layout_.voters.push_back({.id = broker.id, .down = broker.down});
   }
 
   void add_topic(const TopicHistory& history) {
@@ -135,11 +142,13 @@ class ScenarioWriter {
     if (step.kind == Step::Kind::leader && timeline_.state_of(step).unclean) add_unclean_election(step);
     if (step.kind != Step::Kind::broker || !timeline_.broker_change(step).sets_status()) return;
     const BrokerChange& change = timeline_.broker_change(step);
+    const Silence* silence = timeline_.silence_of(step);
     if (change.status == BrokerStatus::shutting_down || change.status == BrokerStatus::stopped)
       fail(change.node, cmd::BrokerVerb::stop, step.ms);
     if (change.status == BrokerStatus::fenced)
       fail(change.node, returns_without_restart(step) ? cmd::BrokerVerb::pause : cmd::BrokerVerb::kill,
-           step.ms - session_timeout_ms_);
+           silence != nullptr && silence->lacks_controller ? silence->onset : step.ms - session_timeout_ms_);
+    if (change.status == BrokerStatus::unknown && silence != nullptr) fail(change.node, cmd::BrokerVerb::kill, silence->onset);
     if (change.happening == BrokerHappening::unclean_restart)
       fail(change.node, cmd::BrokerVerb::kill, step.ms - session_timeout_ms_);
     const auto down = down_.find(change.node);
@@ -214,7 +223,7 @@ class ScenarioWriter {
 
 UnixMs before_first_failure(const Replay& replay) {
   const Step* failure = first_failure(replay.timeline, replay.period_of(replay.told_incident(replay.chosen)));
-  return failure != nullptr ? std::max(replay.timeline.begin(), failure->ms - 1) : replay.timeline.end();
+  return failure != nullptr ? std::max(replay.timeline.begin(), replay.timeline.onset_of(*failure) - 1) : replay.timeline.end();
 }
 
 Result<std::string> scenario_from(const Timeline& timeline, UnixMs ms) { return ScenarioWriter(timeline, ms).write(); }

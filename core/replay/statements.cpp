@@ -36,6 +36,12 @@ api::Statement& Statements::add(api::SummarySection section, EventTone tone, Tex
   return list.emplace_back(api::Statement{.section = section, .tone = tone, .text = std::move(text)});
 }
 
+void Statements::add_limited(api::SummarySection section, const Texts& missing, TextId wording, TextId again, const Text& finding) {
+  if (missing.empty()) return;
+  add(section, EventTone::notice, Text::of(is_new_limit(missing.front()) ? wording : again, missing.front(), finding)).limits =
+      missing;
+}
+
 void Statements::set_time(api::Statement& statement, UnixMs ms) const {
   statement.at = timeline.time_of(ms);
   if (timeline.spans_days()) statement.date = wall_time_text(ms).substr(0, 19);
@@ -51,7 +57,8 @@ void Statements::cite(api::Statement& statement, const Source& source) const {
 api::Statement& Statements::add_about(api::SummarySection section, EventTone tone, Text text, const Step& step) {
   api::Statement& statement = add(section, tone, std::move(text));
   set_time(statement, step.ms);
-  if (step.kind == Step::Kind::broker) statement.broker = BrokerId{timeline.broker_change(step).node};
+  if (step.kind == Step::Kind::broker && step.event_kind != EventKind::controller)
+    statement.broker = BrokerId{timeline.broker_change(step).node};
   if (step.partition >= 0) statement.partition = {TopicIndex{step.topic}, PartitionIndex{step.partition}};
   cite(statement, timeline.source_of(step));
   return statement;
@@ -59,8 +66,11 @@ api::Statement& Statements::add_about(api::SummarySection section, EventTone ton
 
 bool Statements::is_internal(std::int32_t topic) const { return is_internal_topic(timeline.topic(topic).name); }
 
-Text Statements::names_of(std::vector<TopicPartition> partitions) const {
-  const auto order = [this](const TopicPartition& tp) { return std::tuple(is_internal(tp.topic.v), tp.topic.v, tp.partition.v); };
+Text Statements::names_of(std::vector<TopicPartition> partitions, bool by_name) const {
+  const auto order = [this, by_name](const TopicPartition& tp) {
+    return std::tuple(is_internal(tp.topic.v), by_name ? std::string_view(timeline.topic(tp.topic.v).name) : "", tp.topic.v,
+                      tp.partition.v);
+  };
   stable_sort(partitions, [&order](const auto& a, const auto& b) { return order(a) < order(b); });
   partitions.erase(std::unique(partitions.begin(), partitions.end()), partitions.end());
   Text names;
@@ -135,13 +145,15 @@ api::Statement& Statements::add_group(api::SummarySection section, const Episode
     partitions.push_back({TopicIndex{episode->topic}, PartitionIndex{episode->partition}});
   const Text finding = Text::of(is_offline ? "replay.summary.offline"_msg : "replay.summary.under_min_isr"_msg,
                                 names_of(partitions), duration_of(group), partitions.size());
-  // The story has just named the cause.
+  // The story goes on to name the cause.
   const Text cause = partitions.size() > 1 && section != api::SummarySection::story ? cause_of(group) : Text();
   api::Statement& statement = add(section, is_offline ? EventTone::loss : EventTone::trouble,
                                   cause.empty() ? Text::of("replay.summary.sentence"_msg, finding)
                                                 : Text::of("replay.summary.sentence_with_cause"_msg, finding, cause));
-  set_time(statement, group.from);
   statement.partition = partitions.front();
+  // Only the course of the story is in order of time, and its impact comes before that.
+  if (section == api::SummarySection::story) return statement;
+  set_time(statement, group.from);
   cite(statement, first.begin);
   cite(statement, first.end);
   return statement;

@@ -13,7 +13,10 @@ namespace {
 /// Wording an event is slow. A longer incident gets notes only for its brokers and its losses.
 constexpr std::size_t kNotedStepsMax = 50000;
 
-/// A change of a broker if `topic` is -1, the deletion of a topic if `partition` is -1, and otherwise a partition's state.
+constexpr std::int32_t kSilenceBegins = -2;
+
+/// A change of a broker if `topic` is -1, the silence before that change if it is kSilenceBegins, the deletion of a topic if
+/// `partition` is -1, and otherwise a partition's state.
 struct StoryChange {
   UnixMs ms = 0;
   std::int32_t topic = -1;
@@ -28,6 +31,10 @@ std::vector<StoryChange> story_changes(const Timeline& timeline) {
   std::vector<StoryChange> changes;
   changes.reserve(incident.broker_changes.size());
   for (std::int32_t i = 0; const BrokerChange& change : incident.broker_changes) changes.push_back({change.ms, -1, -1, i++});
+  for (const Silence& silence : timeline.silences())
+    if (silence.period.length() > 1 &&
+        timeline.coverage().status_at(silence.broker, silence.period.from + 1) == BrokerStatus::running)
+      changes.push_back({silence.period.from + 1, kSilenceBegins, -1, silence.change});
   for (std::int32_t t = 0; t < std::ssize(incident.topics); ++t) {
     const TopicHistory& topic = timeline.topic(t);
     const UnixMs created = topic.created.value_or(0);
@@ -90,7 +97,8 @@ history::Story story_of(const Timeline& timeline) {
     const auto index = static_cast<std::size_t>(std::max(change.index, 0));
     if (change.topic < 0) {
       const BrokerChange& broker = incident.broker_changes[index];
-      if (broker.sets_status()) write_status(writer, broker.node, broker.status);
+      if (broker.sets_status())
+        write_status(writer, broker.node, change.topic == kSilenceBegins ? BrokerStatus::unknown : broker.status);
       continue;
     }
     const TopicHistory& topic = timeline.topic(change.topic);

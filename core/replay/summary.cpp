@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <numeric>
-#include <set>
 
 #include "core/base/sort.h"
 #include "core/replay/statements.h"
@@ -15,6 +14,8 @@ using api::Statement;
 using Section = api::SummarySection;
 
 constexpr std::size_t kEpisodesListed = 10;
+// More periods than this are grouped although their times differ a little.
+constexpr std::size_t kExactEpisodesListed = 2;
 constexpr std::size_t kIncidentsListed = 50;
 constexpr std::size_t kEntriesListed = 100;
 
@@ -36,6 +37,7 @@ class SummaryWriter {
       add_story();
       if (number_ == 0) add_incidents();
       add_first_failure();
+      add_controller_gaps();
       add_episodes(Episode::Condition::offline);
       add_episodes(Episode::Condition::under_min_isr);
       add_remarks_on_durations();
@@ -59,14 +61,16 @@ class SummaryWriter {
   /// Finding nothing is an all-clear only for the period of the inputs, and only if they cover all of it.
   void add_none(Section section, TextId finding, Knowledge knowledge) {
     const Texts limits = limits_of(knowledge);
-    const Text text = limits.empty() ? Text::of("replay.summary.none"_msg, finding, timeline_.clock_text(period_.from),
-                                                timeline_.clock_text(period_.to))
-                                     : Text::of("replay.summary.none_found"_msg, finding, limits.front());
-    out_.add(section, limits.empty() ? EventTone::good : EventTone::notice, text).limits = limits;
+    if (!limits.empty())
+      return out_.add_limited(section, limits, "replay.summary.none_found"_msg, "replay.summary.none_found_again"_msg, finding);
+    const bool is_unrecorded = section == Section::availability && has_controller_gap_;
+    out_.add(section, is_unrecorded ? EventTone::notice : EventTone::good,
+             Text::of(is_unrecorded ? "replay.summary.none_recorded"_msg : "replay.summary.none"_msg, finding,
+                      timeline_.clock_text(period_.from), timeline_.clock_text(period_.to)));
   }
 
-  void add_more_possible(Section section, TextId wording, const Texts& limits) {
-    if (!limits.empty()) out_.add(section, EventTone::notice, Text::of(wording, limits.front())).limits = limits;
+  void add_more_possible(Section section, TextId finding, const Texts& limits) {
+    out_.add_limited(section, limits, "replay.summary.because"_msg, "replay.summary.because_again"_msg, finding);
   }
 
   void add_omitted(Section section, std::size_t count, std::size_t listed) {
@@ -84,6 +88,7 @@ class SummaryWriter {
       out_.add(
           Section::story, EventTone::quiet,
           Text::of(number_ == 0 ? "replay.story.most_serious"_msg : "replay.story.chosen"_msg, told, replay_.incidents.size()));
+    add_impact(out_, replay_.period_of(told));
     add_narrative(out_, replay_.period_of(told));
   }
 
@@ -105,6 +110,8 @@ class SummaryWriter {
                           : incident.has_unclean_election   ? Text("replay.incident.unclean"_msg)
                           : incident.may_have_loss          ? Text("replay.incident.possible_loss"_msg)
                           : incident.offline_partitions > 0 ? Text::of("replay.incident.offline"_msg, incident.offline_partitions)
+                          : incident.longest_outage_ms > 0  ? Text("replay.incident.no_controller"_msg)
+                          : incident.has_uncommitted_loss   ? Text("replay.incident.uncommitted_loss"_msg)
                                                             : Text();
       const Text text = Text::of("replay.incident.entry"_msg, number, timeline_.clock_text(incident.period.to),
                                  failure != nullptr ? event_text(*failure) : Text("replay.incident.no_failure"_msg), effect);
@@ -121,6 +128,14 @@ class SummaryWriter {
     out_.add_about(Section::first_failure, EventTone::trouble, event_text(*failure), *failure);
     add_more_possible(Section::first_failure, "replay.summary.earlier_failure_possible"_msg,
                       limits_.of(Knowledge::order, {period_.from, failure->ms}));
+    for (const Silence& silence : timeline_.silences()) {
+      if (&silence == timeline_.silence_of(*failure) ||
+          !Period{silence.period.from, silence.latest_failure}.has(timeline_.onset_of(*failure)))
+        continue;
+      return add_more_possible(
+          Section::first_failure, "replay.summary.other_failure_first"_msg,
+          {Text::of("replay.limit.silent_since"_msg, silence.broker, timeline_.clock_text(silence.period.from))});
+    }
     if (failure->kind != Step::Kind::broker) return;
     // Only the last line before a crash has a time.
     const BrokerChange& change = timeline_.broker_change(*failure);
@@ -134,6 +149,20 @@ class SummaryWriter {
                         {Text::of("replay.limit.crash_time"_msg, change.node, timeline_.clock_text(start->ms))});
   }
 
+  void add_controller_gaps() {
+    const std::vector<const Step*> steps = steps_of(Step::Kind::broker, [this](const Step& step) {
+      return timeline_.broker_change(step).happening == BrokerHappening::no_controller && incident_.brokers.size() > 1;
+    });
+    has_controller_gap_ = !steps.empty();
+    for (const Step* step : std::span(steps).first(std::min(steps.size(), kEpisodesListed))) {
+      const UnixMs end = std::ranges::lower_bound(timeline_.coverage().controller_gaps(), step->ms, {}, &Period::to)->to;
+      const TextId wording =
+          end == timeline_.coverage().end() ? "replay.summary.no_controller_open"_msg : "replay.summary.no_controller"_msg;
+      out_.add_about(Section::availability, EventTone::loss, Text::of(wording, timeline_.clock_text(end)), *step);
+    }
+    add_omitted(Section::availability, steps.size(), kEpisodesListed);
+  }
+
   void add_episodes(Episode::Condition condition) {
     const bool offline = condition == Episode::Condition::offline;
     const Knowledge knowledge = offline ? Knowledge::states : Knowledge::min_isr;
@@ -141,7 +170,7 @@ class SummaryWriter {
     if (groups.empty())
       return add_none(Section::availability, offline ? "replay.summary.none_offline"_msg : "replay.summary.none_under_min_isr"_msg,
                       knowledge);
-    if (groups.size() > kEpisodesListed) groups = out_.groups_of(condition, period_, true);
+    if (groups.size() > kExactEpisodesListed) groups = out_.groups_of(condition, period_, true);
     const std::size_t count = groups.size();
     out_.sort_by_harm(groups);
     groups.resize(std::min(count, kEpisodesListed));
@@ -165,8 +194,7 @@ class SummaryWriter {
   void add_remarks_on_durations() {
     if (lacks_controller_) out_.add(Section::availability, EventTone::notice, "replay.summary.add_controller_log"_msg);
     if (has_durations_ && incident_.has_uncertain_times())
-      out_.add(Section::availability, EventTone::notice, "replay.summary.durations_uncertain"_msg).limits = {
-          "replay.limit.clocks"_msg};
+      add_more_possible(Section::availability, "replay.summary.durations_uncertain"_msg, {"replay.limit.clocks"_msg});
     // The periods begin when a controller notices a failure, but clients notice it at once.
     const auto is_fencing = [this](const BrokerChange& change) {
       return change.status == BrokerStatus::fenced && period_.has(change.ms);
@@ -298,11 +326,9 @@ class SummaryWriter {
     out_.add(Section::inputs, EventTone::quiet,
              Text::of("replay.summary.coverage"_msg, incident_.brokers.size(), partitions, timeline_.zoned_text(timeline_.begin()),
                       span_text(timeline_.covered().length())));
-    std::set<std::string> said;
     for (const Knowledge knowledge : {Knowledge::states, Knowledge::min_isr, Knowledge::truncations})
       for (const Text& limit : limits_of(knowledge))
-        if (said.insert(limit.english()).second)
-          out_.add(Section::inputs, EventTone::notice, Text::of("replay.summary.limit"_msg, limit));
+        if (out_.is_new_limit(limit)) out_.add(Section::inputs, EventTone::notice, Text::of("replay.summary.limit"_msg, limit));
   }
 
   const Replay& replay_;
@@ -316,6 +342,7 @@ class SummaryWriter {
   std::size_t unclean_elections_ = 0;
   bool has_durations_ = false;
   bool lacks_controller_ = false;
+  bool has_controller_gap_ = false;
 };
 
 }  // namespace

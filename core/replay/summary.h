@@ -46,11 +46,16 @@ struct IncidentPeriod {
   bool may_have_loss = false;
   /// A broker went down without being asked to.
   bool has_crash = false;
-  std::int64_t longest_offline_ms = 0;
+  /// A replica truncated records that only a producer with acks=1 can have seen acknowledged.
+  bool has_uncommitted_loss = false;
+  /// The longest time in which a partition was offline, or the cluster had no controller.
+  std::int64_t longest_outage_ms = 0;
+  std::int64_t longest_under_min_isr_ms = 0;
   std::size_t offline_partitions = 0;
 
   auto seriousness() const {
-    return std::tuple(has_loss, has_unclean_election, may_have_loss, has_crash, offline_partitions > 0, longest_offline_ms);
+    return std::tuple(has_loss, has_unclean_election, may_have_loss, longest_outage_ms, offline_partitions > 0,
+                      has_uncommitted_loss, longest_under_min_isr_ms, has_crash);
   }
 };
 

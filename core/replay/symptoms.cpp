@@ -26,6 +26,16 @@ std::optional<Symptom::Kind> symptom_kind_of(const Observation& line) {
   }
 }
 
+/// A fetcher also marks a partition as failed when it has merely heard of a new leader epoch before its broker.
+bool is_routine(const Observation& line, const std::vector<Observation>& lines) {
+  if (line.kind != Observation::Kind::fetcher_failed) return false;
+  auto other = std::ranges::partition_point(
+      lines, [&](const Observation& each) { return each.state.ms < line.state.ms - kWithTruncationMs; });
+  for (; other != lines.end() && other->state.ms <= line.state.ms + kWithTruncationMs; ++other)
+    if (other->kind == Observation::Kind::awaits_epoch && other->writer == line.writer) return true;
+  return false;
+}
+
 /// A series of rejections proves the leader, the ISR and the min ISR for as long as it lasts.
 void apply_rejections(const Observation& first, UnixMs last_ms, TopicHistory& topic, std::vector<PartitionState>& states,
                       Incident& incident) {
@@ -68,7 +78,7 @@ void add_symptoms(const std::vector<Observation>& lines, std::int32_t topic_inde
   for (const Observation& line : lines) {
     const std::optional<Symptom::Kind> kind = symptom_kind_of(line);
     // The brokers of a deleted topic complain for a moment.
-    if (!kind || line.state.ms > topic.deleted.value_or(kLatestTime) - kWithTruncationMs) continue;
+    if (!kind || is_routine(line, lines) || line.state.ms > topic.deleted.value_or(kLatestTime) - kWithTruncationMs) continue;
     const auto [place, is_new] = open.try_emplace({*kind, line.writer}, all.size());
     if (is_new || line.state.ms - all[place->second].last_ms > kMinuteMs || all[place->second].first->state.isr != line.state.isr) {
       place->second = all.size();

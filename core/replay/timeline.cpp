@@ -80,7 +80,8 @@ class CauseLinker {
 
 }  // namespace
 
-Timeline::Timeline(Incident incident) : incident_(std::move(incident)), coverage_(incident_), begin_(kLatestTime) {
+Timeline::Timeline(Incident incident)
+    : incident_(std::move(incident)), coverage_(incident_), silences_(silences_of(incident_, coverage_)), begin_(kLatestTime) {
   const auto include = [this](UnixMs ms) {
     // The states from kafka-topics --describe have no time.
     if (ms > 0) begin_ = std::min(begin_, ms);
@@ -146,6 +147,11 @@ std::span<const Step> Timeline::steps_in(Period period) const {
 }
 
 Period Timeline::covered() const { return {begin_, end_ - kMarginMs}; }
+
+const Silence* Timeline::silence_of(const Step& step) const {
+  const auto found = std::ranges::lower_bound(silences_, step.index, {}, &Silence::change);
+  return step.kind == Step::Kind::broker && found != silences_.end() && found->change == step.index ? &*found : nullptr;
+}
 
 bool Timeline::spans_days() const { return begin_ / kDayMs != covered().to / kDayMs; }
 

@@ -11,6 +11,7 @@
 #include "core/explain/transitions.h"
 #include "core/replay/coverage.h"
 #include "core/replay/incident.h"
+#include "core/replay/silences.h"
 
 namespace hw::replay {
 
@@ -45,6 +46,13 @@ class Timeline {
   /// From the first change to the last line or record. The timeline shows a little more.
   Period covered() const;
   const Coverage& coverage() const { return coverage_; }
+  const std::vector<Silence>& silences() const { return silences_; }
+  /// The silence that belongs to a step of a broker, or null.
+  const Silence* silence_of(const Step& step) const;
+  /// A broker that is fenced has failed before its step.
+  UnixMs onset_of(const Step& step) const {
+    return silence_of(step) == nullptr ? step.ms : std::max(begin_, silence_of(step)->onset);
+  }
   bool spans_days() const;
   /// The time of day, with the date if the timeline spans days.
   std::string clock_text(UnixMs ms) const;
@@ -84,6 +92,7 @@ class Timeline {
 
   Incident incident_;
   Coverage coverage_;
+  std::vector<Silence> silences_;
   std::vector<Step> steps_;
   UnixMs begin_ = 0;
   UnixMs end_ = 0;

@@ -1,6 +1,7 @@
 // Works out which offsets a replica truncated, and whether they had been committed.
 #include <algorithm>
 #include <cstdlib>
+#include <tuple>
 
 #include "core/replay/joining.h"
 
@@ -23,18 +24,18 @@ struct ReplicaOffsets {
 
 /// The lines that were written with the one at `at`, by the same broker.
 std::vector<const Observation*> lines_around(const std::vector<Observation>& lines, const Observation& at) {
-  std::vector<const Observation*> near;
+  std::vector<const Observation*> nearby;
   auto line = std::ranges::partition_point(lines, [&](const auto& each) { return each.state.ms < at.state.ms - kOneTruncationMs; });
   for (; line != lines.end() && line->state.ms <= at.state.ms + kOneTruncationMs; ++line)
-    if (line->writer == at.writer || line->writer < 0) near.push_back(&*line);
-  return near;
+    if (line->writer == at.writer || line->writer < 0) nearby.push_back(&*line);
+  return nearby;
 }
 
 /// The warning about the high watermark is the only line of a truncation in a log without INFO lines.
 bool is_truncation(const std::vector<Observation>& lines, const Observation& line) {
   if (line.kind != OffsetLineKind::below_high_watermark) return line.kind == OffsetLineKind::truncation && line.log_end >= 0;
-  return line.log_end >= 0 && std::ranges::none_of(lines_around(lines, line), [&line](const Observation* near) {
-           return near->kind == OffsetLineKind::truncation && near->log_end == line.log_end;
+  return line.log_end >= 0 && std::ranges::none_of(lines_around(lines, line), [&line](const Observation* nearby) {
+           return nearby->kind == OffsetLineKind::truncation && nearby->log_end == line.log_end;
          });
 }
 
@@ -113,11 +114,26 @@ class TruncationJudge {
   std::vector<const PartitionState*> states_;
 };
 
+/// Replicas that truncate to the same offset drop the same leader's records, so what is known of one holds for the other.
+void share_evidence(std::span<Truncation> truncations) {
+  constexpr std::int64_t kSameElectionMs = 600000;
+  for (Truncation& own : truncations) {
+    if (own.end >= 0 || own.committed_end > own.first) continue;
+    const auto other = std::ranges::find_if(truncations, [&own](const Truncation& each) {
+      return each.evidence == CommitEvidence::clean_elections && each.first == own.first &&
+             std::abs(each.ms - own.ms) < kSameElectionMs;
+    });
+    if (other != truncations.end())
+      std::tie(own.evidence, own.evidence_source) = std::pair(other->evidence, other->evidence_source);
+  }
+}
+
 }  // namespace
 
 void add_truncations(const std::vector<Observation>& lines, std::int32_t topic, std::int32_t partition, const Coverage& coverage,
                      Incident& incident) {
   const TruncationJudge judge(topic, partition, coverage, incident);
+  const std::size_t first = incident.truncations.size();
   std::map<std::int32_t, ReplicaOffsets> replicas;
   for (const Observation& line : lines) {
     ReplicaOffsets& offsets = replicas[line.writer];
@@ -132,12 +148,12 @@ void add_truncations(const std::vector<Observation>& lines, std::int32_t topic, 
     Truncation truncation{line.state.ms, line.state.source, {}, topic, partition, line.writer, line.log_end};
     if (offsets.log_end > truncation.first && !judge.is_outdated(offsets, truncation)) truncation.end = offsets.log_end;
     // "Truncating below high watermark" comes just before the truncation, and "Non-monotonic update" just after it.
-    for (const Observation* near : lines_around(lines, line)) {
+    for (const Observation* nearby : lines_around(lines, line)) {
       const bool has_high_watermark =
-          near->kind == OffsetLineKind::below_high_watermark || near->kind == OffsetLineKind::high_watermark_drop;
-      if (!has_high_watermark || near->high_watermark < offsets.high_watermark || near->log_end != line.log_end) continue;
-      offsets.high_watermark = near->high_watermark;
-      offsets.source = near->state.source;
+          nearby->kind == OffsetLineKind::below_high_watermark || nearby->kind == OffsetLineKind::high_watermark_drop;
+      if (!has_high_watermark || nearby->high_watermark < offsets.high_watermark || nearby->log_end != line.log_end) continue;
+      offsets.high_watermark = nearby->high_watermark;
+      offsets.source = nearby->state.source;
     }
     truncation.evidence_source = offsets.source;
     const std::int64_t high_watermark =
@@ -148,6 +164,7 @@ void add_truncations(const std::vector<Observation>& lines, std::int32_t topic, 
     offsets.log_end = line.log_end;
     offsets.high_watermark = std::min(offsets.high_watermark, line.log_end);
   }
+  share_evidence(std::span(incident.truncations).subspan(first));
 }
 
 }  // namespace hw::replay

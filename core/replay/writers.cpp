@@ -103,10 +103,11 @@ void attribute_truncations(std::deque<Observation>& lines) {
     const auto rank = [&](const Observation* each) {
       return std::pair(used.contains({each, kind}), std::abs(each->state.ms - line.state.ms));
     };
-    auto near = std::ranges::partition_point(lines, [&](const auto& each) { return each.state.ms < line.state.ms - kTogetherMs; });
-    for (; near != lines.end() && near->state.ms <= line.state.ms; ++near) {
-      const bool names_broker = near->kind == Kind::fetcher_truncation || near->kind == Kind::below_high_watermark;
-      if (names_broker && near->log_end == line.log_end && (best == nullptr || rank(&*near) < rank(best))) best = &*near;
+    auto nearby =
+        std::ranges::partition_point(lines, [&](const auto& each) { return each.state.ms < line.state.ms - kTogetherMs; });
+    for (; nearby != lines.end() && nearby->state.ms <= line.state.ms; ++nearby) {
+      const bool names_broker = nearby->kind == Kind::fetcher_truncation || nearby->kind == Kind::below_high_watermark;
+      if (names_broker && nearby->log_end == line.log_end && (best == nullptr || rank(&*nearby) < rank(best))) best = &*nearby;
     }
     if (best == nullptr && kind == Kind::truncation) line.writer = only_longer_follower(lines, line);
     if (best == nullptr) continue;

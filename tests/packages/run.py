@@ -112,6 +112,22 @@ def try_debs(suite):
         assert "org.highwater.Highwater.desktop" in run(*inside(root, "gio mime application/x-highwater-session"))
 
 
+def try_program(suite):
+    """The packages are optimized and hardened unlike the program of ./test, and come from another compiler."""
+    program = BUILD / "highwater"
+    environment = {**os.environ, "HIGHWATER_PROGRAM": str(program), "QT_QPA_PLATFORM": "offscreen", "LC_ALL": "C.UTF-8", "TZ": "UTC"}
+    with suite.case("the packaged program plays every scenario and lesson"):
+        files = [*ROOT.glob("tests/scenarios/**/*.hw"), *(file for file in ROOT.glob("resources/*/*.hw") if file.parent.name not in ("faults", "failures"))]
+        assert len(files) > 100, files
+        for file in sorted(files):
+            run(program, "play", file.relative_to(ROOT), cwd=ROOT, env=environment)
+    for what, test in (("the frozen scenarios", "released/test_scenarios.py"), ("the frozen sessions", "program/sessions_test.py"),
+                       ("the recorded sequences", "sequences/test_recordings.py"), ("the recorded incidents and frozen replays", "program/replay_test.py"),
+                       ("the recorded outages", "program/replay_outages_test.py")):
+        with suite.case(f"the packaged program passes {what}"):
+            run(sys.executable, "-B", ROOT / "tests" / test, env=environment)
+
+
 def build_again():
     again = BUILD / "again"
     shutil.rmtree(again, ignore_errors=True)
@@ -129,6 +145,7 @@ def main():
         sys.exit("Clean roots are made and entered as root.")
     suite = report.Suite("packages", "", "")
     pack(BUILD)
+    try_program(suite)
     try_debs(suite)
     for release in ("bullseye", "trixie"):
         with suite.case(f"the portable folder opens its window in a bare {release}"):

@@ -120,6 +120,11 @@ def said(replay, section):
     return " ".join(texts(replay, section))
 
 
+def course(replay):
+    """The part of the story that follows its impact."""
+    return [each["text"] for each in replay["summary"] if each["section"] == "story" and each["ms"] is not None]
+
+
 class LogCase(ReplayCase):
     def of(self, *contents, status=0):
         return self.replay(*[self.write(f"node-{number}/a.log", text) for number, text in enumerate(contents)], status=status)
@@ -146,7 +151,7 @@ class AllClears(LogCase):
 
         replay = self.of(dump(*cluster([1]), *idle(2), *idle(600)))
         self.assertEqual(periods(replay, "unknown"), [(24, 600)])
-        self.assertIn("not conclusive", texts(replay, "availability")[0])
+        self.assertEqual(texts(replay, "availability")[0], "No partition was offline in the known part of the history.")
         self.assertRegex(
             texts(self.of(dump(*cluster([1]), *idle(2), *idle(22))), "availability")[0], "^No partition was offline from"
         )
@@ -211,7 +216,7 @@ class Outages(LogCase):
 
     def test_a_shutdown_that_hangs_is_not_told_as_done(self):
         hung = self.of(start(0) + created(10) + line(100, "[KafkaServer id=0] shutting down") + start(200))
-        self.assertEqual(texts(hung, "story")[0], "Broker 0 began a controlled shutdown.")
+        self.assertEqual(course(hung)[0], "Broker 0 began a controlled shutdown.")
 
     def test_a_deleted_topic_is_not_offline(self):
         deletion = controller(100, f"Replayed RemoveTopicRecord for topic parcels with ID {TOPIC_ID}.")
@@ -476,7 +481,7 @@ class Incidents(LogCase):
 
     def test_days_of_logs_are_split_and_have_dates(self):
         out = run("replay", "--text", self.log)[1]
-        self.assertIn("This is incident 2, the most serious one.", out)
+        self.assertIn("This is incident 1, the most serious one.", out)
         self.assertIn(
             "2024-03-04 09:01:40.000  Incident 1, until 2024-03-04 09:02:43.000: Broker 0 began a controlled shutdown.", out
         )

@@ -11,6 +11,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from collections import Counter
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(TESTS / "replay"))
@@ -18,6 +19,7 @@ from mutations import MUTATIONS, mutated  # noqa: E402
 
 PROGRAM = os.environ["HIGHWATER_PROGRAM"]
 RECORDINGS = sorted(path.parent / "logs" for path in (TESTS / "data" / "incidents").glob("*/expected.json"))
+OUTAGES = sorted(path.parent / "logs" for path in (TESTS / "data" / "outages").glob("*/expected.json"))
 CHOICE = os.environ.get("HIGHWATER_SEEDS", "")
 # With seed 2063, a leader's own start line is the only sign of its state, which must not outlast that line.
 SEEDS = [int(CHOICE)] if CHOICE.isdigit() else range(4000) if CHOICE == "all" else [*range(160), 2063]
@@ -25,8 +27,8 @@ SEEDS = [int(CHOICE)] if CHOICE.isdigit() else range(4000) if CHOICE == "all" el
 SLACK_MS = 3000
 
 
-def replay(folder):
-    done = subprocess.run([PROGRAM, "replay", "--json", folder], capture_output=True, timeout=100, check=False)
+def replay(*paths):
+    done = subprocess.run([PROGRAM, "replay", "--json", *paths], capture_output=True, timeout=100, check=False)
     assert done.returncode in (0, 2), done.stderr
     return json.loads(done.stdout)
 
@@ -134,14 +136,17 @@ class Comparison:
             for pattern, expected in (
                 (r"Broker (\d+) (?:crashed|wrote its last line)", r"Broker {} (crashed|wrote its last line)"),
                 (r"Broker (\d+) was shut down", r"Broker {} was shut down"),
-                (r"Broker (\d+) was fenced", r"Broker {} (was fenced|crashed|was shut down)"),
+                (r"Broker (\d+) (?:was fenced|fell silent)", r"Broker {} (was fenced|fell silent|crashed|was shut down)"),
+                (r"(There was no active controller)", "{}"),
                 (r"(while brokers? [\d,]+ w\w+ down)", "{}"),
                 (r"(an admin client requested|does that by itself|last known leader)", "{}"),
                 (r"(Committed records were lost in [\w-]+, at offsets \d+ to \d+)", "{}"),
-                (r"(halted|failed to start|fell behind)", "{}"),
+                (r"(halted|failed to start)", "{}"),
             ):
                 if (claim := re.search(pattern, text)) and not re.search(expected.format(claim[1]), clean):
                     yield f"story {text}"
+            if "fell behind" in text and not any("lagged" in event["because"] for event in self.clean["events"]):
+                yield f"story {text}"
             lost = [
                 own for own in self.in_window(self.clean["truncations"], "ms") if own["committed_end_offset"] > own["first_offset"]
             ]
@@ -157,10 +162,34 @@ class Comparison:
 
 class Mutations(unittest.TestCase):
     def test_statements_are_equal_or_weaker(self):
-        clean = {folder: replay(folder) for folder in RECORDINGS}
+        self.try_mutations(RECORDINGS, SEEDS, len(SEEDS) // 4)
+
+    def test_statements_about_outages_are_equal_or_weaker(self):
+        self.try_mutations(OUTAGES, SEEDS[: max(1, len(SEEDS) // 2)], len(SEEDS) // 40)
+
+    def test_more_input_never_gives_a_worse_answer(self):
+        def claims(*paths):
+            story = " ".join(each["text"] for each in statements(replay(*paths), "story"))
+            return Counter(
+                re.findall(
+                    r"Broker \d+ (?:was shut down|crashed)|no active controller|Committed records were lost|had accepted", story
+                )
+            )
+
+        for folder in RECORDINGS + OUTAGES:
+            parts = [
+                sorted(folder.glob(pattern)) for pattern in ("*/*.log.gz", "*/server.log.gz", "*/__cluster_metadata-0", "node-2")
+            ]
+            whole = claims(folder)
+            for paths in filter(None, parts):
+                with self.subTest(recording=folder.parent.name, first=paths[0].name):
+                    self.assertEqual(claims(*paths) - whole, Counter())
+
+    def try_mutations(self, recordings, seeds, least_informative):
+        clean = {folder: replay(folder) for folder in recordings}
         applied, with_loss, conclusive = set(), 0, 0
-        for seed in SEEDS:
-            folder = RECORDINGS[seed % len(RECORDINGS)]
+        for seed in seeds:
+            folder = recordings[seed % len(recordings)]
             logs = mutated(folder, seed)
             with (
                 self.subTest(seed=seed, recording=folder.parent.name, mutations=logs.applied),
@@ -173,14 +202,14 @@ class Mutations(unittest.TestCase):
                     min((Comparison(clean[folder], changed, offset).differences() for offset in logs.clocks), key=len), []
                 )
                 applied.update(logs.applied)
-                with_loss += any("Committed records were lost" in each["text"] for each in statements(changed, "story"))
+                with_loss += any(" were lost in " in each["text"] for each in statements(changed, "story"))
                 conclusive += bool(statements(changed, "first_failure")) and not any(
                     each["limits"] for each in statements(changed, "first_failure")
                 )
         if len(SEEDS) > 1:
             # A replay that knew nothing would be weaker every time.
             self.assertEqual(applied, {mutation.__name__ for mutation, _ in MUTATIONS})
-            self.assertGreater(min(with_loss, conclusive), len(SEEDS) // 4)
+            self.assertGreater(min(with_loss, conclusive), least_informative)
 
     def test_the_comparison_finds_a_false_claim(self):
         clean = replay(TESTS / "data" / "incidents" / "kraft-4.4.0" / "logs")

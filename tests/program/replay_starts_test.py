@@ -3,7 +3,7 @@
 import re
 import unittest
 
-from replay_coverage_test import LogCase, cluster, created, dump, fencing, follows, leads, line, periods, said, start, stop
+from replay_coverage_test import LogCase, cluster, course, created, dump, fencing, follows, leads, line, periods, said, start, stop
 from replay_test import run, texts
 
 FIRST_LINE = "Registered kafka:type=kafka.Log4jController MBean"
@@ -104,7 +104,7 @@ class FailedStarts(LogCase):
     def test_a_kraft_broker_logs_started_although_it_fails(self):
         replay = self.of(kraft_failed(0) + kraft_started(100))
         self.assertEqual(
-            texts(replay, "story")[:2],
+            course(replay)[:2],
             ["Broker 1 failed to start, because no controller acknowledged that it had caught up.", "Broker 1 was up again."],
         )
 
@@ -117,7 +117,7 @@ class FailedStarts(LogCase):
         bind = "Caused by: org.apache.kafka.common.KafkaException: Socket server failed to bind to 0.0.0.0:9093: in use.\n"
         replay = self.of(kraft_launch(0) + fatal_fault(2) + bind + kraft_started(30) + fatal_fault(100))
         self.assertEqual(
-            texts(replay, "story")[:3],
+            course(replay)[:3],
             [
                 "Broker 1 failed to start, because it could not bind the port of a listener.",
                 "Broker 1 was up again.",
@@ -151,7 +151,7 @@ class Returns(LogCase):
 
         replay = self.of(elected(0) + leaves(100) + elected(120) + leaves(400))
         self.assertEqual(
-            texts(replay, "story")[:3],
+            course(replay)[:3],
             ["Broker 2 was shut down.", "Broker 2 was up again.", "Broker 2 began a controlled shutdown."],
         )
 

@@ -233,7 +233,7 @@ class MetadataLog(ReplayCase):
             texts(replay, "damage"), [f"torn.log, byte {at}: the last batch is incomplete. Everything before it was read."]
         )
         self.assertRegex(texts(replay, "availability")[0], "^clicks-0 was offline for at least")
-        self.assertRegex(texts(replay, "unclean_elections")[0], "not conclusive")
+        self.assertRegex(texts(replay, "unclean_elections")[0], "in the known part of the history")
 
     def test_states_are_unknown_after_a_bad_checksum(self):
         data = bytearray(SEGMENT.read_bytes())
@@ -475,20 +475,21 @@ class Outputs(ReplayCase):
         self.assertRegex(
             texts(self.replay(self.write("cut.hwreplay", "".join(lines[:-1])), status=2), "damage")[0], "incomplete after line"
         )
-        newer = self.write("new.hwreplay", "".join(lines).replace('"version":1', '"version":3'))
-        self.assertRegex(texts(self.replay(newer, status=2), "damage")[0], "has format version 3")
+        newer = self.write("new.hwreplay", "".join(lines).replace('"version":1', '"version":4'))
+        self.assertRegex(texts(self.replay(newer, status=2), "damage")[0], "has format version 4")
 
-    def test_the_frozen_file_of_version_2_opens(self):
-        frozen = TESTS / "data" / "replays" / "version-2.hwreplay"
-        replay, expected = self.replay(frozen), json.loads(frozen.with_suffix(".json").read_text())
-        for name, entries in expected.items():
-            self.assertEqual([{key: entry[key] for key in entries[0]} for entry in replay[name]], entries, name)
+    def test_the_frozen_files_of_later_versions_open(self):
+        for version in (2, 3):
+            frozen = TESTS / "data" / "replays" / f"version-{version}.hwreplay"
+            replay, expected = self.replay(frozen), json.loads(frozen.with_suffix(".json").read_text())
+            for name, entries in expected.items():
+                self.assertEqual([{key: entry[key] for key in entries[0]} for entry in replay[name]], entries, name)
 
     def test_the_example_tells_its_story(self):
         self.assertRegex(
             " ".join(texts(self.replay("--example"), "story")),
-            r"^Broker 3 was shut down\. Broker 2 crashed while broker 3 was down\. clicks-1 was offline for 7\.0 s\. .* is false, "
-            r"so an admin client requested it.* Committed records were lost in clicks-1, at offsets 9 to 11\.$",
+            r"^Committed records were lost in clicks-1, at offsets 9 to 11\. .* clicks-1 was offline for 7\.0 s\. .* "
+            r"Broker 3 was shut down\. Broker 2 crashed while broker 3 was down, .* is false, so an admin client requested it",
         )
 
     def test_the_report_is_self_contained_and_escapes_names(self):

@@ -125,9 +125,9 @@ TEST(Timeline, StatesOfALargeClusterAreTakenAsSeldomAsTheyCost) {
   for (int i = 0; i < 1000; ++i) cluster.step();
   timeline.leave_mark(timeline.current(), cluster);
   EXPECT_EQ(timeline.checkpoint_count(), 5u) << "the last one is good enough";
-  const Place far = timeline.branch(timeline.current()).checkpoints.back().place;
-  Replay replay = timeline.replay(timeline.current(), Place{Time{far.at.us - 1}, 0, far.inputs});
-  EXPECT_LT(replay.place(), far);
+  const Place newest = timeline.branch(timeline.current()).checkpoints.back().place;
+  Replay replay = timeline.replay(timeline.current(), Place{Time{newest.at.us - 1}, 0, newest.inputs});
+  EXPECT_LT(replay.place(), newest);
 }
 
 TEST(Timeline, AReplayGoesThroughAllOfItInOrder) {

@@ -287,16 +287,16 @@ TEST(HostCoreThread, AdvanceAnswersAtItsEndAndOthersActMeanwhile) {
   CoreThread core(small(), {.paused = true});
   Desk desk{core};
   desk.wait(core.submit_line("producer start p topic=t rate=500/s acks=all"));
-  const auto far = core.submit(cmd::Advance{secs(2000)});
+  const auto long_advance = core.submit(cmd::Advance{secs(2000)});
   const auto quick = core.submit_line("offsets t");
   desk.wait(quick);
-  EXPECT_FALSE(desk.answers.contains(far)) << "a question is answered while time runs ahead";
+  EXPECT_FALSE(desk.answers.contains(long_advance)) << "a question is answered while time runs ahead";
   core.pause();
-  EXPECT_THAT(desk.wait(far).error.english(), HasSubstr("paused"));
+  EXPECT_THAT(desk.wait(long_advance).error.english(), HasSubstr("paused"));
   auto s = desk.fresh();
   EXPECT_LT(s->now, Time{} + secs(2000));
-  const auto near = core.submit(cmd::Advance{millis(1500)});
-  EXPECT_TRUE(desk.wait(near).ok);
+  const auto short_advance = core.submit(cmd::Advance{millis(1500)});
+  EXPECT_TRUE(desk.wait(short_advance).ok);
   EXPECT_EQ(desk.fresh()->now, s->now + millis(1500));
   EXPECT_TRUE(desk.fresh()->paused);
 }

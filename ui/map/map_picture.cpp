@@ -223,8 +223,8 @@ void MapPicture::mouseMoveEvent(QMouseEvent* event) {
   }
   const bool left = event->buttons() & Qt::LeftButton;
   if (left && held_.kind == Selection::Kind::replica) {
-    const bool far = (event->position() - dragged_from_).manhattanLength() > 8;
-    if (held_at_.x() >= 0 || far) held_at_ = event->position();
+    const bool is_drag = (event->position() - dragged_from_).manhattanLength() > 8;
+    if (held_at_.x() >= 0 || is_drag) held_at_ = event->position();
     return update();
   }
   if (!(left || event->buttons() & Qt::MiddleButton) || view_.zoom <= 1) return;

@@ -83,7 +83,7 @@ std::vector<Box> cellBoxes(const Scene& s, const Fonts& f, QString* outside) {
     if (outside->isEmpty()) *outside = outsideOf(r.rect.adjusted(-4, 0, 4, 0), r.texts);
   }
   const auto [a, b] = l.visibleRows();
-  if (l.level == Level::far) return out;
+  if (l.level == Level::overview) return out;
   for (int row = a; row < b; ++row) {
     const api::PartitionView* p = partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(row)]);
     if (!p) continue;

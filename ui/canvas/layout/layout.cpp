@@ -129,7 +129,7 @@ void placeRows(Layout& l, const Fonts& f) {
   l.level = w >= 250 && cell_h >= 84 * f.scale() && l.view.zoom > 1.01 ? Level::close
             : w >= 70 && cell_h >= f.height(FontRole::small) + 15     ? Level::middle
             : w >= 40 && cell_h >= 14                                ? Level::compact
-                                                                     : Level::far;
+                                                                     : Level::overview;
 }
 
 }  // namespace
@@ -203,7 +203,7 @@ QRectF Layout::rowRect(int row) const {
 }
 
 QRectF Layout::cellRect(int row, int column) const {
-  const double pad = level == Level::far ? 0 : level == Level::compact ? 4 : std::clamp(column_w * 0.03, 3.0, 10.0);
+  const double pad = level == Level::overview ? 0 : level == Level::compact ? 4 : std::clamp(column_w * 0.03, 3.0, 10.0);
   return {columnX(column) + pad, rowY(row) + row_gap / 2, column_w - 2 * pad, row_h - row_gap};
 }
 

@@ -36,7 +36,7 @@ struct ViewState {
 };
 
 /// How much of a replica is drawn: records with offsets; bars with LEO and HW; a glyph and a bar; one mark.
-enum class Level { close, middle, compact, far };
+enum class Level { close, middle, compact, overview };
 enum class HeaderMode { full, compact, tiny };
 
 /// One line of the table of partitions. y counts from the top of the rows' content, before scrolling.

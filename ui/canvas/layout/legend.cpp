@@ -163,9 +163,9 @@ std::vector<LegendEntry> tableLegend(const Scene& s, const Fonts& f) {
   std::vector<Term> terms;
   if (s.compared.all != nullptr) terms.push_back(Term::differs);
   // Larger cells name their state.
-  if (l.level == Level::compact || l.level == Level::far) terms.insert(terms.end(), {Term::leader, Term::in_sync, Term::out_of_sync, Term::offline});
+  if (l.level == Level::compact || l.level == Level::overview) terms.insert(terms.end(), {Term::leader, Term::in_sync, Term::out_of_sync, Term::offline});
   if (l.view.details) addUsed(terms, used, {Term::epoch, Term::folded, Term::alone, Term::position, Term::group_offset, Term::request, Term::answer});
-  if (l.level != Level::far) addUsed(terms, used, {Term::committed, Term::uncommitted, Term::high_watermark, Term::missing, Term::divergent, Term::list_in_isr});
+  if (l.level != Level::overview) addUsed(terms, used, {Term::committed, Term::uncommitted, Term::high_watermark, Term::missing, Term::divergent, Term::list_in_isr});
   return legendOf(terms, l.legend, f);
 }
 

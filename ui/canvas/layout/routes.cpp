@@ -121,7 +121,7 @@ QRectF Route::bounds() const {
 
 const Route* Router::route(NodeId from, NodeId to, TopicPartition tp) {
   int row = tp.partition.v >= 0 ? s_.layout.rowOf(tp) : -1;
-  if (s_.layout.level == Level::far) row = -1;
+  if (s_.layout.level == Level::overview) row = -1;
   if (s_.records && tp.partition.v >= 0) {
     if (tp != s_.records->wanted.partition) return nullptr;
     row = 0;

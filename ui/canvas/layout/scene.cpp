@@ -205,7 +205,7 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
   for (int row = a; row < b && !close; ++row) {
     const bool heading = l.rows[static_cast<std::size_t>(row)].partition < 0;
     if (heading && l.heading.isEmpty()) addTopicHeading(s, row, f);
-    if (!heading && l.level != Level::far) addPartitionRow(s, row, f);
+    if (!heading && l.level != Level::overview) addPartitionRow(s, row, f);
   }
   addCorner(s, f);
   s.countdowns = layoutCountdowns(s, f);

@@ -54,7 +54,7 @@ class TrafficPlacer {
   const Route* routeOf(NodeId from, NodeId to, TopicPartition partition) {
     // The records of a hidden topic have no row. Under the headers they would mean nothing.
     const Layout& layout = scene_.layout;
-    const bool has_rows = !scene_.records && layout.level != Level::far;
+    const bool has_rows = !scene_.records && layout.level != Level::overview;
     if (has_rows && partition.partition.v >= 0 && layout.rowOf(partition) < 0 && !layout.view.show_control) return nullptr;
     const Route* route = router_.route(from, to, partition);
     return route != nullptr && route->visible ? route : nullptr;
@@ -110,7 +110,7 @@ class TrafficPlacer {
     mark.failed = packet.error != 0 || packet.kind == PacketKind::disconnect;
     const std::vector<Journey>& journeys = traffic_.journeys();
     const auto journey = std::ranges::find_if(journeys, [&](const Journey& j) { return j.part.batch == track.journey; });
-    if (!has_labels_ || journey == journeys.end() || (scene_.layout.level == Level::far && !scene_.records)) {
+    if (!has_labels_ || journey == journeys.end() || (scene_.layout.level == Level::overview && !scene_.records)) {
       const double radius = dotRadius(packet, track.retry);
       // On whole pixels, all dots of a kind share one sprite.
       const QPointF center = route->at(reduced_motion_ ? 0.5 : track.place).toPoint();

@@ -15,7 +15,7 @@ LeaderMotion::Locate cellCorners(const Layout& layout, double line) {
   return [&layout, line](TopicPartition partition, BrokerId broker) -> std::optional<QPointF> {
     const int row = layout.rowOf(partition);
     const int column = layout.columnOf(broker);
-    if (row < 0 || column < 0 || layout.level == Level::far || !layout.rowRect(row).intersects(layout.rows_area))
+    if (row < 0 || column < 0 || layout.level == Level::overview || !layout.rowRect(row).intersects(layout.rows_area))
       return std::nullopt;
     return layout.cellRect(row, column).topLeft() + QPointF(6 + line / 2, 4 + line / 2);
   };

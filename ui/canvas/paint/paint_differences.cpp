@@ -102,7 +102,7 @@ void paintScrollBarDifferences(QPainter& p, const Scene& s) {
 }
 
 void paintDifferenceSign(QPainter& p, const QRectF& box, Level level) {
-  if (level == Level::far) {
+  if (level == Level::overview) {
     const QRectF mark(std::round(box.left()) + 2, std::round(box.center().y()) - 4, 14, 8);
     p.setRenderHint(QPainter::Antialiasing, false);
     paintMark(p, mark, ReplicaState::in_sync, false);

@@ -68,7 +68,7 @@ void paintTermSign(QPainter& p, const Fonts& f, const LegendEntry& e, Level leve
   if (e.term >= Term::isr) return;  // a word without a mark
   if (e.term == Term::differs) return paintDifferenceSign(p, e.sign, level);
   if (e.term >= Term::committed) return paintRecordTerm(p, f, e);
-  if (level != Level::far || e.term > Term::offline) return paintSign(p, e.sign, e.term);
+  if (level != Level::overview || e.term > Term::offline) return paintSign(p, e.sign, e.term);
   p.setRenderHint(QPainter::Antialiasing, false);
   const QRectF mark(std::round(e.sign.left()) + 2, std::round(e.sign.center().y()) - 4, 14, 8);
   paintMark(p, mark, static_cast<ReplicaState>(e.term), false);

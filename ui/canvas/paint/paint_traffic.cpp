@@ -42,7 +42,7 @@ std::optional<QRectF> roomForChip(const QRectF& bus, double middle, QSizeF size,
 
 std::vector<LinkLine> linksOf(const Scene& s, const Selection& selection) {
   std::vector<LinkLine> out;
-  if (s.layout.level == Level::far) return out;
+  if (s.layout.level == Level::overview) return out;
   const auto [a, b] = s.layout.visibleRows();
   if (b - a > 60) return out;
   const auto add = [&](NodeId from, const api::PartitionView& p, bool out_of_sync) {

@@ -83,7 +83,7 @@ void paintCells(QPainter& p, const Fonts& f, const Scene& s, int first_row, int 
     const api::PartitionView* part = partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(row)]);
     if (!part) continue;
     const PartitionDifference* difference = s.compared.of(part->id);
-    if (l.level == Level::far) {
+    if (l.level == Level::overview) {
       paintFarRow(p, *part, l, row);
       if (difference) paintFarDifference(p, l, row, *difference);
       continue;

@@ -153,7 +153,7 @@ CanvasImpl::Painted CanvasImpl::shownNow() const {
       {},
       made};
   const auto [first, end] = scene.layout.visibleRows();
-  for (int row = first; !scene.records && scene.layout.level != canvas::Level::far && row < end; ++row)
+  for (int row = first; !scene.records && scene.layout.level != canvas::Level::overview && row < end; ++row)
     next.rows.push_back(canvas::lookOfRow(scene, row));
   for (const canvas::ProducerCard& card : scene.sides.producers)
     std::copy_if(card.texts.begin(), card.texts.end(), std::back_inserter(next.counters), canvas::isCounter);
@@ -166,7 +166,7 @@ QRegion CanvasImpl::takeDamage(bool offsets_moved) {
   QRegion packets = regionOf(placed.rects);
   placed.rects.erase(placed.rects.begin(), placed.rects.end() - marks);
 
-  const bool plain_view = !compared.all && (scene.records || layout.level != canvas::Level::far);
+  const bool plain_view = !compared.all && (scene.records || layout.level != canvas::Level::overview);
   if (plain_view && !offsets_moved && painted.scene == made && differOnlyInTraffic(*snapshot, *snapshot)) {
     backdrop.expect({}, packets);
     return packets;

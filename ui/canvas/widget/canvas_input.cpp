@@ -185,7 +185,7 @@ void ClusterCanvas::mousePressEvent(QMouseEvent* e) {
   if (!c) {
     Selection s = thing;
     const Layout& l = d_->scene.layout;
-    if (l.level == Level::far) {
+    if (l.level == Level::overview) {
       const int row = l.rowAt(at.y()), col = l.columnAt(at.x());
       const auto* p = row >= 0 ? partitionOf(*d_->snapshot, l.rows[static_cast<std::size_t>(row)]) : nullptr;
       if (p && col >= 0 && findReplica(*p, d_->scene.layout.brokerAt(col).id))
@@ -274,7 +274,7 @@ void ClusterCanvas::mouseDoubleClickEvent(QMouseEvent* e) {
   Selection s = d_->hitThing(e->position());
   if (s.kind == Selection::Kind::none && c) s = c->target;
   const Layout& l = d_->scene.layout;
-  if (s.kind == Selection::Kind::none && l.level == Level::far)  // a mark is no control there
+  if (s.kind == Selection::Kind::none && l.level == Level::overview)  // a mark is no control there
     if (const int row = l.rowAt(e->position().y()); row >= 0)
       if (const auto* p = partitionOf(*d_->snapshot, l.rows[static_cast<std::size_t>(row)])) s = Selection::ofPartition(p->id);
   if (s.kind == Selection::Kind::none) return;

@@ -74,7 +74,7 @@ Html CanvasImpl::tipAt(QPointF at) {
   if (const Control* c = scene.at(at)) return foldTipAt(scene, fonts, *c, at) + tipOf(*c);
   // Far away a mark is no control, but it still says what it is.
   const int row = scene.layout.rowAt(at.y()), col = scene.layout.columnAt(at.x());
-  if (scene.layout.level == Level::far && row >= 0 && col >= 0) {
+  if (scene.layout.level == Level::overview && row >= 0 && col >= 0) {
     const auto* p = partitionOf(*snapshot, scene.layout.rows[static_cast<std::size_t>(row)]);
     const auto* r = p ? findReplica(*p, scene.layout.brokerAt(col).id) : nullptr;
     if (r) return tipOf({QString(), ControlKind::cell, {}, Selection::ofReplica(p->id, r->broker)});

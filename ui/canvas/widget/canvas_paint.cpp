@@ -37,7 +37,7 @@ void CanvasImpl::paint(QPainter& p, bool live) {
 void CanvasImpl::paintFrame(QPainter& p, const QRegion& region) {
   ensure();
   // This view repaints the whole canvas in every frame, so a backdrop would only add a copy.
-  if ((!scene.records && scene.layout.level == Level::far) || p.paintEngine()->type() != QPaintEngine::Raster) {
+  if ((!scene.records && scene.layout.level == Level::overview) || p.paintEngine()->type() != QPaintEngine::Raster) {
     backdrop = {};
     return paint(p, true);
   }
@@ -71,7 +71,7 @@ void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
   p.setClipRect(rows_all, Qt::IntersectClip);
   if (l.heading.isEmpty()) paintTopicHeadings(p, live);
   paintLabels(p, live);
-  if (l.level == Level::far) {
+  if (l.level == Level::overview) {
     paintFarGutter(p, fonts, *snapshot, l);
     paintFarDifferences(p, scene);
   }

@@ -1,0 +1,170 @@
+// Opens the story of an incident with what it cost clients: lost records first, and then the times without writes.
+#include <algorithm>
+#include <set>
+
+#include "core/replay/statements.h"
+#include "core/replay/wall_time.h"
+
+namespace hw::replay {
+namespace {
+
+constexpr api::SummarySection kImpactSection = api::SummarySection::story;
+constexpr std::size_t kImpactsTold = 3;
+
+/// Truncations of one kind.
+class Discarded {
+ public:
+  void add(const Truncation& truncation, std::int64_t end) {
+    partitions.push_back({TopicIndex{truncation.topic}, PartitionIndex{truncation.partition}});
+    ends_[truncation.first] = std::max(ends_[truncation.first], end);
+    is_whole_ = is_whole_ && end == truncation.end;
+  }
+
+  /// "clicks-1, at offsets 9 to 11", or only the names if there is more than one range.
+  Text text(const Statements& out) const {
+    const bool is_one_range = is_whole_ && ends_.size() == 1 && ends_.begin()->second > ends_.begin()->first &&
+                              std::ranges::count(partitions, partitions.front()) == std::ssize(partitions);
+    const Text offsets = offset_range_text(ends_.begin()->first, ends_.begin()->second);
+    return is_one_range ? Text::of("replay.names.at_offsets"_msg, out.names_of(partitions), offsets) : out.names_of(partitions);
+  }
+
+  std::vector<TopicPartition> partitions;
+
+ private:
+  std::map<std::int64_t, std::int64_t> ends_;
+  bool is_whole_ = true;
+};
+
+class ImpactTeller {
+ public:
+  ImpactTeller(Statements& out, Period period)
+      : out_(out), timeline_(out.timeline), incident_(timeline_.incident()), period_(period) {}
+
+  void tell() {
+    const bool has_loss = tell_losses();
+    tell_controller_gaps();
+    tell_blocked_writes();
+    tell_episodes(Episode::Condition::offline);
+    tell_episodes(Episode::Condition::under_min_isr);
+    if (!has_loss) tell_no_loss();
+  }
+
+ private:
+  bool tell_losses() {
+    Discarded committed;
+    Discarded accepted;
+    std::vector<TopicPartition> at_risk;
+    for (const Step& step : timeline_.steps_in(period_)) {
+      const TopicPartition partition{TopicIndex{step.topic}, PartitionIndex{step.partition}};
+      if (step.kind == Step::Kind::leader && timeline_.state_of(step).unclean) at_risk.push_back(partition);
+      if (step.kind != Step::Kind::truncation) continue;
+      const Truncation& truncation = incident_.truncations[static_cast<std::size_t>(step.index)];
+      if (truncation.committed_end > truncation.first) {
+        committed.add(truncation, truncation.committed_end);
+      } else if (truncation.evidence != CommitEvidence::clean_elections) {
+        at_risk.push_back(partition);
+      } else if (!out_.is_internal(step.topic)) {
+        // Kafka writes its own topics with acks=all.
+        accepted.add(truncation, truncation.end);
+      }
+    }
+    const std::set known(committed.partitions.begin(), committed.partitions.end());
+    std::erase_if(at_risk, [&known](const TopicPartition& partition) { return known.contains(partition); });
+    if (!known.empty()) out_.add(kImpactSection, EventTone::loss, Text::of("replay.story.lost"_msg, committed.text(out_)));
+    if (!at_risk.empty())
+      out_.add(kImpactSection, EventTone::trouble, Text::of("replay.story.may_be_lost"_msg, out_.names_of(at_risk)));
+    if (!accepted.partitions.empty())
+      out_.add(kImpactSection, EventTone::loss, Text::of("replay.story.accepted_lost"_msg, accepted.text(out_)));
+    return !known.empty() || !at_risk.empty() || !accepted.partitions.empty();
+  }
+
+  void tell_no_loss() {
+    const Texts limits = out_.limits.of(Knowledge::truncations, period_);
+    if (!limits.empty())
+      return out_.add_limited(kImpactSection, limits, "replay.story.loss_unknown"_msg, "replay.story.loss_unknown_again"_msg);
+    const bool has_crash = std::ranges::any_of(incident_.broker_changes, [this](const BrokerChange& change) {
+      return period_.has(change.ms) && change.happening == BrokerHappening::unclean_restart;
+    });
+    out_.add(kImpactSection, has_crash ? EventTone::notice : EventTone::good,
+             has_crash ? "replay.story.unflushed"_msg : "replay.story.nothing_truncated"_msg);
+  }
+
+  void tell_controller_gaps() {
+    std::int64_t total = 0;
+    bool is_open = false;
+    for (const Period& gap : timeline_.coverage().controller_gaps()) {
+      total += gap.overlaps(period_) ? gap.length() : 0;
+      is_open = is_open || (gap.overlaps(period_) && gap.to == timeline_.coverage().end());
+    }
+    // The only broker takes its controller with it.
+    if (total == 0 || incident_.brokers.size() < 2) return;
+    const Text span = is_open ? Text::of("replay.summary.open_span"_msg, least_span_text(total)) : Text(span_text(total));
+    out_.add(kImpactSection, EventTone::loss, Text::of("replay.story.no_controller"_msg, span));
+  }
+
+  /// A silent broker stays in its ISRs until the controller removes it.
+  void tell_blocked_writes() {
+    std::vector<const Silence*> silences;
+    for (const Silence& silence : timeline_.silences())
+      if (silence.period.overlaps(period_) && (silence.is_timeout_known || silence.lacks_controller)) silences.push_back(&silence);
+    std::ranges::stable_sort(silences, std::greater(), [](const Silence* silence) { return silence->period.length(); });
+    silences.resize(std::min(silences.size(), kImpactsTold));
+    for (const Silence* silence : silences) {
+      const auto [led, followed] = partitions_in_sync_on(silence->broker, silence->period.from);
+      const std::string span = span_text(silence->period.length());
+      const Text verb = silence->is_crash ? "replay.story.blocked"_msg : "replay.story.maybe_blocked"_msg;
+      if (led.empty() && followed.empty()) continue;
+      const TextId wording = led.empty()        ? "replay.story.blocked_acks_all"_msg
+                             : followed.empty() ? "replay.story.blocked_writes"_msg
+                                                : "replay.story.blocked_both"_msg;
+      out_.add(kImpactSection, EventTone::trouble,
+               Text::of(wording, out_.names_of(led, true), out_.names_of(followed, true), verb, span));
+    }
+  }
+
+  /// The partitions that the broker led, and those in whose ISR it followed.
+  std::pair<std::vector<TopicPartition>, std::vector<TopicPartition>> partitions_in_sync_on(std::int32_t broker, UnixMs ms) const {
+    std::vector<TopicPartition> led;
+    std::vector<TopicPartition> followed;
+    for (std::int32_t topic = 0; topic < std::ssize(incident_.topics); ++topic) {
+      if (timeline_.topic(topic).deleted.value_or(kLatestTime) < ms) continue;
+      for (std::int32_t number = 0; const std::vector<PartitionState>& states : timeline_.topic(topic).partitions) {
+        const PartitionState* state = state_at(states, ms);
+        const TopicPartition partition{TopicIndex{topic}, PartitionIndex{number++}};
+        if (state != nullptr && state->leader >= 0 && incident_.lists.has(state->isr, broker))
+          (state->leader == broker ? led : followed).push_back(partition);
+      }
+    }
+    return {led, followed};
+  }
+
+  void tell_episodes(Episode::Condition condition) {
+    std::vector<EpisodeGroup> groups = out_.groups_of(condition, period_, true);
+    out_.sort_by_harm(groups);
+    for (std::size_t i = 0; i < std::min(groups.size(), kImpactsTold); ++i) {
+      const Text text = out_.add_group(kImpactSection, groups[i]).text;
+      // Without their times, two periods of unknown length read the same.
+      if (i > 0 && out_.list[out_.list.size() - 2].text == text) out_.list.pop_back();
+    }
+    std::vector<TopicPartition> others;
+    for (std::size_t i = kImpactsTold; i < groups.size(); ++i)
+      for (const Episode* episode : groups[i].episodes)
+        others.push_back({TopicIndex{episode->topic}, PartitionIndex{episode->partition}});
+    const bool is_offline = condition == Episode::Condition::offline;
+    if (!others.empty())
+      out_.add(
+          kImpactSection, EventTone::notice,
+          Text::of(is_offline ? "replay.story.more_offline"_msg : "replay.story.more_under_min_isr"_msg, out_.names_of(others)));
+  }
+
+  Statements& out_;
+  const Timeline& timeline_;
+  const Incident& incident_;
+  Period period_;
+};
+
+}  // namespace
+
+void add_impact(Statements& out, Period period) { ImpactTeller(out, period).tell(); }
+
+}  // namespace hw::replay

@@ -1,0 +1,160 @@
+"""The story of an incident begins with what clients lost. Recordings of Apache Kafka have what its producers saw."""
+
+import json
+import re
+import unittest
+
+from replay_coverage_test import said
+from replay_test import TESTS, ReplayCase, run, texts
+
+OUTAGES = sorted(path.parent for path in (TESTS / "data" / "outages").glob("*/expected.json"))
+LOGS = TESTS / "data" / "logs"
+# A producer needs a timeout and a metadata refresh to find a new leader.
+CLIENT_DELAY_MS = 2500
+VERBS = {"stop": "was shut down", "kill": "crashed"}
+
+
+def input_sets(folder):
+    return {"all": [folder / "logs"], "broker logs": sorted(folder.glob("logs/*/*.gz"))}
+
+
+def story_of(replay):
+    return [each for each in replay["summary"] if each["section"] == "story"]
+
+
+def names(partition, text):
+    return partition in text or f"{partition.rpartition('-')[0]} (" in text
+
+
+def words(statements):
+    return sum(len(each["text"].split()) for each in statements)
+
+
+class RecordedOutages(ReplayCase):
+    def each_replay(self):
+        self.assertEqual(len(OUTAGES), 4)
+        for folder in OUTAGES:
+            for name, paths in input_sets(folder).items():
+                yield f"{folder.name}, {name}", json.loads((folder / "expected.json").read_text()), self.replay(*paths)
+
+    def test_failures_are_told_in_their_order_and_at_their_time(self):
+        for name, expected, replay in self.each_replay():
+            with self.subTest(name):
+                done = [step for step in expected["actions"] if step["action"].split()[0] in VERBS]
+                told = [each for each in story_of(replay) if re.match(r"Broker \d (was shut down|crashed)", each["text"])]
+                self.assertEqual(len(told), len(done))
+                for step, statement in zip(done, told, strict=True):
+                    how, _, broker = step["action"].split()
+                    self.assertTrue(statement["text"].startswith(f"Broker {broker} {VERBS[how]}"), statement)
+                    # The last heartbeat came at most 500 ms before a crash.
+                    most = 30000 if "between this time" in statement["text"] else 600
+                    self.assertTrue(-600 < step["ms"] - statement["ms"] < most, (step, statement))
+
+    def test_each_stall_of_a_producer_is_named_and_bounded(self):
+        stalls = 0
+        for name, expected, replay in self.each_replay():
+            blocked = re.search(
+                r"Writes to (.*?), and with acks=all to (.*?), were blocked for up to ([\d.]+) s", said(replay, "story")
+            )
+            for stall in (each for each in expected["stalls"] if each["to_ms"] - each["from_ms"] > CLIENT_DELAY_MS):
+                with self.subTest(name, stall=stall):
+                    stalls += 1
+                    self.assertTrue(names(stall["partition"], blocked[1] + (blocked[2] if stall["acks"] == "all" else "")))
+                    self.assertLess(stall["to_ms"] - stall["from_ms"], float(blocked[3]) * 1000 + CLIENT_DELAY_MS)
+        self.assertGreater(stalls, 20)
+
+    def test_no_write_with_acks_all_succeeded_without_a_controller(self):
+        found = []
+        for name, expected, replay in self.each_replay():
+            changes = [event for event in replay["events"] if event["kind"] == "controller"]
+            for lost, back in zip(changes, changes[1:], strict=False):
+                if lost["text"] == "No controller is active":
+                    found.append(name)
+                    stalls = [each for each in expected["stalls"] if each["acks"] == "all"]
+                    self.assertEqual(len(stalls), 3)
+                    self.assertLess(max(each["from_ms"] for each in stalls), lost["ms"] + 600, name)
+                    self.assertGreater(min(each["to_ms"] for each in stalls), back["ms"], name)
+                    self.assertRegex(said(replay, "story"), r"no active controller for (19|2\d)\.\d s")
+        self.assertEqual(found, [name for name, _, _ in self.each_replay() if "crash-during-restart" in name])
+
+    def test_each_acknowledged_record_that_was_lost_is_in_the_first_sentence(self):
+        losses = 0
+        for name, expected, replay in self.each_replay():
+            for key, offsets in expected["lost"].items():
+                with self.subTest(name):
+                    losses += 1
+                    pattern = (
+                        rf"Records that a leader had accepted were lost in {key.split()[0]}, at offsets? (\d+)(?: to (\d+))?\."
+                    )
+                    told = re.match(pattern, story_of(replay)[0]["text"])
+                    self.assertEqual((int(told[1]), int(told[2] or told[1])), (offsets[0], offsets[-1]))
+        self.assertEqual(losses, 4)
+
+    def test_a_short_incident_has_a_short_summary_without_reservations(self):
+        for name, _, replay in self.each_replay():
+            with self.subTest(name):
+                self.assertLess(words(story_of(replay)), 150)
+                self.assertLess(words(replay["summary"]), 350)
+                self.assertNotIn("has no INFO lines", json.dumps(replay["summary"]))
+
+    def test_a_simulation_repeats_each_stop_as_a_stop_and_the_lost_quorum(self):
+        scenario = self.folder / "a.hw"
+        for folder in OUTAGES:
+            actions = [step["action"] for step in json.loads((folder / "expected.json").read_text())["actions"]]
+            for name, paths in input_sets(folder).items():
+                with self.subTest(folder.name, inputs=name):
+                    self.assertEqual(run("replay", *paths, "--simulate", scenario)[0], 0)
+                    commands = re.findall(r"^(?:stop|kill|start) broker \d", scenario.read_text(), re.MULTILINE)
+                    self.assertEqual(commands, [action for action in actions if not action.startswith(("pause", "resume"))])
+                    scenario.write_text(scenario.read_text() + "events kind=controller\n")
+                    code, out, errors = run("play", scenario)
+                    self.assertEqual((code, "quorum leader" in out), (0, "crash-during-restart" in folder.name), errors)
+
+
+class WrittenIncidents(ReplayCase):
+    def test_a_lost_quorum_is_told_with_the_crash_that_caused_it(self):
+        replay = self.replay(LOGS / "quorum-lost")
+        self.assertRegex(
+            said(replay, "story"),
+            r"^There was no active controller for 3.0 min.* Writes to parcels-0 were blocked for up to 3.2 min\..* "
+            r"Broker 2 was shut down\. Broker 3 crashed between this time and 09:05:00.500 while broker 2 was down\. "
+            r"Broker 2 was up again\.",
+        )
+        self.assertNotIn("No partition was offline from", said(replay, "availability"))
+
+    def test_a_follower_that_is_cut_off_shows_no_lost_quorum(self):
+        logs = {path.relative_to(LOGS): path.read_text() for path in (LOGS / "acks1").glob("*/*.log")}
+        doubt = "[2024-03-04 09:01:30,000] INFO [RaftManager id=3] Transitioning to Prospective state due to fetch timeout (x.Y)\n"
+        logs = {name: re.sub(r"(?=\[2024-03-04 09:02:00)", doubt * ("node-3" in name.parts), text) for name, text in logs.items()}
+        self.assertNotIn("controller for", said(self.replay(*self.write_logs(logs)), "story"))
+
+    def test_records_that_a_leader_discarded_are_a_loss(self):
+        story = said(self.replay(LOGS / "acks1"), "story")
+        self.assertRegex(story, "^Records that a leader had accepted were lost in parcels-0, at offsets 119 to 142. .*acks=1")
+        self.assertNotIn("No replica truncated", story)
+
+    def test_an_idle_broker_is_no_gap(self):
+        self.assertEqual([each["limits"] for each in self.replay(LOGS / "quiet-cluster")["summary"] if each["limits"]], [])
+
+    def test_each_reservation_is_stated_once(self):
+        summary = self.replay(LOGS / "only-broker")["summary"]
+        limits = {limit for each in summary for limit in each["limits"]}
+        self.assertGreater(len(limits), 1)
+        for limit in limits:
+            self.assertEqual(sum(limit in each["text"] for each in summary), 1, limit)
+
+    def test_the_log_of_the_only_controller_shows_the_length_of_an_outage(self):
+        self.assertIn("parcels-0 was offline for 40 min.", texts(self.replay(LOGS / "only-broker"), "story"))
+
+    def test_hours_offline_outrank_a_fencing(self):
+        self.assertIn("parcels-0 was offline for 4.0 h.", texts(self.replay(LOGS / "most-serious.log"), "story"))
+
+    def test_a_stalled_reassignment_is_named(self):
+        self.assertIn("The reassignment of parcels-0 had to wait for broker 3.", texts(self.replay(LOGS / "reassignment"), "story"))
+
+    def test_a_new_leader_epoch_is_no_error_of_the_fetcher(self):
+        self.assertNotIn("error", json.dumps(self.replay(LOGS / "routine-epoch.log")))
+
+
+if __name__ == "__main__":
+    unittest.main()
