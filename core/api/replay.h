@@ -47,6 +47,8 @@ struct Statement {
   std::string date;
   /// What the inputs do not cover, if that weakens the statement. The text names the first of them.
   Texts limits;
+  /// Where an outage at the top of the story began. It is not shown, because the times of the story's course are in order.
+  std::optional<Time> outage_start;
 };
 
 inline TextId heading_of(SummarySection section) {

@@ -1,5 +1,6 @@
 // Opens the story of an incident with what it cost clients: lost records first, and then the times without writes.
 #include <algorithm>
+#include <cstdlib>
 #include <set>
 
 #include "core/replay/statements.h"
@@ -10,6 +11,7 @@ namespace {
 
 constexpr api::SummarySection kImpactSection = api::SummarySection::story;
 constexpr std::size_t kImpactsTold = 3;
+constexpr std::int64_t kFencingEffectsMs = 3000;
 
 /// Truncations of one kind.
 class Discarded {
@@ -111,7 +113,13 @@ class ImpactTeller {
     silences.resize(std::min(silences.size(), kImpactsTold));
     for (const Silence* silence : silences) {
       const auto [led, followed] = partitions_in_sync_on(silence->broker, silence->period.from);
-      const std::string span = span_text(silence->period.length());
+      // The bound ends at the fencing, and the outage that begins there has its own sentence.
+      const bool goes_on = std::ranges::any_of(out_.replay.episodes, [silence](const Episode& episode) {
+        return (episode.condition == Episode::Condition::offline || episode.condition == Episode::Condition::under_min_isr) &&
+               std::abs(episode.from - silence->period.to) < kFencingEffectsMs;
+      });
+      const Text length = span_text(silence->period.length());
+      const Text span = goes_on ? Text::of("replay.story.before_detection"_msg, length) : length;
       const Text verb = silence->is_crash ? "replay.story.blocked"_msg : "replay.story.maybe_blocked"_msg;
       if (led.empty() && followed.empty()) continue;
       const TextId wording = led.empty()        ? "replay.story.blocked_acks_all"_msg

@@ -79,9 +79,10 @@ class JsonWriter {
       sources.push_back({{"place", evidence.place}, {"quote", evidence.quote}});
     json limits = json::array();
     for (const Text& limit : statement.limits) limits.push_back(limit.english());
+    const std::optional<Time> at = statement.at ? statement.at : statement.outage_start;
     put({{"section", name_in(kSectionNames, statement.section)},
          {"text", statement.text.english()},
-         {"ms", statement.at ? json(timeline_.ms_of(*statement.at)) : json()},
+         {"ms", at ? json(timeline_.ms_of(*at)) : json()},
          {"limits", limits},
          {"sources", sources}});
   }

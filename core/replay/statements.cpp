@@ -151,9 +151,10 @@ api::Statement& Statements::add_group(api::SummarySection section, const Episode
                                   cause.empty() ? Text::of("replay.summary.sentence"_msg, finding)
                                                 : Text::of("replay.summary.sentence_with_cause"_msg, finding, cause));
   statement.partition = partitions.front();
-  // Only the course of the story is in order of time, and its impact comes before that.
-  if (section == api::SummarySection::story) return statement;
-  set_time(statement, group.from);
+  if (section == api::SummarySection::story)
+    statement.outage_start = timeline.time_of(group.from);
+  else
+    set_time(statement, group.from);
   cite(statement, first.begin);
   cite(statement, first.end);
   return statement;

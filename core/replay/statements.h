@@ -20,7 +20,7 @@ struct EpisodeGroup {
 
 class Statements {
  public:
-  Statements(const Replay& replay, const InputLimits& limits) : replay(replay), timeline(replay.timeline), limits(limits) {}
+  Statements(const Replay& source, const InputLimits& known) : replay(source), timeline(source.timeline), limits(known) {}
 
   api::Statement& add(api::SummarySection section, EventTone tone, Text text);
   /// It has the step's time, source, and broker or partition.

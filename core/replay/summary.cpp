@@ -15,7 +15,7 @@ using Section = api::SummarySection;
 
 constexpr std::size_t kEpisodesListed = 10;
 // More periods than this are grouped although their times differ a little.
-constexpr std::size_t kExactEpisodesListed = 2;
+constexpr std::size_t kExactEpisodesListed = 3;
 constexpr std::size_t kIncidentsListed = 50;
 constexpr std::size_t kEntriesListed = 100;
 

@@ -29,7 +29,7 @@ EXCEPTIONS = {
     # It copies a formatted data directory into the lab's new folder.
     "core/lab/cluster.cpp": r"fs::copy",
     # It opens logs for reading only.
-    "core/replay/input_stream.cpp": r"gzopen",
+    "core/replay/input_stream.cpp": r"fopen",
     # This is Attachment::save().
     "core/attach/host.cpp": r"->save\(",
 }

@@ -122,7 +122,8 @@ def said(replay, section):
 
 def course(replay):
     """The part of the story that follows its impact."""
-    return [each["text"] for each in replay["summary"] if each["section"] == "story" and each["ms"] is not None]
+    timed = [each["text"] for each in replay["summary"] if each["section"] == "story" and each["ms"] is not None]
+    return [text for text in timed if " offline for " not in text and " under min ISR for " not in text]
 
 
 class LogCase(ReplayCase):

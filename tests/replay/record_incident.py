@@ -157,7 +157,7 @@ def copy_logs(cluster: KafkaCluster, out: Path) -> None:
             shutil.copytree(
                 home / "data" / "__cluster_metadata-0",
                 out / home.name / "__cluster_metadata-0",
-                ignore=shutil.ignore_patterns("*index"),
+                ignore=shutil.ignore_patterns("*.snapshot", "*index"),
             )
             shutil.copy(home / "data" / "meta.properties", out / home.name)
 
