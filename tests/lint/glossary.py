@@ -1,4 +1,4 @@
-"""No text for users has a term from the table "Terms to avoid" in docs/glossary.md."""
+"""No text for users has a term from the table "Terms to avoid" in resources/translations/TERMS.md."""
 
 import re
 
@@ -7,7 +7,7 @@ import message_catalog
 import translations
 import ts_file
 
-PAGE = "docs/glossary.md"
+PAGE = "resources/translations/TERMS.md"
 TABLE = re.compile(r"^## Terms to avoid\n.*?(?=^## |\Z)", re.M | re.S)
 ROW = re.compile(r"^\| ([^|]+) \| (en|zh_TW|zh_CN) \| ([^|]+) \|$", re.M)
 TRANSLATIONS = {ts_file.name_of(language): language for language in ts_file.LANGUAGES}

@@ -111,31 +111,34 @@ def served_versions(program: str, preset: str) -> dict[int, str]:
 
 def api_table(program: str, presets: Sequence[str]) -> str:
     served = [served_versions(program, preset) for preset in presets]
+    if served[-1] == served[-2]:
+        served, presets = served[:-1], [*presets[:-2], ", ".join(presets[-2:])]
     known = (ROOT / "tests/data/api_versions.txt").read_text(encoding="utf-8")
     names = {int(key): name for name, key in re.findall(r"^(\w+) (\d+) ", known, re.MULTILINE)}
     keys = sorted({key for versions in served for key in versions})
-    rows = ((names[key], str(key), *(versions.get(key, "") for versions in served)) for key in keys)
-    return table(("API", "Key", *presets), rows)
+    rows = ((names[key], *(versions.get(key, "") for versions in served)) for key in keys)
+    return table(("API", *presets), rows)
 
 
 def settings_table(title: str, settings: Sequence[Setting]) -> str:
-    def cells(setting: Setting) -> dict[str, str]:
-        return {
-            "Setting": f"`{setting.name}`",
-            "Default": f"`{setting.default}`" if setting.default else "",
-            "Effect": "yes" if setting.has_effect else "no",
-            "Dynamic": "yes" if setting.dynamic else "",
-            "Since": setting.since,
-            "Description": prose(setting.description),
-        }
+    def name(setting: Setting) -> str:
+        return f"`{setting.name}`" + (f" ({setting.since})" if setting.since else "")
 
-    columns = {
-        "Broker": ("Effect", "Dynamic", "Since"),
-        "Topic": ("Effect", "Since"),
-        "Group": ("Effect", "Since"),
-    }
-    heading = ("Setting", "Default", *columns.get(title, ("Description",)))
-    return table(heading, ([cells(setting)[column] for column in heading] for setting in settings))
+    def default(setting: Setting) -> str:
+        return f"`{setting.default}`" if setting.default else ""
+
+    if title not in ("Broker", "Topic", "Group"):
+        return table(
+            ("Setting", "Default", "Description"), ((name(each), default(each), prose(each.description)) for each in settings)
+        )
+    parts = []
+    kinds = (("Static settings", False), ("Dynamic settings", True)) if title == "Broker" else (("Settings", None),)
+    for kind, dynamic in kinds:
+        chosen = [each for each in settings if dynamic in (None, each.dynamic)]
+        parts.append(table((kind, "Default"), ((name(each), default(each)) for each in chosen if each.has_effect)))
+        if inert := [name(each).replace(each.name, f"{each.name}={each.default}") for each in chosen if not each.has_effect]:
+            parts.append(f"{kind} without effect: {', '.join(inert)}.")
+    return "\n\n".join(parts)
 
 
 def lesson_tables(folder: Path) -> str:

@@ -140,6 +140,14 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
             "File for `verify --feed`",
             "{core/verify/plan.cpp kFeedLinesMax count} lines of {core/verify/plan.cpp kFeedLineBytesMax bytes}",
         ),
+        ("`verify --records`", "{app/verify_command.cpp command:--records count}"),
+        (
+            "Input of `replay`",
+            "{core/replay/incident.h kPartitionsMax count} partitions, {core/replay/read_incident.cpp kFilesMax count} files in a folder, "
+            "{core/replay/read_incident.cpp kBundleDepthMax count} levels of bundles and compression, and "
+            "{core/replay/input_stream.cpp kUtf16BytesMax bytes} for a file in UTF-16",
+        ),
+        ("Failures and recoveries that `replay --simulate` repeats", "{core/replay/simulation.cpp kActionsMax count}"),
         ("File for `verify --fault`", "{core/verify/fault_script.cpp kFaultLinesMax count} lines"),
         ("GIF or player of a run", "{ui/export/exporter.cpp kRunFramesMax count} frames"),
         (

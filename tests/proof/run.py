@@ -1,4 +1,4 @@
-"""Checks of Highwater by judges that share no code with it: SPIN, real clients' histories, tshark. See docs/proof.md."""
+"""Checks of Highwater by judges that share no code with it: SPIN, real clients' histories, tshark. See README.md."""
 
 import argparse
 import importlib

@@ -59,7 +59,7 @@ class Cluster {
   /// Keeps what arrives for somebody who draws it. Between few brokers each fetch is played then, also those that bring nothing.
   void draw_packets(bool on);
 
-  /// Checks the invariants of DESIGN.md section 5 after every event from now on; a violation fails a check with its sentence.
+  /// Checks the invariants of invariants.h after every event from now on; a violation fails a check with its sentence.
   /// Also keeps the books that find_violation() compares the ledger with; they are whole if this is on from the beginning.
   void check_after_every_event(bool on);
   /// As above, but a violation is kept for violation() instead; the cluster goes on.

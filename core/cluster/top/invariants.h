@@ -1,4 +1,4 @@
-// What must hold after every event (DESIGN.md section 5). A violation is a bug of ours, or a preset's known flaw, named as such.
+// What must hold after every event. A violation is a bug of ours, or a preset's known flaw, named as such.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-"""Follows the tour of the README in order, with real mouse events, and then runs all five demos: test_tour.py PROGRAM"""
+"""Follows the tour of the README in order, with real mouse events, and tries the other controls and the demos: test_tour.py PROGRAM"""
 
 import os
 import re
@@ -43,21 +43,25 @@ def run_demo(desktop, title):
     desktop.find(DEMO_OFFERS[title])
 
 
-def follow_tour(desktop):
+def stop_and_start_a_broker(desktop):
     desktop.find("All replicas are in sync.")
-
     desktop.click("Stop broker 2")
     desktop.find("Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.")
     desktop.find("Broker 0 was the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0.")
     desktop.click("Start broker 2")
     desktop.find("Broker 2 joined the ISR of 6 partitions.")
 
+
+def follow_tour(desktop):
+    desktop.find("All replicas are in sync.")
+
     # The clock is paused, because the next caption lasts only until the broker's session times out.
     desktop.click("Pause")
     desktop.click("Kill broker 1")
-    desktop.find("3 leaders unreachable.")
+    desktop.find("2 leaders unreachable.")
     desktop.click("Play")
-    desktop.find("Broker 1 killed (SIGKILL). 3 new leaders")
+    desktop.find("Broker 1 killed (SIGKILL). 2 new leaders")
+    desktop.find("Why?")
 
     desktop.click("min.insync.replicas=3")
     desktop.find("6 partitions under min ISR.")
@@ -113,6 +117,12 @@ def main():
             desktop.click("Back to my cluster")
             desktop.find("Topic tour")
             verify_connected_client(desktop, port)
+        finally:
+            desktop.close()
+    with tempfile.TemporaryDirectory() as home:
+        desktop = Desktop(sys.argv[1], home)
+        try:
+            stop_and_start_a_broker(desktop)
         finally:
             desktop.close()
     print("The tour and the five demos work.")
