@@ -65,8 +65,9 @@ Selection selectionOf(const std::string& words, const api::Snapshot& s) {
 bool foundOut(const api::Snapshot& s) {
   if (api::has(s, api::Capability::incident)) return !s.source->replay->progress;
   if (s.brokers.empty()) return true;
+  // A run that has not begun has nothing to measure.
   for (const api::BranchView& b : s.time.branches)
-    if (b.id == s.time.branch && b.metrics->empty()) return false;
+    if (b.id == s.time.branch && b.metrics->empty() && s.now > Time{}) return false;
   if (s.time.story && s.time.story->incomplete) return false;
   const auto due = [](const api::IfDiedRow& row) { return row.alive && !row.known; };
   if (s.what_if && s.what_if->failed) return true;

@@ -89,6 +89,15 @@ class TestShots : public QObject {
     QVERIFY(contents("a.svg").contains("</text>"));
   }
 
+  void aRunThatHasNotBegunHasAShot() {
+    write("new.hw", "cluster brokers=3\n");
+    for (const char* run : {"", "--at 1us", "new.hw"}) {
+      QCOMPARE(shot(QStringLiteral("%1 --out new.png").arg(run)), 0);
+      QCOMPARE(QImage(dir_.filePath("new.png")).size(), QSize(1280, 720));
+      QVERIFY(QFile::remove(dir_.filePath("new.png")));
+    }
+  }
+
   void anExportedPictureHasItsCaption() {
     write("r.hw",
           "cluster brokers=3\ntopic create t assignment=0:1:2\nproducer start p topic=t rate=2/s\nadvance 3s\nkill broker "
