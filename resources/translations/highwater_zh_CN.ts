@@ -2054,6 +2054,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
+        <source>The canvas shows its last known state.</source>
+        <translation>画面显示的是最后已知的状态。</translation>
+    </message>
+    <message>
+        <source>The cluster is unreachable.</source>
+        <translation>无法连接到集群。</translation>
+    </message>
+    <message>
         <source>The controller has not elected a new leader yet.</source>
         <translation>控制器尚未选出新的 Leader。</translation>
     </message>

@@ -2054,6 +2054,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
+        <source>The canvas shows its last known state.</source>
+        <translation>畫面顯示的是最後已知的狀態。</translation>
+    </message>
+    <message>
+        <source>The cluster is unreachable.</source>
+        <translation>無法連線到叢集。</translation>
+    </message>
+    <message>
         <source>The controller has not elected a new leader yet.</source>
         <translation>控制器尚未選出新的 Leader。</translation>
     </message>

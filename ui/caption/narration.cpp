@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/api/snapshot_lookup.h"
+#include "core/api/source.h"
 #include "core/explain/situation.h"
 #include "ui/caption/cause_words.h"
 #include "ui/caption/outage.h"
@@ -40,6 +41,10 @@ class Narrator {
 
   CaptionText text() const {
     if (snapshot_.brokers.empty()) return {{tr("No brokers are known yet.")}, {}};
+    if (snapshot_.source && !snapshot_.source->trouble.empty() && !api::has(snapshot_, api::Capability::processes))
+      return {.headline = {tr("The cluster is unreachable.")},
+              .explanation = {tr("The canvas shows its last known state.")},
+              .mood = CaptionText::Mood::alarm};
     if (now_.split.exists()) return splitCaption();
     CaptionText out = now_.stall_comes_first ? stallCaption() : chainCaption();
     if (const QString operation = operationSentence(snapshot_); !operation.isEmpty()) {

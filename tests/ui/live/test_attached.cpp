@@ -14,6 +14,7 @@
 #include <QPushButton>
 
 #include "tests/ui/window_program.h"
+#include "ui/caption/narration.h"
 #include "ui/dialogs/attach_dialog.h"
 #include "ui/docks/console_panel.h"
 #include "ui/shell/source_bar.h"
@@ -288,6 +289,7 @@ class TestAttached : public QObject {
     QTRY_VERIFY_WITH_TIMEOUT(!now().source->trouble.empty(), tests::kPatienceMs);
     window_->showAll();
     QVERIFY2(window_->source().said().contains(QStringLiteral("Unreachable: ")), qPrintable(window_->source().said()));
+    QCOMPARE(narrate(now(), {}).headline.value(0), "The cluster is unreachable.");
     QCOMPARE(now().brokers.size(), std::size_t{3});
     QCOMPARE(now().topics.size(), std::size_t{2});
   }
