@@ -92,7 +92,7 @@ bool shows_yaml(const Text& text, std::size_t i) {
 
 bool is_beginning(const Text& text, std::size_t i) {
   // A key with a dot is a broker setting, and one with a capital is a tool's output.
-  static const RE2 kEntry(R"(^\s*[a-z][\w-]*:\s+\S+\s*(?:#.*)?$|^\s*[a-z][\w-]*:\s+["'\[])");
+  static const RE2 kEntry(R"(^\s*[a-z][\w-]*:\s+\S+\s*(?:#.*)?$|^\s*[a-z][\w-]*:\s+["'\[&])");
   return !text.taken[i] && (RE2::PartialMatch(text.lines[i], kEntry) || shows_yaml(text, i));
 }
 

@@ -75,11 +75,17 @@ class Compose(unittest.TestCase):
     def test_an_env_file_is_read_in_either_order(self):
         files = {
             "compose.yml": compose("apache/kafka", "env_file: [nodes.env]"),
-            "nodes.env": f"# Roles\nKAFKA_PROCESS_ROLES='broker,controller'\nexport KAFKA_CONTROLLER_QUORUM_VOTERS={VOTERS} # three\n",
+            "nodes.env": "# Roles\nKAFKA_PROCESS_ROLES='broker,controller'\n"
+            f"export KAFKA_CONTROLLER_QUORUM_VOTERS={VOTERS} # three\n",
         }
         for order in (files, dict(reversed(files.items()))):
             done = self.run_import(order, "--lose", "any=2")
             self.assertEqual((done.returncode, "Checked 3 pairs. 3 of them" in done.stdout), (1, True), done.stdout)
+
+    def test_a_file_may_begin_with_an_anchor(self):
+        service = "x-files: &files [a.env, b.env]\n" + compose("apache/kafka", "env_file: *files")
+        files = {"compose.yml": service, "a.env": "KAFKA_MIN_INSYNC_REPLICAS=2\n", "b.env": "KAFKA_MIN_INSYNC_REPLICAS=3\n"}
+        self.assertEqual(self.effects(files), ["under_min_isr"])
 
     def test_the_environment_overrides_an_env_file(self):
         service = compose("apache/kafka", "env_file: a.env", "KAFKA_MIN_INSYNC_REPLICAS: 2")
