@@ -55,6 +55,11 @@ std::deque<std::function<bool(const Snapshot&)>> statesOf(int number) {
               [](const Snapshot& s) {
                 return partition(s, "archive-0").replicas.back().throttled && producer(s, "web").unanswered < 5;
               }};
+    case 38:
+      return {[](const Snapshot& s) {
+        const api::BrokerView& leader = *api::broker_in(s, partition(s, "orders-0").leader);
+        return s.controller < 0 && leader.state == api::BrokerState::killed && s.now > leader.state_since + secs(9);
+      }};
     default:
       return {};
   }
