@@ -274,7 +274,7 @@ void Actions::addCluster() {
        .does = [this] { (new StartConsumerDialog(parts_.bridge, &parts_.window))->open(); }, .why_not = [this] { return whyNot(Command{cmd::ConsumerStart{}}); }});
   add({.id = "cluster.send_record", .menu = menu, .text = tr("Se&nd a record…"),
        .does = [this] { (new SendRecordDialog(parts_.selected.thing(), parts_.canvas.recordsShown(), parts_.bridge, &parts_.window))->open(); }, .needs = anyOf<&api::HostParts::sessions>});
-  add({.id = "cluster.add_broker", .menu = menu, .text = tr("A&dd a broker"), .does = [this] { parts_.bridge.submit(canvas::newBroker(*parts_.bridge.current())); },
+  add({.id = "cluster.add_broker", .menu = InMenu::maintenance, .text = tr("A&dd a broker"), .does = [this] { parts_.bridge.submit(canvas::newBroker(*parts_.bridge.current())); },
        .why_not = [this] { return whyNot(Command{cmd::BrokerAdd{}}); }});
   const auto operation = [this](const char* id, const QString& text, Command command, std::optional<api::OperationView> api::Snapshot::*running) {
     add({.id = id, .menu = InMenu::maintenance, .text = text, .does = [this, command] { parts_.bridge.submit(command); },

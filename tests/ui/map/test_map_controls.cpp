@@ -281,7 +281,7 @@ class TestMapControls : public QObject, private HandWindow {
     window_->bridge().openSession(path, false, this, count);
     QVERIFY(until([&] { return answers == 2; }));
     settle();
-    QCOMPARE(shown().time.undo, std::string("stop broker 1, stop broker 4, stop broker 7, stop broker 10"));
+    QCOMPARE(shown().time.undo, std::string("stop rack b"));
     travel("time.undo");
     QCOMPARE(shown().brokers[1]->state, api::BrokerState::running);
     QCOMPARE(shown().time.undo, std::string("stop broker 0"));
@@ -304,7 +304,7 @@ class TestMapControls : public QObject, private HandWindow {
     const std::unique_ptr<QMenu> menu(window_->canvas().makeMenu(Selection::ofBroker(BrokerId{0})));
     for (QAction* entry : menu->findChildren<QAction*>())
       if (entry->text() == "Kill the rack") entry->trigger();
-    undoes("kill broker 0, kill broker 3, kill broker 6, kill broker 9");
+    undoes("kill rack a");
     window_->panels().showAll();
     window_->select(Selection::ofLink(node(BrokerId{7}), node(BrokerId{8})));
     settle();
