@@ -1,6 +1,7 @@
 #include "core/api/rack_links.h"
 
 #include <algorithm>
+#include <cmath>
 #include <set>
 #include <utility>
 
@@ -162,7 +163,7 @@ Status check_link(const cmd::RackLink& command, const RackMembers& members) {
   if (command.from == command.to) return refuse("link.error.same_node"_msg);
   if (command.span.us < 0 || command.span > secs(3600))
     return refuse(command.change == Change::jitter ? "link.error.jitter_range"_msg : "link.error.delay_range"_msg);
-  if (!(command.fraction >= 0 && command.fraction <= 1)) return refuse("link.error.loss_range"_msg);
+  if (std::isnan(command.fraction) || command.fraction < 0 || command.fraction > 1) return refuse("link.error.loss_range"_msg);
   return Done{};
 }
 

@@ -55,6 +55,7 @@ ClusterPreview preview_of(const std::vector<Command>& commands) {
   for (const explain::Rack& rack : racks.all) preview.racks.push_back(survival_of(cluster, rack));
   for_each_user_partition(snapshot, [&](const TopicView&, const PartitionView& partition) {
     std::vector<std::string> of_replicas;
+    of_replicas.reserve(partition.replicas.size());
     for (const ReplicaView& replica : partition.replicas) of_replicas.push_back(broker_in(snapshot, replica.broker)->rack);
     if (preview.rack_meeting_min_isr.empty()) preview.rack_meeting_min_isr = rack_meeting_min_isr(of_replicas, partition.min_isr);
   });

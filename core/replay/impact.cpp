@@ -119,7 +119,8 @@ class ImpactTeller {
                std::abs(episode.from - silence->period.to) < kFencingEffectsMs;
       });
       const Text length = span_text(silence->period.length());
-      const Text span = goes_on ? Text::of("replay.story.before_detection"_msg, length) : length;
+      const bool is_fenced = incident_.broker_changes[static_cast<std::size_t>(silence->change)].status == BrokerStatus::fenced;
+      const Text span = goes_on && is_fenced ? Text::of("replay.story.before_detection"_msg, length, silence->broker) : length;
       const Text verb = silence->is_crash ? "replay.story.blocked"_msg : "replay.story.maybe_blocked"_msg;
       if (led.empty() && followed.empty()) continue;
       const TextId wording = led.empty()        ? "replay.story.blocked_acks_all"_msg

@@ -188,9 +188,7 @@ std::optional<ExportedLine> LogExport::next() {
   while (pending_.empty()) {
     std::optional<std::string_view> line = in_.next_log_line();
     if (!line) break;
-    if (!join_runtime_parts(*line)) continue;
-    if (!has_begun_ && !trim(*line).empty() && read_first_line(*line)) continue;
-    if ((!columns_.empty() && take_csv(*line)) || (is_indented_ && take_indented_json(*line))) continue;
+    if (!join_runtime_parts(*line) || take_part_of_document(*line)) continue;
     // Docker Compose and kubectl put their prefix before a JSON line too.
     const std::size_t brace = line->starts_with("[{\"") ? 0 : line->substr(0, kJsonPrefixMax).find("{\"");
     if (brace == std::string_view::npos || read_log_line(line->substr(0, brace))) return ExportedLine{*line, {}, in_.line_number()};
@@ -204,6 +202,11 @@ std::optional<ExportedLine> LogExport::next() {
   current_ = std::move(pending_.front());
   pending_.pop_front();
   return ExportedLine{current_.text, current_.stream, current_.number, true};
+}
+
+bool LogExport::take_part_of_document(std::string_view& line) {
+  if (!has_begun_ && !trim(line).empty() && read_first_line(line)) return true;
+  return (!columns_.empty() && take_csv(line)) || (is_indented_ && take_indented_json(line));
 }
 
 bool LogExport::read_first_line(std::string_view& line) {

@@ -48,6 +48,7 @@ class LogExport {
   bool join_parts(std::string& text, bool is_part);
   bool join_runtime_parts(std::string_view& line);
   /// Each returns whether the line was of its format.
+  bool take_part_of_document(std::string_view& line);
   bool take_json(std::string_view line, std::string_view prefix, int depth);
   bool take_indented_json(std::string_view line);
   bool take_csv(std::string_view line);

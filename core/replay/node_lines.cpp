@@ -49,17 +49,14 @@ class NodeLineReader {
       add_change(line_.writer, BrokerStatus::fenced, BrokerHappening::session_timeout);
     if (component == "Broker" && message_.starts_with("Handling LeaderAndIsr request"))
       collected_.file(line_.file).has_zookeeper = true;
-    if (component == "RaftManager" && (has_substring(message_, " due to fetch timeout") ||
-                                       message_.starts_with("Did not receive fetch request from the majority")))
-      add_mark(LogMark::Kind::no_quorum_leader).source = line_.quote(collected_, false);
+    if (component == "RaftManager") read_raft();
     if (component == "QuorumController") read_quorum_leader();
     if (component == "Controller" || component == "QuorumController") return read_controller();
     if (component == "KafkaServer" || component == "BrokerServer" || component == "BrokerLifecycleManager" ||
         line_.tag.starts_with("Kafka Server "))
       return read_lifecycle();
-    if (component == "ReplicaManager" && message_.starts_with("Stopping serving replicas in dir "))
-      add_change(line_.writer, BrokerStatus::unknown, BrokerHappening::log_dir_failure);
-    if (component == "ReplicaManager" && has_substring(message_, " because they are in the failed log directory "))
+    if (component == "ReplicaManager" && (message_.starts_with("Stopping serving replicas in dir ") ||
+                                          has_substring(message_, " because they are in the failed log directory ")))
       add_change(line_.writer, BrokerStatus::unknown, BrokerHappening::log_dir_failure);
     if (std::string_view rest = message_; component.ends_with("Publisher")) {
       if (skip_prefix(rest, "Updating topic ")) add_settings(SettingObservation::Scope::topic, leading_name(rest));
@@ -72,6 +69,11 @@ class NodeLineReader {
  private:
   Source place() const { return {line_.file, -1, line_.number}; }
   LogMark& add_mark(LogMark::Kind kind) { return collected_.marks.emplace_back(LogMark{line_.ms, place(), line_.writer, kind}); }
+
+  void read_raft() {
+    if (has_substring(message_, " due to fetch timeout") || message_.starts_with("Did not receive fetch request from the majority"))
+      add_mark(LogMark::Kind::no_quorum_leader).source = line_.quote(collected_, false);
+  }
 
   BrokerObservation& add_change(Writer node, BrokerStatus status, BrokerHappening happening = BrokerHappening::status_change) {
     return collected_.broker_observations.emplace_back(

@@ -24,11 +24,18 @@ const BrokerChange* next_with(BrokerStatus status, const BrokerChange& change, c
   return found == later.end() ? nullptr : &*found;
 }
 
+/// Whether the change is the fencing of a broker that was up, or the end of a broker's log.
+bool may_mark_silence(const BrokerChange& change, const BrokerChange* before) {
+  if (!change.sets_status() || change.happening == BrokerHappening::initial) return false;
+  if (change.status == BrokerStatus::unknown) return true;
+  return change.status == BrokerStatus::fenced && change.happening != BrokerHappening::halted &&
+         (before == nullptr || !is_down(before->status));
+}
+
 std::optional<Silence> silence_at(const BrokerChange& change, const Incident& incident, const Coverage& coverage) {
-  const bool is_fencing = change.status == BrokerStatus::fenced && change.happening != BrokerHappening::halted;
   const BrokerChange* before = coverage.change_at(change.node, change.ms - 1);
-  if (!change.sets_status() || change.happening == BrokerHappening::initial) return std::nullopt;
-  if (is_fencing ? before != nullptr && is_down(before->status) : change.status != BrokerStatus::unknown) return std::nullopt;
+  if (!may_mark_silence(change, before)) return std::nullopt;
+  const bool is_fencing = change.status == BrokerStatus::fenced;
   const BrokerChange* start = next_with(BrokerStatus::starting, change, coverage);
   const BrokerChange* back = next_with(BrokerStatus::running, change, coverage);
   const bool restarts = start != nullptr && (back == nullptr || start->ms <= back->ms);

@@ -101,20 +101,23 @@ class SummaryWriter {
                                  : Text::of("replay.summary.sentence_with_cause"_msg, title, Text(event.because, event.args));
   }
 
+  static Text effect_of(const IncidentPeriod& incident) {
+    if (incident.has_loss) return "replay.incident.loss"_msg;
+    if (incident.has_unclean_election) return "replay.incident.unclean"_msg;
+    if (incident.may_have_loss) return "replay.incident.possible_loss"_msg;
+    if (incident.offline_partitions > 0) return Text::of("replay.incident.offline"_msg, incident.offline_partitions);
+    if (incident.longest_outage_ms > 0) return "replay.incident.no_controller"_msg;
+    return incident.has_uncommitted_loss ? Text("replay.incident.uncommitted_loss"_msg) : Text();
+  }
+
   void add_incidents() {
     const std::vector<std::size_t> listed = replay_.listed_incidents();
     for (const std::size_t number : listed) {
       const IncidentPeriod& incident = replay_.incidents[number - 1];
       const Step* failure = first_failure(timeline_, incident.period);
-      const Text effect = incident.has_loss                 ? Text("replay.incident.loss"_msg)
-                          : incident.has_unclean_election   ? Text("replay.incident.unclean"_msg)
-                          : incident.may_have_loss          ? Text("replay.incident.possible_loss"_msg)
-                          : incident.offline_partitions > 0 ? Text::of("replay.incident.offline"_msg, incident.offline_partitions)
-                          : incident.longest_outage_ms > 0  ? Text("replay.incident.no_controller"_msg)
-                          : incident.has_uncommitted_loss   ? Text("replay.incident.uncommitted_loss"_msg)
-                                                            : Text();
-      const Text text = Text::of("replay.incident.entry"_msg, number, timeline_.clock_text(incident.period.to),
-                                 failure != nullptr ? event_text(*failure) : Text("replay.incident.no_failure"_msg), effect);
+      const Text text =
+          Text::of("replay.incident.entry"_msg, number, timeline_.clock_text(incident.period.to),
+                   failure != nullptr ? event_text(*failure) : Text("replay.incident.no_failure"_msg), effect_of(incident));
       Statement& statement = out_.add(Section::incidents, incident.has_loss ? EventTone::loss : EventTone::notice, text);
       out_.set_time(statement, incident.period.from);
       if (failure != nullptr) out_.cite(statement, timeline_.source_of(*failure));

@@ -143,7 +143,8 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("`verify --records`", "{app/verify_command.cpp command:--records count}"),
         (
             "Input of `replay`",
-            "{core/replay/incident.h kPartitionsMax count} partitions, {core/replay/read_incident.cpp kFilesMax count} files in a folder, "
+            "{core/replay/incident.h kPartitionsMax count} partitions, "
+            "{core/replay/read_incident.cpp kFilesMax count} files in a folder, "
             "{core/replay/read_incident.cpp kBundleDepthMax count} levels of bundles and compression, and "
             "{core/replay/input_stream.cpp kUtf16BytesMax bytes} for a file in UTF-16",
         ),

@@ -116,7 +116,8 @@ class WrittenIncidents(ReplayCase):
         replay = self.replay(LOGS / "quorum-lost")
         self.assertRegex(
             said(replay, "story"),
-            r"^There was no active controller for 3.0 min.* Writes to parcels-0 were blocked for up to 3.2 min before the fencing\..* "
+            r"^There was no active controller for 3.0 min.* "
+            r"Writes to parcels-0 were blocked for up to 3.2 min before broker 3's fencing\..* "
             r"Broker 2 was shut down\. Broker 3 crashed between this time and 09:05:00.500 while broker 2 was down\. "
             r"Broker 2 was up again\.",
         )

@@ -18,7 +18,7 @@ namespace {
 
 /// The preview runs on the GUI thread, and its time grows with the square of the brokers.
 constexpr std::size_t kPreviewBrokersMax = 30;
-constexpr QSize kPreviewSize(560, 300);
+constexpr QSize kLayoutPictureSize(560, 300);
 
 QString outcomeText(const api::RackOutcome& outcome) {
   if (!outcome.known) return LayoutPreview::tr("Unknown");
@@ -68,7 +68,7 @@ QPixmap pictureOf(const std::shared_ptr<const api::Snapshot>& snapshot, QSize si
 }  // namespace
 
 LayoutPreview::LayoutPreview(QWidget* parent) : QWidget(parent), picture_(new QLabel(this)), survival_(new QLabel(this)) {
-  picture_->setFixedSize(kPreviewSize);
+  picture_->setFixedSize(kLayoutPictureSize);
   picture_->setAccessibleName(tr("Preview"));
   survival_->setTextFormat(Qt::RichText);
   survival_->setWordWrap(true);
@@ -79,7 +79,7 @@ LayoutPreview::LayoutPreview(QWidget* parent) : QWidget(parent), picture_(new QL
   rows->setContentsMargins({});
   rows->addWidget(picture_);
   rows->addWidget(survival_, 1);
-  setFixedWidth(kPreviewSize.width());
+  setFixedWidth(kLayoutPictureSize.width());
   pause_.setSingleShot(true);
   pause_.setInterval(100);
   connect(&pause_, &QTimer::timeout, this, &LayoutPreview::refresh);
@@ -97,7 +97,7 @@ void LayoutPreview::refresh() {
   if (get<cmd::CreateCluster>(commands_.front()).ids.size() > kPreviewBrokersMax)
     return survival_->setText(tr("There is no preview for more than %1 brokers.").arg(kPreviewBrokersMax));
   const api::ClusterPreview preview = api::preview_of(commands_);
-  if (preview.snapshot) picture_->setPixmap(pictureOf(preview.snapshot, kPreviewSize, devicePixelRatioF()));
+  if (preview.snapshot) picture_->setPixmap(pictureOf(preview.snapshot, kLayoutPictureSize, devicePixelRatioF()));
   survival_->setText(survivalText(preview).toString());
 }
 

@@ -175,16 +175,35 @@ Status restart(World& world, const cmd::RollingRestart& command) {
   return Done{};
 }
 
-Result<std::vector<PartitionMove>> plan_balance(const World& world, const cmd::ReassignPlan& scope) {
+namespace {
+
+bool is_in_scope(const cmd::ReassignPlan& scope, BrokerId id) { return scope.brokers.empty() || contains(scope.brokers, id); }
+
+Status check_scope(const World& world, const cmd::ReassignPlan& scope) {
   for (const BrokerId id : scope.brokers)
     if (!world.meta.active(id)) return refusal(Text::of("balance.error.broker_unavailable"_msg, id.v));
   for (const std::string& topic : scope.topics)
     if (world.meta.find(topic) == nullptr) return refusal(Text::of("topic.replication.error.no_such_topic"_msg, topic));
-  const auto is_listed = [&scope](BrokerId id) { return scope.brokers.empty() || contains(scope.brokers, id); };
+  return Done{};
+}
+
+Status check_movable(const World& world, const cmd::ReassignPlan& scope, const Partition& partition) {
+  if (is_reassigning(partition))
+    return refusal(Text::of("topic.replication.error.reassignment_in_progress"_msg, world.meta.name_of(partition.tp)));
+  // A reassignment completes only when its replicas are in sync.
+  const auto is_ready = [&](BrokerId id) { return !is_in_scope(scope, id) || world.meta.active(id); };
+  if (partition.now().leader != kNoBroker && std::ranges::all_of(partition.now().replicas, is_ready)) return Done{};
+  return refusal(Text::of("balance.error.replica_down"_msg, world.meta.name_of(partition.tp)));
+}
+
+}  // namespace
+
+Result<std::vector<PartitionMove>> plan_balance(const World& world, const cmd::ReassignPlan& scope) {
+  if (const Status valid = check_scope(world, scope); !valid) return valid.error();
   api::ReplicaPlanner planner;
   for (const BrokerRegistration& broker : world.meta.brokers) {
     const bool is_available = broker.registered && broker.active() && !is_cordoned(world, broker.id);
-    planner.add_broker(broker.id, broker.rack, is_available && is_listed(broker.id));
+    planner.add_broker(broker.id, broker.rack, is_available && is_in_scope(scope, broker.id));
   }
   std::vector<api::PlannedPartition> partitions;
   std::vector<Slot> slots;
@@ -192,13 +211,8 @@ Result<std::vector<PartitionMove>> plan_balance(const World& world, const cmd::R
     if (topic.deleted || (!scope.topics.empty() && std::ranges::count(scope.topics, topic.name) == 0)) continue;
     for (const Slot slot : topic.slots) {
       const Partition& partition = world.meta.partition(slot);
-      if (is_reassigning(partition))
-        return refusal(Text::of("topic.replication.error.reassignment_in_progress"_msg, world.meta.name_of(partition.tp)));
+      if (const Status movable = check_movable(world, scope, partition); !movable) return movable.error();
       const PartitionState& state = partition.now();
-      // A reassignment completes only when its replicas are in sync.
-      const auto is_ready = [&](BrokerId id) { return !is_listed(id) || world.meta.active(id); };
-      const bool movable = state.leader != kNoBroker && std::ranges::all_of(state.replicas, is_ready);
-      if (!movable) return refusal(Text::of("balance.error.replica_down"_msg, world.meta.name_of(partition.tp)));
       planner.add_partition(state.replicas);
       partitions.push_back({static_cast<std::size_t>(topic.index.v), topic.internal, state.replicas, state.replicas});
       slots.push_back(slot);
@@ -206,7 +220,7 @@ Result<std::vector<PartitionMove>> plan_balance(const World& world, const cmd::R
   }
   for (api::PlannedPartition& partition : partitions) {
     for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
-      if (!is_listed(partition.replicas[i]) && !planner.replace(partition.replicas, i))
+      if (!is_in_scope(scope, partition.replicas[i]) && !planner.replace(partition.replicas, i))
         return refusal(Text::of("balance.error.too_few_brokers"_msg, partition.replicas.size()));
     }
   }

@@ -1,4 +1,4 @@
-"""Follows the tour of the README in order, with real mouse events, and tries the other controls and the demos: test_tour.py PROGRAM"""
+"""Follows the README's tour in order, with real mouse events, and tries other controls and the demos: test_tour.py PROGRAM"""
 
 import os
 import re

@@ -119,6 +119,7 @@ class TestRacks : public QObject, private TimeWindow {
     const canvas::RackBand& band = scene.controllers.racks;
     QCOMPARE(std::tuple(band.lines.size(), band.controls.size(), scene.controllers.boxes.size()), std::tuple(3UL, 12UL, 3UL));
     std::vector<QRectF> rects;
+    rects.reserve(band.controls.size() + scene.controllers.boxes.size());
     for (const canvas::Control& control : band.controls) rects.push_back(control.rect);
     for (const canvas::ControllerBox& box : scene.controllers.boxes) rects.push_back(box.rect);
     for (const QRectF& rect : rects)

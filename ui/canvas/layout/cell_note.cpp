@@ -48,7 +48,10 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
   return note;
 }
 
-QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note, bool with_lag) {
+namespace {
+
+/// The texts of a fault that hides the replica's role, or none.
+QStringList faultTexts(const api::ReplicaView& replica, const CellNote& note) {
   if (replica.dir_offline)
     return {CanvasText::tr("Log directory offline"), CanvasText::tr("Disk offline"), CanvasText::tr("Offline")};
   if (givesNoAnswer(replica)) return {CanvasText::tr("Leader, unreachable"), CanvasText::tr("Unreachable"), CanvasText::tr("Down")};
@@ -58,6 +61,13 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
     return {CanvasText::tr("Thinks that it leads"), CanvasText::tr("Stale leader"), CanvasText::tr("Stale")};
   if (replica.status() == api::ReplicaStatus::fenced) return {CanvasText::tr("Fenced, out of the ISR"), CanvasText::tr("Fenced")};
   if (note.waits_to_register) return {CanvasText::tr("Waiting to register"), CanvasText::tr("Starting")};
+  return {};
+}
+
+}  // namespace
+
+QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note, bool with_lag) {
+  if (QStringList fault = faultTexts(replica, note); !fault.isEmpty()) return fault;
   QString state;
   switch (replicaState(replica)) {
     case ReplicaState::leader:

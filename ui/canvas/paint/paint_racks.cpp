@@ -3,6 +3,16 @@
 #include "ui/canvas/paint/paint.h"
 
 namespace hw::ui::canvas {
+namespace {
+
+void paintRackBox(QPainter& painter, const RackBox& box) {
+  painter.setPen(
+      QPen(toneColor(box.isolated ? Tone::loss : Tone::quiet), box.isolated ? 1.8 : 1.2, box.down ? Qt::DashLine : Qt::SolidLine));
+  painter.setBrush(toneColor(box.down ? Tone::offline_fill : box.isolated ? Tone::loss_fill : Tone::panel));
+  painter.drawRoundedRect(box.rect.adjusted(0.6, 0.6, -0.6, -0.6), 10, 10);
+}
+
+}  // namespace
 
 PieceLook lookOfRackBand(const RackBand& band) {
   PieceLook look(band.texts);
@@ -24,13 +34,8 @@ void paintRackBand(QPainter& painter, const Fonts& fonts, const RackBand& band, 
     painter.setBrush(toneColor(line.cut ? Tone::loss_fill : Tone::panel));
     painter.drawRoundedRect(line.chip, line.chip.height() / 2, line.chip.height() / 2);
   }
-  for (const RackBox& box : band.boxes) {
-    if (box.rect.isEmpty()) continue;
-    painter.setPen(QPen(toneColor(box.isolated ? Tone::loss : Tone::quiet), box.isolated ? 1.8 : 1.2,
-                        box.down ? Qt::DashLine : Qt::SolidLine));
-    painter.setBrush(toneColor(box.down ? Tone::offline_fill : box.isolated ? Tone::loss_fill : Tone::panel));
-    painter.drawRoundedRect(box.rect.adjusted(0.6, 0.6, -0.6, -0.6), 10, 10);
-  }
+  for (const RackBox& box : band.boxes)
+    if (!box.rect.isEmpty()) paintRackBox(painter, box);
   for (const Control& control : band.controls) {
     if (control.kind == ControlKind::rack_isolate || control.kind == ControlKind::rack_kill)
       paintBrokerButton(painter, fonts, control, hovered, pressed);
