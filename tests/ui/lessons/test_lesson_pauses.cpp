@@ -57,7 +57,7 @@ std::deque<std::function<bool(const Snapshot&)>> statesOf(int number) {
               }};
     case 38:
       return {[](const Snapshot& s) {
-        const api::BrokerView& leader = *api::broker_in(s, partition(s, "orders-0").leader);
+        const api::BrokerView& leader = *s.brokers.at(static_cast<std::size_t>(partition(s, "orders-0").leader.v));
         return s.controller < 0 && leader.state == api::BrokerState::killed && s.now > leader.state_since + secs(9);
       }};
     default:
