@@ -19,6 +19,7 @@ MINGW = "x86_64-w64-mingw32-g++-posix"
 # MinGW must not see glibc's headers, which are in the same folders as these.
 LIBRARY_HEADERS = (
     "boost",
+    "fast_float",
     "fmt",
     "nlohmann",
     "re2",
