@@ -71,16 +71,8 @@ Result<PartitionsByLeader> partitions_by_leader(const remote::Seen& metadata, co
 awaitable<Status> add_leader_offsets(remote::Connection& leader, const std::string& topic,
                                      const std::vector<std::int32_t>& partitions, std::int64_t timestamp,
                                      PartitionOffsets& offsets) {
-  protocol::ListOffsetsRequest request;
-  request.replica_id = -1;
+  protocol::ListOffsetsRequest request = remote::offsets_request({{topic, partitions}}, timestamp);
   request.timeout_ms = kAdminReadTimeoutMs;
-  auto& wanted = request.topics.emplace_back();
-  wanted.name = topic;
-  for (const std::int32_t partition : partitions) {
-    auto& row = wanted.partitions.emplace_back();
-    row.partition_index = partition;
-    row.timestamp = timestamp;
-  }
   const auto response = co_await leader.ask<protocol::ListOffsetsResponse>(std::move(request));
   if (!response.ok()) co_return response.error();
   for (const auto& t : response.value().topics) {

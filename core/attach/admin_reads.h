@@ -13,6 +13,7 @@
 
 #include "core/api/command.h"
 #include "core/base/result.h"
+#include "core/remote/reading.h"
 #include "core/remote/seen.h"
 
 namespace hw::remote {
@@ -30,9 +31,6 @@ using PartitionOffsets = std::map<std::int32_t, std::int64_t>;
 using ReassignmentTargets = std::map<std::pair<std::string, std::int32_t>, std::vector<BrokerId>>;
 /// The dynamic settings of one resource. Kafka returns no value for a secret.
 using DynamicConfigs = std::map<std::string, std::optional<std::string>>;
-
-/// The timestamps with which ListOffsets returns the high watermark and the log start offset.
-inline constexpr std::int64_t kLatestTimestamp = -1, kEarliestTimestamp = -2;
 
 /// What one `set` line changes.
 struct ConfigChange {

@@ -22,27 +22,8 @@ namespace {
 
 using namespace protocol;
 using boost::asio::awaitable;
+using remote::offsets_request;
 using remote::told;
-
-// ListOffsets: whoever asks as a replica for debugging is told the broker's own log end, also by a follower (seen with Kafka 4.1.2).
-constexpr std::int32_t kAsConsumer = -1, kAsDebugger = -2;
-constexpr std::int64_t kLatest = -1, kEarliest = -2;
-
-ListOffsetsRequest offsets_request(const Wanted& wanted, std::int32_t as, std::int64_t timestamp, bool committed = false) {
-  ListOffsetsRequest out;
-  out.replica_id = as;
-  out.isolation_level = committed ? 1 : 0;
-  for (const auto& [topic, partitions] : wanted) {
-    auto& t = out.topics.emplace_back();
-    t.name = topic;
-    for (const std::int32_t p : partitions) {
-      auto& row = t.partitions.emplace_back();
-      row.partition_index = p;
-      row.timestamp = timestamp;
-    }
-  }
-  return out;
-}
 
 /// Hands each offset that was told to `take(numbers of its partition, offset)`.
 template <class Take>
@@ -188,7 +169,7 @@ const PartitionNumbers* numbers_of(const Numbers& numbers, const std::string& to
   return p == t->second->end() ? nullptr : &p->second;
 }
 
-static awaitable<Status> ask_offsets_page(remote::Connection& broker, BrokerId id, const remote::Seen& seen, Wanted wanted, bool with_starts, Numbers& numbers, Omissions* omitted) {
+static awaitable<Status> ask_offsets_page(remote::Connection& broker, BrokerId id, const remote::Seen& seen, Wanted wanted, bool with_starts, Numbers& numbers, Omissions& omitted) {
   Wanted has_replica, leads;
   for (const auto& [name, partitions] : wanted) {
     for (const std::int32_t p : partitions) {
@@ -199,28 +180,30 @@ static awaitable<Status> ask_offsets_page(remote::Connection& broker, BrokerId i
     }
   }
   if (has_replica.empty()) co_return Done{};
-  const Result<ListOffsetsResponse> ends = co_await broker.ask<ListOffsetsResponse>(offsets_request(has_replica, kAsDebugger, kLatest));
+  const Result<ListOffsetsResponse> ends = co_await broker.ask<ListOffsetsResponse>(offsets_request(has_replica, remote::kLatestTimestamp, remote::kAsDebugger));
   if (!ends.ok()) co_return ends.error();
   take_offsets(ends.value(), numbers, [&](PartitionNumbers& p, Offset end) { p.ends[id] = end; });
   if (leads.empty()) co_return Done{};
-  const Result<ListedOffsets> marks = co_await list_log_bounds(broker, leads, LogBound::high_watermark);
+  const Result<ListedOffsets> marks = co_await list_log_bounds(broker, leads, remote::kLatestTimestamp);
   if (!marks.ok()) co_return marks.error();
   for (const auto& t : marks.value())
     change_numbers(numbers, t.first, [&](TopicNumbers& of) {
       for (const auto& [p, mark] : t.second) store_high_watermark(t.first, p, mark, of[p], omitted);
     });
   // Before the next high watermark: nothing that is committed later makes it look as if a transaction were open.
-  const Result<ListOffsetsResponse> stable = co_await broker.ask<ListOffsetsResponse>(offsets_request(leads, kAsConsumer, kLatest, true));
+  ListOffsetsRequest read_committed = offsets_request(leads, remote::kLatestTimestamp);
+  read_committed.isolation_level = 1;
+  const Result<ListOffsetsResponse> stable = co_await broker.ask<ListOffsetsResponse>(std::move(read_committed));
   if (!stable.ok()) co_return stable.error();
   take_offsets(stable.value(), numbers, [&](PartitionNumbers& p, Offset end) { p.last_stable = end; });
   if (!with_starts) co_return Done{};
-  const Result<ListOffsetsResponse> starts = co_await broker.ask<ListOffsetsResponse>(offsets_request(leads, kAsConsumer, kEarliest));
+  const Result<ListOffsetsResponse> starts = co_await broker.ask<ListOffsetsResponse>(offsets_request(leads, remote::kEarliestTimestamp));
   if (!starts.ok()) co_return starts.error();
   take_offsets(starts.value(), numbers, [&](PartitionNumbers& p, Offset start) { p.start = start; });
   co_return Done{};
 }
 
-awaitable<Status> ask_offsets(remote::Connection& broker, BrokerId id, const remote::Seen& seen, Wanted wanted, bool with_starts, Numbers& numbers, Omissions* omitted) {
+awaitable<Status> ask_offsets(remote::Connection& broker, BrokerId id, const remote::Seen& seen, Wanted wanted, bool with_starts, Numbers& numbers, Omissions& omitted) {
   const std::vector<Wanted> pages = offset_pages(wanted);
   for (const Wanted& page : pages) {
     const Status fine = co_await ask_offsets_page(broker, id, seen, page, with_starts, numbers, omitted);
@@ -277,16 +260,14 @@ awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote
   co_return Done{};
 }
 
-awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker, BrokerId id, std::size_t page_size, Omissions* omitted) {
-  Omissions ignored;
-  Omissions& left_out = omitted != nullptr ? *omitted : ignored;
+awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker, BrokerId id, std::size_t page_size, Omissions& omitted) {
   const Result<ListGroupsResponse> listed = co_await broker.ask<ListGroupsResponse>(ListGroupsRequest{});
   if (!listed.ok()) co_return listed.error();
   if (listed.value().error_code != 0) co_return told(listed.value().error_code);
   std::vector<GroupPage> pages;
   for (const auto& g : listed.value().groups) {
     if (!g.protocol_type.empty() && g.protocol_type != "consumer") {
-      left_out.add(g.group_id, Text::of("attach.omitted.group_type"_msg, g.protocol_type));
+      omitted.add(g.group_id, Text::of("attach.omitted.group_type"_msg, g.protocol_type));
       continue;
     }
     if (pages.empty() || pages.back().classic.size() + pages.back().modern.size() >= page_size) pages.emplace_back();
@@ -298,10 +279,10 @@ awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker,
   }
   std::map<std::string, GroupTold> all;
   for (GroupPage& page : pages) {
-    Status fine = co_await describe_classic(broker, page.classic, left_out);
-    if (fine.ok()) fine = co_await describe_new(broker, page.modern, left_out);
+    Status fine = co_await describe_classic(broker, page.classic, omitted);
+    if (fine.ok()) fine = co_await describe_new(broker, page.modern, omitted);
     page.classic.merge(page.modern);
-    if (fine.ok()) fine = co_await fetch_committed(broker, page.classic, left_out);
+    if (fine.ok()) fine = co_await fetch_committed(broker, page.classic, omitted);
     if (!fine.ok()) co_return fine.error();
     all.merge(page.classic);
   }

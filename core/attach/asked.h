@@ -10,6 +10,7 @@
 #include "core/api/transactions_text.h"
 #include "core/attach/omissions.h"
 #include "core/attach/pictures.h"
+#include "core/remote/reading.h"
 
 namespace hw::remote {
 class Connection;
@@ -18,7 +19,7 @@ class Connection;
 namespace hw::attach {
 
 /// Partitions by topic; rising.
-using Wanted = std::map<std::string, std::vector<std::int32_t>>;
+using Wanted = remote::PartitionsByTopic;
 
 /// A consumer group as its coordinator tells it.
 struct GroupTold {
@@ -31,13 +32,13 @@ struct GroupTold {
 
 /// Of all wanted partitions: the log ends of the replicas on that broker, and the high watermark of those that it leads; with `starts` their log start, too.
 boost::asio::awaitable<Status> ask_offsets(remote::Connection& broker, BrokerId id, const remote::Seen& seen, Wanted wanted, bool starts, Numbers& numbers,
-                                           Omissions* omitted = nullptr);
+                                           Omissions& omitted);
 /// Of all its replicas.
 boost::asio::awaitable<Status> ask_sizes(remote::Connection& broker, BrokerId id, Numbers& numbers);
 /// Where that broker says something else of these topics than what was seen.
 boost::asio::awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote::Seen& seen, std::vector<std::string> topics, Numbers& numbers);
 /// All consumer groups that it coordinates, `page_size` per request. `omitted` gets groups of other types and groups with errors.
-boost::asio::awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker, BrokerId id, std::size_t page_size, Omissions* omitted = nullptr);
+boost::asio::awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker, BrokerId id, std::size_t page_size, Omissions& omitted);
 
 /// Every transactional id that it coordinates. `now_unix_ms`: to say how long one has been open.
 boost::asio::awaitable<Result<std::vector<api::TransactionLine>>> ask_transactions(remote::Connection& broker, BrokerId id, std::int64_t now_unix_ms);

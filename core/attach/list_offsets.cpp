@@ -10,21 +10,6 @@ namespace {
 
 constexpr std::size_t kPartitionsPerOffsetPage = 500;
 
-protocol::ListOffsetsRequest log_bound_request(const Wanted& page, LogBound bound) {
-  protocol::ListOffsetsRequest request;
-  request.replica_id = -1;
-  for (const auto& [name, partitions] : page) {
-    auto& topic = request.topics.emplace_back();
-    topic.name = name;
-    for (const std::int32_t partition : partitions) {
-      auto& row = topic.partitions.emplace_back();
-      row.partition_index = partition;
-      row.timestamp = static_cast<std::int64_t>(bound);
-    }
-  }
-  return request;
-}
-
 void add_listed_page(const Wanted& page, const protocol::ListOffsetsResponse& response, ListedOffsets& out) {
   const Error missing{ErrorCode::UNKNOWN_SERVER_ERROR, "attach.omitted.not_in_response"_msg};
   for (const auto& [name, partitions] : page)
@@ -54,11 +39,12 @@ std::vector<Wanted> offset_pages(const Wanted& partitions) {
   return pages;
 }
 
-boost::asio::awaitable<Result<ListedOffsets>> list_log_bounds(remote::Connection& leader, Wanted partitions, LogBound bound) {
+boost::asio::awaitable<Result<ListedOffsets>> list_log_bounds(remote::Connection& leader, Wanted partitions,
+                                                              std::int64_t timestamp) {
   ListedOffsets out;
   const std::vector<Wanted> pages = offset_pages(partitions);
   for (const Wanted& page : pages) {
-    protocol::ListOffsetsRequest request = log_bound_request(page, bound);
+    protocol::ListOffsetsRequest request = remote::offsets_request(page, timestamp);
     const Result<protocol::ListOffsetsResponse> response = co_await leader.ask<protocol::ListOffsetsResponse>(std::move(request));
     if (!response.ok()) co_return response.error();
     add_listed_page(page, response.value(), out);
@@ -67,7 +53,7 @@ boost::asio::awaitable<Result<ListedOffsets>> list_log_bounds(remote::Connection
 }
 
 void store_high_watermark(const std::string& topic, std::int32_t partition, const Result<Offset>& listed, PartitionNumbers& numbers,
-                          Omissions* omitted) {
+                          Omissions& omitted) {
   const ErrorCode code = listed.ok() ? ErrorCode::NONE : listed.error().code;
   numbers.stale = !listed.ok();
   if (listed.ok()) {
@@ -79,7 +65,7 @@ void store_high_watermark(const std::string& topic, std::int32_t partition, cons
   // The next metadata poll resolves these errors.
   const bool transient = code == ErrorCode::OFFSET_NOT_AVAILABLE || code == ErrorCode::NOT_LEADER_OR_FOLLOWER ||
                          code == ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
-  if (omitted != nullptr && !transient) omitted->add(fmt::format("{}-{}", topic, partition), listed.error().text);
+  if (!transient) omitted.add(fmt::format("{}-{}", topic, partition), listed.error().text);
 }
 
 }  // namespace hw::attach

@@ -15,17 +15,16 @@ namespace hw::attach {
 /// Splits the partitions into pages that are small enough for one request.
 std::vector<Wanted> offset_pages(const Wanted& partitions);
 
-/// The values are the timestamps that ListOffsets reserves for them.
-enum class LogBound : std::int8_t { log_start = -2, high_watermark = -1 };
-
 /// By topic and partition. Every requested partition has an entry, which is its offset or the broker's error.
 using ListedOffsets = std::map<std::string, std::map<std::int32_t, Result<Offset>>>;
 
-/// Asks the partitions' leader, one page at a time. Fails only if a request as a whole fails.
-boost::asio::awaitable<Result<ListedOffsets>> list_log_bounds(remote::Connection& leader, Wanted partitions, LogBound bound);
+/// Asks the partitions' leader, one page at a time, for the latest or the earliest timestamp. Fails only if a request as a whole
+/// fails.
+boost::asio::awaitable<Result<ListedOffsets>> list_log_bounds(remote::Connection& leader, Wanted partitions,
+                                                              std::int64_t timestamp);
 
 /// Stores a high watermark, or marks the stored one as stale. An error that outlasts a leader change goes to `omitted`.
 void store_high_watermark(const std::string& topic, std::int32_t partition, const Result<Offset>& listed, PartitionNumbers& numbers,
-                          Omissions* omitted);
+                          Omissions& omitted);
 
 }  // namespace hw::attach

@@ -102,9 +102,10 @@ awaitable<Result<PartitionOffsets>> read_reset_offsets(Watcher& watcher, const r
   const OffsetTarget& target = parsed.value();
   const std::optional<std::int32_t> all_partitions;
   // The end is read first. A record that arrives between the two reads is then not skipped.
-  Result<PartitionOffsets> ends = co_await read_offsets_at(watcher, metadata, reset.topic, all_partitions, kLatestTimestamp);
+  Result<PartitionOffsets> ends =
+      co_await read_offsets_at(watcher, metadata, reset.topic, all_partitions, remote::kLatestTimestamp);
   if (!ends.ok() || target.kind == OffsetTarget::Kind::latest) co_return ends;
-  const std::int64_t timestamp = target.kind == OffsetTarget::Kind::datetime ? target.value : kEarliestTimestamp;
+  const std::int64_t timestamp = target.kind == OffsetTarget::Kind::datetime ? target.value : remote::kEarliestTimestamp;
   Result<PartitionOffsets> offsets = co_await read_offsets_at(watcher, metadata, reset.topic, all_partitions, timestamp);
   if (!offsets.ok()) co_return offsets;
   for (auto& [partition, offset] : offsets.value()) {

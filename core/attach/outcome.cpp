@@ -108,7 +108,7 @@ awaitable<OutcomeCheck> check_committed_offsets(Watcher& watcher, const remote::
 awaitable<OutcomeCheck> check_log_start(Watcher& watcher, const remote::Seen& now, const cmd::PartitionName& name,
                                         std::int64_t wanted) {
   const std::optional<std::int32_t> partition = name.partition;
-  const Result<PartitionOffsets> starts = co_await read_offsets_at(watcher, now, name.topic, partition, kEarliestTimestamp);
+  const Result<PartitionOffsets> starts = co_await read_offsets_at(watcher, now, name.topic, partition, remote::kEarliestTimestamp);
   if (!starts.ok()) co_return starts.error();
   const std::int64_t start = starts.value().at(name.partition);
   co_return CheckedOutcome{wanted >= 0 && start >= wanted,

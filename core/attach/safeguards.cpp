@@ -128,9 +128,10 @@ awaitable<Status> prepare_offset_reset(Watcher& watcher, AdminChange& change, co
 awaitable<Status> prepare_record_deletion(Watcher& watcher, AdminChange& change, const cmd::DeleteRecords& deletion) {
   const cmd::PartitionName& name = deletion.partition;
   const std::optional<std::int32_t> partition = name.partition;
-  Result<PartitionOffsets> end = co_await read_offsets_at(watcher, change.metadata, name.topic, partition, kLatestTimestamp);
+  Result<PartitionOffsets> end =
+      co_await read_offsets_at(watcher, change.metadata, name.topic, partition, remote::kLatestTimestamp);
   if (!end.ok()) co_return end.error();
-  change.offsets[name.partition] = deletion.before == kLatestTimestamp ? end.value()[name.partition] : deletion.before;
+  change.offsets[name.partition] = deletion.before == remote::kLatestTimestamp ? end.value()[name.partition] : deletion.before;
   const BrokerId leader = partition_in(change.metadata, name.topic, name.partition)->leader;
   const Result<AdminConnection> broker = co_await admin_connection(watcher, leader);
   if (!broker.ok()) co_return broker.error();

@@ -158,9 +158,9 @@ std::map<BrokerId, Wanted> Search::partitions_by_leader() {
 awaitable<Status> Search::add_partitions(BrokerId leader, Wanted partitions) {
   const Result<ConnectionRef> connection = co_await connect(leader);
   if (!connection.ok()) co_return connection.error();
-  const Result<ListedOffsets> starts = co_await list_log_bounds(*connection.value(), partitions, LogBound::log_start);
+  const Result<ListedOffsets> starts = co_await list_log_bounds(*connection.value(), partitions, remote::kEarliestTimestamp);
   if (!starts.ok()) co_return starts.error();
-  const Result<ListedOffsets> ends = co_await list_log_bounds(*connection.value(), partitions, LogBound::high_watermark);
+  const Result<ListedOffsets> ends = co_await list_log_bounds(*connection.value(), partitions, remote::kLatestTimestamp);
   if (!ends.ok()) co_return ends.error();
   for (const auto& [name, numbers] : partitions)
     for (const std::int32_t number : numbers) {
@@ -257,7 +257,7 @@ awaitable<Status> Search::fetch_page(ScannedPartition& partition) {
 awaitable<Status> Search::skip_deleted(remote::Connection& leader, ScannedPartition& partition, Error out_of_range) {
   Wanted one;
   one[partition.id.topic].push_back(partition.id.partition);
-  const Result<ListedOffsets> listed = co_await list_log_bounds(leader, std::move(one), LogBound::log_start);
+  const Result<ListedOffsets> listed = co_await list_log_bounds(leader, std::move(one), remote::kEarliestTimestamp);
   if (!listed.ok()) co_return listed.error();
   const Result<Offset>& start = listed.value().at(partition.id.topic).at(partition.id.partition);
   if (!start.ok() || start.value().v <= partition.scan.fetch_offset()) co_return out_of_range;

@@ -374,7 +374,7 @@ awaitable<Status> Watcher::ask_once(Follower& f) {
   Status fine = Done{};
   if (due(f.offsets, kOffsetsMs)) {
     Omissions omitted;
-    fine = co_await ask_offsets(*f.broker, f.id, next_, wanted(), due(f.starts, kStartsMs), numbers_, &omitted);
+    fine = co_await ask_offsets(*f.broker, f.id, next_, wanted(), due(f.starts, kStartsMs), numbers_, omitted);
     untold(Text::of("attach.unavailable.broker_offsets"_msg, f.id.v), omitted.status());
   }
   if (!fine.ok()) co_return fine;

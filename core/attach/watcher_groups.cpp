@@ -51,7 +51,7 @@ boost::asio::awaitable<Status> Watcher::poll_groups(Follower& follower) {
   if (!due(follower.groups, kGroupPollMs * intervals)) co_return Done{};
   const Clock::time_point began = follower.groups;
   Omissions omitted;
-  Result<std::vector<GroupTold>> groups = co_await ask_groups(*follower.broker, follower.id, kGroupsPerRequest, &omitted);
+  Result<std::vector<GroupTold>> groups = co_await ask_groups(*follower.broker, follower.id, kGroupsPerRequest, omitted);
   const Status status = groups.ok() ? omitted.status() : Status(groups.error());
   untold(Text::of("attach.unavailable.broker_groups"_msg, follower.id.v), status);
   follower.groups_failing = !groups.ok();
@@ -74,13 +74,13 @@ boost::asio::awaitable<Status> Watcher::poll_lag(Follower& follower) {
   if (!follower.lag_pages.empty()) {
     Wanted page = std::move(follower.lag_pages.front());
     follower.lag_pages.pop_front();
-    const Result<ListedOffsets> listed = co_await list_log_bounds(*follower.broker, std::move(page), LogBound::high_watermark);
+    const Result<ListedOffsets> listed = co_await list_log_bounds(*follower.broker, std::move(page), remote::kLatestTimestamp);
     if (!listed.ok()) co_return listed.error();
     for (const auto& topic : listed.value())
       change_numbers(numbers_, topic.first, [&](TopicNumbers& partitions) {
         for (const auto& [partition, offset] : topic.second) {
           PartitionNumbers& stored = partitions[partition];
-          store_high_watermark(topic.first, partition, offset, stored, &follower.lag_omissions);
+          store_high_watermark(topic.first, partition, offset, stored, follower.lag_omissions);
           // These date from when the partition was in view. Next to a newer high watermark they would be misleading.
           stored.ends.clear();
           stored.last_stable = Offset{-1};

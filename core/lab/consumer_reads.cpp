@@ -14,7 +14,6 @@ namespace {
 
 using boost::asio::awaitable;
 
-constexpr std::int64_t kFromNowOn = -1, kFromTheBeginning = -2;  // ListOffsets
 constexpr std::int8_t kReadCommitted = 1;
 
 }  // namespace
@@ -56,13 +55,8 @@ awaitable<Error> Consumer::begin_at(remote::Connection& leader, PartRef part) {
     running_ = false;
     co_return Error{ErrorCode::OFFSET_OUT_OF_RANGE, fmt::format("Undefined offset with no reset policy for partitions: [{}-{}]", part->topic, part->partition)};
   }
-  protocol::ListOffsetsRequest request;
-  request.replica_id = -1;
-  auto& topic = request.topics.emplace_back();
-  topic.name = part->topic;
-  auto& row = topic.partitions.emplace_back();
-  row.partition_index = part->partition;
-  row.timestamp = options_.settings.offset_reset == "earliest" ? kFromTheBeginning : kFromNowOn;
+  const std::int64_t timestamp = options_.settings.offset_reset == "earliest" ? remote::kEarliestTimestamp : remote::kLatestTimestamp;
+  protocol::ListOffsetsRequest request = remote::offsets_request({{part->topic, {part->partition}}}, timestamp);
   const Result<protocol::ListOffsetsResponse> answer = co_await leader.ask<protocol::ListOffsetsResponse>(std::move(request));
   if (!answer.ok()) co_return answer.error();
   for (const auto& t : answer.value().topics)

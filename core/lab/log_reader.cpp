@@ -15,8 +15,6 @@ using boost::asio::awaitable;
 using Clock = std::chrono::steady_clock;
 using Partition = protocol::FetchResponse::FetchableTopic::PartitionData;
 
-constexpr std::int32_t kDebugger = -2;  // who asks as this is told the log's own end, and is no follower
-constexpr std::int64_t kLatest = -1;
 constexpr std::int32_t kFetchBytes = 4 << 20;
 constexpr std::int32_t kWaitMs = 500;         // a broker answers after so long without news
 constexpr Duration kAgain = millis(100);
@@ -24,7 +22,7 @@ constexpr std::chrono::seconds kOnTheirWay{1};  // records without an answer are
 
 protocol::FetchRequest request_for(const ReadLog& log) {
   protocol::FetchRequest out = remote::read_from({log.topic, log.topic_id, log.partition}, log.copy.end(), kFetchBytes);
-  out.replica_id = out.replica_state.replica_id = kDebugger;
+  out.replica_id = out.replica_state.replica_id = remote::kAsDebugger;
   out.max_wait_ms = kWaitMs;
   out.min_bytes = 1;
   out.topics.front().partitions.front().last_fetched_epoch = log.copy.last_epoch();
@@ -61,13 +59,7 @@ bool take(LogCopy& copy, const Partition& answer) {
 
 /// The log's end at its leader, also behind what followers have; -1: it does not tell.
 awaitable<std::int64_t> end_of(remote::Connection& leader, const ReadLog& log) {
-  protocol::ListOffsetsRequest request;
-  request.replica_id = kDebugger;
-  auto& topic = request.topics.emplace_back();
-  topic.name = log.topic;
-  auto& partition = topic.partitions.emplace_back();
-  partition.partition_index = log.partition;
-  partition.timestamp = kLatest;
+  protocol::ListOffsetsRequest request = remote::offsets_request({{log.topic, {log.partition}}}, remote::kLatestTimestamp, remote::kAsDebugger);
   const Result<protocol::ListOffsetsResponse> answer = co_await leader.ask<protocol::ListOffsetsResponse>(std::move(request));
   std::int64_t out = -1;
   if (answer.ok())

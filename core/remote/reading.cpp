@@ -15,4 +15,15 @@ protocol::FetchRequest read_from(const PartitionId& where, std::int64_t offset, 
   return out;
 }
 
+protocol::ListOffsetsRequest offsets_request(const PartitionsByTopic& wanted, std::int64_t timestamp, std::int32_t replica_id) {
+  protocol::ListOffsetsRequest out;
+  out.replica_id = replica_id;
+  for (const auto& [name, partitions] : wanted) {
+    auto& topic = out.topics.emplace_back();
+    topic.name = name;
+    for (const std::int32_t partition : partitions) topic.partitions.push_back({.partition_index = partition, .timestamp = timestamp});
+  }
+  return out;
+}
+
 }  // namespace hw::remote
