@@ -7,12 +7,12 @@
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QInputDialog>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSettings>
 
 #include "ui/shared/style.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 namespace {
@@ -48,23 +48,18 @@ AttachDialog::AttachDialog(QSettings* settings, QWidget* parent) : QDialog(paren
   map_->setPlaceholderText(QStringLiteral("broker1:9092=localhost:19092"));
   map_->setToolTip(tr("For tunnels: maps a broker's advertised address to an address that is reachable from this computer"));
   read_only_ = new QCheckBox(tr("&Never allow changes from this window"), this);
-  auto* note = new QLabel(tr("The cluster opens in a new window. Viewing it does not change it."), this);
-  note->setWordWrap(true);
+  auto* note = wrappingLabel(tr("The cluster opens in a new window. Viewing it does not change it."), this);
   form->addRow(tr("&Address:"), address_);
-  auto* login = new QLabel(tr("C&lient config:"), this);
-  login->setBuddy(config_);
-  form->addRow(login, row);
+  form->addRow(labelFor(config_, tr("C&lient config:"), this), row);
   form->addRow(tr("&Token command:"), token_command_);
   form->addRow(tr("Address &mapping:"), map_);
   form->addRow(QString(), read_only_);
   form->addRow(note);
-  auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-  buttons->button(QDialogButtonBox::Cancel)->setText(tr("Cancel"));
+  auto* buttons = makeDialogButtons(this, QDialogButtonBox::Cancel, tr("Cancel"));
   open_ = buttons->addButton(tr("&Open"), QDialogButtonBox::AcceptRole);
   form->addRow(buttons);
   config_->setAccessibleName(tr("Client config file"));
   connect(file, &QPushButton::clicked, this, &AttachDialog::askForFile);
-  connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
   connect(open_, &QPushButton::clicked, this, &AttachDialog::choose);
   const auto follow = [this] { open_->setEnabled(!address_->currentText().trimmed().isEmpty()); };
   connect(address_, &QComboBox::currentTextChanged, this, follow);

@@ -1,6 +1,5 @@
 #include <QCheckBox>
 #include <QComboBox>
-#include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
@@ -17,21 +16,13 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
-#include "ui/widgets/controls.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/producer_form.h"
 #include "ui/widgets/settings_edit.h"
 
 namespace hw::ui {
 
 namespace {
-
-QSpinBox* spin(int min, int max, int value, QWidget* parent) {
-  auto* s = new QSpinBox(parent);
-  s->setRange(min, max);
-  s->setButtonSymbols(QAbstractSpinBox::NoButtons);
-  s->setValue(value);
-  return s;
-}
 
 void fillTopics(QComboBox* box, const api::Snapshot& s) {
   box->setEditable(true);
@@ -69,9 +60,9 @@ NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDial
   auto* more = new QCheckBox(tr("More options"), this);
   more->setAccessibleName(more->text());
   addWide(more);
-  first_id_ = spin(0, 1000000, 0, this);
+  first_id_ = makeSpinBox(0, 1000000, 0, this);
   addField(tr("First &broker id"), first_id_);
-  seed_ = spin(0, 2147483647, 1, this);
+  seed_ = makeSpinBox(0, 2147483647, 1, this);
   addField(tr("&Seed"), seed_, tr("The same seed and the same commands give the same run"));
   auto* settings = new SettingsEdit(api::SettingOf::broker, QStringLiteral("broker.session.timeout.ms=9000\nreplica.lag.time.max.ms=30000"), this);
   settings_ = settings->lines();
@@ -147,11 +138,11 @@ CreateTopicDialog::CreateTopicDialog(HostBridge& b, QWidget* parent) : CommandDi
   name_ = new QLineEdit(freeName(QStringLiteral("topic"), taken), this);
   name_->selectAll();
   addField(tr("&Name"), name_);
-  partitions_ = spin(0, 100000, 3, this);
+  partitions_ = makeSpinBox(0, 100000, 3, this);
   addField(tr("&Partitions"), partitions_);
-  replication_ = spin(0, 32767, std::clamp(brokers, 1, 3), this);
+  replication_ = makeSpinBox(0, 32767, std::clamp(brokers, 1, 3), this);
   addField(tr("&Replication factor"), replication_, tr("The cluster has %n broker(s)", nullptr, brokers));
-  min_isr_ = spin(0, 32767, 1, this);
+  min_isr_ = makeSpinBox(0, 32767, 1, this);
   addField(tr("&min.insync.replicas"), min_isr_, tr("Applies only to acks=all"));
   assignment_ = new QLineEdit(this);
   assignment_->setPlaceholderText(tr("automatic, or 1:2:3,2:3:1"));
@@ -288,12 +279,11 @@ ReassignDialog::ReassignDialog(TopicPartition partition, HostBridge& b, QWidget*
   for (const auto& broker : s.brokers) all << QString::number(broker->id.v);
   replicas_ = new QLineEdit(ids.join(QLatin1Char(',')), this);
   addField(tr("&Replicas"), replicas_, tr("The first replica is the preferred leader. Brokers: %1").arg(all.join(QLatin1Char(','))));
-  throttle_ = spin(0, 2000000000, 0, this);
+  throttle_ = makeSpinBox(0, 2000000000, 0, this);
   throttle_->setSpecialValueText(tr("none"));
   throttle_->setSuffix(tr(" bytes/s"));
   addField(tr("&Throttle"), throttle_);
-  preview_label_ = roleLabel({}, "dim", this);
-  preview_label_->setWordWrap(true);
+  preview_label_ = wrappingLabel({}, "dim", this);
   preview_label_->setMinimumHeight(scaled(58));
   preview_label_->setAlignment(Qt::AlignTop | Qt::AlignLeft);
   addWide(preview_label_);

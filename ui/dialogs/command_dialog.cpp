@@ -1,6 +1,5 @@
 #include <QDialogButtonBox>
 #include <QFormLayout>
-#include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -9,7 +8,7 @@
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
-#include "ui/widgets/controls.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -27,23 +26,19 @@ CommandDialog::CommandDialog(const QString& title, const QString& okText, HostBr
   columns_->setSpacing(scaled(16));
   columns_->addLayout(form_, 1);
   box->addLayout(columns_);
-  line_ = roleLabel({}, "code", this);
+  line_ = wrappingLabel({}, "code", this);
   line_->setFont(Theme::instance().mono());
-  line_->setWordWrap(true);
   line_->setTextInteractionFlags(Qt::TextSelectableByMouse);
   line_->setAccessibleName(tr("Equivalent command"));
   box->addWidget(line_);
-  error_ = roleLabel({}, "error", this);
-  error_->setWordWrap(true);
+  error_ = wrappingLabel({}, "error", this);
   error_->setAccessibleName(tr("Error"));
   error_->hide();
   box->addWidget(error_);
   box->addStretch(1);
   buttons_ = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
-  buttons_->button(QDialogButtonBox::Ok)->setText(okText);
-  buttons_->button(QDialogButtonBox::Ok)->setAccessibleName(okText);
-  buttons_->button(QDialogButtonBox::Cancel)->setText(tr("Cancel"));
-  buttons_->button(QDialogButtonBox::Cancel)->setAccessibleName(tr("Cancel"));
+  setButtonText(buttons_->button(QDialogButtonBox::Ok), okText);
+  setButtonText(buttons_->button(QDialogButtonBox::Cancel), tr("Cancel"));
   box->addWidget(buttons_);
   connect(buttons_, &QDialogButtonBox::accepted, this, &CommandDialog::send);
   connect(buttons_, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -53,8 +48,7 @@ CommandDialog::CommandDialog(const QString& title, const QString& okText, HostBr
 QString CommandDialog::error() const { return error_->isHidden() ? QString() : error_->text(); }
 
 void CommandDialog::addField(const QString& label, QWidget* field, const QString& tip) {
-  auto* name = new QLabel(label, this);
-  name->setBuddy(field);
+  auto* name = labelFor(field, label, this);
   field->setAccessibleName(withoutMark(label));
   if (field->focusProxy()) field->focusProxy()->setAccessibleName(field->accessibleName());  // of several widgets the one that is typed in
   if (!tip.isEmpty()) {
@@ -90,8 +84,7 @@ void CommandDialog::reservePreview(int lines) {
 }
 
 void CommandDialog::showError(const QString& text) {
-  error_->setText(text);
-  error_->setVisible(!text.isEmpty());
+  showOrHide(error_, text);
 }
 
 void CommandDialog::send() {

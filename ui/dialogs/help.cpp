@@ -14,6 +14,7 @@
 #include "ui/language/language.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -33,10 +34,8 @@ QDialog* frame(const QString& title, QWidget* body, QWidget* parent, std::functi
   auto* box = new QVBoxLayout(dialog);
   box->setContentsMargins(scaled(18), scaled(16), scaled(18), scaled(14));
   box->addWidget(body, 1);
-  auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
-  buttons->button(QDialogButtonBox::Close)->setText(Help::tr("Close"));
+  auto* buttons = makeDialogButtons(dialog, QDialogButtonBox::Close, Help::tr("Close"));
   buttons->button(QDialogButtonBox::Close)->setAccessibleName(Help::tr("Close"));
-  QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
   box->addWidget(buttons);
   QObject::connect(&Language::instance(), &Language::changed, dialog, [dialog, again = std::move(again)] {
     dialog->close();
@@ -55,17 +54,14 @@ void showKeys(QWidget* parent, const std::function<std::vector<KeyLine>()>& line
   int row = 0;
   for (const auto& [keys_text, meaning] : lines()) {
     auto* key = new QLabel(keys_text, body);
-    QFont bold = key->font();
-    bold.setBold(true);
-    key->setFont(bold);
+    key->setFont(boldFont(key->font()));
     grid->addWidget(key, row, 0);
     grid->addWidget(new QLabel(meaning, body), row++, 1);
   }
-  auto* note = roleLabel(
+  auto* note = wrappingLabel(
       Help::tr("Shortcuts without Ctrl are disabled while you type text. Page Down and Page Up scroll tables and text, except "
                "in full screen, where they always control the presentation."),
       "dim", body);
-  note->setWordWrap(true);
   // A grid asks such a label for its height before it knows the width; with taller letters the last line would be cut off.
   note->setMinimumWidth(scaled(520));
   note->setMinimumHeight(note->heightForWidth(scaled(520)));
@@ -84,12 +80,9 @@ void showWords(QWidget* parent, const std::function<std::vector<WordLine>()>& li
     sign->setPixmap(mark);
     grid->addWidget(sign, row, 0, Qt::AlignTop);
     auto* name = new QLabel(word, body);
-    QFont bold = name->font();
-    bold.setBold(true);
-    name->setFont(bold);
+    name->setFont(boldFont(name->font()));
     grid->addWidget(name, row, 1, Qt::AlignTop);
-    auto* text = new QLabel(meaning, body);
-    text->setWordWrap(true);
+    auto* text = wrappingLabel(meaning, body);
     text->setMinimumWidth(scaled(460));
     text->setMinimumHeight(text->heightForWidth(scaled(460)));
     grid->addWidget(text, row++, 2, Qt::AlignTop);
@@ -109,13 +102,12 @@ void showAbout(QWidget* parent) {
   sign->setPixmap(signIcon(Sign::app, Tone::accent).pixmap(scaled(48), scaled(48)));
   box->addWidget(sign);
   box->addWidget(roleLabel(Help::tr("Highwater"), "name", body));
-  auto* text = new QLabel(
+  auto* text = wrappingLabel(
       Help::tr("A Kafka cluster in a window. Highwater draws brokers, partitions, leaders and in-sync replicas live. Click to "
                "inject a failure and see what happens to each record.\n\n"
                "It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache Kafka is a trademark of the "
                "Apache Software Foundation. Highwater is not part of Apache Kafka."),
       body);
-  text->setWordWrap(true);
   text->setMinimumWidth(scaled(420));
   box->addWidget(text);
   box->addWidget(roleLabel(Help::tr("Version %1").arg(QCoreApplication::applicationVersion()), "dim", body));

@@ -26,6 +26,7 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 namespace {
@@ -64,15 +65,13 @@ void ImportDialog::buildInput() {
   text_->setAcceptDrops(false);  // a file that is dropped is read, not named
   auto* row = new QHBoxLayout;
   auto* add = new QPushButton(tr("&Add files…"), this);
-  names_ = new QLabel(this);
-  names_->setWordWrap(true);
+  names_ = wrappingLabel({}, this);
   row->addWidget(add);
   row->addWidget(names_, 1);
   auto* live = new QHBoxLayout;
   address_ = new QLineEdit(this);
   address_->setPlaceholderText(QStringLiteral("localhost:9092"));
-  auto* label = new QLabel(tr("Or query a running &cluster:"), this);
-  label->setBuddy(address_);
+  auto* label = labelFor(address_, tr("Or query a running &cluster:"), this);
   auto* ask = new QPushButton(tr("&Query"), this);
   ask->setToolTip(tr("Reads the cluster's metadata and settings without SASL authentication. The cluster is not modified."));
   live->addWidget(label);
@@ -93,8 +92,7 @@ void ImportDialog::buildInput() {
 
 void ImportDialog::buildFound() {
   auto* box = static_cast<QVBoxLayout*>(layout());
-  sum_ = new QLabel(this);
-  sum_->setWordWrap(true);
+  sum_ = wrappingLabel({}, this);
   remarks_ = new QTreeWidget(this);
   remarks_->setAccessibleName(tr("Findings"));
   remarks_->setHeaderLabels({tr("Type"), tr("Finding"), tr("Location")});
@@ -121,12 +119,10 @@ void ImportDialog::buildFound() {
   which_->hide();
   choice_->hide();
   meant_->hide();
-  auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-  buttons->button(QDialogButtonBox::Cancel)->setText(tr("Cancel"));
+  auto* buttons = makeDialogButtons(this, QDialogButtonBox::Cancel, tr("Cancel"));
   open_ = buttons->addButton(tr("&Open"), QDialogButtonBox::AcceptRole);
   open_->setEnabled(false);
   for (QWidget* w : std::initializer_list<QWidget*>{sum_, pages, which_, choice_, meant_, buttons}) box->addWidget(w, w == pages ? 3 : 0);
-  connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
   connect(open_, &QPushButton::clicked, this, [this] { openIt(); });
 }
 

@@ -6,7 +6,6 @@
 #include <QGridLayout>
 #include <QGuiApplication>
 #include <QHeaderView>
-#include <QLabel>
 #include <QLineEdit>
 #include <QLocale>
 #include <QPlainTextEdit>
@@ -22,6 +21,7 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -40,22 +40,17 @@ void ImportPlan::buildGoals() {
   drain_->setValidator(new QRegularExpressionValidator(QRegularExpression(QStringLiteral("[0-9, ]*")), drain_));
   spread_ = new QCheckBox(tr("A&t most one replica per rack"), this);
   balance_ = new QCheckBox(tr("Even out replicas and leaders"), this);
-  replicas_ = new QSpinBox(this);
-  replicas_->setRange(0, 1000);
+  replicas_ = makeSpinBox(0, 1000, 0, this, QSpinBox::UpDownArrows);
   replicas_->setSpecialValueText(tr("current"));
-  batch_ = new QSpinBox(this);
-  batch_->setRange(0, 1000000);
+  batch_ = makeSpinBox(0, 1000000, 0, this, QSpinBox::UpDownArrows);
   batch_->setSpecialValueText(tr("all"));
-  throttle_ = new QSpinBox(this);
-  throttle_->setRange(0, 1000000);
+  throttle_ = makeSpinBox(0, 1000000, 0, this, QSpinBox::UpDownArrows);
   throttle_->setAccessibleName(tr("Throttle"));
   throttle_->setSpecialValueText(tr("none"));
   throttle_->setSuffix(tr(" MB/s"));
   throttle_->setToolTip(tr("Replication throttle, used in both the generated commands and the simulation"));
   const auto add = [&](const QString& text, QWidget* field, int row, int column) {
-    auto* label = new QLabel(text, this);
-    label->setBuddy(field);
-    grid->addWidget(label, row, column);
+    grid->addWidget(labelFor(field, text, this), row, column);
     grid->addWidget(field, row, column + 1);
   };
   add(tr("Brok&ers to drain:"), drain_, 0, 0);
@@ -72,18 +67,14 @@ void ImportPlan::buildGoals() {
 
 void ImportPlan::buildPlan() {
   auto* box = static_cast<QVBoxLayout*>(layout());
-  sum_ = new QLabel(this);
-  sum_->setWordWrap(true);
+  sum_ = wrappingLabel({}, this);
   brokers_ = new QTreeWidget(this);
   brokers_->setAccessibleName(tr("Brokers before and after"));
   brokers_->setHeaderLabels({tr("Broker"), tr("Rack"), tr("Leaders"), tr("Replicas")});
   brokers_->setRootIsDecorated(false);
   brokers_->header()->setMinimumSectionSize(scaled(64));
-  text_ = new QPlainTextEdit(this);
+  text_ = makeOutputView(QPlainTextEdit::NoWrap, this);
   text_->setAccessibleName(tr("Commands"));
-  text_->setReadOnly(true);
-  text_->setFont(Theme::instance().mono());
-  text_->setLineWrapMode(QPlainTextEdit::NoWrap);
   auto* both = new QHBoxLayout;
   both->addWidget(brokers_, 2);
   both->addWidget(text_, 3);

@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "ui/shared/style.h"
-#include "ui/widgets/controls.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -43,13 +43,10 @@ KeysDialog::KeysDialog(Rows rows, Change change, QWidget* parent) : QDialog(pare
   line->addWidget(take);
   line->addWidget(standard);
   box->addLayout(line);
-  said_ = roleLabel({}, "dim", this);
-  said_->setWordWrap(true);
+  said_ = wrappingLabel({}, "dim", this);
   box->addWidget(said_);
-  auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-  buttons->button(QDialogButtonBox::Close)->setText(tr("Close"));
+  auto* buttons = makeDialogButtons(this, QDialogButtonBox::Close, tr("Close"));
   box->addWidget(buttons);
-  connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
   connect(take, &QPushButton::clicked, this, [this] {
     if (!edit_->keySequence().isEmpty()) this->change(edit_->keySequence());
   });

@@ -11,6 +11,7 @@
 
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -34,8 +35,7 @@ LayoutForm::LayoutForm(QWidget* parent) : QWidget(parent) {
     group->addButton(button, id);
     presets->addWidget(button, id / 3, id % 3);
   }
-  auto* rows = new QVBoxLayout(this);
-  rows->setContentsMargins({});
+  auto* rows = flushColumn(this);
   rows->addLayout(presets);
   group->button(0)->setChecked(true);
   connect(group, &QButtonGroup::idClicked, this, [this](int id) { choose(static_cast<api::LayoutPreset>(id)); });
@@ -59,10 +59,7 @@ void LayoutForm::addRack() {
 }
 
 QSpinBox* LayoutForm::countBox(int& value, int least, int most, const QString& name) {
-  auto* box = new QSpinBox(table_);
-  box->setRange(least, most);
-  box->setValue(value);
-  box->setButtonSymbols(QAbstractSpinBox::PlusMinus);
+  auto* box = makeSpinBox(least, most, value, table_, QAbstractSpinBox::PlusMinus);
   box->setAccessibleName(name);
   connect(box, &QSpinBox::valueChanged, this, [this, &value](int now) {
     value = now;
@@ -83,11 +80,8 @@ void LayoutForm::addRackRow(QGridLayout& grid, std::size_t rack) {
   controllers->setToolTip(tr("Without any, the cluster has one controller that never fails."));
   grid.addWidget(controllers, row, 2);
   for (std::size_t other = 0; other < rack; ++other) {
-    auto* delay = new QSpinBox(table_);
-    delay->setRange(0, 999);
+    auto* delay = makeSpinBox(0, 999, static_cast<int>(layout_.delays[{other, rack}].ms()), table_, QAbstractSpinBox::PlusMinus);
     delay->setSuffix(QStringLiteral(" ms"));
-    delay->setButtonSymbols(QAbstractSpinBox::PlusMinus);
-    delay->setValue(static_cast<int>(layout_.delays[{other, rack}].ms()));
     delay->setAccessibleName(tr("One-way delay between racks %1 and %2").arg(other + 1).arg(row));
     delay->setToolTip(delay->accessibleName());
     connect(delay, &QSpinBox::valueChanged, this, [this, other, rack](int ms) {

@@ -4,7 +4,6 @@
 #include <QLabel>
 #include <QPainter>
 #include <QResizeEvent>
-#include <QVBoxLayout>
 
 #include "core/api/rack_layout.h"
 #include "ui/canvas/widget/cluster_canvas.h"
@@ -12,6 +11,7 @@
 #include "ui/shared/html.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 namespace {
@@ -75,8 +75,7 @@ LayoutPreview::LayoutPreview(QWidget* parent) : QWidget(parent), picture_(new QL
   survival_->setAlignment(Qt::AlignTop);
   survival_->setAccessibleName(tr("What the layout survives"));
   survival_->setMinimumHeight(7 * survival_->fontMetrics().lineSpacing());
-  auto* rows = new QVBoxLayout(this);
-  rows->setContentsMargins({});
+  auto* rows = flushColumn(this);
   rows->addWidget(picture_);
   rows->addWidget(survival_, 1);
   setFixedWidth(kLayoutPictureSize.width());

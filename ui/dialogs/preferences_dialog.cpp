@@ -8,6 +8,7 @@
 #include <QPushButton>
 
 #include "ui/language/language.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 namespace {
@@ -45,10 +46,8 @@ QDialog* showPreferences(QWidget* parent, const std::function<std::vector<Prefer
     dialog->setWindowTitle(QCoreApplication::translate("Preferences", "Preferences"));
     while (form->rowCount() > 0) form->removeRow(0);
     for (const Preference& preference : preferences()) addPreference(*form, preference);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+    auto* buttons = makeDialogButtons(dialog, QDialogButtonBox::Close, QCoreApplication::translate("Preferences", "Close"));
     buttons->button(QDialogButtonBox::Close)->setIcon({});
-    buttons->button(QDialogButtonBox::Close)->setText(QCoreApplication::translate("Preferences", "Close"));
-    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     form->addRow(buttons);
   });
   dialog->open();

@@ -14,14 +14,14 @@
 #include "ui/models/saved_run_model.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 namespace {
 
 QLabel* savedRunNote(const QString& words, QWidget* parent) {
-  auto* label = new QLabel(words, parent);
+  auto* label = wrappingLabel(words, parent);
   label->setTextFormat(Qt::PlainText);
-  label->setWordWrap(true);
   label->setTextInteractionFlags(Qt::TextSelectableByMouse);
   return label;
 }

@@ -1,7 +1,6 @@
 #include "ui/dialogs/send_record_dialog.h"
 
 #include <QComboBox>
-#include <QLabel>
 #include <QLineEdit>
 #include <QSpinBox>
 
@@ -10,7 +9,7 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
-#include "ui/widgets/controls.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -19,9 +18,9 @@ SendRecordDialog::SendRecordDialog(const Selection& selected, TopicPartition sho
       key_(new QLineEdit(this)),
       value_(new QLineEdit(this)),
       topic_(new QComboBox(this)),
-      partition_(new QSpinBox(this)),
+      partition_(makeSpinBox(-1, -1, -1, this, QAbstractSpinBox::PlusMinus)),
       acks_(new QComboBox(this)),
-      destination_(roleLabel({}, "dim", this)) {
+      destination_(wrappingLabel({}, "dim", this)) {
   setAttribute(Qt::WA_DeleteOnClose);
   key_->setObjectName(QStringLiteral("key"));
   key_->setPlaceholderText(tr("no key"));
@@ -31,15 +30,11 @@ SendRecordDialog::SendRecordDialog(const Selection& selected, TopicPartition sho
   for (const auto& topic : bridge.current()->topics)
     if (!topic->internal) topic_->addItem(text::qs(topic->name));
   addField(tr("&Topic"), topic_);
-  partition_->setMinimum(-1);
-  partition_->setValue(-1);
   partition_->setSpecialValueText(tr("automatic"));
-  partition_->setButtonSymbols(QAbstractSpinBox::PlusMinus);
   addField(tr("&Partition"), partition_);
   acks_->addItems({QStringLiteral("all"), QStringLiteral("1"), QStringLiteral("0")});
   addField(QStringLiteral("&acks"), acks_);
   destination_->setObjectName(QStringLiteral("destination"));
-  destination_->setWordWrap(true);
   destination_->setAlignment(Qt::AlignTop | Qt::AlignLeft);
   destination_->setMinimumHeight(scaled(40));
   addWide(destination_);

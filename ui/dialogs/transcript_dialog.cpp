@@ -12,6 +12,7 @@
 #include "ui/shared/text.h"
 #include "ui/shared/write_output.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -20,18 +21,13 @@ TranscriptDialog::TranscriptDialog(const std::string& client, HostBridge& bridge
   setWindowTitle(tr("Requests and responses of %1").arg(text::qs(client)));
   resize(scaled(760), scaled(480));
   auto* box = new QVBoxLayout(this);
-  view_ = new QPlainTextEdit(this);
-  view_->setReadOnly(true);
-  view_->setFont(Theme::instance().mono());
-  view_->setLineWrapMode(QPlainTextEdit::NoWrap);
+  view_ = makeOutputView(QPlainTextEdit::NoWrap, this);
   view_->setAccessibleName(windowTitle());
   box->addWidget(view_, 1);
-  auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-  buttons->button(QDialogButtonBox::Close)->setText(tr("Close"));
+  auto* buttons = makeDialogButtons(this, QDialogButtonBox::Close, tr("Close"));
   auto* again = buttons->addButton(tr("&Newest"), QDialogButtonBox::ActionRole);
   auto* save = buttons->addButton(tr("&Save as…"), QDialogButtonBox::ActionRole);
   box->addWidget(buttons);
-  connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
   connect(again, &QPushButton::clicked, this, &TranscriptDialog::refresh);
   connect(save, &QPushButton::clicked, this, &TranscriptDialog::askWhere);
   refresh();

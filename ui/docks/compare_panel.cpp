@@ -3,7 +3,6 @@
 #include <QFile>
 #include <QHBoxLayout>
 #include <QHeaderView>
-#include <QLabel>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -15,7 +14,7 @@
 #include "ui/language/core_text.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
-#include "ui/widgets/controls.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 namespace {
@@ -38,12 +37,10 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
   seeds_ = new QSpinBox(this);
   seeds_->setRange(1, 1000);
   head->addWidget(seeds_);
-  run_ = new QPushButton(this);
-  save_ = new QPushButton(this);
-  for (auto* button : {run_, save_}) {
-    button->setAutoDefault(false);
-    head->addWidget(button);
-  }
+  run_ = makeButton(this, [] { return tr("&Compare"); });
+  save_ = makeButton(this, [] { return tr("Save as &page…"); });
+  for (auto* button : {run_, save_}) head->addWidget(button);
+
   model_ = new CompareModel(this);
   auto* proxy = new TableProxy(this);
   table_ = makeTable(model_, proxy, [] { return tr("Results for each combination"); }, this);
@@ -54,8 +51,7 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
   split_->addWidget(chart_);
   split_->setChildrenCollapsible(false);
   split_->setSizes({300, 170});  // in proportion
-  said_ = roleLabel({}, "small", this);
-  said_->setWordWrap(true);
+  said_ = wrappingLabel({}, "small", this);
   said_->hide();
   auto* box = new QVBoxLayout(this);
   box->setContentsMargins(scaled(8), scaled(6), scaled(4), 0);
@@ -78,9 +74,6 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
     seeds_->setAccessibleName(tr("Runs per combination"));
     seeds_->setToolTip(tr("Runs per combination, each with a different seed"));
     seeds_->setPrefix(tr("Runs: "));
-    run_->setText(tr("&Compare"));
-    save_->setText(tr("Save as &page…"));
-    for (auto* button : {run_, save_}) button->setAccessibleName(withoutMark(button->text()));
     if (snapshot()) refresh(*snapshot());
   });
 }
@@ -108,8 +101,7 @@ void ComparePanel::setIncident(const QByteArray& scenario) {
 }
 
 void ComparePanel::say(const QString& sentence) {
-  said_->setText(sentence);
-  said_->setVisible(!sentence.isEmpty());
+  showOrHide(said_, sentence);
   layout()->activate();
   fitRows();
 }
@@ -176,8 +168,7 @@ void ComparePanel::refresh(const api::Snapshot& s) {
 
 /// Loss and outage are always in sight. The chart gives way first, and then the settings are shortened.
 void ComparePanel::fitColumns() {
-  QFont bold = table_->font();
-  bold.setBold(true);
+  const QFont bold = boldFont(table_->font());
   const auto widthOf = [&](int column) {
     int width = column == CompareModel::kSettings ? scaled(120) : table_->horizontalHeader()->sectionSizeHint(column);
     for (int row = 0; row < model_->rowCount(); ++row)

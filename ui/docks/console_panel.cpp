@@ -13,7 +13,7 @@
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
-#include "ui/widgets/controls.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -132,15 +132,12 @@ ConsolePanel::ConsolePanel(HostBridge& bridge, QWidget* parent) : LivePanel(1000
   auto* box = new QVBoxLayout(this);
   box->setContentsMargins(scaled(8), scaled(6), scaled(8), scaled(8));
   box->setSpacing(scaled(6));
-  view_ = new QPlainTextEdit(this);
-  view_->setReadOnly(true);
-  view_->setFont(Theme::instance().mono());
+  view_ = makeOutputView(QPlainTextEdit::WidgetWidth, this);
   view_->setMaximumBlockCount(5000);
   view_->setUndoRedoEnabled(false);
   inEveryLanguage(view_, [this] { view_->setAccessibleName(tr("Console output")); });
   view_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
   view_->setTabChangesFocus(true);
-  view_->setLineWrapMode(QPlainTextEdit::WidgetWidth);
   // The range changes when the panel is laid out, which for a hidden panel is long after a line was added.
   QScrollBar* bar = view_->verticalScrollBar();
   connect(bar, &QScrollBar::rangeChanged, this, &ConsolePanel::followEnd);

@@ -17,22 +17,20 @@
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
 
 CopyLine::CopyLine(const Words& label, const Words& name, QWidget* parent) : QWidget(parent) {
-  auto* box = new QHBoxLayout(this);
-  box->setContentsMargins(0, 0, 0, 0);
-  box->setSpacing(scaled(6));
+  auto* box = flushRow(this, scaled(6));
   auto* caption = roleLabel({}, "small", this);
   box->addWidget(caption);
   line_ = new QLineEdit(this);
   line_->setReadOnly(true);
   line_->setFont(Theme::instance().mono());
   line_->setProperty("mono", true);
-  copy_ = new QToolButton(this);
-  copy_->setIcon(signIcon(Sign::copy, Tone::text_dim));
+  copy_ = signButton(Sign::copy, this, Tone::text_dim);
   inEveryLanguage(this, [this, caption, label, name] {
     caption->setText(label());
     line_->setAccessibleName(name());
@@ -62,12 +60,9 @@ DescribePanel::DescribePanel(HostBridge& bridge, QWidget* parent) : LivePanel(25
   topics_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   topics_->setMaximumWidth(scaled(280));
   copy_ = signButton(Sign::copy, this, Tone::text_dim);
-  view_ = new QPlainTextEdit(this);
-  view_->setReadOnly(true);
+  view_ = makeOutputView(QPlainTextEdit::NoWrap, this);
   view_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
   view_->setTabChangesFocus(true);
-  view_->setFont(Theme::instance().mono());
-  view_->setLineWrapMode(QPlainTextEdit::NoWrap);
   view_->setTabStopDistance(QFontMetricsF(view_->font()).horizontalAdvance(QLatin1Char(' ')) * 4);
   tool_ = new CopyLine([] { return tr("Kafka CLI:"); }, [] { return tr("Command on a real cluster"); }, this);
   last_ = new CopyLine([] { return tr("Your last action:"); }, [] { return tr("Last command on a real cluster"); }, this);

@@ -31,8 +31,7 @@ Dock::Dock(const QString& name, const Words& title, const MakePanel& make_panel,
     panel->setAccessibleName(title());
   });
   const auto add = [&](Sign sign, const Words& what) {
-    auto* button = new QToolButton(bar_);
-    button->setIcon(signIcon(sign, Tone::text_dim));
+    auto* button = signButton(sign, bar_, Tone::text_dim);
     button->setIconSize(QSize(scaled(12), scaled(12)));
     inEveryLanguage(button, [button, title, what] {
       button->setToolTip(what());

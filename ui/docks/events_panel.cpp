@@ -67,8 +67,7 @@ EventsPanel::EventsPanel(EventModel* model, QWidget* parent) : QWidget(parent), 
   box->setSpacing(scaled(4));
   auto* head = new QHBoxLayout;
   auto* filter = makeFilter(proxy_, [] { return tr("Filter events"); }, this);
-  auto* kinds = new QToolButton(this);
-  kinds->setIcon(signIcon(Sign::filter, Tone::text_dim));
+  auto* kinds = signButton(Sign::filter, this, Tone::text_dim);
   kinds->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
   kinds->setPopupMode(QToolButton::InstantPopup);
   buildKinds(kinds);

@@ -13,6 +13,7 @@
 #include "ui/models/record_table_model.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -22,8 +23,8 @@ RecordsPanel::RecordsPanel(QWidget* parent)
       model_(new RecordTableModel(this)),
       topic_(new QComboBox(this)),
       partition_(new QComboBox(this)),
-      older_(new QPushButton(this)),
-      newer_(new QPushButton(this)),
+      older_(makeButton(this, [] { return tr("Older"); })),
+      newer_(makeButton(this, [] { return tr("Newer"); })),
       range_(roleLabel({}, "dim", this)) {
   auto* proxy = new TableProxy(this);
   table_ = makeTable(
@@ -59,9 +60,6 @@ RecordsPanel::RecordsPanel(QWidget* parent)
   inEveryLanguage(this, [this] {
     topic_->setAccessibleName(tr("Topic"));
     partition_->setAccessibleName(tr("Partition"));
-    older_->setText(tr("Older"));
-    newer_->setText(tr("Newer"));
-    for (QPushButton* button : {older_, newer_}) button->setAccessibleName(button->text());
     if (snapshot()) refreshNow();
   });
 }

@@ -10,6 +10,7 @@
 #include "ui/docks/table_columns.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -94,12 +95,8 @@ QVBoxLayout* panelLayout(QWidget* panel) {
 }
 
 QPushButton* smallButton(const Words& text, QWidget* parent) {
-  auto* button = new QPushButton(signIcon(Sign::add), {}, parent);
-  inEveryLanguage(button, [button, text] {
-    button->setText(text());
-    button->setAccessibleName(withoutMark(text()));
-  });
-  button->setAutoDefault(false);
+  auto* button = makeButton(parent, text);
+  button->setIcon(signIcon(Sign::add));
   return button;
 }
 
@@ -218,9 +215,7 @@ LedgerPanel::LedgerPanel(QWidget* parent) : LivePanel(150, parent) {
   processing_table_ = makeTable(processing_, processing_proxy, [] { return tr("Consumer delivery report"); }, this);
   processing_table_->setMinimumHeight(scaled(56));  // The headings and one group.
   lost_box_ = new QWidget(this);
-  auto* lostLayout = new QVBoxLayout(lost_box_);
-  lostLayout->setContentsMargins(0, 0, 0, 0);
-  lostLayout->setSpacing(scaled(2));
+  auto* lostLayout = flushColumn(lost_box_, scaled(2));
   auto* lostHead = roleLabel({}, "section", lost_box_);
   inEveryLanguage(lostHead, [lostHead] { lostHead->setText(tr("Acked but lost: click a row to see the election that caused the loss")); });
   lostLayout->addWidget(lostHead);

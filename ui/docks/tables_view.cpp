@@ -2,27 +2,23 @@
 
 #include <QPushButton>
 #include <QSplitter>
-#include <QVBoxLayout>
 
 #include "ui/docks/table_panel.h"
 #include "ui/language/language.h"
 #include "ui/shared/selected.h"
 #include "ui/shared/style.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
 TablesView::TablesView(QWidget* parent) : QWidget(parent) {
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(0, 0, 0, 0);
+  auto* box = flushColumn(this);
   auto* split = new QSplitter(this);
   split->setChildrenCollapsible(false);
   brokers_ = new BrokersPanel(split);
   auto* right = new QWidget(split);
-  auto* column = new QVBoxLayout(right);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
+  auto* column = flushColumn(right, 0);
   all_ = new QPushButton(right);
-  all_->setAutoDefault(false);
   all_->hide();
   column->addWidget(all_, 0, Qt::AlignLeft);
   partitions_ = new PartitionsPanel(right);
@@ -53,8 +49,7 @@ void TablesView::setShowInternal(bool on) { partitions_->setShowInternal(on); }
 void TablesView::only(BrokerId broker) {
   only_ = broker;
   all_->setVisible(broker.v >= 0);
-  all_->setText(tr("Partitions on broker %1: show all").arg(broker.v));
-  all_->setAccessibleName(all_->text());
+  setButtonText(all_, tr("Partitions on broker %1: show all").arg(broker.v));
   partitions_->showThoseOn(broker);
 }
 

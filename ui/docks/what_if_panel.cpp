@@ -1,6 +1,5 @@
 #include "ui/docks/what_if_panel.h"
 
-#include <QLabel>
 #include <QSplitter>
 #include <QVBoxLayout>
 
@@ -9,7 +8,7 @@
 #include "ui/shared/other_failures.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
-#include "ui/widgets/controls.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -21,11 +20,8 @@ WhatIfPanel::WhatIfPanel(QWidget* parent) : LivePanel(200, parent) {
   table_ = makeTable(model_, proxy, [] { return tr("Failure impact"); }, this);
   partitions_table_ = makeTable(partitions_, partitionsProxy, [] { return tr("Affected partitions"); }, this);
   auto* below = new QWidget(this);
-  auto* belowLayout = new QVBoxLayout(below);
-  belowLayout->setContentsMargins(0, 0, 0, 0);
-  belowLayout->setSpacing(scaled(2));
-  heading_ = roleLabel({}, "section", below);
-  heading_->setWordWrap(true);  // it must not hold the table beside it narrow
+  auto* belowLayout = flushColumn(below, scaled(2));
+  heading_ = wrappingLabel({}, "section", below);  // it must not hold the table beside it narrow
   belowLayout->addWidget(heading_);
   belowLayout->addWidget(partitions_table_, 1);
   auto* split = new QSplitter(Qt::Horizontal, this);

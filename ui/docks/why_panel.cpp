@@ -1,10 +1,8 @@
 #include "ui/docks/why_panel.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPainter>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QScrollBar>
 #include <QVBoxLayout>
 
@@ -15,6 +13,7 @@
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -59,14 +58,10 @@ class Knot : public QWidget {
 WhyPanel::WhyPanel(QWidget* parent) : QWidget(parent) {
   setProperty("role", "panel");
   setAttribute(Qt::WA_StyledBackground);
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(0, 0, 0, 0);
-  scroll_ = new QScrollArea(this);
-  scroll_->setWidgetResizable(true);
+  auto* box = flushColumn(this);
+  scroll_ = makeScrollArea(this);
   scroll_->setFrameShape(QFrame::NoFrame);
-  scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  return_ = new QPushButton(this);
-  return_->setAutoDefault(false);
+  return_ = makeButton(this, [] { return tr("Back to the original run"); });
   return_->hide();
   connect(return_, &QPushButton::clicked, this, &WhyPanel::returnRequested);
   box->addWidget(return_, 0, Qt::AlignLeft);
@@ -75,11 +70,7 @@ WhyPanel::WhyPanel(QWidget* parent) : QWidget(parent) {
   connect(scroll_->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int end) {
     if (!steps_.empty() && steps_.back().role != api::WhyRole::event) scroll_->verticalScrollBar()->setValue(end);
   });
-  inEveryLanguage(this, [this] {
-    return_->setText(tr("Back to the original run"));
-    return_->setAccessibleName(return_->text());
-    build();
-  });
+  inEveryLanguage(this, [this] { build(); });
 }
 
 void WhyPanel::offerReturn(bool offers) { return_->setVisible(offers); }
@@ -130,8 +121,7 @@ QWidget* WhyPanel::rowOf(const api::WhyStep& step, QWidget* body) {
   button->setToolTip(tr("Go to this moment"));
   QObject::connect(button, &QPushButton::clicked, this, [this, at = step.at, event = step.event] { emit stepPicked(at, event); });
   words->addWidget(button, 0, Qt::AlignLeft);
-  auto* label = new QLabel(breakable(sentence), row);
-  label->setWordWrap(true);
+  auto* label = wrappingLabel(breakable(sentence), row);
   label->setContentsMargins(scaled(5), 0, 0, 0);
   letCopy(label);
   QFont font = label->font();
@@ -140,14 +130,12 @@ QWidget* WhyPanel::rowOf(const api::WhyStep& step, QWidget* body) {
   if (step.role == api::WhyRole::remedy) setTone(label, Tone::good);
   words->addWidget(label);
   if (const QString why = coreFilled(step.because, step.args); !why.isEmpty()) {
-    auto* because = roleLabel(breakable(why), "dim", row);
-    because->setWordWrap(true);
+    auto* because = wrappingLabel(breakable(why), "dim", row);
     because->setContentsMargins(scaled(5), 0, 0, 0);
     words->addWidget(because);
   }
   if (step.is_action && offers_branches_) {
     auto* without = new QPushButton(tr("Without this action"), row);
-    without->setAutoDefault(false);
     without->setToolTip(tr("Repeat the run without this action in a new branch, shown side by side"));
     without->setAccessibleDescription(sentence);
     QObject::connect(without, &QPushButton::clicked, this, [this, event = step.event] { emit omissionRequested(event); });
@@ -163,9 +151,8 @@ void WhyPanel::build() {
   list->setContentsMargins(scaled(10), scaled(8), scaled(10), scaled(8));
   list->setSpacing(0);
   if (steps_.empty()) {
-    auto* hint = roleLabel(tr("To see a chain of causes here, click an event, a range of lost records in the Ledger panel, or \"Why?\" next to a client's error."),
+    auto* hint = wrappingLabel(tr("To see a chain of causes here, click an event, a range of lost records in the Ledger panel, or \"Why?\" next to a client's error."),
                            "dim", body);
-    hint->setWordWrap(true);
     list->addWidget(hint);
   }
   for (std::size_t i = 0; i < steps_.size(); ++i) {

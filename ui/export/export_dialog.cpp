@@ -24,6 +24,7 @@
 #include "ui/shared/save_path.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -55,8 +56,8 @@ ExportDialog::ExportDialog(HostBridge& bridge, ExportSource source, HostFactory 
       title_(new QLineEdit(fields_)),
       note_(new QPlainTextEdit(fields_)),
       preview_(new QLabel(this)),
-      summary_(roleLabel({}, "dim", this)),
-      error_(roleLabel({}, "error", this)),
+      summary_(wrappingLabel({}, "dim", this)),
+      error_(wrappingLabel({}, "error", this)),
       progress_(new QProgressBar(this)),
       save_(new QPushButton(tr("Save…"), this)) {
   setWindowTitle(tr("Export"));
@@ -86,7 +87,6 @@ ExportDialog::ExportDialog(HostBridge& bridge, ExportSource source, HostFactory 
   all->setContentsMargins(scaled(18), scaled(16), scaled(18), scaled(14));
   all->addLayout(upper, 1);
   for (QLabel* label : {summary_, error_}) {
-    label->setWordWrap(true);
     label->setTextFormat(Qt::PlainText);
     all->addWidget(label);
   }
@@ -199,8 +199,7 @@ void ExportDialog::refresh() {
   for (QWidget* field : {from_, to_}) form_->setRowVisible(field, !isPicture() && !is_report && !source_.lesson);
   for (QWidget* field : std::initializer_list<QWidget*>{title_, note_, every_event_}) form_->setRowVisible(field, is_run_report);
   summary_->setText(summary());
-  error_->setText(problem());
-  error_->setVisible(!error().isEmpty());
+  showOrHide(error_, problem());
   save_->setEnabled(error().isEmpty());
   if (!error().isEmpty()) return;
 
@@ -261,8 +260,7 @@ void ExportDialog::write(const QString& path) {
     emit saved(tr("Saved %1").arg(path));
     return accept();
   }
-  error_->setText(is_cancelled_ ? FilmRecorder::tr("The export was cancelled.") : failure);
-  error_->show();
+  showOrHide(error_, is_cancelled_ ? FilmRecorder::tr("The export was cancelled.") : failure);
 }
 
 QString ExportDialog::writePicture(const QString& path) const {

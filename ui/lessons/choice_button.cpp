@@ -8,6 +8,7 @@
 
 #include "ui/shared/style.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -22,9 +23,8 @@ ChoiceButton::ChoiceButton(QWidget* parent) : QPushButton(parent) {
   policy.setHeightForWidth(true);
   setSizePolicy(policy);
   letter_ = roleLabel({}, "dim", this);
-  words_ = new QLabel(this);
+  words_ = wrappingLabel({}, this);
   words_->setTextFormat(Qt::RichText);
-  words_->setWordWrap(true);
   auto* row = new QHBoxLayout(this);
   row->setContentsMargins(scaled(kMargin), scaled(7), scaled(kMargin + kSign + kGap), scaled(7));
   row->setSpacing(scaled(kGap));

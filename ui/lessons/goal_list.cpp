@@ -3,7 +3,6 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <array>
 
@@ -12,6 +11,7 @@
 #include "ui/shared/html.h"
 #include "ui/shared/style.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -19,23 +19,19 @@ namespace hw::ui {
 GoalList::GoalList(LessonPlayer& player, QWidget* parent)
     : QWidget(parent),
       player_(player),
-      conditions_(roleLabel({}, "lesson", this)),
-      outcome_(roleLabel({}, "turn", this)),
-      hints_(new QPushButton(this)),
-      why_(new QPushButton(this)),
-      retry_(new QPushButton(this)) {
+      conditions_(wrappingLabel({}, "lesson", this)),
+      outcome_(wrappingLabel({}, "turn", this)),
+      hints_(makeButton(this, [] { return tr("Hints"); })),
+      why_(makeButton(this, [] { return tr("Why?"); })),
+      retry_(makeButton(this, [] { return tr("Try again"); })) {
   conditions_->setTextFormat(Qt::RichText);
   hints_->setCheckable(true);
   setRole(hints_, "link");
   auto* buttons = new QHBoxLayout;
   for (QPushButton* button : {why_, retry_, hints_}) buttons->addWidget(button);
   buttons->addStretch(1);
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(0, 0, 0, 0);
-  for (QLabel* label : {conditions_, outcome_}) {
-    label->setWordWrap(true);
-    column->addWidget(label);
-  }
+  auto* column = flushColumn(this);
+  for (QLabel* label : {conditions_, outcome_}) column->addWidget(label);
   column->addLayout(buttons);
 
   connect(&player_, &LessonPlayer::changed, this, &GoalList::refresh);
@@ -47,11 +43,6 @@ GoalList::GoalList(LessonPlayer& player, QWidget* parent)
   inEveryLanguage(this, [this] {
     conditions_->setAccessibleName(tr("Goals"));
     outcome_->setAccessibleName(tr("Result of the exercise"));
-    for (const auto& [button, text] :
-         {std::pair(why_, tr("Why?")), std::pair(retry_, tr("Try again")), std::pair(hints_, tr("Hints"))}) {
-      button->setText(text);
-      button->setAccessibleName(text);
-    }
     refresh();
   });
 }

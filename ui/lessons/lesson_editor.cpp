@@ -3,7 +3,6 @@
 #include <QComboBox>
 #include <QDir>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
@@ -21,6 +20,7 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/write_output.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -83,8 +83,8 @@ void LessonEditor::build() {
   list_ = new QListWidget(form_);
   list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   list_->setMinimumHeight(scaled(110));
-  add_ = new QPushButton(form_);
-  remove_ = new QPushButton(form_);
+  add_ = makeButton(form_, [] { return tr("Add a pause"); });
+  remove_ = makeButton(form_, [] { return tr("Remove the pause"); });
   text_ = new QPlainTextEdit(form_);
   text_->setTabChangesFocus(true);
   setRole(text_, "code");
@@ -99,17 +99,14 @@ void LessonEditor::build() {
   fields->addWidget(list_, 1);
   fields->addLayout(pauses);
   for (QWidget* field : std::initializer_list<QWidget*>{text_, view_, question_}) fields->addWidget(field);
-  auto* area = new QScrollArea(this);
-  area->setWidgetResizable(true);
+  auto* area = makeScrollArea(this);
   area->setFocusPolicy(Qt::NoFocus);
-  area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   area->setWidget(form_);
 
-  status_ = roleLabel({}, "small", this);
-  status_->setWordWrap(true);
-  close_ = new QPushButton(this);
-  export_ = new QPushButton(this);
-  play_ = new QPushButton(this);
+  status_ = wrappingLabel({}, "small", this);
+  close_ = makeButton(this, [] { return tr("Close"); });
+  export_ = makeButton(this, [] { return tr("Export…"); });
+  play_ = makeButton(this, [] { return tr("Play the lesson"); });
   setRole(play_, "primary");
   auto* buttons = new QHBoxLayout;
   buttons->addWidget(close_);
@@ -119,19 +116,12 @@ void LessonEditor::build() {
   foot->setContentsMargins(scaled(12), 0, scaled(12), scaled(8));
   foot->addWidget(status_);
   foot->addLayout(buttons);
-  auto* all = new QVBoxLayout(this);
-  all->setContentsMargins(0, 0, 0, 0);
+  auto* all = flushColumn(this);
   all->addWidget(area, 1);
   all->addLayout(foot);
 }
 
 void LessonEditor::retranslate() {
-  for (const auto& [button, words] :
-       {std::pair(add_, tr("Add a pause")), std::pair(remove_, tr("Remove the pause")), std::pair(close_, tr("Close")),
-        std::pair(export_, tr("Export…")), std::pair(play_, tr("Play the lesson"))}) {
-    button->setText(words);
-    button->setAccessibleName(words);
-  }
   close_->setAccessibleName(tr("Close the editor"));
   add_->setToolTip(tr("Pauses at the moment that the timeline shows"));
   title_->setAccessibleName(tr("Lesson title"));

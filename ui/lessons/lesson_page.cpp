@@ -6,7 +6,6 @@
 #include <QPlainTextEdit>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QScrollBar>
 #include <QTimer>
 #include <QVBoxLayout>
@@ -21,6 +20,7 @@
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -33,18 +33,16 @@ constexpr int kOutputLines = 12;
 constexpr int kHintMs = 15000;
 
 void say(QPushButton* button, const QString& words, const QString& more) {
-  button->setText(words);
-  button->setAccessibleName(words);
+  setButtonText(button, words);
   button->setToolTip(more);
 }
 
-QLabel* richLabel(QWidget* parent) {
-  auto* label = new QLabel(parent);
+QLabel* richLabel(QWidget* parent, const char* role = "lesson") {
+  auto* label = wrappingLabel({}, parent);
   label->setTextFormat(Qt::RichText);
-  label->setWordWrap(true);
   letCopy(label);
   label->setFocusPolicy(Qt::NoFocus);
-  setRole(label, "lesson");
+  setRole(label, role);
   return label;
 }
 
@@ -73,9 +71,7 @@ LessonPage::LessonPage(LessonPlayer& player, QWidget* parent) : QWidget(parent),
 }
 
 void LessonPage::build() {
-  auto* all = new QVBoxLayout(this);
-  all->setContentsMargins(0, 0, 0, 0);
-  all->setSpacing(0);
+  auto* all = flushColumn(this, 0);
   auto* head = new QHBoxLayout;
   head->setContentsMargins(scaled(8), scaled(4), scaled(12), scaled(2));
   leave_ = new QPushButton(this);
@@ -94,37 +90,28 @@ void LessonPage::build() {
   head->addWidget(position_);
   all->addLayout(head);
 
-  area_ = new QScrollArea(this);
-  area_->setWidgetResizable(true);
-  area_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  area_ = makeScrollArea(this);
   area_->setFocusPolicy(Qt::NoFocus);
   auto* inner = new QWidget(area_);
   auto* box = new QVBoxLayout(inner);
   box->setContentsMargins(scaled(12), scaled(4), scaled(12), scaled(12));
   box->setSpacing(scaled(8));
-  title_ = roleLabel({}, "name", inner);
-  title_->setWordWrap(true);
+  title_ = wrappingLabel({}, "name", inner);
   words_ = richLabel(inner);
   goals_ = new GoalList(player_, inner);
   wait_bar_ = new QProgressBar(inner);
   wait_bar_->setTextVisible(false);
   wait_bar_->setFixedHeight(scaled(4));
   wait_label_ = roleLabel({}, "small", inner);
-  question_ = richLabel(inner);
-  setRole(question_, "question");
+  question_ = richLabel(inner, "question");
   choices_box_ = new QWidget(inner);
-  auto* choices = new QVBoxLayout(choices_box_);
-  choices->setContentsMargins(0, 0, 0, 0);
-  choices->setSpacing(scaled(6));
-  turn_ = richLabel(inner);
-  setRole(turn_, "turn");
+  flushColumn(choices_box_, scaled(6));
+  turn_ = richLabel(inner, "turn");
   reveal_ = richLabel(inner);
   watch_now_ = richLabel(inner);
-  take_ = richLabel(this);
-  setRole(take_, "turn");
+  take_ = richLabel(this, "turn");
   take_->hide();
-  pause_ = richLabel(this);
-  setRole(pause_, "turn");
+  pause_ = richLabel(this, "turn");
   pause_->hide();
   results_ = richLabel(inner);
   outputs_toggle_ = new QPushButton(inner);
@@ -135,9 +122,8 @@ void LessonPage::build() {
   outputs_->setReadOnly(true);
   outputs_->setLineWrapMode(QPlainTextEdit::NoWrap);
   outputs_->hide();
-  note_ = roleLabel({}, "error", this);
+  note_ = wrappingLabel({}, "error", this);
   note_->setContentsMargins(scaled(12), scaled(6), scaled(12), scaled(6));
-  note_->setWordWrap(true);
   note_->hide();
   for (QWidget* widget : std::initializer_list<QWidget*>{title_, words_, goals_, question_, choices_box_}) box->addWidget(widget);
   for (QWidget* widget : std::initializer_list<QWidget*>{turn_, watch_now_, reveal_, wait_bar_, wait_label_, results_}) box->addWidget(widget);
@@ -146,8 +132,7 @@ void LessonPage::build() {
   box->addStretch(1);
   area_->setWidget(inner);
   // When the page scrolls past the question, a copy of it stays above the page.
-  pinned_question_ = richLabel(this);
-  setRole(pinned_question_, "question");
+  pinned_question_ = richLabel(this, "question");
   pinned_question_->setContentsMargins(scaled(12), 0, scaled(12), scaled(6));
   pinned_question_->hide();
   connect(area_->verticalScrollBar(), &QScrollBar::valueChanged, this, &LessonPage::pinQuestion);
@@ -201,8 +186,7 @@ QWidget* LessonPage::buildFoot() {
 }
 
 void LessonPage::setNote(const QString& sentence) {
-  note_->setText(sentence);
-  note_->setVisible(!sentence.isEmpty());
+  showOrHide(note_, sentence);
   // The note takes room from the page, so the task is brought into view after both have their place.
   if (!sentence.isEmpty() && turn_->isVisible()) QTimer::singleShot(0, this, [this] { follow(turn_); });
 }
@@ -343,8 +327,7 @@ void LessonPage::refreshEnd() {
   const bool over = player_.over() && !take.in.front().empty();
   take_->setVisible(over);
   const QString table = player_.over() ? resultsTable(player_.results()) : QString();
-  results_->setVisible(!table.isEmpty());
-  results_->setText(table);
+  showOrHide(results_, table);
   if (over && !shown_end_) take_->setText(element("b", tr("Takeaway")).toString() + richWords(take, Language::instance().name()));
   // The takeaway takes room from the page, so the table is brought into view after both have their place.
   if (over && !shown_end_ && !table.isEmpty()) QTimer::singleShot(0, this, [this] { follow(results_); });

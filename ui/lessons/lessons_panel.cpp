@@ -1,7 +1,6 @@
 #include "ui/lessons/lessons_panel.h"
 
 #include <QFile>
-#include <QLabel>
 #include <QListWidget>
 #include <QPushButton>
 #include <QStackedWidget>
@@ -18,6 +17,7 @@
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -42,34 +42,30 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
       editor_(new LessonEditor(bridge, *player_, this)) {
   setProperty("role", "panel");
   setAttribute(Qt::WA_StyledBackground);
-  auto* all = new QVBoxLayout(this);
-  all->setContentsMargins(0, 0, 0, 0);
+  auto* all = flushColumn(this);
   stack_ = new QStackedWidget(this);
   all->addWidget(stack_);
   auto* home = new QWidget(stack_);
   auto* box = new QVBoxLayout(home);
   box->setContentsMargins(scaled(12), scaled(6), scaled(12), scaled(10));
   box->setSpacing(scaled(6));
-  intro_ = roleLabel({}, "dim", home);
-  intro_->setWordWrap(true);
-  farewell_ = new QLabel(home);
-  farewell_->setWordWrap(true);
+  intro_ = wrappingLabel({}, "dim", home);
+  farewell_ = wrappingLabel({}, home);
   farewell_->hide();
-  faults_ = roleLabel({}, "error", home);
-  faults_->setWordWrap(true);
+  faults_ = wrappingLabel({}, "error", home);
   list_ = new QListWidget(home);
   list_->setUniformItemSizes(false);
   list_->setWordWrap(true);
   list_->setItemDelegate(new Titles(list_));
   list_->setSpacing(2);
   list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  file_ = new QPushButton(home);
-  forget_ = new QPushButton(home);
+  file_ = makeButton(home, [] { return tr("Open a lesson from a file…"); });
+  forget_ = makeButton(home, [] { return tr("Reset progress"); });
   setRole(forget_, "link");
   for (QWidget* widget : std::initializer_list<QWidget*>{farewell_, intro_, faults_}) box->addWidget(widget);
   box->addWidget(list_, 1);
   box->addWidget(forget_, 0, Qt::AlignLeft);
-  make_ = new QPushButton(home);
+  make_ = makeButton(home, [] { return tr("Make a lesson from this run"); });
   for (QPushButton* button : {make_, file_}) box->addWidget(button, 0, Qt::AlignLeft);
   stack_->addWidget(home);
   stack_->addWidget(page_);
@@ -128,14 +124,8 @@ void LessonsPanel::restyle() {
 
 void LessonsPanel::retranslate() {
   intro_->setText(tr("Each lesson sets up a situation, asks you to predict the outcome, and then runs it. A lesson creates its own cluster."));
-  file_->setText(tr("Open a lesson from a file…"));
-  file_->setAccessibleName(file_->text());
-  make_->setText(tr("Make a lesson from this run"));
-  make_->setAccessibleName(make_->text());
   make_->setToolTip(tr("Your actions become steps, with a pause at each key moment"));
-  forget_->setText(tr("Reset progress"));
   forget_->setToolTip(tr("Mark all lessons as not started"));
-  forget_->setAccessibleName(forget_->text());
   list_->setAccessibleName(tr("Lessons"));
   sayFarewell();
 }
@@ -143,9 +133,7 @@ void LessonsPanel::retranslate() {
 void LessonsPanel::addHeading(const QString& title) {
   auto* head = new QListWidgetItem(title, list_);
   head->setFlags(Qt::ItemIsEnabled);
-  QFont bold = font();
-  bold.setBold(true);
-  head->setFont(bold);
+  head->setFont(boldFont(font()));
 }
 
 /// The user may have copied lessons into the folder meanwhile.
@@ -166,8 +154,7 @@ void LessonsPanel::fill() {
     faults << course.library.faults().section(QLatin1Char('\n'), 0, 0);
   }
   faults.removeAll(QString());
-  faults_->setText(faults.join(QLatin1Char('\n')));
-  faults_->setVisible(!faults.isEmpty());
+  showOrHide(faults_, faults.join(QLatin1Char('\n')));
   for (const LessonLibrary::Chapter& chapter : library_.chapters()) {
     if (const QString title = plainWords(chapter.title, language); !title.isEmpty()) addHeading(title);
     for (const std::size_t number : chapter.lessons) {

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "ui/language/language.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 namespace {
@@ -28,13 +29,11 @@ QuestionForm::QuestionForm(QWidget* parent)
   setCheckable(true);
   setFlat(true);
   setStyleSheet(QStringLiteral("QGroupBox { border: none; margin-top: 1.4em; } QGroupBox::title { subcontrol-origin: margin; }"));
-  auto* column = new QVBoxLayout(fields_);
-  column->setContentsMargins(0, 0, 0, 0);
+  auto* column = flushColumn(fields_);
   column->addWidget(text_);
   column->addLayout(answer_rows_);
   column->addWidget(reveal_);
-  auto* outer = new QVBoxLayout(this);
-  outer->setContentsMargins(0, 0, 0, 0);
+  auto* outer = flushColumn(this);
   outer->addWidget(fields_);
   connect(this, &QGroupBox::toggled, fields_, &QWidget::setVisible);
   connect(this, &QGroupBox::clicked, this, &QuestionForm::edited);

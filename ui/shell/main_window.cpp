@@ -14,7 +14,6 @@
 #include <QStatusBar>
 #include <QTableView>
 #include <QTimer>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
 
@@ -50,6 +49,7 @@
 #include "ui/timebar/plots.h"
 #include "ui/timebar/side_by_side.h"
 #include "ui/timebar/time_bar.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -97,9 +97,7 @@ void MainWindow::build() {
   beside_ = new SideBySide(canvas_, bridge_, this);
   time_ = new TimeBar(bridge_, this);
   auto* centre = new QWidget(this);
-  auto* column = new QVBoxLayout(centre);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
+  auto* column = flushColumn(centre, 0);
   auto* stack = new QStackedWidget(centre);
   map_ = new ClusterMap(stack);
   stack->addWidget(beside_);
@@ -111,9 +109,7 @@ void MainWindow::build() {
   setCentralWidget(centre);
   // Both span the whole window, whatever panels are open.
   auto* head = new QWidget(this);
-  auto* head_rows = new QVBoxLayout(head);
-  head_rows->setContentsMargins(0, 0, 0, 0);
-  head_rows->setSpacing(0);
+  auto* head_rows = flushColumn(head, 0);
   top_ = new TopBar(head);
   strip_ = new CaptionStrip(time_->outlook(), head);
   head_rows->addWidget(top_);

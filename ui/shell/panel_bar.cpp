@@ -1,18 +1,16 @@
 #include "ui/shell/panel_bar.h"
 
-#include <QHBoxLayout>
 #include <QToolButton>
 
 #include "ui/docks/dock.h"
 #include "ui/language/language.h"
 #include "ui/shell/panels.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
 PanelBar::PanelBar(Panels& panels, QWidget* parent) : QWidget(parent) {
-  auto* row = new QHBoxLayout(this);
-  row->setContentsMargins(0, 0, 0, 0);
-  row->setSpacing(0);
+  flushRow(this, 0);
   // The first screen has room for three. The others are in the menu.
   const QStringList with_button{QStringLiteral("events"), QStringLiteral("console"), QStringLiteral("inspector")};
   for (Dock* dock : panels.docks()) {
@@ -34,10 +32,7 @@ PanelBar::PanelBar(Panels& panels, QWidget* parent) : QWidget(parent) {
   }
   more_ = addButton();
   more_->setPopupMode(QToolButton::InstantPopup);
-  inEveryLanguage(this, [this] {
-    more_->setText(tr("All panels"));
-    more_->setAccessibleName(more_->text());
-  });
+  inEveryLanguage(this, [this] { setButtonText(more_, tr("All panels")); });
 }
 
 QToolButton* PanelBar::addButton() {

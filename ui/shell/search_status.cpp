@@ -1,28 +1,19 @@
 #include "ui/shell/search_status.h"
 
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QPushButton>
-
 #include "ui/language/language.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
-SearchStatus::SearchStatus(QWidget* parent) : QWidget(parent), label_(new QLabel(this)), cancel_(new QPushButton(this)) {
+SearchStatus::SearchStatus(QWidget* parent)
+    : QWidget(parent), label_(wrappingLabel({}, this)), cancel_(makeButton(this, [] { return tr("Cancel search"); })) {
   label_->setTextFormat(Qt::PlainText);
-  label_->setWordWrap(true);
-  cancel_->setAutoDefault(false);
   // The search box closes when it loses the focus, which would discard the matches so far.
   cancel_->setFocusPolicy(Qt::TabFocus);
-  auto* row = new QHBoxLayout(this);
-  row->setContentsMargins(0, 0, 0, 0);
+  auto* row = flushRow(this);
   row->addWidget(label_, 1);
   row->addWidget(cancel_);
-  inEveryLanguage(this, [this] {
-    cancel_->setText(tr("Cancel search"));
-    cancel_->setAccessibleName(cancel_->text());
-  });
   hide();
 }
 

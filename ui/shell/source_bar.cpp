@@ -14,6 +14,7 @@
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
 #include "ui/shell/search_status.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 namespace {
@@ -32,9 +33,7 @@ SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this))
   setObjectName(QStringLiteral("SourceBar"));
   auto* box = new QHBoxLayout(this);
   box->setContentsMargins(scaled(10), scaled(4), scaled(10), scaled(4));
-  QFont bold = font();
-  bold.setBold(true);
-  name_->setFont(bold);
+  name_->setFont(boldFont(font()));
   name_->setTextFormat(Qt::PlainText);
   state_->setTextFormat(Qt::PlainText);
   state_->setWordWrap(true);
@@ -46,19 +45,13 @@ SourceBar::SourceBar(QWidget* parent) : QWidget(parent), name_(new QLabel(this))
   box->addWidget(compare_);
   box->addWidget(copy_);
   box->addWidget(lock_);
-  for (QPushButton* b : {lock_, copy_, addresses_, summary_, compare_}) b->setAutoDefault(false);
   inEveryLanguage(this, [this] {
-    lock_->setText(tr("Unlock…"));
-    lock_->setAccessibleName(lock_->text());
-    addresses_->setText(tr("Addresses…"));
-    addresses_->setAccessibleName(addresses_->text());
+    setButtonText(lock_, tr("Unlock…"));
+    setButtonText(addresses_, tr("Addresses…"));
     addresses_->setToolTip(tr("The brokers advertise addresses that are unreachable from this machine. Enter addresses that reach them."));
-    summary_->setText(tr("Summary"));
-    summary_->setAccessibleName(summary_->text());
-    compare_->setText(tr("Compare settings"));
-    compare_->setAccessibleName(compare_->text());
-    copy_->setText(tr("Simulate"));
-    copy_->setAccessibleName(copy_->text());
+    setButtonText(summary_, tr("Summary"));
+    setButtonText(compare_, tr("Compare settings"));
+    setButtonText(copy_, tr("Simulate"));
     copy_->setToolTip(tr("Open the current state as a simulation in a new window. Stopping brokers there does not affect the real cluster."));
   });
   hide();
@@ -91,8 +84,7 @@ void SourceBar::sayReplay(const api::Snapshot& s) {
   if (!source.trouble.empty()) words << coreSaid(source.trouble);
   state_->setText(words.join(QStringLiteral("  ·  ")));
   copy_->setEnabled(source.replay->has_history);
-  copy_->setText(tr("Simulate from here"));
-  copy_->setAccessibleName(copy_->text());
+  setButtonText(copy_, tr("Simulate from here"));
   copy_->setToolTip(tr("Open this moment as a simulation that repeats the later broker failures. Compare can then try other settings."));
 }
 
@@ -132,8 +124,7 @@ void SourceBar::say(const api::Snapshot& s) {
   palette.setColor(QPalette::WindowText, Theme::instance().color(!source.trouble.empty() ? Tone::loss : source.unlocked ? Tone::trouble : Tone::text));
   state_->setPalette(palette);
   addresses_->setVisible(!source.other_addresses.empty());
-  lock_->setText(source.unlocked ? tr("Lock") : tr("Unlock…"));
-  lock_->setAccessibleName(lock_->text());
+  setButtonText(lock_, source.unlocked ? tr("Lock") : tr("Unlock…"));
   lock_->setToolTip(source.unlocked ? tr("Make the connection read-only again") : tr("Allow changes to the cluster. You must type its name to confirm."));
 }
 

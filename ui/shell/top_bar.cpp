@@ -13,6 +13,7 @@
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -47,9 +48,7 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
   rows->setContentsMargins(scaled(6), 0, scaled(10), scaled(4));
   rows->setSpacing(0);
   menu_row_ = new QWidget(this);
-  auto* first = new QHBoxLayout(menu_row_);
-  first->setContentsMargins(0, 0, 0, 0);
-  first->setSpacing(scaled(8));
+  auto* first = flushRow(menu_row_, scaled(8));
   menu_bar_ = new QMenuBar(this);
   first->addWidget(menu_bar_, 1, Qt::AlignVCenter);
   rows->addWidget(menu_row_);
@@ -86,9 +85,7 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
   present_ = addButton();
 
   listeners_ = new QWidget(this);
-  auto* listen = new QHBoxLayout(listeners_);
-  listen->setContentsMargins(0, 0, 0, 0);
-  listen->setSpacing(scaled(2));
+  auto* listen = flushRow(listeners_, scaled(2));
   listen_text_ = roleLabel({}, "dim", listeners_);
   copy_ = signButton(Sign::copy, listeners_, Tone::text_dim);
   listen->addWidget(listen_text_);
@@ -147,7 +144,6 @@ void TopBar::sayPlay() {
 
 QPushButton* TopBar::addButton() {
   auto* button = new QPushButton(this);
-  button->setAutoDefault(false);
   button->setFocusPolicy(Qt::TabFocus);
   controls_->addWidget(button);
   return button;

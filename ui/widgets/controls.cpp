@@ -17,13 +17,13 @@
 #include <QTimer>
 #include <QToolButton>
 #include <QToolTip>
-#include <QVBoxLayout>
 #include <cmath>
 
 #include "ui/language/language.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -155,9 +155,7 @@ class ShrinkingButton : public QPushButton {
 }  // namespace
 
 ReasonButton::ReasonButton(const QString& text, QWidget* parent) : QWidget(parent) {
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(0, 0, 0, 0);
-  box->setSpacing(2);
+  auto* box = flushColumn(this, 2);
   button_ = new ShrinkingButton(text, this);
   button_->setFocusPolicy(Qt::TabFocus);  // a mouse click does not take the space bar away from the speaker
   button_->setAccessibleName(withoutMark(text));
@@ -165,8 +163,7 @@ ReasonButton::ReasonButton(const QString& text, QWidget* parent) : QWidget(paren
   row_->setSpacing(scaled(2));
   row_->addWidget(button_, 1);
   box->addLayout(row_);
-  label_ = roleLabel({}, "small", this);
-  label_->setWordWrap(true);
+  label_ = wrappingLabel({}, "small", this);
   label_->setContentsMargins(2, 0, 2, 2);
   label_->hide();
   box->addWidget(label_);
@@ -175,10 +172,8 @@ ReasonButton::ReasonButton(const QString& text, QWidget* parent) : QWidget(paren
 
 void ReasonButton::setCopy(std::function<QString()> line) {
   line_ = std::move(line);
-  copy_ = new QToolButton(this);
-  copy_->setIcon(signIcon(Sign::copy, Tone::text_dim));
+  copy_ = signButton(Sign::copy, this, Tone::text_dim);
   copy_->setAutoRaise(true);
-  copy_->setFocusPolicy(Qt::TabFocus);
   copy_->setAccessibleName(tr("Copy the equivalent command for a real cluster: %1").arg(button_->accessibleName()));
   row_->addWidget(copy_);
   connect(copy_, &QToolButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(line_()); });
@@ -207,8 +202,7 @@ void ReasonButton::setReason(const QString& reason) {
   if (reason == reason_ && button_->isEnabled() == reason.isEmpty()) return;
   reason_ = reason;
   button_->setEnabled(reason.isEmpty());
-  label_->setText(reason);
-  label_->setVisible(!reason.isEmpty());
+  showOrHide(label_, reason);
   button_->setToolTip(label_->text());
   button_->setAccessibleDescription(label_->text());
 }
@@ -242,9 +236,8 @@ KeyValueForm::Row& KeyValueForm::row(const QString& key) {
   Row fresh;
   fresh.key = roleLabel(breakable(key), "dim", this);
   fresh.key->setAlignment(Qt::AlignLeft | Qt::AlignTop);
-  fresh.value = new QLabel(this);
+  fresh.value = wrappingLabel({}, this);
   fresh.value->setAlignment(Qt::AlignRight | Qt::AlignTop);
-  fresh.value->setWordWrap(true);
   letCopy(fresh.value);
   fresh.value->setAccessibleName(key);
   fresh.line = 2 * lines_++;
@@ -254,9 +247,7 @@ KeyValueForm::Row& KeyValueForm::row(const QString& key) {
 }
 
 void KeyValueForm::paint(const Row& row) {
-  QFont font = row.value->font();
-  font.setBold(true);
-  row.value->setFont(font);
+  row.value->setFont(boldFont(row.value->font()));
   setTone(row.value, row.tone);
 }
 
@@ -343,9 +334,7 @@ Duration SpanSlider::fromTick(int tick, Duration max) {
 }
 
 SpanSlider::SpanSlider(const QString& label, Duration max, QWidget* parent) : QWidget(parent), max_(max) {
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(0, 0, 0, 0);
-  box->setSpacing(0);
+  auto* box = flushColumn(this, 0);
   auto* head = new QHBoxLayout;
   head->addWidget(roleLabel(label, "dim", this));
   head->addStretch(1);

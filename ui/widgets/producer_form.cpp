@@ -11,6 +11,7 @@
 
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -22,9 +23,8 @@ ProducerForm::ProducerForm(QWidget* parent) : QWidget(parent) {
   form->setRowWrapPolicy(QFormLayout::DontWrapRows);
   form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
   const auto add = [&](const QString& name, QWidget* field, const QString& tip) {
-    auto* label = new QLabel(name, this);
+    auto* label = labelFor(field, name, this);
     label->setProperty("role", "dim");
-    label->setBuddy(field);
     field->setAccessibleName(name);
     field->setToolTip(tip);
     field->setMinimumWidth(scaled(70));
@@ -41,10 +41,7 @@ ProducerForm::ProducerForm(QWidget* parent) : QWidget(parent) {
   rate_->setSuffix(tr(" /s"));
   add(tr("rate"), rate_, tr("Records per second"));
   const auto number = [&](const QString& name, int max, int value, const QString& tip) {
-    auto* spin = new QSpinBox(this);
-    spin->setRange(0, max);
-    spin->setButtonSymbols(QAbstractSpinBox::NoButtons);
-    spin->setValue(value);
+    auto* spin = makeSpinBox(0, max, value, this);
     add(name, spin, tip);
     connect(spin, &QSpinBox::valueChanged, this, [this] {
       if (!filling_) emit changed();

@@ -1,27 +1,24 @@
 #include "ui/widgets/settings_edit.h"
 
 #include <QCompleter>
-#include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QStandardItemModel>
 #include <QTextBlock>
 #include <QTimer>
-#include <QVBoxLayout>
 #include <algorithm>
 
 #include "core/api/command.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
 
 SettingsEdit::SettingsEdit(api::SettingOf whose, const QString& placeholder, QWidget* parent) : QWidget(parent), whose_(whose) {
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(0, 0, 0, 0);
-  box->setSpacing(scaled(4));
+  auto* box = flushColumn(this, scaled(4));
   search_ = new QLineEdit(this);
   letClear(search_);
   model_ = new QStandardItemModel(this);
@@ -36,8 +33,7 @@ SettingsEdit::SettingsEdit(api::SettingOf whose, const QString& placeholder, QWi
   lines_->setPlaceholderText(placeholder);
   lines_->setTabChangesFocus(true);
   lines_->setFixedHeight(scaled(76));
-  about_ = roleLabel({}, "dim", this);
-  about_->setWordWrap(true);
+  about_ = wrappingLabel({}, "dim", this);
   about_->setMinimumHeight(2 * about_->fontMetrics().lineSpacing());  // nothing below it moves
   about_->setAlignment(Qt::AlignTop | Qt::AlignLeft);
   box->addWidget(search_);

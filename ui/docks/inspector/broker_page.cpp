@@ -10,6 +10,7 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -27,8 +28,7 @@ class ClusterPage : public InspectorPage {
     remedies_ = new RemedyList(this);
     box()->addWidget(remedies_);
     QObject::connect(remedies_, &RemedyList::lineRequested, this, &ClusterPage::consoleRequested);
-    auto* hint = roleLabel(tr("Click a broker, replica, record, client, link or packet to inspect it."), "small", this);
-    hint->setWordWrap(true);
+    auto* hint = wrappingLabel(tr("Click a broker, replica, record, client, link or packet to inspect it."), "small", this);
     box()->addWidget(hint);
   }
   void refresh(const api::Snapshot& s) override {
@@ -172,9 +172,7 @@ class BrokerPage : public InspectorPage {
     inner->setContentsMargins(scaled(10), scaled(8), scaled(10), scaled(8));
     auto* head = new QLabel(tr("If it fails now"), alarm_);
     setTone(head, Tone::loss);
-    QFont bold = head->font();
-    bold.setBold(true);
-    head->setFont(bold);
+    head->setFont(boldFont(head->font()));
     inner->addWidget(head);
     died_ = new KeyValueForm(alarm_);
     inner->addWidget(died_);

@@ -11,6 +11,7 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/producer_form.h"
 
 namespace hw::ui {
@@ -157,8 +158,7 @@ class ConsumerPage : public InspectorPage {
     about_assigned_ = section({});
     assigned_ = new KeyValueForm(this);
     box()->addWidget(assigned_);
-    none_ = roleLabel({}, "small", this);
-    none_->setWordWrap(true);
+    none_ = wrappingLabel({}, "small", this);
     box()->addWidget(none_);
     why_error_ = why(tr("&Explain last error"), [this] { return whyError(name_); });
     stop_ = action(tr("&Stop (leaves group)"), [this] { return Command{cmd::ConsumerStop{name_, false}}; });

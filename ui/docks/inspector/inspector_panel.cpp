@@ -1,11 +1,11 @@
 #include "ui/docks/inspector/inspector_panel.h"
 
-#include <QScrollArea>
 #include <QScrollBar>
 
 #include "ui/docks/inspector/page.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -14,12 +14,9 @@ constexpr int kWidth = 265;
 }  // namespace
 
 InspectorPanel::InspectorPanel(HostBridge& bridge, QWidget* parent) : LivePanel(100, parent), bridge_(bridge) {
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(0, 0, 0, 0);
-  scroll_ = new QScrollArea(this);
-  scroll_->setWidgetResizable(true);
+  auto* box = flushColumn(this);
+  scroll_ = makeScrollArea(this);
   scroll_->setFrameShape(QFrame::NoFrame);
-  scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   box->addWidget(scroll_);
   inEveryLanguage(this, [this] {
     scroll_->setAccessibleName(tr("Inspector"));

@@ -6,6 +6,7 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -16,9 +17,7 @@ class Direction : public QWidget {
   Q_DECLARE_TR_FUNCTIONS(Direction)
  public:
   Direction(NodeId from, NodeId to, InspectorPage* page) : QWidget(page), from_(from), to_(to) {
-    auto* box = new QVBoxLayout(this);
-    box->setContentsMargins(0, 0, 0, 0);
-    box->setSpacing(scaled(5));
+    auto* box = flushColumn(this, scaled(5));
     head_ = roleLabel({}, "section", this);
     delay_ = new SpanSlider(tr("delay"), secs(60), this);
     jitter_ = new SpanSlider(tr("jitter"), secs(10), this);
@@ -130,14 +129,11 @@ class PacketPage : public InspectorPage {
     box()->addWidget(form_);
     hold_ = action(tr("&Hold for 1 s"), [this] { return Command{cmd::HoldPacket{id_, secs(1)}}; });
     drop_ = action(tr("&Drop"), [this] { return Command{cmd::DropPacket{id_}}; }, true);
-    then_ = roleLabel({}, "dim", this);
-    then_->setWordWrap(true);
+    then_ = wrappingLabel({}, "dim", this);
     box()->addWidget(then_);
     section(tr("Fields"));
-    fields_ = new QPlainTextEdit(this);
-    fields_->setReadOnly(true);
+    fields_ = makeOutputView(QPlainTextEdit::WidgetWidth, this);
     fields_->setProperty("role", "code");
-    fields_->setFont(Theme::instance().mono());
     fields_->setAccessibleName(tr("Packet fields"));
     fields_->setTabChangesFocus(true);
     fields_->setMinimumHeight(scaled(160));

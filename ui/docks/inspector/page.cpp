@@ -1,6 +1,7 @@
 #include "ui/docks/inspector/page.h"
 
 #include "ui/shared/style.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -8,14 +9,11 @@ InspectorPage::InspectorPage(HostBridge& bridge, QWidget* parent) : QWidget(pare
   auto* outer = new QVBoxLayout(this);
   outer->setContentsMargins(scaled(12), scaled(2), scaled(12), scaled(12));
   outer->setSpacing(scaled(6));
-  gone_ = roleLabel({}, "dim", this);
-  gone_->setWordWrap(true);
+  gone_ = wrappingLabel({}, "dim", this);
   gone_->hide();
   outer->addWidget(gone_);
   body_ = new QWidget(this);
-  box_ = new QVBoxLayout(body_);
-  box_->setContentsMargins(0, 0, 0, 0);
-  box_->setSpacing(scaled(7));
+  box_ = flushColumn(body_, scaled(7));
   outer->addWidget(body_);
   outer->addStretch(1);
 }
@@ -34,8 +32,7 @@ bool InspectorPage::present(bool there, const QString& goneText) {
 }
 
 QLabel* InspectorPage::section(const QString& text) {
-  auto* label = roleLabel(text, "section", this);
-  label->setWordWrap(true);
+  auto* label = wrappingLabel(text, "section", this);
   box_->addWidget(label);
   return label;
 }

@@ -15,6 +15,7 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -25,15 +26,11 @@ class NumberSetting : public QWidget {
  public:
   NumberSetting(const QString& name, int max, const QString& apply, std::function<void(int)> set, QWidget* parent)
       : QWidget(parent) {
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->setSpacing(scaled(2));
+    auto* outer = flushColumn(this, scaled(2));
     outer->addWidget(roleLabel(name, "dim", this));
     auto* row = new QHBoxLayout;
-    spin_ = new QSpinBox(this);
-    spin_->setRange(0, max);
+    spin_ = makeSpinBox(0, max, 0, this);
     spin_->setAccessibleName(name);
-    spin_->setButtonSymbols(QAbstractSpinBox::NoButtons);
     button_ = new QPushButton(apply, this);
     button_->setFocusPolicy(Qt::TabFocus);
     button_->setAccessibleName(apply + QLatin1Char(' ') + name);
@@ -67,9 +64,7 @@ class TopicSettings : public QWidget {
   Q_DECLARE_TR_FUNCTIONS(TopicSettings)
  public:
   TopicSettings(TopicIndex topic, InspectorPage* page) : QWidget(page), topic_(topic) {
-    auto* box = new QVBoxLayout(this);
-    box->setContentsMargins(0, 0, 0, 0);
-    box->setSpacing(scaled(6));
+    auto* box = flushColumn(this, scaled(6));
     min_isr_ = new NumberSetting(QString::fromLatin1(setting::kMinIsr), 100, tr("Set"),
                                  [this, page](int n) {
                                    emit page->commandRequested(cmd::SetTopic{name_, setting::kMinIsr, std::to_string(n)});
@@ -171,8 +166,7 @@ class PartitionPage : public InspectorPage {
     auto* log = button(tr("Open &log"));
     QObject::connect(log, &ReasonButton::clicked, this, [this] { emit consoleRequested(QStringLiteral("log ") + text::qs(full_)); });
     history_section_ = section(tr("History"));
-    history_ = new QLabel(this);
-    history_->setWordWrap(true);
+    history_ = wrappingLabel({}, this);
     history_->setTextFormat(Qt::PlainText);
     letCopy(history_);
     box()->addWidget(history_);

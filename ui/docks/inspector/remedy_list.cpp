@@ -1,14 +1,12 @@
 #include "ui/docks/inspector/remedy_list.h"
 
-#include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "ui/language/core_text.h"
 #include "ui/shared/plain_text.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
-#include "ui/widgets/controls.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
@@ -26,13 +24,9 @@ QString inWords(const std::vector<api::Coming::Phrase>& phrases) {
 }  // namespace
 
 RemedyList::RemedyList(QWidget* parent) : QWidget(parent) {
-  box_ = new QVBoxLayout(this);
-  box_->setContentsMargins(0, 0, 0, 0);
-  box_->setSpacing(scaled(3));
-  head_ = roleLabel(tr("Suggested fixes (simulated)"), "section", this);
-  head_->setWordWrap(true);
-  none_ = roleLabel(tr("None of the simulated fixes helps."), "small", this);
-  none_->setWordWrap(true);
+  box_ = flushColumn(this, scaled(3));
+  head_ = wrappingLabel(tr("Suggested fixes (simulated)"), "section", this);
+  none_ = wrappingLabel(tr("None of the simulated fixes helps."), "small", this);
   box_->addWidget(head_);
   box_->addWidget(none_);
   hide();
@@ -58,13 +52,9 @@ void RemedyList::apply(const api::Snapshot& s) {
 void RemedyList::rebuild() {
   while (rows_.size() < shown_.size()) {
     Row row{new QWidget(this), nullptr, nullptr};
-    auto* column = new QVBoxLayout(row.box);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = flushColumn(row.box, 0);
     row.act = new QPushButton(row.box);
-    row.act->setAutoDefault(false);
-    row.tried = roleLabel({}, "small", row.box);
-    row.tried->setWordWrap(true);
+    row.tried = wrappingLabel({}, "small", row.box);
     column->addWidget(row.act);
     column->addWidget(row.tried);
     box_->addWidget(row.box);

@@ -1,7 +1,6 @@
 #include "ui/docks/inspector/storage_section.h"
 
 #include <QMenu>
-#include <QVBoxLayout>
 #include <type_traits>
 
 #include "core/api/source.h"
@@ -9,14 +8,13 @@
 #include "ui/shared/incident_words.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 
 StorageSection::StorageSection(BrokerId broker, const std::function<void(const Command&)>& send, QWidget* parent)
     : QWidget(parent), heading_(roleLabel(tr("Log directories"), "section", this)), dirs_(new KeyValueForm(this)) {
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(0, 0, 0, 0);
-  box->setSpacing(scaled(7));
+  auto* box = flushColumn(this, scaled(7));
   cmd::for_each_broker_fault([&]<class C>(const C& command) {
     if constexpr (std::is_same_v<decltype(C::fault.max), ByteCount>) {
       auto* button = new ReasonButton(coreSaid(C::fault.label), this);
@@ -42,8 +40,7 @@ void StorageSection::apply(const api::Snapshot& snapshot, const api::BrokerView&
     const QString label =
         value.v == 0 ? coreSaid(limit.fault->label) : canvas::faultText(limit.fault->label, canvas::faultValueText(value));
     if (QPushButton* button = limit.button->button(); button->text() != label) {
-      button->setText(label);
-      button->setAccessibleName(label);
+      setButtonText(button, label);
     }
     limit.button->setWhy(api::can_do(snapshot.source.get(), limit.command));
   }
